@@ -7,11 +7,16 @@ import importlib
 import re
 from collections import Counter
 
+import pytest
+
 from generator._internal.messages import WORDING, Wording
 from tests.catalogue import MARKS, POT, ROOT, extract_catalogue
 
 _CHINESE = re.compile(r"[\u4e00-\u9fff]")
-# Words of the law, of forms and of tables' columns, that code compares with and never prints as its own.
+_SENTENCE = re.compile(r"[\u4e00-\u9fff][，。；！？：「」]|^[，；：」][\u4e00-\u9fff]|^请[\u4e00-\u9fff]{2}")
+_PATTERN = re.compile(r"[\[|\\]|\(\?")
+_CRASH_REPORT = "system/crash.py"  # it may have to report that the catalogue failed to load
+# These compare with words of statutes, forms and columns. Such words are data; a sentence is not.
 _DATA_MODULES = {
     "checks/elections/quorum.py",
     "checks/calendar/obligations.py",
@@ -46,9 +51,8 @@ _DATA_MODULES = {
     "history/corrections/published_corrections.py",
     "model/site.py",
     "site/downloads/list_totals.py",
-    "system/crash.py",  # it reports that the catalogue failed to load
 }
-_DATA = {"元", "一二三四", "其中", "原表未注明", "张贴止", "== 生成", "== 登记"}
+_DATA = {"元", "一二三四", "其中", "其中：", "原表未注明", "张贴止", "== 生成", "== 登记"}
 # Folders that know the words of forms and of privacy as data; what they say stands in messages/.
 _DATA_FOLDERS = ("privacy/", "importer/", "formats/")
 
@@ -61,22 +65,66 @@ def test_chinese_in_python_goes_through_the_catalogue():
     loose = []
     for path in sorted((ROOT / "generator").rglob("*.py")):
         name = path.relative_to(ROOT / "generator").as_posix().removeprefix("_internal/")
-        if name in _DATA_MODULES or name.startswith(_DATA_FOLDERS):
+        if name == _CRASH_REPORT:
             continue
-        module = ast.parse(path.read_text(encoding="utf-8"))
-        allowed = {id(node) for call in _catalogue_calls(module) for node in ast.walk(call)}
-        allowed |= {id(node) for node in _docstrings(module)}
-        loose += [
-            f"{name}:{node.lineno} {node.value!r}"
-            for node in ast.walk(module)
-            if isinstance(node, ast.Constant)
-            and isinstance(node.value, str)
-            and _CHINESE.search(node.value)
-            and node.value not in _DATA
-            and id(node) not in allowed
-        ]
+        find = _loose_sentences if name in _DATA_MODULES or name.startswith(_DATA_FOLDERS) else _loose_words
+        loose += [f"{name}:{node.lineno} {node.value!r}" for node in find(ast.parse(path.read_text("utf-8")))]
 
     assert loose == []
+
+
+@pytest.mark.parametrize(
+    ("source", "is_found"),
+    [
+        ('why = "这一行没有金额，不收"', True),
+        ('why = f"找不到「{name}」"', True),
+        ('why = f"{name}：不是表格"', True),
+        ('why = "请重新保存这个文件"', True),
+        ('raise SourceError("文件打不开")', True),
+        ('click.echo("已导入")', True),
+        ('why = _("这一行没有金额，不收")', False),
+        ('TOTALS = ("合计", "其中：", "村务监督委员会")', False),
+        ('PASSED = lazy_regex(f"{VOTE}通过(?=[，。])|一致通过，")', False),
+    ],
+)
+def test_the_rule_distinguishes_a_sentence_from_the_words_of_a_form(source, is_found):
+    assert bool(_loose_sentences(ast.parse(source))) == is_found
+
+
+def _loose_words(module):
+    """Return the Chinese strings that do not go through the catalogue."""
+    allowed = {id(node) for call in _catalogue_calls(module) for node in ast.walk(call)}
+    allowed |= {id(node) for node in _docstrings(module)}
+    return [
+        node
+        for node in ast.walk(module)
+        if isinstance(node, ast.Constant)
+        and isinstance(node.value, str)
+        and _CHINESE.search(node.value)
+        and node.value not in _DATA
+        and id(node) not in allowed
+    ]
+
+
+def _loose_sentences(module):
+    """Return the loose strings that are meant for people: worded as a sentence, raised or printed."""
+    shown, patterns = set(), set()
+    for node in ast.walk(module):
+        if isinstance(node, ast.Raise) or (isinstance(node, ast.Call) and _is_output(node.func)):
+            shown.update(ast.walk(node))
+        elif isinstance(node, ast.JoinedStr | ast.Constant):
+            parts = [part for part in getattr(node, "values", [node]) if isinstance(part, ast.Constant)]
+            if any(_PATTERN.search(str(part.value)) for part in parts):
+                patterns.update(parts)
+    return [
+        node
+        for node in _loose_words(module)
+        if node in shown or (node not in patterns and _SENTENCE.search(node.value))
+    ]
+
+
+def _is_output(function):
+    return getattr(function, "attr", getattr(function, "id", "")) in ("echo", "secho", "print", "warning")
 
 
 def _catalogue_calls(module):

@@ -80,7 +80,7 @@ def read_tables(count: int, root: Path) -> Counter[str]:
         rows = ledger_rows(rng, rng.randrange(8, 28))
         picture = photographed(ledger_page(rows), rng)
         report = import_tables([("a.jpg", picture)], config, ImportOptions(writes=False), DAY)
-        findings = [finding for _file, finding in report.all_remarks() if finding.finding.is_error]
+        findings = [finding for _file, finding in report.all_findings() if finding.finding.is_error]
         told = {finding.cell: finding.finding.message for finding in findings}
         read = [[cell.text for cell in row] for row in report.books["a.jpg"].grids[0].rows]
         start = next((place for place, row in enumerate(read) if row[0] == HEADING[0]), 1)

@@ -12,7 +12,7 @@ from tests.support.importer.reading import read
 def test_a_sheet_becomes_what_it_says(case: Case):
     found = read(case.make(), case.file, case.asked(), case.confirmed)
 
-    assert found.remarks == list(case.remarks)
+    assert found.findings == list(case.findings)
     assert found.tables == {place: list(lines) for place, lines in case.tables.items()}
     assert set(case.skipped) <= set(found.skipped)
 

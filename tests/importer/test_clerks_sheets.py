@@ -199,7 +199,7 @@ def test_a_category_is_chosen_row_by_row_beside_the_sheet():
     place = [cell.text for cell in added.rows[1]].index("类别")
     cell = f"{chr(ord('A') + place)}5"
 
-    report = put(("账.xlsx", content), mends={("账.xlsx", "Sheet1", cell): "公益事业"})
+    report = put(("账.xlsx", content), cell_edits={("账.xlsx", "Sheet1", cell): "公益事业"})
 
     assert [row[place].text for row in added.rows[2:5]] == ["上月结转", "发包收入", "福利慰问"]
     assert lines(report) == [*LEDGER[:2], LEDGER[2].replace("福利慰问", "公益事业")]

@@ -153,7 +153,7 @@ def test_a_state_that_contradicts_payment_stops_at_its_row_and_is_quoted(
 
     assert stops(report) == ["C4:sheet-state"]
     assert any(
-        f"「{state or '（空）'}」" in finding.finding.message for _file, finding in report.all_remarks()
+        f"「{state or '（空）'}」" in finding.finding.message for _file, finding in report.all_findings()
     )
 
 

@@ -41,7 +41,7 @@ def test_a_vote_that_would_be_a_guess_is_asked_for_with_its_candidates(lines: tu
     found = read("meeting", *MET, *lines)
 
     assert set(rows_of(found.fields, "表决")[0]) == {"会议", "日期", "应到", "实到"}
-    assert (why in found.remarks[0], "弃权1人" in found.remarks[0]) == (True, True)
+    assert (why in found.notes[0], "弃权1人" in found.notes[0]) == (True, True)
     assert lines[-1] in found.fields["决议"]
 
 
@@ -56,7 +56,7 @@ def test_a_vote_that_would_be_a_guess_is_asked_for_with_its_candidates(lines: tu
 def test_the_only_vote_of_a_meeting_is_taken(line: str, yes: str):
     found = read("meeting", *MET, line)
 
-    assert (found.fields["表决.0.同意"], found.remarks) == (yes, ())
+    assert (found.fields["表决.0.同意"], found.notes) == (yes, ())
 
 
 def test_a_table_of_votes_gets_the_attendance_above_it():

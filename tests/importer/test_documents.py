@@ -22,4 +22,4 @@ def test_seats_that_an_election_s_sheet_does_not_state_are_as_many_as_were_elect
 
     seats = [found.fields.get(f"职数.{number}.应选", "") for number in range(3)]
     assert seats == ["1", "2", ""]
-    assert "主任、委员" in found.remarks[0]
+    assert "主任、委员" in found.notes[0]

@@ -23,7 +23,7 @@ def test_a_file_that_cannot_be_read_is_refused_in_one_remark(name: str):
 
     found = read(make(), file)
 
-    assert found.remarks == [remark]
+    assert found.findings == [remark]
     assert not found.understanding.drafts
 
 
@@ -40,7 +40,7 @@ def test_macros_are_told_of_and_not_looked_at():
 
     found = read(content, "表.xlsm")
 
-    assert found.remarks == [":sheet-macro"]
+    assert found.findings == [":sheet-macro"]
     assert list(found.tables) == ["qingshi/finance/2026-03"]
 
 

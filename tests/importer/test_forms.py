@@ -95,7 +95,7 @@ def test_the_ledger_is_read_whatever_the_form_of_its_file(name: str):
     found = read(make(), file)
 
     assert found.tables == {PLACE: list(LEDGER)}
-    assert found.remarks == []
+    assert found.findings == []
 
 
 def test_chinese_that_was_kept_as_western_letters_is_put_right_and_told():
@@ -107,7 +107,7 @@ def test_chinese_that_was_kept_as_western_letters_is_put_right_and_told():
     found = read(xls(scrambled), "账.xls")
 
     assert found.tables == {PLACE: list(LEDGER)}
-    assert found.remarks == [":sheet-unscrambled"]
+    assert found.findings == [":sheet-unscrambled"]
 
 
 NAMED: dict[str, tuple[str, bytes, str]] = {
@@ -142,4 +142,4 @@ def test_what_is_no_table_is_called_by_its_name(name: str):
 
 
 def test_the_mark_of_an_open_workbook_has_words_of_its_own():
-    assert read(b"\x05Clerk", "~$账.xlsx").remarks == [":sheet-open-mark"]
+    assert read(b"\x05Clerk", "~$账.xlsx").findings == [":sheet-open-mark"]

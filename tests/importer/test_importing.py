@@ -63,7 +63,7 @@ def put(root: Path, *contents: bytes, name: str = "账.xlsx", **wishes: object) 
 
 
 def told(report: ImportReport) -> list[str]:
-    return [f"{finding.cell}:{finding.finding.code}" for _file, finding in report.all_remarks()]
+    return [f"{finding.cell}:{finding.finding.code}" for _file, finding in report.all_findings()]
 
 
 def tree(root: Path) -> dict[str, bytes]:
@@ -107,7 +107,7 @@ def test_a_foot_that_leaves_things_open_is_proposed_and_not_written(root):
     report = put(root, xlsx([*SHEET, ["公示期：2026年4月8日至4月22日"]]))
 
     assert (root / REGISTER).read_bytes() == before
-    (finding,) = [finding for _file, finding in report.all_remarks()]
+    (finding,) = [finding for _file, finding in report.all_findings()]
     assert "编制、审核" in finding.finding.message
     assert "财务收支,2026-03,1,公开,,,,2026-04-08,2026-04-22,," in finding.finding.hint
 
@@ -291,7 +291,7 @@ def test_a_personal_number_in_a_column_that_is_kept_is_refused_and_repeated_nowh
 
     report = put(root, xlsx(changed(LIST, 3, column, f"田某乙 {secret}")))
 
-    assert any(finding.finding.code.startswith("private-") for _file, finding in report.all_remarks())
+    assert any(finding.finding.code.startswith("private-") for _file, finding in report.all_findings())
     assert tree(root) == before
     assert secret not in _all_text(report)
 
@@ -446,7 +446,7 @@ def test_a_category_said_of_the_whole_sheet_is_neither_that_of_the_carry_over_no
 
     assert [row["类别"] for row in report.placed[0].rows()] == ["上月结转", "上月结转", "其他支出"]
     errors = [
-        cell_finding.finding for _file, cell_finding in report.all_remarks() if cell_finding.finding.is_error
+        cell_finding.finding for _file, cell_finding in report.all_findings() if cell_finding.finding.is_error
     ]
     assert [finding.message for finding in errors] == ["收入 1,800.00 的类别是「其他支出」"]
 
@@ -455,7 +455,7 @@ def test_an_account_that_the_new_sheet_leaves_out_is_told_with_its_sum(root):
     report = put(root, xlsx([TITLE, HEADING, ROWS[0], ROWS[2]]), writes=False)
 
     (message,) = [
-        f.message for f in (r.finding for _file, r in report.all_remarks()) if f.code == "balance-missing"
+        f.message for f in (r.finding for _file, r in report.all_findings()) if f.code == "balance-missing"
     ]
     assert message == "村集体 现金：2026年2月期末（第 6 行）有 150.00，本表没有接着写"
 

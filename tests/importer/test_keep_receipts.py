@@ -34,12 +34,12 @@ def imported(root: Path, rows: list[list[str | None]], **wishes: bool) -> tuple[
     report = import_tables(
         [("二月.xlsx", xlsx(rows))], load_config(root), ImportOptions(given, replaces=True, **wishes), AS_OF
     )
-    assert len(report.placed) == 1, report.all_remarks()
+    assert len(report.placed) == 1, report.all_findings()
     return report.placed[0], report
 
 
 def codes(report: ImportReport) -> list[str]:
-    found = [finding.finding.code for _file, finding in report.all_remarks()]
+    found = [finding.finding.code for _file, finding in report.all_findings()]
     return [code for code in found if code.startswith("sheet-receipts")]
 
 
@@ -96,7 +96,7 @@ def test_a_row_that_is_no_longer_the_same_payment_is_said_aloud(root: Path):
     _imported, report = imported(root, rows)
 
     assert codes(report) == ["sheet-receipts-moved"]
-    (finding,) = [one for _file, one in report.all_remarks() if one.finding.code == "sheet-receipts-moved"]
+    (finding,) = [one for _file, one in report.all_findings() if one.finding.code == "sheet-receipts-moved"]
     assert "摘要" in finding.finding.message
     assert f"sha256:{'4d' * 32}" in (root / LEDGER).read_text(encoding="utf-8")
 

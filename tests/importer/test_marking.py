@@ -123,7 +123,7 @@ def test_a_copy_that_was_mended_comes_in_and_its_list_is_no_table():
     found = read(buffer.getvalue(), "待修改-账.xlsx")
 
     assert found.tables
-    assert found.remarks == [":sheet-notes"]
+    assert found.findings == [":sheet-notes"]
     assert "要改的地方:上次导入列的单子，不是表" in found.skipped
 
 
@@ -216,7 +216,7 @@ def test_a_marked_copy_has_the_columns_that_the_sheet_lacks_with_their_words_to_
     content = xlsx([["青石村2026年10月收支明细账"], *rows], sheet="10月")
     config = county()[0]
     report = import_tables([("账.xlsx", content)], config, ImportOptions(writes=False), date(2026, 12, 18))
-    findings = [finding for _file, finding in report.all_remarks()]
+    findings = [finding for _file, finding in report.all_findings()]
 
     book = opened(marked_copy(content, report.books["账.xlsx"], findings))
 
@@ -237,7 +237,7 @@ def test_a_marked_copy_speaks_of_the_sheet_and_of_no_command():
     )
     config = county()[0]
     report = import_tables([("账.xlsx", content)], config, ImportOptions(writes=False), date(2026, 12, 18))
-    findings = [finding for _file, finding in report.all_remarks()]
+    findings = [finding for _file, finding in report.all_findings()]
 
     book = opened(marked_copy(content, report.books["账.xlsx"], findings))
 

@@ -16,7 +16,7 @@ def test_the_ledger_comes_out_as_from_any_other_file():
     found = read(ods(TABLE), "账.ods")
 
     assert found.tables == {PLACE: list(LEDGER)}
-    assert found.remarks == []
+    assert found.findings == []
 
 
 def test_a_flat_document_is_read_too():
@@ -62,7 +62,7 @@ def test_an_amount_is_worth_what_its_cell_shows(number: float, shown: str, amoun
 def test_what_shows_no_clear_amount_holds_the_table_back(number: float, shown: str | None, code: str):
     found = read(ods(changed(TABLE, 3, 7, (number, shown))))
 
-    assert f"H4:{code}" in found.remarks
+    assert f"H4:{code}" in found.findings
     assert not found.tables
 
 
@@ -79,7 +79,7 @@ def test_a_number_in_a_column_of_text_is_read_as_it_is_shown():
     ],
 )
 def test_rows_that_are_struck_out_unseen_or_hidden_are_told(mark: str, code: str):
-    assert f":{code}" in read(ods(TABLE, marks={4: mark})).remarks
+    assert f":{code}" in read(ods(TABLE, marks={4: mark})).findings
 
 
 @pytest.mark.parametrize(
@@ -104,7 +104,7 @@ def test_formulas_without_a_result_are_told_at_their_cell(cell: str, code: str):
     row = "".join(map(ods_cell, [3, "2026-03-10", None, "买纸", "村集体", "银行", "办公费", None]))
     more = f"<table:table-row>{row}{cell}</table:table-row>"
 
-    assert f"I6:{code}" in read(ods(TABLE, more=more)).remarks
+    assert f"I6:{code}" in read(ods(TABLE, more=more)).findings
 
 
 def test_a_conditional_format_that_strikes_out_is_told_with_its_range():
@@ -127,7 +127,7 @@ def test_a_note_is_no_part_of_a_cell():
     found = read(zipped({"mimetype": MIME, "content.xml": noted}), "账.ods")
 
     assert found.tables == {PLACE: list(LEDGER)}
-    assert found.remarks == [":sheet-notes"]
+    assert found.findings == [":sheet-notes"]
 
 
 def test_a_cell_repeated_without_end_is_refused_at_once():
@@ -136,11 +136,11 @@ def test_a_cell_repeated_without_end_is_refused_at_once():
         'table:number-columns-repeated="16000" office:value-type="float" office:value="1"/></table:table-row>'
     )
 
-    assert read(ods(TABLE, more=bomb)).remarks == [":sheet-too-large"]
+    assert read(ods(TABLE, more=bomb)).findings == [":sheet-too-large"]
 
 
 def test_a_document_with_a_password_is_named():
     locked = b"<manifest><encryption-data/> opendocument.spreadsheet</manifest>"
     content = zipped({"mimetype": MIME, "META-INF/manifest.xml": locked, "content.xml": b"\x01\x02"})
 
-    assert read(content).remarks == [":sheet-password"]
+    assert read(content).findings == [":sheet-password"]

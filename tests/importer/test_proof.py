@@ -153,7 +153,7 @@ def test_a_figure_above_a_list_is_left_out_with_a_reminder():
     report = sheet(LIST, "上级下达|98000", "姓名|金额", "田某甲|550")
 
     assert column(report, "金额") == ["550.00"]
-    assert "sheet-above-heading" in [finding.finding.code for _file, finding in report.all_remarks()]
+    assert "sheet-above-heading" in [finding.finding.code for _file, finding in report.all_findings()]
 
 
 @pytest.mark.parametrize("last", ["|过次页|6000|3100", "第1页 共2页"])
@@ -419,7 +419,7 @@ def test_a_cell_that_no_reading_accounts_for_stops_the_import():
 def test_the_filing_columns_of_a_bank_s_export_draw_no_reminder():
     report = sheet(LEDGER, f"{PLAIN[0]}|交易渠道|对手信息", f"{PLAIN[1]}|网银|某养殖场")
 
-    assert "sheet-heading-left" not in [finding.finding.code for _file, finding in report.all_remarks()]
+    assert "sheet-heading-left" not in [finding.finding.code for _file, finding in report.all_findings()]
     assert [span.cells for _file, span in report.account if span.fate is Fate.LEFT_OUT] == ["E3", "F3"]
 
 
@@ -434,7 +434,7 @@ def test_a_sound_ledger_shows_no_reminder():
 
     report = sheet("石桥村2026年10月银行存款日记账", f"{PLAIN[0]}|主体", *opening, *rows)
 
-    assert report.all_remarks() == []
+    assert report.all_findings() == []
     assert len(report.read_back()) > 3
 
 

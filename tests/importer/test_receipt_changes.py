@@ -42,7 +42,7 @@ def imported(root: Path, *changes: ReceiptChange) -> tuple[ImportedTable, Import
     given = GivenIdentity("finance", spot_in(root).village, read_stem(Path(LEDGER).stem)[0])
     wishes = ImportOptions(given, receipts=changes, replaces=True, writes=False)
     report = import_tables([("二月.csv", (root / LEDGER).read_bytes())], load_config(root), wishes, AS_OF)
-    assert len(report.placed) == 1, report.all_remarks()
+    assert len(report.placed) == 1, report.all_findings()
     return report.placed[0], report
 
 
@@ -51,7 +51,7 @@ def cells_of(placed: ImportedTable) -> list[str]:
 
 
 def codes(report: ImportReport) -> list[str]:
-    found = [finding.finding.code for _file, finding in report.all_remarks()]
+    found = [finding.finding.code for _file, finding in report.all_findings()]
     return [code for code in found if code.startswith("sheet-receipts")]
 
 
@@ -109,7 +109,7 @@ def test_a_row_that_says_something_else_now_is_pointed_out(root: Path):
 
     _imported, report = imported(root, other)
 
-    (finding,) = [one for _f, one in report.all_remarks() if one.finding.code == "sheet-receipts-moved"]
+    (finding,) = [one for _f, one in report.all_findings() if one.finding.code == "sheet-receipts-moved"]
     assert not finding.finding.is_error
     assert was.key[0] in finding.finding.message
 

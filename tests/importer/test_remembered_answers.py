@@ -12,7 +12,7 @@ from generator._internal.config.county_config import load_config
 from generator._internal.formats.cells.header_names import ColumnMapping
 from generator._internal.importer.import_results import ImportReport
 from generator._internal.importer.import_tables import ImportOptions, import_tables
-from generator._internal.importer.recognise.filling.category_words import told_category
+from generator._internal.importer.recognise.filling.category_words import recognise_category
 from tests.support.cli import cunwu
 from tests.support.importer.making import xlsx
 from tests.support.importer.reading import ROOT
@@ -56,7 +56,7 @@ def column(report: ImportReport, name: str = "类别") -> list[str]:
 
 
 def told(report: ImportReport) -> set[str]:
-    return {finding.finding.code for _file, finding in (*report.all_remarks(), *report.read_back())}
+    return {finding.finding.code for _file, finding in (*report.all_findings(), *report.read_back())}
 
 
 def sample(*rows: list[object], more: tuple[str, ...] = ()) -> ImportReport:
@@ -90,7 +90,7 @@ def test_pay_is_the_cadres_only_where_the_summary_says_so(summary, category, is_
 def test_general_words_in_a_countys_own_list_accuse_nobody():
     keywords = {"干部报酬": ["干部报酬", "工资", "报酬"], "环境卫生": ["保洁"], "其他支出": []}
 
-    assert [told_category(text, keywords) for text in ("付保洁员工资", "付值班报酬")] == ["环境卫生", ""]
+    assert [recognise_category(text, keywords) for text in ("付保洁员工资", "付值班报酬")] == ["环境卫生", ""]
 
 
 def test_wages_in_the_sheets_own_column_do_not_say_whose():
@@ -138,7 +138,7 @@ def test_a_wrong_amount_is_not_reported_as_a_missing_category(amounts, code):
     "answer",
     [
         {"confirmed": ColumnMapping(values={("类别", RANGER): "公益事业"})},
-        {"mends": {("账.xlsx", "Sheet1", "H5"): "公益事业"}},
+        {"cell_edits": {("账.xlsx", "Sheet1", "H5"): "公益事业"}},
     ],
     ids=["option", "cell"],
 )

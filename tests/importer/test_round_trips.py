@@ -187,7 +187,7 @@ def test_rows_come_out_as_they_went_in(rows: list[Row], noise: Noise):
 
     found = read(*saved(sheet, noise.form))
 
-    assert found.remarks == []
+    assert found.findings == []
     assert found.tables == {PLACE: canonical(rows)}
 
 
@@ -220,7 +220,7 @@ def test_one_wrong_total_is_found(rows: list[Row], noise: Noise, data: Any):
 
     found = read(*saved(sheet, noise.form))
 
-    assert any(remark.endswith(":sheet-total") for remark in found.remarks)
+    assert any(remark.endswith(":sheet-total") for remark in found.findings)
     assert found.tables == {}
 
 
@@ -229,7 +229,7 @@ def test_one_wrong_total_is_found(rows: list[Row], noise: Noise, data: Any):
 def test_no_bytes_bring_the_reader_down(content: bytes, file: str):
     found = read(content, file)
 
-    assert found.remarks or found.tables or found.understanding.skipped
+    assert found.findings or found.tables or found.understanding.skipped
 
 
 CELL = st.one_of(
@@ -257,7 +257,7 @@ def test_no_cells_bring_the_reader_down_and_none_is_lost_in_silence(cells: list[
 
     told = {
         int(part)
-        for remark in found.remarks
+        for remark in found.findings
         if (part := remark.partition(":")[0].lstrip("ABCDEFGHIJKL")).isdigit()
     }
     drafts = found.understanding.drafts

@@ -58,7 +58,7 @@ def test_a_table_of_the_sample_comes_back_from_a_workbook(slug: str, path: str):
     found = read(content, asked=asked_for(item=item.name, village=slug, period=period.text, slug=own))
 
     usual = (":sheet-personal-column", ":sheet-remarks-unread")
-    assert [remark for remark in found.remarks if not remark.endswith(usual)] == []
+    assert [remark for remark in found.findings if not remark.endswith(usual)] == []
     (draft,) = found.understanding.drafts
     before = parse_table_rows(place.read_bytes(), item.schema)
     assert before is not None
@@ -73,7 +73,7 @@ def test_a_table_of_the_sample_comes_back_from_its_download_to_the_byte(slug: st
 
     found = read(content, f"{name}.csv", asked_for(village=slug))
 
-    assert found.remarks == []
+    assert found.findings == []
     (draft,) = found.understanding.drafts
     assert draft.stem == place.stem
     assert draft.item.name == place.parent.name

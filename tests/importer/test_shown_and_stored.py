@@ -35,7 +35,7 @@ def values(found: Read, name: str) -> list[str]:
 
 
 def signs(found: Read) -> list[str]:
-    return [remark for remark in found.remarks if remark.endswith(SIGNS)]
+    return [remark for remark in found.findings if remark.endswith(SIGNS)]
 
 
 def ledger(summary: str, balances: tuple[Any, Any] = (None, None)) -> list[list[Any]]:
@@ -141,7 +141,7 @@ def test_a_result_that_was_never_computed_is_not_believed(formula, result, is_ma
 
     found = read(with_results(content, result, is_marked=is_marked))
 
-    assert ("E3:sheet-formula-uncounted" in found.remarks) == is_refused
+    assert ("E3:sheet-formula-uncounted" in found.findings) == is_refused
 
 
 def test_a_product_finer_than_a_fen_is_read_as_shown():
@@ -156,7 +156,7 @@ def test_a_product_finer_than_a_fen_is_read_as_shown():
 def test_a_product_that_is_shown_in_whole_yuan_is_asked():
     found = read(styled([*SUBSIDY, ["二组", "李某丙", 3.3, 109.37, 360.921]], "E3", number_format="0"))
 
-    assert "E3:sheet-decimals" in found.remarks
+    assert "E3:sheet-decimals" in found.findings
 
 
 def test_october_keeps_the_zero_that_its_cell_shows():
@@ -167,7 +167,7 @@ def test_october_keeps_the_zero_that_its_cell_shows():
 
 @pytest.mark.parametrize("book", [xlsx, text])
 def test_a_number_that_may_be_january_or_october_is_asked(book):
-    assert "E3:sheet-month-unsure" in read(book([*WELFARE, ["一组", "田某甲", 2, 820, 2024.1]])).remarks
+    assert "E3:sheet-month-unsure" in read(book([*WELFARE, ["一组", "田某甲", 2, 820, 2024.1]])).findings
 
 
 @pytest.mark.parametrize("book", [xlsx, text])
@@ -180,7 +180,7 @@ def test_months_that_have_kept_their_zeros_are_read_as_written(book):
 def test_an_opening_that_cannot_be_read_is_not_reported_as_missing_columns():
     rows = [["石桥村2026年10月财务收支"], HEADING, ["2026-10-01", "上月结转", None, None, "九百多"]]
 
-    remarks = read(xlsx(rows)).remarks
+    remarks = read(xlsx(rows)).findings
 
     assert "E3:sheet-amount" in remarks
     assert not [remark for remark in remarks if remark.endswith("sheet-column-missing")]
@@ -199,7 +199,7 @@ def test_a_picture_in_a_cell_is_left_out_and_told(book):
     found = read(book(rows))
 
     assert (values(found, "备注"), bool(found.tables)) == ([""], True)
-    assert "E3:sheet-cell-picture" in found.remarks
+    assert "E3:sheet-cell-picture" in found.findings
 
 
 @pytest.mark.parametrize("day", ["2026.10.20.", "2026年10月20日。", "10.20."])

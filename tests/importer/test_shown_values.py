@@ -90,7 +90,7 @@ BOOKS = pytest.mark.parametrize("book", [new_book, old_book])
 
 def cell_of(content: bytes, column: int) -> str:
     found = read(content)
-    assert LEDGER in found.tables, found.remarks
+    assert LEDGER in found.tables, found.findings
     return found.tables[LEDGER][1].split(",")[column]
 
 
@@ -107,7 +107,7 @@ def test_a_cell_that_shows_no_clear_amount_holds_its_table_back(
 ):
     found = read(book(value, code, INCOME))
 
-    assert f"H4:{remark}" in found.remarks
+    assert f"H4:{remark}" in found.findings
     assert not found.tables
 
 
@@ -134,20 +134,20 @@ def test_a_heading_in_yuan_over_cells_in_ten_thousands_is_a_contradiction(book: 
     else:
         content = xlsx(headed, after=lambda b: _set(b.active["H4"], 30, '0.00"万元"'))
 
-    assert "H4:sheet-cell-unit" in read(content).remarks
+    assert "H4:sheet-cell-unit" in read(content).findings
 
 
 def test_a_title_in_ten_thousands_over_cells_in_yuan_is_a_contradiction():
     titled = changed(TABLE, 0, 8, "单位：万元")
     content = xlsx(titled, after=lambda b: _set(b.active["H4"], 30, '0.00"元"'))
 
-    assert "H4:sheet-cell-unit" in read(content).remarks
+    assert "H4:sheet-cell-unit" in read(content).findings
 
 
 @BOOKS
 def test_a_day_whose_year_is_not_shown_must_be_of_the_year_in_the_title(book: Any):
     # Excel takes 3-5, typed in January for the year before, for a day of this year.
-    assert "B4:sheet-year-unseen" in read(book(date(2027, 3, 5), 'm"月"d"日"', 1)).remarks
+    assert "B4:sheet-year-unseen" in read(book(date(2027, 3, 5), 'm"月"d"日"', 1)).findings
     assert cell_of(book(date(2026, 3, 5), 'm"月"d"日"', 1), 1) == "2026-03-05"
 
 
@@ -181,7 +181,7 @@ def test_a_quantity_may_show_the_unit_that_its_row_states():
     other = xlsx(SUBSIDY, after=lambda b: _set(b.active["D3"], 5.2, '0.00"户"'))
 
     assert list(read(shown).tables.values()) == [["001,一组,田某甲,5.2,亩,110.00,572.00,"]]
-    assert "D3:sheet-cell-unit" in read(other).remarks
+    assert "D3:sheet-cell-unit" in read(other).findings
 
 
 def _set(cell: Any, value: Any, code: str) -> None:
@@ -200,7 +200,7 @@ def test_an_amount_that_shows_less_than_it_holds_is_read_whole_and_told(book: An
     found = read(book(234.5, "0", INCOME))
 
     assert found.tables[LEDGER][1].split(",")[INCOME] == "234.50"
-    assert "H4:sheet-rounded" in found.remarks
+    assert "H4:sheet-rounded" in found.findings
 
 
 @pytest.mark.parametrize(

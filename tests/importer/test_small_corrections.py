@@ -72,7 +72,7 @@ def column(root: Path, path: str, place: int) -> list[str]:
 
 
 def codes(report: ImportReport) -> list[str]:
-    found = (finding.finding.code for _file, finding in report.all_remarks())
+    found = (finding.finding.code for _file, finding in report.all_findings())
     return [code for code in found if code.startswith(("sheet-later", "sheet-other"))]
 
 
@@ -254,7 +254,7 @@ def test_a_county_whose_schema_has_four_digits_is_told_so_once(root):
 
     report = put(root, persons(*(f"田某{chr(0x4E00 + n)}" for n in range(10_050))))
 
-    errors = [finding.finding.code for _file, finding in report.all_remarks() if finding.finding.is_error]
+    errors = [finding.finding.code for _file, finding in report.all_findings() if finding.finding.is_error]
     assert errors == ["sheet-too-many-rows"]
 
 

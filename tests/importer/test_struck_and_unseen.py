@@ -16,7 +16,7 @@ from tests.support.importer.reading import read
 TABLE = [TITLE, HEADING, *ENTRIES]
 
 
-def said_of(content: bytes) -> list[tuple[str, str]]:
+def date_mentions_in(content: bytes) -> list[tuple[str, str]]:
     """Return code and message of what is told of struck and unseen cells."""
     found = read(content).understanding.findings
     codes = ("sheet-struck", "sheet-unseen")
@@ -33,13 +33,15 @@ def with_fonts(places: str, **font: Any) -> bytes:
 
 
 def test_a_row_that_is_struck_out_is_named():
-    assert said_of(with_fonts("A5:K5", strike=True)) == [
+    assert date_mentions_in(with_fonts("A5:K5", strike=True)) == [
         ("sheet-struck-rows", "第 5 行是划掉的，也读了"),
     ]
 
 
 def test_a_single_cell_that_is_struck_out_is_named():
-    assert said_of(with_fonts("D5:D5", strike=True)) == [("sheet-struck-cells", "D5 里有划掉的字，也读了")]
+    assert date_mentions_in(with_fonts("D5:D5", strike=True)) == [
+        ("sheet-struck-cells", "D5 里有划掉的字，也读了")
+    ]
 
 
 def test_a_word_that_is_struck_out_within_a_cell_is_told():
@@ -48,7 +50,7 @@ def test_a_word_that_is_struck_out_within_a_cell_is_told():
     def after(book: Any) -> None:
         book.active["D5"] = CellRichText("修水渠", struck)
 
-    assert said_of(xlsx(TABLE, after=after)) == [("sheet-struck-cells", "D5 里有划掉的字，也读了")]
+    assert date_mentions_in(xlsx(TABLE, after=after)) == [("sheet-struck-cells", "D5 里有划掉的字，也读了")]
 
 
 def test_a_row_of_an_old_workbook_that_is_struck_out_is_named():
@@ -61,7 +63,7 @@ def test_a_row_of_an_old_workbook_that_is_struck_out_is_named():
 
     content = xls([*TABLE[:4], []], after=after)
 
-    assert said_of(content) == [("sheet-struck-rows", "第 5 行是划掉的，也读了")]
+    assert date_mentions_in(content) == [("sheet-struck-rows", "第 5 行是划掉的，也读了")]
 
 
 def test_a_conditional_format_that_strikes_out_is_told_with_its_range():
@@ -69,11 +71,11 @@ def test_a_conditional_format_that_strikes_out_is_told_with_its_range():
         rule = FormulaRule(formula=['$K3="作废"'], font=Font(strike=True))
         book.active.conditional_formatting.add("A3:K5", rule)
 
-    assert [code for code, _message in said_of(xlsx(TABLE, after=after))] == ["sheet-struck-by-rule"]
+    assert [code for code, _message in date_mentions_in(xlsx(TABLE, after=after))] == ["sheet-struck-by-rule"]
 
 
 def test_white_letters_are_told_where_nothing_dark_is_behind_them():
-    assert said_of(with_fonts("D5:D5", color="FFFFFFFF")) == [
+    assert date_mentions_in(with_fonts("D5:D5", color="FFFFFFFF")) == [
         ("sheet-unseen-cells", "D5 的字是白色的，看不见，也读了")
     ]
 
@@ -83,4 +85,4 @@ def test_white_letters_of_a_dark_heading_are_seen():
         for cell in book.active[2]:
             cell.font, cell.fill = Font(color="FFFFFFFF"), PatternFill("solid", fgColor="FF003366")
 
-    assert said_of(xlsx(changed(TABLE, 0, 0, TITLE[0]), after=after)) == []
+    assert date_mentions_in(xlsx(changed(TABLE, 0, 0, TITLE[0]), after=after)) == []

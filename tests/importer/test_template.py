@@ -66,7 +66,7 @@ def test_what_is_typed_into_a_template_comes_in_as_it_is(item: DisclosureItem):
 
     found = read(content, f"{name}{period.title}{item.title}.xlsx")
 
-    assert found.remarks == []
+    assert found.findings == []
     (draft,) = found.understanding.drafts
     assert (draft.village.slug, draft.item.name, draft.period) == (slug, item.name, period)
     expected = [tuple(row[column.name] for column in item.schema.fields) for row in rows]
@@ -80,7 +80,7 @@ def test_a_template_that_nobody_filled_in_gives_no_row(item: DisclosureItem):
 
     found = read(template_bytes(item, village=name, period=period.title), "表.xlsx")
 
-    assert [remark.rpartition(":")[2] for remark in found.remarks] == ["rows-missing"]
+    assert [remark.rpartition(":")[2] for remark in found.findings] == ["rows-missing"]
     assert all(not draft.records for draft in found.understanding.drafts)
 
 
@@ -175,4 +175,4 @@ def test_a_blank_title_is_asked_for_and_nothing_is_guessed():
 
     found = read(content, "财务收支.xlsx")
 
-    assert [remark.rpartition(":")[2] for remark in found.remarks] == ["sheet-village-absent"]
+    assert [remark.rpartition(":")[2] for remark in found.findings] == ["sheet-village-absent"]

@@ -80,7 +80,7 @@ def test_an_import_says_that_it_has_masked_a_name():
 
     assert column(report, "摘要")[-1] == "慰问癌症病人某某"
     assert "sheet-names-masked" in {
-        r.finding.code for _file, r in (*report.all_remarks(), *report.read_back())
+        r.finding.code for _file, r in (*report.all_findings(), *report.read_back())
     }
 
 

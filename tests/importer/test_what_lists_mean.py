@@ -80,7 +80,7 @@ def test_an_area_is_converted_from_the_unit_that_the_sheet_states(sheet: str):
     report = imported(RESOURCES, sheet)
 
     assert (stops(report), column(report, "面积")) == ([], ["1.5"])
-    assert "sheet-area-converted" in [finding.finding.code for _file, finding in report.all_remarks()]
+    assert "sheet-area-converted" in [finding.finding.code for _file, finding in report.all_findings()]
 
 
 def test_an_area_that_does_not_convert_exactly_stops():

@@ -33,7 +33,7 @@ def put(root: Path, *books: bytes, **wishes: object) -> ImportReport:
 
 
 def stops(report: ImportReport) -> set[str]:
-    return {finding.finding.code for _file, finding in report.all_remarks() if finding.finding.is_error}
+    return {finding.finding.code for _file, finding in report.all_findings() if finding.finding.is_error}
 
 
 def read_back(report: ImportReport) -> set[str]:

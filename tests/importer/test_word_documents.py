@@ -203,4 +203,4 @@ def test_a_fine_and_a_rule_against_married_daughters_are_pointed_out_to_the_cler
 
     found = read("village_rules", "村规民约", *articles)
 
-    assert [remark[:5] for remark in found.remarks] == ["第 2 条", "第 3 条"]
+    assert [remark[:5] for remark in found.notes] == ["第 2 条", "第 3 条"]

@@ -20,7 +20,7 @@ WORD = TESTS.parent / "commands" / "test_import_documents.py"
 
 @pytest.mark.parametrize("code", SHEETS)
 def test_every_code_is_shown_by_a_test(code: str):
-    shown = {remark.rpartition(":")[2] for case in CASES for remark in case.remarks}
+    shown = {remark.rpartition(":")[2] for case in CASES for remark in case.findings}
     shown |= {remark.rpartition(":")[2] for _file, _make, remark in FILES.values()}
     tested = "".join(
         path.read_text(encoding="utf-8") for path in [*TESTS.glob("test_*.py"), CELLS, PICTURES, WORD]

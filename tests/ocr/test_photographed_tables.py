@@ -46,7 +46,7 @@ def imported(root: Path, *pictures: bytes, **wishes: bool) -> ImportReport:
 
 
 def asked(report: ImportReport) -> list[tuple[str, str]]:
-    found = [cell_finding.finding for _file, cell_finding in report.all_remarks()]
+    found = [cell_finding.finding for _file, cell_finding in report.all_findings()]
     return [(finding.code, finding.message) for finding in found if finding.code.startswith("picture-")]
 
 

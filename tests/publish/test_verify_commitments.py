@@ -39,35 +39,35 @@ def log_of(seal: ListCommitment) -> list[LogEntry]:
     return [next_entry(b"", record, moment=moment, as_of=date(2026, 1, 10), engine="1", site="0" * 64)]
 
 
-def said_of(files: dict[str, bytes], seal: ListCommitment = SEAL) -> list[tuple[str, str]]:
+def date_mentions_in(files: dict[str, bytes], seal: ListCommitment = SEAL) -> list[tuple[str, str]]:
     found = verify_commitments(files.get, sorted(files), log_of(seal))
     return [(finding.place.file, finding.code) for finding in found]
 
 
 def test_a_page_that_says_what_was_sealed_while_the_list_hung_holds():
-    assert said_of(site()) == []
+    assert date_mentions_in(site()) == []
 
 
 def test_each_number_that_a_page_says_otherwise_is_a_finding():
     for old, new in (("共 3 户", "共 2 户"), ("1,650.00", "1,560.00"), ("1,200", "1,201")):
-        assert said_of(site(SAID.replace(old, new))) == [(PAGE, "seal-page-differs")]
+        assert date_mentions_in(site(SAID.replace(old, new))) == [(PAGE, "seal-page-differs")]
 
 
 def test_a_closed_list_without_its_page_says_nothing_of_its_seal():
     files = site()
     del files[PAGE]
 
-    assert said_of(files) == [(FILE, "seal-page-differs")]
+    assert date_mentions_in(files) == [(FILE, "seal-page-differs")]
 
 
 def test_a_seal_that_the_log_never_registered_proves_nothing():
     other = ListCommitment(2, SEAL.totals, SEAL.root)
 
-    assert said_of(site(SAID.replace("共 3", "共 2"), other)) == [(FILE, "seal-not-logged")]
+    assert date_mentions_in(site(SAID.replace("共 3", "共 2"), other)) == [(FILE, "seal-not-logged")]
 
 
 def test_a_seal_that_cannot_be_read_is_named():
-    assert said_of(site() | {FILE: b"rows: 3\n"}) == [(FILE, "seal-form")]
+    assert date_mentions_in(site() | {FILE: b"rows: 3\n"}) == [(FILE, "seal-form")]
 
 
 def test_a_seal_is_published_as_it_stands_in_the_records_for_the_log_knows_its_hash():

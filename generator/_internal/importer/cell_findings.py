@@ -6,7 +6,13 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 
 from generator._internal.formats.cells.grid import cell_name
-from generator._internal.formats.cells.quoting import is_heading, is_long_number, quoted, quoted_heading
+from generator._internal.formats.cells.quoting import (
+    is_heading,
+    is_long_number,
+    quoted,
+    quoted_heading,
+    typed,
+)
 from generator._internal.messages import N_
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
@@ -41,7 +47,7 @@ class CellFinding:
 
     @property
     def is_read_back(self) -> bool:
-        """Return whether this only tells what was done by rule: it is read back, and is no reminder."""
+        """Return whether this only reports what was done by rule: it is read back, and is no reminder."""
         return self.is_routine or self.finding.code in _BY_RULE
 
 
@@ -108,3 +114,8 @@ class FindingFactory:
         if may_be_name or is_long_number(text) or self.hides(text):
             return HIDDEN
         return quoted_heading(text)
+
+
+def answer_place(sheet: str, row: int, column: int) -> str:
+    """Return how the option --row names a cell."""
+    return typed(f"{sheet}:{cell_name(row, column)}")

@@ -108,7 +108,7 @@ class ImportReport:
     documents: list[ImportedDocument] = field(default_factory=list)
     account: list[tuple[str, CellSpan]] = field(default_factory=list)
 
-    def all_remarks(self) -> list[tuple[str, CellFinding]]:
+    def all_findings(self) -> list[tuple[str, CellFinding]]:
         """Return every error and reminder once, with the file that it is about."""
         return [(file, finding) for file, finding in self._findings() if not finding.is_read_back]
 
@@ -141,4 +141,4 @@ class ImportReport:
     @property
     def has_errors(self) -> bool:
         """Return whether any finding is an error."""
-        return any(finding.finding.is_error for _file, finding in self.all_remarks())
+        return any(finding.finding.is_error for _file, finding in self.all_findings())

@@ -60,16 +60,16 @@ from generator._internal.records.package_reader import PackageReader
 class ImportOptions:
     """The caller's choices for one import.
 
-    ``asked`` is the identity of all sheets but those in ``sheets``, keyed by file and sheet name; ``mends``
-    are cell edits by file, sheet and cell; ``receipts`` are attached to rows; ``has_compared`` confirms that
-    a person has compared the OCR result with the pictures. ``rows`` say what a row is, by file, sheet and
-    cell; ``figures`` are read from the passbook or the payment order.
+    ``asked`` is the identity of all sheets but those in ``sheets``, keyed by file and sheet name;
+    ``cell_edits`` are cell edits by file, sheet and cell; ``receipts`` are attached to rows; ``has_compared``
+    confirms that a person has compared the OCR result with the pictures. ``rows`` say what a row is, by file,
+    sheet and cell; ``figures`` are read from the passbook or the payment order.
     """
 
     asked: GivenIdentity = field(default_factory=GivenIdentity)
     confirmed: ColumnMapping = field(default_factory=ColumnMapping)
     sheets: Mapping[tuple[str, str], GivenIdentity] = field(default_factory=dict)
-    mends: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
+    cell_edits: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
     receipts: Sequence[ReceiptChange] = ()
     replaces: bool = False
     writes: bool = True
@@ -170,7 +170,9 @@ def import_tables(
 def _edited_books(workbook: Workbook, options: ImportOptions) -> Iterator[tuple[Workbook, GivenIdentity]]:
     """Yield the edited workbook, or each sheet separately when single sheets have a given identity."""
     edits = {
-        (sheet, cell): text for (file, sheet, cell), text in options.mends.items() if file == workbook.file
+        (sheet, cell): text
+        for (file, sheet, cell), text in options.cell_edits.items()
+        if file == workbook.file
     }
     workbook = with_edits(workbook, edits) if edits else workbook
     given = options.files.get(workbook.file, options.asked)

@@ -39,26 +39,26 @@ Tables = dict[str, tuple[str, ...]]
 
 @dataclass(frozen=True)
 class Case:
-    """A file, what the caller says of it, and what must come out: tables, remarks, what is left out."""
+    """A file, what the caller says of it, and what must come out: tables, findings, what is left out."""
 
     name: str
     make: Callable[[], bytes]
     tables: Tables
-    remarks: tuple[str, ...] = ()
+    findings: tuple[str, ...] = ()
     skipped: tuple[str, ...] = ()
     file: str = "表.xlsx"
     asked: Callable[[], GivenIdentity] = asked_for
     confirmed: ColumnMapping = field(default_factory=ColumnMapping)
 
 
-def good(name: str, make: Callable[[], bytes], *remarks: str, **more: Any) -> Case:
+def good(name: str, make: Callable[[], bytes], *findings: str, **more: Any) -> Case:
     """Return a case whose file is the ledger that all good sheets are."""
-    return Case(name, make, {FINANCE: LEDGER}, remarks, **more)
+    return Case(name, make, {FINANCE: LEDGER}, findings, **more)
 
 
-def bad(name: str, make: Callable[[], bytes], *remarks: str, **more: Any) -> Case:
+def bad(name: str, make: Callable[[], bytes], *findings: str, **more: Any) -> Case:
     """Return a case whose file gives no table."""
-    return Case(name, make, {}, remarks, **more)
+    return Case(name, make, {}, findings, **more)
 
 
 def _styled(cells: dict[str, tuple[Any, str]]) -> Callable[[Any], None]:

@@ -9,4 +9,4 @@ PLAIN = "日期|摘要|收入|支出"
 
 
 def lines(report: ImportReport, code: str) -> list[int | None]:
-    return [r.finding.place.line for _file, r in report.all_remarks() if r.finding.code == code]
+    return [r.finding.place.line for _file, r in report.all_findings() if r.finding.code == code]

@@ -18,12 +18,12 @@ def put(*files: tuple[str, bytes], **wishes: object) -> ImportReport:
 
 
 def errors(report: ImportReport) -> list[str]:
-    found = [finding for _file, finding in report.all_remarks() if finding.finding.is_error]
+    found = [finding for _file, finding in report.all_findings() if finding.finding.is_error]
     return [f"{finding.cell}:{finding.finding.code}" for finding in found]
 
 
 def told(report: ImportReport) -> set[str]:
-    return {finding.finding.code for _file, finding in (*report.all_remarks(), *report.read_back())}
+    return {finding.finding.code for _file, finding in (*report.all_findings(), *report.read_back())}
 
 
 def said(**constants: str) -> ColumnMapping:

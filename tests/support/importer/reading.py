@@ -21,10 +21,10 @@ ROOT = Path(__file__).parents[3]
 
 @dataclass(frozen=True)
 class Read:
-    """What came out: each table's place and its lines, the remarks as cell:code, the rows left out."""
+    """What came out: each table's place and its lines, the findings as cell:code, the rows left out."""
 
     understanding: RecognisedWorkbook
-    remarks: list[str]
+    findings: list[str]
 
     @property
     def tables(self) -> dict[str, list[str]]:

@@ -31,4 +31,4 @@ def column(report: ImportReport, name: str) -> list[str]:
 
 
 def hint(report: ImportReport) -> str:
-    return next(finding.finding.hint for _file, finding in report.all_remarks() if finding.finding.is_error)
+    return next(finding.finding.hint for _file, finding in report.all_findings() if finding.finding.is_error)

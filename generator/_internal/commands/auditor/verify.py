@@ -145,7 +145,9 @@ def verify(
         findings += verify_head(entries, head)
     signing = list(_check_signatures(root, entries, read, notes, skipped))
     # Where signatures have just become required, this check must not stop the publication that signs.
-    findings += (one for one in signing if site or one.code != "log-unsigned" or not predates_signing(root))
+    findings += (
+        finding for finding in signing if site or finding.code != "log-unsigned" or not predates_signing(root)
+    )
     if authority is not None:
         findings += verify_timestamps(entries, read, authority, notes.append)
     if site and log is not None:
@@ -168,7 +170,7 @@ def verify(
 
 
 def _today(root: Path) -> date:
-    """Return the day on which the county's lists are judged; a demonstration has one of its own."""
+    """Return the day on which the county's lists are checked; a demonstration has one of its own."""
     is_county = (root / "site_config" / "county.yaml").is_file()
     return day_of_lists(load_settings(root, needs_private=False)) if is_county else effective_date(None, None)
 
@@ -271,7 +273,9 @@ def _check_history(
     if is_shallow(settings.content):
         skipped.append(_("这份仓库没有完整的历史，没有核对以前的版本（git fetch --unshallow 取回）"))
         return
-    versions = CommittedVersions(root, settings.content, (path for one in entries for path in one.changes))
+    versions = CommittedVersions(
+        root, settings.content, (path for entry in entries for path in entry.changes)
+    )
     if not versions:
         skipped.append(_("这里没有版本历史，没有核对以前的版本"))
         return

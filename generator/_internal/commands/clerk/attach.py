@@ -153,13 +153,13 @@ def _erase(config: CountyConfig, digest: str, reason: str) -> None:
     if len(found) != 1 or len(digest) < _DIGEST_PREFIX:
         raise click.UsageError(_("票据库里没有这一张：请写校验值的前 8 位以上，cunwu attach --list 看得到"))
     reasons = erasure_reasons(config.root)
-    reasons |= {one: reason or reasons.get(one, "") for one in found}
-    lines = (f"{one} {why}".strip() for one, why in sorted(reasons.items()))
+    reasons |= {sha256: reason or reasons.get(sha256, "") for sha256 in found}
+    lines = (f"{sha256} {why}".strip() for sha256, why in sorted(reasons.items()))
     write_atomic(config.root / ERASED, "".join(f"{line}\n" for line in lines).encode())
     store.remove(found)
     message = _("已从这里的票据库删去。请提交 {file} 并推送；还附着它的记录会写「票据图像暂缺」")
     click.echo(message.format(file=ERASED))
-    if not all(reasons[one] for one in found):
+    if not all(reasons[sha256] for sha256 in found):
         click.echo(_("没有写 --reason：公开日志只记销毁了一张票据，不记为什么"))
 
 

@@ -59,7 +59,9 @@ class FolderReport:
         for key, entries in report_facts(report).items() if self.facts else ():
             self.facts[key] += entries
         self.findings += report_findings(report) if self.facts else ()
-        findings = [entry for entry in report.all_remarks() if entry[1].finding.code != "sheet-register-open"]
+        findings = [
+            entry for entry in report.all_findings() if entry[1].finding.code != "sheet-register-open"
+        ]
         broken = {file for file, finding in findings if finding.finding.is_error}
         self.sections["waiting"] += _period_lines(
             [table for table in report.placed if any(r.finding.code == WAITING for r in table.findings)]
@@ -117,7 +119,7 @@ class FolderReport:
 def import_folder(
     files: Sequence[FolderFile], unread: Sequence[str], run: DocumentImport, summary: FolderReport
 ) -> Iterator[tuple[list[FolderFile], ImportReport]]:
-    """Import ``files`` into ``summary``, telling how far it is; yield each village's files and report."""
+    """Import ``files`` into ``summary``, reporting progress; yield each village's files and report."""
     context, entries = sorting_context(run), []
     for number, file in enumerate(files, 1):
         entries.append(sort_file(file, run.options.asked, context))
@@ -159,16 +161,16 @@ def _by_series(tables: Sequence[ImportedTable]) -> Mapping[str, list[ImportedTab
 
 def _period_lines(tables: Sequence[ImportedTable], *, is_following: bool = False) -> Iterator[str]:
     text = _("{title}：{periods}，结余跟着改") if is_following else _("{title}：{periods}")
-    for title, own in _by_series(tables).items():
-        yield text.format(title=title, periods=_runs([table.draft.period for table in own]))
+    for title, series in _by_series(tables).items():
+        yield text.format(title=title, periods=_runs([table.draft.period for table in series]))
 
 
 def _gap_lines(report: ImportReport) -> Iterator[str]:
     """Yield the periods between a ledger's first and last that neither the folder nor the county has."""
     ledgers = [t for t in report.placed if t.draft.item.has_check(Continuity) and t.draft.item.period_kind]
-    for title, own in _by_series(ledgers).items():
-        draft, folder = own[0].draft, own[0].target.path.parent
-        known = {table.draft.period for table in own}
+    for title, series in _by_series(ledgers).items():
+        draft, folder = series[0].draft, series[0].target.path.parent
+        known = {table.draft.period for table in series}
         known |= {
             e.draft.period
             for e in report.nothing

@@ -41,7 +41,7 @@ def report_facts(report: ImportReport) -> dict[str, Any]:
     """Return what ``--format json`` prints."""
     return {
         "rows": [row for imported in report.placed for row in imported.rows()],
-        "findings": [_finding_facts(file, finding) for file, finding in report.all_remarks()],
+        "findings": [_finding_facts(file, finding) for file, finding in report.all_findings()],
         "skipped": [
             {
                 "file": file,
@@ -112,7 +112,7 @@ def _table_facts(imported: ImportedTable) -> dict[str, Any]:
 def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
     """Yield the findings and skipped rows of each file, then the outcome of each table."""
     # A line of the register is the next step, and no fault of the sheet.
-    findings = [entry for entry in report.all_remarks() if entry[1].finding.code != "sheet-register-open"]
+    findings = [entry for entry in report.all_findings() if entry[1].finding.code != "sheet-register-open"]
     files = dict.fromkeys(file for file, _entry in (*findings, *report.read_back(), *report.skipped))
     for file in files:
         form = report.forms.get(file, "")
@@ -160,7 +160,7 @@ def _register_lines(report: ImportReport, imported: ImportedTable | EmptyPeriod)
     if imported.is_registered:
         yield "  " + _("公开登记簿：{line}").format(line=imported.register)
         return
-    findings = (finding.finding for _file, finding in report.all_remarks())
+    findings = (finding.finding for _file, finding in report.all_findings())
     asked = next(
         (
             f
@@ -177,7 +177,7 @@ def _register_lines(report: ImportReport, imported: ImportedTable | EmptyPeriod)
 
 
 def _filled_lines(report: ImportReport, file: str) -> Iterator[str]:
-    """Yield what was done by rule, once for all cells of which the same is said."""
+    """Yield what was done by rule, once for all cells with the same message."""
     cells: dict[tuple[str, str], list[str]] = {}
     for source, finding in report.read_back():
         if source == file:
@@ -196,7 +196,7 @@ def _with_cell(finding: CellFinding) -> Finding:
 
 def report_findings(report: ImportReport) -> list[Finding]:
     """Return the findings of an import, each in the clerk's file, for the formats of ``check``."""
-    return [_placed(finding, finding.cell, file=file) for file, finding in report.all_remarks()]
+    return [_placed(finding, finding.cell, file=file) for file, finding in report.all_findings()]
 
 
 def _placed(finding: CellFinding, cell: str, **changes: Any) -> Finding:

@@ -334,7 +334,7 @@ def _annotated(names: Mapping[Path, str], report: ImportReport, folder: Path) ->
     # Loaded here: only --mark needs openpyxl, which is slow to load.
     from generator._internal.importer.excel_output.annotated_workbook import marked_copy
 
-    findings = report.all_remarks()
+    findings = report.all_findings()
     for path, distinct in names.items():
         name = printable(distinct)
         file_findings = [finding for file, finding in findings if file == name]

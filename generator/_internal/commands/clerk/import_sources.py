@@ -1,4 +1,4 @@
-"""The files that an import is given: those in a folder, and a name for each that tells it from the rest."""
+"""The files that an import is given: those in a folder, and a name for each that distinguishes it."""
 
 from __future__ import annotations
 
@@ -58,10 +58,10 @@ def unread_in(paths: Sequence[Path], files: Sequence[Path]) -> list[str]:
         if file not in taken
     ]
     others.sort(key=lambda entry: (not entry[1], entry[0].suffix.lower() in _PHOTOGRAPHS))
-    return [_told(file.as_posix(), reason) for file, reason in others]
+    return [_with_reason(file.as_posix(), reason) for file, reason in others]
 
 
-def _told(name: str, reason: str) -> str:
+def _with_reason(name: str, reason: str) -> str:
     name = mask_digits(printable(name))
     return _("{name}（{reason}）").format(name=name, reason=reason) if reason else name
 
@@ -71,7 +71,7 @@ def _taken_from(folder: Path) -> list[Path]:
     found = [path for path, reason in entries if not reason]
     for path, reason in entries:
         if reason:
-            click.echo(_("没有读 {name}").format(name=_told(str(path), reason)), err=True)
+            click.echo(_("没有读 {name}").format(name=_with_reason(str(path), reason)), err=True)
     taken = [path for path in found if path.suffix.lower() in _TAKEN]
     if not taken:
         raise click.UsageError(
@@ -111,7 +111,7 @@ def _refuse(error: OSError) -> None:
 
 
 def distinct_names(files: Sequence[Path]) -> dict[Path, str]:
-    """Return each file's name, with as many of its folders as tell it from its namesakes."""
+    """Return each file's name, with as many of its folders as distinguish it from its namesakes."""
     parts = {path: (path.parent.resolve() / path.name).parts for path in files}
     names: dict[Path, str] = {}
     depth = 0

@@ -56,14 +56,14 @@ def blank_form(item: DisclosureItem) -> str:
         csv.writer(buffer, lineterminator="\n").writerow([field.name for field in item.schema.columns_of(())])
         return buffer.getvalue()
     lines = [_("# {title}：{question}").format(title=item.title, question=item.question)]
-    lines += [f'{field.name}: ""{_remark(field)}' for field in item.schema.fields]
+    lines += [f'{field.name}: ""{_comment(field)}' for field in item.schema.fields]
     for name, part in item.parts.items():
         lines += [f"{name}:"]
         for position, field in enumerate(part.fields):
-            lines.append(f'  {"-" if position == 0 else " "} {field.name}: ""{_remark(field)}')
+            lines.append(f'  {"-" if position == 0 else " "} {field.name}: ""{_comment(field)}')
     return "\n".join(lines) + "\n"
 
 
-def _remark(field: Field) -> str:
-    remark = form_comment(field)
-    return f"  {remark}" if remark else ""
+def _comment(field: Field) -> str:
+    comment = form_comment(field)
+    return f"  {comment}" if comment else ""

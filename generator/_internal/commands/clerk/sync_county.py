@@ -68,12 +68,12 @@ def _sync(root: Path, address: str) -> bool:
     address = git_text(top, "remote", "get-url", "--", remote)
     along = CarryAlong(root, settings, lists_address(top, address))
     _carry(along, publishes=not has_news)
-    said = "\n".join(along.said)
+    output = "\n".join(along.said)
     if has_news:
         words = ("push", "--quiet", "--set-upstream", "--", remote, f"{branch}:{upstream}")
         done = try_git(top, *words, extra=CARRIED)
-        said = done.stderr.decode("utf-8", "replace")
-        click.echo(said, nl=False, err=True)
+        output = done.stderr.decode("utf-8", "replace")
+        click.echo(output, nl=False, err=True)
         if done.returncode:
             return False
     # The server has committed the log meanwhile.
@@ -82,14 +82,14 @@ def _sync(root: Path, address: str) -> bool:
     main = main_branch(_ask(top, "ls-remote", "--symref", "--", remote, "HEAD"))
     if upstream != main:
         left.append(off_main(top, main))
-    if PUBLISHING_HOOK in "\n".join((said, *along.said)):
+    if PUBLISHING_HOOK in "\n".join((output, *along.said)):
         left.append(_("送到了，但服务器的钩子没有运行，没有发布：请管理员运行 cunwu doctor"))
     for line in left:
         click.echo(line, err=True)
     # A hook that runs after the push cannot fail it, so its words are the only sign.
-    lines = (line.removeprefix("remote:").strip() for line in said.splitlines())
+    lines = (line.removeprefix("remote:").strip() for line in output.splitlines())
     is_refused = any(line.startswith(_("没有发布")) for line in lines)
-    proof = publication_proof(root, settings, address, said, has_sent=has_news or along.has_sent)
+    proof = publication_proof(root, settings, address, output, has_sent=has_news or along.has_sent)
     if left or along.notes or is_refused:
         return False
     click.echo(proof.message, err=proof.has_failed)

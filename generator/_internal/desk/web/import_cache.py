@@ -73,7 +73,7 @@ class ImportedUpload:
         """Return the findings to show the clerk, each with its file."""
         return [
             (file, finding)
-            for file, finding in self.report.all_remarks()
+            for file, finding in self.report.all_findings()
             if finding.finding.code not in IGNORED_CODES and finding.finding.code not in FOLLOWING_CODES
         ]
 
@@ -186,7 +186,7 @@ class ImportCache:
         contents = self._uploads.contents(upload)
         options = _import_options(upload, snapshot)
         report = import_tables(contents, snapshot.config, options, day, snapshot.county)
-        if any(finding.finding.code == "sheet-given-unplaced" for _file, finding in report.all_remarks()):
+        if any(finding.finding.code == "sheet-given-unplaced" for _file, finding in report.all_findings()):
             # She has given a table another village or period since: its figure must not stop the others.
             options = replace(options, figures=[one for one in options.figures if _has_table(one, report)])
             report = import_tables(contents, snapshot.config, options, day, snapshot.county)
@@ -243,7 +243,7 @@ def _import_options(upload: Upload, snapshot: CountySnapshot) -> ImportOptions:
         asked=given_identity(upload.says, snapshot),
         confirmed=ColumnMapping(upload.columns, upload.values, upload.constants),
         sheets=sheets,
-        mends=upload.mends,
+        cell_edits=upload.mends,
         receipts=upload.receipts,
         replaces=True,
         writes=False,

@@ -1,4 +1,4 @@
-"""Tells a document from a table, and finds its item and village from its first lines and its file name."""
+"""Recognises a document, and finds its item and village by its first lines and file name."""
 
 from __future__ import annotations
 

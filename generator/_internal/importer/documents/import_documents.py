@@ -184,10 +184,9 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     table.findings = list(_with_absent_lists(item, fields, table.findings))
     table.findings += _choice_findings(file, recognised.lines, run.choices)
     table.findings += [
-        CellFinding(Finding.of("document-inferred", Place(file), what=remark))
-        for remark in recognised.remarks
-        if not any(f"「{key}」" in remark for key in given)
-        and not any(f"「{key}." in remark for key in dropped)
+        CellFinding(Finding.of("document-inferred", Place(file), what=note))
+        for note in recognised.notes
+        if not any(f"「{key}」" in note for key in given) and not any(f"「{key}." in note for key in dropped)
     ]
     _settle(table, run)
     run.report.documents.append(ImportedDocument(table, fields, lines))
@@ -218,15 +217,15 @@ def _with_absent_lists(
 ) -> Iterator[CellFinding]:
     """Yield the findings; where a total fails for want of its list, say how to supply that."""
     absent = {part: schema for part, schema in item.parts.items() if not rows_of(fields, part)}
-    told = set()
+    reported = set()
     for cell_finding in findings:
         part = (
             str(cell_finding.finding.facts.get("part")) if cell_finding.finding.code == "part-totals" else ""
         )
         if part not in absent:
             yield cell_finding
-        elif part not in told:
-            told.add(part)
+        elif part not in reported:
+            reported.add(part)
             options = " ".join(f"--set {part}.1.{c.name}=…" for c in absent[part].fields if c.is_required)
             finding = Finding.of(
                 "document-list-absent", cell_finding.finding.place, part=part, options=options

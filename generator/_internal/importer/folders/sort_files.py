@@ -51,7 +51,7 @@ class FolderFile:
 
 @dataclass(frozen=True, slots=True)
 class SortedFile:
-    """What a first reading tells of a file.
+    """What a first reading shows of a file.
 
     ``given`` is what its folders add to what it says itself, ``periods`` likewise for single sheets.
     Files with one ``digest`` hold the same for the same villages and periods.
@@ -66,7 +66,7 @@ class SortedFile:
 
 
 def sort_file(file: FolderFile, given_identity: GivenIdentity, context: ImportContext) -> SortedFile:
-    """Return whose and of what time a file is; what is wrong with it is left for the import to tell."""
+    """Return whose and of what time a file is; what is wrong with it is left for the import to report."""
     content, index = file.content(), context.directory
     if isinstance(content, Finding):
         return SortedFile(file, given_identity, {})

@@ -38,10 +38,10 @@ def follow_balances(lines: Sequence[FigureLine], facts: TableFacts, sign: int = 
             others.append(line)
             continue
         balances = before.get(line.series, first)
-        if not _judge(line, others, balances, sign, chain) and line.series in previous:
+        if not _check_line(line, others, balances, sign, chain) and line.series in previous:
             # A total on top carries the closing balance, and the next line goes on from the one before.
             passed, earlier = previous[line.series]
-            if passed.flow and not others and _judge(line, others, earlier, sign, chain):
+            if passed.flow and not others and _check_line(line, others, earlier, sign, chain):
                 chain.moving.discard(passed)
                 chain.still.add(passed)
         previous[line.series] = (line, balances)
@@ -49,15 +49,15 @@ def follow_balances(lines: Sequence[FigureLine], facts: TableFacts, sign: int = 
     return chain
 
 
-def _judge(
+def _check_line(
     line: FigureLine, others: list[FigureLine], balances: Sequence[Decimal], sign: int, chain: BalanceChain
 ) -> bool:
-    """Judge a line with a balance, and the ``others`` without one before it; False if nothing fits."""
+    """Check a line with a balance, and the ``others`` without one before it; False if nothing fits."""
     changes = {sign * ((line.balance or _ZERO) - balance) for balance in balances}
     flow = sum((other.flow for other in others), _ZERO)
     is_odd = all(other.is_bare or other.lacks_mark for other in others) and not line.is_bare
     if flow + line.flow in changes:
-        chain.moving.update(one for one in (*others, line) if one.flow)
+        chain.moving.update(member for member in (*others, line) if member.flow)
     elif line.flow in changes and is_odd:
         chain.moving.add(line)
         chain.still.update(others)

@@ -12,7 +12,7 @@ from generator._internal.importer.import_results import ImportedTable, ImportRep
 from generator._internal.importer.prove.given_figures import with_reasons
 from generator._internal.importer.prove.preview_checks import (
     check_drafts,
-    private_remarks,
+    privacy_findings,
     public_phone_numbers,
 )
 from generator._internal.importer.write.import_target import ImportState
@@ -42,7 +42,7 @@ def check_tables(
     allowlist = load_allowances(config.root)
     for table in report.placed:
         offices = public_phone_numbers(table.draft.village, county.townships, config)
-        for finding, index, column in private_remarks(table.draft, table.target, offices, allowlist, as_of):
+        for finding, index, column in privacy_findings(table.draft, table.target, offices, allowlist, as_of):
             table.findings.append(finding)
             if finding.finding.is_error:
                 table.hidden.add((index, column))

@@ -68,7 +68,7 @@ def _read(search: LineSearch) -> Structure:
         ends = (line for line in search.doubts if line in search.edges and line not in roles)
         doubts |= {line: Role.CLOSING for line in ends if line.flow < 0}
     if doubts:
-        # That two lines are equal does not tell which of them is the total.
+        # That two lines are equal does not show which of them is the total.
         runs = (run for line, run in totals.fitting.items() if run.size > 1 or line in search.worded)
         summed = {line for run in runs for line in run.lines} & totals.summed
         # The total of a two-sided sheet includes its opening and its closing.

@@ -15,7 +15,7 @@ from generator._internal.model.finding import Finding, Place
 
 
 def names_of(table: ImportedTable, sums: TableSums) -> tuple[str, ...]:
-    """Return the words that together tell a tally from every other of an import."""
+    """Return the words that together distinguish a tally from every other of an import."""
     draft = table.draft
     return (draft.village.name, draft.item.title, draft.stem, *sums.names)
 

@@ -57,7 +57,7 @@ def public_phone_numbers(
     return office_lines([contact.phone for contact in contacts])
 
 
-def private_remarks(
+def privacy_findings(
     draft: ParsedTable, target: TargetFile, offices: frozenset[str], allowlist: Allowlist, day: date
 ) -> Iterator[tuple[CellFinding, int, str]]:
     """Yield each leak in the cells of a draft: the finding, the record's index and the column."""
@@ -65,13 +65,13 @@ def private_remarks(
     is_new = new_against_file(target.path)
     for index, record in enumerate(draft.records):
         cells = [(name, record.cells[name]) for name in names]
-        told: set[Leak] = set()
+        reported: set[Leak] = set()
         for position, hit in detect_row(cells, offices=offices):
             severity = Severity.ERROR if hit.mask and is_new(cells[position][1]) else hit.severity
             leak = Leak(target.shown, hit.kind, severity, index + 2, names[position])
-            if (hit.mask and leak in told) or not list(allowlist.keep([leak], day)):
+            if (hit.mask and leak in reported) or not list(allowlist.keep([leak], day)):
                 continue
-            told.add(leak)
+            reported.add(leak)
             finding = leak_finding(leak, Place("", record.row + 1, names[position]))
             yield _cell_finding(finding, draft, index, names[position]), index, names[position]
 

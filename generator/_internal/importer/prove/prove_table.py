@@ -10,7 +10,7 @@ from typing import Any
 
 from generator._internal.checks.arithmetic.balances import PeriodBalance, RunningBalance
 from generator._internal.checks.arithmetic.totals import Total
-from generator._internal.importer.cell_findings import CellFinding, FindingFactory
+from generator._internal.importer.cell_findings import CellFinding, FindingFactory, answer_place
 from generator._internal.importer.prove.claim import Claim
 from generator._internal.importer.prove.likely_slip import with_likely_row
 from generator._internal.importer.prove.verdict import TableSums, TableVerdict, Witness
@@ -19,7 +19,6 @@ from generator._internal.importer.recognise.meanings.debt_sides import side_of_d
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.rows.figure_line import GROSS, NET
 from generator._internal.importer.recognise.rows.make_lines import added_up, ledger_sides, money_names
-from generator._internal.importer.recognise.rows.report_summaries import answer_place
 from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.importer.recognise.rows.row_words import Role
 from generator._internal.messages import _
@@ -151,12 +150,12 @@ class _LedgerProof:
         fitting = [series for series in self._accounts if named <= set(series)]
         if len(named) > 1 and not fitting:
             fitting = list(self._accounts)  # 现金及银行存款
-        own = [
+        candidates = [
             series
             for series in fitting
             if any((r.file, r.sheet) == (claim.file, claim.sheet) for r in self._accounts[series])
         ]
-        return [scope for scope in (own, fitting, *([series] for series in own)) if scope]
+        return [scope for scope in (candidates, fitting, *([series] for series in candidates)) if scope]
 
     def check(self, claim: Claim) -> Iterator[CellFinding]:
         """Note what a claim proves, or yield why it does not hold."""
@@ -234,17 +233,17 @@ class _LedgerProof:
         """Return whether a claim states the balance where it stands, or adds up the column of balances."""
         if claim.role is not Role.CLOSING:
             return False
-        own = [r for r in self._draft.records if (r.file, r.sheet) == (claim.file, claim.sheet)]
+        sheet_records = [r for r in self._draft.records if (r.file, r.sheet) == (claim.file, claim.sheet)]
         near = (
-            {claim.after, min((r.row for r in own if r.row > claim.row), default=None)}
+            {claim.after, min((r.row for r in sheet_records if r.row > claim.row), default=None)}
             if claim.after is not None
             else ()
         )
-        if any(r.row in near and _amount(r, self._balance) == claim.amount for r in own):
+        if any(r.row in near and _amount(r, self._balance) == claim.amount for r in sheet_records):
             return True
-        if claim.after is None and own and claim.row < min(r.row for r in own):
-            return claim.amount == _amount(own[0], self._balance) - self._flow(own[0])
-        return claim.amount == sum((_amount(r, self._balance) for r in own if r.has_balance), _ZERO)
+        if claim.after is None and sheet_records and claim.row < min(r.row for r in sheet_records):
+            return claim.amount == _amount(sheet_records[0], self._balance) - self._flow(sheet_records[0])
+        return claim.amount == sum((_amount(r, self._balance) for r in sheet_records if r.has_balance), _ZERO)
 
     def tallies(self) -> Iterator[TableSums]:
         """Yield the sums of each account, with what proves all its entries."""

@@ -112,7 +112,7 @@ class RunSums:
     def fit(self, line: FigureLine, *, is_last: bool, readings: int | None = None) -> Run | None:
         """Return the run whose sums ``line`` states, by its first ``readings``, or by any.
 
-        ``is_last`` tells that no entry follows the line.
+        ``is_last`` means that no entry follows the line.
         """
         for stated in line.as_total[:readings]:
             for run in self.runs(line, stated, is_last=is_last):

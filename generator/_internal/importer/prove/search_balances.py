@@ -73,8 +73,8 @@ def find_closings(search: LineSearch) -> None:
         is_placed = line in search.suspects or (line in search.edges and not search.is_plain_entry(line))
         if not (is_placed and figure and line.figure in (None, figure)):
             continue
-        own = Decimal(0) if line in search.suspects else line.flow
-        if figure + line.flow in with_all or figure + own in without_suspects:
+        flow = Decimal(0) if line in search.suspects else line.flow
+        if figure + line.flow in with_all or figure + flow in without_suspects:
             is_odd = line.is_bare and not line.likeness and line in search.edges
             search.propose(line, Role.CLOSING, is_sure=is_odd or line.hint is not None)
         elif line in search.edges and line.flow < 0 and any(20 * abs(rest) < figure for rest in with_all):

@@ -110,7 +110,7 @@ class TableVerdict:
     """The tallies of one table; none where it has no amounts that add up.
 
     ``wants_figure`` is set for the tables that a passbook or a payment order can prove. ``guessed`` are
-    the sums of the categories that only the words of summaries tell, largest first.
+    the sums of the categories that only the words of summaries indicate, largest first.
     """
 
     tallies: tuple[TableSums, ...] = ()

@@ -21,7 +21,11 @@ from generator._internal.importer.recognise.columns.column_plan import TableSett
 from generator._internal.importer.recognise.columns.map_columns import ColumnPlan, plan_table
 from generator._internal.importer.recognise.filling.ditto_marks import without_ditto_marks
 from generator._internal.importer.recognise.filling.fill_categories import CategorySources
-from generator._internal.importer.recognise.filling.fill_gaps import Surroundings, fill_gaps, told_by_titles
+from generator._internal.importer.recognise.filling.fill_gaps import (
+    Surroundings,
+    fill_gaps,
+    value_from_titles,
+)
 from generator._internal.importer.recognise.filling.group_names import group_as_entity
 from generator._internal.importer.recognise.filling.ledger_order import days_turning_back
 from generator._internal.importer.recognise.filling.short_days import with_whole_days
@@ -35,7 +39,7 @@ from generator._internal.importer.recognise.identity.sheet_units import settle_u
 from generator._internal.importer.recognise.identity.table_identity import (
     TableTime,
     UnidentifiedTableError,
-    said_of,
+    date_mentions_in,
     time_of,
     village_of,
     villages_in,
@@ -46,7 +50,7 @@ from generator._internal.importer.recognise.identity.title_dates import DateMent
 from generator._internal.importer.recognise.import_context import ImportContext, SheetContext
 from generator._internal.importer.recognise.join_tables import closings_before
 from generator._internal.importer.recognise.layouts.month_sections import ask_about_months
-from generator._internal.importer.recognise.layouts.section_labels import with_told_cells
+from generator._internal.importer.recognise.layouts.section_labels import with_label_values
 from generator._internal.importer.recognise.layouts.subtotal_names import name_rows_by_totals
 from generator._internal.importer.recognise.meanings.debt_sides import ask_about_tenants, settle_debt_sides
 from generator._internal.importer.recognise.meanings.household_rows import ListRows, ask_about_households
@@ -97,15 +101,15 @@ def draft_table(
     latest = county_index.items[name][-1]
     titles = table.titles or first.titles
     if table is not first and not any(
-        mention.spans or mention.parts or mention.years for mention in map(said_of, titles)
+        mention.spans or mention.parts or mention.years for mention in map(date_mentions_in, titles)
     ):
         titles = [*titles, *first.titles]  # 二、支出 takes the month stated above 一、收入
-    name_dates = [said_of(grid.name), said_of(sheet.stem, sheet.name)]
+    name_dates = [date_mentions_in(grid.name), date_mentions_in(sheet.stem, sheet.name)]
     years = [] if table is first else years_in(first.titles)
     if years:
         # Later tables take only the year from the first table's titles.
         name_dates = [DateMentions(years=tuple(years))]
-    time = time_of(latest, given, [said_of(text) for text in titles], name_dates)
+    time = time_of(latest, given, [date_mentions_in(text) for text in titles], name_dates)
     item = latest if time.period is None else county_index.governing(name, time.period)
     if item is None:
         assert time.period is not None
@@ -124,8 +128,8 @@ def draft_table(
     vocabulary = Vocabulary(item.schema, confirmed.columns, of_persons=item.is_private)
     reporter = FindingFactory(sheet.file, grid.name, sheet.context.hides, hides_all=item.is_private)
     nearby_texts = (*titles, grid.name, sheet.stem, *given.folders)
-    said = sheet.context.rows.get((sheet.file, grid.name), {})
-    setting = setting_of(sheet.context, item, village, time, titles, said)
+    answered_rows = sheet.context.rows.get((sheet.file, grid.name), {})
+    setting = setting_of(sheet.context, item, village, time, titles, answered_rows)
     plan = plan_table(grid, table, vocabulary, confirmed, reporter, (grid.name, sheet.stem), setting)
     all_rows = rows_of(table)
     table = replace(table, rows=[row for row in table.rows if row not in plan.passed])
@@ -158,7 +162,7 @@ def draft_table(
         for place in [place for place, column in plan.added.items() if column.name == name][:1]
     ]
     constants = {**confirmed.constants, **account}
-    filled = with_told_cells(widened(grid.with_cells(plan.cells), plan.added), plan)
+    filled = with_label_values(widened(grid.with_cells(plan.cells), plan.added), plan)
     span = (time.period.start, time.period.end) if time.period else time.span
     filled = without_ditto_marks(filled, table.rows, plan.blocks)
     if span is not None:
@@ -176,7 +180,7 @@ def draft_table(
         return last_closings(village, item, period) if village is not None and period else {}
 
     headings = frozenset(map(normalise_label, confirmed.columns))
-    answers = RowAnswers(said, sheet.context.answers(village, item.name), headings)
+    answers = RowAnswers(answered_rows, sheet.context.answers(village, item.name), headings)
     reading = read_sheet_table(
         filled, table, plan, item, options, constants, reporter, closings_for, answers, unit.rows
     )
@@ -222,9 +226,9 @@ def _account_in_titles(
     This account overrides a constant that was saved for another sheet of the village.
     """
     account = next((column for column in plan.added.values() if column.role == "account"), None)
-    if account is not None and any(account.name in told for told in plan.told.values()):
+    if account is not None and any(account.name in values for values in plan.label_values.values()):
         return {}
-    word = told_by_titles(account, texts, spellings) if account is not None else ""
+    word = value_from_titles(account, texts, spellings) if account is not None else ""
     return {account.name: word} if account is not None and word else {}
 
 

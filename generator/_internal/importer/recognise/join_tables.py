@@ -103,7 +103,7 @@ def completes(one: ParsedTable, other: ParsedTable) -> bool:
 
 
 def _subject(draft: ParsedTable, group: str) -> set[str]:
-    """Return what tells a list from one of another subsidy, and is the same on all its parts."""
+    """Return what distinguishes a list from one of another subsidy, and is the same on all its parts."""
     if draft.slug in draft.item.schemes:
         return set()
     text = " ".join(name for name in draft.names if not _SIGNED.search(name))
@@ -205,8 +205,8 @@ def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Cl
 
 def _stated_opening(draft: ParsedTable, record: Record) -> Decimal | None:
     """Return the one opening that stands in the titles or notes of a record's own sheet."""
-    own = (claim for claim in draft.claims if (claim.file, claim.sheet) == (record.file, record.sheet))
-    stated = {claim.amount for claim in own if claim.role is Role.OPENING}
+    claims = (claim for claim in draft.claims if (claim.file, claim.sheet) == (record.file, record.sheet))
+    stated = {claim.amount for claim in claims if claim.role is Role.OPENING}
     return stated.pop() if len(stated) == 1 else None
 
 

@@ -79,11 +79,11 @@ def carried_over(finished: Sequence[ParsedTable], read: Callable[[Village], Pack
         return closings_in(read)(village, item, period) if period_before(period).end in ends else {}
 
     def carried(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
-        own = [draft for draft in finished if (draft.village, draft.item.name) == (village, item.name)]
+        drafts = [draft for draft in finished if (draft.village, draft.item.name) == (village, item.name)]
         lines = [line for line in read(village).publications if line.item in (item.name, item.title)]
         empty = {line.stem for line in lines if line.kind == RegisterKind.NOTHING_TO_REPORT}
-        empty |= {draft.stem for draft in own if draft.says_nothing}
-        while not (found := closings_of(own, stored)(village, item, period)):
+        empty |= {draft.stem for draft in drafts if draft.says_nothing}
+        while not (found := closings_of(drafts, stored)(village, item, period)):
             period = period_before(period)
             if period.text not in empty:
                 break

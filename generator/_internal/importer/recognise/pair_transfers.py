@@ -26,7 +26,7 @@ _ROLES = ("category", "account", "date", "lead", "income", "expense")
 
 
 def with_paired_transfers(file: str, draft: ParsedTable) -> ParsedTable:
-    """Return ``draft`` with each guessed category mended where the other account shows the same money.
+    """Return ``draft`` with each guessed category corrected where the other account shows the same money.
 
     Where the amounts match and the words do not say so, the clerk is asked: counted as income and expense,
     a transfer inflates both. Where transfers do not cancel out, each that only its words made one gets a
@@ -183,7 +183,7 @@ def _look_alikes(
                 continue
             pair = (earlier[-1], half)
             # Rent received and wages paid, each plainly worded, are only equal by chance.
-            if any(one.is_called or one.is_moved or is_guessed(one) for one in pair):
+            if any(half.is_called or half.is_moved or is_guessed(half) for half in pair):
                 earlier.pop()
                 yield pair[::-1] if pair[0].is_called else pair
                 break

@@ -23,8 +23,8 @@ from generator._internal.importer.recognise.identity.table_identity import (
     CountyIndex,
     GivenIdentity,
     UnidentifiedTableError,
+    date_mentions_in,
     item_of,
-    said_of,
     time_of,
     village_of,
     villages_in,
@@ -125,8 +125,8 @@ def _empty_period(
     """Return the empty draft of a sheet that has no table and declares 本期无."""
     item = sheet.context.directory.items[place[0]][-1]
     titles = [text for above in range(row) for text in row_texts(grid, above)]
-    name_dates = [said_of(grid.name), said_of(sheet.stem, sheet.name)]
-    time = time_of(item, sheet.asked, [said_of(text) for text in titles], name_dates)
+    name_dates = [date_mentions_in(grid.name), date_mentions_in(sheet.stem, sheet.name)]
+    time = time_of(item, sheet.asked, [date_mentions_in(text) for text in titles], name_dates)
     require_kind(item, time)
     if village is None:
         village = village_of(sheet.context.directory, sheet.asked, [" ".join(titles), grid.name, sheet.stem])
@@ -199,7 +199,7 @@ def _starts_table(county_index: CountyIndex, before: Sequence[str], now: Sequenc
     # 二、支出 above the same heading starts the table of expenses.
     if {side for text in now if (side := side_in(text))} - {side_in(text) for text in before}:
         return True
-    earlier, later = ([said_of(text) for text in texts] for texts in (before, now))
+    earlier, later = ([date_mentions_in(text) for text in texts] for texts in (before, now))
     stated = {(mention.spans, mention.parts) for mention in later if mention.spans or mention.parts}
     stated_before = {(mention.spans, mention.parts) for mention in earlier if mention.spans or mention.parts}
     villages = {village.slug for village in villages_in(county_index, " ".join(now))}

@@ -9,7 +9,7 @@ from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.importer.recognise.filling.category_words import (
     PAY_WORDS,
     WIDE_ACCOUNTS,
-    telling_words,
+    decisive_words,
 )
 from generator._internal.model.item import DisclosureItem, TableSchema
 
@@ -107,12 +107,12 @@ _SPELLINGS: Mapping[str, tuple[str, ...]] = {
 def suggested_words(item: DisclosureItem) -> dict[str, str]:
     """Return the category of each keyword that belongs to only one, across income and expense.
 
-    A word such as 工资 has the category "": the summary must tell whose pay it is.
+    A word such as 工资 has the category "": the summary must say whose pay it is.
     """
     found: dict[str, set[str]] = {}
     for kinds in item.suggested.values():
         for kind, words in kinds.items():
-            for word in telling_words(kind, words):
+            for word in decisive_words(kind, words):
                 found.setdefault(word, set()).add(kind)
     general = dict.fromkeys((*PAY_WORDS, *WIDE_ACCOUNTS) if found else (), "")
     return general | {word: kinds.pop() for word, kinds in found.items() if len(kinds) == 1}

@@ -118,7 +118,7 @@ def _with_figures(table: Resource, figures: Mapping[Spot, Decimal | None]) -> Re
 
 
 def _moved(table: Resource, was: Figures, known: Known, *, follows_new: bool) -> Figures:
-    """Return the figures of a table once it has followed; nothing if their sources say what they said."""
+    """Return the figures of a table once it has followed; nothing if their sources have not changed."""
     now = _derived(table, *known)
     if now == was:
         return {}

@@ -1,4 +1,4 @@
-"""Adds to an import the existing tables that follow from its own, and tells the clerk of them."""
+"""Adds to an import the existing tables that follow from its own, and reports them."""
 
 from __future__ import annotations
 
@@ -55,14 +55,21 @@ def follow_corrections(
             found = consequences_of(package, list(map(_staged, changed)), config, as_of)
         for broken in found.broken:
             facts = {"title": broken.resource.title, "problem": broken.finding.message}
-            _tell(_causes(broken.resource, changed), "sheet-other-wrong", **facts)
+            _report(_causes(broken.resource, changed), "sheet-other-wrong", **facts)
         for carried in found.carried:
             causes = _causes(carried.resource, changed)
             report.following.append(_following(carried, causes, package, config, is_written=replaces))
         for table in changed:
-            own = [carried for carried in found.carried if _causes(carried.resource, changed)[-1] is table]
-            if own:
-                _tell([table], "sheet-later-follows", title=own[0].resource.title, change=_all_changes(own))
+            following = [
+                carried for carried in found.carried if _causes(carried.resource, changed)[-1] is table
+            ]
+            if following:
+                _report(
+                    [table],
+                    "sheet-later-follows",
+                    title=following[0].resource.title,
+                    change=_all_changes(following),
+                )
 
 
 def _all_changes(tables: Sequence[CarriedTable]) -> str:
@@ -83,7 +90,7 @@ def _causes(resource: Resource, changed: Sequence[ImportedTable]) -> list[Import
     return sorted(causes or changed, key=lambda table: table.draft.period.start)
 
 
-def _tell(causes: Sequence[ImportedTable], code: str, **facts: object) -> None:
+def _report(causes: Sequence[ImportedTable], code: str, **facts: object) -> None:
     table = causes[-1]
     table.findings.append(CellFinding(Finding.of(code, Place(table.file), **facts), table.draft.sheet))
 
@@ -91,19 +98,19 @@ def _tell(causes: Sequence[ImportedTable], code: str, **facts: object) -> None:
 def _hold_causes(found: Consequences, changed: Sequence[ImportedTable], *, replaces: bool) -> bool:
     """Hold back one table that cannot go in as things stand, and return whether there was one."""
     for broken in found.broken:
-        own = [table for table in changed if table.target.shown == broken.resource.path]
-        if own:
-            own[0].findings.append(CellFinding(broken.finding, own[0].draft.sheet))
-            return _hold(own[0])
+        same_file = [table for table in changed if table.target.shown == broken.resource.path]
+        if same_file:
+            same_file[0].findings.append(CellFinding(broken.finding, same_file[0].draft.sheet))
+            return _hold(same_file[0])
         if broken.is_same_item:
             causes = _causes(broken.resource, changed)
-            _tell(causes, "sheet-later-wrong", title=broken.resource.title, problem=broken.finding.message)
+            _report(causes, "sheet-later-wrong", title=broken.resource.title, problem=broken.finding.message)
             return _hold(causes[-1])
     if found.carried and not replaces:
         first = found.carried[0]
         causes = _causes(first.resource, changed)
         titles = "、".join(carried.resource.title for carried in found.carried)
-        _tell(
+        _report(
             causes, "sheet-later-differs", title=first.resource.title, change=change_text(first), all=titles
         )
         return _hold(causes[-1])

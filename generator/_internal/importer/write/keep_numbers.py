@@ -42,8 +42,8 @@ def with_kept_numbers(draft: ParsedTable, config: CountyConfig) -> ParsedTable:
         return draft
     numbers = _numbers(old, new, pairs)
     records = (
-        record if number == own else replace(record, cells={**record.cells, key.name: number})
-        for record, own, number in zip(draft.records, new, numbers, strict=True)
+        record if number == written else replace(record, cells={**record.cells, key.name: number})
+        for record, written, number in zip(draft.records, new, numbers, strict=True)
     )
     return replace(draft, records=tuple(records))
 
@@ -64,12 +64,12 @@ def _only_counts(item: DisclosureItem, key: Field, numbers: Sequence[str]) -> bo
 
 def _pairs(item: DisclosureItem, key: Field, before: Sequence[Row], after: Sequence[Row]) -> dict[int, int]:
     schema = item.schema
-    said = [
+    compared = [
         column
         for column in schema.fields
         if column is not key and not (column.is_optional or column.is_derived or column.role == "balance")
     ]
-    places = [(schema.fields.index(column), column.is_numeric) for column in said]
+    places = [(schema.fields.index(column), column.is_numeric) for column in compared]
 
     def contents(rows: Sequence[Row]) -> list[Cells]:
         return [
@@ -77,29 +77,32 @@ def _pairs(item: DisclosureItem, key: Field, before: Sequence[Row], after: Seque
             for row in rows
         ]
 
-    telling = [place for place, column in enumerate(said) if "enum" not in column.constraints]
-    named = [place for role in ("person", "lead") for place, column in enumerate(said) if column.role == role]
-    return matched_rows(contents(before), contents(after), named[0] if named else None, telling)
+    distinctive = [place for place, column in enumerate(compared) if "enum" not in column.constraints]
+    named = [
+        place for role in ("person", "lead") for place, column in enumerate(compared) if column.role == role
+    ]
+    return matched_rows(contents(before), contents(after), named[0] if named else None, distinctive)
 
 
 def _numbers(old: Sequence[str], new: Sequence[str], pairs: Mapping[int, int]) -> list[str]:
     """Return each row's number; that of a row taken out is not given to another."""
     last = max(map(int, old))
     width = min(map(len, old))
-    own = {index: text for index, text in enumerate(new) if index not in pairs and int(text) > last}
-    used = set(map(int, own.values()))
+    beyond_last = {index: text for index, text in enumerate(new) if index not in pairs and int(text) > last}
+    used = set(map(int, beyond_last.values()))
     free = (str(number).zfill(width) for number in count(last + 1) if number not in used)
     return [
-        old[pairs[index]] if index in pairs else own.get(index) or next(free) for index in range(len(new))
+        old[pairs[index]] if index in pairs else beyond_last.get(index) or next(free)
+        for index in range(len(new))
     ]
 
 
 def matched_rows(
-    old: Sequence[Cells], new: Sequence[Cells], name: int | None, telling: Sequence[int]
+    old: Sequence[Cells], new: Sequence[Cells], name: int | None, distinctive: Sequence[int]
 ) -> dict[int, int]:
     """Return the old index of each new row that the old version has, changed or not.
 
-    ``name`` is the column that says who or what a row is about; ``telling`` are the columns in which two
+    ``name`` is the column that says who or what a row is about; ``distinctive`` are the columns in which two
     different rows seldom agree.
     """
     pairs: dict[int, int] = {}
@@ -109,7 +112,7 @@ def matched_rows(
         for changed in columns:
             if changed != name:
                 _pair_equal(old, new, [column for column in columns if column != changed], pairs)
-    _pair_in_place(old, new, telling, pairs)
+    _pair_in_place(old, new, distinctive, pairs)
     if name is not None:
         _pair_equal(old, new, [name], pairs)
     return pairs
@@ -130,15 +133,15 @@ def _pair_equal(
 
 
 def _pair_in_place(
-    old: Sequence[Cells], new: Sequence[Cells], telling: Sequence[int], pairs: dict[int, int]
+    old: Sequence[Cells], new: Sequence[Cells], distinctive: Sequence[int], pairs: dict[int, int]
 ) -> None:
-    """Pair the rows left over that follow the same row and agree in at least half of what tells."""
+    """Pair leftover rows that follow the same row and agree in at least half of the distinctive columns."""
     taken = set(pairs.values())
     candidates = [
         (-share, index, former)
         for index, formers in _neighbours(len(old), len(new), pairs)
         for former in formers
-        if 2 * (share := _agreement(old[former], new[index], telling)) >= 1
+        if 2 * (share := _agreement(old[former], new[index], distinctive)) >= 1
     ]
     for _share, index, former in sorted(candidates):
         if index not in pairs and former not in taken:

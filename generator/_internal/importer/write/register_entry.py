@@ -88,7 +88,7 @@ def register_line_text(entry: DraftRegisterLine) -> str:
 
 
 def proposed_line(entry: DraftRegisterLine) -> str:
-    """Return a line that is complete: the usual words stand in for what only a person can tell."""
+    """Return a line that is complete: the usual words stand in for what only a person can know."""
     usual = {"编制": "报账员", "审核": "村务监督委员会", "说明": _("这里写为什么更正")}
     return _csv_line(
         cell or (usual.get(name, "") if name in entry.missing else "") for name, cell in entry.cells.items()

@@ -1,4 +1,4 @@
-"""Tells once that a table has more rows than the county's schema has running numbers for."""
+"""Reports once that a table has more rows than the county's schema has running numbers for."""
 
 from __future__ import annotations
 

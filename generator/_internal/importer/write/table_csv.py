@@ -115,10 +115,10 @@ def difference(
 def _followed_lines(found: TableDiff, old: TextTable, new: TextTable, item: DisclosureItem) -> set[int]:
     """Return the lines of the rows that differ only as a result of others; a new opening is a change."""
     entered = entered_of(found, old, new, item.schema, item)
-    told = {row.after.line for row in entered.changed}
+    reported = {row.after.line for row in entered.changed}
     if item.has_check(RunningBalance):
         flows = [place for place, column in enumerate(item.schema.fields) if column.role in MONEY_ROLES]
-        told |= {row.after.line for row in found.changed if not any(row.after.cells[at] for at in flows)}
-    if not told and not entered:
-        told = {found.changed[0].after.line}
-    return {row.after.line for row in found.changed} - told
+        reported |= {row.after.line for row in found.changed if not any(row.after.cells[at] for at in flows)}
+    if not reported and not entered:
+        reported = {found.changed[0].after.line}
+    return {row.after.line for row in found.changed} - reported

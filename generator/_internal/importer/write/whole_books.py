@@ -48,8 +48,8 @@ def rival_book(table: ImportedTable, others: Iterable[ImportedTable]) -> Importe
             table.target.state,
         ):
             continue  # books that stand side by side already can still be corrected
-        own, its = (_movements(draft.item, _cells(one)) for one in (draft, other.draft))
-        is_version = other.target.path == table.target.path and bool(_recurring(its, own))
+        movements, its = (_movements(draft.item, _cells(table)) for table in (draft, other.draft))
+        is_version = other.target.path == table.target.path and bool(_recurring(its, movements))
         if not is_version and _shared(draft, _cells(other.draft)):
             return other
     return None

@@ -65,7 +65,7 @@ def source_view(context: AppContext, upload: Upload, item: DisclosureItem) -> So
     return SourceView(
         _("粘贴的文字") if name == PASTED else name,
         tuple((line.text, fields) for line, fields in went),
-        recognised.remarks,
+        recognised.notes,
         tuple((line, _fate_words(line, fields)) for line, fields in went),
         translate_term(text_field_of(item)),
     )

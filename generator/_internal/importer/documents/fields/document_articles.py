@@ -69,8 +69,8 @@ def take_articles(reading: DocumentReading) -> None:
         for role, cell in {"number": str(number), "lead": title, "text": text}.items():
             if name := schema.name_of(role):
                 reading.fields[field_name(part, row, name)] = cell
-        reading.remarks += [
-            _(remark).format(number=number) for words, remark in _QUESTIONABLE if words.search(text)
+        reading.notes += [
+            _(note).format(number=number) for words, note in _QUESTIONABLE if words.search(text)
         ]
         for place, words in texts:
             reading.went.setdefault(place, []).append(part)

@@ -32,7 +32,7 @@ _ORGANISATION = lazy_regex(
     r"(?![报送到经可应并再])[^，。；：:的报找由请]{0,28}"
     r"(?:委员会|委会|两委|支部|总支|党委|政府|办事处|合作社|联合社|经济组织|服务站|中心|办公室|理事会|监事会|小组)"
 )
-_SEAL = lazy_regex(r"\(?(?:盖章|公章|签章|代章|章)\)?$|^(?:落款)?(?:日期|时间):")
+_SIGN_OFF = lazy_regex(r"\(?(?:盖章|公章|签章|代章|章)\)?$|^(?:落款)?(?:日期|时间):")
 _SIGNERS = lazy_regex(
     r"(?:(?:记录|记录员|监票|总监票|计票|唱票|制表|填表|编制|审核|复核|负责|单位负责|财务负责|会计|会计主管|主管会计|出纳|"
     r"报账员|理事长|监事长|签字|签名)人?(?:\(?签[字名章]\)?)?:[^:，,。0-9]{0,14}?)+"
@@ -41,7 +41,7 @@ _SIGNERS = lazy_regex(
 
 def label_stem(text: str) -> str:
     """Return a label without its optional suffix: 主持人 equals 主持."""
-    plain, _remarks = without_brackets(text)
+    plain, _bracketed = without_brackets(text)
     return _ENDING.sub("", plain) or plain
 
 
@@ -97,7 +97,7 @@ def _signature(text: str) -> tuple[str, str] | None:
     day = DAY.search(text)
     if day and text[day.end() :].strip():
         return None
-    body = _SEAL.sub("", normalise_label(text[: day.start()] if day else text))
+    body = _SIGN_OFF.sub("", normalise_label(text[: day.start()] if day else text))
     if body and not _ORGANISATION.fullmatch(body):
         return None
     return body, day[0] if day else ""
@@ -143,7 +143,7 @@ def take_dates(reading: DocumentReading, signed: tuple[int, date] | None) -> Non
         place, day = candidates[0]
         if day and reading.quote(place, main, day.isoformat()):
             message = _("原文没有写明「{field}」，先填了文中的 {day}。请核对")
-            reading.remarks.append(message.format(field=main, day=day.isoformat()))
+            reading.notes.append(message.format(field=main, day=day.isoformat()))
 
 
 def _is_cited(sentence: str, clause: str, words: str) -> bool:

@@ -33,7 +33,7 @@ def filed_period(item: DisclosureItem, fields: Mapping[str, str], stated: Period
 def with_closing_day(
     item: DisclosureItem, fields: Mapping[str, str], stated: Period | None
 ) -> dict[str, str]:
-    """Return the fields of a statement with its last day, where only the name of its file tells it."""
+    """Return the fields of a statement with its last day, where only the name of its file gives it."""
     if stated is None or item.schema.name_of("date") != "截止日":
         return dict(fields)
     return {"截止日": stated.end.isoformat(), **fields}

@@ -24,7 +24,7 @@ class DocumentReading:
     fields: dict[str, str] = field(default_factory=dict)
     went: dict[int, list[str]] = field(default_factory=dict)
     rows: dict[tuple[int, int], list[str]] = field(default_factory=dict)
-    remarks: list[str] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
     gave: dict[int, list[tuple[str, str]]] = field(default_factory=dict)
     fates: dict[int, tuple[str, str]] = field(default_factory=dict)
     lengths: dict[str, int] = field(default_factory=dict)

@@ -49,7 +49,7 @@ _MOTION = lazy_regex(
 def take_votes(reading: DocumentReading) -> None:
     """Take 应到 42 人、实到 38 人、同意 36 票 into a row of the list that has most of these columns.
 
-    A count that would be a guess stays empty, so that the check asks for it; a remark quotes the candidates.
+    A count that would be a guess stays empty, so that the check asks for it; a note quotes the candidates.
     """
     # A row that has filled a field or a list is spent; a sentence may still hold counts.
     texts = {n: line.text for n, line in reading.paragraphs() if not (line.cells and n in reading.went)}
@@ -66,15 +66,15 @@ def take_votes(reading: DocumentReading) -> None:
     rows = rows_of(reading.fields, part)
     if rows:
         # The attendance above a table of motions holds for each, unless its rows are meetings of their own.
-        own = {name for row in rows for name in row}
-        if not schema.name_of("present") or own & {schema.name_of("body"), schema.name_of("date")}:
+        names_in_rows = {name for row in rows for name in row}
+        if not schema.name_of("present") or names_in_rows & {schema.name_of("body"), schema.name_of("date")}:
             return
-        attendance = {schema.name_of("members"), schema.name_of("present")} - own
+        attendance = {schema.name_of("members"), schema.name_of("present")} - names_in_rows
         mentions = {name: hits for name, hits in mentions.items() if name in attendance}
-        reading.remarks += [several_votes()] if len(rows) > 1 else []
+        reading.notes += [several_votes()] if len(rows) > 1 else []
     day = day_of(reading.item, tidy_fields(reading.item, reading.fields))
     doubts = doubtful_counts(reading, schema, mentions, day)
-    reading.remarks += [_question(part, why, names, mentions) for why, names in doubts.items()]
+    reading.notes += [_question(part, why, names, mentions) for why, names in doubts.items()]
     rests: dict[int, str] = {}
     for name, hits in mentions.items():
         for hit in () if any(name in names for names in doubts.values()) else hits:
@@ -175,7 +175,7 @@ def take_seats(reading: DocumentReading) -> None:
     inferred = [post for _round, post in posts if post not in stated and post in elected]
     if inferred:
         message = _("没有写明应选几人的职务，先按当选的人数填了：{posts}。请核对")
-        reading.remarks.append(message.format(posts="、".join(inferred)))
+        reading.notes.append(message.format(posts="、".join(inferred)))
     for number, (round_, post) in enumerate(posts):
         counts = stated.get(post, {elected.get(post, "")})
         row = {"round": round_, "post": post, "seats": next(iter(counts)) if len(counts) == 1 else ""}

@@ -1,4 +1,4 @@
-"""Tells words about another meeting, election or paper from those about the text's own."""
+"""Distinguishes words about another meeting, election or paper from those about the text's own."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from generator._internal.importer.documents.fields.document_reading import Docum
 from generator._internal.importer.documents.reading.text_blocks import Paragraph
 from generator._internal.system.lazy_regex import lazy_regex
 
-# 比上届增加 and 上届任期届满 are said of this election.
+# 比上届增加 and 上届任期届满 refer to this election.
 _OTHER = lazy_regex(
     r"(?<![比较与和同以])(?:[上前下]一?[次届]|上回)(?![^，。；]{0,8}(?:任期|届满))"
     r"|(?:去年|上年|上月|此前|之前|以前|曾经?)[^，。；]{0,12}(?:会议|大会|表决|选举|投票)|原定|预选|海选"

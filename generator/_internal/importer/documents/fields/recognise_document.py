@@ -58,12 +58,12 @@ class RecognisedDocument:
 
     fields: Mapping[str, str]
     lines: tuple[SourceLine, ...]
-    remarks: tuple[str, ...] = ()
+    notes: tuple[str, ...] = ()
     period: Period | None = None
 
 
 def recognise_document(item: DisclosureItem, blocks: Sequence[Block]) -> RecognisedDocument:
-    """Return the fields of ``item`` that ``blocks`` state; what had to be inferred is among the remarks."""
+    """Return the fields of ``item`` that ``blocks`` state; what had to be inferred is among the notes."""
     lines: list[Block] = []
     tables: dict[int, DocumentTable] = {}
     for block in blocks:
@@ -79,7 +79,7 @@ def recognise_document(item: DisclosureItem, blocks: Sequence[Block]) -> Recogni
         _take_text(reading, tables)
     shown = [place for place, line in enumerate(lines) if not isinstance(line, Paragraph) or line.text]
     account = tuple(_line(reading, place, number) for number, place in enumerate(shown, 1))
-    return RecognisedDocument(tidy_fields(item, reading.fields), account, tuple(reading.remarks), period)
+    return RecognisedDocument(tidy_fields(item, reading.fields), account, tuple(reading.notes), period)
 
 
 def _take_text(reading: DocumentReading, tables: Mapping[int, DocumentTable]) -> None:

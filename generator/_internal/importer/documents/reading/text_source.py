@@ -25,7 +25,7 @@ _SHEETS = (".xlsx", ".xlsm", ".xls", ".et", ".ods", ".csv", ".tsv")
 
 
 class SourceError(Exception):
-    """A file has no usable text; the message tells the clerk what to do."""
+    """A file has no usable text; the message says what to do."""
 
 
 def read_source(name: str, content: bytes, sheet: str = "") -> tuple[Block, ...]:

@@ -153,15 +153,15 @@ class _WordReader:
         return ""
 
     def _why_white(self, run: Element, paragraph: Element, style: str | None) -> str:
-        own = setting_of(run, "rPr/rStyle")
+        style_name = setting_of(run, "rPr/rStyle")
         colours = (
             setting_of(run, "rPr/color"),
-            *(self._styles.setting(s, "rPr/color") for s in (own, style)),
+            *(self._styles.setting(s, "rPr/color") for s in (style_name, style)),
         )
         if not _WHITE.fullmatch(next(filter(None, colours), "")) or run.find("t") is None:
             return ""
         shadings = (*run.findall("rPr/shd"), *paragraph.findall("pPr/shd"))
-        is_shaded = _is_shaded((*shadings, *self._styles.fills(own), *self._styles.fills(style)))
+        is_shaded = _is_shaded((*shadings, *self._styles.fills(style_name), *self._styles.fills(style)))
         is_seen = self._is_on_colour or is_shaded or _is_colour(setting_of(run, "rPr/highlight"))
         return "" if is_seen else _WHITE_WORDS
 
@@ -342,17 +342,17 @@ class WordNumbering:
         return self._label(name, level, counts), level
 
     def _label(self, name: str, level: int, counts: dict[int, int]) -> str:
-        own = self._level(name, level)
-        if setting_of(own, "numFmt") == "bullet":
+        definition = self._level(name, level)
+        if setting_of(definition, "numFmt") == "bullet":
             return "·"
 
         def shown(match: re.Match[str]) -> str:
             place = int(match[1]) - 1
-            is_legal = setting_of(own, "isLgl") is not None
+            is_legal = setting_of(definition, "isLgl") is not None
             form = "decimal" if is_legal else setting_of(self._level(name, place), ".//numFmt")
             return _numeral(counts.get(place, 1), form or "decimal")
 
-        pattern = setting_of(own, "lvlText")
+        pattern = setting_of(definition, "lvlText")
         return re.sub("%([1-9])", shown, f"%{level + 1}." if pattern is None else pattern[:40])
 
     def _start(self, name: str, level: int) -> int:

@@ -40,7 +40,8 @@ def wording_of(text: str) -> str:
 class ItemAnswers:
     """The answers of one village about one item; ``learnt`` are those of this import.
 
-    ``given`` is what the clerk said in this import of a column and a wording, whether or not it occurs.
+    ``given`` is what the clerk answered in this import about a column and a wording, whether or not it
+    occurs.
     """
 
     saved: Topics = field(default_factory=dict)

@@ -31,7 +31,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 _HEADINGS, _SPELLINGS = "表头", "写法:"
 _OF_ONE_SHEET = ("lead", "person", "group", "voucher", "receipts", "date")
 _OF_ONE_TIME = lazy_regex("日|期|时间|[年月季]|起止|批次|号$|备注|说明|事由|状态|状况|进度|阶段|结果")
-_TOLD_BY_SHEETS = ("entity", "account", "category")
+_STATED_BY_SHEETS = ("entity", "account", "category")
 
 
 def holds_next_period(column: Field, item: DisclosureItem) -> bool:
@@ -69,7 +69,7 @@ class SavedMappings:
         return {
             name: word
             for name, word in constants.items()
-            if fields[name].role in _TOLD_BY_SHEETS and fields[name].is_required
+            if fields[name].role in _STATED_BY_SHEETS and fields[name].is_required
         }
 
     def files_with_new(self, village: Village, items: Iterable[str]) -> tuple[dict[Path, bytes], bool]:

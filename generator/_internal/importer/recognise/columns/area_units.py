@@ -37,10 +37,10 @@ def read_areas(draft: BlockDraft) -> set[int]:
     """Put every area into its column's unit, or report that it cannot be; return the columns so settled."""
     labels = {label.column: label for label in draft.labels}
     areas = [
-        (labels[own.index], own.field)
-        for own in draft.columns
-        if own.field.unit in _IN_MU
-        or (own.field.role == "quantity" and "面积" in own.heading and not draft.in_role("measure"))
+        (labels[column.index], column.field)
+        for column in draft.columns
+        if column.field.unit in _IN_MU
+        or (column.field.role == "quantity" and "面积" in column.heading and not draft.in_role("measure"))
     ]
     if not areas:
         return set()

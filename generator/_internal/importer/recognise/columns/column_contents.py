@@ -66,7 +66,7 @@ class ColumnCells:
 
     def join(self, label: HeadingLabel, others: Sequence[HeadingLabel]) -> None:
         """Count the figures of ``others`` as those of ``label`` from now on."""
-        columns = [self.figures(own) for own in (label, *others)]
+        columns = [self.figures(heading) for heading in (label, *others)]
         self._figures[label.column] = {row: f for figures in columns for row, f in figures.items() if f}
 
 

@@ -10,7 +10,7 @@ from functools import cached_property
 
 from generator._internal.checks.arithmetic.row_arithmetic import Sums
 from generator._internal.checks.arithmetic.totals import Product
-from generator._internal.formats.cells.grid import Cell, Grid, cell_name, column_name
+from generator._internal.formats.cells.grid import Cell, Grid, column_name
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.quoting import typed
@@ -33,8 +33,8 @@ class ColumnPlan:
     ``stated`` holds values that a heading gives all rows: 面积（亩） states the unit. ``added`` are the
     columns that the sheet lacks, by their index right of the sheet. ``cells`` are read in place of the
     sheet's own, by row and column: 记-1 for 记 beside 1. ``passed`` are rows that are not to be read;
-    ``skipped`` says why. ``told`` is what labels say of a row, by the row and its block's first column;
-    ``villages`` are the villages that they give rows.
+    ``skipped`` says why. ``label_values`` is what labels say of a row, by the row and its block's first
+    column; ``villages`` are the villages that they give rows.
     """
 
     blocks: list[TableBlock] = field(default_factory=list)
@@ -47,7 +47,7 @@ class ColumnPlan:
     around: tuple[str, ...] = ()
     cells: dict[tuple[int, int], Cell] = field(default_factory=dict)
     passed: set[int] = field(default_factory=set)
-    told: dict[tuple[int, int], dict[str, str]] = field(default_factory=dict)
+    label_values: dict[tuple[int, int], dict[str, str]] = field(default_factory=dict)
     villages: dict[int, str] = field(default_factory=dict)
 
 
@@ -55,7 +55,7 @@ class ColumnPlan:
 class TableSetting:
     """What is known of a table apart from its cells; ``openings`` are the balances it may start from.
 
-    ``answered`` are the rows of which the clerk has said what they are, ``just_mapped`` the headings that
+    ``answered`` are the rows that the clerk has classified, ``just_mapped`` the headings that
     she has mapped in this import.
     """
 
@@ -107,8 +107,8 @@ class BlockDraft:
     def above(self) -> list[str]:
         """Return the texts around the block, the nearest first."""
         rows = (self.grid.rows[row][self.first : self.last + 1] for row in reversed(self.table.title_rows))
-        own = [cell.text for cells in rows for cell in cells if not cell.is_blank]
-        return [*own, *reversed(self.table.titles), *self.plan.around]
+        texts = [cell.text for cells in rows for cell in cells if not cell.is_blank]
+        return [*texts, *reversed(self.table.titles), *self.plan.around]
 
     @property
     def is_of_payments(self) -> bool:
@@ -158,12 +158,12 @@ class BlockDraft:
     def say(self, code: str, label: HeadingLabel, under: str | None = None, **facts: object) -> None:
         """Report a finding at a column's heading, which the facts ``heading`` and ``typed`` quote."""
         heading = self.heading(label)
-        told = {"heading": heading, "typed": typed(heading), **facts}
+        all_facts = {"heading": heading, "typed": typed(heading), **facts}
         row = self.table.heading.row + label.down
-        self.plan.findings.append(self.reporter.finding(code, row, label.column, under=under, **told))
+        self.plan.findings.append(self.reporter.finding(code, row, label.column, under=under, **all_facts))
 
     def say_left(self, label: HeadingLabel) -> None:
-        """Tell that a column has no place; a bank's export has its channel and time every month."""
+        """Report that a column has no place; a bank's export has its channel and time every month."""
         self.say("sheet-heading-left", label)
         if self.vocabulary.sides and label.text.startswith(("交易", "对手", "日志")):
             self.plan.findings[-1] = replace(self.plan.findings[-1], is_routine=True)
@@ -177,10 +177,6 @@ class BlockDraft:
         """Ask which of the item's fields a column is."""
         names = "、".join(column.name for column in self.vocabulary.schema.fields)
         self.ask("sheet-heading-unknown", label, columns=names)
-
-    def answer_place(self, row: int, label: HeadingLabel) -> str:
-        """Return how the option --row names a column's cell in ``row``."""
-        return typed(f"{self.reporter.sheet}:{cell_name(row, label.column)}")
 
     def compare_unit(self, label: HeadingLabel, column: Field) -> None:
         """Report a heading whose unit is not that of its field."""

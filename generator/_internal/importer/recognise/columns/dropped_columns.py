@@ -1,4 +1,4 @@
-"""Judges each column that has no field by what it holds: it is understood, asked about, or harmless."""
+"""Checks each column that has no field by what it holds: it is understood, asked about, or harmless."""
 
 from __future__ import annotations
 
@@ -60,11 +60,11 @@ _MONEY = ("income", "expense", "amount", "balance")
 _VOUCHER = lazy_regex(r"[^\W\d_]{0,3}[-第]?[0-9]{1,6}号?")
 
 
-def judge_dropped(draft: BlockDraft) -> None:
+def check_dropped_columns(draft: BlockDraft) -> None:
     """Give every column that is still unplaced its fate."""
-    for judge in (read_unit_column, _holds_values):
+    for check in (read_unit_column, _holds_values):
         for label in list(draft.unplaced):
-            judge(draft, label)
+            check(draft, label)
     for label in list(draft.unplaced):
         vocabulary = draft.vocabulary
         is_unshown = vocabulary.is_unshown(label.upper, label.lower)
@@ -123,7 +123,7 @@ def _holds_values(draft: BlockDraft, label: HeadingLabel) -> None:
 
 def _is_of_bank(draft: BlockDraft) -> bool:
     return bool(draft.vocabulary.sides) and is_bank_export(
-        [*(own.text for own in draft.labels), *draft.above]
+        [*(label.text for label in draft.labels), *draft.above]
     )
 
 
@@ -166,10 +166,12 @@ def _has_loose_months(draft: BlockDraft, label: HeadingLabel) -> bool:
         return False
     amounts = draft.cells.figures(amount)
     others = [
-        found for own in draft.labels if own not in (label, amount) and (found := draft.cells.figures(own))
+        found
+        for heading in draft.labels
+        if heading not in (label, amount) and (found := draft.cells.figures(heading))
     ]
     factors = (*combinations(others, 1), *combinations(others, 2))
-    is_due = any(is_product(due, [months, *own]) for due in (amounts, *others) for own in factors)
+    is_due = any(is_product(due, [months, *factor]) for due in (amounts, *others) for factor in factors)
     # Amounts that differ just as the months do are one rate times the months.
     return not is_due and not (len(set(months.values())) > 1 and is_in_ratio(amounts, months))
 
@@ -193,21 +195,23 @@ def _is_loose_money(draft: BlockDraft, label: HeadingLabel) -> bool:
     """Return whether a register's column holds money that no sum or product ties to the published figures."""
     cells = draft.cells
     places = {column.index for column in draft.columns if column.field.unit == "元"}
-    money = [own for own in draft.labels if own.column in places]
+    money = [heading for heading in draft.labels if heading.column in places]
     figures = cells.figures(label)
     if not money or not any(figures.values()) or not names_money(label) or _BESIDE.search(label.text):
         return False
     if draft.vocabulary.is_unshown(label.upper, label.lower):
         return False
-    others = [own for own in draft.labels if own != label and cells.figures(own)]
+    others = [heading for heading in draft.labels if heading != label and cells.figures(heading)]
     if REPAID.search(label.text):
         # 金额 ＝ 已还 ＋ 尚欠 holds too, but only a figure from which it was taken off is what remains.
-        rests = [own for own in money if REPAID.search(own.text) or "欠" in own.text]
-        return not any(label in signs for own in rests for signs in sums_to(own, [label, *others], cells))
+        rests = [heading for heading in money if REPAID.search(heading.text) or "欠" in heading.text]
+        return not any(
+            label in signs for heading in rests for signs in sums_to(heading, [label, *others], cells)
+        )
     return not OTHER_TIME.search(label.text) and not any(
-        any(label in signs for signs in sums_to(own, [label, *others], cells))
-        or any(is_product(cells.figures(own), [figures, cells.figures(count)]) for count in others)
-        for own in money
+        any(label in signs for signs in sums_to(heading, [label, *others], cells))
+        or any(is_product(cells.figures(heading), [figures, cells.figures(count)]) for count in others)
+        for heading in money
     )
 
 
@@ -235,8 +239,11 @@ def _changes_quantity(draft: BlockDraft, label: HeadingLabel) -> bool:
     if amount is None or quantity is None or not draft.cells.figures(label):
         return False
     amounts, quantities, changes = map(draft.cells.figures, (amount, quantity, label))
-    changed = ({row: own + sign * changes.get(row, 0) for row, own in quantities.items()} for sign in (1, -1))
-    return not is_in_ratio(amounts, quantities) and any(is_in_ratio(amounts, own) for own in changed)
+    changed = (
+        {row: quantity + sign * changes.get(row, 0) for row, quantity in quantities.items()}
+        for sign in (1, -1)
+    )
+    return not is_in_ratio(amounts, quantities) and any(is_in_ratio(amounts, counts) for counts in changed)
 
 
 def _has_other_months(draft: BlockDraft, label: HeadingLabel) -> bool:
@@ -259,12 +266,12 @@ def _has_other_months(draft: BlockDraft, label: HeadingLabel) -> bool:
 
 def _is_unexplained_money(draft: BlockDraft, label: HeadingLabel) -> bool:
     cells, vocabulary = draft.cells, draft.vocabulary
-    money = [own for role in ("amount", "income", "expense") if (own := draft.in_role(role))]
+    money = [heading for role in ("amount", "income", "expense") if (heading := draft.in_role(role))]
     if not money or not cells.figures(label):
         return False
     if OTHER_TIME.search(label.text) and not (draft.is_of_payments and _SETTLED_NOW.search(label.text)):
         return False
-    amounts = {row: figure for own in money for row, figure in cells.figures(own).items() if figure}
+    amounts = {row: figure for heading in money for row, figure in cells.figures(heading).items() if figure}
     if vocabulary.is_unshown(label.upper, label.lower) or not is_money_column(label, cells, amounts):
         return False
     if are_equal(cells.figures(label), amounts) and (vocabulary.sides or are_twins(draft, [money[0], label])):
@@ -280,28 +287,32 @@ def _is_unexplained_money(draft: BlockDraft, label: HeadingLabel) -> bool:
     is_change = any(words.search(label.lower) for words in (DEDUCTED, ADDED, PAID))
     if vocabulary.is_confirmed(amount.upper, amount.lower):
         return is_change and label.column > amount.column
-    factors = [cells.figures(own) for own in (draft.in_role("quantity"), draft.in_role("standard")) if own]
+    factors = [
+        cells.figures(heading)
+        for heading in (draft.in_role("quantity"), draft.in_role("standard"))
+        if heading
+    ]
     if len(factors) == 2 and is_product(amounts, factors):
         return is_change or label.column > amount.column
     # A rate under another name makes the amount with some count.
-    counts = [cells.figures(own) for own in draft.labels if own not in (label, amount)]
+    counts = [cells.figures(heading) for heading in draft.labels if heading not in (label, amount)]
     return is_change or not any(is_product(amounts, [cells.figures(label), count]) for count in counts)
 
 
 def _is_breakdown(draft: BlockDraft, label: HeadingLabel) -> bool:
     """Return whether a column is one of the parts that add up to a ledger's income or expense."""
-    money = [own for role in ("income", "expense") if (own := draft.in_role(role))]
+    money = [heading for role in ("income", "expense") if (heading := draft.in_role(role))]
     if len(money) < 2 or not draft.cells.figures(label):
         return False
     parts = [
-        own
-        for own in draft.labels
-        if own not in money and not draft.vocabulary.field_of(own.upper, own.lower)
+        heading
+        for heading in draft.labels
+        if heading not in money and not draft.vocabulary.field_of(heading.upper, heading.lower)
     ]
     return any(
         label in signs and min(signs.values()) > 0
-        for own in money
-        for signs in sums_to(own, parts, draft.cells)
+        for heading in money
+        for signs in sums_to(heading, parts, draft.cells)
     )
 
 

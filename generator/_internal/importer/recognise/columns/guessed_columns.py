@@ -33,7 +33,7 @@ def take_guesses(draft: BlockDraft) -> None:
         and (column := vocabulary.likely(_without_span(draft, label), free))
     }
     likely = {label: c for label, c in likely.items() if _fits(draft, label, c)}
-    # The amount comes first, since quantities are judged by it.
+    # The amount comes first, since quantities are checked against it.
     for label, column in sorted(likely.items(), key=lambda pair: pair[1].role != "amount"):
         is_sole = sum(other is column for other in likely.values()) == 1
         is_unpaid = column.role == "amount" and draft.is_of_payments and not _is_paid_out(label, column)
@@ -72,7 +72,9 @@ def _fits(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
 def _rest(label: HeadingLabel, column: Field) -> str:
     """Return the words of a heading without the longest name of the field in them."""
     words = without_brackets(label.text)[0]
-    names = [name for own in (column.name, *column.aliases) if (name := normalise_label(own)) in words]
+    names = [
+        name for spelling in (column.name, *column.aliases) if (name := normalise_label(spelling)) in words
+    ]
     return words.replace(max(names, key=len, default=""), "", 1)
 
 

@@ -161,7 +161,9 @@ def _unknown_heading(grid: Grid, vocabulary: Vocabulary) -> Heading | None:
         heading = heading_at(grid, row, 1)
         if heading is None or len(set(heading.texts)) < least or any(map(read_amount, heading.texts)):
             continue
-        is_known = any(is_serial_heading(own) or vocabulary.field_of("", own.lower) for own in heading.labels)
+        is_known = any(
+            is_serial_heading(label) or vocabulary.field_of("", label.lower) for label in heading.labels
+        )
         if is_known and any(read_amount(cell.text) for cell in grid.rows[row + 1]):
             return heading
     return None

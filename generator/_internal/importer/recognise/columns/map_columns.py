@@ -20,7 +20,7 @@ from generator._internal.importer.recognise.columns.column_contents import (
 )
 from generator._internal.importer.recognise.columns.column_plan import BlockDraft, ColumnPlan, TableSetting
 from generator._internal.importer.recognise.columns.contract_terms import FIRST, LAST, WORDS
-from generator._internal.importer.recognise.columns.dropped_columns import judge_dropped
+from generator._internal.importer.recognise.columns.dropped_columns import check_dropped_columns
 from generator._internal.importer.recognise.columns.guessed_columns import take_guesses
 from generator._internal.importer.recognise.columns.header_rows import (
     HeadingLabel,
@@ -116,7 +116,7 @@ def _plan_block(draft: BlockDraft) -> TableBlock:
     areas = read_areas(draft)
     captions = read_sections(draft)
     villages = village_column(draft) if villages is None else villages
-    judge_dropped(draft)
+    check_dropped_columns(draft)
     _finish(draft, areas)
     serials = tuple(label.column for label in labels if is_serial_heading(label))
     columns = tuple(sorted(draft.columns, key=lambda column: column.index))
@@ -140,7 +140,9 @@ def _place_by_heading(draft: BlockDraft, label: HeadingLabel) -> bool:
         return False
     elif days := vocabulary.days_of(label.text):
         parts = [(days[0], FIRST), (days[1], LAST), *([] if column in days else [(column, WORDS)])]
-        draft.columns += [MappedColumn(label.column, label.text, own, None, part) for own, part in parts]
+        draft.columns += [
+            MappedColumn(label.column, label.text, column, None, part) for column, part in parts
+        ]
     else:
         # 借方金额（支出） says its side, and leaves no doubt about whose 借 it is.
         draft.take(label, column, column.name if vocabulary.side_in_brackets(label.text) else "")
@@ -158,7 +160,7 @@ def _leave_idle(draft: BlockDraft) -> None:
 
 
 def _finish(draft: BlockDraft, areas: set[int]) -> None:
-    """Report what can be said only of the columns as they are finally placed."""
+    """Report what can be known only of the columns as they are finally placed."""
     vocabulary = draft.vocabulary
     by_place = {label.column: label for label in draft.labels}
     for column in draft.columns:
@@ -261,14 +263,14 @@ def _report_unheaded(
 def _add_columns(grid: Grid, vocabulary: Vocabulary, confirmed: ColumnMapping, plan: ColumnPlan) -> None:
     """Add each required column that a block lacks on the right of the sheet."""
     place = grid.width
-    told = {name for values in plan.told.values() for name in values}
+    labelled = {name for values in plan.label_values.values() for name in values}
     for number, block in enumerate(plan.blocks):
         present = {column.field.name for column in block.columns} | set(plan.stated)
         if block.split_date is not None:
             present.add(block.split_date.field.name)
         added = []
         for column in vocabulary.schema.fields:
-            if column.name in present or not (column.is_required or column.name in told):
+            if column.name in present or not (column.is_required or column.name in labelled):
                 continue
             if is_serial(column) and vocabulary.schema.primary_key == (column.name,):
                 if column.name not in confirmed.constants:
@@ -294,7 +296,7 @@ _PERSONAL = {
 
 def village_column(draft: BlockDraft) -> int | None:
     """Return the column that gives each row its village; ask about other villages' names that may not."""
-    directory, own, vocabulary = draft.setting.directory, draft.setting.village, draft.vocabulary
+    directory, own_village, vocabulary = draft.setting.directory, draft.setting.village, draft.vocabulary
     if directory is None:
         return None
     # 村组 is read as the group, and 单位 as the unit, until their cells say more.
@@ -316,11 +318,11 @@ def village_column(draft: BlockDraft) -> int | None:
         }
         if not any(named.values()):
             continue
-        has_own = any(own in found for found in named.values())
-        has_others = any(found and own not in found for found in named.values())
+        has_own = any(own_village in found for found in named.values())
+        has_others = any(found and own_village not in found for found in named.values())
         are_villages = all(found or directory.is_like_village(text) for text, found in named.items())
         is_headed = "村" in label.text or "社区" in label.text
-        may_route = are_villages and label not in homes and (own is None or has_own)
+        may_route = are_villages and label not in homes and (own_village is None or has_own)
         if may_route and (is_headed or draft.is_of_payments):
             if has_others or not all(named.values()):
                 if label != group:
@@ -328,7 +330,7 @@ def village_column(draft: BlockDraft) -> int | None:
                 return label.column
             if label != group:
                 draft.leave(label, _("各行都是本村"))
-        elif has_others and own is not None and (are_villages or draft.is_of_payments):
+        elif has_others and own_village is not None and (are_villages or draft.is_of_payments):
             if label in draft.unplaced:
                 draft.ask("sheet-column-matters", label, holds=_("别的村的村名"))
             elif not vocabulary.is_confirmed(label.upper, label.lower):
@@ -338,7 +340,7 @@ def village_column(draft: BlockDraft) -> int | None:
 
 def compare_sums_in_words(draft: BlockDraft) -> None:
     """Report each entry whose sum in words is none of its figures."""
-    money = [own for role in ("amount", "income", "expense") if (own := draft.in_role(role))]
+    money = [heading for role in ("amount", "income", "expense") if (heading := draft.in_role(role))]
     taken = {column.index for column in draft.columns}
     factors = (1, _TEN_THOUSAND) if any("万元" in text for text in draft.above) else (1,)
     for label in draft.labels if money else ():
@@ -352,14 +354,14 @@ def compare_sums_in_words(draft: BlockDraft) -> None:
         merges = [merge for merge in draft.grid.merges if merge.left == label.column]
         shared = {row for m in merges if m.bottom > m.top for row in range(m.top, m.bottom + 1)}
         for row, read in sums.items():
-            own = next((own for own in money if draft.cells.figures(own).get(row)), None)
-            if own is None or row in shared or row in draft.plan.passed:
+            heading = next((heading for heading in money if draft.cells.figures(heading).get(row)), None)
+            if heading is None or row in shared or row in draft.plan.passed:
                 continue
             # The words may be those of the balance, or of the sum before deductions.
             figures = filter(None, (draft.cells.figures(other).get(row) for other in draft.labels))
             if all(abs(figure) * factor != abs(read) for figure in figures for factor in factors):
-                stated = draft.cells.figures(own)[row]
-                facts = {"read": f"{read:,.2f}", "target": draft.heading(own), "stated": f"{stated:,.2f}"}
+                stated = draft.cells.figures(heading)[row]
+                facts = {"read": f"{read:,.2f}", "target": draft.heading(heading), "stated": f"{stated:,.2f}"}
                 draft.plan.findings.append(
                     draft.reporter.finding("sum-in-words", row, label.column, under=None, **facts)
                 )

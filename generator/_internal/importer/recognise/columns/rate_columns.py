@@ -75,9 +75,9 @@ def place_monthly_sum(draft: BlockDraft) -> None:
         return
     heads = {
         n
-        for own in draft.labels
-        if re.search("人[数口]", own.text)
-        for n in draft.cells.figures(own).values()
+        for heading in draft.labels
+        if re.search("人[数口]", heading.text)
+        for n in draft.cells.figures(heading).values()
     }
     # The same figure for families of any size is a rate by the head.
     may_be_rate = bool(heads - {1}) and len(set(draft.cells.figures(label).values())) == 1
@@ -113,19 +113,23 @@ def doubt_amounts(draft: BlockDraft) -> None:
 def _doubt_cumulative_rent(draft: BlockDraft) -> None:
     """Ask whether a mere 应收 or 已收 is this year's, if it exceeds the rent or stands beside a 累计."""
     money = _money(draft)
-    rents = next((draft.cells.figures(own) for own, column in money if column.name.startswith("年租")), {})
+    rents = next(
+        (draft.cells.figures(label) for label, column in money if column.name.startswith("年租")), {}
+    )
     for rule in draft.setting.sums if rents else ():
-        due = [(own, column) for own, column in money if column.name in rule.of]
+        due = [(label, column) for label, column in money if column.name in rule.of]
         parts = due or [pair for pair in money if pair[1].name in (rule.is_, *rule.less)]
-        is_said = any(
-            _OF_THE_YEAR.search(own.text) or draft.vocabulary.is_confirmed(own.upper, own.lower)
-            for own, _column in parts
+        is_stated = any(
+            _OF_THE_YEAR.search(label.text) or draft.vocabulary.is_confirmed(label.upper, label.lower)
+            for label, _column in parts
         )
-        if is_said or not parts or not rule.of[0].startswith("本年"):
+        if is_stated or not parts or not rule.of[0].startswith("本年"):
             continue
-        figures = [draft.cells.figures(own) for own, _column in parts]
-        exceeds = any(sum(own.get(row, 0) for own in figures) > rent for row, rent in rents.items())
-        if exceeds or any("累计" in own.text for own in draft.labels):
+        figures = [draft.cells.figures(label) for label, _column in parts]
+        exceeds = any(
+            sum(part_figures.get(row, 0) for part_figures in figures) > rent for row, rent in rents.items()
+        )
+        if exceeds or any("累计" in label.text for label in draft.labels):
             _doubt(draft, *parts[0], _("没有写明是今年的，还是历年累计的"))
 
 
@@ -134,7 +138,7 @@ def _doubt_repaid_in_words(draft: BlockDraft) -> None:
     closing = draft.in_role("closing")
     if closing is None or _REMAINS.search(closing.text) or draft.in_role("opening"):
         return
-    texts = (text for own in draft.labels for text in draft.cells.texts(own).values())
+    texts = (text for label in draft.labels for text in draft.cells.texts(label).values())
     repaid = next(filter(None, map(_REPAID.search, texts)), None)
     if repaid and not draft.vocabulary.is_confirmed(closing.upper, closing.lower):
         column = draft.vocabulary.schema.field_named(str(draft.vocabulary.schema.name_of("closing")))
@@ -143,14 +147,14 @@ def _doubt_repaid_in_words(draft: BlockDraft) -> None:
 
 def _doubt_idle_land(draft: BlockDraft) -> None:
     """Ask whether land that is not let is idle, where no column has what the collective uses itself."""
-    for own in draft.labels_of("闲置") if not draft.labels_of("自用") else ():
-        if "未发包" in own.text and not draft.vocabulary.is_confirmed(own.upper, own.lower):
-            _doubt(draft, own, draft.vocabulary.schema.field_named("闲置"), _("也可能是集体自己在用"))
+    for label in draft.labels_of("闲置") if not draft.labels_of("自用") else ():
+        if "未发包" in label.text and not draft.vocabulary.is_confirmed(label.upper, label.lower):
+            _doubt(draft, label, draft.vocabulary.schema.field_named("闲置"), _("也可能是集体自己在用"))
 
 
 def _money(draft: BlockDraft) -> list[tuple[HeadingLabel, Field]]:
     labels = {label.column: label for label in draft.labels}
-    return [(labels[own.index], own.field) for own in draft.columns if own.field.unit == "元"]
+    return [(labels[column.index], column.field) for column in draft.columns if column.field.unit == "元"]
 
 
 def _is_rate(column: Field) -> bool:
@@ -180,18 +184,18 @@ def _pers_around(draft: BlockDraft, label: HeadingLabel) -> set[str]:
 
 def _is_one(draft: BlockDraft, unit: str, column: Field) -> bool:
     """Return whether every row has just one of ``unit``, so that a rate by it is the amount."""
-    counts = [own for own in draft.labels if own.lower.startswith("数量") or f"{unit}数" in own.text]
+    counts = [label for label in draft.labels if label.lower.startswith("数量") or f"{unit}数" in label.text]
     if unit in ("月", "季", "年"):
-        counts = [own for own in counts if unit in own.text]
+        counts = [label for label in counts if unit in label.text]
         if column.name.startswith(("年", "本年")):
             return unit == "年"
         if not counts and draft.setting.span is not None:
             return unit == draft.setting.span_word
     elif unit == "人":
-        counts += [own for own in draft.labels if "人口" in own.text]
+        counts += [label for label in draft.labels if "人口" in label.text]
     if not counts:
         return draft.is_of_payments and unit in ("人", "户", "次")
-    return all(set(draft.cells.figures(own).values()) == {1} for own in counts)
+    return all(set(draft.cells.figures(label).values()) == {1} for label in counts)
 
 
 def _unit_of_quantity(draft: BlockDraft) -> str:
@@ -206,12 +210,12 @@ def _unit_of_quantity(draft: BlockDraft) -> str:
 
 
 def _doubt(draft: BlockDraft, label: HeadingLabel, column: Field, doubt: str) -> None:
-    said = (
+    reported = (
         cell_finding.finding
         for cell_finding in draft.plan.findings
         if cell_finding.finding.code == "sheet-amount-meaning"
     )
-    if not any(finding.place.column == column.name for finding in said):
+    if not any(finding.place.column == column.name for finding in reported):
         draft.say("sheet-amount-meaning", label, column.name, column=column.name, doubt=doubt)
 
 
@@ -220,7 +224,7 @@ def _doubt_rate(draft: BlockDraft, label: HeadingLabel, column: Field, pers: set
 
 
 def _doubt_product(draft: BlockDraft) -> None:
-    """Ask before an amount is reckoned from a rate and a quantity that are in different units."""
+    """Ask before an amount is computed from a rate and a quantity that are in different units."""
     product, standard = draft.setting.product, draft.in_role("standard")
     unit = _unit_of_quantity(draft)
     if not product or standard is None or not unit or draft.labels_of(product.is_):
@@ -244,7 +248,7 @@ def _rate_in_rows(draft: BlockDraft, label: HeadingLabel) -> str:
     quantity = draft.in_role("quantity")
     counts = draft.cells.figures(quantity) if quantity else {}
     for row, figure in draft.cells.figures(label).items() if draft.in_role("standard") is None else ():
-        for text in (draft.cells.texts(own).get(row, "") for own in draft.labels if own != label):
+        for text in (draft.cells.texts(heading).get(row, "") for heading in draft.labels if heading != label):
             # 每亩600元 beside 12000 only explains the rent.
             prices = set(map(Decimal, _PRICE.findall(text)))
             if (match := _BY_SIZE.search(text)) and counts.get(row) != 1 and (not prices or figure in prices):
@@ -257,14 +261,18 @@ def _may_be_of_term(draft: BlockDraft, label: HeadingLabel) -> bool:
     cells, rents = draft.cells, draft.cells.figures(label)
     if draft.in_role("standard") or draft.labels_of("合同总额") or any(map(_BY_YEAR.search, draft.above)):
         return False
-    of_a_year = [cells.figures(own) for own in draft.labels if re.search("[本当]年|年度", own.text)]
-    terms = [own for name in ("期限", "开始日", "到期日") for own in draft.labels_of(name)]
+    of_a_year = [
+        cells.figures(heading) for heading in draft.labels if re.search("[本当]年|年度", heading.text)
+    ]
+    terms = [heading for name in ("期限", "开始日", "到期日") for heading in draft.labels_of(name)]
     for row, rent in rents.items():
         if any(figures.get(row) == rent for figures in of_a_year):
             return False
-        if any(_BY_YEAR.search(cells.texts(own).get(row, "")) for own in draft.labels):
+        if any(_BY_YEAR.search(cells.texts(heading).get(row, "")) for heading in draft.labels):
             return False
-    return any(_runs_for_years(" ".join(cells.texts(own).get(row, "") for own in terms)) for row in rents)
+    return any(
+        _runs_for_years(" ".join(cells.texts(heading).get(row, "") for heading in terms)) for row in rents
+    )
 
 
 def _runs_for_years(term: str) -> bool:

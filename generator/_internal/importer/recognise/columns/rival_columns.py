@@ -40,7 +40,7 @@ _MEASURED = lazy_regex("(?:种植|补贴|补助|面积|亩数|数量|标准|金�
 
 def settle_rivals(draft: BlockDraft) -> None:
     """Leave each field one column at most."""
-    # The amount comes first, since quantities are judged by it.
+    # The amount comes first, since quantities are checked against it.
     for column in sorted(draft.vocabulary.schema.fields, key=lambda column: column.role != "amount"):
         claims = draft.labels_of(column.name)
         if any(mapped.shared for mapped in draft.columns if mapped.field is column):
@@ -62,9 +62,13 @@ def _without_parts(draft: BlockDraft, claims: Sequence[HeadingLabel]) -> list[He
     if amount is None or not draft.is_of_payments:
         return list(claims)
     stems = {label: _MEASURED.sub("", without_brackets(label.text)[0]) for label in draft.labels}
-    money = [own for own in draft.labels if stems[own] and is_money_column(own, cells, cells.figures(amount))]
+    money = [
+        heading
+        for heading in draft.labels
+        if stems[heading] and is_money_column(heading, cells, cells.figures(amount))
+    ]
     sums = (signs for signs in sums_to(amount, money, cells) if len(signs) > 1 and min(signs.values()) > 0)
-    parts = {stems[own] for own in next(sums, {})}
+    parts = {stems[heading] for heading in next(sums, {})}
     of_parts = [label for label in draft.labels if stems[label] in parts and counts_things(label)]
     if len({stems[label] for label in of_parts}) < 2:
         return list(claims)
@@ -207,9 +211,9 @@ def _by_product(
     fitting = []
     for label in (*claims, *others):
         found = {
-            name: cells.figures(own)
+            name: cells.figures(heading)
             for name in (*product.of, product.is_)
-            for own in draft.labels_of(name)[:1]
+            for heading in draft.labels_of(name)[:1]
         }
         found[column.name] = cells.figures(label)
         factors = [found[name] for name in product.of if name in found]
@@ -248,7 +252,7 @@ def _spare_standard(draft: BlockDraft) -> None:
 
 
 def _settle_texts(draft: BlockDraft, column: Field, claims: list[HeadingLabel]) -> None:
-    mapped = [own for own in draft.columns if own.field is column]
+    mapped = [mapped_column for mapped_column in draft.columns if mapped_column.field is column]
     if column.role == "lead" and take_turns(draft.grid, draft.table.rows, mapped):
         return
     if column.role == "lead" and draft.vocabulary.sides:
@@ -276,7 +280,9 @@ def _settle_texts(draft: BlockDraft, column: Field, claims: list[HeadingLabel]) 
 def _report_two_entries(draft: BlockDraft, claims: Sequence[HeadingLabel]) -> None:
     """Report the first row that has a 收入项目 and a 支出项目: as one record, it would lose one of them."""
     by_side = {side_in(label.text): draft.cells.texts(label).keys() for label in claims}
-    amounts = [draft.cells.figures(own) for role in ("income", "expense") if (own := draft.in_role(role))]
+    amounts = [
+        draft.cells.figures(heading) for role in ("income", "expense") if (heading := draft.in_role(role))
+    ]
     for row in sorted(set(by_side.get("income", ())) & set(by_side.get("expense", ()))):
         if len(amounts) == 2 and all(figures.get(row) for figures in amounts):
             draft.plan.findings.append(draft.reporter.finding("sheet-two-entries", row))
@@ -294,10 +300,10 @@ def _says_all(draft: BlockDraft, column: Field, label: HeadingLabel, claims: Seq
         word = text if text in allowed else draft.setting.spellings.get((column.name, text), "")
         return (2 if word and word in text else 1 if word else 0), word
 
-    own = draft.cells.texts(label)
+    texts = draft.cells.texts(label)
     for rival in claims:
         for row, text in draft.cells.texts(rival).items():
-            (plainness, word), (rivals, other) = meant(own.get(row, "")), meant(text)
+            (plainness, word), (rivals, other) = meant(texts.get(row, "")), meant(text)
             if word != other and plainness <= rivals:
                 return False
     return True

@@ -1,4 +1,4 @@
-"""Tells two columns that state one figure twice from two sums that happen to be equal."""
+"""Distinguishes two columns that state one figure twice from two sums that happen to be equal."""
 
 from __future__ import annotations
 
@@ -29,10 +29,12 @@ def are_twins(draft: BlockDraft, labels: Sequence[HeadingLabel]) -> bool:
     if any(_OF_A_ROUND.search(label.text) or ADDED.search(label.text) for label in labels):
         return False
     # Every column but one must say that it is the same money at another step, or its sum.
-    plain = [own for own in labels if not any(words.search(own.text) for words in (DUE, PAID, TOTAL))]
+    plain = [label for label in labels if not any(words.search(label.text) for words in (DUE, PAID, TOTAL))]
     is_one_area = all(map(counts_things, labels)) and len({label.upper for label in labels}) == 1
-    is_under_others = len({own.upper for own in labels}) > 1 and len({own.lower for own in labels}) == 1
-    steps = {bool(PAID.search(own.text)) for own in labels}
+    is_under_others = (
+        len({label.upper for label in labels}) > 1 and len({label.lower for label in labels}) == 1
+    )
+    steps = {bool(PAID.search(label.text)) for label in labels}
     if is_under_others and len(steps) == 1:
         return False
-    return len({own.text for own in labels}) == len(labels) and (len(plain) < 2 or is_one_area)
+    return len({label.text for label in labels}) == len(labels) and (len(plain) < 2 or is_one_area)

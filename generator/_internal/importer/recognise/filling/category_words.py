@@ -1,4 +1,4 @@
-"""Which category the words of a summary or of a counter account tell, and which they only suggest."""
+"""Which category the words of a summary or of a counter account determine, and which they only suggest."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ _OTHER_PAYEES = lazy_regex(
 _RUNNING = ("误工补贴", "水电费", "维修养护", "环境卫生", "会议学习", "福利慰问")
 _NOT_FOR_CADRES = (*_RUNNING, "办公费", "工程建设", "公益事业")
 # The accounts of the rules for collective economic organisations (2004 and 2023): the category that each
-# means where the summary tells no more ("" for none), then the others that it spans.
+# means where the summary says no more ("" for none), then the others that it spans.
 _ACCOUNTS: Mapping[str, Mapping[str, tuple[str, ...]]] = {
     "income": {
         "经营收入": ("经营收入", "发包收入", "租赁收入"),
@@ -80,12 +80,12 @@ def accuses(category: str) -> bool:
     return _ACCUSING.search(category) is not None
 
 
-def telling_words(category: str, words: Sequence[str]) -> Sequence[str]:
+def decisive_words(category: str, words: Sequence[str]) -> Sequence[str]:
     """Return the keywords that may decide for ``category``; a county's own list may hold general ones."""
     return [word for word in words if word not in _GENERAL] if accuses(category) else words
 
 
-def told_category(summary: str, keywords: Keywords, among: Collection[str] | None = None) -> str:
+def recognise_category(summary: str, keywords: Keywords, among: Collection[str] | None = None) -> str:
     """Return the category with the longest keyword in ``summary``, "" if it has none.
 
     Of equally long keywords the later wins: 村办公室电费.
@@ -96,7 +96,7 @@ def told_category(summary: str, keywords: Keywords, among: Collection[str] | Non
         (len(word), text.rfind(word), kind)
         for kind, words in keywords.items()
         for word in words
-        if word in text and telling_words(kind, [word])
+        if word in text and decisive_words(kind, [word])
     ]
     if cadres and (pay := _CADRE_PAY.search(text)):
         others = [hit for hit in found if hit[2] != cadres and hit[1] >= pay.start()]
@@ -117,12 +117,14 @@ def doubtful_category(summary: str, keywords: Keywords, side: str) -> str:
     is_loan = _LOAN.search(text) and not (side == "income" and _OF_INTEREST.search(text))
     is_insurance = side == "expense" and _CADRE_INSURANCE.search(text)
     is_held = _HELD.search(text) or _NO_FLOW[side].search(text)
-    if (is_loan or is_insurance or is_held) and told_category(text, keywords):
-        # 归还修路借款 mends no road, and a cadre's pension is no gift to the old.
+    if (is_loan or is_insurance or is_held) and recognise_category(text, keywords):
+        # 归还修路借款 repairs no road, and a cadre's pension is no gift to the old.
         return category_of_the_rest(keywords)
-    if side == "income" and _PAID_IN.search(text) and told_category(text, keywords) == _TRANSFER:
+    if side == "income" and _PAID_IN.search(text) and recognise_category(text, keywords) == _TRANSFER:
         # Rent that a tenant pays in at the bank is income, unless the cash book shows the other half.
-        return told_category(text, {kind: words for kind, words in keywords.items() if kind != _TRANSFER})
+        return recognise_category(
+            text, {kind: words for kind, words in keywords.items() if kind != _TRANSFER}
+        )
     return ""
 
 
@@ -150,7 +152,7 @@ def side_of_account(account: str) -> str:
 
 
 def span_of(account: str, side: str, keywords: Keywords, spelt: Mapping[str, str]) -> CategorySpan | None:
-    """Return what a counter account such as 5201 管理费用—办公费 leaves open; None if it tells nothing.
+    """Return what a counter account such as 5201 管理费用—办公费 leaves open; None if it says nothing.
 
     ``spelt`` gives categories by their other spellings.
     """
@@ -158,7 +160,7 @@ def span_of(account: str, side: str, keywords: Keywords, spelt: Mapping[str, str
     for number, part in reversed(list(enumerate(parts))):
         usual, *others = _ACCOUNTS[side].get(part) or (spelt.get(part, part),)
         if number and not others and usual not in keywords:
-            usual = told_category(part, keywords)
+            usual = recognise_category(part, keywords)
         categories = tuple(kind for kind in (usual, *others) if kind in keywords)
         if categories:
             return CategorySpan(categories, usual if usual in keywords else "")

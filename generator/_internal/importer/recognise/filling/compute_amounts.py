@@ -15,7 +15,7 @@ from generator._internal.model.item import DisclosureItem, Field
 _ZERO = Decimal(0)
 
 
-def reckon_amounts(records: Sequence[Record], item: DisclosureItem, on_sheet: Container[str]) -> list[str]:
+def compute_amounts(records: Sequence[Record], item: DisclosureItem, on_sheet: Container[str]) -> list[str]:
     """Fill in the amounts that can be computed, and return the names of their columns.
 
     An empty cell in a column of the sheet counts as zero; a column that the sheet lacks is unknown.

@@ -17,8 +17,8 @@ from generator._internal.importer.recognise.filling.category_words import (
     accuses,
     category_of_the_rest,
     doubtful_category,
+    recognise_category,
     span_of,
-    told_category,
     without_names,
 )
 from generator._internal.importer.recognise.rows.row_records import Record, TableRows, opening_words
@@ -33,7 +33,7 @@ _SIDES = ("income", "expense")
 
 @dataclass(frozen=True, slots=True)
 class CategorySources:
-    """What tells an entry's category besides its summary: its sheet, and the clerk's answers."""
+    """What determines an entry's category besides its summary: its sheet, and the clerk's answers."""
 
     grid: Grid | None = None
     table: SheetTable | None = None
@@ -167,12 +167,14 @@ class _CategoryChooser:
         summary = without_names(summary, keywords) if side == "expense" else summary
         if not (span and span.usual) and (guess := doubtful_category(summary, keywords, side)):
             return guess, False
-        own = _STAFF_COSTS.sub("工资", self._text(record, self.place(record)))
-        told = told_category(own, keywords, among) or told_category(summary + own, keywords, among)
-        if told or (span and span.usual):
+        own_text = _STAFF_COSTS.sub("工资", self._text(record, self.place(record)))
+        recognised = recognise_category(own_text, keywords, among) or recognise_category(
+            summary + own_text, keywords, among
+        )
+        if recognised or (span and span.usual):
             record.inferred.add(self._kind)
-            return told or (span.usual if span else ""), True
-        proposed = self._answers.proposal(topic, wording) or told_category(summary, keywords)
+            return recognised or (span.usual if span else ""), True
+        proposed = self._answers.proposal(topic, wording) or recognise_category(summary, keywords)
         is_fit = proposed in keywords and not accuses(proposed)
         return proposed if is_fit else category_of_the_rest(keywords), False
 

@@ -13,8 +13,11 @@ from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.importer.cell_findings import FindingFactory
 from generator._internal.importer.recognise.columns.header_rows import TableBlock
 from generator._internal.importer.recognise.columns.map_columns import ColumnPlan
-from generator._internal.importer.recognise.filling.category_words import category_of_the_rest, told_category
-from generator._internal.importer.recognise.filling.compute_amounts import reckon_amounts
+from generator._internal.importer.recognise.filling.category_words import (
+    category_of_the_rest,
+    recognise_category,
+)
+from generator._internal.importer.recognise.filling.compute_amounts import compute_amounts
 from generator._internal.importer.recognise.filling.fill_categories import CategorySources, fill_categories
 from generator._internal.importer.recognise.filling.group_names import OF_A_GROUP
 from generator._internal.importer.recognise.filling.ledger_order import put_in_order
@@ -43,7 +46,7 @@ class Surroundings:
 
     ``texts`` are its titles and the names of its sheet and file, nearest first; ``closings`` are the previous
     period's closing balances; ``opening`` is the balance brought forward in a title; ``earlier`` are the
-    item's existing rows. ``usual`` is what the clerk said of whole columns of earlier sheets, and
+    item's existing rows. ``usual`` is what the clerk answered for whole columns of earlier sheets, and
     ``given`` are the columns that she has answered for this one.
     """
 
@@ -56,7 +59,7 @@ class Surroundings:
     given: Container[str] = ()
 
 
-def told_by_titles(column: Field, texts: Iterable[str], spellings: Spellings) -> str:
+def value_from_titles(column: Field, texts: Iterable[str], spellings: Spellings) -> str:
     """Return the enum value in the first text that names any; "" for none or several."""
     by_spelling = account_words(column, spellings)
     for text in texts:
@@ -98,10 +101,10 @@ def fill_gaps(
     on_sheet = {column.field.name for block in plan.blocks for column in block.columns} - set(lacking)
     reading.findings += [
         reporter.finding("sheet-amount-reckoned", None, places.get(name), under=name, column=name)
-        for name in reckon_amounts(records, item, on_sheet)
+        for name in compute_amounts(records, item, on_sheet)
     ]
     computed = item.schema.name_of("balance") if item.has_check(RunningBalance) else None
-    # An opening balance that cannot be read might have told whose account this is.
+    # An opening balance that cannot be read might have shown whose account this is.
     unread = {(r.finding.place.line, r.finding.place.column) for r in reading.findings if r.finding.is_error}
     undecided = series_columns(item) if computed and (records[0].row + 1, computed) in unread else ()
     for name in lacking:
@@ -148,8 +151,8 @@ def _heed_named_accounts(
     for record in reading.records:
         record.cells[name] = assumed if record.is_opening and is_opened and any(named) else rest
     for word in sorted(set(named) - {""}):
-        own = [record for record, said in rows if said == word]
-        _fill(own, name, word, _("各行写的"), reporter, reading)
+        matching = [record for record, stated in rows if stated == word]
+        _fill(matching, name, word, _("各行写的"), reporter, reading)
 
 
 def _fill_usual(
@@ -159,10 +162,10 @@ def _fill_usual(
     spellings: Spellings,
     reporter: FindingFactory,
 ) -> None:
-    """Fill the columns that the clerk answered for earlier sheets, unless this one's titles tell more."""
+    """Fill the columns that the clerk answered for earlier sheets, unless this one's titles say more."""
     answers = around.sources.answers
     for name, column in lacking.items():
-        titled, topic = told_by_titles(column, around.texts, spellings), f"{_TITLES}{name}"
+        titled, topic = value_from_titles(column, around.texts, spellings), f"{_TITLES}{name}"
         stated = {record.cells[name] for record in reading.records}
         if titled and len(stated) == 1 and name in around.given and stated.isdisjoint(("", titled)):
             # A title may name the committee that posts the collective's ledger, and will again.
@@ -196,13 +199,13 @@ def _fill_series(
         for series in around.closings
         if all(stated.get(name, {word}) == {word} for name, word in zip(names, series, strict=True))
     ]
-    told_apart = {tuple(record.cells[name] for name in stated) for record in records}
-    if _count_openings(records, item) > len(told_apart):
+    distinct = {tuple(record.cells[name] for name in stated) for record in records}
+    if _count_openings(records, item) > len(distinct):
         return  # several accounts in one table: only a column or a label can tell them apart
     opening = _opening_amount(records, item)
     opening = around.opening if opening is None else opening
     exact = [series for series in fitting if opening and around.closings[series] == opening]
-    if any(told_by_titles(lacking[name], around.texts, spellings) == OF_A_GROUP for name in empty):
+    if any(value_from_titles(lacking[name], around.texts, spellings) == OF_A_GROUP for name in empty):
         # The committee posts the collective's ledger under its own name, but never under a group's.
         fitting = [series for series in fitting if OF_A_GROUP in series]
     if len(exact) == 1 or (len(fitting) == 1 and opening is None):
@@ -211,7 +214,7 @@ def _fill_series(
             _fill(records, name, found[name], _("上期的余额"), reporter, reading)
         return
     for name in empty:
-        word = told_by_titles(lacking[name], around.texts, spellings)
+        word = value_from_titles(lacking[name], around.texts, spellings)
         if word:
             _fill(records, name, word, _("标题"), reporter, reading)
 
@@ -229,7 +232,7 @@ def _fill_constant(
     if any(record.cells[name] for record in records):
         return
     before = {row.get(name, "") for row in around.earlier}
-    if word := told_by_titles(column, around.texts, spellings) or kind_by_side(column, around.texts):
+    if word := value_from_titles(column, around.texts, spellings) or kind_by_side(column, around.texts):
         if not leaves_side_open(word, around.texts):
             _fill(records, name, word, _("标题"), reporter, reading)
     elif len(before) == 1 and (word := before.pop()) and not side_of_debt(word):
@@ -283,9 +286,9 @@ def _amount(record: Record, name: str) -> Decimal:
 
 
 def category_for(summary: str, suggested: Mapping[str, Sequence[str]]) -> tuple[str, bool]:
-    """Return the category that ``summary`` tells and True, or the category without keywords and False."""
-    told = told_category(summary, suggested)
-    return told or category_of_the_rest(suggested), bool(told)
+    """Return the category that ``summary`` names and True, or the category without keywords and False."""
+    recognised = recognise_category(summary, suggested)
+    return recognised or category_of_the_rest(suggested), bool(recognised)
 
 
 def account_words(column: Field, spellings: Mapping[tuple[str, str], str]) -> dict[str, str]:

@@ -34,7 +34,7 @@ def group_as_entity(
     if entity is None or not item.has_check(RunningBalance):
         return {}
     if OF_A_GROUP not in entity.constraints.get("enum", ()) or any(
-        entity.name in t for t in plan.told.values()
+        entity.name in t for t in plan.label_values.values()
     ):
         return {}
     is_named = _GROUP_S_SHEET.fullmatch(normalise_label(sheet)) or any(

@@ -54,15 +54,15 @@ def _candidate_days(cell: Cell, span: tuple[date, date], *, has_zeros: bool) -> 
             (third % 2000 + 2000, second, first),
         ]
     elif parts is not None:
-        found = [(own, int(parts[1]), int(parts[3])) for own in years]
+        found = [(year, int(parts[1]), int(parts[3])) for year in years]
         if parts[2] == "." and parts[3] in ("1", "2", "3") and not (has_zeros and cell.kind is Kind.TEXT):
             # A spreadsheet that took 10.20 for a number shows 10.2.
-            found += [(own, int(parts[1]), 10 * int(parts[3])) for own in years]
+            found += [(year, int(parts[1]), 10 * int(parts[3])) for year in years]
     elif (alone := _DAY.fullmatch(text)) and Period.holding(span[0], "month").end == span[1]:
         found = [(year, span[0].month, int(alone[1]))]
     elif cell.kind is Kind.TEXT:
         try:
-            days = dict.fromkeys(read_day(cell.text, own) for own in years)
+            days = dict.fromkeys(read_day(cell.text, year) for year in years)
         except ValueError:
             return
         yield from (day for day in days if len(days) == 1 or span[0] <= day <= span[1])

@@ -1,4 +1,4 @@
-"""Tells a cash book or a list from sheets that have its columns and record no payments."""
+"""Distinguishes a cash book or a list from sheets that have its columns and record no payments."""
 
 from __future__ import annotations
 

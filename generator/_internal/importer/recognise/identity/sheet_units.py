@@ -58,24 +58,31 @@ def settle_unit(
         if c.field.unit == "元" and c.index not in plan.added
     ]
     mentions = list(_mentions(grid, [*table.title_rows, *table.rows]))
-    in_entries = [one for one in mentions if one.row in table.rows and _is_entry(grid, one.row)]
-    own = [one for one in mentions if one not in in_entries]
+    in_entries = [
+        mention for mention in mentions if mention.row in table.rows and _is_entry(grid, mention.row)
+    ]
+    stated = [mention for mention in mentions if mention not in in_entries]
     others = [row for other in neighbours for row in (*other.title_rows, *other.rows)]
-    general = [one for one in own if not _give_to_named(one, money, plan)]
-    general = general or [one for one in _mentions(grid, others) if not _is_entry(grid, one.row)][:1]
+    general = [mention for mention in stated if not _give_to_named(mention, money, plan)]
+    general = (
+        general or [mention for mention in _mentions(grid, others) if not _is_entry(grid, mention.row)][:1]
+    )
     general = general or [
         _Mention(None, None, text, found) for text in plan.around for found in stated_factors(text)
     ]
     factor = general[0].factor if general else Decimal(1)
     unbound = [c for block in plan.blocks for c in block.columns if c in money and c.factor is None]
     factors = {column.factor or factor for column in money}
-    clashing = [one for one in general if one.factor != factor and unbound]
+    clashing = [mention for mention in general if mention.factor != factor and unbound]
     clashing += _named_in_entries(grid, table.rows, money) if factors == {1} else ()
-    for one in [*clashing, *(one for one in in_entries if money and one.factor not in factors)]:
-        facts = {"unit": unit_called(one.factor), "other": unit_called(factor)}
-        plan.findings.append(reporter.finding("sheet-units-differ", one.row, one.column, **facts))
+    for doubtful in [
+        *clashing,
+        *(mention for mention in in_entries if money and mention.factor not in factors),
+    ]:
+        facts = {"unit": unit_called(doubtful.factor), "other": unit_called(factor)}
+        plan.findings.append(reporter.finding("sheet-units-differ", doubtful.row, doubtful.column, **facts))
     plan.findings += _beside_ten_thousands(grid, table, plan, reporter) if not general else ()
-    rows = frozenset(one.row for one in own if one.row is not None)
+    rows = frozenset(mention.row for mention in stated if mention.row is not None)
     return SheetUnit(factor, rows, unit_called(factor) if factor != 1 and unbound else "")
 
 
@@ -83,11 +90,15 @@ def _beside_ten_thousands(
     grid: Grid, table: SheetTable, plan: ColumnPlan, reporter: FindingFactory
 ) -> Iterator[CellFinding]:
     """Ask about each column of money without a unit whose figures are as small as those headed 万元."""
-    own = [column for block in plan.blocks for column in block.columns if column.index not in plan.added]
-    money = [column for column in own if column.field.unit == "元" and column.field.role != "standard"]
+    sheet_columns = [
+        column for block in plan.blocks for column in block.columns if column.index not in plan.added
+    ]
+    money = [
+        column for column in sheet_columns if column.field.unit == "元" and column.field.role != "standard"
+    ]
     headed = [column for column in money if column.factor not in (None, 1)]
     # A ledger's own balances would not add up in the wrong unit.
-    if not headed or {"income", "expense", "balance"} <= {column.field.role for column in own}:
+    if not headed or {"income", "expense", "balance"} <= {column.field.role for column in sheet_columns}:
         return
 
     def largest(column: MappedColumn) -> Decimal:
@@ -121,7 +132,9 @@ def _named_in_entries(grid: Grid, rows: Sequence[int], money: Sequence[MappedCol
     for row in rows:
         for column, cell in enumerate(grid.rows[row]):
             named = _TEN_THOUSANDS.findall(cell.text) if "万" in cell.text else ()
-            if any(Decimal(figure) == grid.rows[row][own.index].number for figure in named for own in money):
+            if any(
+                Decimal(figure) == grid.rows[row][column.index].number for figure in named for column in money
+            ):
                 yield _Mention(row, column, cell.text, Decimal(10_000))
 
 

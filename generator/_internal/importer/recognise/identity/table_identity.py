@@ -259,7 +259,7 @@ def time_of(
     return TableTime(None, wider[0] if wider else None, in_all.year, other)
 
 
-def said_of(text: str, name: TableFileName | None = None) -> DateMentions:
+def date_mentions_in(text: str, name: TableFileName | None = None) -> DateMentions:
     """Return the period of the file ``name`` if it has one, else the dates in ``text``."""
     if name is not None and name.period is not None:
         return DateMentions(((name.period.start, name.period.end),))

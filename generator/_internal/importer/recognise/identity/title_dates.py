@@ -150,15 +150,15 @@ class TitleTimes:
     year: int | None
 
 
-def times_of(said: Sequence[DateMentions], kind: str | None, year: int | None = None) -> TitleTimes:
+def times_of(mentions: Sequence[DateMentions], kind: str | None, year: int | None = None) -> TitleTimes:
     """Return the periods of ``kind`` (None: any) that are stated; a part takes the only year, or ``year``."""
-    years = {day.year for mention in said for span in mention.spans for day in span} | {
-        y for mention in said for y in mention.years
+    years = {day.year for mention in mentions for span in mention.spans for day in span} | {
+        y for mention in mentions for y in mention.years
     }
     year = next(iter(years)) if len(years) == 1 else year
-    spans = [span for mention in said for span in mention.spans]
+    spans = [span for mention in mentions for span in mention.spans]
     if year is not None:
-        spans += [_bounds(f"{year}{part}") for mention in said for part in mention.parts]
+        spans += [_bounds(f"{year}{part}") for mention in mentions for part in mention.parts]
     fitting, wider = [], []
     for span in spans:
         period = period_of(span)
@@ -167,9 +167,9 @@ def times_of(said: Sequence[DateMentions], kind: str | None, year: int | None = 
         elif kind is not None and _is_wider(span, kind):
             wider.append(span)
     if not fitting and (kind == "year" or (kind is None and not spans)):
-        fitting = [Period.parse(str(y)) for mention in said for y in mention.years]
+        fitting = [Period.parse(str(y)) for mention in mentions for y in mention.years]
     elif not fitting and kind is not None and not wider:
-        wider = [_bounds(str(y)) for mention in said for y in mention.years]
+        wider = [_bounds(str(y)) for mention in mentions for y in mention.years]
     return TitleTimes(tuple(dict.fromkeys(fitting)), tuple(dict.fromkeys(wider)), year)
 
 

@@ -1,4 +1,4 @@
-"""Tells a bank's export, in which 贷 is money coming in, from a book, in which 借 is."""
+"""Distinguishes a bank's export, in which 贷 is money coming in, from a book, in which 借 is."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _OF_BOOKS = lazy_regex("日记账|明细账|序时|科目|凭证字")
 
 def is_bank_export(texts: Iterable[str]) -> bool:
     """Return whether headings and titles have words that only banks use, and none that only books do."""
-    said = list(texts)
-    if any(map(_OF_BANKS_ALONE.search, said)):
+    wordings = list(texts)
+    if any(map(_OF_BANKS_ALONE.search, wordings)):
         return True
-    return any(map(_OF_BANKS.search, said)) and not any(map(_OF_BOOKS.search, said))
+    return any(map(_OF_BANKS.search, wordings)) and not any(map(_OF_BOOKS.search, wordings))

@@ -51,8 +51,10 @@ def ask_about_months(rows: ListRows, dividers: Sequence[Divider], item: Disclosu
             for r in sorted(rows.records, key=lambda record: record.row)
             if r.block == number and r.cells.get(day) and not r.is_opening
         ]
-        own = [divider for divider in dividers if divider.block == number]
-        found += [*_against_columns(rows, entries), *_against_totals(entries, own)] or _across(entries, own)
+        block_dividers = [divider for divider in dividers if divider.block == number]
+        found += [*_against_columns(rows, entries), *_against_totals(entries, block_dividers)] or _across(
+            entries, block_dividers
+        )
     asked: dict[_DatedEntry, CellFinding] = {}
     for entry, row in found:
         if entry.record.row not in rows.answered and entry not in asked:
@@ -66,9 +68,9 @@ def _month_in(text: str) -> int | None:
     """Return the one month that a label or a cell names."""
     if bare := _ONLY_MONTH.fullmatch(text):
         return int(bare[1])
-    said = find_dates(text)
-    months = {day.month for span in said.spans for day in span}
-    months |= {int(part[1:]) for part in said.parts if part[0] == "-"}
+    mentions = find_dates(text)
+    months = {day.month for span in mentions.spans for day in span}
+    months |= {int(part[1:]) for part in mentions.parts if part[0] == "-"}
     return months.pop() if len(months) == 1 else None
 
 
@@ -118,7 +120,7 @@ def _across(entries: Sequence[_DatedEntry], dividers: Sequence[Divider]) -> list
     sections: dict[tuple[str, ...], dict[int, list[_DatedEntry]]] = defaultdict(lambda: defaultdict(list))
     for entry in entries:
         sections[entry.account][bisect_left(rows, entry.record.row)].append(entry)
-    return [found for own in sections.values() for found in _shared_months(own, rows)]
+    return [found for section in sections.values() for found in _shared_months(section, rows)]
 
 
 def _shared_months(
@@ -126,7 +128,7 @@ def _shared_months(
 ) -> Iterator[_Misplaced]:
     sides = {number: {entry.is_income for entry in entries} for number, entries in sections.items()}
     # Income and expense that are listed apart each run through all months.
-    is_apart = all(len(own) == 1 for own in sides.values())
+    is_apart = all(len(found) == 1 for found in sides.values())
     holders: dict[tuple[str, bool], set[int]] = defaultdict(set)
     for number, entries in sections.items():
         for entry in entries:

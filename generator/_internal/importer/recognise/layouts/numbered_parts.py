@@ -1,4 +1,4 @@
-"""Tells by their sum whether rows that are indented or numbered 2.1, (1) or ① are parts of the row above."""
+"""Decides by their sum whether rows indented or numbered 2.1, (1) or ① are parts of the row above."""
 
 from __future__ import annotations
 
@@ -44,14 +44,14 @@ class _Breakdown:
 def mark_numbered_parts(lines: Sequence[NumberedLine]) -> None:
     """Propose as parts the lines that add up to the one above. 2-1 that does not may be either."""
     found: list[_Breakdown] = []
-    for one in lines:
-        is_subordinate = bool(found) and _is_below(one.number, found[-1].whole.number)
-        is_subordinate = is_subordinate or (bool(found) and _is_indented_below(one, found[-1].whole))
-        if is_subordinate or (found and (_LOWER_RANK.match(one.number) or _LOWER_RANK.match(one.label))):
-            found[-1].parts.append(one.line)
+    for line in lines:
+        is_subordinate = bool(found) and _is_below(line.number, found[-1].whole.number)
+        is_subordinate = is_subordinate or (bool(found) and _is_indented_below(line, found[-1].whole))
+        if is_subordinate or (found and (_LOWER_RANK.match(line.number) or _LOWER_RANK.match(line.label))):
+            found[-1].parts.append(line.line)
             found[-1].is_subordinate |= is_subordinate
         else:
-            found.append(_Breakdown(one))
+            found.append(_Breakdown(line))
     for breakdown in found:
         whole, parts = breakdown.whole.line, breakdown.parts
         # 一、支出 above (1) and (2) is their total, and no entry.
@@ -65,12 +65,12 @@ def mark_numbered_parts(lines: Sequence[NumberedLine]) -> None:
             part.hint, part.likeness = Role.PART, Likeness.NONE
 
 
-def _is_indented_below(one: NumberedLine, whole: NumberedLine) -> bool:
+def _is_indented_below(line: NumberedLine, whole: NumberedLine) -> bool:
     """Return whether a smaller figure is indented below an entry, with no number or day of its own."""
-    is_own = bool(one.number.strip()) or one.line.day not in ("", whole.line.day) or one.line.worded
-    part, figure = (abs(own.line.figure or Decimal(0)) for own in (one, whole))
-    is_less = part <= figure and one.line.flow * whole.line.flow >= 0
-    return one.is_indented and not whole.is_indented and not (is_own or whole.line.worded) and is_less
+    is_own = bool(line.number.strip()) or line.line.day not in ("", whole.line.day) or line.line.worded
+    part, figure = (abs(numbered.line.figure or Decimal(0)) for numbered in (line, whole))
+    is_less = part <= figure and line.line.flow * whole.line.flow >= 0
+    return line.is_indented and not whole.is_indented and not (is_own or whole.line.worded) and is_less
 
 
 def _is_below(number: str, whole: str) -> bool:

@@ -57,7 +57,7 @@ def read_sections(draft: BlockDraft) -> frozenset[int]:
             if label.name == VILLAGE:
                 draft.plan.villages[row] = label.value
             else:
-                draft.plan.told.setdefault((row, draft.first), {})[label.name] = label.value
+                draft.plan.label_values.setdefault((row, draft.first), {})[label.name] = label.value
         if not label.figures and label.row in draft.table.rows:
             captions.add(label.row)
             _join_outline(draft, label.row)
@@ -65,7 +65,7 @@ def read_sections(draft: BlockDraft) -> frozenset[int]:
 
 
 def join_sides(draft: BlockDraft) -> None:
-    """Read 债权金额 beside 债务金额 as one column; which of them is filled tells a row's kind.
+    """Read 债权金额 beside 债务金额 as one column; which of them is filled gives a row's kind.
 
     So does 债权 or 债务 above the headings of one of two tables side by side.
     """
@@ -74,14 +74,14 @@ def join_sides(draft: BlockDraft) -> None:
     above = {word for text in uppers if (word := _side_of(text))}
     if kind is not None and claims is not None and len(above) == 1:
         for row in draft.cells.entries:
-            draft.plan.told.setdefault((row, draft.first), {})[kind] = min(above)
+            draft.plan.label_values.setdefault((row, draft.first), {})[kind] = min(above)
     headed = [label for label in draft.unplaced if _side_of(label.text)]
     if kind is not None and claims is not None and len(headed) + len(draft.labels_of(claims)) == 2:
         for label in headed:
             draft.take(label, draft.vocabulary.schema.field_named(claims))
     labels = draft.labels_of(claims)
     sides = [word for label in labels if (word := _side_of(label.upper) or _side_of(label.lower))]
-    mapped = [own for own in draft.columns if own.field.name == claims]
+    mapped = [column for column in draft.columns if column.field.name == claims]
     if kind is None or len(labels) != 2 or sorted(sides) != sorted(SIDES.values()):
         return
     if not take_turns(draft.grid, draft.cells.entries, mapped) or mapped[0].factor != mapped[1].factor:
@@ -95,7 +95,7 @@ def join_sides(draft: BlockDraft) -> None:
         elif one.is_blank and not other.is_blank:
             draft.plan.cells[row, first.column] = other
         if row in draft.cells.entries and one.is_blank != other.is_blank:
-            draft.plan.told.setdefault((row, draft.first), {})[kind] = sides[one.is_blank]
+            draft.plan.label_values.setdefault((row, draft.first), {})[kind] = sides[one.is_blank]
     draft.leave(second, _("和 {letters} 列合成一列读了").format(letters=column_name(first.column)))
 
 
@@ -105,13 +105,13 @@ def _side_of(text: str) -> str:
     return "" if match is None else SIDES["债权" if match[1] else "债务"]
 
 
-def with_told_cells(grid: Grid, plan: ColumnPlan) -> Grid:
-    """Return a widened grid whose empty cells hold what labels have told of their rows."""
+def with_label_values(grid: Grid, plan: ColumnPlan) -> Grid:
+    """Return a widened grid whose empty cells hold the values that labels give their rows."""
     blocks = {block.first: block for block in plan.blocks}
     cells = {
         (row, column.index): text_cell(value)
-        for (row, first), told in plan.told.items()
-        for name, value in told.items()
+        for (row, first), values in plan.label_values.items()
+        for name, value in values.items()
         if (column := blocks[first].column_of(name)) and grid.rows[row][column.index].is_blank
     }
     return grid.with_cells(cells) if cells else grid

@@ -44,9 +44,11 @@ def amount_column(draft: BlockDraft) -> HeadingLabel | None:
     if not found and len(sided) < 2:
         # Under any other heading, the balance may prove the column.
         mapped = [
-            own for own in sided if vocabulary.is_confirmed(own.upper, own.lower) and not side_in(own.text)
+            label
+            for label in sided
+            if vocabulary.is_confirmed(label.upper, label.lower) and not side_in(label.text)
         ]
-        found = [own for own in (mapped if sided else draft.unplaced) if _moves(draft, own)]
+        found = [label for label in (mapped if sided else draft.unplaced) if _moves(draft, label)]
     return found[0] if len(found) == 1 and set(sided) <= set(found) else None
 
 
@@ -117,7 +119,7 @@ def _is_of_bank(draft: BlockDraft) -> bool:
 
 
 def _stated_side(draft: BlockDraft, amount: HeadingLabel, answered: str) -> str:
-    """Return the side of all entries, _SIGNED where their signs tell, or "" where nothing does.
+    """Return the side of all entries, _SIGNED where their signs decide, or "" where nothing does.
 
     What the sheet itself states comes before an answer, which may have been given for another sheet.
     """
@@ -138,7 +140,7 @@ def _stated_side(draft: BlockDraft, amount: HeadingLabel, answered: str) -> str:
     rows = (draft.grid.rows[row][draft.first : draft.last + 1] for row in negative)
     if titled or all(any(_REVERSAL.search(cell.text) for cell in cells) for cells in rows):
         return side or (_SIGNED if negative else "")
-    # A minus that reverses nothing marks an expense, unless the others are said to be expenses too.
+    # A minus that reverses nothing marks an expense, unless the others are declared to be expenses too.
     return _SIGNED if side != "expense" or "交易" in amount.text else answered
 
 

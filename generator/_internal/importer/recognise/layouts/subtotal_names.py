@@ -7,14 +7,13 @@ from dataclasses import replace
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.cell_findings import CellFinding, answer_place
 from generator._internal.importer.recognise.columns.column_plan import TableSetting
 from generator._internal.importer.recognise.filling.group_names import is_place_name
 from generator._internal.importer.recognise.layouts.section_labels import SIDES, VILLAGE, named_by
 from generator._internal.importer.recognise.meanings.debt_sides import side_of_debt
 from generator._internal.importer.recognise.meanings.household_rows import ListRows
 from generator._internal.importer.recognise.meanings.open_meanings import says_unpaid
-from generator._internal.importer.recognise.rows.report_summaries import answer_place
 from generator._internal.importer.recognise.rows.row_records import Subtotal, TableRows
 from generator._internal.importer.recognise.rows.row_words import without_sum_words
 from generator._internal.importer.recognise.split_tables import whole_row_text
@@ -89,10 +88,10 @@ class _TotalNames:
     def _earlier(self, name: str) -> list[str]:
         """Return each record's value by the titles, headings and rows above it."""
         if name not in self._before:
-            own = self._setting.village.name if self._setting.village else ""
+            village_name = self._setting.village.name if self._setting.village else ""
             villages = self._rows.plan.villages
             self._before[name] = [
-                villages.get(record.row, own) if name == VILLAGE else record.cells[name]
+                villages.get(record.row, village_name) if name == VILLAGE else record.cells[name]
                 for record in self._records
             ]
         return self._before[name]
@@ -112,11 +111,11 @@ class _TotalNames:
                     self._rows.plan.villages[record.row] = value
                     self._records[place] = replace(record, village=value)
                 continue
-            # Whether a kind is on the side that its total names is judged with the headings' sides.
-            told = self._rows.plan.told.setdefault(
+            # Whether a kind is on the side that its total names is checked against the headings' sides.
+            label_values = self._rows.plan.label_values.setdefault(
                 (record.row, self._rows.plan.blocks[record.block].first), {}
             )
-            told[name] = value
+            label_values[name] = value
             if not is_kept and not self._agree(name, record.cells[name], value):
                 record.cells[name] = value
 

@@ -110,7 +110,8 @@ def _by_two_subjects(draft: BlockDraft) -> int | None:
     schema, cells = draft.vocabulary.schema, draft.plan.cells
     rows = draft.cells.figures(amount)
     named = {
-        row: [account_named(draft.cells.texts(own).get(row, "")) for own in (debit, credit)] for row in rows
+        row: [account_named(draft.cells.texts(label).get(row, "")) for label in (debit, credit)]
+        for row in rows
     }
     name = schema.name_of("account")
     # A transfer between cash and bank would be two entries.
@@ -171,14 +172,14 @@ def _vouchers(draft: BlockDraft, lines: VoucherLines) -> list[list[int]]:
 
 def _subjects(draft: BlockDraft) -> tuple[HeadingLabel | None, dict[int, str]]:
     """Return the column that names each line's own account, and the lines of money with their accounts."""
-    own = [
+    candidates = [
         label for label in (*draft.unplaced, draft.in_role("account")) if label and "对方" not in label.text
     ]
-    for label in own:
+    for label in candidates:
         texts = draft.cells.texts(label)
         if found := {row: account for row, text in texts.items() if (account := account_named(text))}:
             return label, found
-    for label in own:
+    for label in candidates:
         texts = draft.cells.texts(label) if "科目" in label.text else {}
         found = {
             r: account

@@ -32,7 +32,7 @@ def settle_sides(
     facts: TableFacts,
     answers: RowAnswers,
 ) -> TableBlock | None:
-    """Return the block with income and expense swapped where that is meant; ask where nothing tells.
+    """Return the block with income and expense swapped where that is meant; ask where nothing decides it.
 
     The balances decide, but not against both the kind of form and the words of the summaries. Without
     balances, these two must not disagree.

@@ -46,13 +46,15 @@ def settle_debt_sides(
         if village and record.cells.get(_OTHER_PARTY) in (village, "本村"):
             yield rows.ask("sheet-party-is-village", record, _OTHER_PARTY)
             continue
-        section = rows.plan.told.get((record.row, rows.plan.blocks[record.block].first), {}).get(kind, "")
+        section = rows.plan.label_values.get((record.row, rows.plan.blocks[record.block].first), {}).get(
+            kind, ""
+        )
         if word == _LOAN and _IS_CLAIM.get(section):
             # 借款 is the word for money lent as well as borrowed.
             word = record.cells[kind] = _OTHER_CLAIM
             yield rows.ask("sheet-loan-is-claim", record, kind)
         sides = (*_sides(rows, record, section, titles), *_own_sides(rows, record, village))
-        if source := next((own for own, is_claim in sides if is_claim != _IS_CLAIM[word]), ""):
+        if source := next((text for text, is_claim in sides if is_claim != _IS_CLAIM[word]), ""):
             means = _("别人欠村里的") if _IS_CLAIM[word] else _("村里欠别人的")
             yield rows.ask("sheet-debt-side", record, kind, kind=word, means=means, source=source)
 

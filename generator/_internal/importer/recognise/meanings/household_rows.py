@@ -8,10 +8,9 @@ from dataclasses import dataclass
 
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.importer.cell_findings import CellFinding, FindingFactory
+from generator._internal.importer.cell_findings import CellFinding, FindingFactory, answer_place
 from generator._internal.importer.recognise.columns.column_plan import ColumnPlan
 from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
-from generator._internal.importer.recognise.rows.report_summaries import answer_place
 from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.messages import _
 from generator._internal.model.item import TableSchema
@@ -58,9 +57,9 @@ class ListRows:
     def texts(self, record: Record, heading: re.Pattern[str]) -> dict[HeadingLabel, str]:
         """Return what the sheet says of a record under each heading that matches."""
         block, cells = self.plan.blocks[record.block], self.grid.rows[record.row]
-        own = (label for label in self.labels if block.first <= label.column <= block.last)
+        labels = (label for label in self.labels if block.first <= label.column <= block.last)
         return {
-            label: normalise_label(cells[label.column].text) for label in own if heading.search(label.text)
+            label: normalise_label(cells[label.column].text) for label in labels if heading.search(label.text)
         }
 
     def ask(self, code: str, record: Record, name: str, **facts: object) -> CellFinding:
@@ -137,7 +136,7 @@ def _is_of_several(rows: ListRows, record: Record, person: str) -> bool:
     name = cells[column.index].text if column and column.index < len(cells) else record.cells.get(person, "")
     names = _BETWEEN_NAMES.split(_BRACKETED.sub("", name).strip())
     return bool(
-        sum(len(one) > 1 for one in names) > 1
+        sum(len(name) > 1 for name in names) > 1
         or _MANY.search(normalise_label(name))
         or any(map(_SEVERAL.fullmatch, rows.texts(record, _OF_COUNT).values()))
         or any(map(_SAYS_SEVERAL.search, rows.texts(record, _OF_REMARKS).values()))
@@ -158,7 +157,7 @@ def _repeated(rows: ListRows, schema: TableSchema, person: str) -> Iterator[tupl
         if not name or _MASKED.search(name):
             continue
         village = record.village or rows.plan.villages.get(record.row, "")
-        earlier = seen.setdefault((name, village, *(record.cells.get(own, "") for own in apart)), [])
+        earlier = seen.setdefault((name, village, *(record.cells.get(column, "") for column in apart)), [])
         numbers = rows.texts(record, _IDENTIFIES) if earlier else {}
         same = next((r for r in earlier if not _differ(numbers, rows.texts(r, _IDENTIFIES))), None)
         if same is None:

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.cell_findings import answer_place
 from generator._internal.importer.prove.find_structure import Structure
 from generator._internal.importer.recognise.rows.figure_line import TableFacts
 from generator._internal.importer.recognise.rows.loose_figures import LooseFigures
 from generator._internal.importer.recognise.rows.make_lines import SheetRow, ledger_sides
-from generator._internal.importer.recognise.rows.report_summaries import answer_place
 from generator._internal.importer.recognise.rows.row_kinds import RowKind
 from generator._internal.importer.recognise.rows.row_records import ReadContext
 from generator._internal.importer.recognise.rows.row_words import Role
@@ -68,9 +68,9 @@ def ask_about_openings(
     if is_tested:
         return
     stated = [
-        (row, one.column, one.amount, one.label, False)
-        for row, one in loose.balances
-        if one.role is Role.OPENING
+        (row, figure.column, figure.amount, figure.label, False)
+        for row, figure in loose.balances
+        if figure.role is Role.OPENING
     ]
     for line in openings:
         is_expense = line.balance is None and bool(line.amounts.get(facts.sides[1]))
@@ -119,8 +119,8 @@ def ask_about_units(
     for row in sorted(notes - set(context.unit_rows)):
         for column, cell in enumerate(context.grid.rows[row]):
             words = normalise_label(cell.text)
-            is_said = _COUNTED_IN.search(words) or (row in free and _names_row(words, labels))
-            if is_said and loose.answers.of_cell(row, column) is not Role.OTHER:
+            is_stated = _COUNTED_IN.search(words) or (row in free and _names_row(words, labels))
+            if is_stated and loose.answers.of_cell(row, column) is not Role.OTHER:
                 place = answer_place(context.reporter.sheet, row, column)
                 context.reading.findings.append(
                     context.reporter.finding("sheet-note-meaning", row, column, cell=place)

@@ -9,6 +9,7 @@ from decimal import Decimal
 
 from generator._internal.formats.cells.amounts import is_nothing
 from generator._internal.formats.cells.quoting import quoted_heading, typed
+from generator._internal.importer.cell_findings import answer_place
 from generator._internal.importer.recognise.columns.column_plan import BlockDraft
 from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
 from generator._internal.importer.recognise.meanings.red_figures import says_reversal
@@ -36,7 +37,7 @@ _UNBOOKED = re.compile(
     r"|挂[账帐]|欠[付着]|(?<=[尚暂仍还])欠|赊[账帐欠购销]?的?|应[收付](?:未[收付])?|打?[欠白]条"
     r"|(?:下个?月|年底|以后)再?(?:支付|[付交给收]|结[账帐算]?))(?=$|[,(:;。)、])"
 )
-# A summary that begins so tells of money that has not moved.
+# A summary that begins so is about money that has not moved.
 _NO_CASH = lazy_regex(
     "应[收付交缴发]|计划(?!生育|免疫)|[拟待](?![遇制稿])|欠(?![款费])|预计|准备|打算|将要?[付收购买]|[暂尚还]?[未没]有?[付收交到结给发]|[尚暂]欠|赊|挂[账帐]"
     "|(?:下个?[月季周]|明年|年底)[再要将应拟需]|计提|摊销|提折旧|(?:固定资产)?折旧$"
@@ -66,7 +67,9 @@ _OF_STATE = lazy_regex(
 _OF_FAILURE = lazy_regex("作废|冲正|抹账|(?:失败|退回|未发放?|停发)原因|^[未没](?:领取?|发放?|到[账帐]|付)$")
 _OF_PERSONS = lazy_regex("婚姻|就业|健康|身体|参保|政治|户|居住|在校")
 _REVERSAL = lazy_regex("退[回汇票]|冲正")
-_ENDED = "(?:[结还付]清|出售|[变拍]卖|报废|处置|核销|下账|解除|终止)"
+# What ends an asset or a contract, in a column of states or in a remark.
+DISPOSED = "出售|[变拍]卖|报废|处置|核销|下账|解除|终止"
+_ENDED = f"(?:[结还付]清|{DISPOSED})"
 _WHETHER_SETTLED, _SETTLED = lazy_regex(f"是否已?{_ENDED}"), lazy_regex(f"(?:^|已经?){_ENDED}")
 _SUM = lazy_regex(
     rf"(?<![年0-9.])(?<!年度)(?<!累计)(?:(?:[一总]?共计?|[合总]计|总额):?{_FIGURE}(?:元|$|[,;。)]))"
@@ -81,7 +84,7 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
         return False
     texts = draft.cells.texts(label)
     states = {text: match[0] for text in set(texts.values()) if (match := _FAILED.search(text))}
-    if draft.vocabulary.sides and any(own.index == label.column for own in draft.columns):
+    if draft.vocabulary.sides and any(column.index == label.column for column in draft.columns):
         states = {}  # 退回 in a ledger's remark is what the entry is for
     loose = _UNBOOKED if draft.vocabulary.sides else _UNPAID
     for text in set(texts.values()) - set(states):
@@ -98,14 +101,14 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
         states = {text: text for text in _unusual(texts)} | states
         blank = _blank_among_paid(draft, texts)
     found = {row: states[text] for row, text in texts.items() if text in states} | dict.fromkeys(blank, "")
-    differing = {row: said for row, said in _other_amounts(draft, texts).items() if row not in found}
+    differing = {row: stated for row, stated in _other_amounts(draft, texts).items() if row not in found}
     found = dict(sorted((found | differing).items())) if differing else found
     if draft.in_role("balance") is not None:
         # Money that came back, or a reversal, moved the balance like any other entry.
         found = {row: state for row, state in found.items() if not _REVERSAL.search(state)}
     if not found:
         return False
-    money = [own for role in ("amount", "income", "expense") if (own := draft.in_role(role))]
+    money = [other_label for role in ("amount", "income", "expense") if (other_label := draft.in_role(role))]
     rows = [
         r for r in found if r not in draft.plan.passed and any(draft.cells.figures(m).get(r) for m in money)
     ]
@@ -115,7 +118,7 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
         if row in draft.setting.answered:
             continue
         facts = {"heading": heading, "typed": typed(heading), "state": _quoted(draft, found[row])}
-        facts["cell"] = draft.answer_place(row, label)
+        facts["cell"] = answer_place(draft.reporter.sheet, row, label.column)
         own_code = "sheet-paid-differs" if row in differing else code
         draft.plan.findings.append(draft.reporter.finding(own_code, row, label.column, under=None, **facts))
     return bool(rows)
@@ -148,16 +151,16 @@ def report_summary_states(draft: BlockDraft) -> None:
     label = draft.in_role("lead")
     if label is None or not draft.vocabulary.sides:
         return
-    money = [own for role in ("income", "expense") if (own := draft.in_role(role))]
+    money = [heading for role in ("income", "expense") if (heading := draft.in_role(role))]
     for row, text in draft.cells.texts(label).items():
         # 付上月电费（未付） is about the row's own money.
         is_own = not _OF_OTHER_MONEY.search(_FIRST_CLAUSE.sub("", text))
         match = _VOID.search(text) or _NO_CASH.match(text) or (_UNBOOKED.search(text) if is_own else None)
         if match is None or row in draft.plan.passed or row in draft.setting.answered:
             continue
-        figures = [draft.cells.figures(own).get(row, 0) for own in money]
+        figures = [draft.cells.figures(heading).get(row, 0) for heading in money]
         if any(figures) and not (min(figures) < 0 and says_reversal(text)):
-            cell = draft.answer_place(row, label)
+            cell = answer_place(draft.reporter.sheet, row, label.column)
             draft.plan.findings.append(
                 draft.reporter.finding("sheet-summary-state", row, label.column, state=match[0], cell=cell)
             )

@@ -58,7 +58,7 @@ def meant_figures(
 def _doubts(
     grid: Grid, rows: Sequence[int], block: TableBlock, column: MappedColumn
 ) -> Iterator[tuple[int, str]]:
-    """Yield the row and the finding's code of each figure that is red, or is said to be a reversal."""
+    """Yield the row and the finding's code of each figure that is red, or is called a reversal."""
     is_ledger = column.field.role in ("income", "expense")
     if not is_ledger and not any((row, column.index) in grid.red for row in rows):
         return

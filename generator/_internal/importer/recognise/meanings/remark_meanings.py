@@ -4,14 +4,17 @@ from __future__ import annotations
 
 from decimal import Decimal
 
+from generator._internal.formats.cells.units import money_factor
+from generator._internal.importer.cell_findings import answer_place
 from generator._internal.importer.recognise.columns.column_plan import BlockDraft
 from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
+from generator._internal.importer.recognise.meanings.payment_states import DISPOSED
 from generator._internal.system.lazy_regex import lazy_regex
 
 REMARKS = ("备注", "说明")
 # 租金已付清 and 部分已出售 leave the row in the register.
 _GONE = lazy_regex(
-    r"(?:^|[,;。(]|[年月日])((?:已经?)?(?:全部|提前)?(?:出售|[变拍]卖|卖[掉出给]|报废|处置|核销|下账|解除|终止|拆除|[丢灭]失|被盗|划[转拨]给)"
+    rf"(?:^|[,;。(]|[年月日])((?:已经?)?(?:全部|提前)?(?:{DISPOSED}|卖[掉出给]|拆除|[丢灭]失|被盗|划[转拨]给)"
     r"|已经?(?:全部)?(?:[还收]清|收回|调出|征[收用]|被征))(?![^,;。]*[0-9](?:元|万|台|亩))"
 )
 _NO_LONGER_OWED = lazy_regex(
@@ -32,7 +35,6 @@ _MONEY = lazy_regex(
     r"(?:(?<=[付欠收还发退扣余剩了])|(?<![0-9.])(?=[0-9.]+[万千元块]))([0-9]+(?:\.[0-9]+)?)([万千]?)(?:元|块)?"
     r"(?![0-9.]*[年月日号户人个笔次期季批亩台斤吨%瓦米方])"
 )
-_FACTORS = {"万": 10_000, "千": 1000}
 _INCLUDED = lazy_regex("(?:(?<!不)含|包括|其中|已扣|押金|保证金|利息|全年|最[大小多少高低])[^,;。]*$")
 _REMAINDER, _RATE = (
     lazy_regex("[余尚剩末]|[还仍下]欠|未[还付收]"),
@@ -43,23 +45,28 @@ _REMAINDER, _RATE = (
 def report_remarks(draft: BlockDraft, label: HeadingLabel) -> None:
     """Report each row with a figure that the remark under ``label`` calls gone, or gives another meaning."""
     closing = draft.in_role("closing")
-    fields = {own.index: own.field for own in draft.columns if own.field.unit in ("元", "亩")}
-    figured = [own for own in draft.labels if own.column in fields and closing in (None, own)]
-    rents = [draft.cells.figures(own) for own in figured if fields[own.column].name.startswith("年租")]
+    fields = {column.index: column.field for column in draft.columns if column.field.unit in ("元", "亩")}
+    figured = [heading for heading in draft.labels if heading.column in fields and closing in (None, heading)]
+    rents = [
+        draft.cells.figures(heading) for heading in figured if fields[heading.column].name.startswith("年租")
+    ]
     is_register = not draft.is_of_payments and not draft.vocabulary.sides
+    refused_lines = {found.finding.place.line for found in draft.plan.findings if found.finding.is_error}
     for row, text in draft.cells.texts(label).items():
-        if row in draft.setting.answered or not any(draft.cells.figures(own).get(row) for own in figured):
+        if row in draft.setting.answered or not any(
+            draft.cells.figures(heading).get(row) for heading in figured
+        ):
             continue
         is_owed = closing is not None and not _OF_A_PART.search(text)
         if is_register and (gone := _GONE.search(text) or (is_owed and _NO_LONGER_OWED.search(text))):
             _ask(draft, "sheet-row-ended", row, label, gone[1])
-        elif word := _other_rent(text, [own.get(row) for own in rents]) or _other_meaning(draft, text):
+        elif word := _other_rent(text, [rent.get(row) for rent in rents]) or _other_meaning(draft, text):
             _ask(draft, "sheet-remark-meaning", row, label, word)
         elif (closing or draft.vocabulary.sides) and (stray := _stray_sum(draft, row, text)):
             # What is owed changes with every payment; in a ledger a remark's sum is seldom the row's own.
             if closing is not None:
                 _ask(draft, "sheet-remark-meaning", row, label, stray)
-            elif not any(r.finding.place.line == row + 1 and r.finding.is_error for r in draft.plan.findings):
+            elif row + 1 not in refused_lines:
                 draft.plan.findings.append(
                     draft.reporter.finding("sheet-remark-sum", row, label.column, sum=stray)
                 )
@@ -70,12 +77,12 @@ def _stray_sum(draft: BlockDraft, row: int, text: str) -> str:
     found = [match for match in _MONEY.finditer(text) if not _INCLUDED.search(text, 0, match.start())]
     if not found:
         return ""
-    figures = [figure for own in draft.labels if (figure := draft.cells.figures(own).get(row))]
+    figures = [figure for label in draft.labels if (figure := draft.cells.figures(label).get(row))]
     closing = draft.in_role("closing")
     if closing is not None and _REMAINDER.search(closing.text):
         found = [match for match in found if _REMAINDER.search(text, 0, match.start())]
     for match in found:
-        amount = Decimal(match[1]) * _FACTORS.get(match[2], 1)
+        amount = Decimal(match[1]) * (money_factor(f"{match[2]}元") or 1)
         is_rate = closing is None and bool(_RATE.search(text))
         if is_rate or any(amount == abs(figure) for figure in figures):
             return ""
@@ -98,5 +105,5 @@ def _other_meaning(draft: BlockDraft, text: str) -> str:
 
 
 def _ask(draft: BlockDraft, code: str, row: int, label: HeadingLabel, state: str) -> None:
-    cell = draft.answer_place(row, label)
+    cell = answer_place(draft.reporter.sheet, row, label.column)
     draft.plan.findings.append(draft.reporter.finding(code, row, label.column, state=state, cell=cell))

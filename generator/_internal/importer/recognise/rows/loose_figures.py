@@ -69,9 +69,11 @@ class LooseFigures:
         """Take the figures above the heading: a few are a summary, many are a table of their own."""
         grid = self._context.grid
         figures = {row: self._figures(row) for row in rows}
-        unknown = [row for row in rows if any(one.is_cell and one.role is None for one in figures[row])]
+        unknown = [
+            row for row in rows if any(figure.is_cell and figure.role is None for figure in figures[row])
+        ]
         wide = [row for row in rows if len(set(row_texts(grid, row))) > _SUMMARY_ROWS]
-        wide = [row for row in wide if not any(one.role for one in figures[row])]
+        wide = [row for row in wide if not any(figure.role for figure in figures[row])]
         counted = sorted({*unknown, *wide}) if len(wide) > _SUMMARY_ROWS else unknown
         if len(counted) > _SUMMARY_ROWS or any(_begins_with_day(grid.rows[row]) for row in counted):
             self.table_above = counted
@@ -106,17 +108,19 @@ class LooseFigures:
         figures = self._figures(line.row, block)
         in_words = [figure for figure in figures if figure.is_in_words]
         stating = [figure for figure in figures if figure.role in _CHECKED and not figure.is_in_words]
-        is_beside = bool(self._sides) and not has_own and any(one.is_cell and one.label for one in figures)
+        is_beside = (
+            bool(self._sides) and not has_own and any(figure.is_cell and figure.label for figure in figures)
+        )
         if len(stating) > has_own or (is_beside and len(figures) == 1 and not line.day):
             self._take(line.row, figures, asks=True)
             self._note_unread(line.row)
             return True
-        own = (*line.amounts.values(), line.balance)
+        amounts = (*line.amounts.values(), line.balance)
         # An amount in capitals beside its figure is checked like the figure, unless it only repeats it.
         others = [
             replace(figure, role=figure.role or Role.TOTAL)
             for figure in in_words
-            if figure.amount not in own and (line.worded or line.hint)
+            if figure.amount not in amounts and (line.worded or line.hint)
         ]
         self._take(line.row, others, asks=True)
         return bool(others) and not has_own
@@ -132,8 +136,8 @@ class LooseFigures:
         cells, above = rows[row], rows[row - 1] if row and block is None else ()
         if block is not None:
             numbered = (place for place in block.serials if cells[place].text.isdigit())
-            own = set(range(block.first, block.last + 1)) - {block.sides, *numbered}
-            cells = [cell if column in own else BLANK for column, cell in enumerate(cells)]
+            columns = set(range(block.first, block.last + 1)) - {block.sides, *numbered}
+            cells = [cell if column in columns else BLANK for column, cell in enumerate(cells)]
         return list(stated_figures(cells, above, self._context.options.factor, self._month))
 
     def _take(self, row: int, figures: Sequence[StatedFigure], *, asks: bool) -> None:

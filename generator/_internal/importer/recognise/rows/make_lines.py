@@ -108,10 +108,10 @@ def total_readings(
         return ({by_side[named]: abs(figure)}, {by_side[named]: figure})
     if len(amounts) > 1:
         return (amounts,)
-    own = [{by_side[side]: figure}] if side else [amounts]
+    readings = [{by_side[side]: figure}] if side else [amounts]
     if is_mixed and not side:
-        own += [*({name: abs(figure)} for name in sides), {NET: -figure}]
-    return (*own, {NET: figure}, {GROSS: figure})
+        readings += [*({name: abs(figure)} for name in sides), {NET: -figure}]
+    return (*readings, {NET: figure}, {GROSS: figure})
 
 
 class LineMaker:
@@ -120,10 +120,10 @@ class LineMaker:
     def __init__(self, context: ReadContext, block: TableBlock) -> None:
         self._context, self._block, item = context, block, context.item
         self._sides, self._series = ledger_sides(item), series_columns(item)
-        own = [column for column in block.columns if column.index not in context.added]
-        self._places = {column.field.name: column.index for column in reversed(own)}
-        said = context.constants.keys() - self._places.keys()
-        self._names = [column.name for column in added_up(item) if column.name not in said]
+        columns = [column for column in block.columns if column.index not in context.added]
+        self._places = {column.field.name: column.index for column in reversed(columns)}
+        constant = context.constants.keys() - self._places.keys()
+        self._names = [column.name for column in added_up(item) if column.name not in constant]
         self._role = {
             role: item.schema.name_of(role) or ""
             for role in ("date", "voucher", "category", "group", "person", "lead", "balance")
@@ -131,7 +131,7 @@ class LineMaker:
         self._lead = self._role["person"] if not self._sides and self._role["person"] else self._role["lead"]
         self._details = [
             column.field.name
-            for column in own
+            for column in columns
             if not (column.field.is_numeric or is_serial(column.field) or column.field.name == self._lead)
             and column.field.role not in ("group", "measure", "entity")
             and column.field.name not in ("备注", "说明")

@@ -6,9 +6,8 @@ from dataclasses import replace
 from decimal import Decimal
 from typing import Any
 
-from generator._internal.formats.cells.grid import Kind, cell_name, column_name, parse_cell_name
-from generator._internal.formats.cells.quoting import typed
-from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.formats.cells.grid import Kind, column_name, parse_cell_name
+from generator._internal.importer.cell_findings import CellFinding, answer_place
 from generator._internal.importer.prove.claim import Claim
 from generator._internal.importer.prove.find_structure import Structure
 from generator._internal.importer.prove.likely_slip import with_likely_row
@@ -227,8 +226,3 @@ def ask_about(context: ReadContext, structure: Structure) -> None:
         context.reading.findings.append(
             context.reporter.finding("sheet-row-doubt", line.row, line.column, **facts)
         )
-
-
-def answer_place(sheet: str, row: int, column: int) -> str:
-    """Return how the option --row names a cell."""
-    return typed(f"{sheet}:{cell_name(row, column)}")

@@ -1,4 +1,4 @@
-"""What the clerk has said of a sheet's rows and sides, now or in an earlier month."""
+"""What the clerk has answered about a sheet's rows and sides, now or in an earlier month."""
 
 from __future__ import annotations
 

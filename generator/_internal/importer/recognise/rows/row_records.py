@@ -36,7 +36,7 @@ class Record:
 
     ``added`` names the columns that the sheet lacks, by their index right of the sheet. A summed record is
     part of a total that holds; one that ``has_balance`` has it from the sheet. ``inferred`` names the
-    columns whose values were told from other words of the row, and not given by the clerk.
+    columns whose values were inferred from other words of the row, and not given by the clerk.
     """
 
     cells: dict[str, str]
@@ -290,12 +290,12 @@ def _parse_cell(context: ReadContext, cell: Cell, column: MappedColumn, row: int
 def odd_cell(context: ReadContext, problem: CellProblem, row: int, column: MappedColumn) -> str:
     """Report a cell that could not be read, and return "" as its value."""
     context.reading.findings.append(
-        problem_remark(context.reporter, problem, column.field, row, column.index)
+        problem_finding(context.reporter, problem, column.field, row, column.index)
     )
     return ""
 
 
-def problem_remark(
+def problem_finding(
     reporter: FindingFactory,
     problem: CellProblem,
     field_: Field,

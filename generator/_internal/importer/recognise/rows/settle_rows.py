@@ -56,13 +56,15 @@ def settle_rows(
     reading = context.reading
     reading.findings += [context.reporter.finding("sheet-table-above", row) for row in loose.table_above]
     for number, block in enumerate(blocks):
-        own = [row for row in rows if row.block == number]
+        block_rows = [row for row in rows if row.block == number]
         groups = GroupNames(context.item.schema, context.reporter)
-        entries = [row for row in own if row.line is not None and row.line not in structure.roles]
+        entries = [row for row in block_rows if row.line is not None and row.line not in structure.roles]
         first, last = (entries[0].row, entries[-1].row) if entries else (0, -1)
         # Groups' sums stand above their households if one stands above the first.
-        heads_groups = any(row.line and row.row < first and groups.is_name(row.line.label) for row in own)
-        for found in own:
+        heads_groups = any(
+            row.line and row.row < first and groups.is_name(row.line.label) for row in block_rows
+        )
+        for found in block_rows:
             line = found.line
             if line is None:
                 _pass_text(context, found, block, groups, loose, is_below=found.row > last)

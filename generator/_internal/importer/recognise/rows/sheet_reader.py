@@ -45,7 +45,7 @@ from generator._internal.importer.recognise.rows.row_records import (
     Record,
     TableRows,
     parse_record,
-    problem_remark,
+    problem_finding,
 )
 from generator._internal.importer.recognise.rows.row_words import Role
 from generator._internal.importer.recognise.rows.settle_rows import settle_rows
@@ -55,7 +55,7 @@ from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 
-# Returns the last period's closing balances, given the records that tell the period.
+# Returns the last period's closing balances, given the records that determine the period.
 LastClosings = Callable[[Sequence[Record]], Mapping[tuple[str, ...], Decimal]]
 _NO_ANSWERS = RowAnswers()
 
@@ -184,7 +184,7 @@ def _constants(
             if isinstance(parsed, str):
                 fixed[column.name] = parsed
             else:
-                reading.findings.append(problem_remark(reporter, parsed, column))
+                reading.findings.append(problem_finding(reporter, parsed, column))
     return fixed
 
 
