@@ -182,7 +182,7 @@ def read_versions(folder: Path, shown: str) -> LastCommits:
 
 
 def mark_of_part(part: VillageHistory) -> str:
-    return digest((sorted(part[0].by_path.items()), part[1].mark))
+    return digest((sorted(part[0].by_path.items()), part[1].digest))
 
 
 def restored(output: Path, manifest: str, state: Any) -> dict[str, FileStat] | None:

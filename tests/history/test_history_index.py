@@ -16,15 +16,8 @@ from generator._internal.git.git_log import Commit, FileChange, GitLogItem, list
 from generator._internal.git.queries import read_head_state
 from generator._internal.git.trailers import NO_TRAILERS
 from generator._internal.history.history_cache import HistoryCache, PackedHistory
-from generator._internal.history.history_index import HistoryIndex
-from generator._internal.history.timeline import (
-    FileVersion,
-    Timeline,
-    add_version,
-    main_line,
-    passed_by,
-    read_timeline,
-)
+from generator._internal.history.history_index import HistoryIndex, read_timeline
+from generator._internal.history.timeline import FileVersion, Timeline, add_version, main_line, passed_by
 from generator._internal.system.cache_database import open_database
 from tests.support.git.recording import Records
 

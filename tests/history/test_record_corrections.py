@@ -16,8 +16,8 @@ from generator._internal.history.corrections.record_corrections import (
     PublishedFile,
     corrections_of,
 )
+from generator._internal.history.history_index import read_timeline
 from generator._internal.history.public_versions import PublicVersion
-from generator._internal.history.timeline import read_timeline
 from generator._internal.records.record_path import parse_record_path
 from tests.support.git.recording import Records
 from tests.support.sample import ROOT

@@ -10,7 +10,8 @@ from typing import Any
 import pytest
 
 from generator._internal.git.cat_file import BlobReader
-from generator._internal.history.timeline import NO_TIMELINE, FileVersion, Timeline, read_timeline
+from generator._internal.history.history_index import read_timeline
+from generator._internal.history.timeline import NO_TIMELINE, FileVersion, Timeline
 from tests.support.git.recording import Records
 
 LEDGER = "content/dong/xi/finance/2026-01.csv"

@@ -8,7 +8,7 @@ from urllib.parse import urljoin
 import pytest
 
 from generator._internal.history.corrections.published_corrections import read_corrections
-from generator._internal.history.timeline import read_timeline
+from generator._internal.history.history_index import read_timeline
 from generator._internal.model.site import File, Site
 from generator._internal.site.feeds.atom_feeds import NEWEST_OF_COUNTY
 from generator._internal.site.feeds.correction_feeds import (

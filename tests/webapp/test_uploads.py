@@ -35,7 +35,7 @@ def test_a_work_comes_back_as_it_was_kept(works: UploadStore):
     work = replace(
         begun(works),
         sheets={("账.csv", "账"): TableHints("qingshi", "finance", "2026-10", "")},
-        mends={("账.csv", "账", "H4"): "3000"},
+        edits={("账.csv", "账", "H4"): "3000"},
         columns={"票子": "凭证号"},
         values={("类别", "修补"): "维修养护"},
         constants={"主体": "村集体"},

@@ -89,7 +89,7 @@ def test_a_cell_that_nobody_touched_is_not_mended(clerk: Clerk):
     sent = {"version": page.field("version"), "file": "账.csv", "sheet": "账", **form}
     clerk.post(f"{work_of(page)}/cells", sent)
 
-    assert clerk.context.uploads.load(work_of(page)[-16:]).mends == {}
+    assert clerk.context.uploads.load(work_of(page)[-16:]).edits == {}
 
 
 def test_the_title_may_be_mended_too(clerk: Clerk):
@@ -239,10 +239,10 @@ def test_a_form_that_is_out_of_date_is_shown_beside_what_stands_and_overwrites_n
     assert "别的窗口先改过了" in late.text
     assert "3000 4000" in late.text
     key = work_of(first)[-16:]
-    assert clerk.context.uploads.load(key).mends["账.csv", "账", "H4"] == "3000"
+    assert clerk.context.uploads.load(key).edits["账.csv", "账", "H4"] == "3000"
     form = {name: late.field(name) for name in ("pending", "version", "file", "sheet")}
     clerk.follow(clerk.post(f"{work_of(first)}/cells", form))
-    assert clerk.context.uploads.load(key).mends["账.csv", "账", "H4"] == "4000"
+    assert clerk.context.uploads.load(key).edits["账.csv", "账", "H4"] == "4000"
 
 
 def test_a_work_can_be_thrown_away_with_its_files(clerk: Clerk):

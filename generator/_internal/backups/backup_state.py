@@ -10,9 +10,9 @@ from contextlib import contextmanager
 from dataclasses import asdict, dataclass
 from pathlib import Path
 
-from generator._internal.git.purge.purge_record import FOLDER as PURGES
 from generator._internal.git.run_git import git_lines, git_output, run_git
 from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import PURGES
 from generator._internal.model.receipt import SHA256
 from generator._internal.programs.restic import ResticSnapshot
 from generator._internal.publish.mirrors.known_mirrors import NOTE as MIRRORS

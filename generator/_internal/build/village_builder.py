@@ -79,7 +79,7 @@ class VillageBuilder:
         config, slug = context.config, village.slug
         listing = list_files(village, config)
         commits, timeline = job.past.part()
-        surroundings = f"{job.villages!r}{replace(timeline, logged='').mark}"
+        surroundings = f"{job.villages!r}{replace(timeline, logged='').digest}"
         digest = village_digest(
             village, listing, context.terms, commits, surroundings, store_of(config.settings)
         )

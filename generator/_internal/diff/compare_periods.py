@@ -42,7 +42,7 @@ def compare_periods(
     other tables are matched by their subject. ``below`` restricts the folders or files.
     """
     files, looked_at = [], 0
-    for path in sorted(snapshot.marks):
+    for path in sorted(snapshot.content_ids):
         subject = parse_record_path(path, config)
         if subject.item is None or subject.item.is_document:
             continue
@@ -52,7 +52,7 @@ def compare_periods(
         stem = f"{periods[1]}--{slug}" if slug else periods[1]
         folder, _slash, name = path.rpartition("/")
         later = f"{folder}/{name.replace(subject.stem, stem, 1)}"
-        if later not in snapshot.marks:
+        if later not in snapshot.content_ids:
             continue
         looked_at += 1
         other = parse_record_path(later, config)

@@ -137,20 +137,22 @@ def compare_states(
     """
     moved = dict(renamed or {})
     old_paths = set(moved.values())
-    paths = sorted({*after.marks, *(path for path in before.marks if path not in old_paths)})
+    paths = sorted({*after.content_ids, *(path for path in before.content_ids if path not in old_paths)})
     files, alike, looked_at = [], 0, 0
     for path in paths:
         former = moved.get(path, path)
         if below and not (is_within(path, below) or is_within(former, below)):
             continue
         looked_at += 1
-        if before.marks.get(former) == after.marks.get(path) and former == path:
+        if before.content_ids.get(former) == after.content_ids.get(path) and former == path:
             continue
-        old = before.read(former) if former in before.marks else None
-        new = after.read(path) if path in after.marks else None
+        old = before.read(former) if former in before.content_ids else None
+        new = after.read(path) if path in after.content_ids else None
         if old == new and former == path:
             continue
-        is_lost = (old is None and former in before.marks) or (new is None and path in after.marks)
+        is_lost = (old is None and former in before.content_ids) or (
+            new is None and path in after.content_ids
+        )
         subject = parse_record_path(path, config)
         file_diff = _compared(old, new, former, subject, names, MISSING if is_lost else None)
         if file_diff is None:

@@ -26,11 +26,11 @@ def highlight(difference: TableDiff, after: TextTable) -> str:
         writer.writerow((SCHEMA, *tags))
     writer.writerow((HEADER, *map(harmless, columns.names)))
     last = 1
-    for line, marked in _rows(difference, after):
+    for line, cells in _rows(difference, after):
         if line > last + 1:
             writer.writerow([SKIPPED] * (len(columns.names) + 1))
         # A version in the history may hold what a check would refuse.
-        writer.writerow((marked[0], *map(harmless, marked[1:])))
+        writer.writerow((cells[0], *map(harmless, cells[1:])))
         last = max(last, line)
     if difference and last < _end(after):
         writer.writerow([SKIPPED] * (len(columns.names) + 1))
@@ -68,8 +68,8 @@ def _rows(difference: TableDiff, after: TextTable) -> Iterator[tuple[int, Row]]:
         rows.append((new.line, 1, (ADDED, *new.cells)))
     rows.extend(_filled(difference, after))
     rows.sort(key=lambda entry: entry[:2])
-    for line, _order, marked in rows:
-        yield line, marked
+    for line, _order, cells in rows:
+        yield line, cells
 
 
 def _changed(row: RowChange, names: Sequence[str]) -> Row:

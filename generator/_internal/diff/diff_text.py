@@ -124,10 +124,10 @@ def summary_lines(comparison: SnapshotDiff) -> Iterator[str]:
     yield from comparison.notes
 
 
-def largest_text(one: LargestChange) -> str:
+def largest_text(largest: LargestChange) -> str:
     """Return one of the rows that moved most money."""
-    table = one.table
-    label = row_label(one.row, table.difference, table.schema)
+    table = largest.table
+    label = row_label(largest.row, table.difference, table.schema)
     return _("{amount} 元：{title} {label}").format(
-        amount=f"{one.weight:,.2f}", title=one.compared.title, label=label
+        amount=f"{largest.weight:,.2f}", title=largest.compared.title, label=label
     )

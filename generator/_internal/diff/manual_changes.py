@@ -74,9 +74,10 @@ def with_typed_openings(
 ) -> ManualChanges:
     """Return ``manual`` with the openings of ``series`` as changed by hand, not carried over."""
     effects = tuple(
-        replace(one, is_typed=True) if one.series in series and one.cell else one for one in manual.effects
+        replace(effect, is_typed=True) if effect.series in series and effect.cell else effect
+        for effect in manual.effects
     )
-    typed = {one.cell for one in effects if one.is_typed}
+    typed = {effect.cell for effect in effects if effect.is_typed}
     if not typed:
         return manual
     wanted = typed | {(cell.column, row.after.line) for row in manual.changed for cell in row.cells}

@@ -50,7 +50,9 @@ def without_words(changes: FileChanges, words: Collection[str]) -> FileChanges:
         return RowAt(old.line, tuple(map(cell, old.cells)))
 
     def change(old: RowChange) -> RowChange:
-        cells = tuple(CellChange(one.column, cell(one.before), cell(one.after)) for one in old.cells)
+        cells = tuple(
+            CellChange(change.column, cell(change.before), cell(change.after)) for change in old.cells
+        )
         return RowChange(row(old.before), row(old.after), cells)
 
     def rows(old: _Rows) -> _Rows:
@@ -58,7 +60,8 @@ def without_words(changes: FileChanges, words: Collection[str]) -> FileChanges:
         return replace(old, added=added, removed=removed, changed=tuple(map(change, old.changed)))
 
     tables = (
-        replace(one, difference=rows(one.difference), entered=rows(one.entered)) for one in changes.tables
+        replace(table, difference=rows(table.difference), entered=rows(table.entered))
+        for table in changes.tables
     )
     return replace(changes, tables=tuple(tables))
 

@@ -19,13 +19,13 @@ _SUFFIXES = (".csv", ".yaml")
 
 @dataclass(frozen=True, slots=True)
 class Snapshot:
-    """All record files at one time; ``marks`` holds a content id for each path.
+    """All record files at one time; ``content_ids`` has a blob id or digest for each path.
 
     Within one kind of snapshot, equal ids mean equal bytes. ``read`` returns a file's bytes, or None.
     """
 
     title: str
-    marks: Mapping[str, str]
+    content_ids: Mapping[str, str]
     read: Callable[[str], bytes | None] = field(repr=False)
     commit: str = ""
 
@@ -124,13 +124,13 @@ def as_published(
     blob_ids: dict[str, str] = {}
     for path, digest in state_after(entries[:until]).items():
         versions = list(blobs.get(path, ()))
-        if path in snapshot.marks and len(versions) < 2:
-            blob_ids[path] = snapshot.marks[path]
+        if path in snapshot.content_ids and len(versions) < 2:
+            blob_ids[path] = snapshot.content_ids[path]
         elif path.endswith((".csv", ".yaml")):
             blob_ids[path] = next(
                 (blob for blob in versions if _has_digest(reader.read(blob), digest)), digest
             )
-    return replace(snapshot, marks=blob_ids, read=lambda path: reader.read(blob_ids[path]))
+    return replace(snapshot, content_ids=blob_ids, read=lambda path: reader.read(blob_ids[path]))
 
 
 def _has_digest(content: bytes | None, digest: str) -> bool:

@@ -20,7 +20,7 @@ from generator._internal.exports.parquet_export import ParquetWriter
 from generator._internal.exports.sqlite_export import SqliteWriter
 from generator._internal.git.queries import NO_VERSIONS
 from generator._internal.history.corrections.published_corrections import with_log
-from generator._internal.history.timeline import read_timeline
+from generator._internal.history.history_index import read_timeline
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.publication_log import NAME as LOG

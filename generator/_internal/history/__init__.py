@@ -1,1 +1,1 @@
-"""Versions and corrections of published records, as git tells them."""
+"""Versions and corrections of published records, as git records them."""

@@ -7,12 +7,11 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.messages import _
-from generator._internal.model.publication_log import LogEntry, LogKind
+from generator._internal.model.publication_log import PURGES, LogEntry, LogKind
 from generator._internal.records.receipt_store import ERASED, erasure_reasons
 
 # At the top of the lists' repository: the digests of purges whose records are lost and that were done again.
 REDONE = "redone-purges.txt"
-_PURGES = "purges"
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,17 +36,17 @@ def county_erasures(root: Path, private: Path | None) -> list[ErasureNote]:
 
 
 def purged_lists(root: Path, private: Path | None) -> Path | None:
-    """Return the top of the lists' repository if that tells of a purge, else None."""
+    """Return the top of the lists' repository if that records a purge, else None."""
     for folder in (private.resolve(), *private.resolve().parents) if private is not None else ():
         if root.resolve().is_relative_to(folder):
             break
-        if (folder / _PURGES).is_dir() or (folder / REDONE).is_file():
+        if (folder / PURGES).is_dir() or (folder / REDONE).is_file():
             return folder
     return None
 
 
 def _purges(kind: LogKind, top: Path | None) -> Iterator[ErasureNote]:
-    if top is not None and (top / _PURGES).is_dir():
+    if top is not None and (top / PURGES).is_dir():
         # Most counties have no purge, and every push waits for this import.
         from generator._internal.git.purge.purge_record import record_digests
 

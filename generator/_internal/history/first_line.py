@@ -1,29 +1,34 @@
-"""Tells when a village's first line in the publication log leaves its pages as they are."""
+"""Detects when a village's first line in the publication log leaves its pages as they are."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
-from generator._internal.history.public_versions import BY_MARK, HEAD_MARK, REGISTERED_MARK, SHOWN_MARK
+from generator._internal.history.public_versions import (
+    BY_PREFIX,
+    HEAD_PREFIX,
+    REGISTERED_PREFIX,
+    SHOWN_PREFIX,
+)
 from generator._internal.system.packed_text import digest_of
 
 
 def expected_first_line(folder: str, records: Mapping[str, str], shown: Mapping[str, str]) -> str:
     """Return the ``first_line_digest`` of a line that logs these SHA-256 and aspects, each by its record."""
     versions = (f"{digest} {record}" for record, digest in records.items())
-    return _digest(folder, [*versions, *(f"{SHOWN_MARK}{text} {record}" for record, text in shown.items())])
+    return _digest(folder, [*versions, *(f"{SHOWN_PREFIX}{text} {record}" for record, text in shown.items())])
 
 
-def first_line_digest(told: str) -> str:
+def first_line_digest(logged: str) -> str:
     """Return a digest of the records and aspects in a village's log text; "" unless that is of one line.
 
-    Day, authors and the register's SHA-256 are left out: pages tell them only of corrections.
+    Day, authors and the register's SHA-256 are left out: pages display them only for corrections.
     """
-    if not told or f"\n{HEAD_MARK}" in told:
+    if not logged or f"\n{HEAD_PREFIX}" in logged:
         return ""
-    head, *lines = told.split("\n")[:-1]
-    folder = head.removeprefix(HEAD_MARK).split(" ", 4)[-1]
-    return _digest(folder, [line for line in lines if not line.startswith((BY_MARK, REGISTERED_MARK))])
+    head, *lines = logged.split("\n")[:-1]
+    folder = head.removeprefix(HEAD_PREFIX).split(" ", 4)[-1]
+    return _digest(folder, [line for line in lines if not line.startswith((BY_PREFIX, REGISTERED_PREFIX))])
 
 
 def _digest(folder: str, lines: Iterable[str]) -> str:

@@ -166,7 +166,7 @@ def history_from_json(
                 commits.get(source),
                 date.fromisoformat(since),
                 tuple(passed),
-                tuple((own, commits[name]) for own, name in brought),
+                tuple((merged_blob, commits[name]) for merged_blob, name in brought),
             )
             for version_path, blob, commit, source, since, passed, *brought in chain
         )

@@ -6,12 +6,29 @@ from collections.abc import Callable, Iterable, Iterator
 from datetime import date
 from itertools import groupby
 from operator import itemgetter
+from pathlib import Path
 from struct import Struct
 from typing import Any, TypeVar
 
-from generator._internal.git.git_log import Commit, FileChange, GitLogItem
+from generator._internal.git.git_log import (
+    Commit,
+    FileChange,
+    GitLogItem,
+    has_commits,
+    is_shallow,
+    list_commits,
+)
 from generator._internal.git.queries import LastCommit
-from generator._internal.history.timeline import FileVersion, add_version, main_line, move_village, passed_by
+from generator._internal.git.run_git import git_output
+from generator._internal.history.timeline import (
+    NO_TIMELINE,
+    FileVersion,
+    Timeline,
+    add_version,
+    main_line,
+    move_village,
+    passed_by,
+)
 
 # A packed change: its position in the log, its commit, similarity, and lengths of blob, path and former path.
 _HEAD = Struct("<IIBBHH")
@@ -23,7 +40,7 @@ Gathered = tuple[dict[str, LastCommit], Chains]
 
 
 class HistoryIndex:
-    """The changes in the log ``told`` (newest first) to the files below ``prefix``, by folder.
+    """The changes in the log ``log`` (newest first) to the files below ``prefix``, by folder.
 
     Changes stay packed, since only one of thousands of villages is needed at a time. Folders between which
     files were moved are assembled together. A folder is two levels deep unless ``folders`` names a shorter
@@ -33,7 +50,7 @@ class HistoryIndex:
 
     def __init__(
         self,
-        told: Iterable[GitLogItem],
+        log: Iterable[GitLogItem],
         folders: Iterable[str],
         *,
         prefix: str,
@@ -48,7 +65,7 @@ class HistoryIndex:
         self._commits: list[Commit] = []
         self._entries: dict[str, bytearray] = {}
         self._joined: dict[str, frozenset[str]] = {}
-        self._pack(told)
+        self._pack(log)
         self._since, self._merged_by = self._line()
         self._last_assembled: tuple[frozenset[str], dict[str, Gathered]] = frozenset(), {}
 
@@ -108,9 +125,11 @@ class HistoryIndex:
         folder = "/".join(names[:2])
         return folder if folder in self._folders or names[0] not in self._folders else names[0]
 
-    def _join(self, one: str, other: str) -> None:
-        if one != other:
-            both = self._joined.get(one, frozenset((one,))) | self._joined.get(other, frozenset((other,)))
+    def _join(self, folder: str, other: str) -> None:
+        if folder != other:
+            both = self._joined.get(folder, frozenset((folder,))) | self._joined.get(
+                other, frozenset((other,))
+            )
             self._joined |= dict.fromkeys(both, both)
 
     def _short(self, path: str) -> bytes:
@@ -132,7 +151,7 @@ class HistoryIndex:
         latest = self._first_day
         for commit, brought in main_line(self._commits):
             latest = since[places[commit.id]] = max(latest, commit.day)
-            merge |= {places[one.id]: places[commit.id] for one in brought}
+            merge |= {places[merged.id]: places[commit.id] for merged in brought}
         return since, merge
 
     def _unpacked(self, folder: str) -> Iterator[Entry]:
@@ -207,6 +226,30 @@ class HistoryIndex:
                 if change.former.endswith(_VILLAGE_FILE) and change.path.endswith(_VILLAGE_FILE):
                     old, new = (path.removesuffix(_VILLAGE_FILE) for path in (change.former, change.path))
                     move_village(chains, old, new, commit)
+
+
+def read_timeline(folder: Path, shown: str, revision: str = "HEAD") -> Timeline:
+    """Return the versions of the files below ``folder``, which findings name as ``shown``.
+
+    Where there is no git, or nothing was committed, there are none. Raises SetupError where git fails.
+    """
+    if not has_commits(folder):
+        return NO_TIMELINE
+    commits = list_commits(folder, revision)
+    prefix = git_output(folder, "rev-parse", "--show-prefix") or ""
+    by_path = follow_files(commits, prefix, shown)
+    return Timeline(commits[0].id if commits else "", is_shallow(folder), by_path)
+
+
+def follow_files(
+    commits: Iterable[Commit], prefix: str = "", shown: str = ""
+) -> dict[str, tuple[FileVersion, ...]]:
+    """Return the versions of each file below ``prefix``, named below ``shown``; ``commits`` newest first."""
+    log: list[Commit | FileChange] = []
+    for commit in commits:
+        log.append(commit)
+        log += commit.changes
+    return HistoryIndex(log, (), prefix=prefix, shown=shown, length=0).all_versions()
 
 
 def _interned(commit: Commit, shared: dict[Any, Any]) -> Commit:

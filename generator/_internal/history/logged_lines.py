@@ -6,13 +6,13 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 
 from generator._internal.history.public_versions import (
-    BY_MARK,
+    ABSENT,
+    BY_PREFIX,
     FIRST,
-    GONE_MARK,
-    HEAD_MARK,
+    HEAD_PREFIX,
     REGISTER_FILE,
-    REGISTERED_MARK,
-    SHOWN_MARK,
+    REGISTERED_PREFIX,
+    SHOWN_PREFIX,
     PublicVersion,
     public_versions,
 )
@@ -39,38 +39,38 @@ class LoggedLine:
     files: set[str] = field(default_factory=set)
 
 
-def logged_lines(told: str) -> list[LoggedLine]:
+def logged_lines(log_text: str) -> list[LoggedLine]:
     """Return what each line in one village's log text says was shown, and by whom, in order."""
     found: dict[int, LoggedLine] = {}
     current = LoggedLine(0, date.min, date.min)
-    for line in told.split("\n")[:-1]:
-        if line.startswith(HEAD_MARK):
-            number, day, as_of, kind, _folder = line.removeprefix(HEAD_MARK).split(" ", 4)
+    for line in log_text.split("\n")[:-1]:
+        if line.startswith(HEAD_PREFIX):
+            number, day, as_of, kind, _folder = line.removeprefix(HEAD_PREFIX).split(" ", 4)
             days = date.fromisoformat(day), date.fromisoformat(as_of)
             # A village that moved has two parts of one line: what left one folder arrives in the other.
             current = found.setdefault(int(number), LoggedLine(int(number), *days, kind == LogKind.ROLLBACK))
-        elif line.startswith(SHOWN_MARK):
+        elif line.startswith(SHOWN_PREFIX):
             aspects, record = line[1:].split(" ", 1)
-            current.shown[record] = "" if aspects == GONE_MARK else aspects
-        elif line.startswith(BY_MARK):
+            current.shown[record] = "" if aspects == ABSENT else aspects
+        elif line.startswith(BY_PREFIX):
             authors, name = line[1:].split(" ", 1)
             current.by[name] = authors
-        elif line.startswith(REGISTERED_MARK) and line.endswith(f" {REGISTER_FILE}"):
+        elif line.startswith(REGISTERED_PREFIX) and line.endswith(f" {REGISTER_FILE}"):
             register = line[1:].partition(" ")[0] or current.register or ""
             current = found[current.number] = replace(current, register=register)
             current.files.add(REGISTER_FILE)
         else:
             current.files.add(line.partition(" ")[2])
-    return sorted(found.values(), key=lambda own: own.number)
+    return sorted(found.values(), key=lambda line: line.number)
 
 
-def served_versions(told: str) -> dict[str, tuple[PublicVersion, ...]]:
+def served_versions(log_text: str) -> dict[str, tuple[PublicVersion, ...]]:
     """Return ``public_versions`` without those that an error held back: nobody saw what they hold.
 
     A list that only lost its commitment was not taken away.
     """
-    found = public_versions(told)
-    lines = logged_lines(told) if _is_irregular(told) else []
+    found = public_versions(log_text)
+    lines = logged_lines(log_text) if _is_irregular(log_text) else []
     irregular = {name for line in lines for name, text in line.shown.items() if _is_irregular(text)}
     for record in found.keys() & irregular:
         logged = {version.line: version for version in found.pop(record)}
@@ -96,9 +96,9 @@ def is_held(aspects: str) -> bool:
     return f"state={ShownState.HELD}" in aspects
 
 
-def first_day_of_log(told: str) -> date | None:
+def first_day_of_log(logged: str) -> date | None:
     """Return the day of the first publication, if one village's log text begins with its line."""
-    if not told.startswith(HEAD_MARK):
+    if not logged.startswith(HEAD_PREFIX):
         return None
-    number, day, _as_of, kind, _rest = told[: told.index("\n")].removeprefix(HEAD_MARK).split(" ", 4)
+    number, day, _as_of, kind, _rest = logged[: logged.index("\n")].removeprefix(HEAD_PREFIX).split(" ", 4)
     return date.fromisoformat(day) if number == "1" or kind == FIRST else None

@@ -19,12 +19,12 @@ from generator._internal.records.find_files import TOWNSHIP
 
 # A record's file is called by its period; a village's own files and its register are no records.
 _RECORD = re.compile(r"(?P<folder>.+)/(?P<record>[^/\n]+/[0-9][^/\n]*\.(?:csv|yaml))")
-HEAD_MARK, GONE_MARK = "# ", "-"
+HEAD_PREFIX, ABSENT = "# ", "-"
 # In a village's part of the log, what begins the line of a record's aspects, that of a file's authors,
 # and that of the SHA-256 of the register or of the village's own file.
-SHOWN_MARK, BY_MARK, REGISTERED_MARK = "=", "@", "%"
+SHOWN_PREFIX, BY_PREFIX, REGISTERED_PREFIX = "=", "@", "%"
 REGISTER_FILE, VILLAGE_FILE = "publications.csv", "village.yaml"
-_OWN_FILE = re.compile(rf"^{REGISTERED_MARK}(\w+) {re.escape(VILLAGE_FILE)}$", re.MULTILINE)
+_VILLAGE_FILE_DIGEST = re.compile(rf"^{REGISTERED_PREFIX}(\w+) {re.escape(VILLAGE_FILE)}$", re.MULTILINE)
 # Stands for the kind of the first publication where erasures precede it in the log.
 FIRST = "first"
 
@@ -115,7 +115,7 @@ class PublicVersion:
     """One version of a record that the site showed from line ``line`` of the log on.
 
     ``digest`` is the SHA-256 of its bytes, "" where it was taken away. ``day`` is when it was put out (in
-    China), ``as_of`` the day on which that site was judged, ``path`` where the record lay. ``is_back`` tells
+    China), ``as_of`` the day on which that site was checked, ``path`` where the record lay. ``is_back`` means
     that an earlier site was put back. What the next publication will show has line 0.
     """
 
@@ -149,91 +149,93 @@ def log_by_folder(entries: Sequence[LogEntry]) -> dict[str, str]:
         lines: dict[str, list[str]] = {}
         for path, digest in sorted(entry.changes.items()):
             if match := _RECORD.fullmatch(path):
-                lines.setdefault(match["folder"], []).append(f"{digest or GONE_MARK} {match['record']}\n")
+                lines.setdefault(match["folder"], []).append(f"{digest or ABSENT} {match['record']}\n")
             elif path.endswith((f"/{REGISTER_FILE}", f"/{VILLAGE_FILE}")):
                 folder, _slash, name = path.rpartition("/")
-                lines.setdefault(folder, []).append(f"{REGISTERED_MARK}{digest or ''} {name}\n")
+                lines.setdefault(folder, []).append(f"{REGISTERED_PREFIX}{digest or ''} {name}\n")
         for folder, records in entry.shown.items():
-            own = lines.setdefault(folder, [])
-            own += (f"{SHOWN_MARK}{aspects or GONE_MARK} {record}\n" for record, aspects in records.items())
+            folder_lines = lines.setdefault(folder, [])
+            folder_lines += (
+                f"{SHOWN_PREFIX}{aspects or ABSENT} {record}\n" for record, aspects in records.items()
+            )
         for path, authors in entry.by.items():
             match = _RECORD.fullmatch(path)
             folder, name = (match["folder"], match["record"]) if match else path.rpartition("/")[::2]
             for place in lines if path == SET_UP else lines.keys() & {folder}:
-                lines[place].append(f"{BY_MARK}{authors} {name}\n")
-        for folder, own in lines.items():
-            head = f"{HEAD_MARK}{entry.number} {day} {entry.as_of} {kind} {folder}\n"
-            texts.setdefault(folder, bytearray()).extend("".join((head, *own)).encode())
+                lines[place].append(f"{BY_PREFIX}{authors} {name}\n")
+        for folder, folder_lines in lines.items():
+            head = f"{HEAD_PREFIX}{entry.number} {day} {entry.as_of} {kind} {folder}\n"
+            texts.setdefault(folder, bytearray()).extend("".join((head, *folder_lines)).encode())
     return {folder: lines.decode() for folder, lines in texts.items()}
 
 
-def public_versions(told: str) -> dict[str, tuple[PublicVersion, ...]]:
+def public_versions(logged: str) -> dict[str, tuple[PublicVersion, ...]]:
     """Return the versions in one village's log text, by record ("finance/2026-03.csv") and in order."""
     found: dict[str, list[PublicVersion]] = {}
     number, day, as_of, folder, is_back = 0, date.min, date.min, "", False
-    for line in told.split("\n")[:-1]:
-        if line.startswith(HEAD_MARK):
-            first, moment, judged, kind, folder = line.removeprefix(HEAD_MARK).split(" ", 4)
+    for line in logged.split("\n")[:-1]:
+        if line.startswith(HEAD_PREFIX):
+            first, moment, checked_on, kind, folder = line.removeprefix(HEAD_PREFIX).split(" ", 4)
             number, is_back = int(first), kind == LogKind.ROLLBACK
-            day, as_of = date.fromisoformat(moment), date.fromisoformat(judged)
+            day, as_of = date.fromisoformat(moment), date.fromisoformat(checked_on)
             continue
-        if line.startswith((SHOWN_MARK, BY_MARK, REGISTERED_MARK)):
+        if line.startswith((SHOWN_PREFIX, BY_PREFIX, REGISTERED_PREFIX)):
             continue
         digest, record = line.split(" ", 1)
         chain = found.setdefault(record, [])
         if chain and chain[-1].line == number:
             # It left one folder and appeared in another by the same publication.
             chain.pop()
-        sha256 = "" if digest == GONE_MARK else digest
+        sha256 = "" if digest == ABSENT else digest
         chain.append(PublicVersion(number, day, as_of, sha256, f"{folder}/{record}", is_back))
     return {record: tuple(versions) for record, versions in found.items()}
 
 
 def with_moved_folders(
-    told: Mapping[str, str],
+    texts: Mapping[str, str],
     left: Collection[str],
     folders: Iterable[str],
     present: Callable[[str], Mapping[str, str]],
 ) -> dict[str, str]:
-    """Return the log texts ``told``, the text of a moved village joined to that of its new folder.
+    """Return the log texts ``texts``, the text of a moved village joined to that of its new folder.
 
     Each vanished folder in ``left`` continues as the folder in which most of its files turned up unchanged,
     or else as a new folder of its name.
     ``present`` returns the SHA-256 of the records in one of ``folders``, logged or not.
     """
     if not left:
-        return dict(told)
-    places = {(record, digest): folder for folder, record, digest in _first_seen(told, folders, present)}
+        return dict(texts)
+    places = {(record, digest): folder for folder, record, digest in _first_seen(texts, folders, present)}
     named = {
         folder.rpartition("/")[2]: folder for folder in sorted(set(places.values())) if folder not in left
     }
-    joined = dict(told)
+    joined = dict(texts)
     # In the log's order, so that a village that moved twice is followed to the end.
-    for folder in sorted(left, key=lambda own: _first_line(told[own])):
+    for folder in sorted(left, key=lambda name: _first_line(texts[name])):
         states = {
             record: next((version.digest for version in reversed(versions) if version.digest), "")
             for record, versions in public_versions(joined[folder]).items()
         }
-        states[VILLAGE_FILE] = "".join(_OWN_FILE.findall(joined[folder])[-1:])
-        found = Counter(places[one] for one in states.items() if places.get(one, folder) != folder)
+        states[VILLAGE_FILE] = "".join(_VILLAGE_FILE_DIGEST.findall(joined[folder])[-1:])
+        found = Counter(places[state] for state in states.items() if places.get(state, folder) != folder)
         name = folder.rpartition("/")[2]
         namesake = None if name == TOWNSHIP else named.get(name)
-        if goal := min(found, key=lambda own: (-found[own], own), default=namesake):
+        if goal := min(found, key=lambda name: (-found[name], name), default=namesake):
             joined[goal] = joined.pop(folder) + joined.get(goal, "")
     return joined
 
 
-def with_gone_villages(told: Mapping[str, str], left: Iterable[str]) -> dict[str, str]:
-    """Return the log texts ``told``, those of the deleted villages ``left`` moved to their township.
+def with_gone_villages(texts: Mapping[str, str], left: Iterable[str]) -> dict[str, str]:
+    """Return the log texts ``texts``, those of the deleted villages ``left`` moved to their township.
 
     Their records are called "qingshi/finance/2026-03.csv" there.
     """
-    found = dict(told)
+    found = dict(texts)
     for folder in sorted(left):
         township, _slash, village = folder.rpartition("/")
         lines = found.pop(folder, "").split("\n")[:-1]
         for line in lines:
-            if line.startswith(HEAD_MARK):
+            if line.startswith(HEAD_PREFIX):
                 named = f"{line.removesuffix(folder)}{township}"
             else:
                 named = line.replace(" ", f" {village}/", 1)
@@ -249,10 +251,10 @@ def _first_seen(
     beginning = min(map(_first_line, texts.values()))
     for folder, text in texts.items():
         if _first_line(text) > beginning:
-            block = text.removeprefix(HEAD_MARK).split(f"\n{HEAD_MARK}", 1)[0]
+            block = text.removeprefix(HEAD_PREFIX).split(f"\n{HEAD_PREFIX}", 1)[0]
             for line in block.strip("\n").split("\n")[1:]:
                 digest, record = line.split(" ", 1)
-                yield folder, record, digest.removeprefix(REGISTERED_MARK)
+                yield folder, record, digest.removeprefix(REGISTERED_PREFIX)
     for folder in folders:
         if folder not in texts:
             for record, digest in present(folder).items():
@@ -260,7 +262,7 @@ def _first_seen(
 
 
 def _first_line(text: str) -> int:
-    return int(text.removeprefix(HEAD_MARK).split(" ", 1)[0])
+    return int(text.removeprefix(HEAD_PREFIX).split(" ", 1)[0])
 
 
 def with_renamed(
@@ -298,6 +300,6 @@ def _item_of(record: str) -> str:
 def _in_order(versions: Iterable[PublicVersion]) -> tuple[PublicVersion, ...]:
     """Merge the versions of a renamed record by line; its arrival replaces its removal in the same line."""
     by_line: dict[int, PublicVersion] = {}
-    for version in sorted(versions, key=lambda own: (own.line, bool(own.digest))):
+    for version in sorted(versions, key=lambda version: (version.line, bool(version.digest))):
         by_line[version.line] = version
     return tuple(by_line.values())

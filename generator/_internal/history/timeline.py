@@ -8,11 +8,9 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from itertools import groupby
 from operator import itemgetter
-from pathlib import Path
 
-from generator._internal.git.git_log import Commit, FileChange, has_commits, is_shallow, list_commits
+from generator._internal.git.git_log import Commit, FileChange
 from generator._internal.git.queries import LastCommits, known_folder_of
-from generator._internal.git.run_git import git_output
 from generator._internal.git.trailers import NO_TRAILERS, Trailers
 
 # A renamed file counts as the same file from this similarity on, in percent.
@@ -40,13 +38,13 @@ class FileVersion:
     @property
     def trailers(self) -> Trailers:
         """Return the trailers of this version's merge, filled up from the merged commit."""
-        own = self.commit.trailers
+        stated = self.commit.trailers
         brought = self.source.trailers if self.source is not None else NO_TRAILERS
         return Trailers(
-            own.reason or brought.reason,
-            own.reviewed or brought.reviewed,
-            own.prepared or brought.prepared,
-            own.withdrawn or brought.withdrawn,
+            stated.reason or brought.reason,
+            stated.reviewed or brought.reviewed,
+            stated.prepared or brought.prepared,
+            stated.withdrawn or brought.withdrawn,
         )
 
     @property
@@ -60,8 +58,8 @@ class Timeline:
     """The versions of every file below one folder, oldest first, by the path that it has today.
 
     Paths are as findings name them. A file that is gone ends in a version without a blob.
-    ``is_shallow`` tells that the history was cut off: what is first here may not have been the first.
-    ``logged`` is what the publication log tells of one village's records, for ``public_versions`` to read.
+    ``is_shallow`` means that the history was cut off: what is first here may not have been the first.
+    ``logged`` is one village's part of the publication log, for ``public_versions`` to read.
     """
 
     head: str
@@ -74,7 +72,7 @@ class Timeline:
         return self.by_path.get(path, ())
 
     @property
-    def mark(self) -> str:
+    def digest(self) -> str:
         """Return a digest of the log's text and of every file that has more than one version."""
         digest = hashlib.blake2b(f"{bool(self.head)}{self.is_shallow}".encode(), digest_size=16)
         digest.update(self.logged.encode())
@@ -98,36 +96,6 @@ class Timeline:
 NO_TIMELINE = Timeline("", False, {})
 # Of one village's files: the last commit of each, and all versions.
 VillageHistory = tuple[LastCommits, Timeline]
-
-
-def read_timeline(folder: Path, shown: str, revision: str = "HEAD") -> Timeline:
-    """Return the versions of the files below ``folder``, which findings name as ``shown``.
-
-    Where there is no git, or nothing was committed, there are none. Raises SetupError where git fails.
-    """
-    if not has_commits(folder):
-        return NO_TIMELINE
-    return _timeline(folder, shown, list_commits(folder, revision))
-
-
-def _timeline(folder: Path, shown: str, commits: list[Commit]) -> Timeline:
-    prefix = git_output(folder, "rev-parse", "--show-prefix") or ""
-    by_path = follow_files(commits, prefix, shown)
-    return Timeline(commits[0].id if commits else "", is_shallow(folder), by_path)
-
-
-def follow_files(
-    commits: Iterable[Commit], prefix: str = "", shown: str = ""
-) -> dict[str, tuple[FileVersion, ...]]:
-    """Return the versions of each file below ``prefix``, named below ``shown``; ``commits`` newest first."""
-    # Imported here, since the index imports this module.
-    from generator._internal.history.history_index import HistoryIndex
-
-    log: list[Commit | FileChange] = []
-    for commit in commits:
-        log.append(commit)
-        log += commit.changes
-    return HistoryIndex(log, (), prefix=prefix, shown=shown, length=0).all_versions()
 
 
 def passed_by(change: FileChange, passed: Mapping[str, Iterable[str]]) -> tuple[str, ...]:
@@ -165,10 +133,10 @@ def add_version(chains: dict[str, list[FileVersion]], change: FileChange, versio
     if not change.former:
         chains.setdefault(change.path, []).append(version)
         return
-    former, own = chains.get(change.former, []), chains.get(change.path, [])[:-1]
+    former, at_target = chains.get(change.former, []), chains.get(change.path, [])[:-1]
     old_folder, _slash, old_name = change.former.rpartition("/")
     folder, _slash, name = change.path.rpartition("/")
-    is_same = (old_name == name or change.similarity >= _SAME_FILE) and former[: len(own)] == own
+    is_same = (old_name == name or change.similarity >= _SAME_FILE) and former[: len(at_target)] == at_target
     chains[change.path] = [*(former if is_same else chains.get(change.path, [])), version]
     if is_same and old_folder == folder:
         chains.pop(change.former, None)

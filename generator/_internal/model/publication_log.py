@@ -14,6 +14,8 @@ from generator._internal.model.log_signatures import NAME as SIGNATURES
 from generator._internal.model.shown_records import ShownChanges
 
 NAME = "disclosure-log.jsonl"
+# The folder of the purge records, at the top of a repository.
+PURGES = "purges"
 # Where the time stamps of its lines lie, beside it: NNNNNN.tsr.
 TIMESTAMPS = "disclosure-log.tsr"
 START = "0" * 64

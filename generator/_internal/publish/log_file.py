@@ -9,7 +9,7 @@ from datetime import date, datetime
 from pathlib import Path
 
 from generator._internal.git.proved_authors import KEY, UNKNOWN, Push, authors_by_path, logged_name
-from generator._internal.git.purge.purge_record import ALLOWED, FOLDER, read_purge_record, verify_record
+from generator._internal.git.purge.purge_record import ALLOWED, read_purge_record, verify_record
 from generator._internal.git.run_git import git_output, git_text, try_git
 from generator._internal.git.ssh_signatures import Signer
 from generator._internal.history.county_erasures import ErasureNote, county_erasures
@@ -20,6 +20,7 @@ from generator._internal.model.log_signatures import NAMESPACE, LogSignature, wi
 from generator._internal.model.manifest import Manifest
 from generator._internal.model.publication_log import (
     ERASURES,
+    PURGES,
     START,
     TIMESTAMPS,
     LogEntry,
@@ -188,7 +189,7 @@ def _with_signer_and_reason(entry: LogEntry, root: Path, note: ErasureNote) -> L
         record, verdict = read_purge_record(note.path), verify_record(note.path, root / ALLOWED)
     except SetupError:
         return entry
-    by = {f"{FOLDER}/{note.path.name}": f"{KEY}{logged_name(record.signer)}"} if verdict.holds else {}
+    by = {f"{PURGES}/{note.path.name}": f"{KEY}{logged_name(record.signer)}"} if verdict.holds else {}
     reason = f"{record.role}：{record.reason}"
     # No hook scans the lists' repository, and nothing can be taken out of the log.
     is_personal = note.kind == LogKind.LISTS_PURGE and any(leak.is_error for leak in scan_message(reason))

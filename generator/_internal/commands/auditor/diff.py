@@ -286,7 +286,9 @@ class SnapshotResolver:
                 return "" if shown in ("", ".") else shown
         shown = name.strip("/")
         if any(
-            file == shown or file.startswith(f"{shown}/") for snapshot in snapshots for file in snapshot.marks
+            file == shown or file.startswith(f"{shown}/")
+            for snapshot in snapshots
+            for file in snapshot.content_ids
         ):
             return shown
         raise click.UsageError(

@@ -68,7 +68,7 @@ def _sync(root: Path, address: str) -> bool:
     address = git_text(top, "remote", "get-url", "--", remote)
     along = CarryAlong(root, settings, lists_address(top, address))
     _carry(along, publishes=not has_news)
-    output = "\n".join(along.said)
+    output = "\n".join(along.server_output)
     if has_news:
         words = ("push", "--quiet", "--set-upstream", "--", remote, f"{branch}:{upstream}")
         done = try_git(top, *words, extra=CARRIED)
@@ -82,7 +82,7 @@ def _sync(root: Path, address: str) -> bool:
     main = main_branch(_ask(top, "ls-remote", "--symref", "--", remote, "HEAD"))
     if upstream != main:
         left.append(off_main(top, main))
-    if PUBLISHING_HOOK in "\n".join((output, *along.said)):
+    if PUBLISHING_HOOK in "\n".join((output, *along.server_output)):
         left.append(_("送到了，但服务器的钩子没有运行，没有发布：请管理员运行 cunwu doctor"))
     for line in left:
         click.echo(line, err=True)
@@ -136,5 +136,5 @@ def _carry(along: CarryAlong, *, publishes: bool) -> None:
 
 
 def _report(along: CarryAlong) -> None:
-    for line in (*along.said, *along.notes):
+    for line in (*along.server_output, *along.notes):
         click.echo(line, err=True)

@@ -76,7 +76,7 @@ class Approval:
             tips = self._tips()
             record = find_submission(self._record_roots.main_repository, self._contents_store, number)
             tables = self.waiting_tables(record)
-            person = self._reviewers.require(reviewer, [table.spot.folder for table in tables])
+            person = self._reviewers.require(reviewer, [table.location.folder for table in tables])
             require_second_person(record.submission.role, person)
             moved = [table for table in tables if table.has_moved]
             if moved:

@@ -60,7 +60,7 @@ class Postings:
                 continue
             for path in record.message.paths:
                 try:
-                    location = self._record_roots.spot(path)
+                    location = self._record_roots.locate(path)
                 except GitRefusedError:
                     continue
                 register = self._record_roots.register_of(location)
@@ -76,7 +76,7 @@ class Postings:
         record = find_submission(self._record_roots.main_repository, self._contents_store, number)
         if record.submission.state is not SubmissionStatus.LANDED:
             raise GitRefusedError(_("这一份现在没有公开，不能登记张贴"))
-        locations = [self._record_roots.spot(path) for path in record.message.paths]
+        locations = [self._record_roots.locate(path) for path in record.message.paths]
         person = self._reviewers.require(reviewer, [location.folder for location in locations])
         require_second_person(record.submission.role, person)
         record_root = self._record_roots.of(self._record_roots.register_of(locations[0]))

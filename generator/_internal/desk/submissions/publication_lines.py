@@ -44,18 +44,18 @@ def with_publication_lines(
     for table in tables:
         if not table.sheet.register:
             continue
-        path = record_roots.register_of(table.spot)
+        path = record_roots.register_of(table.location)
         before = registers.get(path, committed(path))
         before = None if before is None else kept_register(before, catalogue)
         cells = dict(zip(names, csv_cells(table.sheet.register), strict=False))
         if len(cells) != len(names):
             raise GitRefusedError(_("{path} 这一行不完整，没有收下").format(path=record_roots.shown(path)))
-        item_names = (table.spot.item.title, table.spot.item.name)
+        item_names = (table.location.item.title, table.location.item.name)
         attempts = [
             int(line["次"])
             for line in _lines(before)
             if line.get("项目") in item_names
-            and line.get("期间") == table.spot.stem
+            and line.get("期间") == table.location.stem
             and (line.get("次") or "").isdecimal()
         ]
         kind = cells.get("类型", "")
@@ -106,7 +106,7 @@ def commitments_of(
     files: dict[Path, bytes] = {}
     content = record_roots.bases()[0]
     for submitted in tables:
-        location = submitted.spot
+        location = submitted.location
         if not location.item.is_private or location.path.suffix != ".csv":
             continue
         reader = TableReader(location.item.schema, hides_values=True)

@@ -113,7 +113,7 @@ class RecordRoots:
                 return path.relative_to(base).as_posix()
         return path.name
 
-    def spot(self, shown: str) -> TableLocation:
+    def locate(self, shown: str) -> TableLocation:
         """Return the location of the table with the display path ``shown``.
 
         Paths may come from another machine, so GitRefusedError is raised for any that is not a table's.

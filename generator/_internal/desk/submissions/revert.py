@@ -61,7 +61,7 @@ class Revert:
         reason_text = reason_of(reason, is_required=True)
         record = self._waiting(number)
         tables = self._approval.waiting_tables(record)
-        person = self._reviewers.require(reviewer, [table.spot.folder for table in tables])
+        person = self._reviewers.require(reviewer, [table.location.folder for table in tables])
         trailers = {REVIEWED: f"{person.role}（{person.name}）", RETURNED: reason_text}
         with self._reviewers.opened(reviewer, passphrase, moment) as key:
             self._archive(record, "returned", _("退回"), trailers, CommitAuthor(person.role, moment), key)
@@ -138,7 +138,7 @@ class Revert:
         if not reviewer:
             raise GitRefusedError(_("撤回已公开的内容，要有审核人签字。请选审核人，并由本人输入口令。"))
         person = self._reviewers.require(
-            reviewer, [self._record_roots.spot(path).folder for path in record.message.paths]
+            reviewer, [self._record_roots.locate(path).folder for path in record.message.paths]
         )
         require_second_person(author.role, person)
         with self._reviewers.opened(reviewer, passphrase, author.moment) as key:
@@ -253,7 +253,7 @@ class Revert:
 def _restore_unversioned(table: SubmittedVersions) -> None:
     """Restore a list in a root without git; a newly added list is deleted together with its salt."""
     if table.before is not None:
-        write_atomic(table.spot.path, table.before)
+        write_atomic(table.location.path, table.before)
         return
-    for suffix in (table.spot.path.suffix, SALT_SUFFIX):
-        Path(table.spot.path.with_name(f"{table.spot.stem}{suffix}")).unlink(missing_ok=True)
+    for suffix in (table.location.path.suffix, SALT_SUFFIX):
+        Path(table.location.path.with_name(f"{table.location.stem}{suffix}")).unlink(missing_ok=True)

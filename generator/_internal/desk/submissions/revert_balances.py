@@ -47,12 +47,12 @@ def following_files(
     Raises GitRefusedError where a later period cannot follow, UnconfirmedRevertError where it would.
     """
     config = record_roots.open()
-    spots = [location for location in map(record_roots.spot, paths) if location.path in restored]
+    locations = [location for location in map(record_roots.locate, paths) if location.path in restored]
     files: dict[Path, bytes] = {}
     notices: list[str] = []
     for village in walk_county(config).villages:
-        own = [location for location in spots if location.folder == village.folder]
-        if not own:
+        in_village = [location for location in locations if location.folder == village.folder]
+        if not in_village:
             continue
         changes = [
             StagedTable(
@@ -61,15 +61,15 @@ def following_files(
                 record_roots.shown(location.path),
                 restored[location.path] or b"",
             )
-            for location in own
+            for location in in_village
         ]
         package = PackageReader(config).read_package(village)
         found = consequences_of(package, changes, config, request.day)
         notices += _notices(found)
-        register = record_roots.register_of(own[0])
+        register = record_roots.register_of(in_village[0])
         note = following_note(f"{changes[0].period.title}{changes[0].item.title}")
         for table in found.carried:
-            files[record_roots.spot(table.resource.path).path] = table.content
+            files[record_roots.locate(table.resource.path).path] = table.content
             cells = _register_cells(table, package, request, note)
             if cells:
                 now = files.get(register) or restored.get(register) or register.read_bytes()

@@ -18,7 +18,7 @@ class SubmittedTable:
 
     ``seen`` is the SHA-256 of the file that the clerk saw when the work began ("" where there was none).
     ``register`` holds the cells of its line in publications.csv by column, less the reviewer's, or is empty
-    where the register asks for none. ``notes`` tell the reviewer what proves it, each a kind and a text.
+    where the register asks for none. ``notes`` show the reviewer what proves it, each a kind and a text.
     """
 
     village: Village

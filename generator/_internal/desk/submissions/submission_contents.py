@@ -28,7 +28,7 @@ class SubmittedVersions:
     """
 
     sheet: SubmittedTableEntry
-    spot: TableLocation
+    location: TableLocation
     record_root: RecordRoot
     name: str
     before: bytes | None
@@ -48,7 +48,7 @@ class SubmittedVersions:
             who,
             self.now,
             self.ours,
-            differing(self.spot, self.now, self.ours),
+            differing(self.location, self.now, self.ours),
         )
 
 
@@ -83,7 +83,7 @@ class SubmissionContents:
             tables_by_name[number] = []
             try:
                 for entry in message.sheets:
-                    location = self._record_roots.spot(entry.path)
+                    location = self._record_roots.locate(entry.path)
                     record_root = self._record_roots.of(location.path)
                     tip = self.commit_in(record_root, number, commit)
                     request = (number, entry, location, record_root, record_root.name(location.path), tip)
@@ -150,7 +150,7 @@ class SubmissionContents:
     ) -> dict[str, bytes]:
         """Return the answers stored with a submission for a root without git, unless others came first."""
         folder = self.folder_of(number)
-        names = {f"{table.spot.folder}/{ANSWERS}" for table in tables if private.repository is None}
+        names = {f"{table.location.folder}/{ANSWERS}" for table in tables if private.repository is None}
         kept = {name: _bytes(folder / "new" / name) for name in names}
         return {
             name: content

@@ -22,7 +22,7 @@ _SEPARATOR = ": "
 class SubmittedTableEntry:
     """One table of a submission: its display path, its title, and its register line ("" for none).
 
-    ``is_apart`` is true if the table is stored outside the main repository. ``notes`` tell the
+    ``is_apart`` is true if the table is stored outside the main repository. ``notes`` show the
     reviewer what proves it, each one of NOTES and a text.
     """
 
@@ -40,19 +40,19 @@ class SubmittedTableEntry:
 
 @dataclass(frozen=True, slots=True)
 class SubmissionMessage:
-    """A parsed message: its tables (``sheets``) and the first trailer of each name (``said``).
+    """A parsed message: its tables (``sheets``) and the first trailer of each name (``trailers``).
 
     ``instead`` names the submissions that this one replaces.
     """
 
     subject: str
     sheets: tuple[SubmittedTableEntry, ...]
-    said: Mapping[str, str]
+    trailers: Mapping[str, str]
     instead: tuple[str, ...] = ()
 
     def get(self, name: str) -> str:
         """Return the value of the trailer ``name``, or ""."""
-        return self.said.get(name, "")
+        return self.trailers.get(name, "")
 
     @property
     def titles(self) -> tuple[str, ...]:
@@ -78,11 +78,14 @@ def message_subject(verb: str, sheets: Sequence[SubmittedTableEntry]) -> str:
 
 
 def format_message(
-    subject: str, sheets: Sequence[SubmittedTableEntry], said: Mapping[str, str], instead: Sequence[str] = ()
+    subject: str,
+    sheets: Sequence[SubmittedTableEntry],
+    trailers: Mapping[str, str],
+    instead: Sequence[str] = (),
 ) -> str:
     """Return a commit message; empty trailers are left out."""
     lines = [subject, ""]
-    lines += [f"{name}{_SEPARATOR}{text}" for name, text in said.items() if text]
+    lines += [f"{name}{_SEPARATOR}{text}" for name, text in trailers.items() if text]
     lines += [f"{INSTEAD}{_SEPARATOR}{name}" for name in instead]
     for entry in sheets:
         lines.append(f"{LIST if entry.is_apart else TABLE}{_SEPARATOR}{entry.path}")

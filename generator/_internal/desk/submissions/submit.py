@@ -170,7 +170,7 @@ def _incoming_tables(
     main_repository = record_roots.main_repository
     for table, role in tables:
         path = record_roots.real(table.path)
-        location = record_roots.spot(record_roots.shown(path))
+        location = record_roots.locate(record_roots.shown(path))
         if (location.folder, location.item.name, location.stem) != (
             table.village.folder,
             table.item,

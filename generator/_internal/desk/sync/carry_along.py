@@ -8,7 +8,6 @@ from pathlib import Path
 from generator._internal.config.settings import Settings
 from generator._internal.desk.sync.left_behind import off_main, unsaved_files
 from generator._internal.git.init_repository import init_repository
-from generator._internal.git.purge.purge_record import FOLDER as PURGES
 from generator._internal.git.remote.carried_note import note_carried
 from generator._internal.git.remote.catch_up import catch_up, commit_of
 from generator._internal.git.remote.receipt_refs import (
@@ -23,6 +22,7 @@ from generator._internal.git.remote.remotes import host_of, repository_root
 from generator._internal.git.run_git import git_output, git_text, run_git
 from generator._internal.messages import _
 from generator._internal.model.finding import HaltError
+from generator._internal.model.publication_log import PURGES
 from generator._internal.privacy.scan.private_folders import is_allowed_host, require_known_hosts
 from generator._internal.records.receipt_store import (
     ReceiptFolder,
@@ -40,7 +40,8 @@ class CarryAlong:
     """What travels with the records of the county at ``root``.
 
     ``address`` is that of the lists' repository, for a clone that has no remote of its own. Afterwards
-    ``notes`` tell what did not travel, ``has_sent`` whether anything did, and ``said`` is the answer.
+    ``notes`` list what did not travel, ``has_sent`` whether anything did, and ``server_output`` is the
+    answer.
     """
 
     def __init__(
@@ -48,7 +49,7 @@ class CarryAlong:
     ) -> None:
         self._root, self._settings, self._address, self._extra = root, settings, address, extra or {}
         self.notes: list[str] = []
-        self.said: list[str] = []
+        self.server_output: list[str] = []
         self.has_sent = False
 
     def connect(self) -> None:
@@ -82,7 +83,7 @@ class CarryAlong:
 
     def send_lists(self, *, publishes: bool) -> None:
         """Take in the remote's lists and send ours; raises HaltError where ours cannot go."""
-        carrier = self._own_carrier()
+        carrier = self._lists_carrier()
         if carrier is None:
             return
         top = carrier.top
@@ -101,7 +102,7 @@ class CarryAlong:
         else:
             self.notes.append(_("名单没有传送：{why}").format(why=_("连不上名单的仓库，或没有权限")))
         if commit_of(top, "HEAD") not in (None, commit_of(top, tracked)):
-            self.said += carrier.push([f"HEAD:{upstream}"], publishes=publishes)
+            self.server_output += carrier.push([f"HEAD:{upstream}"], publishes=publishes)
             self.has_sent = True
         assert self._settings.private_content is not None  # the clone was found by it
         self._settings.private_content.mkdir(exist_ok=True)
@@ -125,9 +126,12 @@ class CarryAlong:
         named = named_digests(self._settings.content, with_proposals=not is_publisher) - erased
         if not named and not erased:
             return
-        own = self._own_carrier()
+        lists_carrier = self._lists_carrier()
         # A server may follow a remote from before it had a lists' repository of its own.
-        carriers = [*filter(None, [own]), *([self._passing()] if is_publisher or own is None else [])]
+        carriers = [
+            *filter(None, [lists_carrier]),
+            *([self._passing()] if is_publisher or lists_carrier is None else []),
+        ]
         for carrier in carriers:
             there = carrier.receipts()
             if there is not None:
@@ -146,7 +150,7 @@ class CarryAlong:
 
     def note_arrival(self, public: str) -> None:
         """Note for later pushes to the address ``public`` that all has arrived, if it has."""
-        carrier = self._own_carrier()
+        carrier = self._lists_carrier()
         if not self.notes and (carrier is not None or self._settings.private_content is None):
             note_carried(self._root, public, carrier.top if carrier else None)
 
@@ -168,7 +172,9 @@ class CarryAlong:
             message = _("有 {count} 张票据图像损坏了，没有送出：请重新附上，cunwu check 列出是哪几张")
             self.notes.append(message.format(count=len(unsent) - len(sound)))
         for names in in_batches(sound):
-            self.said += carrier.send({name: store.get(name) or b"" for name in names}, publishes=publishes)
+            self.server_output += carrier.send(
+                {name: store.get(name) or b"" for name in names}, publishes=publishes
+            )
             self.has_sent = True
 
     def _lists(self) -> Path | None:
@@ -181,7 +187,7 @@ class CarryAlong:
         top = repository_root(folder) if folder.is_dir() else None
         return None if top is None or self._root.resolve().is_relative_to(top) else top
 
-    def _own_carrier(self) -> Carrier | None:
+    def _lists_carrier(self) -> Carrier | None:
         top = self._lists()
         remote = remote_of(top, git_output(top, "symbolic-ref", "HEAD") or "") if top else None
         return Carrier(top, remote, extra=self._extra) if top and remote else None

@@ -7,21 +7,21 @@ from pathlib import Path
 
 from generator._internal.config.settings import Settings
 from generator._internal.desk.submissions.submission_contents import BRANCH
-from generator._internal.git.purge.purge_record import FOLDER as PURGES
 from generator._internal.git.remote.remotes import repository_root
 from generator._internal.git.run_git import git_lines, run_git
 from generator._internal.messages import _
+from generator._internal.model.publication_log import PURGES
 
 # Beside the records. A new file anywhere else, such as a clerk's workbook, is not the county's.
-_OWN = ("site_config", "schemas", "mkdocs.yml", "ci", PURGES, "disclosure-log*")
+_TRACKED = ("site_config", "schemas", "mkdocs.yml", "ci", PURGES, "disclosure-log*")
 _RECORDS = (".csv", ".md", ".yaml", ".json", ".salt", ".txt")
 
 
 def left_behind(root: Path, settings: Settings, remote: str) -> Iterator[str]:
     """Yield a sentence for each sort of thing of the county at ``root`` that ``remote`` was not sent."""
     root = root.resolve()
-    if unsaved := unsaved_files(root, [settings.content, *(root / name for name in _OWN)]):
-        # A file's name may be a person's, so only its folder is told.
+    if unsaved := unsaved_files(root, [settings.content, *(root / name for name in _TRACKED)]):
+        # A file's name may be a person's, so only its folder is reported.
         folders = dict.fromkeys(name.partition("/")[0] for name in unsaved)
         text = _("{folders} 里有 {count} 个文件的改动还没有提交，没有送出：请提交，再运行 cunwu sync")
         yield text.format(folders="、".join(folders), count=len(unsaved))
@@ -44,7 +44,7 @@ def off_main(top: Path, main: str) -> str:
 
 
 def unsaved_files(folder: Path, places: Sequence[Path]) -> list[str]:
-    """Return what is new or changed in ``places``, records that git is told to ignore included.
+    """Return what is new or changed in ``places``, records that git ignores included.
 
     Elsewhere below ``folder``, only the files that git knows count.
     """

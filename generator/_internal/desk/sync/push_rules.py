@@ -13,13 +13,7 @@ from generator._internal.config.people import folders_without_permission
 from generator._internal.config.permissions import Permissions, load_rules
 from generator._internal.desk.sync.review_signatures import SIGNERS, unsigned_changes
 from generator._internal.git.git_log import Commit, list_commits
-from generator._internal.git.purge.purge_record import (
-    FOLDER,
-    PurgeRecord,
-    is_named,
-    read_purge_record,
-    verify_record,
-)
+from generator._internal.git.purge.purge_record import PurgeRecord, is_named, read_purge_record, verify_record
 from generator._internal.git.queries import reaches
 from generator._internal.git.repository import Repository
 from generator._internal.git.run_git import git_lines, git_output, run_git
@@ -27,6 +21,7 @@ from generator._internal.git.ssh_signatures import Verdict
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import PURGES
 
 _COUNTY = "site_config/county.yaml"
 _SHORT = 7
@@ -70,11 +65,11 @@ def check_push(
         rewritten, problem = _after_purge(repository, before, tip, prefix, purges)
         if not rewritten:
             code = "push-unproved" if purges else "push-rewrites"
-            return [Finding.of(code, Place(FOLDER), old=before[:_SHORT], problem=problem)]
+            return [Finding.of(code, Place(PURGES), old=before[:_SHORT], problem=problem)]
         base = rewritten
     elif not is_proposed and (problem := _unproved(repository, tip, prefix, purges)):
         # Once logged, such a record would fail every later verification.
-        return [Finding.of("push-unproved", Place(FOLDER), old=before[:_SHORT], problem=problem)]
+        return [Finding.of("push-unproved", Place(PURGES), old=before[:_SHORT], problem=problem)]
     if not _restricts_changes(permissions):
         return []
     commits = list_commits(top, tip, since=base)
@@ -83,7 +78,9 @@ def check_push(
         findings += _forbidden_changes(repository, commits, (base, tip), permissions, user, allowed)
     if permissions.needs_signed_commits:
         # A commit that only adds a purge record is covered by the record's own signature.
-        others = [c for c in commits if not c.changes or any(one.path not in allowed for one in c.changes)]
+        others = [
+            c for c in commits if not c.changes or any(change.path not in allowed for change in c.changes)
+        ]
         findings += _unsigned(repository, others, prefix)
     if permissions.needs_sign_off and not is_proposed:
         findings += unsigned_changes(repository, commits, permissions)
@@ -179,7 +176,7 @@ def _unsigned(repository: Repository, commits: Sequence[Commit], prefix: str) ->
 def _new_purges(repository: Repository, before: str, tip: str, prefix: str) -> list[str]:
     """Return the paths of the purge records that ``tip`` holds and ``before`` does not."""
     old_records, new_records = (
-        set(git_lines(repository.top, "ls-tree", "-r", "--name-only", commit, "--", f"{prefix}{FOLDER}/"))
+        set(git_lines(repository.top, "ls-tree", "-r", "--name-only", commit, "--", f"{prefix}{PURGES}/"))
         for commit in (before, tip)
     )
     return sorted(path for path in new_records - old_records if path.endswith(".json"))
@@ -215,7 +212,7 @@ def _read_purge(
 ) -> tuple[PurgeRecord, Verdict]:
     """Return the purge record at ``path`` in ``tip``, and whether one of the ``allowed`` keys signed it."""
     with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
-        place = Path(folder) / FOLDER / Path(path).name
+        place = Path(folder) / PURGES / Path(path).name
         place.parent.mkdir()
         signers = Path(folder) / "allowed_signers"
         signers.write_bytes(allowed or b"")
@@ -278,7 +275,7 @@ def foreign_log_lines(repository: Repository, before: str, tip: str, prefix: str
     """Return a finding where ``tip`` has lines beyond the served log that the server does not know.
 
     It knows those of the commit ``before`` and of its working copy. Damage to the served lines is no
-    finding: the next publication repairs it. Nothing is judged but on a server that has published, and
+    finding: the next publication repairs it. This is checked only on a server that has published, and
     that was installed as the only writer of its log.
     """
     names = [f"{commit}:{prefix}{LOG}" for commit in (before, tip)]
@@ -291,8 +288,8 @@ def foreign_log_lines(repository: Repository, before: str, tip: str, prefix: str
     if not served:
         return []
     old, new = ((content or b"").splitlines() for content in repository.read(names))
-    count, own = len(served), _lines_at(Path(work or "", prefix, LOG))
-    if any(new[count:] == known[count : len(new)] for known in (old, own)):
+    count, in_work_tree = len(served), _lines_at(Path(work or "", prefix, LOG))
+    if any(new[count:] == known[count : len(new)] for known in (old, in_work_tree)):
         return []
     return [Finding.of("push-log", Place(LOG, count + 1))]
 

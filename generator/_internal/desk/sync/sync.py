@@ -73,14 +73,14 @@ class Sync:
                 along.exchange_receipts(publishes=not has_news)
             except HaltError as problem:
                 raise GitRefusedError(str(problem)) from None
-            self._server_output += along.said
+            self._server_output += along.server_output
             if all(self._send(record_root, remote) for record_root, remote in reversed(remotes)):
                 waiting = len(refs_below(self._record_roots.main_repository.top, f"{WAITING}{BRANCH}"))
                 report.append(_("已送到县里"))
                 if waiting:
                     report.append(_("另有 {count} 份等待审核").format(count=waiting))
                 report += dict.fromkeys(along.notes)
-                if has_news or along.said:
+                if has_news or along.server_output:
                     self._note_publishing()
                 refusal = self.unpublished()
                 if refusal:

@@ -50,13 +50,13 @@ class AccessControl:
         names = ["127.0.0.1", "localhost", *([self.lan] if self.lan else [])]
         return host in {f"{name}:{self.port}" for name in names}
 
-    def is_own(self, address: str | None) -> bool:
+    def is_local(self, address: str | None) -> bool:
         """Return whether a request comes from this machine."""
         return address in _LOOPBACK
 
     def is_allowed(self, address: str | None, cookie: str) -> bool:
         """Return whether a request is local or carries an issued cookie."""
-        if self.is_own(address):
+        if self.is_local(address):
             return True
         return bool(self.lan) and any(secrets.compare_digest(cookie, issued) for issued in self._cookies)
 

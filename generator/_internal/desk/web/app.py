@@ -62,7 +62,7 @@ def create_app(context: AppContext) -> Flask:
     app.jinja_env.autoescape = True  # templates end in .j2, by which Flask would not know them
     app.jinja_env.add_extension("jinja2.ext.i18n")
     app.jinja_env.install_gettext_callables(  # type: ignore[attr-defined]
-        _, lambda one, many, n: _(one if n == 1 else many), newstyle=True
+        _, lambda singular, plural, n: _(singular if n == 1 else plural), newstyle=True
     )
     app.before_request(_check_access)
     CSRFProtect(app)
@@ -122,14 +122,14 @@ def _add_security_headers(response: Response) -> Response:
 
 def _template_globals() -> dict[str, object]:
     access = current_context().gate
-    return {"is_far": not access.is_own(request.remote_addr), "path": request.path}
+    return {"is_far": not access.is_local(request.remote_addr), "path": request.path}
 
 
 def _page_before(status: int) -> str:
     """Return the path of the desk's page from which a refused form was sent, "" where there is none."""
     referrer = urlsplit(request.referrer or "")
-    is_own = referrer.netloc == request.host and request.method == "POST" and status in (409, 413, 422)
-    return referrer.path if is_own else ""
+    is_from_desk = referrer.netloc == request.host and request.method == "POST" and status in (409, 413, 422)
+    return referrer.path if is_from_desk else ""
 
 
 def _error_page(status: int, title: str = "", advice: str = "") -> Response:

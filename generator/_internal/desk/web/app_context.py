@@ -92,7 +92,7 @@ class AppContext:
         return self.counties.now()
 
     def day(self, snapshot: CountySnapshot) -> date:
-        """Return the day of judgement: the county's pinned day, else today."""
+        """Return the day on which records are checked: the county's pinned day, else today."""
         return snapshot.config.settings.as_of or self.clock().date()
 
     def read(self, upload: Upload) -> ImportedUpload:

@@ -88,7 +88,7 @@ def _is_mapping_file(path: Path, folder: str, imported: ImportedUpload) -> bool:
 
 def build_submission(imported: ImportedUpload, form: Mapping[str, str]) -> NewSubmission:
     """Return one submission of all tables of an upload."""
-    own = {id(table) for table in imported.tables}
+    uploaded = {id(table) for table in imported.tables}
     tables = tuple(
         SubmittedTable(
             village=imported_table.draft.village,
@@ -98,7 +98,7 @@ def build_submission(imported: ImportedUpload, form: Mapping[str, str]) -> NewSu
             content=imported_table.target.content,
             seen=imported.upload.seen.get(imported_table.target.shown, ""),
             register=register_of(imported_table, form),
-            notes=tuple(notes_on(imported_table, imported.upload)) if id(imported_table) in own else (),
+            notes=tuple(notes_on(imported_table, imported.upload)) if id(imported_table) in uploaded else (),
         )
         for imported_table in (*imported.tables, *imported.following)
     )

@@ -17,11 +17,11 @@ FileStats = tuple[tuple[str, int, int], ...]
 
 @dataclass(frozen=True, slots=True)
 class CountySnapshot:
-    """A county's configuration and villages; ``stamp`` counts the reloads."""
+    """A county's configuration and villages; ``generation`` counts the reloads."""
 
     config: CountyConfig
     county: County
-    stamp: int
+    generation: int
 
 
 class CountyCache:
@@ -39,7 +39,7 @@ class CountyCache:
             stats = tuple(self._current_stats())
             if self._snapshot is None or stats != self._stats:
                 config = load_config(self._root)
-                number = self._snapshot.stamp + 1 if self._snapshot else 1
+                number = self._snapshot.generation + 1 if self._snapshot else 1
                 self._snapshot = CountySnapshot(config, walk_county(config), number)
                 self._stats = tuple(self._current_stats())
             return self._snapshot

@@ -91,8 +91,8 @@ def _conflict_page(
 
 def collisions(now: Upload, ours: Upload) -> Iterator[EditConflict]:
     """Yield the differences between the current upload and the one that a form would produce."""
-    for place in sorted({*now.mends, *ours.mends}):
-        pair = (now.mends.get(place), ours.mends.get(place))
+    for place in sorted({*now.edits, *ours.edits}):
+        pair = (now.edits.get(place), ours.edits.get(place))
         if pair[0] != pair[1]:
             texts = [_("（表上原来的）") if text is None else text or _("（空）") for text in pair]
             yield EditConflict(" ".join(place), texts[0], texts[1])

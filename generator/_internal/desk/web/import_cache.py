@@ -112,7 +112,7 @@ class ImportedUpload:
 
     @property
     def has_names(self) -> bool:
-        """Return whether an error is about a name that the masked wording would mend."""
+        """Return whether an error is about a name that the masked wording would fix."""
         codes = {f"private-{kind}" for kind in NAMED_KINDS}
         return any(
             finding.finding.is_error and finding.finding.code in codes for _file, finding in self.findings
@@ -130,7 +130,7 @@ class ImportedUpload:
         return sum(finding.finding.code in ROW_QUESTIONS for _file, finding in self.findings)
 
     @property
-    def slips(self) -> int:
+    def errors_to_fix(self) -> int:
         """Return the number of errors that must be corrected one by one."""
         errors = (finding for _file, finding in self.findings if finding.finding.is_error)
         return sum(
@@ -158,7 +158,7 @@ class ImportCache:
             "/".join((upload.key, *upload.files.values())),
             upload.version,
             upload.receipts,
-            snapshot.stamp,
+            snapshot.generation,
             day,
         )
         with self._lock:
@@ -188,11 +188,13 @@ class ImportCache:
         report = import_tables(contents, snapshot.config, options, day, snapshot.county)
         if any(finding.finding.code == "sheet-given-unplaced" for _file, finding in report.all_findings()):
             # She has given a table another village or period since: its figure must not stop the others.
-            options = replace(options, figures=[one for one in options.figures if _has_table(one, report)])
+            options = replace(
+                options, figures=[figure for figure in options.figures if _has_table(figure, report)]
+            )
             report = import_tables(contents, snapshot.config, options, day, snapshot.county)
         if upload.is_taken_up:
             for table in report.placed:
-                _forget_own_witnesses(table)
+                _keep_given_witnesses(table)
         return report
 
     def _with_seen(self, upload: Upload, report: ImportReport) -> Upload:
@@ -209,7 +211,7 @@ def _has_table(figure: GivenFigure, report: ImportReport) -> bool:
     return sum(set(figure.names) <= names for names in accounts) == 1
 
 
-def _forget_own_witnesses(table: ImportedTable) -> None:
+def _keep_given_witnesses(table: ImportedTable) -> None:
     """Leave only the clerk's figure as a witness: the balances of our own record may be computed."""
     tallies = tuple(
         replace(sums, witnesses=tuple(witness for witness in sums.witnesses if witness is Witness.GIVEN))
@@ -220,15 +222,15 @@ def _forget_own_witnesses(table: ImportedTable) -> None:
 
 def document_draft(upload: Upload, snapshot: CountySnapshot) -> DocumentDraft | None:
     """Return an upload's document draft; None while its item, village or period is unknown."""
-    village = snapshot.county.village_named(upload.says.village)
-    if upload.document is None or village is None or not upload.says.period:
+    village = snapshot.county.village_named(upload.hints.village)
+    if upload.document is None or village is None or not upload.hints.period:
         return None
-    period, slug = read_stem(upload.says.period)
-    item = snapshot.config.catalogue.governing(upload.says.item, period)
+    period, slug = read_stem(upload.hints.period)
+    item = snapshot.config.catalogue.governing(upload.hints.item, period)
     return (
         None
         if item is None
-        else DocumentDraft(village, item, period, slug or upload.says.slug, upload.document)
+        else DocumentDraft(village, item, period, slug or upload.hints.slug, upload.document)
     )
 
 
@@ -238,12 +240,12 @@ def _digest(table: ImportedTable) -> str:
 
 
 def _import_options(upload: Upload, snapshot: CountySnapshot) -> ImportOptions:
-    sheets = {place: given_identity(upload.said_of(*place), snapshot) for place in upload.sheets}
+    sheets = {place: given_identity(upload.hints_of(*place), snapshot) for place in upload.sheets}
     return ImportOptions(
-        asked=given_identity(upload.says, snapshot),
+        asked=given_identity(upload.hints, snapshot),
         confirmed=ColumnMapping(upload.columns, upload.values, upload.constants),
         sheets=sheets,
-        cell_edits=upload.mends,
+        cell_edits=upload.edits,
         receipts=upload.receipts,
         replaces=True,
         writes=False,

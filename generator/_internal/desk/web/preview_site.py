@@ -63,7 +63,7 @@ class Previewer:
         self, changes: Sequence[DraftChange], snapshot: CountySnapshot, day: date, kept_as: object
     ) -> dict[str, bytes]:
         """Return every file of the villages' sites by its path; ``kept_as`` is the cache key."""
-        key = (kept_as, snapshot.stamp, day)
+        key = (kept_as, snapshot.generation, day)
         with self._lock:
             if key in self._cache:
                 self._cache.move_to_end(key)

@@ -90,7 +90,7 @@ def place_for(
 
     ``is_taken`` returns whether another document, published or submitted, uses a file.
     """
-    day, hints = day_of(item, upload.document or {}), upload.says
+    day, hints = day_of(item, upload.document or {}), upload.hints
     if item.period_kind is not None or day is None:
         return hints
     if is_interim(item):

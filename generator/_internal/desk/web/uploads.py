@@ -40,7 +40,7 @@ class TableHints:
 class Upload:
     """One upload: its stored files by display name, and all the clerk's edits and answers.
 
-    ``mends`` are cell edits by file, sheet and cell; ``seen`` has the SHA-256 of each target file
+    ``edits`` are cell edits by file, sheet and cell; ``seen`` has the SHA-256 of each target file
     when it was first seen; ``given_up`` are targets not to submit; ``receipts`` are attached to
     rows; ``form`` holds the submission form. ``version`` grows by one with every change.
     ``document`` has the fields of a document, None for an upload of sheets. ``has_compared``
@@ -55,9 +55,9 @@ class Upload:
     begun: datetime
     files: Mapping[str, str]
     version: int = 1
-    says: TableHints = field(default_factory=TableHints)
+    hints: TableHints = field(default_factory=TableHints)
     sheets: Mapping[tuple[str, str], TableHints] = field(default_factory=dict)
-    mends: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
+    edits: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
     columns: Mapping[str, str] = field(default_factory=dict)
     values: Mapping[tuple[str, str], str] = field(default_factory=dict)
     constants: Mapping[str, str] = field(default_factory=dict)
@@ -73,11 +73,11 @@ class Upload:
     is_taken_up: bool = False
     masks_names: bool = False
 
-    def said_of(self, file: str, sheet: str) -> TableHints:
+    def hints_of(self, file: str, sheet: str) -> TableHints:
         """Return a sheet's hints; its own override those for the whole upload."""
         of_sheet = self.sheets.get((file, sheet), TableHints())
         names = ("village", "item", "period", "slug")
-        return TableHints(*(getattr(of_sheet, name) or getattr(self.says, name) for name in names))
+        return TableHints(*(getattr(of_sheet, name) or getattr(self.hints, name) for name in names))
 
 
 class UploadNotFoundError(Exception):
@@ -117,7 +117,7 @@ class UploadStore:
             stored = f"{number}.bin"
             (folder / stored).write_bytes(content)
             names[_unused_name(name, names)] = stored
-        upload = Upload(key, moment, names, says=hints, document=document, is_taken_up=is_taken_up)
+        upload = Upload(key, moment, names, hints=hints, document=document, is_taken_up=is_taken_up)
         self._write(upload)
         return upload
 
@@ -243,9 +243,9 @@ def _to_json(upload: Upload) -> dict[str, Any]:
         "version": upload.version,
         "begun": upload.begun.isoformat(),
         "files": dict(upload.files),
-        "says": _hint_values(upload.says),
+        "says": _hint_values(upload.hints),
         "sheets": [[*place, _hint_values(hints)] for place, hints in upload.sheets.items()],
-        "mends": [[*place, text] for place, text in upload.mends.items()],
+        "mends": [[*place, text] for place, text in upload.edits.items()],
         "columns": dict(upload.columns),
         "values": [[*place, text] for place, text in upload.values.items()],
         "constants": dict(upload.constants),
@@ -288,9 +288,9 @@ def _from_json(key: str, facts: dict[str, Any]) -> Upload:
         begun=datetime.fromisoformat(facts["begun"]),
         files=facts["files"],
         version=facts["version"],
-        says=TableHints(*facts["says"]),
+        hints=TableHints(*facts["says"]),
         sheets={(file, sheet): TableHints(*hints) for file, sheet, hints in facts["sheets"]},
-        mends={(file, sheet, cell): text for file, sheet, cell, text in facts["mends"]},
+        edits={(file, sheet, cell): text for file, sheet, cell, text in facts["mends"]},
         columns=facts["columns"],
         values={(column, spelling): word for column, spelling, word in facts["values"]},
         constants=facts["constants"],

@@ -9,7 +9,6 @@ from pathlib import Path
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.purge.purge_record import (
     ALLOWED,
-    FOLDER,
     PurgeRecord,
     line_digests,
     read_purge_record,
@@ -20,6 +19,7 @@ from generator._internal.git.remote.remote_sync import refs_below
 from generator._internal.git.run_git import git_lines, git_output, git_text
 from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.publication_log import PURGES
 
 # Git's drafts and bookmarks: they quote messages and hold on to commits that are to go.
 _DRAFTS = ("COMMIT_EDITMSG", "MERGE_MSG", "SQUASH_MSG", "TAG_EDITMSG", "NOTES_EDITMSG", "EDIT_DESCRIPTION")
@@ -29,7 +29,7 @@ _SHORT = 7
 
 def proved_records(top: Path, commit: str, trusted: str) -> list[PurgeRecord]:
     """Return the purge records in ``commit`` that a key which is allowed in ``trusted`` has signed."""
-    paths = git_lines(top, "ls-tree", "--name-only", commit, "--", f"{FOLDER}/")
+    paths = git_lines(top, "ls-tree", "--name-only", commit, "--", f"{PURGES}/")
     if not paths:
         return []
     records = []
@@ -38,7 +38,7 @@ def proved_records(top: Path, commit: str, trusted: str) -> list[PurgeRecord]:
         allowed.write_bytes(reader.read(f"{trusted}:{ALLOWED}") or b"")
         copies = [Path(folder) / Path(path).name for path in paths if path.endswith((".json", ".json.sig"))]
         for copy in copies:
-            copy.write_bytes(reader.read(f"{commit}:{FOLDER}/{copy.name}") or b"")
+            copy.write_bytes(reader.read(f"{commit}:{PURGES}/{copy.name}") or b"")
         for copy in (copy for copy in copies if copy.suffix == ".json"):
             try:
                 record = read_purge_record(copy)
@@ -79,7 +79,7 @@ def _brought_back(top: Path, records: Sequence[PurgeRecord], revisions: list[str
     commits = git_lines(top, "rev-list", *revisions, "--")
     for record in records:
         if stale := next((commit for commit in commits if commit in record.commits), None):
-            yield Finding.of("push-erased", Place(FOLDER), commit=stale[:_SHORT], day=record.day.isoformat())
+            yield Finding.of("push-erased", Place(PURGES), commit=stale[:_SHORT], day=record.day.isoformat())
             return
     with BlobReader(top) as reader:
         for change in list_changes(top, revisions):

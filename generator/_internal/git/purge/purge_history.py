@@ -12,13 +12,14 @@ from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.purge.erased_history import git_folder, prune, site_refs
 from generator._internal.git.purge.filter_repo import rewrite
 from generator._internal.git.purge.find_value import ExtractTexts, SearchResult, find_values
-from generator._internal.git.purge.purge_record import FOLDER, PurgeRecord, line_digests, write_record
+from generator._internal.git.purge.purge_record import PurgeRecord, line_digests, write_record
 from generator._internal.git.purge.value_patterns import ValuePatterns
 from generator._internal.git.remote.remote_sync import refs_below
 from generator._internal.git.run_git import git_lines, git_output, git_text, has_git, run_git, try_git
 from generator._internal.git.ssh_signatures import PURGE, Signer
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
+from generator._internal.model.publication_log import PURGES
 
 _NO_HOOKS = ("-c", "core.hooksPath=/dev/null", "-c", "commit.gpgSign=false")
 _UNFINISHED = ("MERGE_HEAD", "CHERRY_PICK_HEAD", "REVERT_HEAD", "rebase-merge", "rebase-apply", "BISECT_LOG")
@@ -165,7 +166,7 @@ def purge_history(
             _(
                 "历史已经改写，记录也写在 {folder} 里，但没有签成：{problem}。"
                 "请用 ssh-keygen -Y sign -n {namespace} -f 密钥 补签后提交"
-            ).format(folder=FOLDER, problem=problem, namespace=PURGE)
+            ).format(folder=PURGES, problem=problem, namespace=PURGE)
         ) from None
     names = [path.relative_to(root).as_posix() for path in written]
     _commit(root, names)

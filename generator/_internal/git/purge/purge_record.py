@@ -20,8 +20,8 @@ from generator._internal.git.purge.value_patterns import REMOVED
 from generator._internal.git.ssh_signatures import PURGE, Signer, Verdict, verify_signature
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
+from generator._internal.model.publication_log import PURGES
 
-FOLDER = "purges"
 ALLOWED = "site_config/allowed_signers"
 _FORMAT = "cunwu-purge/1"
 _SIGNATURE = ".sig"
@@ -82,7 +82,7 @@ def record_digests(root: Path) -> dict[str, Path]:
 
 def write_record(root: Path, record: PurgeRecord, signer: Signer | None) -> list[Path]:
     """Write the record, and its signature beside it, below ``root`` and return the paths."""
-    folder = root / FOLDER
+    folder = root / PURGES
     folder.mkdir(exist_ok=True)
     number = 1
     while (folder / f"{record.day.isoformat()}-{number}.json").exists():
@@ -107,12 +107,12 @@ def read_purge_record(path: Path) -> PurgeRecord:
             raise ValueError
         return _record(facts)
     except (ValueError, TypeError, KeyError, AttributeError):
-        raise SetupError(_("不是清除记录，或缺少内容"), file=f"{FOLDER}/{path.name}") from None
+        raise SetupError(_("不是清除记录，或缺少内容"), file=f"{PURGES}/{path.name}") from None
 
 
 def list_records(root: Path) -> Iterator[Path]:
     """Yield the paths of the records below ``root``, in order of day and number."""
-    paths = (root / FOLDER).glob("*.json")
+    paths = (root / PURGES).glob("*.json")
     yield from sorted(paths, key=lambda path: (path.stem[:10], len(path.stem), path.stem))
 
 

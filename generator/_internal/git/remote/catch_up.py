@@ -5,11 +5,11 @@ from __future__ import annotations
 from pathlib import Path
 
 from generator._internal.git.init_repository import author_options
-from generator._internal.git.purge.purge_record import FOLDER as PURGES
 from generator._internal.git.queries import reaches
 from generator._internal.git.run_git import git_lines, git_output, last_line, try_git
 from generator._internal.messages import _
 from generator._internal.model.finding import HaltError
+from generator._internal.model.publication_log import PURGES
 
 # Lists are restored without their history. The first commit then names, by this trailer, the one it replaces.
 CONTINUES = "Continues"

@@ -54,7 +54,7 @@ def changed_aspects(before: Aspects, after: Aspects, *, has_new_rules: bool) -> 
     if before and after:
         if before.get("register") != after.get("register"):
             yield "register"
-        # A line that declares a correction is told as that correction; its loss would hide one.
+        # A line that declares a correction is reported as that correction; its loss would hide one.
         if set(before.get("declared", "").split("+")) - {"", *after.get("declared", "").split("+")}:
             yield "declared"
 

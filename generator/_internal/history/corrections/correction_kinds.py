@@ -71,7 +71,7 @@ class Correction:
 
     ``since`` is ``day``, but never before an earlier one's.
     ``followed_by`` counts the later periods that only carry on its balance. ``before`` is the version that
-    was public until then and ``after`` the one that took its place, where the publication log tells of them.
+    was public until then and ``after`` the one that took its place, where the publication log names them.
     Of a file that was taken away ``gone`` is what had stood in it.
 
     ``author`` is who pushed or signed it, as the log says; ``role`` and the day ``claimed`` are only what its
@@ -145,7 +145,7 @@ class CorrectionHistory:
     purged: Mapping[int, frozenset[str]] = field(default_factory=dict)
 
     @property
-    def is_told(self) -> bool:
+    def is_known(self) -> bool:
         """Return whether pages can say anything about corrections, if only that there were none."""
         return self.has_history or bool(self.entries)
 

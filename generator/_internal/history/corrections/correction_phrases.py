@@ -52,7 +52,7 @@ def shown_lines(change: ShownChange | None) -> Iterator[str]:
         elif name == "register":
             yield from _register_lines(change)
         elif name == "receipts":
-            old, new = (one.get(name, "0").partition("/")[0] for one in (change.before, change.after))
+            old, new = (aspects.get(name, "0").partition("/")[0] for aspects in (change.before, change.after))
             yield _("显示不出的票据：{old} 张 → {new} 张").format(old=old, new=new)
         else:
             yield _plain_text(name, change)
@@ -107,9 +107,9 @@ def _register_lines(change: ShownChange) -> Iterator[str]:
         yield _("登记簿里删去了审核和张贴")
     else:
         yield _("登记簿里的编制、审核、张贴或票据改了")
-    old, new = (one.get("posted", _("没有")) for one in (change.before, change.after))
+    old, new = (aspects.get("posted", _("没有")) for aspects in (change.before, change.after))
     if old != new:
         yield _("张贴日：{old} → {new}").format(old=old, new=new)
-    old, new = (one.get("until", _("没有")) for one in (change.before, change.after))
+    old, new = (aspects.get("until", _("没有")) for aspects in (change.before, change.after))
     if old != new and "register" in change.before and "register" in change.after:
         yield _("张贴止：{old} → {new}").format(old=old, new=new)

@@ -17,9 +17,10 @@ from generator._internal.history.corrections.published_corrections import has_lo
 from generator._internal.history.corrections.record_corrections import Correction
 from generator._internal.history.corrections.register_corrections import corrected_lines, with_register
 from generator._internal.history.corrections.shown_corrections import with_shown
+from generator._internal.history.history_index import read_timeline
 from generator._internal.history.logged_lines import is_held, logged_lines, served_versions
 from generator._internal.history.public_versions import public_versions, record_of
-from generator._internal.history.timeline import Timeline, read_timeline
+from generator._internal.history.timeline import Timeline
 from generator._internal.model.publication_log import SET_UP
 from generator._internal.model.resource import Package, RegisterKind
 from generator._internal.model.shown_records import NIL, read_aspects
@@ -55,7 +56,7 @@ class NewRecord:
 class CountyCorrections:
     """What was corrected from ``first`` to ``last``, most money first, and what was new, in order of day.
 
-    ``is_shallow`` tells that the history was cut off, and older corrections cannot be seen.
+    ``is_shallow`` means that the history was cut off, and older corrections cannot be seen.
     """
 
     county: str
@@ -68,16 +69,16 @@ class CountyCorrections:
     @property
     def money(self) -> Decimal:
         """Return how much money all corrections moved that were published."""
-        return sum((one.money for one in self.published), ZERO)
+        return sum((entry.money for entry in self.published), ZERO)
 
     @property
     def published(self) -> list[CountyCorrection]:
         """Return the corrections without the changes that no publication has shown yet."""
-        return [one for one in self.corrections if not one.correction.is_waiting]
+        return [entry for entry in self.corrections if not entry.correction.is_waiting]
 
-    def is_new(self, one: CountyCorrection) -> bool:
+    def is_new(self, entry: CountyCorrection) -> bool:
         """Return whether a record was published and corrected within the same span."""
-        return one.published is not None and self.first <= one.published <= self.last
+        return entry.published is not None and self.first <= entry.published <= self.last
 
 
 def read_county_corrections(
@@ -97,25 +98,29 @@ def read_county_corrections(
     corrections: list[CountyCorrection] = []
     new: list[NewRecord] = []
     for village in villages:
-        package, own = reader.read_package(village), _with_gone(parts[village.folder], timeline)
+        package, village_timeline = reader.read_package(village), _with_gone(parts[village.folder], timeline)
         unchecked = CheckedVillage(package, (), as_of, None)
-        found = with_shown(read_corrections(unchecked, own, config), own.logged, unchecked, config)
-        published = _first_days(package, own, found, as_of, is_logged=has_log(config))
+        found = with_shown(
+            read_corrections(unchecked, village_timeline, config), village_timeline.logged, unchecked, config
+        )
+        published = _first_days(package, village_timeline, found, as_of, is_logged=has_log(config))
         entries = with_register(found, corrected_lines(package, config)).entries
-        for one in _without_taken_back(entries):
-            if first <= one.since <= last and _is_below(_place_of(one, village, shown), below):
-                day = published.get(_key(one.path, village))
-                corrections.append(CountyCorrection(village, one, money_of(one), day))
+        for correction in _without_taken_back(entries):
+            if first <= correction.since <= last and _is_below(_place_of(correction, village, shown), below):
+                day = published.get(_key(correction.path, village))
+                corrections.append(CountyCorrection(village, correction, money_of(correction), day))
         # What was published and has gone since was new all the same.
-        titles = {_key(one.path, village): (one.subject.title, one.path) for one in entries}
-        titles |= {_key(one.path, village): (one.title, one.path) for one in package.resources}
+        titles = {_key(entry.path, village): (entry.subject.title, entry.path) for entry in entries}
+        titles |= {
+            _key(resource.path, village): (resource.title, resource.path) for resource in package.resources
+        }
         new += [
             NewRecord(village, title, path, published[key])
             for key, (title, path) in titles.items()
             if key in published and first <= published[key] <= last and _is_below(path, below)
         ]
-    corrections.sort(key=lambda one: (-one.money, one.correction.since, one.correction.path))
-    new.sort(key=lambda one: (one.day, one.path))
+    corrections.sort(key=lambda entry: (-entry.money, entry.correction.since, entry.correction.path))
+    new.sort(key=lambda record: (record.day, record.path))
     title = config.settings.county_name
     return CountyCorrections(title, first, last, tuple(corrections), tuple(new), timeline.is_shallow)
 
@@ -144,14 +149,16 @@ def _is_below(path: str, folders: Collection[str]) -> bool:
 def _without_taken_back(entries: Sequence[Correction]) -> Iterator[Correction]:
     """Yield ``entries`` without what differs from the site only because a rollback took it back."""
     undone = {
-        (one.path, one.before.digest)
-        for one in entries
-        if one.before is not None and one.after is not None and one.after.is_back
+        (entry.path, entry.before.digest)
+        for entry in entries
+        if entry.before is not None and entry.after is not None and entry.after.is_back
     }
-    for one in entries:
-        is_back = one.is_waiting and one.before is not None and one.before.is_back
-        if not (is_back and one.after is not None and (one.path, one.after.digest) in undone):
-            yield one
+    for correction in entries:
+        is_back = correction.is_waiting and correction.before is not None and correction.before.is_back
+        if not (
+            is_back and correction.after is not None and (correction.path, correction.after.digest) in undone
+        ):
+            yield correction
 
 
 def _key(path: str, village: Village) -> str:
@@ -181,7 +188,10 @@ def _first_days(
             # The log remembers the day of posting when the register's line has gone with its record.
             with suppress(ValueError):
                 posted[record.partition(".")[0]] = date.fromisoformat(read_aspects(aspects).get("posted", ""))
-    days = [(name.partition(".")[0], one[0].day) for name, one in served_versions(timeline.logged).items()]
+    days = [
+        (name.partition(".")[0], versions[0].day)
+        for name, versions in served_versions(timeline.logged).items()
+    ]
     # A record that was renamed is as old as it was under its first name.
     days += [(_key(path, package.village), day) for path, day in history.logged.items()]
     registered: dict[str, date] = {}

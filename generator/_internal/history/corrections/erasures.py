@@ -15,7 +15,7 @@ from generator._internal.history.corrections.correction_kinds import GONE_UNREAD
 from generator._internal.history.public_versions import PublicVersion
 from generator._internal.model.finding import SetupError
 from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.publication_log import LogKind, days_of, read_log
+from generator._internal.model.publication_log import PURGES, LogKind, days_of, read_log
 from generator._internal.records.record_path import RecordPath
 
 if TYPE_CHECKING:
@@ -38,7 +38,7 @@ class Erasure:
 
 def read_erasures(root: Path) -> tuple[Erasure, ...]:
     """Return the purges of the county at ``root``, oldest first, except those that no allowed key signed."""
-    paths = [*sorted((root / "purges").glob("*")), root / LOG] if (root / "purges").is_dir() else []
+    paths = [*sorted((root / PURGES).glob("*")), root / LOG] if (root / PURGES).is_dir() else []
     stats = tuple((stat.st_size, stat.st_mtime_ns) for stat in (p.stat() for p in paths if p.is_file()))
     return _erasures(root, stats) if stats else ()
 
@@ -82,12 +82,16 @@ def erasure_corrections(
     """Yield a correction for each purge that reached one of the ``public`` versions of a record."""
     for number, erasure in enumerate(erasures):
         record, renamed = erasure.record, erased_versions(erasures[:number])
-        earlier = [one for one in public if one.digest and 0 < one.line < (erasure.line or one.line + 1)]
+        earlier = [
+            version
+            for version in public
+            if version.digest and 0 < version.line < (erasure.line or version.line + 1)
+        ]
         # Of a dropped file, and in a record of an earlier release, only the path is known.
         if any(
-            renamed.get(one.digest, one.digest) in record.versions
-            or (record.names(one.path) and (one.path in record.removed or not record.versions))
-            for one in earlier
+            renamed.get(version.digest, version.digest) in record.versions
+            or (record.names(version.path) and (version.path in record.removed or not record.versions))
+            for version in earlier
         ):
             day = erasure.day or max(as_of, public[-1].day)
             yield Correction(
@@ -104,7 +108,9 @@ def erasure_corrections(
                     day,
                 ),
                 after=PublicVersion(erasure.line, day, day, "", path),
-                gone=GONE_UNREAD if any(one.path in record.removed for one in earlier) else FileChanges(),
+                gone=GONE_UNREAD
+                if any(version.path in record.removed for version in earlier)
+                else FileChanges(),
                 author=erasure.author,
             )
 

@@ -108,7 +108,7 @@ def _entered(table: TableChange) -> Decimal:
     # Typed openings are counted in ``Correction.opened``.
     typed = {effect.cell for effect in entered.effects if effect.is_typed}
     changed = (
-        [one for one in row.cells if (one.column, row.after.line) not in typed] for row in entered.changed
+        [cell for cell in row.cells if (cell.column, row.after.line) not in typed] for row in entered.changed
     )
     of_rows = zip(changed, entered.changed, strict=True)
     return sum(
@@ -141,7 +141,10 @@ def _followed(table: TableChange) -> Decimal:
     """Return the largest change of a balance, as where a row went to another account."""
     money, entered = _factors(table.schema.fields), table.entered
     whole = (_largest(_cells(row, table), money) for row in (*entered.added, *entered.removed))
-    closings = ((money_factor(one.unit) or ZERO) * abs(one.closing - one.opening) for one in entered.effects)
+    closings = (
+        (money_factor(effect.unit) or ZERO) * abs(effect.closing - effect.opening)
+        for effect in entered.effects
+    )
     return max((*whole, *closings), default=ZERO)
 
 

@@ -136,7 +136,7 @@ def read_corrections(
         amounts = ShownAmounts(package, timeline, config, reader.read, erased)
         files = (replace(file, amounts=amounts) for file in published)
         entries = without_masked(corrections_of(files, reader.read, erased, purges))
-        entries = tuple(with_erasure(one, erasures) for one in entries)
+        entries = tuple(with_erasure(entry, erasures) for entry in entries)
         register = RegisterVersions(
             package.register, path, timeline, checked_village.as_of, reader.read, erased
         )
@@ -182,15 +182,15 @@ def harmless_first_line(
         or read_erasures(config.root)
     ):
         return ""
-    present = _present(checked_village, config, {record_name(one) for one in package.resources})
-    records = {record_of(one.path): one.digest for one in present if one.digest and is_record(one.path)}
+    present = _present(checked_village, config, {record_name(resource) for resource in package.resources})
+    records = {record_of(file.path): file.digest for file in present if file.digest and is_record(file.path)}
     return expected_first_line(folder, records, shown.records)
 
 
 def _present(
     checked_village: CheckedVillage, config: CountyConfig, logged: Container[str]
 ) -> Iterator[_Present]:
-    """Yield the records that are there; of a list of persons the public root keeps only the seal."""
+    """Yield the records that are there; of a list of persons the public root keeps only the commitment."""
     content = config.settings.content
     shown = config.shown(content)
     for resource in checked_village.package.resources:
@@ -199,9 +199,11 @@ def _present(
             continue
         below = f"{resource.village.folder}/{resource.item.name}/{resource.stem}{COMMITMENT_SUFFIX}"
         path = f"{shown}/{below}"
-        seal = content / below
+        commitment_path = content / below
         # Only a published list commitment needs to be compared.
-        found = seal.read_bytes() if record_of(path) in logged and seal.is_file() else None
+        found = (
+            commitment_path.read_bytes() if record_of(path) in logged and commitment_path.is_file() else None
+        )
         digest = hashlib.sha256(found).hexdigest() if found is not None else ""
         yield _Present(resource, path, digest, found)
 
@@ -231,7 +233,8 @@ def _there(
         day = posted.get((resource.item.name, resource.stem))
         shown, versions = public.get(record, ()), timeline.of(current.path)
         if shown:
-            # A list whose seal is missing is still the one that was sealed; what is held back is not shown.
+            # A list whose commitment is missing is still the one that was committed to; what is held back is
+            # not shown.
             digest = current.digest if current.digest and not resource.is_held_back else shown[-1].digest
             if len(versions) > 1 or len(shown) > 1 or shown[-1].digest != digest:
                 now = PublicVersion(0, date.max, checked_village.as_of, digest, current.path)
@@ -287,15 +290,15 @@ def _gone(
 def _before_renaming(timeline: Timeline, record: str) -> tuple[FileVersion, ...]:
     """Return the versions that a record had until its file got a name which is no record's."""
     for versions in timeline.by_path.values():
-        own = [place for place, version in enumerate(versions) if record_of(version.path) == record]
-        if own:
-            return versions[: own[-1] + 1]
+        positions = [place for place, version in enumerate(versions) if record_of(version.path) == record]
+        if positions:
+            return versions[: positions[-1] + 1]
     return ()
 
 
 def _last_day(checked_village: CheckedVillage, timeline: Timeline, config: CountyConfig) -> date:
     """Return the last day on which a commit counts by itself; from its first day on the log decides."""
-    # A demonstration is judged on a fixed day: what was committed later has not happened yet.
+    # A demonstration is checked on a fixed day: what was committed later has not happened yet.
     last = checked_village.as_of if config.settings.as_of is not None else date.max
     if (begun := first_day_of_log(timeline.logged)) is not None:
         return min(last, begun - timedelta(days=1))
@@ -332,8 +335,8 @@ def _posted(checked_village: CheckedVillage) -> dict[tuple[str, str], date]:
 
 def without_masked(corrections: Sequence[Correction]) -> tuple[Correction, ...]:
     """Return ``corrections`` without the cells that hold what one of them replaced by a mask (张某, 张**)."""
-    words = {word for one in corrections for word in _masked_words(one.changes)}
-    return tuple(_without(one, words) for one in corrections) if words else tuple(corrections)
+    words = {word for correction in corrections for word in _masked_words(correction.changes)}
+    return tuple(_without(correction, words) for correction in corrections) if words else tuple(corrections)
 
 
 def _masked_words(changes: FileChanges) -> Iterator[str]:
@@ -350,7 +353,7 @@ def _masked_words(changes: FileChanges) -> Iterator[str]:
 
 
 def _without(correction: Correction, words: Collection[str]) -> Correction:
-    changes, gone = (without_words(one, words) for one in (correction.changes, correction.gone))
+    changes, gone = (without_words(changes, words) for changes in (correction.changes, correction.gone))
     reason = re.sub(
         "|".join(map(re.escape, sorted(words, key=lambda word: (-len(word), word)))),
         "某某",

@@ -96,7 +96,7 @@ def corrections_of(
     groups: dict[tuple[str, str, str], list[Correction]] = {}
     for correction in found:
         groups.setdefault(_group(correction), []).append(correction)
-    kept = [correction for group in groups.values() for correction in _told(group)]
+    kept = [correction for group in groups.values() for correction in _without_followers(group)]
     kept.sort(key=lambda correction: correction.path)
     # The sort is stable: of one file the newest stays first, even where a clock was wrong.
     return tuple(sorted(kept, key=lambda correction: correction.since, reverse=True))
@@ -111,22 +111,22 @@ def _group(correction: Correction) -> tuple[str, str, str]:
     return made, subject.name, slug
 
 
-def _told(group: list[Correction]) -> Iterator[Correction]:
+def _without_followers(group: list[Correction]) -> Iterator[Correction]:
     group.sort(key=lambda correction: correction.subject.stem)
     group = list(_with_opened(group))
     counts = count_followers([correction.changes for correction in group])
-    told_until = -1
+    covered_until = -1
     for position, (correction, count) in enumerate(zip(group, counts, strict=True)):
         effects = effects_in(correction.changes)
         is_carried = (
             position and effects and not correction.opened and all(e.opening == e.closing for e in effects)
         )
-        follows = position <= told_until or (
+        follows = position <= covered_until or (
             is_carried and correction.kind in (CorrectionKind.CHANGED, CorrectionKind.PUT_BACK)
         )
         if is_entered(correction.changes) or not follows:
             yield replace(correction, followed_by=count)
-        told_until = max(told_until, position + count)
+        covered_until = max(covered_until, position + count)
 
 
 def _with_opened(periods: Iterable[Correction]) -> Iterator[Correction]:
@@ -211,10 +211,10 @@ def _by_log(
         return
     first = file.public[0]
     places = contents.places_of(file.public)
-    place, since = next((own for own in places[:1] if own is not None), -1), first.day
+    place, since = next((position for position in places[:1] if position is not None), -1), first.day
     sound, last = _public_tables(first, file, contents), first
-    for (before, after), own in zip(pairwise(file.public), places[1:], strict=True):
-        made = place if own is None else own
+    for (before, after), exact_place in zip(pairwise(file.public), places[1:], strict=True):
+        made = place if exact_place is None else exact_place
         if (before.digest, record_of(before.path)) == (after.digest, record_of(after.path)):
             place = made
             continue
@@ -260,7 +260,7 @@ def _is_erased_change(
     before: PublicVersion, after: PublicVersion, erased: Mapping[str, str], purges: Sequence[int]
 ) -> bool:
     """Return whether a later purge made two versions the same; one between them is itself the change."""
-    old, new = (erased.get(one.digest, one.digest) for one in (before, after))
+    old, new = (erased.get(version.digest, version.digest) for version in (before, after))
     is_purge = any(before.line < (line or inf) <= (after.line or inf) for line in purges)
     return before.digest != after.digest and old == new and not is_purge
 
@@ -341,7 +341,7 @@ def _lasting(versions: Sequence[FileVersion], start: str, contents: PublicConten
     """Return ``versions`` without those that a later one undid; ``start`` is the SHA-256 before the first."""
     kept: list[FileVersion] = []
     for version in versions:
-        blobs = [one.blob for one in kept]
+        blobs = [version.blob for version in kept]
         if version.blob in blobs:
             del kept[blobs.index(version.blob) + 1 :]
         elif kept and version.blob and contents.holds(version.blob, start):

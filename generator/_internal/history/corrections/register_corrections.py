@@ -65,9 +65,11 @@ def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -
     that leaves a choice, or nothing, it explains none and is a correction of its own.
     """
     entries = list(corrected.entries)
-    lines = sorted(lines, key=lambda one: (one.path, one.line.attempt))
+    lines = sorted(lines, key=lambda declared: (declared.path, declared.line.attempt))
     arrivals = [corrected.arrivals.get(declared.line.line, Arrival()) for declared in lines]
-    places = [_proved(entries, one.path, arrival) for one, arrival in zip(lines, arrivals, strict=True)]
+    places = [
+        _proved(entries, declared.path, arrival) for declared, arrival in zip(lines, arrivals, strict=True)
+    ]
     for declared, arrival, place in zip(lines, arrivals, places, strict=True):
         if place is not None and places.count(place) == 1:
             entries[place] = _explained(entries[place], declared.line)
@@ -85,11 +87,11 @@ def _proved(entries: Sequence[Correction], path: str, arrival: Arrival) -> int |
     line = arrival.shown.line if arrival.shown is not None and arrival.is_proved else None
     together = [
         place
-        for place, one in enumerate(entries)
-        if one.path == path
-        and one.kind
+        for place, entry in enumerate(entries)
+        if entry.path == path
+        and entry.kind
         in (CorrectionKind.CHANGED, CorrectionKind.MOVED, CorrectionKind.REMOVED, CorrectionKind.RESTORED)
-        and ((one.after is not None and one.after.line == line) or arrival.commit in one.commits)
+        and ((entry.after is not None and entry.after.line == line) or arrival.commit in entry.commits)
     ]
     # What the page shows otherwise because its file changed is no second change.
     together = [place for place in together if entries[place].shown is None] or together

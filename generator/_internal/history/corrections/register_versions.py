@@ -49,8 +49,10 @@ class RegisterVersions:
             if row is None:
                 continue
             versions = self._timeline.of(self._path)
-            committed, is_made = _first([self._rows(self._committed[one.blob]) for one in versions], row)
-            shown, is_shown = _first([self._public_rows(one) for one in self._public], row)
+            committed, is_made = _first(
+                [self._rows(self._committed[version.blob]) for version in versions], row
+            )
+            shown, is_shown = _first([self._public_rows(version) for version in self._public], row)
             commit = versions[committed].commit.id if committed is not None and is_made else ""
             # What a village's first publication held was declared at some time before.
             yield line.line, Arrival(commit, self._public[shown] if shown else None, is_shown)
@@ -73,7 +75,10 @@ class RegisterVersions:
 
     @cached_property
     def _committed(self) -> dict[str, bytes | None]:
-        return {one.blob: self._read(one.blob) if one.blob else b"" for one in self._timeline.of(self._path)}
+        return {
+            version.blob: self._read(version.blob) if version.blob else b""
+            for version in self._timeline.of(self._path)
+        }
 
     @cached_property
     def _contents(self) -> PublicContents:

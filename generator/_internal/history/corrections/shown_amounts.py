@@ -59,7 +59,7 @@ class ShownAmounts:
         derived = {field.name for field in subject.schema.fields if field.is_derived}
         if item is None or not derived or "" not in old or "" not in new:
             return compare_read(old, new, subject)
-        (was_typed, was_open), (is_typed, is_open) = (_typed(one[""], derived) for one in (old, new))
+        (was_typed, was_open), (is_typed, is_open) = (_typed(tables[""], derived) for tables in (old, new))
         if was_typed == is_typed or not (was_open or is_open):
             return compare_read(old, new, subject)
         first = self._filled(old[""], item, earlier, self._last_line(earlier, later)) if was_open else old[""]
@@ -89,8 +89,12 @@ class ShownAmounts:
             owner = record.removesuffix(record_of(record))
             sources = {rule.item for rule in item.rules(CrossTotal)}
             resources = self._resources({f"{owner}{name}" for name in (item.name, *sources)}, line)
-            ordered = sorted(resources, key=lambda one: (one.item.name, one.period, one.slug))
-            self._completed[key] = {one.path: one.table for one in complete_without_gaps(ordered)}
+            ordered = sorted(
+                resources, key=lambda resource: (resource.item.name, resource.period, resource.slug)
+            )
+            self._completed[key] = {
+                resource.path: resource.table for resource in complete_without_gaps(ordered)
+            }
         completed = self._completed[key].get(record)
         if completed is None or len(completed) != len(table):
             return table
@@ -123,7 +127,7 @@ class ShownAmounts:
                 yield Resource(*where, "", table, findings=tuple(findings))
 
     def _files(self, items: set[str], line: int) -> Iterator[tuple[str, bytes | None]]:
-        present = {record_of(one.path): one.committed for one in self._package.resources}
+        present = {record_of(resource.path): resource.committed for resource in self._package.resources}
         for record in self._logged if line else present:
             if record.rpartition("/")[0] not in items:
                 continue
@@ -135,8 +139,13 @@ class ShownAmounts:
     def _contents_of(self, record: str, content: bytes | None) -> PublicContents:
         if record not in self._contents:
             chains = self._timeline.by_path.values()
-            own = [one for chain in chains for one in chain if record_of(one.path) == record_of(record)]
-            self._contents[record] = PublicContents(own, content, self._read, self._erased)
+            versions = [
+                version
+                for chain in chains
+                for version in chain
+                if record_of(version.path) == record_of(record)
+            ]
+            self._contents[record] = PublicContents(versions, content, self._read, self._erased)
         return self._contents[record]
 
     @cached_property

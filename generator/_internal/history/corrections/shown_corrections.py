@@ -77,17 +77,19 @@ def with_shown(
     lines = logged_lines(logged)
     if now is not None and lines:
         lines.append(_next_line(lines, now, checked_village.as_of))
-    told = _VillageCorrections(history, checked_village.package, config)
+    corrections = _VillageCorrections(history, checked_village.package, config)
     state: dict[str, str] = {}
     for line in lines:
         # A log of an older program says nothing of what was shown: the first line that does is the measure.
         if state.get(VILLAGE) and line.shown:
-            told.compare(state, line)
-        told.name_authors(line)
+            corrections.compare(state, line)
+        corrections.name_authors(line)
         state |= line.shown
-        told.seen |= {record for record, aspects in line.shown.items() if aspects and not is_held(aspects)}
+        corrections.seen |= {
+            record for record, aspects in line.shown.items() if aspects and not is_held(aspects)
+        }
     # Of one day the later line comes first, and what is not published yet before all.
-    entries = sorted(told.entries, key=lambda one: (one.since, _order(one)), reverse=True)
+    entries = sorted(corrections.entries, key=lambda entry: (entry.since, _order(entry)), reverse=True)
     return replace(history, entries=tuple(entries))
 
 
@@ -116,16 +118,16 @@ class _VillageCorrections:
         self._folder = f"{config.shown(config.settings.content)}/{package.village.folder}"
         # By line and record, where the correction of the record's own file stands.
         self._of_files: dict[int, dict[str, int]] = {}
-        for place, one in enumerate(self.entries):
-            if one.before is not None and one.after is not None:
-                own = self._of_files.setdefault(one.after.line, {})
-                own |= {record_of(version.path): place for version in (one.before, one.after)}
+        for place, entry in enumerate(self.entries):
+            if entry.before is not None and entry.after is not None:
+                positions = self._of_files.setdefault(entry.after.line, {})
+                positions |= {record_of(version.path): place for version in (entry.before, entry.after)}
 
     def name_authors(self, line: LoggedLine) -> None:
         """Give the corrections of files in ``line`` the authors that it names."""
         for record, place in self._of_files.get(line.number, {}).items():
-            own = [line.by.get(record, "")] if record in {*line.by, *line.files} else []
-            if author := _joined((*own, *self._unshown.get(record, ()))):
+            authors = [line.by.get(record, "")] if record in {*line.by, *line.files} else []
+            if author := _joined((*authors, *self._unshown.get(record, ()))):
                 self.entries[place] = replace(self.entries[place], author=author)
         for record, aspects in line.shown.items():
             if not is_held(aspects):
@@ -181,19 +183,20 @@ class _VillageCorrections:
             # A purge changed the digests of the register's lines, and nobody corrected them.
             names = [name for name in names if name not in OF_REGISTER]
         if not line.number and after.get("state") == ShownState.MISSING:
-            # An auditor's clone has no lists: that one is missing is told once a publication has lacked it.
+            # An auditor's clone has no lists: that one is missing is reported once a publication has lacked
+            # it.
             names = [name for name in names if name != "state"]
         if place is not None:
             if record.endswith(COMMITMENT_SUFFIX):
                 self._count_list(place, last, after, line)
-            # The file's correction tells all that, but not that the rows are no longer to be seen.
-            told = (
+            # The file's correction covers all that, but not that the rows are no longer to be seen.
+            covered = (
                 "money",
                 "cells",
                 "order",
                 *(() if after.get("state") in (ShownState.CUT, ShownState.MISSING) else ("state",)),
             )
-            names = [name for name in names if after and name not in told]
+            names = [name for name in names if after and name not in covered]
             # The line that declared a correction goes back with it.
             names = [name for name in names if not (line.is_back and name == "declared")]
         if not names:
@@ -218,15 +221,15 @@ class _VillageCorrections:
 
     def _count_list(self, place: int, last: Aspects, after: Aspects, line: LoggedLine) -> None:
         """Give the correction of a commitment its amount: that file has no rows to count it by."""
-        own = self.entries[place]
-        if own.kind == CorrectionKind.MOVED and own.after is not None:
-            after = read_aspects(line.shown.get(record_of(own.after.path), ""))
+        entry = self.entries[place]
+        if entry.kind == CorrectionKind.MOVED and entry.after is not None:
+            after = read_aspects(line.shown.get(record_of(entry.after.path), ""))
         money = totals_difference(last, after)
-        self.entries[place] = replace(own, list_money=money)
-        if UNSEALED in last and own.kind in (CorrectionKind.CHANGED, CorrectionKind.PUT_BACK):
-            # What differs between the two commitments was told while the list had none.
+        self.entries[place] = replace(entry, list_money=money)
+        if UNSEALED in last and entry.kind in (CorrectionKind.CHANGED, CorrectionKind.PUT_BACK):
+            # What differs between the two commitments was reported while the list had none.
             change = ShownChange((UNSEALED, "money"), last, after, money)
-            self.entries[place] = replace(own, changes=FileChanges(), shown=change)
+            self.entries[place] = replace(entry, changes=FileChanges(), shown=change)
 
     def _add_after_nil(self, state: Mapping[str, str], line: LoggedLine) -> set[str]:
         """Add a correction for each new record of a period that was shown as 本期无; return those 本期无."""
@@ -250,7 +253,7 @@ class _VillageCorrections:
         # A township's office keeps the records of a deleted village under that village's name.
         folder = self._folder if record == record_of(record) else self._folder.rpartition("/")[0]
         subject = shown_subject(f"{folder}/{record}", self._config)
-        paths = (one.path for one in self._package.resources if record_name(one) == record)
+        paths = (resource.path for resource in self._package.resources if record_name(resource) == record)
         return next(paths, subject.path), subject
 
     def _add(

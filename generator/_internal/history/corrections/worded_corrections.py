@@ -55,19 +55,19 @@ class WordedCorrection:
 
 
 def joined_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
-    """Yield the corrections for a reader: one change of the rules or the look is told once, with its reach.
+    """Yield the corrections for a reader: one change of the rules or the look is listed once, with its reach.
 
     Those that moved money stay apart.
     """
     groups: dict[object, list[WordedCorrection]] = {}
-    for place, (one, entry) in enumerate(zip(found.corrections, worded_entries(found), strict=True)):
-        made = one.correction
+    for place, (located, entry) in enumerate(zip(found.corrections, worded_entries(found), strict=True)):
+        correction = located.correction
         is_shared = (
-            made.kind in (CorrectionKind.RULES, CorrectionKind.LOOK)
-            and not one.money
-            and (made.subject.name or made.path == SET_UP)
+            correction.kind in (CorrectionKind.RULES, CorrectionKind.LOOK)
+            and not located.money
+            and (correction.subject.name or correction.path == SET_UP)
         )
-        key = (made.subject.name, entry.day, entry.kind, entry.author, entry.reason, entry.rows)
+        key = (correction.subject.name, entry.day, entry.kind, entry.author, entry.reason, entry.rows)
         groups.setdefault(key if is_shared else place, []).append(entry)
     for first, *others in groups.values():
         if not others:
@@ -82,62 +82,63 @@ def joined_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
 def worded_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
     """Yield each correction in words."""
     kinds = kind_titles()
-    for one in found.corrections:
-        made = one.correction
-        offices = office_lines([contact.phone for contact in one.village.contacts])
+    for located in found.corrections:
+        correction = located.correction
+        offices = office_lines([contact.phone for contact in located.village.contacts])
         role, reviewed, reason = (
-            redact_text(text, "", offices) for text in (made.role, made.reviewed, made.reason)
+            redact_text(text, "", offices)
+            for text in (correction.role, correction.reviewed, correction.reason)
         )
         yield WordedCorrection(
-            village=one.village.name,
-            title=_title_of(one),
-            kind=kinds[made.kind],
-            money=one.money,
-            is_unknown=is_money_unknown(one),
-            day=made.since.isoformat(),
+            village=located.village.name,
+            title=_title_of(located),
+            kind=kinds[correction.kind],
+            money=located.money,
+            is_unknown=is_money_unknown(located),
+            day=correction.since.isoformat(),
             role=role,
             reviewed=reviewed,
             reason=reason,
-            commit=made.commit,
-            published=one.published.isoformat() if one.published is not None else "",
-            is_new=found.is_new(one),
-            rows=tuple(_rows(one)),
-            path=made.path,
-            author=author_text(made),
-            claimed=made.claimed.isoformat() if made.claimed is not None else "",
-            no_reason=no_reason_text(made),
-            is_waiting=made.is_waiting,
-            has_more=has_more_money(one),
+            commit=correction.commit,
+            published=located.published.isoformat() if located.published is not None else "",
+            is_new=found.is_new(located),
+            rows=tuple(_rows(located)),
+            path=correction.path,
+            author=author_text(correction),
+            claimed=correction.claimed.isoformat() if correction.claimed is not None else "",
+            no_reason=no_reason_text(correction),
+            is_waiting=correction.is_waiting,
+            has_more=has_more_money(located),
         )
 
 
-def is_money_unknown(one: CountyCorrection) -> bool:
+def is_money_unknown(located: CountyCorrection) -> bool:
     """Return whether money may have moved without showing in what is compared."""
-    made = one.correction
-    return made.changes.refusal is not None or (not one.money and may_hide_money(made))
+    correction = located.correction
+    return correction.changes.refusal is not None or (not located.money and may_hide_money(correction))
 
 
-def has_more_money(one: CountyCorrection) -> bool:
+def has_more_money(located: CountyCorrection) -> bool:
     """Return whether figures changed beside the amount that is counted."""
-    return bool(one.money) and has_uncounted(one.correction)
+    return bool(located.money) and has_uncounted(located.correction)
 
 
-def _title_of(one: CountyCorrection) -> str:
+def _title_of(located: CountyCorrection) -> str:
     """Return the title of the corrected record, with its village where that village no longer exists."""
-    subject = one.correction.subject
-    is_own = subject.village == one.village.folder or subject.item is None
-    return record_title(one.correction) if is_own else f"{subject.village} {subject.title}"
+    subject = located.correction.subject
+    is_of_village = subject.village == located.village.folder or subject.item is None
+    return record_title(located.correction) if is_of_village else f"{subject.village} {subject.title}"
 
 
-def _rows(one: CountyCorrection) -> Iterator[str]:
+def _rows(located: CountyCorrection) -> Iterator[str]:
     """Yield a sentence for each changed row, or the totals of a deleted file."""
-    if has_more_money(one):
+    if has_more_money(located):
         yield _("金额栏以外也有数变了，是不是钱程序说不出，没有算在里面")
-    yield from shown_lines(one.correction.shown)
-    for table in redacted(one.correction.gone).tables:
+    yield from shown_lines(located.correction.shown)
+    for table in redacted(located.correction.gone).tables:
         yield from table_summary(table, 0)
-    changes = redacted(one.correction.changes)
-    for unread in (changes, redacted(one.correction.gone)):
+    changes = redacted(located.correction.changes)
+    for unread in (changes, redacted(located.correction.gone)):
         if unread.refusal is not None:
             yield _("没有比较：{reason}").format(reason=refusal_text(unread.refusal, unread.unread))
     rows = [line for table in changes.tables for line in diff_row_lines(table)]

@@ -11,7 +11,6 @@ from generator._internal.config.county_config import printable
 from generator._internal.config.settings import is_required
 from generator._internal.git.purge.purge_record import (
     ALLOWED,
-    FOLDER,
     read_purge_record,
     record_digests,
     verify_record,
@@ -24,7 +23,7 @@ from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.model.log_signatures import NAME as SIGNATURES
 from generator._internal.model.log_signatures import NAMESPACE, LogSignature, read_signatures
 from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.publication_log import LogEntry, LogKind, timestamp_path
+from generator._internal.model.publication_log import PURGES, LogEntry, LogKind, timestamp_path
 from generator._internal.programs.rfc3161 import read_timestamp, verify_timestamp
 
 # Clocks differ, and an authority is asked at once; a line that is a day older was not written then.
@@ -161,12 +160,12 @@ def verify_purges(
                 verdict = verify_record(path, root / ALLOWED, signed_at)
                 if verdict.holds:
                     facts = {"number": number, "signer": record.signer}
-                    yield Finding.of("log-signature-expired", Place(f"{FOLDER}/{path.name}"), **facts)
+                    yield Finding.of("log-signature-expired", Place(f"{PURGES}/{path.name}"), **facts)
         except SetupError:
             continue
         is_unsigned = not record.signer and not (root / ALLOWED).is_file()
         if is_unsigned:
-            yield Finding.of("purge-unsigned", Place(f"{FOLDER}/{path.name}"), number=number)
+            yield Finding.of("purge-unsigned", Place(f"{PURGES}/{path.name}"), number=number)
         if verdict.holds or is_unsigned:
             purged[digest] = frozenset((*record.paths, *record.removed))
 

@@ -69,7 +69,7 @@ def _identity(correction: Correction) -> str:
 
 def correction_feed(village_data: VillageData) -> Iterator[File]:
     """Yield the village's feed of corrections, if the village has a page of corrections."""
-    if not village_data.corrections.is_told:
+    if not village_data.corrections.is_known:
         return
     settings, village, url = village_data.config.settings, village_data.village, corrections_url(village_data)
     base = f"{settings.site_url.rstrip('/')}/{village_data.url}" if settings.site_url else "../"

@@ -49,7 +49,7 @@ def corrections_url(village_data: VillageData) -> str:
 
 def corrections_entry(village_data: VillageData) -> Iterator[NavEntry]:
     """Yield the menu's line for the page of corrections, where there is such a page."""
-    if village_data.corrections.is_told:
+    if village_data.corrections.is_known:
         yield NavEntry(_("更正记录"), corrections_url(village_data))
 
 
@@ -74,7 +74,7 @@ def period_corrections(village_data: VillageData, path: str) -> CorrectionsView 
 
 def corrections_page(village_data: VillageData, renderer: Renderer) -> Iterator[Page]:
     """Yield the page of all corrections of the village, if its corrections are known."""
-    if not village_data.corrections.is_told:
+    if not village_data.corrections.is_known:
         return
     url = corrections_url(village_data)
     entries = tuple(correction_view(village_data, c, _FIRST_ROWS) for c in village_data.corrections.entries)
@@ -232,7 +232,7 @@ def _redacted_cell(cell: CellChange, offices: frozenset[str]) -> CellChange:
 
 def replaced_file(village_data: VillageData) -> Iterator[File]:
     """Yield the village's list, if its corrections are known."""
-    if village_data.corrections.is_told or village_data.corrections.replaced:
+    if village_data.corrections.is_known or village_data.corrections.replaced:
         versions = [
             {"record": version.path, "sha256": version.digest, "line": version.line}
             for version in village_data.corrections.replaced

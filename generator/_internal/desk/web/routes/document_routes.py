@@ -61,7 +61,7 @@ _YEARS = 4
 def document_page(context: AppContext, imported: ImportedUpload) -> str:
     """Return the form of a document; once it is saved, its findings show beside the fields."""
     upload, snapshot = imported.upload, imported.snapshot
-    hints, fields = upload.says, upload.document or {}
+    hints, fields = upload.hints, upload.document or {}
     if not hints.period:
         return _identity_page(context, upload)
     item = _item(context, hints)
@@ -162,12 +162,12 @@ def _filled_from_source(context: AppContext, upload: Upload) -> Upload:
     snapshot = context.snapshot()
     file, text = blocks_of(context, upload)
     stated = period_named(file, text)
-    name = item_for_period(upload.says.item, stated, index_of(snapshot))
+    name = item_for_period(upload.hints.item, stated, index_of(snapshot))
     item = next(candidate for candidate in document_items(snapshot) if candidate.name == name)
     fields = with_closing_day(item, recognise_document(item, text).fields, stated) if text else {}
-    hints = _with_stated(first_place(item, upload.says.village, context.day(snapshot)), item, fields, stated)
-    begun = replace(upload, says=hints, document=fields, left_out=())
-    return replace(begun, says=place_for(begun, item, snapshot, _is_taken_test(context)))
+    hints = _with_stated(first_place(item, upload.hints.village, context.day(snapshot)), item, fields, stated)
+    begun = replace(upload, hints=hints, document=fields, left_out=())
+    return replace(begun, hints=place_for(begun, item, snapshot, _is_taken_test(context)))
 
 
 def _with_stated(
@@ -202,7 +202,7 @@ def what(key: str) -> AnyResponse:
     village, item = _chosen(context)
 
     def edit(upload: Upload, _form: Form) -> Upload:
-        return _filled_from_source(context, replace(upload, says=TableHints(village.slug, item.name)))
+        return _filled_from_source(context, replace(upload, hints=TableHints(village.slug, item.name)))
 
     return apply_edit(context, key, edit, url_for("sheet.show", key=key))
 
@@ -268,11 +268,11 @@ def save(key: str) -> AnyResponse:
     def edit(upload: Upload, form: Form) -> Upload:
         if upload.document is None:
             raise BadFormError(_("这里不是一份文书。请回到首页，从单子里进入。"))
-        item = _item(context, upload.says)
+        item = _item(context, upload.hints)
         typed = {name.removeprefix(_PREFIX): text for name, text in form.items() if name.startswith(_PREFIX)}
         if any(len(text) > _TEXT_LIMIT for text in typed.values()):
             raise BadFormError(_("写得太长了，不超过 {limit} 个字。请返回改短。").format(limit=_TEXT_LIMIT))
-        hints = upload.says
+        hints = upload.hints
         period = text_field(form, "period", 20)
         if period and period in {candidate.text for candidate in _periods(context, item, hints)}:
             hints = replace(hints, period=period)
@@ -281,8 +281,8 @@ def save(key: str) -> AnyResponse:
             found = recognise_document(item, blocks_of(context, context.uploads.load(key))[1])
             hints = hints if fields else _with_stated(hints, item, found.fields, found.period)
             fields = tidy_fields(item, with_fields(item, fields, found.fields))
-        changed = _with_choices(context, replace(upload, says=hints, document=fields), item, form)
-        changed = replace(changed, says=place_for(changed, item, snapshot, _is_taken_test(context)))
+        changed = _with_choices(context, replace(upload, hints=hints, document=fields), item, form)
+        changed = replace(changed, hints=place_for(changed, item, snapshot, _is_taken_test(context)))
         draft = document_draft(changed, snapshot) if form.get("act") == "mask" else None
         if draft is None:
             return changed

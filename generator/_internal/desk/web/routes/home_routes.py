@@ -45,7 +45,7 @@ def show() -> str:
     snapshot = context.snapshot()
     submissions, trouble = context.handed_in()
     unsent = context.office.unsent() if submissions else None
-    invitation = context.gate.invitation if context.gate.is_own(request.remote_addr) else ""
+    invitation = context.gate.invitation if context.gate.is_local(request.remote_addr) else ""
     use_models(snapshot.config.settings.ocr_models)
     return render_template(
         "home.html.j2",
@@ -88,9 +88,9 @@ def _upload_summary(upload: Upload, snapshot: CountySnapshot) -> tuple[str, str,
 
 
 def _document_title(upload: Upload, snapshot: CountySnapshot) -> str:
-    village = snapshot.county.village_named(upload.says.village)
+    village = snapshot.county.village_named(upload.hints.village)
     item = next(
-        (candidate for candidate in document_items(snapshot) if candidate.name == upload.says.item), None
+        (candidate for candidate in document_items(snapshot) if candidate.name == upload.hints.item), None
     )
     lead = (upload.document or {}).get(item.schema.name_of("lead") or "", "") if item else ""
     return " ".join(part for part in (village and village.name, item and item.title, lead) if part)

@@ -84,7 +84,7 @@ def _page(problem: str = "", at: str = "", *, asks_following: bool = False) -> s
         problem=problem,
         at=at,
         asks_following=asks_following,
-        said=request.form,
+        posted=request.form,
     )
 
 

@@ -195,8 +195,8 @@ def _cover_page(
     use_models(snapshot.config.settings.ocr_models)
     pictures = pictures_to_cover(context.uploads, imported.upload.key, files, offices)
     # In a photograph the proposed bars say what was found.
-    told = outcome if any(picture.is_pdf for picture in pictures) else None
-    return cover_page(imported, table, row, pictures, told) if pictures else ""
+    reported = outcome if any(picture.is_pdf for picture in pictures) else None
+    return cover_page(imported, table, row, pictures, reported) if pictures else ""
 
 
 def attach_offers(
@@ -276,7 +276,7 @@ def begin() -> AnyResponse:
     chosen = context.snapshot().county.village_named(text_field(request.form, "village", 60))
     wanted = request.form.get("table", "")
     tables = published_tables(context, chosen.folder) if chosen is not None else []
-    location = next((entry.spot for entry in tables if entry.spot.shown == wanted), None)
+    location = next((entry.location for entry in tables if entry.location.shown == wanted), None)
     if location is None:
         raise BadFormError(_("没有这张表。请回到上一页，从单子里选。"))
     settings = context.snapshot().config.settings

@@ -57,7 +57,7 @@ def _place_titles(places: Sequence[str], snapshot: CountySnapshot) -> str:
 
 
 @review.get("/review/<name>")
-def one(name: str) -> str:
+def show_submission(name: str) -> str:
     """Return what one submission changes, and the form that signs it off."""
     return _page(name)
 
@@ -82,7 +82,7 @@ def _page(name: str, problem: str = "") -> str:
         folder=next(iter(folders), "") if len(folders) == 1 else "",
         least=_LEAST_PASSPHRASE,
         problem=problem,
-        said=request.form,
+        posted=request.form,
     )
 
 
@@ -150,7 +150,7 @@ def _enrolment(problem: str = "") -> str:
         places=_places(current_context().snapshot()),
         least=_LEAST_PASSPHRASE,
         problem=problem,
-        said=request.form,
+        posted=request.form,
     )
 
 

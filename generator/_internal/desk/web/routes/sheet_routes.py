@@ -103,7 +103,7 @@ def _marked_view(
         if (file, entry.sheet) == (tab.file, tab.sheet) and entry.row is not None
     }
     viewport = Viewport(_number("rows"), _number("left"), request.args.get("cell", ""), _number("row"))
-    edits = {cell: text for (f, s, cell), text in upload.mends.items() if (f, s) == (tab.file, tab.sheet)}
+    edits = {cell: text for (f, s, cell), text in upload.edits.items() if (f, s) == (tab.file, tab.sheet)}
     withheld = withheld_balances(imported, tab.file, tab.sheet)
     now = without_cells(_grid(upload, tab.file, tab.sheet), withheld)
     view = view_sheet(
@@ -117,7 +117,7 @@ def _first_with_errors(tabs: Sequence[Tab]) -> Tab | None:
 
 
 @sheet.post("/works/<key>/cells")
-def mend(key: str) -> AnyResponse:
+def edit_cells(key: str) -> AnyResponse:
     """Store cell edits, or revert one."""
     context = current_context()
     file, name = request.form.get("file", ""), request.form.get("sheet", "")
@@ -131,7 +131,7 @@ def mend(key: str) -> AnyResponse:
 def _grid(upload: Upload, file: str, name: str) -> Grid:
     context = current_context()
     workbook = context.read(upload).report.books.get(file)
-    edits = {(sheet, cell): text for (edited, sheet, cell), text in upload.mends.items() if edited == file}
+    edits = {(sheet, cell): text for (edited, sheet, cell), text in upload.edits.items() if edited == file}
     workbook = with_following(workbook, edits) if workbook else None
     grid = next((entry for entry in workbook.grids if entry.name == name), None) if workbook else None
     if grid is None:
@@ -140,7 +140,7 @@ def _grid(upload: Upload, file: str, name: str) -> Grid:
 
 
 def _with_cell_edits(upload: Upload, form: Form, grid: Grid, file: str, name: str) -> Upload:
-    edits = dict(upload.mends)
+    edits = dict(upload.edits)
     reverted = form.get("revert", "")
     cleared = form.get("clear", "")
     for field, typed in form.items():
@@ -161,7 +161,7 @@ def _with_cell_edits(upload: Upload, form: Form, grid: Grid, file: str, name: st
     if parse_cell_name(cleared) is not None:
         edits[file, name, cleared] = ""
     edits.pop((file, name, reverted), None)
-    return replace(upload, mends=edits)
+    return replace(upload, edits=edits)
 
 
 @sheet.post("/works/<key>/place")
@@ -174,7 +174,7 @@ def place(key: str) -> AnyResponse:
     def edit(upload: Upload, form: Form) -> Upload:
         hints = parse_table_hints(form, snapshot)
         if form.get("all"):
-            return replace(upload, says=hints, sheets={})
+            return replace(upload, hints=hints, sheets={})
         return replace(upload, sheets={**upload.sheets, (file, name): hints})
 
     return apply_edit(context, key, edit, sheet_url(key, file, name))
@@ -215,7 +215,7 @@ def words(key: str) -> AnyResponse:
 
 
 @sheet.get("/works/<key>/marked/<int:number>")
-def marked(key: str, number: int) -> Response:
+def annotated_copy(key: str, number: int) -> Response:
     """Return a copy of a file with every cell to correct coloured and explained."""
     context = current_context()
     upload = context.uploads.load(key)

@@ -118,7 +118,7 @@ def hand_in(key: str) -> AnyResponse:
         return redirect(url_for("home.show"))
     if len(submitted.done) == 1:
         # The reviewer often sits beside the clerk.
-        return redirect(url_for("review.one", name=submission_slug(submitted.done[0].name)))
+        return redirect(url_for("review.show_submission", name=submission_slug(submitted.done[0].name)))
     return redirect(url_for("review.show"))
 
 

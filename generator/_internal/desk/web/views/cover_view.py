@@ -65,7 +65,7 @@ def pictures_to_cover(
             is_pdf = kind == "pdf"
             proposed = [] if is_pdf or ocr_problem() else proposed_bars(content, offices)
             bars = tuple(BarView(_points(bar), _why(found)) for found, bar in proposed)
-            # Named for what it now is, or a PNG would be told that its suffix is wrong.
+            # Named for what it now is, or a PNG would get a finding about its suffix.
             file = f"{offer.name.rpartition('.')[0] or offer.name}.{kind}"
             pictures.append(
                 PictureToCover(store.hold_picture(key, content), file, offer.caption, bars, is_pdf)

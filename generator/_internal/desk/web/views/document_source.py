@@ -30,13 +30,13 @@ PASTED = ".txt"
 class SourceView:
     """The source text: each line with the titles of the fields that it filled, "" for none.
 
-    ``remarks`` warn of values that the text lacks and that were inferred. ``account`` has each line with
+    ``warnings`` name values that the text lacks and that were inferred. ``account`` has each line with
     its fate in words; ``keeps_in`` is the title of the field that can take an open line as it is.
     """
 
     name: str
     lines: tuple[tuple[str, str], ...]
-    remarks: tuple[str, ...]
+    warnings: tuple[str, ...]
     account: tuple[tuple[SourceLine, str], ...] = ()
     keeps_in: str = ""
 

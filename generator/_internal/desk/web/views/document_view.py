@@ -23,7 +23,7 @@ FindingsByField = Mapping[str, Sequence[CellFinding]]
 
 @dataclass(frozen=True, slots=True)
 class FieldView:
-    """One field of the form: ``kind`` is date, choice, long, number or text; ``says`` are its messages."""
+    """One field of the form: ``kind`` is date, choice, long, number or text."""
 
     name: str
     title: str
@@ -33,7 +33,7 @@ class FieldView:
     help: str
     limit: int
     is_required: bool
-    says: tuple[str, ...]
+    messages: tuple[str, ...]
     is_wrong: bool
 
 
@@ -46,7 +46,7 @@ class ListView:
     columns: tuple[FieldView, ...]
     rows: tuple[tuple[FieldView, ...], ...]
     filled: int
-    says: tuple[str, ...]
+    messages: tuple[str, ...]
     is_open: bool
     is_needed: bool = False
 
@@ -60,7 +60,7 @@ class DocumentView:
 
     head: tuple[FieldView, ...]
     lists: tuple[ListView, ...]
-    says: tuple[str, ...]
+    messages: tuple[str, ...]
     wrong: tuple[tuple[str, str, str], ...]
 
 
@@ -87,10 +87,10 @@ def document_view(
         for part, schema in item.parts.items()
     )
     cells = [*head, *(cell for list_view in lists for row in list_view.rows for cell in row)]
-    wrong = [(cell.name, cell.title, cell.says[0]) for cell in cells if cell.is_wrong]
+    wrong = [(cell.name, cell.title, cell.messages[0]) for cell in cells if cell.is_wrong]
     for list_view in lists:
         if any(finding.finding.is_error for finding in by_field.get(list_view.name, ())):
-            wrong.append((list_view.name, list_view.title, list_view.says[0]))
+            wrong.append((list_view.name, list_view.title, list_view.messages[0]))
     form_names = {cell.name for cell in cells} | {list_view.name for list_view in lists}
     rest = [finding for name, findings in by_field.items() if name not in form_names for finding in findings]
     return DocumentView(head, lists, tuple(map(_message, rest)), tuple(wrong))
@@ -149,7 +149,7 @@ def _field(field: Field, name: str, text: str, by_field: FindingsByField, title:
         help=_help(field, kind),
         limit=int(field.constraints.get("maxLength", 0)) or 2000,
         is_required=field.is_required,
-        says=tuple(map(_message, findings)),
+        messages=tuple(map(_message, findings)),
         is_wrong=any(finding.finding.is_error for finding in findings),
     )
 

@@ -121,7 +121,9 @@ def _checked_rows(
         return set()
     claims = (claim for table in tables for claim in table.draft.claims)
     balances = {claim.row + 1 for claim in claims if (claim.file, claim.sheet) == (tab.file, tab.sheet)}
-    return {row for row, entries in skipped.items() if row in balances or any(one.amounts for one in entries)}
+    return {
+        row for row, entries in skipped.items() if row in balances or any(entry.amounts for entry in entries)
+    }
 
 
 def _tag(fates: Mapping[int, Fate], entries: Sequence[SkippedCells], *, is_checked: bool) -> RowTag | None:
@@ -142,7 +144,7 @@ def _pinned(tables: Iterable[ImportedTable]) -> dict[str, str]:
         name = draft.item.schema.name_of("category") or ""
         columns |= {block[name] for block in draft.columns if name in block}
         columns |= {
-            place for added in draft.added for place, one in added.columns.items() if one.name == name
+            place for added in draft.added for place, field in added.columns.items() if field.name == name
         }
     # Income and expense side by side have one each.
     letters = map(column_name, sorted(columns, reverse=True))

@@ -1,4 +1,4 @@
-"""Tells the clerk and the reviewer what a submission does to tables that are public already."""
+"""Shows the clerk and the reviewer what a submission does to tables that are public already."""
 
 from __future__ import annotations
 

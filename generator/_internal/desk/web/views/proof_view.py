@@ -100,7 +100,9 @@ def headline(imported: ImportedUpload) -> str:
         text = _("有 {count} 个问题要答").format(count=imported.questions)
         if len(imported.report.placed) > 1 and not imported.row_questions:
             text += _("，答一次，几张表都算")
-        return text + (_("；另有 {count} 处要改").format(count=imported.slips) if imported.slips else "")
+        return text + (
+            _("；另有 {count} 处要改").format(count=imported.errors_to_fix) if imported.errors_to_fix else ""
+        )
     proofs = [proof_of(table, imported.upload) for table in imported.report.placed]
     accounts = [account for proof in proofs for account in proof.accounts]
     differences = [account.difference for account in accounts if account.is_unexplained]
@@ -121,16 +123,16 @@ def withheld_balances(imported: ImportedUpload, file: str, sheet: str) -> set[tu
     """Return those of our balances that she could copy instead of reading the passbook."""
     upload = imported.upload
     places = set()
-    for table, record, place in _reckoned(imported, file, sheet):
+    for table, record, place in _computed_balances(imported, file, sheet):
         series = tuple(record.cells[name] for name in series_columns(table.draft.item))
         sums = next((sums for sums in table.verdict.tallies if sums.names == series), None)
-        # A table with errors has no sums yet, and may be asked about once it is mended.
+        # A table with errors has no sums yet, and may be asked about once it is fixed.
         if _is_asked(table, sums, upload) if sums else table.state == ImportState.HELD:
             places.add(place)
     return places
 
 
-def _reckoned(
+def _computed_balances(
     imported: ImportedUpload, file: str, sheet: str
 ) -> Iterator[tuple[ImportedTable, Record, tuple[int, int]]]:
     for table in imported.report.placed:

@@ -143,7 +143,7 @@ def _rows(
 class PublishedTable:
     """A public table whose rows may have receipts."""
 
-    spot: TablePath
+    location: TablePath
     count: int
 
 
@@ -157,7 +157,7 @@ def published_tables(context: AppContext, folder: str) -> list[PublishedTable]:
         if location is None or location.item.is_private or location.item.schema.name_of(ROLE) is None:
             continue
         found.append(PublishedTable(location, path.read_bytes().count(b" sha256:")))
-    return sorted(found, key=lambda table: (table.spot.period.text, table.spot.shown), reverse=True)
+    return sorted(found, key=lambda table: (table.location.period.text, table.location.shown), reverse=True)
 
 
 def new_receipts(

@@ -60,10 +60,13 @@ def row_parts(tables: Iterable[ImportedTable], row: int) -> list[tuple[str, str]
     parts: set[tuple[int, int]] = set()
     for draft in (table.draft for table in tables):
         added = {column for lacking in draft.added for column in lacking.columns}
-        own = [set(block.values()) - added for block in draft.columns]
+        of_blocks = [set(block.values()) - added for block in draft.columns]
         # A column of dates may serve both blocks, and an answer in it would hold for both.
-        apart = [columns.difference(*(other for other in own if other is not columns)) for columns in own]
-        parts |= {(min(columns), max(columns)) for columns in apart if columns and len(own) > 1}
+        apart = [
+            columns.difference(*(other for other in of_blocks if other is not columns))
+            for columns in of_blocks
+        ]
+        parts |= {(min(columns), max(columns)) for columns in apart if columns and len(of_blocks) > 1}
     if len(parts) < 2:
         return [(_("第 {row} 行是：").format(row=row), str(row))]
     text = _("第 {row} 行的 {first} 至 {last} 列是：")

@@ -216,7 +216,7 @@ def _order(finding: CellFinding) -> tuple[bool, str, int, str]:
 class PlaceView:
     """The village, item and period given for a sheet; ``is_asked`` when the clerk must supply them."""
 
-    says: TableHints
+    hints: TableHints
     is_asked: bool
 
 
@@ -224,7 +224,7 @@ def place_view(imported: ImportedUpload, tab: Tab) -> PlaceView:
     """Return the form for a sheet's village, item and period."""
     codes = {finding.finding.code for finding in tab.findings}
     asked = any(code.startswith(("sheet-item-", "sheet-village-", "sheet-period-")) for code in codes)
-    return PlaceView(imported.upload.said_of(tab.file, tab.sheet), asked or bool(codes & _PLACING))
+    return PlaceView(imported.upload.hints_of(tab.file, tab.sheet), asked or bool(codes & _PLACING))
 
 
 @dataclass(frozen=True, slots=True)
@@ -293,7 +293,7 @@ def mapping_view(
 
 
 def _all_columns(imported: ImportedUpload, tab: Tab) -> tuple[str, ...]:
-    item = imported.upload.said_of(tab.file, tab.sheet).item
+    item = imported.upload.hints_of(tab.file, tab.sheet).item
     versions = imported.snapshot.config.catalogue.versions.get(item, ())
     return tuple(column.name for column in versions[-1].schema.fields) if versions else ()
 
@@ -309,7 +309,7 @@ def _text_at(imported: ImportedUpload, tab: Tab, cell: str) -> str:
     place = parse_cell_name(cell)
     if place is None or tab.grid is None or place[0] >= len(tab.grid.rows) or place[1] >= tab.grid.width:
         return ""
-    return imported.upload.mends.get(
+    return imported.upload.edits.get(
         (tab.file, tab.sheet, cell), tab.grid.rows[place[0]][place[1]].text
     ).strip()
 
