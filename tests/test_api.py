@@ -43,7 +43,7 @@ def test_an_item_is_known_by_its_name_and_by_its_title(county: CountyRecords):
     assert LEDGER in by_name
 
 
-def test_what_there_is_not_is_an_error_and_no_empty_answer(county: CountyRecords):
+def test_an_unknown_name_is_an_error_and_no_empty_answer(county: CountyRecords):
     with pytest.raises(KeyError):
         list(county.tables("finances"))
     with pytest.raises(KeyError):
@@ -52,7 +52,7 @@ def test_what_there_is_not_is_an_error_and_no_empty_answer(county: CountyRecords
         county.table("finance", village="qingshi", period="1999-01")
 
 
-def test_a_folder_that_is_no_county_is_told(tmp_path: Path):
+def test_a_folder_that_is_no_county_is_reported(tmp_path: Path):
     with pytest.raises(SetupError):
         open_county(tmp_path)
 

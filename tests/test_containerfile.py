@@ -22,7 +22,7 @@ def copied() -> list[str]:
     return [source for line in lines for source in line.split()[:-1]]
 
 
-def test_what_is_copied_is_there_and_let_in():
+def test_every_copied_path_exists_and_is_let_in():
     allowed = (ROOT / ".dockerignore").read_text(encoding="utf-8").split()
 
     assert copied()
@@ -32,7 +32,7 @@ def test_what_is_copied_is_there_and_let_in():
 
 
 @pytest.mark.parametrize("stage", RUN, ids=lambda stage: stage.split()[2])
-def test_what_is_run_is_not_run_by_root(stage: str):
+def test_the_container_does_not_run_as_root(stage: str):
     users = re.findall(r"^USER (\S+)$", stage, flags=re.MULTILINE)
 
     assert users == ["10001"]

@@ -158,7 +158,7 @@ def test_a_county_s_script_says_which_package_its_list_lacks(county: Path, lines
     assert "poster 1.0 requires ink, which is not installed" in done.stderr
 
 
-def test_what_is_broken_on_the_machine_apart_from_it_stops_no_county(county: Path, lines: dict[str, str]):
+def test_an_unrelated_broken_package_stops_no_county(county: Path, lines: dict[str, str]):
     (library,) = county.glob("venv/lib/python*/site-packages")
     package(county, "other", "1.0", "Requires-Dist: absent")
     shutil.unpack_archive(county / "other-1.0-py3-none-any.whl", library, "zip")

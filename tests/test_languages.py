@@ -128,7 +128,7 @@ def import_time_calls(source: str, marks: tuple[str, ...]) -> list[int]:
     return lines
 
 
-def test_nothing_is_said_at_import():
+def test_no_message_is_translated_at_import():
     said = tuple(mark for mark in (*MARKS, "said", "retold", "month_name") if mark != "N_")
     found = {
         path.relative_to(ROOT).as_posix(): lines
@@ -148,9 +148,9 @@ def test_nothing_is_said_at_import():
         '@option(help=_("村"))\ndef f(): ...',
     ],
 )
-def test_what_is_said_at_import_is_noticed(source: str):
+def test_the_rule_notices_a_message_translated_at_import(source: str):
     assert import_time_calls(source, ("_",)) != []
 
 
-def test_what_is_said_in_a_function_is_not_at_import():
+def test_the_rule_passes_a_message_translated_in_a_function():
     assert import_time_calls('def f():\n    return _("村")\nG = lambda: _("村")', ("_",)) == []

@@ -45,7 +45,7 @@ def rows_of(village: str, item: str, quarter: Period) -> list[dict[str, object]]
 
 
 @pytest.mark.parametrize(("village", "quarter"), WHOLE, ids=str)
-def test_what_was_paid_to_cadres_and_helpers_is_what_the_ledger_paid(village: str, quarter: Period):
+def test_payments_to_cadres_and_helpers_match_the_ledger(village: str, quarter: Period):
     paid: dict[str, Decimal] = defaultdict(Decimal)
     booked: dict[str, Decimal] = defaultdict(Decimal)
     for row in rows_of(village, "cadre_pay", quarter):
@@ -67,7 +67,7 @@ def test_the_operating_funds_of_a_committee_are_what_it_has(village: str, quarte
 
 @pytest.mark.parametrize("item", CARRIED)
 @pytest.mark.parametrize("village", VILLAGES)
-def test_what_is_left_of_one_quarter_is_there_in_the_next(village: str, item: str):
+def test_the_remainder_of_one_quarter_is_there_in_the_next(village: str, item: str):
     key, opening, closing = CARRIED[item]
     for before, after in pairwise(QUARTERS):
         left = {row[key]: row[closing] for row in rows_of(village, item, before) if row[closing]}

@@ -111,7 +111,7 @@ def test_the_same_files_make_the_same_bytes(script: ModuleType, tmp_path: Path):
 
 
 @pytest.mark.parametrize("names", [("python.exe",), ("python310._pth",)])
-def test_what_is_no_python_for_windows_is_refused_in_words(
+def test_an_archive_that_is_no_python_for_windows_is_refused_in_words(
     script: ModuleType, tmp_path: Path, names: tuple[str, ...], capsys: pytest.CaptureFixture[str]
 ):
     python = archive(tmp_path / "other.zip", *names)

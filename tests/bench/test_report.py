@@ -35,7 +35,7 @@ def test_ratios_are_our_time_over_theirs() -> None:
     assert (figures["rows_per_s"], figures["pages_per_s"], figures["hugo_pages_per_s"]) == (2000, 400, 800)
 
 
-def test_each_target_is_said_to_be_met_or_missed() -> None:
+def test_each_target_is_reported_as_met_or_missed() -> None:
     states = {line.split()[1]: line.split()[0] for line in verdicts(with_ratios(MEASURED, rows=1000))}
 
     assert states == {

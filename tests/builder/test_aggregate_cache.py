@@ -33,7 +33,7 @@ def noted(path: Path, *asked: tuple[str, Sequence[VillageSummary]], is_all: bool
     return made
 
 
-def test_a_note_is_made_anew_where_anything_else_is_told_of_its_villages(tmp_path: Path):
+def test_a_note_is_made_anew_when_other_facts_of_its_villages_change(tmp_path: Path):
     path, one, other = tmp_path / "notes", [village("a"), village("b")], [village("c")]
 
     assert noted(path, ("sums dong", one), ("sums bei", other)) == ["sums dong", "sums bei"]

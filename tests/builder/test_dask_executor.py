@@ -97,7 +97,7 @@ def test_workers_that_fetch_the_records_from_git_build_the_same(tmp_path: Path, 
     assert made(there) == made(here)
 
 
-def test_what_is_not_committed_is_not_built_from_git(tmp_path: Path, cluster: Cluster):
+def test_uncommitted_work_is_not_built_from_git(tmp_path: Path, cluster: Cluster):
     county = copy_sample(tmp_path / "county", *LIGHT)
     git(county, "init", "--quiet", "--initial-branch", "main")
     git(county, "add", "content", "schemas", "site_config", "mkdocs.yml")
@@ -122,7 +122,7 @@ def test_a_village_that_ends_every_process_is_named_and_the_others_are_built(
     assert report.built == 4
 
 
-def test_a_worker_that_hangs_is_started_anew(tmp_path: Path, cluster: Cluster, expected: dict[str, bytes]):
+def test_a_stuck_worker_is_started_anew(tmp_path: Path, cluster: Cluster, expected: dict[str, bytes]):
     county = copy_sample(tmp_path / "county", *LIGHT)
     mark = tmp_path / "hung"
     deed = f"p = pathlib.Path({str(mark)!r}); p.exists() or (p.touch(), time.sleep(3600))"

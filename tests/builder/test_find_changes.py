@@ -73,7 +73,7 @@ def test_a_change_is_seen_in_its_village_and_in_no_other(records: Records, chang
 
 
 @pytest.mark.parametrize("flag", ["--assume-unchanged", "--skip-worktree"])
-def test_a_file_that_git_was_told_to_overlook_is_still_watched(records: Records, flag: str):
+def test_a_file_that_git_is_set_to_overlook_is_still_watched(records: Records, flag: str):
     records.git("update-index", flag, LEDGER)
     before = digests(records)
     records.write(LEDGER, "22\n")

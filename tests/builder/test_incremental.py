@@ -161,7 +161,7 @@ def test_a_file_that_was_only_touched_is_read_once_more_and_nothing_is_built(sma
     assert (report.built, report.unchanged) == (0, 5)
 
 
-def test_a_file_that_has_just_been_written_is_not_told_by_its_stamp(small, monkeypatch):
+def test_a_file_that_has_just_been_written_is_not_trusted_by_its_stat(small, monkeypatch):
     monkeypatch.setattr(file_stats, "RACY_NS", 3_600_000_000_000)
     build(small)
     read = []

@@ -70,7 +70,7 @@ def test_each_language_has_every_page_and_no_file_twice(files: dict[str, bytes])
         assert b'hreflang="en" href="https://cunwu.example/en/qingshi/"' in files[page]
 
 
-def test_a_search_and_a_reader_who_comes_back_are_told_titles_in_the_language_of_the_page(
+def test_search_and_returning_readers_get_titles_in_the_language_of_the_page(
     files: dict[str, bytes],
 ):
     main, english = (
@@ -108,7 +108,7 @@ def test_the_manifests_prove_the_pages_of_every_language(files: dict[str, bytes]
     assert list(verify_site(files.get, files)) == []
 
 
-def test_what_shows_persons_for_some_days_is_kept_from_search_engines_in_every_language(
+def test_a_page_that_shows_persons_for_some_days_is_kept_from_search_engines_in_every_language(
     files: dict[str, bytes],
 ):
     passing = {path for path, content in files.items() if b'content="noindex, noarchive' in content}
@@ -160,7 +160,7 @@ def test_a_village_cannot_take_the_folder_of_a_language(small: Path):
     assert "slug-invalid" in {error.code for error in report.errors} or report.built < 2
 
 
-def test_a_finding_is_told_in_the_language_of_the_page(small: Path):
+def test_a_finding_is_worded_in_the_language_of_the_page(small: Path):
     ledger = next((small / "content/qingxi/qingshi/finance").glob("2026-09.csv"))
     lines = ledger.read_text(encoding="utf-8").splitlines()
     ledger.write_text("\n".join([*lines, lines[-1]]) + "\n", encoding="utf-8")

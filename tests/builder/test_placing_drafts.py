@@ -106,7 +106,7 @@ def test_a_table_is_registered_once_and_each_correction_with_the_next_number(
         assert entry.is_complete is not bool(missing)
 
 
-def test_what_the_foot_says_is_registered_but_for_what_is_personal(config: CountyConfig):
+def test_the_facts_in_a_footer_are_registered_except_personal_ones(config: CountyConfig):
     def entry(foot: Footer, *personal: str):
         draft = draft_of(config, foot=foot)
         return entry_for(draft, [], is_correction=False, config=config, hides=personal.__contains__)

@@ -86,7 +86,7 @@ def test_those_of_a_period_stand_below_its_rows(county):
     assert [name.rpartition(".")[2] for name in published(county)] == ["pdf"]
 
 
-def test_a_lost_picture_is_said_and_found_again(attached):
+def test_a_lost_picture_is_reported_and_found_again(attached):
     county, digest = attached
     path = county / "receipts" / digest[:2] / f"{digest}.jpg"
     content = path.read_bytes()
@@ -141,7 +141,7 @@ def test_a_county_without_receipts_asks_the_store_nothing(county, monkeypatch):
     assert build(county).built == 5
 
 
-def test_of_a_table_held_back_no_receipt_is_published(attached):
+def test_a_held_back_table_publishes_no_receipt(attached):
     county, _digest = attached
     path = county / LEDGER
     path.write_text(path.read_text(encoding="utf-8").replace("2026-03-", "2026-33-", 3), encoding="utf-8")
@@ -151,7 +151,7 @@ def test_of_a_table_held_back_no_receipt_is_published(attached):
     assert "<img" not in (county / PAGE).read_text(encoding="utf-8")
 
 
-def test_what_no_row_names_any_more_leaves_the_site(attached):
+def test_a_receipt_that_no_row_names_any_more_leaves_the_site(attached):
     county, _digest = attached
     build(county)
     path = county / LEDGER

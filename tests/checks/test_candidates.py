@@ -113,7 +113,7 @@ def test_only_a_province_says_how_soon_people_vote_again(elected, day: str, zhej
 
 
 @pytest.mark.parametrize(("day", "found"), [("2026-02-03", []), ("2026-02-04", ["候选人公布日:gap-short"])])
-def test_a_province_says_how_long_before_the_candidates_are_told(elected, day: str, found: list[str]):
+def test_a_province_sets_how_early_the_candidates_are_announced(elected, day: str, found: list[str]):
     edits = [('候选人公布日: "2026-02-03"', f'候选人公布日: "{day}"')]
 
     assert elected(*edits, zhejiang=True) == found
@@ -172,5 +172,5 @@ def test_each_step_comes_in_its_time(elected, edits: list[tuple[str, str]], foun
         ([('候选人公布日: "2026-02-03"\n', "")], []),
     ],
 )
-def test_who_stands_has_left_the_election_committee(elected, edits: list[tuple[str, str]], found: list[str]):
+def test_a_candidate_has_left_the_election_committee(elected, edits: list[tuple[str, str]], found: list[str]):
     assert elected(*edits) == found

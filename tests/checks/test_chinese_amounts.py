@@ -61,7 +61,7 @@ def test_the_writer_of_these_tests_writes_as_a_cheque_does(cents: int, text: str
 
 @given(cents=st.one_of(st.integers(1, 10**7), st.integers(1, 9_999_999_999_999)))
 @settings(max_examples=scaled(600))
-def test_what_is_written_out_is_read_back(cents: int):
+def test_an_amount_in_words_is_read_back(cents: int):
     assert read_sum(write_sum(cents)) == Decimal(cents) / 100
 
 
@@ -100,7 +100,7 @@ def test_a_sum_is_read_in_each_of_its_usual_forms(text: str, amount: str):
         *("壹元伍分陆角", "壹元伍", "壹仟元整备用", "大约壹仟元"),
     ],
 )
-def test_what_cannot_be_read_is_no_sum(text: str):
+def test_unreadable_words_are_no_sum(text: str):
     assert read_sum(text) is None
 
 

@@ -90,7 +90,7 @@ def test_an_account_that_is_published_for_the_first_time_says_so():
     assert told([*months, ledger("2026-02--group", {GROUP: "9"})]) == ["2026-02--group:2:balance-unknown"]
 
 
-def test_what_is_held_back_is_compared_with_nothing_and_its_accounts_are_not_missed():
+def test_a_held_back_table_is_compared_with_nothing_and_its_accounts_are_not_missed():
     wrong = ledger("2026-02", {BANK: "一百"})
 
     assert wrong.is_held_back
@@ -136,7 +136,7 @@ def test_no_fund_comes_or_goes_between_quarters(name: str):
     ]
 
 
-def test_of_a_series_of_persons_only_the_line_is_told():
+def test_a_finding_on_a_series_of_persons_gives_only_the_line():
     rows = ["A-0001,2025-01-04,V003,期初,转入,,,12.0,,", "A-0002,2025-01-04,V012,期初,转入,,,7.0,,"]
     later = ["A-0003,2026-01-01,V003,上年结转,结余,,,12.0,,"]
     both = [file_of("volunteer_bank", "2025", rows), file_of("volunteer_bank", "2026", later)]
@@ -162,7 +162,7 @@ def test_a_month_that_starts_from_another_balance_is_held_back_and_the_next_is_n
     assert verdict_on(county).held_back == [f"{village}/finance/2026-03.csv"]
 
 
-def test_what_others_owe_and_what_was_given_does_not_vanish_either():
+def test_claims_and_gifts_do_not_vanish_either():
     owed = "Z01,村集体,应收款,承包户,旧欠,{},0.00,0.00,{},,"
     given = "K01,村集体,2026-01-15,乡亲会,助学款,元,{},0.00,0.00,{},0.00,"
     for name, row in (("debts", owed), ("donations", given)):

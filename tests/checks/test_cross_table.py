@@ -20,14 +20,14 @@ def other(head: str, *rows: str, period: str = "2026", slug: str = "") -> Resour
     return resource_of(read(head, *rows), item="other", period=period, slug=slug)
 
 
-def test_what_one_table_names_stands_in_the_other():
+def test_a_name_in_one_table_must_stand_in_the_other():
     table = read("凭证 事由", "记-001,甲", "记-009,乙", ",丙", "记-002,丁")
     others = [other("凭证号", "记-001"), other("凭证号", "记-002", period="2025")]
 
     assert found("reference", NAMED, table, context_of(others=others)) == ["3:凭证:reference-missing"]
 
 
-def test_where_nothing_of_the_other_item_is_disclosed_there_is_nothing_to_compare():
+def test_a_cross_check_is_skipped_when_the_other_item_is_not_disclosed():
     assert found("reference", NAMED, read("凭证", "记-009")) == []
 
 
@@ -138,7 +138,7 @@ def ledger(period: str, *rows: str, slug: str = "") -> Resource:
         ([("2026-03", ["乙,银行,1"])], []),
     ],
 )
-def test_of_balances_the_last_of_each_series_counts_at_the_end_of_the_period(
+def test_the_last_balance_of_each_series_counts_at_the_end_of_the_period(
     ledgers: list[tuple[str, list[str]]], lines: list[int]
 ):
     resource = resource_of(read("账 金额:number", "甲,11"), period="2026Q1")

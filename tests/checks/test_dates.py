@@ -50,7 +50,7 @@ def test_two_dates_lie_as_far_apart_as_the_article_asks(
     assert (found(law, STEP, read(HEAD, row), context_of(article(**numbers))) == []) is holds
 
 
-def test_what_is_too_close_is_shown_at_the_first_and_what_is_too_far_at_the_second_date():
+def test_a_short_gap_is_reported_at_the_first_date_and_a_long_gap_at_the_second():
     table = read(HEAD, "2026-01-01,2026-01-08")
     context = context_of(article(days=10, most_days=5, most_workdays=3))
 
@@ -112,7 +112,7 @@ def test_only_the_newest_table_of_a_series_is_asked_what_is_open():
     assert len(found("ageing", DUE, new, context)) == 2
 
 
-def test_what_is_not_marked_as_done_is_open():
+def test_a_row_not_marked_as_done_is_open():
     table = read("限期:date 状态", "2026-03-01,办理中", "2026-03-01,办结")
 
     rule = {"due": "限期", "where": {"状态": ["办理中"]}}

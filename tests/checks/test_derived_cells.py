@@ -108,7 +108,7 @@ def test_only_what_a_law_tells_may_be_called_derived(tmp_path):
     assert (told.value.file, told.value.key) == ("schemas/finance.yaml", "fields.收入")
 
 
-def test_what_does_not_follow_is_never_called_redundant():
+def test_a_cell_that_does_not_follow_is_never_called_redundant():
     package = next(one for one in sample_packages()[1] if one.village.slug == "qingshi")
     first = package.of_item("finance")[0]
     alone = replace(package, resources=(first,))

@@ -65,9 +65,7 @@ def test_a_decision_is_passed_by_enough_of_enough(
 
 
 @pytest.mark.parametrize(("present", "found"), [(66, ["实到:majority-attendance"]), (67, [])])
-def test_where_one_of_each_household_comes_two_thirds_of_them_are_asked(
-    spoilt: Spoil, present: int, found: list[str]
-):
+def test_a_meeting_of_households_needs_two_thirds_of_them(spoilt: Spoil, present: int, found: list[str]):
     lines = spoilt(
         RULES,
         ("会议: 村民代表会议", "会议: 村民会议, 参会方式: 户代表"),
@@ -103,7 +101,7 @@ def test_the_article_is_that_of_the_day_of_the_vote(
 
 
 @pytest.mark.parametrize(("body", "day"), [("居民会议", "2025-12-31"), ("成员大会", "2025-04-30")])
-def test_before_the_law_that_we_know_nothing_is_said(spoilt: Spoil, body: str, day: str):
+def test_a_vote_before_the_earliest_known_statute_is_not_checked(spoilt: Spoil, body: str, day: str):
     found = spoilt(
         RULES,
         ("会议: 村民代表会议", f"会议: {body}"),
@@ -135,7 +133,7 @@ def meeting(body: str, notice: str, urgent: str = "") -> str:
         ("居民会议", '通知日: "2026-01-11"\n', "", ["3:通知日:gap-short"]),
     ],
 )
-def test_a_meeting_of_all_is_told_ten_days_before_unless_it_is_urgent(
+def test_a_meeting_of_all_is_announced_ten_days_before_unless_it_is_urgent(
     county: Path, body: str, notice: str, urgent: str, found: list[str]
 ):
     path = county / "content/dong/xi" / MEETING
@@ -176,7 +174,7 @@ def test_a_community_elects_by_enough_voters_households_or_representatives(
     assert codes == [f"majority-{code}" for code in found]
 
 
-def test_where_representatives_of_residents_elect_nobody_votes_for_another(tmp_path: Path):
+def test_an_election_by_representatives_of_residents_allows_no_proxies(tmp_path: Path):
     root = county_at(tmp_path)
     changed(root, "content/dong/xi/village.yaml", COMMUNITY)
     changed(root, f"content/dong/xi/{ELECTION}", ("类型: 换届", "类型: 换届\n选举方式: 居民代表"))

@@ -202,9 +202,7 @@ def test_things_are_counted_by_their_own_measure_word():
     ("numbers", "size", "line"),
     [({"most": 3}, 5, 5), ({"least": 3}, 2, 2), ({"odd": 1}, 4, 2)],
 )
-def test_of_a_list_that_is_too_long_the_first_row_too_many_is_named(
-    numbers: dict[str, int], size: int, line: int
-):
+def test_an_overlong_list_is_reported_at_its_first_extra_row(numbers: dict[str, int], size: int, line: int):
     rule = {"where": {"机构": ["监委"]}, **LAW}
 
     findings = findings_of("sizes", rule, list_of(size), context_of(article(**numbers)))

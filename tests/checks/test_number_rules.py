@@ -130,7 +130,7 @@ def test_parts_belong_to_the_whole_of_their_own_series():
     assert found("of_which", {**PARTS, "by": ["主体"]}, table) == ["5:金额:of-which"]
 
 
-def test_of_two_columns_each_has_its_own_whole():
+def test_each_of_two_columns_has_its_own_whole():
     table = read("项目 本期:number 累计:number", "捐款,5,9", "其中：实物,6,9", "其中：现金,1,1")
 
     found_in = found("of_which", {"label": "项目", "of": ["本期", "累计"]}, table)

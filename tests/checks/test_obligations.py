@@ -188,7 +188,7 @@ def test_a_display_runs_both_ends_included(
         ("2031-03-03,2031-03-17", 15, False),
     ],
 )
-def test_a_list_of_relief_hangs_for_seven_working_days(
+def test_a_list_of_relief_is_displayed_for_seven_working_days(
     tmp_path: Path, posted: str, least: int, is_short: bool
 ):
     root = county_at(tmp_path)

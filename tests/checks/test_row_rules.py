@@ -11,7 +11,7 @@ from generator._internal.model.table import Table
 from tests.support.checks.small import LAW, article, context_of, findings_of, found, read, resource_of
 
 
-def test_what_a_row_of_a_kind_needs_is_asked_of_no_other_row():
+def test_a_cell_required_for_one_kind_of_row_is_asked_of_no_other_row():
     table = read("状态 办结日:date 结果", "办结,,", "办理中,,", "办结,2026-01-05,好")
     rule = {"filled": ["办结日", "结果"], "where": {"状态": ["办结", "已办"]}}
 
@@ -31,7 +31,7 @@ def test_more_is_asked_above_the_threshold_that_the_county_set(thresholds: dict[
     assert found_in == [f"{line}:会议:required-when" for line in lines]
 
 
-def test_where_money_must_be_there_a_nought_is_none():
+def test_a_nought_does_not_satisfy_a_required_amount():
     table = read("事项 经费:number", "巡山,0.00", "医保,", "核查,0.01")
     rule = {"above_zero": ["经费"], "where": {"事项": ["巡山", "医保", "核查"]}}
 
@@ -50,7 +50,7 @@ def test_an_article_that_is_not_in_force_here_asks_for_nothing():
     assert finding.message == "办结，记录未显示办结日（《试行办法》第一条）"
 
 
-def test_what_the_law_forbids_is_shown_where_it_stands():
+def test_a_forbidden_value_is_shown_where_it_stands():
     table = read("事项 类型", "修路,工程", "为人担保,担保")
     rule = {"where": {"类型": ["担保"]}, **LAW}
 
@@ -104,7 +104,7 @@ def test_each_series_is_numbered_by_itself():
     assert found("continuous", {"column": "号", "by": ["账户"]}, table) == ["5:号:sequence-gap"]
 
 
-def test_what_comes_later_stands_below():
+def test_a_later_row_stands_below():
     table = read("日期:date", "2026-01-05", "2026-01-05", "2026-01-04", "2026-01-06")
 
     findings = findings_of("ascending", {"column": "日期"}, table)

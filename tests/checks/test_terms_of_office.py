@@ -73,7 +73,7 @@ def test_a_roster_shows_terms_women_and_whom_representatives_stand_for(
         ("2026-01-07", "chongqing", ["公布日:too-late"]),
     ],
 )
-def test_the_audit_is_told_before_the_election_and_in_chongqing_before_its_committee(
+def test_the_audit_is_announced_before_the_election_and_in_chongqing_before_its_committee(
     tmp_path: Path, told: str, profile: str, codes: list[str]
 ):
     root = county_at(tmp_path, EXAMPLES / "good" / "election-with-every-column")
@@ -159,7 +159,7 @@ def test_a_term_is_that_which_began_last_some_weeks_before_it_included(began: st
 
 
 @pytest.mark.parametrize("began", ["2020-12-31", "2031-04-18", "0001-01-01", "9999-12-31"])
-def test_outside_every_term_nothing_is_said(began: str):
+def test_a_date_outside_every_term_gives_no_finding(began: str):
     terms = table_of(TERMS, [span("2021-04-20", "2026-04-19"), span("2026-04-18", "2031-04-17")])
     context = context_of(article(), others=[resource_of(terms, item="other")])
 
@@ -167,7 +167,7 @@ def test_outside_every_term_nothing_is_said(began: str):
 
 
 @pytest.mark.parametrize(("own", "codes"), [("2027-02-09", ["too-late"]), ("2027-02-10", [])])
-def test_what_is_more_than_a_year_away_belongs_to_another_election(own: str, codes: list[str]):
+def test_a_record_more_than_a_year_away_belongs_to_another_election(own: str, codes: list[str]):
     there = table_of("日:date", [[date(2026, 2, 8)]])
     context = context_of(article(days=10), others=[resource_of(there, item="other")])
 

@@ -20,7 +20,7 @@ LIST = (
 @pytest.mark.parametrize(
     ("day", "lacking"), [("2027-01-05", ""), ("2027-12-28", "2028"), ("2040-01-05", "2040")]
 )
-def test_a_list_whose_working_days_cannot_be_counted_is_told_with_the_year(tmp_path, day, lacking):
+def test_a_list_whose_working_days_cannot_be_counted_is_reported_with_the_year(tmp_path, day, lacking):
     root = county_at(tmp_path)
     written(root, f"content_private/dong/xi/welfare_list/{day}.csv", LIST)
     with (root / "content/dong/xi/publications.csv").open("a", encoding="utf-8") as register:

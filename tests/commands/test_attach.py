@@ -83,7 +83,7 @@ def test_each_file_has_its_words(root: Path, photo: Path, tmp_path: Path):
         (("no.jpg", "--village", "xi", "--item", "finance", "--period", "二月"), "「二月」不是一个期间"),
     ],
 )
-def test_what_is_missing_is_asked_for(root: Path, arguments: tuple[str, ...], said: str):
+def test_attach_asks_for_missing_arguments(root: Path, arguments: tuple[str, ...], said: str):
     done = cunwu("attach", *arguments, "--root", root)
 
     assert done.returncode == 2

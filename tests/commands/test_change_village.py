@@ -148,7 +148,9 @@ def test_old_and_new_villages_lead_to_each_other(county: Path):
         (("rename", "青石村", "--code", "999901202000"), "相同"),
     ],
 )
-def test_what_cannot_be_changes_nothing_and_says_why(county: Path, words: tuple[str, ...], problem: str):
+def test_an_impossible_change_changes_nothing_and_says_why(
+    county: Path, words: tuple[str, ...], problem: str
+):
     before = tree(county)
 
     done = cunwu("village", *words, "--root", county)

@@ -26,7 +26,7 @@ def test_an_error_ends_with_one_and_names_file_row_column_and_remedy(small):
     assert "第 3 行「收入」 错误：「三千」不是数字。请只写数字，例如 18000.00" in done.stdout
 
 
-def test_no_findings_are_said_out_loud(county):
+def test_check_says_explicitly_that_there_are_no_findings(county):
     done = cunwu("check", "content/_county", "--root", county)
 
     assert done.returncode == 0
@@ -102,7 +102,7 @@ def test_a_broken_setting_is_one_message_that_names_file_line_and_key(county):
     assert "Traceback" not in done.stderr
 
 
-def test_a_county_without_private_folder_is_checked_and_told_so(county):
+def test_check_reports_that_a_county_has_no_private_folder(county):
     shutil.rmtree(county / "content_private")
 
     done = cunwu("check", "--root", county)

@@ -12,7 +12,7 @@ from generator._internal.commands.clerk import desk as command
 from generator._internal.desk.web import access_control
 
 
-def test_what_is_not_handed_in_never_lies_among_the_records(county: Path):
+def test_an_unsubmitted_upload_never_lies_among_the_records(county: Path):
     done = CliRunner().invoke(
         command.desk, ["--root", str(county), "--home", str(county / "home"), "--no-browser"]
     )

@@ -96,7 +96,7 @@ def test_paths_narrow_what_is_compared(records: Records):
     assert "记录没有不同" in run(records, "first", "main", f"{VILLAGE}/notice").stdout
 
 
-def test_a_file_that_is_only_written_otherwise_is_counted_and_not_told(records: Records):
+def test_a_file_that_is_only_written_otherwise_is_counted_and_not_reported(records: Records):
     path = records.root / LEDGER
     path.write_bytes(path.read_text(encoding="utf-8").replace("\n", "\r\n").encode("utf-16"))
     done = run(records, "HEAD")
@@ -117,7 +117,7 @@ def test_a_table_that_cannot_be_compared_is_named_with_its_reason_and_ends_with_
 
 
 @pytest.mark.parametrize("names", [(), ("nonsense", "main"), ("2026-01-01", "main"), ("2026-02-31", "main")])
-def test_what_names_no_state_is_a_mistake_of_use(records: Records, names: tuple[str, ...]):
+def test_an_argument_that_names_no_state_is_a_mistake_of_use(records: Records, names: tuple[str, ...]):
     done = run(records, *names)
 
     assert done.returncode == 2
@@ -135,7 +135,7 @@ def test_a_program_is_given_every_cell_and_no_float(records: Records):
     assert facts["summary"]["money"][0]["moved"] == "10.00"
 
 
-def test_a_merge_request_is_told_in_a_table_that_holds_no_markup_of_its_own(records: Records):
+def test_a_merge_request_is_summarised_in_a_table_that_holds_no_markup_of_its_own(records: Records):
     changed(records.root, LEDGER, ("买办公用纸", "买[纸](x)<b>@all|"))
     told = run(records, "HEAD", "--format", "markdown").stdout
 
@@ -219,7 +219,7 @@ def test_a_clone_of_the_end_of_history_says_what_it_cannot_see(records: Records,
 
 
 @pytest.mark.parametrize("form", ["text", "json", "html", "markdown", "highlighter"])
-def test_a_number_that_was_taken_out_is_told_in_no_format(records: Records, form: str):
+def test_a_removed_number_appears_in_no_format(records: Records, form: str):
     phone = "1" + "39" + "0" * 4 + "1234"
     changed(records.root, LEDGER, ("买办公用纸", f"买办公用纸 {phone}"))
     records.commit("2026-02-10")

@@ -93,13 +93,15 @@ def test_the_page_for_paper_has_room_for_signatures_and_loads_nothing(records: R
 
 
 @pytest.mark.parametrize("words", [["2026-13-01"], ["2026-03-31", "2026-01-01"], ["nowhere"], ["2026Q5"]])
-def test_what_is_neither_a_day_nor_a_period_nor_a_path_is_refused(records: Records, words: list[str]):
+def test_an_argument_that_is_neither_a_day_nor_a_period_nor_a_path_is_refused(
+    records: Records, words: list[str]
+):
     done = cunwu("diff", "--corrections", *words, "--root", records.root)
 
     assert (done.returncode, done.stdout) == (2, "")
 
 
-def test_what_a_village_had_published_is_told_when_the_village_is_gone(records: Records):
+def test_the_published_records_of_a_removed_village_are_reported(records: Records):
     def publish(day: int) -> None:
         moment, log = datetime(2026, 3, day, tzinfo=UTC), records.root / LOG
         shown = record_hashes(load_config(records.root), moment)

@@ -10,7 +10,7 @@ from tests.support.cli import cunwu
 from tests.support.counties import ROOT, county_at, lean
 
 
-def test_a_database_is_written_and_what_is_not_in_it_is_said(tmp_path: Path):
+def test_a_database_is_written_and_what_is_not_in_it_is_reported(tmp_path: Path):
     done = cunwu("export", tmp_path / "out")
 
     assert done.returncode == 0, done.stderr

@@ -138,7 +138,7 @@ def test_other_rows_are_shown_and_replaced_only_when_asked(root, tmp_path, sheet
     assert f"换写 {MARCH}" in replaced.stdout
 
 
-def test_what_the_sheet_does_not_say_is_said_by_options(root, tmp_path):
+def test_options_supply_what_the_sheet_lacks(root, tmp_path):
     bare = save(tmp_path / "a.csv", text([HEADING, *ROWS], encoding="gb18030"))
 
     unsaid = cunwu("import", bare, "--root", root)
@@ -154,7 +154,7 @@ def test_what_the_sheet_does_not_say_is_said_by_options(root, tmp_path):
     assert (root / MARCH).is_file()
 
 
-def test_a_mapping_is_said_once(root, tmp_path):
+def test_a_mapping_is_given_once(root, tmp_path):
     rows = [TITLE, ["进项" if name == "收入" else name for name in HEADING[:4] + HEADING[6:]]]
     paid = [2, "2026.3.5", "记-001", "收租金", "村集体", "银行", "租赁收入", 1800, None, 13279.5, None]
     rows += [[*row[:4], *row[6:]] for row in (ROWS[0], paid)]

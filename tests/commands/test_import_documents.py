@@ -45,7 +45,7 @@ def test_an_open_line_stops_the_import_until_it_is_left_out(county: Path):
     assert (code, report["documents"][0]["account"][2]["fate"]) == (0, "left_out")
 
 
-def test_what_the_text_lacks_is_asked_for_by_the_name_that_set_takes(county: Path):
+def test_a_missing_field_is_asked_for_by_the_name_that_set_takes(county: Path):
     lines = (
         "时间：2026年10月14日",
         "主持人：村主任",
@@ -105,7 +105,7 @@ def test_a_file_that_makes_no_document_is_refused_with_its_cause(county: Path, c
     assert errors(imported(county, content, *options)[1]) == [(code, "")]
 
 
-def test_a_day_that_is_taken_from_the_signature_is_told(county: Path):
+def test_a_day_that_is_taken_from_the_signature_is_reported(county: Path):
     text = ("青石村村民代表会议决议", "会议决定修三组的路。应到35人，实到30人，赞成30人。", *SIGNED)
 
     findings = imported(county, word_file(*text))[1]["findings"]

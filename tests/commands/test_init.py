@@ -58,7 +58,7 @@ def test_without_a_terminal_the_made_up_county_is_made_and_holds(installed: Path
     assert not (demo / "generator").exists()
 
 
-def test_it_is_a_repository_with_everything_committed_and_guarded(demo: Path):
+def test_a_new_county_is_a_repository_with_everything_committed_and_guarded(demo: Path):
     def git(*arguments: str) -> str:
         command = ["git", "-C", str(demo), *arguments]
         return subprocess.run(
@@ -95,7 +95,9 @@ def test_a_fresh_county_needs_no_upgrade(installed: Path, demo: Path):
     assert "没有要改的" in done.stdout
 
 
-def test_an_upgrade_says_first_and_changes_only_when_told(installed: Path, demo: Path, tmp_path: Path):
+def test_an_upgrade_lists_its_changes_and_makes_them_only_on_request(
+    installed: Path, demo: Path, tmp_path: Path
+):
     county = shutil.copytree(demo, tmp_path / "county")
     own, stale = county / "schemas/finance.yaml", county / "ci/check.sh"
     own.write_bytes(own.read_bytes() + b"# ours\n")

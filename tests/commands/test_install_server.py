@@ -193,7 +193,7 @@ def test_a_broken_set_up_is_refused_and_says_where(hub: Hub):
     assert mended.returncode == 0, mended.stderr
 
 
-def test_who_pushes_records_is_not_held_up_by_settings_that_were_broken_before(hub: Hub):
+def test_a_push_of_records_is_not_held_up_by_settings_that_were_broken_before(hub: Hub):
     hub.store_git("config", "cunwu.rules", "false")
     written(hub.clone.root, "site_config/county.yaml", "county: {name: 示范县}\n")
     hub.commit()

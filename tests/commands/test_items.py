@@ -29,7 +29,7 @@ def test_an_item_tells_its_due_rule_its_privacy_and_its_laws():
     assert listed["subsidy"]["privacy"] == {"户主": "surname"}
 
 
-def test_people_are_told_how_many_there_are():
+def test_items_prints_how_many_there_are():
     lines = cunwu("items").stdout.splitlines()
 
     assert lines[-1] == f"共 {len(lines) - 1} 项"

@@ -43,7 +43,7 @@ def test_a_document_gets_an_outline_that_yaml_can_read(county):
         (("青石村", "subsidy_standard", "2026"), "不公开"),
     ],
 )
-def test_what_would_not_be_read_again_is_refused_with_the_reason(county, arguments, reason):
+def test_new_refuses_an_unreadable_record_with_the_reason(county, arguments, reason):
     done = cunwu("new", *arguments, "--root", county)
 
     assert done.returncode == 2

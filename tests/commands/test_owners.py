@@ -22,7 +22,7 @@ def test_each_village_is_listed_by_its_name(county: Path):
     assert "[青石村][1]\n/content/qingxi/qingshi/ @qs\n" in done.stdout
 
 
-def test_a_place_that_is_nowhere_is_told(county: Path):
+def test_a_place_that_is_nowhere_is_reported(county: Path):
     text = PEOPLE.replace("qingxi/qingshi", "qingxi/qinshi")
     (county / "site_config/people.yaml").write_text(text, encoding="utf-8")
 

@@ -88,7 +88,7 @@ def test_paper_is_what_was_asked_for_and_one_font_is_embedded(
     assert {"/FontFile3", "/FontFile2"} & set(descendant[0].get_object()["/FontDescriptor"].get_object())
 
 
-def test_a_list_whose_display_is_over_is_printed_without_names_and_the_clerk_is_told(
+def test_a_list_whose_display_is_over_is_printed_without_names_and_the_clerk_is_informed(
     addressed: Path, tmp_path: Path
 ):
     done = cunwu("poster", "qingshi", "2026Q1--farmland", "--out", tmp_path, "--root", addressed)
@@ -102,7 +102,7 @@ def test_a_list_whose_display_is_over_is_printed_without_names_and_the_clerk_is_
     assert "公示期已满" in text
 
 
-def test_without_an_address_the_clerk_is_told_once_that_there_is_no_code(small: Path, tmp_path: Path):
+def test_without_an_address_the_clerk_is_informed_once_that_there_is_no_code(small: Path, tmp_path: Path):
     out = tmp_path / "out"
     done = cunwu("poster", "qingshi", "2026Q3--elderly", "--out", out, "--root", with_address(small))
 

@@ -57,7 +57,7 @@ def test_text_says_where_what_and_what_to_do(folder: Path):
     assert "查了 2 个文件，其中 1 个有内容无法检查：错误 1 处，提醒 2 处" in done.stdout
 
 
-def test_zero_findings_are_said_out_loud(tmp_path: Path):
+def test_the_scan_says_explicitly_that_there_are_no_findings(tmp_path: Path):
     (tmp_path / "a.csv").write_text("户主\n甲\n", encoding="utf-8")
 
     done = cunwu("privacy", "scan", tmp_path)
@@ -93,7 +93,7 @@ def test_folders_may_be_left_out(folder: Path):
     assert cunwu("privacy", "scan", folder, "--exclude", "old").returncode == 0
 
 
-def test_the_list_of_allowances_is_followed_and_what_nothing_needs_is_said(county: Path):
+def test_the_list_of_allowances_is_followed_and_what_nothing_needs_is_reported(county: Path):
     notice = county / "content/baiyun/hexin/notes.txt"
     notice.write_text(f"打{PHONE}", encoding="utf-8")
     entries = (

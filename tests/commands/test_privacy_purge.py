@@ -78,7 +78,7 @@ def test_a_key_that_cannot_sign_stops_it_before_anything_is_changed(repository: 
     assert repository.stored() == before
 
 
-def test_an_unsigned_record_is_said_plainly(repository: Repo):
+def test_an_unsigned_record_is_reported_plainly(repository: Repo):
     done = run(repository, *DONE)
 
     assert done.exit_code == 0, done.output
@@ -120,7 +120,7 @@ def test_no_value_and_a_value_too_short_are_refused(repository: Repo, given: str
     assert (done.exit_code, said in done.output) == (1, True)
 
 
-def test_what_is_nowhere_is_said_to_be_nowhere(repository: Repo):
+def test_a_value_that_occurs_nowhere_is_reported_as_absent(repository: Repo):
     before = repository.git("rev-parse", "HEAD")
 
     done = run(repository, *DONE, given=f"{PERSON}\n")
@@ -131,7 +131,7 @@ def test_what_is_nowhere_is_said_to_be_nowhere(repository: Repo):
 
 
 @pytest.mark.parametrize("left_out", ["--kind", "--role", "--reason"])
-def test_what_the_record_must_say_is_asked_for(repository: Repo, left_out: str):
+def test_purge_asks_for_the_facts_of_its_record(repository: Repo, left_out: str):
     at = ANSWERS.index(left_out)
 
     done = run(repository, "--yes", "--unsigned", *ANSWERS[:at], *ANSWERS[at + 2 :])

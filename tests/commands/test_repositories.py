@@ -98,7 +98,7 @@ def test_a_folder_without_git_says_that_no_history_was_looked_at(records: Record
     assert "没有版本历史" in done.output
 
 
-def test_where_git_is_missing_a_county_with_a_history_is_neither_built_nor_published(
+def test_a_county_with_a_history_is_neither_built_nor_published_without_git(
     records: Records, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
     small_site(records.root / "site")
@@ -114,9 +114,7 @@ def test_where_git_is_missing_a_county_with_a_history_is_neither_built_nor_publi
     assert "没有安装 git，没有核对以前的版本" in run("verify", "--root", records.root).output
 
 
-def test_where_git_is_missing_a_publication_log_is_as_good_as_a_history(
-    records: Records, monkeypatch: pytest.MonkeyPatch
-):
+def test_a_publication_log_counts_as_a_history_without_git(records: Records, monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setenv("PATH", "")
     shutil.rmtree(records.root / ".git")
     assert isinstance(run("build", "--root", records.root).exception, SetupError)

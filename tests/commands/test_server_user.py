@@ -92,7 +92,7 @@ def server(place: Place) -> Place:
 
 
 @needs_root
-def test_all_of_a_server_belongs_to_the_user_who_takes_pushes(server: Place):
+def test_every_file_of_a_server_belongs_to_the_user_who_takes_pushes(server: Place):
     assert server.foreign() == []
     work = server.folder / "git/county-work/county"
     log = server.run("git", "-C", work, "log", "-1", "--format=%an %ae", user=NAME)
@@ -153,7 +153,7 @@ def test_root_is_refused_by_the_scripts_of_a_server_before_it_leaves_a_file(serv
 
 
 @needs_root
-def test_a_user_who_cannot_be_made_is_told_and_nothing_is_installed(place: Place):
+def test_a_user_who_cannot_be_made_is_reported_and_nothing_is_installed(place: Place):
     done = place.run(
         place.program, "install-server", place.folder / "a.git", place.folder / "b", "--user", "n:x"
     )

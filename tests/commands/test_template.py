@@ -79,7 +79,7 @@ def test_a_form_that_somebody_filled_in_is_not_overwritten(root, tmp_path):
         (("finance", "--period", "2026"), "期间请写成类似 2026-01"),
     ],
 )
-def test_what_there_is_no_form_for_is_a_mistake_of_use(root, tmp_path, arguments, reason):
+def test_an_item_without_a_form_is_a_mistake_of_use(root, tmp_path, arguments, reason):
     done = cunwu("template", *arguments, "--root", root, "--out", tmp_path / "x")
 
     assert done.returncode == 2

@@ -90,7 +90,7 @@ def test_a_workbook_may_merge_cells_and_hold_codes_as_numbers(tmp_path: Path):
         planned(tmp_path / "名单.xlsx")
 
 
-def test_villages_that_sound_alike_are_told_apart_by_their_townships(tmp_path: Path):
+def test_villages_that_sound_alike_are_distinguished_by_their_townships(tmp_path: Path):
     more = "白云乡,青石村,999921200202\n白云乡,青狮村,999921200203\n白云乡,白云村,999921200204\n"
 
     slugs = [village[1] for village in planned(listed(tmp_path, PLAIN + more))]

@@ -31,7 +31,7 @@ def test_a_new_language_begins_with_every_message(county: Path):
     assert f"bo：共 {wanted} 条，已译 0 条，还缺 {wanted} 条" in result.stdout
 
 
-def test_what_was_translated_stays_when_the_file_is_written_anew(county: Path):
+def test_a_translation_stays_when_the_file_is_written_anew(county: Path):
     cunwu("words", "bo", cwd=county)
     sheet = county / "site_config/locale/bo.po"
     text = sheet.read_text(encoding="utf-8")
@@ -55,7 +55,7 @@ def test_a_language_of_the_package_lacks_nothing(county: Path):
     assert not (county / "site_config/locale").exists()
 
 
-def test_what_is_missing_is_listed_and_told_by_the_exit_code(county: Path):
+def test_missing_translations_are_listed_and_set_the_exit_code(county: Path):
     schema = county / "schemas/finance.yaml"
     text = schema.read_text(encoding="utf-8")
     schema.write_text(text.replace("question: ", "question: 又", 1), encoding="utf-8")
@@ -82,14 +82,14 @@ def test_a_verb_speaks_chinese_unless_it_is_asked_otherwise(county: Path):
     assert "Village affairs disclosure: check records" in asked("en", "--help", cwd=county).stdout
 
 
-def test_findings_are_told_in_the_language_asked_for_by_every_worker(county: Path):
+def test_findings_are_worded_in_the_language_asked_for_by_every_worker(county: Path):
     for workers in ("1", "2"):
         told = asked("en", "check", "--workers", workers, cwd=county)
         assert "Checked 7 villages and offices" in told.stdout + told.stderr
         assert "逾期" not in told.stdout
 
 
-def test_what_is_built_does_not_depend_on_who_asks(small: Path):
+def test_the_built_site_does_not_depend_on_who_asks(small: Path):
     asked("en", "build", "--as-of", "2026-10-20", cwd=small)
 
     assert '<html lang="zh-CN"' in (small / "site/index.html").read_text(encoding="utf-8")

@@ -74,7 +74,7 @@ def test_gitlabs_rules_name_accounts_and_leave_out_places_without_one():
     assert rules == [{"name": "青石村", "approvals_required": 1, "usernames": ["qs-sh"]}]
 
 
-def test_a_place_in_whose_list_nobody_has_an_account_is_told():
+def test_a_place_in_whose_list_nobody_has_an_account_is_reported():
     text = code_owners(People(), "content", "github")
 
     assert "设置和流水线：名单里没有人有账号" in text

@@ -80,7 +80,7 @@ def _same(text: str) -> bool:
 @example("a:\n  b:\n  - 1\n  c: 2\n")
 @example("a: 1\n  b")
 @example("a:\n# b\n\n  - 1\n")
-def test_what_is_read_without_the_library_is_what_the_library_reads(text: str) -> None:
+def test_the_fast_reader_agrees_with_the_library(text: str) -> None:
     _same(text)
 
 
@@ -96,5 +96,5 @@ def test_the_documents_of_the_sample_county_that_are_in_blocks_are_read_without_
     "text",
     ["a: 1\na: 2", "a: &x 1", "a: *x", "a: !!str 1", "a: {b: 1}", "a: |\n  1", "- a", "", "a: b: c", "a:\tb"],
 )
-def test_what_may_be_a_problem_is_left_to_the_library(text: str) -> None:
+def test_doubtful_yaml_is_left_to_the_library(text: str) -> None:
     assert read_plain(text) is None

@@ -46,7 +46,7 @@ def test_identifiers_are_known_by_their_heading(heading: str, kind: str):
         ("救助原因", "reason"),
     ],
 )
-def test_what_tells_why_somebody_is_on_a_list_is_refused_there_only(heading: str, kind: str):
+def test_a_column_that_gives_a_personal_reason_is_refused_in_lists_only(heading: str, kind: str):
     assert personal_heading(heading, of_persons=True) == kind
     assert personal_heading(heading, of_persons=False) == ""
 
@@ -68,7 +68,7 @@ def test_what_tells_why_somebody_is_on_a_list_is_refused_there_only(heading: str
         "组",
     ],
 )
-def test_what_a_list_needs_is_no_personal_heading(heading: str):
+def test_a_column_that_a_list_needs_is_no_personal_heading(heading: str):
     assert personal_heading(heading, of_persons=True) == ""
 
 

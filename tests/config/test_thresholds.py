@@ -36,7 +36,7 @@ def test_a_county_that_sets_none_has_none(county: Path):
         ("[1]", "应当是一个值"),
     ],
 )
-def test_what_is_no_sum_of_money_is_refused(county: Path, value: str, problem: str):
+def test_a_threshold_that_is_no_sum_of_money_is_refused(county: Path, value: str, problem: str):
     changed(county, SETTINGS, ('"300000"', value))
 
     with pytest.raises(SetupError, match=problem) as caught:

@@ -126,7 +126,7 @@ def test_a_doubtful_translation_is_not_used(tmp_path: Path):
         assert _("首页") == "首页"
 
 
-def test_large_numbers_and_months_may_be_said_another_way():
+def test_large_numbers_and_months_may_be_worded_another_way():
     assert placeholder_problem("{number} 万{unit}", "{full} {unit}") == ""
     assert placeholder_problem("{year}年{month}月", "{month_name} {year}") == ""
     assert placeholder_problem("{count} 条", "{full}") != ""
@@ -143,7 +143,7 @@ def test_the_language_is_what_it_was_after_the_block_and_after_a_failure(tmp_pat
     assert _("首页") == "首页"
 
 
-def test_what_was_said_once_can_be_told_in_another_language(tmp_path: Path):
+def test_a_message_can_be_worded_again_in_another_language(tmp_path: Path):
     with lazy_messages():
         asked = _("{least} {unit}以上").format(least=3, unit=_("人"))
         several = _("，").join([asked, _("达到 {share}").format(share=_("过半数"))])
@@ -153,7 +153,7 @@ def test_what_was_said_once_can_be_told_in_another_language(tmp_path: Path):
         assert translate_again(several) == "at least 3 people, at least more than half"
 
 
-def test_what_is_kept_of_one_language_is_never_said_in_another(tmp_path: Path):
+def test_a_cached_text_of_one_language_never_appears_in_another(tmp_path: Path):
     period = Period.parse("2026-03")
     write(tmp_path, '\nmsgid "{year}年{month}月"\nmsgstr "{month}/{year}"\n')
 

@@ -31,7 +31,7 @@ def test_a_schema_says_which_columns_may_be_absent(tmp_path: Path):
 
 
 @pytest.mark.parametrize("constraint", ["required", "unique"])
-def test_what_may_be_absent_is_neither_required_nor_unique(tmp_path: Path, constraint: str):
+def test_an_optional_field_is_neither_required_nor_unique(tmp_path: Path, constraint: str):
     other = NOTE.replace("maxLength: 100", f"{constraint}: true").replace(
         "string,", "string, optional: true,"
     )

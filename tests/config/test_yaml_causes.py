@@ -66,14 +66,14 @@ def test_each_slip_of_the_hand_is_named_at_its_own_line(text: str, causes: list[
         ("日期: 2026-10-18 # 已核\n", []),
     ],
 )
-def test_text_that_would_be_lost_or_run_together_is_told(text: str, doubts: list[tuple[int, str]]):
+def test_text_that_would_be_lost_or_run_together_is_reported(text: str, doubts: list[tuple[int, str]]):
     document = read_yaml(text)
 
     assert places(document.doubts) == doubts
     assert not document.problems
 
 
-def test_what_nobody_sees_is_no_part_of_a_name():
+def test_an_invisible_character_is_no_part_of_a_name():
     assert read_yaml("标题\u200b: 停水\n日期\u3000: 1\n").value == {"标题": "停水", "日期": "1"}
 
 

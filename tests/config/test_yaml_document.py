@@ -55,7 +55,7 @@ def test_each_value_has_the_line_it_stands_on():
         ("@a: 1", [("yaml-syntax", 1)]),
     ],
 )
-def test_what_strict_yaml_refuses_has_a_code_and_a_line(text: str, problems: list[tuple[str, int]]):
+def test_a_refusal_of_strict_yaml_has_a_code_and_a_line(text: str, problems: list[tuple[str, int]]):
     assert [(problem.code, problem.line) for problem in read_yaml(text).problems] == problems
 
 

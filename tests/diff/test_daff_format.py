@@ -30,7 +30,7 @@ def test_rows_and_cells_bear_the_tags_that_daff_knows():
     ]
 
 
-def test_columns_are_told_above_the_header_and_new_cells_row_by_row():
+def test_columns_are_reported_above_the_header_and_new_cells_row_by_row():
     assert told("编号,户主,旧\n1,甲,x\n", "编号,姓,金额\n1,甲,8\n") == [
         "!,,(户主),---,+++",
         "@@,编号,姓,旧,金额",

@@ -23,7 +23,9 @@ def changed(config: CountyConfig, path: str, before: bytes | None, after: bytes 
     return compare_versions(before, after, parse_record_path(path, config))
 
 
-def test_a_balance_that_is_left_out_is_no_change_and_the_effect_of_an_amount_is_told(config: CountyConfig):
+def test_a_balance_that_is_left_out_is_no_change_and_the_effect_of_an_amount_is_reported(
+    config: CountyConfig,
+):
     paid = "002,2026-03-02,记-001,修路,村集体,银行,维修养护,,{paid},{left},\n"
     stated = HEAD + ROW + paid.format(paid="100.00", left="900.00")
     short = HEAD + ROW.replace("1000.00", "") + paid.format(paid="100.00", left="")
@@ -73,7 +75,7 @@ def seal(rows: int, total: str, root: str) -> bytes:
     return f'rows: "{rows}"\ntotals:\n  金额: "{total}"\nroot: {root * 64}\n'.encode()
 
 
-def test_of_a_list_of_persons_only_length_and_sums_are_told(config: CountyConfig):
+def test_a_diff_of_a_list_of_persons_gives_only_length_and_sums(config: CountyConfig):
     path = "content/qingxi/zhuyuan/subsidy/2026Q1--elderly.sealed.yaml"
     found = changed(config, path, seal(3, "300.00", "a"), seal(4, "400.00", "a"))
 
@@ -83,7 +85,7 @@ def test_of_a_list_of_persons_only_length_and_sums_are_told(config: CountyConfig
     assert cells == [("户数（人数）", "3", "4"), ("金额合计", "300.00", "400.00")]
 
 
-def test_a_list_of_persons_that_lies_in_the_open_is_not_told_row_by_row(config: CountyConfig):
+def test_a_list_of_persons_that_lies_in_the_open_is_not_reported_row_by_row(config: CountyConfig):
     schema = config.catalogue.latest()
     item = next(found for found in schema if found.name == "subsidy")
     header = ",".join(field.name for field in item.schema.fields)

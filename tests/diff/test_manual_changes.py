@@ -66,7 +66,7 @@ def test_a_balance_that_does_not_follow_is_a_change_of_its_own(items: dict[str, 
     assert cells(found) == [(4, "支出", "380.00", "308.00"), (5, "结余", "720.00", "799.00")]
 
 
-def test_a_carried_opening_is_told_by_the_balance_alone(items: dict[str, DisclosureItem]):
+def test_a_carried_opening_is_reported_by_the_balance_alone(items: dict[str, DisclosureItem]):
     after = edited(BEFORE, (",1000.00", ",1072.00"), ("620.00", "692.00"), ("720.00", "792.00"))
     found, _difference = entered(items["finance"], BEFORE, after)
 
@@ -98,7 +98,7 @@ def test_the_rows_that_moved_most_money_come_first(items: dict[str, DisclosureIt
 SUMMARY = "行次,主体,类别,项目,金额,说明\n"
 
 
-def test_totals_that_follow_are_left_out_and_alone_they_are_told(items: dict[str, DisclosureItem]):
+def test_totals_that_follow_are_left_out_and_alone_they_are_reported(items: dict[str, DisclosureItem]):
     before = SUMMARY + "1,村集体,收入,租赁收入,100.00,\n2,村集体,收入,合计,100.00,\n"
     both = SUMMARY + "1,村集体,收入,租赁收入,130.00,\n2,村集体,收入,合计,130.00,\n"
     alone = SUMMARY + "1,村集体,收入,租赁收入,100.00,\n2,村集体,收入,合计,130.00,\n"

@@ -46,14 +46,14 @@ def cells(found: TableDiff) -> list[tuple[int, str, str, str]]:
     return [(row.after.line, c.column, c.before, c.after) for row in found.changed for c in row.cells]
 
 
-def test_a_changed_cell_is_told_by_its_row_and_column():
+def test_a_changed_cell_is_reported_by_its_row_and_column():
     found = compared(HEAD + "1,甲,8\n2,乙,9\n", HEAD + "1,甲,8\n2,乙,90\n")
 
     assert cells(found) == [(3, "金额", "9", "90")]
     assert found.unchanged == 1
 
 
-def test_rows_that_come_and_go_are_told_with_their_lines():
+def test_rows_that_come_and_go_are_reported_with_their_lines():
     found = compared(HEAD + "1,甲,8\n2,乙,9\n", HEAD + "1,甲,8\n3,丙,7\n")
 
     assert [(row.line, row.cells) for row in found.added] == [(3, ("3", "丙", "7"))]
@@ -77,7 +77,7 @@ def test_another_way_of_writing_is_no_change(after: str):
     assert not compared(HEAD + "1,甲,8\n2,乙,9\n", after)
 
 
-def test_another_order_of_rows_is_said_and_changes_nothing():
+def test_another_order_of_rows_is_reported_and_changes_nothing():
     found = compared(HEAD + "1,甲,8\n2,乙,9\n", HEAD + "2,乙,9\n1,甲,8\n")
 
     assert found.is_reordered
@@ -109,7 +109,7 @@ def test_a_column_under_a_known_other_name_is_renamed_and_not_lost():
     assert cells(found) == [(2, "姓", "甲", "乙")]
 
 
-def test_columns_that_come_and_go_are_told():
+def test_columns_that_come_and_go_are_reported():
     found = compared("编号,姓,旧\n1,甲,x\n", "编号,新,姓\n1,y,甲\n")
 
     assert (found.columns.added, found.columns.removed) == (("新",), ("旧",))

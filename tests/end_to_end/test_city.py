@@ -94,7 +94,7 @@ def test_a_phone_loads_only_the_names_of_the_letter_that_was_typed(phone: Page, 
     assert phone.locator("[data-search-hits] li").inner_text().split() == ["凤高村", "单家镇"]
 
 
-def test_what_most_names_have_is_said_to_tell_nothing(search: Page):
+def test_search_reports_that_a_word_common_to_most_names_is_no_help(search: Page):
     ask(search, "村")
 
     assert search.get_by_role("status").inner_text() == "「村」很多村名里都有，请再打一个字。"

@@ -151,7 +151,7 @@ def test_the_lists_and_the_audit_board_say_that_it_awaits_correction(planted: Pl
     assert (board["青石村"][-2], board["石桥村"][-2]) == ("1", "0")
 
 
-def test_an_error_that_is_not_yet_committed_is_said_to_be_so(tmp_path: Path):
+def test_an_error_that_is_not_yet_committed_is_reported_as_so(tmp_path: Path):
     root = lean_sample(tmp_path / "county", "finance")
     path = root / FILE
     path.write_text(path.read_text(encoding="utf-8").replace(",村委会,", ",村委,", 1), encoding="utf-8")

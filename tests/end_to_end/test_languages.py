@@ -136,7 +136,7 @@ def test_no_word_of_the_program_is_left_in_chinese_on_english_pages(files):
     assert left == {}
 
 
-def test_what_a_county_has_not_translated_is_told_in_the_main_language(files):
+def test_what_a_county_has_not_translated_is_reported_in_the_main_language(files):
     page = files["ug/qingshi/calendar/index.html"].decode()
 
     assert "<h1>公开日历</h1>" in page

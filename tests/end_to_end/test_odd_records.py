@@ -65,7 +65,7 @@ def test_nothing_is_cut_and_no_figure_is_broken(phone: Page, address: str, url: 
     assert {view: faults for view, faults in found.items() if faults} == {}
 
 
-def test_a_table_that_is_too_wide_would_be_told_of(phone: Page, address: str):
+def test_the_width_check_notices_a_table_that_is_too_wide(phone: Page, address: str):
     phone.goto(address + "odd/finance/2026-06/")
     phone.evaluate("document.querySelector('.eq').style.width = '900px'")
     assert any(fault.startswith("article 9") for fault in misfits(phone))
@@ -79,14 +79,14 @@ def test_a_table_that_is_too_wide_would_be_told_of(phone: Page, address: str):
 
 
 @pytest.mark.parametrize("url", ["finance/2026-09/", "finance/2026-06/", "finance_summary/2026Q3/"])
-def test_what_has_no_period_before_it_is_compared_with_nothing(phone: Page, address: str, url: str):
+def test_a_first_period_is_compared_with_nothing(phone: Page, address: str, url: str):
     phone.goto(f"{address}odd/{url}")
     said = phone.locator(SAID).all_inner_texts()
 
     assert said and not any("比上期" in text or "和上期" in text for text in said)
 
 
-def test_sums_are_said_in_yuan_wan_yi_and_ten_thousands_of_yi(phone: Page, address: str):
+def test_sums_are_worded_in_yuan_wan_yi_and_ten_thousands_of_yi(phone: Page, address: str):
     phone.goto(address + "odd/finance/2026-09/")
     assert "收入 2.0 万亿元；支出 1,008.99 元" in phone.locator(SAID).first.inner_text()
     assert phone.locator(".eq div").all_inner_texts()[0].split() == [

@@ -166,7 +166,7 @@ def test_search_goes_on_without_network_where_it_was_used_before(phone: BrowserC
     assert set(page.locator(".hits mark").all_inner_texts()) == {"路灯"}
 
 
-def test_what_an_earlier_form_of_the_keeper_left_is_removed(browser: Browser, address: str):
+def test_the_cache_of_an_earlier_service_worker_is_removed(browser: Browser, address: str):
     with browser.new_context() as context:
         page = context.new_page()
         page.goto(address + "assets/share.png")
@@ -178,7 +178,7 @@ def test_what_an_earlier_form_of_the_keeper_left_is_removed(browser: Browser, ad
         assert "cunwu-pages-0" not in page.evaluate("caches.keys()")
 
 
-def test_what_was_not_opened_for_thirty_days_is_removed(phone: BrowserContext, address: str):
+def test_a_page_not_opened_for_thirty_days_is_removed(phone: BrowserContext, address: str):
     page = seen(phone, address, LEDGER)
     page.evaluate(
         """async url => {

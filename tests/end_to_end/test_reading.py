@@ -79,7 +79,7 @@ def test_in_large_type_the_page_is_read_aloud_sentence_by_sentence(elder: Browse
     assert page.get_by_role("button", name="朗读").get_attribute("aria-pressed") == "false"
 
 
-def test_where_nothing_can_speak_nothing_offers_to(elder: BrowserContext, address: str):
+def test_a_browser_without_speech_is_offered_no_reading_aloud(elder: BrowserContext, address: str):
     elder.add_init_script("delete window.SpeechSynthesisUtterance")
     page = elder.new_page()
     page.goto(address + LEDGER)

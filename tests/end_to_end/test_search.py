@@ -142,7 +142,7 @@ def test_a_sum_finds_no_longer_number(village: Page):
     assert "8400" not in " ".join(ask(village, "840").all_inner_texts())
 
 
-def test_what_was_found_is_marked_and_counted(village: Page):
+def test_matches_are_marked_and_counted(village: Page):
     hits = ask(village, "路灯")
 
     assert village.get_by_role("status").inner_text() == f"共 {hits.count()} 条"
@@ -227,7 +227,7 @@ def test_a_result_leads_to_its_row_and_back_leads_to_the_results(fresh: Page, ad
     assert fresh.get_by_role("searchbox").input_value() == "山坪塘排水涵管"
 
 
-def test_what_was_typed_goes_to_no_server(fresh: Page, address: str):
+def test_a_query_goes_to_no_server(fresh: Page, address: str):
     asked: list[str] = []
     fresh.on("request", lambda request: asked.append(request.url))
     fresh.goto(address + "qingshi/search/")
@@ -269,7 +269,7 @@ def test_the_page_fits_a_small_phone_with_results_in_large_type(fresh: Page, add
         fresh.get_by_role("button", name="大字").click()
 
 
-def test_a_lost_network_is_said_and_tried_again(fresh: Page, address: str):
+def test_a_lost_network_is_reported_and_tried_again(fresh: Page, address: str):
     fresh.goto(address + "qingshi/search/")
     fresh.context.set_offline(True)
     ask(fresh, "路灯")

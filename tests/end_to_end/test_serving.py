@@ -170,7 +170,7 @@ def test_the_copies_made_beforehand_are_sent(
 
 @pytest.mark.parametrize("coding", ["identity", "gzip"])
 @pytest.mark.parametrize("path", ["/", "/sw.js", "/xi/"])
-def test_what_has_not_changed_is_not_sent_again(server: Server, path: str, coding: str):
+def test_an_unchanged_file_is_not_sent_again(server: Server, path: str, coding: str):
     first = server.get(path, Accept_Encoding=coding)
     again = server.get(path, Accept_Encoding=coding, If_None_Match=first.headers["etag"])
 
@@ -224,9 +224,7 @@ def test_old_addresses_lead_on(server: Server, path: str, goal: str):
         "/xi/data/",
     ],
 )
-def test_what_is_not_there_or_not_public_gets_the_page_for_lost_addresses(
-    server: Server, work: Path, path: str
-):
+def test_a_missing_or_private_path_gets_the_page_for_lost_addresses(server: Server, work: Path, path: str):
     answer = server.get(path)
 
     assert answer.status == 404
@@ -323,7 +321,7 @@ def test_too_many_requests_from_elsewhere_are_turned_away(work: Path):
 
 
 @pytest.mark.parametrize("kind", ["nginx", "caddy"])
-def test_with_a_certificate_browsers_are_told_to_stay_with_tls(work: Path, kind: str):
+def test_a_server_with_a_certificate_makes_browsers_stay_with_tls(work: Path, kind: str):
     certificate, key, port = work / "tls.pem", work / "tls.key", free_port()
     names = f"subjectAltName=DNS:{NAME},DNS:{AUDIT}"
     command = ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1"]
@@ -400,5 +398,5 @@ def test_a_thousand_phones_at_once_all_get_their_pages(work: Path):
 
 
 @pytest.mark.parametrize("host", ["127.0.0.1", "10.0.0.7", "somebody.example"])
-def test_who_asks_for_an_unknown_host_gets_the_site_and_no_empty_page(server: Server, host: str):
+def test_a_request_for_an_unknown_host_gets_the_site_and_no_empty_page(server: Server, host: str):
     assert server.get("/", host=host).body == server.get("/").body != b""

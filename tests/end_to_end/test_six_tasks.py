@@ -114,7 +114,7 @@ def villager(browser: Browser, address: str) -> Iterator[Villager]:
         assert villager.taps <= 2 and villager.swipes <= 2 and villager.seconds <= 30, cost
 
 
-def test_how_much_money_there_is_and_what_the_month_s_largest_expense_was(villager: Villager):
+def test_a_reader_finds_how_much_money_there_is_and_what_the_month_s_largest_expense_was(villager: Villager):
     purse = villager.page.locator(".purse")
     text = villager.read(purse.locator("dl"), purse.locator(".say"))
 
@@ -122,7 +122,7 @@ def test_how_much_money_there_is_and_what_the_month_s_largest_expense_was(villag
         assert told in text
 
 
-def test_who_got_the_farmland_subsidy_and_how_one_checks_one_s_own(villager: Villager):
+def test_a_reader_finds_who_got_the_farmland_subsidy_and_how_one_checks_one_s_own(villager: Villager):
     villager.tap_below("补贴")
     villager.tap(villager.page.get_by_role("link", name="耕地地力保护补贴"))
     text = villager.read(*villager.page.locator(".say").all()[:2])
@@ -131,7 +131,7 @@ def test_who_got_the_farmland_subsidy_and_how_one_checks_one_s_own(villager: Vil
         assert told in text
 
 
-def test_how_many_votes_the_head_had_and_whether_that_was_enough(villager: Villager):
+def test_a_reader_finds_how_many_votes_the_head_had_and_whether_that_was_enough(villager: Villager):
     villager.open_topic("选举与班子")
     villager.tap(villager.page.get_by_role("link", name=re.compile("换届选举")).first)
     page = villager.page
@@ -141,7 +141,9 @@ def test_how_many_votes_the_head_had_and_whether_that_was_enough(villager: Villa
 
 
 @pytest.mark.parametrize(("word", "rule"), [("结婚", "少办酒席"), ("养猪", "圈养"), ("垃圾", "垃圾分成可烂")])
-def test_what_the_village_s_rules_say_of_weddings_pigs_and_rubbish(villager: Villager, word: str, rule: str):
+def test_a_reader_finds_what_the_village_s_rules_say_of_weddings_pigs_and_rubbish(
+    villager: Villager, word: str, rule: str
+):
     villager.open_topic("村规民约")
     villager.tap(villager.page.get_by_role("link", name=re.compile(word)).first)
     article = villager.page.locator("section.article", has=villager.page.locator("h3:target"))
@@ -149,7 +151,7 @@ def test_what_the_village_s_rules_say_of_weddings_pigs_and_rubbish(villager: Vil
     assert rule in villager.read(article)
 
 
-def test_how_the_road_stands_and_what_has_changed(villager: Villager):
+def test_a_reader_finds_how_the_road_stands_and_what_has_changed(villager: Villager):
     villager.open_topic("工程与建设")
     villager.tap(villager.page.get_by_role("link", name=re.compile("^三组道路硬化")).first)
     texts = villager.page.locator("article > p")

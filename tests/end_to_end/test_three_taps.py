@@ -58,7 +58,7 @@ def villager(request: pytest.FixtureRequest, browser: Browser, address: str) -> 
         yield Villager(context.new_page(), address)
 
 
-def test_what_the_road_cost_and_who_was_paid_is_two_taps_away(villager: Villager):
+def test_a_project_s_cost_and_payees_are_two_taps_away(villager: Villager):
     villager.open_topic("工程与建设")
     villager.tap(villager.page.get_by_role("link", name=re.compile("^2026年 工程项目")))
     road = villager.page.locator("tr", has_text="三组道路硬化").filter(has=villager.page.locator("td.lead"))
@@ -69,7 +69,7 @@ def test_what_the_road_cost_and_who_was_paid_is_two_taps_away(villager: Villager
         assert told in card
 
 
-def test_how_the_road_stands_and_what_was_paid_is_two_taps_and_no_swipe_away(villager: Villager):
+def test_a_project_s_state_and_payments_are_two_taps_and_no_swipe_away(villager: Villager):
     villager.open_topic("工程与建设")
     villager.tap(villager.page.get_by_role("link", name=re.compile("^三组道路硬化 ?施工中")))
 

@@ -60,7 +60,7 @@ def test_its_page_has_the_equation_a_sentence_and_every_row(county: Path):
     assert len(found.rows()) == 6
 
 
-def test_it_has_its_place_in_the_menu_the_item_page_and_the_category(county: Path):
+def test_the_time_bank_has_its_place_in_the_menu_the_item_page_and_the_category(county: Path):
     home, item = page(county, "qingshi/index.html"), page(county, "qingshi/time_bank/index.html")
 
     category = page(county, "qingshi/topics/services/index.html")
@@ -71,14 +71,14 @@ def test_it_has_its_place_in_the_menu_the_item_page_and_the_category(county: Pat
     assert "时间银行" in page(county, "qingshi/topics/services/index.html").texts("h2")
 
 
-def test_it_falls_due_in_every_village(county: Path):
+def test_the_time_bank_falls_due_in_every_village(county: Path):
     assert any(
         text.startswith("2026年第三季度 时间银行应在 2026 年 10 月 15 日前公开")
         for text in page(county, "zhuyuan/calendar/index.html").texts("a")
     )
 
 
-def test_it_is_in_the_data_dictionary_with_its_columns(county: Path):
+def test_the_time_bank_is_in_the_data_dictionary_with_its_columns(county: Path):
     found = page(county, "dictionary/time_bank/index.html")
 
     assert [row[0] for row in found.rows()] == ["编号", "日期", "志愿者", "服务", "存入", "支取", "结余"]
@@ -86,7 +86,7 @@ def test_it_is_in_the_data_dictionary_with_its_columns(county: Path):
     assert "时间银行谁帮了谁多少小时，还剩多少？" in page(county, "dictionary/index.html").texts("a")
 
 
-def test_it_is_in_the_data_package_as_committed(county: Path):
+def test_the_time_bank_is_in_the_data_package_as_committed(county: Path):
     package = json.loads((county / "site/qingshi/data/datapackage.json").read_text(encoding="utf-8"))
 
     assert "time-bank-2026q3" in [entry["name"] for entry in package["resources"]]

@@ -80,7 +80,7 @@ def test_a_first_visit_speaks_of_no_changes(phone: BrowserContext, address: str)
     assert page.get_by_text("上次来看").count() == 0
 
 
-def test_what_is_new_and_what_was_changed_is_told_until_the_reader_has_seen_it(
+def test_new_and_changed_pages_are_marked_until_the_reader_has_seen_them(
     phone: BrowserContext, address: str, site: Path
 ):
     came_home(phone, address)
@@ -108,7 +108,7 @@ def test_a_village_where_nothing_changed_asks_for_nothing(phone: BrowserContext,
     assert address + HOME in asked and address + TITLES not in asked
 
 
-def test_what_a_reader_has_seen_is_sent_nowhere(phone: BrowserContext, address: str):
+def test_a_reader_s_history_is_sent_nowhere(phone: BrowserContext, address: str):
     sent: list[str] = []
     phone.on("request", lambda request: sent.append(f"{request.method} {request.url} {request.post_data}"))
     page = came_home(phone, address)

@@ -30,7 +30,7 @@ def test_the_filled_chrome_equals_material_s_own_rendering(
             assert page_renderer.render(site, page) == render_uncached(page_renderer, site, page), page.url
 
 
-def test_the_address_of_a_page_is_told_when_the_county_has_one(root: Path, settings: Settings, village: Site):
+def test_a_page_states_its_address_when_the_county_has_one(root: Path, settings: Settings, village: Site):
     page_renderer = PageRenderer(root, replace(settings, site_url="https://cunwu.example.cn/gongkai"))
 
     html = page_renderer.render(village, village.pages[2])

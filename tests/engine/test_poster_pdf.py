@@ -24,7 +24,7 @@ def test_the_same_sheet_is_the_same_bytes():
     assert pdf_of(html).content == pdf_of(html).content
 
 
-def test_a_character_without_a_font_is_told():
+def test_a_character_without_a_font_is_reported():
     unassigned = "\U0003fff0"
 
     assert pdf_of(document(f"<p>公开{unassigned}</p>")).missing == unassigned
@@ -41,7 +41,7 @@ def test_nothing_is_fetched(tmp_path):
     assert "公开" in text
 
 
-def test_a_machine_without_the_library_is_told_what_to_install(monkeypatch):
+def test_a_machine_without_the_library_gets_advice_on_what_to_install(monkeypatch):
     monkeypatch.setitem(sys.modules, "weasyprint", None)
 
     with pytest.raises(SetupError, match=r"pip install .*poster"):

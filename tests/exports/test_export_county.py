@@ -125,7 +125,7 @@ def test_no_name_of_a_list_of_persons_is_in_any_export(formats: Path):
     assert not {"subsidy", "welfare_list"} & {path.stem for path in written}
 
 
-def test_a_correction_is_told_cell_by_cell_with_day_role_and_reason(tmp_path: Path):
+def test_a_correction_is_reported_cell_by_cell_with_day_role_and_reason(tmp_path: Path):
     root = copy_sample(tmp_path / "county")
     (root / "site_config/county.yaml").write_text(
         "\n".join(

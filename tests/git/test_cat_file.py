@@ -21,7 +21,7 @@ def test_old_bytes_come_back_whole_and_in_the_order_asked(tmp_path: Path):
         assert reader.read(blobs[1]) == b"a\n"
 
 
-def test_what_is_missing_or_no_file_is_none_and_the_rest_goes_on(tmp_path: Path):
+def test_a_missing_object_or_a_tree_is_none_and_the_rest_goes_on(tmp_path: Path):
     records = Records(tmp_path)
     records.write("a/b.csv", "1\n")
     records.commit("2026-02-01")

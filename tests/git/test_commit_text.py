@@ -48,7 +48,7 @@ def test_lines_of_two_encodings_are_read_each_in_its_own(records: Records):
     assert (found.trailers.reason, found.trailers.prepared) == (REASON, "报账员")
 
 
-def test_what_was_written_reaches_the_guard_too(records: Records):
+def test_a_written_commit_text_reaches_the_guard_too(records: Records):
     told(records, MESSAGE.encode("gbk"))
 
     assert [message.text.strip() for message in list_messages(records.root, ["HEAD"])] == [MESSAGE.strip()]

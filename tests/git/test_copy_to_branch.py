@@ -71,7 +71,7 @@ def test_the_branch_grows_by_one_commit_and_drops_what_is_gone(repo: Repo, far: 
     assert "xi/index.html" not in far.git("ls-tree", "-r", "--name-only", "pages")
 
 
-def test_where_it_is_asked_to_forget_one_publication_is_left(repo: Repo, far: Repo, site: Path):
+def test_forgetting_history_leaves_one_publication(repo: Repo, far: Repo, site: Path):
     copy_to_branch(
         repo.root, site, partial(files_below, site), "pages", "origin", "第 1 次公开", forgets=False
     )

@@ -67,7 +67,7 @@ def test_a_leak_stops_the_commit_and_says_where_and_what_to_do(guarded: Repo):
     assert PHONE not in done.stderr + done.stdout
 
 
-def test_what_is_staged_counts_and_not_what_lies_in_the_folder(guarded: Repo):
+def test_the_hook_checks_staged_content_and_not_the_working_tree(guarded: Repo):
     guarded.write("a.csv", LEAK)
     guarded.git("add", "--all")
     guarded.write("a.csv", CLEAN)
@@ -97,7 +97,7 @@ def test_a_leak_in_the_message_stops_the_commit(guarded: Repo):
     assert PERSON not in done.stderr
 
 
-def test_what_git_writes_into_the_draft_is_not_the_message(guarded: Repo):
+def test_git_s_comments_in_the_draft_are_not_the_message(guarded: Repo):
     guarded.write(f"{PHONE}.csv", LEAK)
     guarded.git("add", "--all")
     guarded.git("commit", "--quiet", "--no-verify", "-m", "误传")
@@ -141,7 +141,7 @@ def slip(repository: Repo, content: str) -> str:
     return repository.git("rev-parse", "--short=7", "HEAD")
 
 
-def test_what_slipped_into_a_commit_is_stopped_before_it_is_pushed(guarded: Repo, remote: Repo):
+def test_a_leak_that_slipped_into_a_commit_is_stopped_before_it_is_pushed(guarded: Repo, remote: Repo):
     leaked = slip(guarded, LEAK)
     slip(guarded, CLEAN)
 
@@ -282,7 +282,7 @@ def test_a_rewritten_branch_is_looked_at(here: Repo, server: Repo):
     assert here.attempt("push", "--force", "origin", "main").returncode != 0
 
 
-def test_what_a_tag_says_and_what_it_is_called_are_looked_at(here: Repo, server: Repo):
+def test_a_tag_s_message_and_name_are_looked_at(here: Repo, server: Repo):
     here.git("tag", "-a", "v1", "-m", f"电话 {PHONE}")
     here.git("tag", "-a", "v2", "-m", "三月")
     here.git("tag", f"t{PERSON}")
@@ -295,7 +295,7 @@ def test_what_a_tag_says_and_what_it_is_called_are_looked_at(here: Repo, server:
     assert here.attempt("push", "origin", "v2").returncode == 0
 
 
-def test_what_the_county_allows_goes_through_the_push(here: Repo, server: Repo):
+def test_an_allowed_value_goes_through_the_push(here: Repo, server: Repo):
     here.write("site_config/county.yaml", "title: 示范县\n")
     here.write(
         "site_config/privacy_allow.yaml",

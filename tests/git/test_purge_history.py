@@ -104,7 +104,7 @@ def test_other_numbers_and_other_people_stay():
     assert SPELLINGS.removed_from_text(text) == text
 
 
-def test_of_values_that_begin_alike_the_whole_of_each_is_replaced():
+def test_purge_replaces_the_whole_of_each_value_with_a_common_prefix():
     patterns = ValuePatterns.of(["王小", "王小明", "王大", "王小明天", "12345", "1234567", "1234567890"])
     text = "王小。王小明。王大。王小明天。王中。12345 1234567；1 2 3 4 5 6 7 8 9 0；1234"
 
@@ -148,7 +148,7 @@ def test_the_survey_changes_nothing(repository: Repo):
     assert (repository.git("for-each-ref"), repository.stored()) == before
 
 
-def test_what_no_branch_reaches_any_more_is_found_and_removed(repository: Repo):
+def test_an_unreachable_object_is_found_and_removed(repository: Repo):
     repository.commit(a="公告")
     repository.commit(b=PHONE)
     repository.git("reset", "--hard", "--quiet", "HEAD~1")
@@ -294,7 +294,7 @@ def test_a_name_in_a_workbook_is_found_too(repository: Repo):
     assert list(look_over(repository, spellings=ValuePatterns.of(["王小明"])).packed) == ["台账.xlsx"]
 
 
-def test_what_cannot_be_looked_into_is_named(repository: Repo):
+def test_an_unreadable_file_is_named(repository: Repo):
     repository.write("扫描.pdf", files.pdf(has_text=False))
     repository.commit(a=PHONE)
 
@@ -318,7 +318,7 @@ def test_a_file_or_folder_is_removed_whole_from_every_version(repository: Repo):
     assert b"\xe5\x9b\x9b" not in repository.stored()
 
 
-def test_content_that_another_file_shares_is_said_and_stays(repository: Repo):
+def test_content_that_another_file_shares_is_reported_and_stays(repository: Repo):
     repository.commit(a="同样的内容", b="同样的内容", c="别的")
 
     assert look_over(repository, "a.csv", spellings=ValuePatterns(())).shared == ("b.csv",)

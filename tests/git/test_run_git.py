@@ -216,7 +216,7 @@ def test_a_partial_clone_tells_what_the_whole_one_does_as_long_as_its_origin_ans
 
 
 @pytest.mark.parametrize("kind", ["blob:none", "tree:0"])
-def test_what_only_a_silent_origin_has_is_neither_damage_nor_nothing(records: Records, kind: str):
+def test_an_object_that_only_a_silent_origin_has_is_neither_damage_nor_nothing(records: Records, kind: str):
     clone, old = partial_clone(records, kind), records.git("rev-parse", "HEAD~3:content/清溪/青石/a.csv")
     records.root.rename(records.root.with_name("away"))
 

@@ -80,7 +80,7 @@ def test_a_stranger_cannot_sign_in_the_name_of_an_allowed_signer(allowed: Path, 
     assert not verify_signature(TEXT, signature, "县管理员", allowed).holds
 
 
-def test_a_key_that_nobody_listed_is_told_from_a_text_that_was_changed(
+def test_a_key_that_nobody_listed_is_distinguished_from_a_text_that_was_changed(
     key: Path, allowed: Path, tmp_path: Path
 ):
     strange, own = Signer(str(make_key(tmp_path, "other")), "").sign(TEXT), Signer(str(key), "").sign(TEXT)
@@ -178,7 +178,7 @@ def test_an_older_ssh_keygen_judges_a_key_at_the_moment_of_signing_too(
     assert verify_signature(b"x", signature, "a-1", listed, moment=moment + timedelta(hours=2)).is_expired
 
 
-def test_a_missing_ssh_keygen_is_said(key: Path, allowed: Path, monkeypatch: pytest.MonkeyPatch):
+def test_a_missing_ssh_keygen_is_reported(key: Path, allowed: Path, monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setenv("PATH", "")
 
     with pytest.raises(SetupError, match="openssh-client"):
@@ -221,7 +221,7 @@ def test_an_unsigned_record_does_not_hold(allowed: Path, tmp_path: Path):
 
 
 @pytest.mark.parametrize("text", ["", "[]", "{}", '{"format": "cunwu-purge/1"}', '{"format": "2"}', "\xff"])
-def test_what_is_no_record_is_said_to_be_none(tmp_path: Path, text: str):
+def test_a_file_that_is_no_record_is_reported_as_such(tmp_path: Path, text: str):
     path = tmp_path / "2026-11-22-1.json"
     path.write_bytes(text.encode("latin-1"))
 

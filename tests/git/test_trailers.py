@@ -29,12 +29,12 @@ def test_a_reason_may_go_on_in_the_next_line_and_be_given_twice():
     ["更正原因: 抄错\n多付 30 元\n", "更正原因: 抄错\n \n  凭证 12 号\n", "  村里来电\n更正原因: 抄错\n"],
     ids=["a line that is not indented", "an indented line after an empty one", "an indented line before"],
 )
-def test_what_only_stands_near_a_reason_is_no_part_of_it(message: str):
+def test_text_near_a_reason_is_no_part_of_it(message: str):
     assert read_trailers(message).reason == "抄错"
 
 
 @pytest.mark.parametrize("message", ["", "改了更正原因: 的写法", "更正原因:", "Reason: typo"])
-def test_what_is_no_such_line_says_nothing(message: str):
+def test_a_line_that_is_no_trailer_gives_nothing(message: str):
     assert read_trailers(message) == NO_TRAILERS
 
 

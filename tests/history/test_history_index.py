@@ -140,7 +140,7 @@ def test_a_village_has_its_own_versions_wherever_the_records_lie(records: Record
 
 
 @pytest.mark.parametrize("seed", range(3))
-def test_whatever_was_moved_merged_and_removed_each_part_is_that_of_the_whole(
+def test_each_part_of_the_index_matches_the_whole_after_moves_merges_and_removals(
     records: Records, tmp_path: Path, seed: int
 ):
     chance = Random(seed)

@@ -142,7 +142,7 @@ def test_versions_that_nobody_was_served_are_no_corrections_whatever_day_they_cl
     assert county.reasons() == []
 
 
-def test_what_was_changed_after_its_posting_and_before_any_log_stays_a_correction(county: Audited):
+def test_a_change_after_its_posting_and_before_any_log_stays_a_correction(county: Audited):
     (county.county.root / "disclosure-log.jsonl").unlink()
     county.put(*RIGHT)
     county.records.commit("2026-10-10")

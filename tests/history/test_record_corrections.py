@@ -74,7 +74,7 @@ def cells(correction: Correction) -> list[tuple[str, str, str]]:
     ]
 
 
-def test_what_was_changed_before_it_was_posted_was_drafting(records: Records, config: CountyConfig):
+def test_a_change_before_posting_is_drafting(records: Records, config: CountyConfig):
     records.write(JANUARY, ledger(1000, 381))
     records.commit("2026-02-10")
 
@@ -122,7 +122,7 @@ def test_an_opening_that_moved_by_itself_is_listed(records: Records, config: Cou
     assert [effect.opening for table in found.changes.tables for effect in table.entered.effects] == [72]
 
 
-def test_where_history_begins_after_posting_its_first_version_is_what_was_published(
+def test_the_first_version_counts_as_published_when_history_begins_after_posting(
     records: Records, config: CountyConfig
 ):
     records.write(JANUARY, ledger(1000, 308))
@@ -139,7 +139,7 @@ def test_a_file_that_changed_its_encoding_is_no_correction(records: Records, con
     assert corrected(records, config) == ()
 
 
-def test_a_broken_version_is_said_and_the_others_work(records: Records, config: CountyConfig):
+def test_a_broken_version_is_reported_and_the_others_work(records: Records, config: CountyConfig):
     records.write(JANUARY, ledger(1000, 380) + '"')
     records.commit("2026-02-20", "坏了")
     records.write(JANUARY, ledger(1000, 308))
@@ -160,7 +160,7 @@ def test_keys_that_became_duplicates_in_one_version_are_refused_there(records: R
     assert not found.changes.unread
 
 
-def test_a_file_taken_away_and_put_back_is_told_as_that(records: Records, config: CountyConfig):
+def test_a_file_taken_away_and_put_back_is_reported_as_such(records: Records, config: CountyConfig):
     (records.root / JANUARY).unlink()
     records.commit("2026-02-20", "撤下\n\n撤回原因: 重复\n")
     records.write(JANUARY, ledger(1000, 380))
@@ -181,7 +181,7 @@ def test_a_wrong_clock_makes_no_correction_a_draft(records: Records, config: Cou
     assert found.day == date(2001, 1, 1)
 
 
-def test_a_version_that_a_clone_lacks_is_said_to_be_missing(records: Records, config: CountyConfig):
+def test_a_version_that_a_clone_lacks_is_reported_as_missing(records: Records, config: CountyConfig):
     records.write(JANUARY, ledger(1000, 308))
     records.commit("2026-02-20")
     timeline = read_timeline(records.root / "content", "content")
@@ -213,7 +213,7 @@ def test_a_correction_that_was_undone_keeps_who_made_each_and_why(records: Recor
     assert [(one.role, one.reason) for one in found] == [("报账员", "没有抄错"), ("报账员", "抄错")]
 
 
-def test_of_a_file_taken_away_what_stood_in_it_is_known(records: Records, config: CountyConfig):
+def test_a_removed_file_s_contents_are_known(records: Records, config: CountyConfig):
     (records.root / MARCH).unlink()
     records.commit("2026-04-20")
 
@@ -222,7 +222,7 @@ def test_of_a_file_taken_away_what_stood_in_it_is_known(records: Records, config
     assert [len(table.entered.removed) for table in found.gone.tables] == [2]
 
 
-def test_who_only_renamed_a_published_file_is_named(records: Records, config: CountyConfig):
+def test_an_author_who_only_renamed_a_published_file_is_named(records: Records, config: CountyConfig):
     now, day = f"{FOLDER}/2026-01--main.csv", date(2026, 2, 20)
     digest = hashlib.sha256(ledger(1000, 380).encode()).hexdigest()
     records.git("mv", JANUARY, now)

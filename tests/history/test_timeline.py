@@ -31,7 +31,7 @@ def told(versions: tuple[FileVersion, ...]) -> list[tuple[str, str, str]]:
     return [(version.since.isoformat(), version.role, version.trailers.reason) for version in versions]
 
 
-def test_every_version_of_a_file_is_told_with_its_day_its_role_and_its_reason(records: Records):
+def test_every_version_of_a_file_is_reported_with_its_day_its_role_and_its_reason(records: Records):
     records.write(LEDGER, ROWS)
     records.commit("2026-02-01")
     records.write(LEDGER, ROWS + "030,乙,1.00\n")
@@ -97,7 +97,7 @@ def test_a_file_that_was_taken_away_and_came_back_keeps_what_was_before(records:
     assert [bool(version.blob) for version in timeline(records).of(LEDGER)] == [True, False, True]
 
 
-def test_a_merge_is_one_change_with_what_was_said_on_its_branch(records: Records):
+def test_a_merge_is_one_change_with_the_reasons_of_its_branch(records: Records):
     records.write(LEDGER, ROWS)
     records.commit("2026-02-01")
     records.git("checkout", "--quiet", "-b", "submission")
@@ -114,7 +114,7 @@ def test_a_merge_is_one_change_with_what_was_said_on_its_branch(records: Records
     assert versions[1].source is not None and versions[1].source.id == brought
 
 
-def test_what_a_merge_itself_says_goes_before_what_its_branch_said(records: Records):
+def test_a_merge_s_own_reason_goes_before_its_branch_s(records: Records):
     records.write(LEDGER, ROWS)
     records.commit("2026-02-01")
     records.git("checkout", "--quiet", "-b", "submission")
@@ -126,7 +126,7 @@ def test_what_a_merge_itself_says_goes_before_what_its_branch_said(records: Reco
     assert told(timeline(records).of(LEDGER))[1:] == [("2026-02-05", "报账员", "抄错")]
 
 
-def test_what_came_to_the_main_line_before_a_branch_did_is_not_told_twice(records: Records):
+def test_a_change_that_came_to_the_main_line_before_a_branch_did_is_not_reported_twice(records: Records):
     records.write(LEDGER, ROWS)
     records.commit("2026-02-01")
     records.git("checkout", "--quiet", "-b", "late")

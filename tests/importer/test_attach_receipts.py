@@ -245,7 +245,7 @@ CASES = list(cases())
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case.code)
-def test_what_cannot_be_taken_is_said_and_nothing_is_kept(case: Case, tmp_path: Path):
+def test_a_refused_file_is_reported_and_nothing_is_kept(case: Case, tmp_path: Path):
     root = county_with_store(tmp_path)
     spot = spot_in(root, case.key, case.item, case.stem)
     sound = offer(photograph(90, 60))
@@ -277,7 +277,7 @@ def test_an_empty_file_is_refused(tmp_path: Path):
     assert codes(outcome) == ["attach-empty"]
 
 
-def test_a_wrong_ending_is_said_and_the_content_decides(tmp_path: Path):
+def test_a_wrong_ending_is_reported_and_the_content_decides(tmp_path: Path):
     root = county_with_store(tmp_path)
 
     outcome = attached(root, spot_in(root, ROW), offer(saved(picture(), "PNG"), "a.jpg"))
@@ -301,7 +301,7 @@ def test_a_period_declared_empty_has_no_receipts(tmp_path: Path):
     assert codes(attached(root, spot_in(root, stem="2026-03"), offer())) == ["attach-refused"]
 
 
-def test_what_is_not_there_cannot_be_detached(tmp_path: Path):
+def test_a_missing_receipt_cannot_be_detached(tmp_path: Path):
     root = county_with_store(tmp_path)
     (receipt,) = attached(root, spot_in(root, ROW), offer()).receipts
 
@@ -337,7 +337,7 @@ def test_a_scanned_paper_is_taken_without_where_it_was_scanned(tmp_path: Path):
     assert b"PhoneMaker" not in path.read_bytes()
 
 
-def test_a_county_without_a_store_is_told_to_name_one(tmp_path: Path):
+def test_a_county_without_a_store_is_asked_to_name_one(tmp_path: Path):
     root = county_at(tmp_path)
 
     with pytest.raises(SetupError, match="receipts"):
@@ -391,7 +391,7 @@ def test_a_hundred_photographs_are_attached_in_half_a_minute(tmp_path: Path):
     assert seconds < 30
 
 
-def test_what_is_stored_is_what_the_record_says(tmp_path: Path):
+def test_the_stored_receipt_matches_the_record(tmp_path: Path):
     root = county_with_store(tmp_path)
     attached(root, spot_in(root, ROW), offer(), offer(paper(), "a.pdf", "合同"))
     cell = (root / LEDGER).read_text(encoding="utf-8").splitlines()[4].rpartition(",")[2]

@@ -52,7 +52,7 @@ def test_a_ledger_is_known_by_its_headings_and_its_usual_names(title: str):
     assert errors(report) == []
 
 
-def test_a_balance_that_the_sheet_lacks_is_reckoned_from_the_month_before():
+def test_a_balance_that_the_sheet_lacks_is_computed_from_the_month_before():
     report = put(
         ("账.xlsx", xlsx([TITLE, HEADING[:5], *(row[:5] for row in ROWS[1:3])])),
         confirmed=said(主体="村集体", 账户="银行"),
@@ -304,7 +304,7 @@ def test_debit_and_credit_of_the_bank_are_put_on_the_village_s_sides():
     ],
     ids=["a column says it", "signs say it"],
 )
-def test_income_and_expense_in_one_column_are_told_apart(rows: list[list[object]]):
+def test_income_and_expense_in_one_column_are_distinguished(rows: list[list[object]]):
     report = put(("账.xlsx", xlsx([TITLE, *rows])), confirmed=said(主体="村集体", 账户="银行"))
 
     assert errors(report) == []

@@ -157,7 +157,7 @@ def test_a_state_that_contradicts_payment_stops_at_its_row_and_is_quoted(
     )
 
 
-def test_a_state_that_the_clerk_leaves_out_is_still_told():
+def test_a_state_that_the_clerk_leaves_out_is_still_reported():
     report = imported(LIST, "姓名,金额,发放状态;田某甲,150,已发放;李某乙,150,发放失败", 发放状态="")
 
     assert stops(report) == []

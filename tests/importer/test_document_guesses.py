@@ -145,7 +145,7 @@ def test_a_statement_without_its_groups_says_how_to_supply_them(county: Path):
     assert imported(county, content, *given, *groups, name="a.csv")[0] == 0
 
 
-def test_white_words_are_left_out_and_that_is_told():
+def test_white_words_are_left_out_and_that_is_reported():
     found = read("notice", "通知", f"<w:p>{run('每户')}{run('80', WHITE)}{run('60元。')}</w:p>")
 
     assert (found.fields["正文"], found.lines[-1].fate) == ("每户60元。", "left_out")

@@ -8,7 +8,7 @@ from generator._internal.importer.documents.reading.text_source import DocumentT
 from tests.support.importer.reading import ROOT
 
 
-def test_seats_that_an_election_s_sheet_does_not_state_are_as_many_as_were_elected_and_that_is_told():
+def test_seats_that_an_election_s_sheet_does_not_state_are_as_many_as_were_elected_and_that_is_reported():
     rows = (
         ("职务", "候选人", "得票数", "结果"),
         ("主任", "甲某某", "421", "当选"),

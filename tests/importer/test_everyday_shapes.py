@@ -142,7 +142,7 @@ def test_a_sum_in_words_below_a_list_is_no_person():
     assert len(report.placed[0].rows()) == 1
 
 
-def test_a_longer_heading_is_taken_for_the_one_column_that_it_names_and_that_is_told():
+def test_a_longer_heading_is_taken_for_the_one_column_that_it_names_and_that_is_reported():
     title = ["竹园村2026年资源登记簿"]
     heading = [
         "编号",
@@ -164,7 +164,7 @@ def test_a_longer_heading_is_taken_for_the_one_column_that_it_names_and_that_is_
     assert "sheet-heading-likely" in {finding.finding.code for _file, finding in report.read_back()}
 
 
-def test_of_two_words_that_tell_a_category_the_later_counts():
+def test_the_later_of_two_category_words_counts():
     row = ["2026-10-09", None, "付村办公室电费", None, 30, 612873.18]
 
     report = put(("账.xlsx", xlsx([TITLE, HEADING, row])))
@@ -173,7 +173,7 @@ def test_of_two_words_that_tell_a_category_the_later_counts():
 
 
 @pytest.mark.parametrize("heading_again", [True, False])
-def test_what_stands_below_a_caption_of_expenses_is_no_income(heading_again: bool):
+def test_a_row_below_a_caption_of_expenses_is_no_income(heading_again: bool):
     heading = ["日期", "摘要", "金额"]
     above = [
         ["青石村2026年10月收支公开"],
@@ -220,14 +220,16 @@ def test_a_total_on_top_is_no_mistake():
     ],
     ids=["two balances", "two groups"],
 )
-def test_cash_and_bank_side_by_side_are_told_at_their_headings_and_give_no_row(rows: Rows, cells: list[str]):
+def test_cash_and_bank_side_by_side_are_reported_at_their_headings_and_give_no_row(
+    rows: Rows, cells: list[str]
+):
     report = put(("账.xlsx", xlsx([TITLE, *rows])))
 
     assert errors(report) == [f"{cell}:sheet-accounts-mixed" for cell in cells]
     assert report.placed == []
 
 
-def test_two_subsidies_in_one_list_are_told_at_their_headings_and_give_no_row():
+def test_two_subsidies_in_one_list_are_reported_at_their_headings_and_give_no_row():
     title = ["青石村2026年第四季度耕地地力保护补贴公示"]
     rows = [["户主", "耕地补贴", "高龄津贴"], ["田某甲", 572, 100]]
 

@@ -27,7 +27,7 @@ def test_a_file_that_cannot_be_read_is_refused_in_one_remark(name: str):
     assert not found.understanding.drafts
 
 
-def test_two_encodings_are_told_at_the_line_where_the_second_begins():
+def test_two_encodings_are_reported_at_the_line_where_the_second_begins():
     _workbook, (finding,) = open_workbook(mixed(), "表.csv")
 
     assert finding.finding.place.line == 4
@@ -35,7 +35,7 @@ def test_two_encodings_are_told_at_the_line_where_the_second_begins():
     assert "GB18030" in finding.finding.message
 
 
-def test_macros_are_told_of_and_not_looked_at():
+def test_macros_are_reported_and_not_looked_at():
     content = repacked(xlsx(PLAIN), lambda _name, part: part, {"xl/vbaProject.bin": b"Sub Auto_Open()"})
 
     found = read(content, "表.xlsm")

@@ -80,7 +80,7 @@ def test_an_old_workbook_tells_its_formulas(formula):
     assert open_workbook(content, "账.xls")[0].grids[0].formulas == {(0, 2): formula}
 
 
-def test_a_formula_that_an_old_workbook_stores_once_is_told_for_each_cell():
+def test_a_formula_that_an_old_workbook_stores_once_is_reported_for_each_cell():
     def record(number: int, content: bytes = b"") -> bytes:
         return struct.pack("<2H", number, len(content)) + content
 

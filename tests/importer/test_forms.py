@@ -98,7 +98,7 @@ def test_the_ledger_is_read_whatever_the_form_of_its_file(name: str):
     assert found.findings == []
 
 
-def test_chinese_that_was_kept_as_western_letters_is_put_right_and_told():
+def test_chinese_that_was_kept_as_western_letters_is_put_right_and_reported():
     scrambled = [
         [cell.encode("gbk").decode("latin-1") if isinstance(cell, str) else cell for cell in row]
         for row in TABLE
@@ -133,7 +133,7 @@ NAMED: dict[str, tuple[str, bytes, str]] = {
 
 
 @pytest.mark.parametrize("name", NAMED)
-def test_what_is_no_table_is_called_by_its_name(name: str):
+def test_a_file_that_is_no_table_is_called_by_its_name(name: str):
     file, content, word = NAMED[name]
 
     _workbook, [finding] = open_workbook(content, file)

@@ -47,7 +47,7 @@ def test_a_formula_that_was_filled_down_moves_its_free_references():
     assert formulas[4, 6] == 'G4+LOG10($D$3)-$E5&"A1"'
 
 
-def test_a_formula_of_libreoffice_is_told_in_a1_notation():
+def test_a_formula_of_libreoffice_is_reported_in_a1_notation():
     assert in_a1_notation("of:=ROUND(SUM([.D3:.$D$9];[$上月.F2]);2)") == "ROUND(SUM(D3:$D$9,上月!F2),2)"
 
 

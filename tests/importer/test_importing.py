@@ -157,7 +157,7 @@ def test_replacing_is_asked_for_and_proposes_a_correction(root):
         )
     ],
 )
-def test_a_row_more_is_told_as_added(root, row, kind):
+def test_a_row_more_is_reported_as_added(root, row, kind):
     put(root, xlsx(SHEET[:4]))
 
     report = put(root, xlsx([*SHEET[:4], row]))
@@ -231,7 +231,7 @@ def test_a_cell_that_the_check_cannot_read_keeps_the_table_from_being_written(
     assert tree(root) == before
 
 
-def test_two_sheets_of_one_month_are_told_and_neither_is_written(root):
+def test_two_sheets_of_one_month_are_reported_and_neither_is_written(root):
     report = put(root, xlsx(SHEET), xlsx(changed(SHEET, 4, 3, "收别的租金")))
 
     assert ":sheet-twice" in told(report)
@@ -271,7 +271,7 @@ def _all_text(report: ImportReport) -> str:
     "heading",
     ["身份证号", "身份证号码（18位）", "银行账号", "一卡通账号", "联系电话", "家庭住址", "出生年月"],
 )
-def test_what_stands_in_a_personal_column_is_nowhere(root, heading):
+def test_a_value_in_a_personal_column_appears_nowhere(root, heading):
     secrets = [identity(3), identity(4)]
     sheet = with_column(LIST, 3, [None, heading, *secrets])
 
@@ -324,7 +324,7 @@ def test_a_telephone_in_the_foot_does_not_reach_the_register(root):
     assert "财务收支,2026-03,1,公开,报账员" in (root / REGISTER).read_text(encoding="utf-8")
 
 
-def test_what_the_county_has_allowed_is_allowed(root):
+def test_the_import_respects_the_county_s_allowances(root):
     secret = mobile(9)
     sheet = changed(SHEET, 4, 10, f"联系 {secret}")
     allowed = [f'allow:\n  - {{file: "{MARCH}", kind: mobile, reason: 公开的值班电话, role: 镇农经站}}\n']
@@ -337,7 +337,7 @@ def test_what_the_county_has_allowed_is_allowed(root):
     assert [imported.state for imported in taken.placed] == ["new"]
 
 
-def test_what_was_confirmed_is_remembered_for_the_next_month(root):
+def test_a_confirmed_mapping_is_remembered_for_the_next_month(root):
     renamed = [TITLE, ["借" if h == "收入" else h for h in HEADING], *ROWS]
     april = changed(renamed, 0, 0, "溪口村2026年4月财务收支公开表")
     confirmed = ColumnMapping({"借": "收入"}, {("类别", "林地租金"): "租赁收入"}, {})
@@ -352,7 +352,7 @@ def test_what_was_confirmed_is_remembered_for_the_next_month(root):
 
 
 @pytest.mark.parametrize("file", ["_county.yaml", "dong/_township.yaml", "dong/xi.yaml"])
-def test_what_the_county_or_the_township_confirmed_holds_for_their_villages(root, file):
+def test_a_mapping_that_the_county_or_the_township_confirmed_holds_for_their_villages(root, file):
     path = root / "mappings" / file
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text('finance: {columns: {"借": "收入"}}\n', encoding="utf-8")
@@ -426,7 +426,7 @@ def test_a_files_name_leads_nowhere(root, name):
     assert {imported.target.path for imported in report.placed} == {root / MARCH}
 
 
-def test_a_village_may_be_told_apart_from_its_office(root):
+def test_a_village_may_be_distinguished_from_its_office(root):
     report = put(root, text([["东镇溪口村2026年3月财务收支"], HEADING, *ROWS]), name="账.csv")
 
     assert [imported.target.path for imported in report.placed] == [root / MARCH]
@@ -438,7 +438,7 @@ def _asked(root: Path, *, village: str) -> GivenIdentity:
     return GivenIdentity(village=walk_county(load_config(root)).village_named(village))
 
 
-def test_a_category_said_of_the_whole_sheet_is_neither_that_of_the_carry_over_nor_of_income(root):
+def test_a_category_given_for_the_whole_sheet_is_neither_that_of_the_carry_over_nor_of_income(root):
     rows = [[cells[:6] + cells[7:]] for cells in [HEADING, *ROWS]]
     said = ColumnMapping(constants={"类别": "其他支出"})
 
@@ -451,7 +451,7 @@ def test_a_category_said_of_the_whole_sheet_is_neither_that_of_the_carry_over_no
     assert [finding.message for finding in errors] == ["收入 1,800.00 的类别是「其他支出」"]
 
 
-def test_an_account_that_the_new_sheet_leaves_out_is_told_with_its_sum(root):
+def test_an_account_that_the_new_sheet_leaves_out_is_reported_with_its_sum(root):
     report = put(root, xlsx([TITLE, HEADING, ROWS[0], ROWS[2]]), writes=False)
 
     (message,) = [

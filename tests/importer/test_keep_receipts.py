@@ -80,7 +80,7 @@ def test_a_row_that_is_added_leaves_the_receipts_where_they_were(root: Path):
     ]
 
 
-def test_a_row_that_is_gone_is_said_aloud(root: Path):
+def test_a_row_that_is_gone_is_reported(root: Path):
     rows = [row for row in sheet_of(root) if row[0] != "004"]
 
     imported_table, report = imported(root, rows)
@@ -89,7 +89,7 @@ def test_a_row_that_is_gone_is_said_aloud(root: Path):
     assert "sha256" not in (root / LEDGER).read_text(encoding="utf-8")
 
 
-def test_a_row_that_is_no_longer_the_same_payment_is_said_aloud(root: Path):
+def test_a_row_that_is_no_longer_the_same_payment_is_reported(root: Path):
     rows = sheet_of(root)
     rows[5][3] = "修五组水渠"
 

@@ -66,7 +66,7 @@ def test_a_contract_without_a_number_keeps_the_one_that_it_had():
     assert {"sheet-numbers-open"} <= told(report)
 
 
-def test_what_a_row_lacks_of_a_sum_is_reckoned_and_told():
+def test_a_missing_part_of_a_sum_is_computed_and_reported():
     heading = ["甲方", "标的", "承包方", "面积（亩）", "单价", "本年应收", "已收"]
 
     report = put(
@@ -78,7 +78,7 @@ def test_what_a_row_lacks_of_a_sum_is_reckoned_and_told():
     assert "sheet-amount-reckoned" in told(report)
 
 
-def test_a_title_whose_period_is_another_than_the_items_is_told_so():
+def test_a_title_with_another_kind_of_period_than_the_item_s_is_reported():
     title = ["青石村2026年11月耕地地力保护补贴发放表"]
 
     report = put(("名单.xlsx", xlsx([title, ["姓名", "金额"], ["田某甲", 572]])))
@@ -104,7 +104,7 @@ def test_a_column_that_says_income_or_expense_goes_before_every_other_word():
     assert [row["支出"] for row in report.placed[0].rows()] == ["", ""]
 
 
-def test_how_many_there_are_below_a_list_is_no_person():
+def test_a_head_count_below_a_list_is_no_person():
     title = ["青石村2026年第四季度高龄津贴发放名单"]
 
     report = put(("名单.xlsx", xlsx([title, ["姓名", "金额"], ["田某甲", 300], ["共计1人，300元"]])))

@@ -49,7 +49,7 @@ def opened(content: bytes) -> Any:
     return openpyxl.load_workbook(io.BytesIO(content))
 
 
-def test_each_cell_to_mend_is_red_and_says_what_to_write_instead():
+def test_each_cell_to_fix_is_red_and_says_what_to_write_instead():
     book = opened(marked(xlsx(WRONG, sheet="3月")))
     sheet = book["3月"]
 
@@ -75,7 +75,7 @@ def test_the_first_sheet_lists_all_with_the_way_to_each():
     assert all(row[4] and row[5] for row in rows)
 
 
-def test_what_the_clerk_made_of_the_sheet_stays():
+def test_the_clerk_s_formatting_stays():
     def dress(book: Any) -> None:
         sheet = book.active
         sheet.column_dimensions["D"].width = 33
@@ -113,7 +113,7 @@ def test_a_copy_is_made_of_whatever_can_be_read(content: bytes, file: str):
     assert "不是数" in sheet["H4"].comment.text
 
 
-def test_a_copy_that_was_mended_comes_in_and_its_list_is_no_table():
+def test_a_copy_that_was_fixed_comes_in_and_its_list_is_no_table():
     book = opened(marked(xlsx(WRONG, sheet="3月")))
     book["3月"]["H4"] = 234.5
     book["3月"]["G5"] = "维修养护"
@@ -127,7 +127,7 @@ def test_a_copy_that_was_mended_comes_in_and_its_list_is_no_table():
     assert "要改的地方:上次导入列的单子，不是表" in found.skipped
 
 
-def test_the_next_copy_marks_only_what_is_still_to_be_mended():
+def test_the_next_copy_marks_only_what_is_still_to_be_fixed():
     book = opened(marked(xlsx(WRONG, sheet="3月")))
     book["3月"]["H4"] = 234.5
     buffer = io.BytesIO()
@@ -140,7 +140,7 @@ def test_the_next_copy_marks_only_what_is_still_to_be_mended():
     assert again["3月"]["G5"].fill.fgColor.rgb == RED
 
 
-def test_what_is_personal_is_not_repeated():
+def test_a_personal_value_is_not_repeated():
     number = identity()
     name = "修".join(["", number])
     content = xlsx(changed(WRONG, 4, 6, name), sheet="3月")

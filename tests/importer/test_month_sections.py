@@ -104,7 +104,7 @@ def test_months_that_repeat_a_title_s_quarter_are_no_second_period():
     assert months(report) == {"2023-10": 2, "2023-11": 2}
 
 
-def test_a_row_of_no_money_is_no_household_and_is_told():
+def test_a_row_of_no_money_is_no_household_and_is_reported():
     report = sheet(LIST, "序号|组|户主|金额", "1|一组|田某明|550", "2|一组|孙某英|0", "3|二组|王某顺|660")
 
     assert column(report, "户主") == ["田某明", "王某顺"]

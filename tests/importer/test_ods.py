@@ -59,7 +59,7 @@ def test_an_amount_is_worth_what_its_cell_shows(number: float, shown: str, amoun
         (-5, "5.00", "sheet-shown-otherwise"),
     ],
 )
-def test_what_shows_no_clear_amount_holds_the_table_back(number: float, shown: str | None, code: str):
+def test_a_cell_that_shows_no_clear_amount_holds_the_table_back(number: float, shown: str | None, code: str):
     found = read(ods(changed(TABLE, 3, 7, (number, shown))))
 
     assert f"H4:{code}" in found.findings
@@ -78,7 +78,7 @@ def test_a_number_in_a_column_of_text_is_read_as_it_is_shown():
         ('table:visibility="collapse"', "sheet-hidden-rows"),
     ],
 )
-def test_rows_that_are_struck_out_unseen_or_hidden_are_told(mark: str, code: str):
+def test_rows_that_are_struck_out_unseen_or_hidden_are_reported(mark: str, code: str):
     assert f":{code}" in read(ods(TABLE, marks={4: mark})).findings
 
 
@@ -100,14 +100,14 @@ def test_rows_that_are_struck_out_unseen_or_hidden_are_told(mark: str, code: str
         ),
     ],
 )
-def test_formulas_without_a_result_are_told_at_their_cell(cell: str, code: str):
+def test_formulas_without_a_result_are_reported_at_their_cell(cell: str, code: str):
     row = "".join(map(ods_cell, [3, "2026-03-10", None, "买纸", "村集体", "银行", "办公费", None]))
     more = f"<table:table-row>{row}{cell}</table:table-row>"
 
     assert f"I6:{code}" in read(ods(TABLE, more=more)).findings
 
 
-def test_a_conditional_format_that_strikes_out_is_told_with_its_range():
+def test_a_conditional_format_that_strikes_out_is_reported_with_its_range():
     space = 'xmlns:calcext="urn:org:documentfoundation:names:experimental:calc:xmlns:calcext:1.0"'
     more = (
         f'<calcext:conditional-format {space} calcext:target-range-address="Sheet1.A3:Sheet1.K5">'

@@ -60,7 +60,9 @@ def test_a_zip_is_known_by_its_parts():
         (set(), {1}, ["sheet-hidden-columns"]),
     ],
 )
-def test_only_what_is_hidden_and_holds_something_is_told(rows: set[int], columns: set[int], codes: list[str]):
+def test_only_what_is_hidden_and_holds_something_is_reported(
+    rows: set[int], columns: set[int], codes: list[str]
+):
     cells = [[text_cell("甲"), text_cell("乙")], [BLANK, BLANK]]
     grid = Grid("Sheet1", cells, hidden_rows=frozenset(rows), hidden_columns=frozenset(columns))
 
@@ -101,7 +103,7 @@ def test_an_optional_column_is_written_when_it_was_there_or_holds_something():
     assert csv_content(schema, [("2026-03-01", "甲")]) == "日期,票据\n2026-03-01,甲\n".encode()
 
 
-def test_two_encodings_in_one_file_are_told_at_the_line_where_the_second_begins():
+def test_two_encodings_in_one_file_are_reported_at_the_line_where_the_second_begins():
     content = "摘要,金额\n".encode() + b"a,1\n" + "水费,2\n".encode("gb18030")
 
     with pytest.raises(TextProblem) as caught:

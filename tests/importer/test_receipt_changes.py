@@ -74,7 +74,7 @@ def test_a_receipt_stands_beside_its_row_and_nothing_else_changes(root: Path):
     assert sum(map(bool, cells_of(imported_table))) == 1
 
 
-def test_it_joins_those_that_stand_there_and_is_taken_away_again(root: Path):
+def test_a_receipt_joins_those_that_stand_there_and_is_taken_away_again(root: Path):
     named_in_ledger(root, 4, OLD)
 
     joined, _report = imported(root, change(root, 4))
@@ -92,7 +92,7 @@ def test_the_same_picture_with_another_caption_stands_there_once(root: Path):
     assert cells_of(imported_table)[3] == f"路灯 sha256:{OLD.sha256}"
 
 
-def test_a_row_that_is_gone_takes_its_receipt_along_and_that_is_said_once(root: Path):
+def test_a_row_that_is_gone_takes_its_receipt_along_and_that_is_reported_once(root: Path):
     gone = ReceiptChange(LEDGER, ("999",), ("x",), NEW)
 
     imported_table, report = imported(root, gone, change(root, 4, NEW))

@@ -165,7 +165,7 @@ def test_a_wording_that_fits_no_row_stays_out_of_the_public_repository(root):
     assert "张三" not in public_text(root)
 
 
-def test_without_a_private_root_the_clerk_is_told_that_nothing_is_remembered(root):
+def test_without_a_private_root_the_clerk_is_informed_that_nothing_is_remembered(root):
     shutil.rmtree(private(root))
     settings = root / "site_config/county.yaml"
     lines = settings.read_text().splitlines(keepends=True)

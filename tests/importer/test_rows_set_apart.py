@@ -202,7 +202,7 @@ def test_two_sums_that_happen_to_be_equal_are_not_taken_for_one(rows: tuple[str,
     assert errors(sheet(LIST, *rows))
 
 
-def test_what_is_due_and_what_was_paid_are_one_sum_where_they_are_equal():
+def test_equal_amounts_due_and_paid_are_one_sum():
     report = sheet(LIST, "序号|姓名|应发金额|实发金额", "1|甲某一|300|300", "2|甲某二|400|400")
 
     assert column(report, "金额") == ["300.00", "400.00"]

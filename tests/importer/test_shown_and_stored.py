@@ -111,7 +111,7 @@ def test_a_negative_number_that_libreoffice_shows_red_without_its_minus_is_negat
         ([*ledger("水泥款"), ["合计", None, None, 1800]], ["D4", "D5"], "200.00", []),
     ],
 )
-def test_the_sheets_arithmetic_settles_red_ink_or_the_doubt_is_told(rows, cells, amount, told):
+def test_the_sheets_arithmetic_settles_red_ink_or_the_doubt_is_reported(rows, cells, amount, told):
     found = read(red(rows, *cells))
 
     assert (values(found, "支出")[-1], signs(found)) == (amount, told)
@@ -193,7 +193,7 @@ def test_radicals_from_a_pdf_become_the_characters_that_they_look_like():
 
 
 @pytest.mark.parametrize("book", [xlsx, text])
-def test_a_picture_in_a_cell_is_left_out_and_told(book):
+def test_a_picture_in_a_cell_is_left_out_and_reported(book):
     rows = [TITLE, [*HEADING[:4], "备注"], ["2026-10-20", "付水泥款", None, 1600, '=DISPIMG("ID_0A1B",1)']]
 
     found = read(book(rows))

@@ -196,7 +196,7 @@ def test_a_heading_in_thousands_over_cells_scaled_to_thousands_agrees():
 
 
 @BOOKS
-def test_an_amount_that_shows_less_than_it_holds_is_read_whole_and_told(book: Any):
+def test_an_amount_that_shows_less_than_it_holds_is_read_whole_and_reported(book: Any):
     found = read(book(234.5, "0", INCOME))
 
     assert found.tables[LEDGER][1].split(",")[INCOME] == "234.50"

@@ -160,7 +160,7 @@ def test_the_later_months_follow_a_correction_with_their_register_lines(root):
 
 
 @pytest.mark.parametrize("options", [(), ("--replace", "--dry-run")])
-def test_the_clerk_is_told_what_would_follow_before_anything_is_written(root, tmp_path, options):
+def test_the_clerk_is_informed_what_would_follow_before_anything_is_written(root, tmp_path, options):
     three_months(root)
     (tmp_path / "账.csv").write_bytes(book(7, 3000, LINE, CEMENT))
 
@@ -246,7 +246,7 @@ def test_more_than_9999_rows_go_in(root):
     assert report.placed[0].rows()[-1]["编号"] == "10001"
 
 
-def test_a_county_whose_schema_has_four_digits_is_told_so_once(root):
+def test_a_county_whose_schema_has_four_digits_is_reported_once(root):
     schema = root / "schemas/subsidy.yaml"
     narrow = schema.read_text("utf-8").replace("{3,6}", "{3,4}")
     schema.unlink()
@@ -258,7 +258,7 @@ def test_a_county_whose_schema_has_four_digits_is_told_so_once(root):
     assert errors == ["sheet-too-many-rows"]
 
 
-def test_a_folder_is_taken_and_its_namesakes_are_told_apart(root, tmp_path):
+def test_a_folder_is_taken_and_its_namesakes_are_distinguished(root, tmp_path):
     for folder, content in (("甲", book(7, 3000, CEMENT)), ("乙", book(8, 1400, POWER))):
         (tmp_path / "旧账" / folder).mkdir(parents=True)
         (tmp_path / "旧账" / folder / "账.csv").write_bytes(content)

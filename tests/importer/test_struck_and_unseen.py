@@ -44,7 +44,7 @@ def test_a_single_cell_that_is_struck_out_is_named():
     ]
 
 
-def test_a_word_that_is_struck_out_within_a_cell_is_told():
+def test_a_word_that_is_struck_out_within_a_cell_is_reported():
     struck = TextBlock(InlineFont(strike=True), "修路")
 
     def after(book: Any) -> None:
@@ -66,7 +66,7 @@ def test_a_row_of_an_old_workbook_that_is_struck_out_is_named():
     assert date_mentions_in(content) == [("sheet-struck-rows", "第 5 行是划掉的，也读了")]
 
 
-def test_a_conditional_format_that_strikes_out_is_told_with_its_range():
+def test_a_conditional_format_that_strikes_out_is_reported_with_its_range():
     def after(book: Any) -> None:
         rule = FormulaRule(formula=['$K3="作废"'], font=Font(strike=True))
         book.active.conditional_formatting.add("A3:K5", rule)
@@ -74,7 +74,7 @@ def test_a_conditional_format_that_strikes_out_is_told_with_its_range():
     assert [code for code, _message in date_mentions_in(xlsx(TABLE, after=after))] == ["sheet-struck-by-rule"]
 
 
-def test_white_letters_are_told_where_nothing_dark_is_behind_them():
+def test_white_letters_are_reported_where_nothing_dark_is_behind_them():
     assert date_mentions_in(with_fonts("D5:D5", color="FFFFFFFF")) == [
         ("sheet-unseen-cells", "D5 的字是白色的，看不见，也读了")
     ]

@@ -59,7 +59,7 @@ def ids(items: list[DisclosureItem]) -> list[str]:
 
 
 @pytest.mark.parametrize("item", TABLES, ids=ids(TABLES))
-def test_what_is_typed_into_a_template_comes_in_as_it_is(item: DisclosureItem):
+def test_a_value_typed_into_a_template_comes_in_as_it_is(item: DisclosureItem):
     slug, name, period = place_for(item)
     rows = list(example_rows(item))
     content = filled(template_bytes(item, village=name, period=period.title), item, rows)
@@ -146,7 +146,7 @@ def test_the_two_rows_of_an_example_have_keys_of_their_own(item: DisclosureItem)
         assert any(first[name] != second[name] for name in item.schema.primary_key)
 
 
-def test_where_rows_are_added_up_the_second_example_is_the_total():
+def test_the_second_example_is_the_total_where_rows_are_added_up():
     item = next(item for item in TABLES if item.name == "fee_reduction")
     first, second = example_rows(item)
 

@@ -23,7 +23,7 @@ from tests.support.importer.word_files import ARTICLES, PICTURE, numbered, run, 
         f"<w:moveFrom>{run('80')}</w:moveFrom>",
     ],
 )
-def test_words_that_are_struck_hidden_or_deleted_are_left_out_and_that_is_told(gone: str):
+def test_words_that_are_struck_hidden_or_deleted_are_left_out_and_that_is_reported(gone: str):
     styles = (
         '<w:style w:styleId="unseen"><w:rPr><w:vanish/></w:rPr></w:style>'
         '<w:style w:styleId="draft"><w:basedOn w:val="unseen"/></w:style>'

@@ -168,7 +168,7 @@ def test_the_researcher_s_page_is_true(clone: Path):
     assert said[-1] == "2 sites"
 
 
-def test_every_block_is_run_or_is_said_why_not():
+def test_every_block_is_run_or_has_a_reason_why_not():
     tried = {
         "README",
         "tutorial",

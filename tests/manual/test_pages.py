@@ -63,7 +63,7 @@ def test_the_manual_has_one_word_for_one_thing():
     assert [(name, word) for name, text in texts.items() for word in ("钥匙", "指纹") if word in text] == []
 
 
-def test_villagers_are_told_the_same_in_every_language():
+def test_villagers_read_the_same_in_every_language():
     texts = {code: Parsed(page.content) for code, page in reading_pages().items()}
     counts = {code: [len(text.texts(tag)) for tag in ("h2", "li", "tr", "p")] for code, text in texts.items()}
 

@@ -88,7 +88,7 @@ def test_nothing_that_rests_on_a_statute_holds_a_record_back_but_a_display_that_
     assert {code for code, w in STATUTES.items() if w.severity == "error"} == {"display-order"}
 
 
-def test_what_cannot_be_read_is_held_back_and_what_only_looks_damaged_or_unexpected_is_not():
+def test_an_unreadable_table_is_held_back_and_a_merely_odd_one_is_not():
     warnings = {code for code, wording in RECORDS.items() if wording.severity == "warning"}
 
     assert warnings == {

@@ -115,7 +115,7 @@ def test_a_seal_keeps_the_standard_and_what_each_group_was_paid():
     assert (commitment.standard, commitment.groups) == ({"亩": 110}, {"一组": 1100, "二组": 1320})
 
 
-def test_where_one_group_has_few_households_no_group_s_total_is_kept_for_it_could_be_reckoned():
+def test_no_group_total_is_kept_where_one_group_has_few_households():
     assert commitment_of(paid(一组=5, 二组=4, 三组=9), SALT).groups == {}
 
 
@@ -126,7 +126,7 @@ def test_one_household_with_many_rows_is_not_many_households():
     assert group_totals_of(replace(table, values={**table.values, "户主": heads})) == {}
 
 
-def test_a_group_that_is_masked_is_not_told_afterwards_either():
+def test_a_masked_group_is_not_revealed_afterwards_either():
     table = paid(一组=5, 二组=6)
     fields = tuple(replace(f, privacy="hidden" if f.role == "group" else "") for f in table.schema.fields)
 

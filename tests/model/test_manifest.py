@@ -94,7 +94,7 @@ def test_a_manifest_that_was_touched_is_none(key: str):
 
 
 @pytest.mark.parametrize("content", [b"", b"{}", b"[]", b"\xff", b'{"form": 1, "root": "", "files": []}'])
-def test_what_is_no_manifest_is_refused(content: bytes):
+def test_a_file_that_is_no_manifest_is_refused(content: bytes):
     with pytest.raises(ManifestError):
         read_manifest(content)
 

@@ -36,6 +36,6 @@ def test_a_mask_tells_nothing_but_the_surname(name: str):
     assert len(masked) in (3, 4)
 
 
-def test_what_is_hidden_tells_nothing():
+def test_a_masked_value_reveals_nothing():
     assert mask_all("三组") == mask_all("田某甲") == "**"
     assert mask_all("") == ""

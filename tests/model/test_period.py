@@ -97,7 +97,7 @@ def test_the_period_holding_a_day_holds_it(day: date, kind: str):
 
 @given(st.text(max_size=12))
 @settings(max_examples=scaled(300))
-def test_what_is_read_is_written_the_same_way(text: str):
+def test_a_period_is_written_as_it_was_read(text: str):
     try:
         period = Period.parse(text)
     except ValueError:

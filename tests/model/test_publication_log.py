@@ -175,7 +175,7 @@ def log_at(*moments: datetime) -> bytes:
 @given(
     st.lists(st.datetimes(datetime(1970, 1, 1), datetime(2099, 12, 31), timezones=st.just(UTC)), max_size=6)
 )
-def test_whatever_a_clock_wrote_the_log_holds_and_goes_on(moments: list[datetime]):
+def test_the_log_holds_and_goes_on_whatever_a_clock_wrote(moments: list[datetime]):
     entries, wrong = read_log(log_at(*moments))
 
     assert wrong == []

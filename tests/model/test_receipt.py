@@ -49,7 +49,7 @@ def test_any_other_form_is_refused(text: str):
 
 
 @given(st.dictionaries(DIGESTS, CAPTIONS.filter(is_caption), max_size=5))
-def test_what_is_written_reads_back(named: dict[str, str]):
+def test_a_written_receipt_reads_back(named: dict[str, str]):
     receipts = tuple(Receipt(caption, digest) for digest, caption in named.items())
 
     assert read_receipts(receipts_text(receipts)) == receipts

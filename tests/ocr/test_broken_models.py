@@ -60,7 +60,7 @@ def test_a_model_with_one_byte_changed_is_not_used(models: Path):
         reader.read_picture(picture("PNG", 202))
 
 
-def test_a_library_that_does_not_load_is_told(models: Path, monkeypatch: pytest.MonkeyPatch):
+def test_a_library_that_does_not_load_is_reported(models: Path, monkeypatch: pytest.MonkeyPatch):
     shutil.copy(MODELS / READER, models)
     monkeypatch.setitem(sys.modules, "generator._internal.formats.ocr.read_text", None)
 

@@ -55,7 +55,7 @@ def slip(layout: str) -> tuple[str, Sheet]:
 @pytest.mark.parametrize(
     "layout", [layout for layout in LAYOUTS if layout not in ("one line", "page turned")]
 )
-def test_a_number_is_told_once_and_its_bars_cover_all_of_it(layout: str):
+def test_a_number_is_reported_once_and_its_bars_cover_all_of_it(layout: str):
     kind, page = slip(layout)
     photo = jpeg(page.picture)
 
@@ -100,7 +100,7 @@ def test_an_office_s_telephone_in_a_code_is_not_covered():
     assert [len(proposed_bars(photo, offices)) for offices in (frozenset(), frozenset({PHONE}))] == [1, 0]
 
 
-def test_a_code_that_cannot_be_read_is_told_and_holds_nothing_back():
+def test_a_code_that_cannot_be_read_is_reported_and_holds_nothing_back():
     torn = qr_picture(f"身份证号：{PERSON}", 8)
     ImageDraw.Draw(torn).rectangle((110, 110, torn.width - 90, torn.height - 30), fill="white")
 
@@ -121,7 +121,7 @@ def test_a_machine_that_reads_no_codes_says_so_and_its_result_hides_nothing_late
     assert [leak.kind for leak in scan_path(tmp_path)] == ["citizen-id"]
 
 
-def test_what_a_code_or_two_lines_say_of_a_person_is_not_kept_on_the_disk(readings: Path):
+def test_personal_data_in_a_code_or_across_two_lines_is_not_kept_on_the_disk(readings: Path):
     for sheet in (qr_picture(f"工资 {PERSON}"), printed([[CARD[:10]], [CARD[10:]]], (500,), lined=False)):
         assert kinds_in(jpeg(sheet))
 

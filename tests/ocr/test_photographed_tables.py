@@ -67,7 +67,7 @@ def test_a_printed_ledger_is_imported_as_it_was_photographed(root: Path, tmp_pat
         assert [amount.replace(",", "") for amount in amounts] == cells[-4:-1]
 
 
-def test_a_figure_that_the_balances_contradict_is_told_with_what_would_fit(root: Path):
+def test_a_figure_that_the_balances_contradict_is_reported_with_what_would_fit(root: Path):
     rows = ledger_rows(Random(5), 6)
     spent = rows[3][5] or rows[3][4]
     wrong = f"{'7' if spent[0] != '7' else '1'}{spent[1:]}"
@@ -143,7 +143,7 @@ WHITE, DOT = Image.new("RGB", (800, 600), "white"), Image.new("1", (40, 40))
     ],
     ids=["blank", "pixels", "pages", "text", "damaged"],
 )
-def test_what_is_no_table_gets_one_clear_sentence(name: str, make: Callable[[], bytes], code: str):
+def test_a_picture_that_is_no_table_gets_one_clear_sentence(name: str, make: Callable[[], bytes], code: str):
     workbook, said = open_workbook(make(), name)
 
     assert workbook.grids == ()

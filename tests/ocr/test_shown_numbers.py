@@ -39,7 +39,7 @@ def test_a_check_names_the_picture_and_the_kind_of_number_and_never_the_number(t
 
 
 @pytest.mark.usefixtures("readings")
-def test_what_stands_on_hurried_photographs_of_receipts_is_found_and_nothing_else(tmp_path: Path):
+def test_the_scan_finds_the_numbers_on_hurried_photographs_and_nothing_else(tmp_path: Path):
     wanted = {}
     for seed in range(3):
         made = receipt(Random(seed), numbers=seed != 2)
@@ -79,7 +79,7 @@ def test_without_models_pictures_are_counted_and_not_called_clean(tmp_path: Path
 
 
 @pytest.mark.usefixtures("readings")
-def test_writing_that_is_too_faint_to_be_read_is_told_and_holds_nothing_back(tmp_path: Path):
+def test_writing_that_is_too_faint_to_be_read_is_reported_and_holds_nothing_back(tmp_path: Path):
     page = printed([["手机 " + mobile(Random(4))]], (500,), size=30)
     draw = ImageDraw.Draw(page)
     for x in range(190, 330, 16):

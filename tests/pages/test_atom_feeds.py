@@ -82,7 +82,7 @@ def test_the_same_records_give_the_same_feed_on_every_day(county: SmallCounty):
     assert len({file_at(county.site(day), "feed.xml") for day in days}) == 1
 
 
-def test_what_is_not_posted_yet_is_told_by_its_period(county: SmallCounty):
+def test_an_unposted_record_is_named_by_its_period(county: SmallCounty):
     county.put("finance/2026-09.csv", ledger("3,期初结余,村委会,银行,期初,,,3000.00"))
     county.register(*POSTED_TWICE)
     (entry,) = held_to_the_rules(File("liuhe/feed.xml", file_at(county.site(date(2026, 10, 9)), "feed.xml")))

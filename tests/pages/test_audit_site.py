@@ -62,7 +62,7 @@ def test_the_counts_of_a_village_are_those_of_its_duties(summaries):
     assert counts["青石村"]["更正"] == str(corrected)
 
 
-def test_what_is_late_is_listed_with_its_days_and_its_rule(summaries):
+def test_a_late_record_is_listed_with_its_days_and_its_rule(summaries):
     rows = board(summaries).rows()[4:]
 
     assert rows[3] == [
@@ -85,7 +85,7 @@ def test_what_is_late_is_listed_with_its_days_and_its_rule(summaries):
     ] in rows
 
 
-def test_a_county_in_which_nothing_is_late_is_told_so():
+def test_the_board_says_so_when_nothing_is_late():
     counts = {state.value: 0 for state in ObligationStatus}
     clean = packed(slug="a", name="甲村", township="qingxi", counts=counts)
 
@@ -106,7 +106,7 @@ def test_a_second_board_tells_the_newest_period_of_each_item_of_each_village(sum
     }
 
 
-def test_what_the_guard_lets_stand_is_listed_with_its_reason():
+def test_an_allowed_finding_is_listed_with_its_reason():
     entry = AllowlistEntry("content/**/notice/*", "mobile", "值班电话", "镇纪委", until=date(2026, 12, 31))
     renderer = Renderer(ROOT / "site_config" / "theme")
     page = page_at(draw_audit((), [], AS_OF, renderer, {}, (entry,)), "allowed/")

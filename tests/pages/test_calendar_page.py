@@ -11,7 +11,7 @@ from tests.support.pages.parsing import Parsed
 from tests.support.sample import AS_OF
 
 
-def test_what_hangs_on_the_board_is_listed_with_the_day_it_comes_down(books):
+def test_a_displayed_record_is_listed_with_the_day_it_comes_down(books):
     view = calendar_view(books["qingshi"])
 
     assert ("2026年9月 财务收支", "公示至 10 月 27 日") in {
@@ -19,7 +19,7 @@ def test_what_hangs_on_the_board_is_listed_with_the_day_it_comes_down(books):
     }
 
 
-def test_what_is_overdue_is_owed_and_not_to_come(books):
+def test_an_overdue_record_is_owed_and_not_to_come(books):
     view = calendar_view(books["zhuyuan"])
 
     assert "2026年9月 财务收支" in [line.title for line in view.open]
@@ -42,7 +42,7 @@ def test_the_calendar_ends_with_the_year_and_never_repeats_a_period(books):
     assert len({(coming.item.name, coming.period) for coming in found}) == len(found)
 
 
-def test_what_was_declared_nil_is_told(books):
+def test_a_nil_declaration_is_shown(books):
     assert "2026年2月 财务收支" in [line.title for line in calendar_view(books["shiqiao"]).nil]
 
 

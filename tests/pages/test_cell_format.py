@@ -59,7 +59,7 @@ def test_numbers_with_all_their_places_have_thousands_marks(texts):
     assert cells == ["" if value is None else f"{value:,.2f}" for value in values]
 
 
-def test_what_could_not_be_read_as_a_number_is_not_printed():
+def test_an_unreadable_number_is_not_printed():
     assert format_column(field("number"), [None, Decimal(2)], ["1", "2"]) == ["", "2"]
 
 

@@ -34,7 +34,7 @@ def test_nothing_has_no_bar_and_a_little_has_a_sliver():
     ]
 
 
-def test_where_there_is_nothing_to_compare_there_is_no_chart():
+def test_a_page_with_nothing_to_compare_has_no_chart():
     assert bar_chart("题", []) is None
     assert bar_chart("题", [("甲", Decimal(0)), ("乙", Decimal("0.00"))]) is None
 

@@ -13,7 +13,7 @@ def test_every_law_has_a_title():
     assert all(check.title for check in CHECKS)
 
 
-def test_a_rule_is_told_with_its_columns_and_its_article():
+def test_a_rule_is_reported_with_its_columns_and_its_article():
     config = load_config(ROOT)
     lines = list(check_descriptions(config.catalogue.versions["election"][-1], config.law))
 

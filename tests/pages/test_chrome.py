@@ -50,7 +50,7 @@ def test_every_kind_of_page_is_filled_as_material_prints_it_whole(
 
 
 @pytest.mark.parametrize("slug", MOST)
-def test_what_stands_around_a_page_is_small(sites: dict[str, Site], shell: PageRenderer, slug: str):
+def test_the_frame_around_a_page_is_small(sites: dict[str, Site], shell: PageRenderer, slug: str):
     for page in sites[slug].pages:
         html = shell.render(sites[slug], page)
         assert len(html.encode()) - len(page.content.encode()) < MOST[slug], page.url

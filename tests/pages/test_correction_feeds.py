@@ -46,7 +46,7 @@ def county_feed(corrections: Corrections, times: int = 1) -> File:
     )
 
 
-def test_a_correction_is_told_with_its_day_its_reason_and_the_way_to_its_page(corrections: Corrections):
+def test_a_correction_is_reported_with_its_day_its_reason_and_the_way_to_its_page(corrections: Corrections):
     commit = corrected(corrections)
     [feed] = correction_feed(corrections.book())
     [entry] = held_to_the_rules(feed)

@@ -103,7 +103,7 @@ def test_a_number_that_was_taken_out_is_not_put_on_the_page_again(corrections: C
     assert phone not in repr(correction_facts(corrections.book()))
 
 
-def test_of_a_record_that_is_held_back_no_cell_is_shown(corrections: Corrections):
+def test_a_held_back_record_shows_no_cell(corrections: Corrections):
     corrections.put(ROWS[0], ROWS[1].replace("380.00", "三千"))
     corrections.records.commit("2026-10-12", "改\n\n更正原因: 试\n")
     content = corrections.content("corrections/")
@@ -112,7 +112,7 @@ def test_of_a_record_that_is_held_back_no_cell_is_shown(corrections: Corrections
     assert "试" in content
 
 
-def test_of_a_list_of_persons_only_length_and_sums_are_told(tmp_path: Path):
+def test_a_correction_of_a_list_of_persons_shows_only_length_and_sums(tmp_path: Path):
     county = SmallCounty(tmp_path / "county")
     item = county.book().config.catalogue.versions["subsidy"][-1]
     header = ",".join(field.name for field in item.schema.fields)
@@ -158,7 +158,7 @@ def test_a_correction_in_time_and_with_its_reason_asks_for_nothing(corrections: 
         ("vanished", "2026-10-12", ROWS[:1]),
     ],
 )
-def test_what_asks_for_an_explanation_is_flagged_by_its_rule(
+def test_a_correction_that_needs_an_explanation_is_flagged_by_its_rule(
     corrections: Corrections, flag: str, day: str, rows: tuple[str, ...]
 ):
     corrections.put(*rows)

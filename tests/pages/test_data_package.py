@@ -61,7 +61,7 @@ def test_a_village_publishes_no_copies_of_the_schemas(sites):
     assert [name for name in names if "schema" in name] == []
 
 
-def test_a_file_with_a_mark_of_byte_order_is_published_as_committed_and_said_so(
+def test_a_file_with_a_byte_order_mark_is_published_as_committed_and_declared(
     county: SmallCounty, tmp_path: Path
 ):
     content = b"\xef\xbb\xbf" + MONTH.encode("utf-8")

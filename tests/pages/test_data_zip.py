@@ -42,7 +42,7 @@ def test_the_zip_holds_every_table_as_it_is_published_and_its_schema_once(county
     assert entry | {"schema": json.loads(files[entry["schema"]])} == shown
 
 
-def test_no_list_of_persons_is_in_the_zip_even_while_it_hangs(county: SmallCounty):
+def test_no_list_of_persons_is_in_the_zip_even_while_it_is_displayed(county: SmallCounty):
     county.put_private("subsidy/2026Q3--elderly.csv", LIST)
     county.register(LINE, POSTED)
     site = draw(county.book())

@@ -33,7 +33,7 @@ def portal(config, renderer: Renderer) -> Site:
     return portal_site(config, (), (), renderer)
 
 
-def test_there_are_six_numbered_steps_each_with_a_picture(page: Parsed):
+def test_the_tutorial_has_six_numbered_steps_each_with_a_picture(page: Parsed):
     titles = [text for text in page.texts("h2") if text[:1].isdigit()]
 
     assert [title[:2] for title in titles] == ["1.", "2.", "3.", "4.", "5.", "6."]

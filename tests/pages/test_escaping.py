@@ -133,7 +133,7 @@ def test_no_text_changes_the_shape_of_any_page(village, shell, harmless, text):
 
 
 @pytest.mark.parametrize("text", NASTY)
-def test_what_looks_like_code_is_printed_as_it_stands(village, shell, harmless, text):
+def test_text_that_looks_like_code_is_printed_as_it_stands(village, shell, harmless, text):
     check_shape(village, shell, harmless, text[:17])
 
 

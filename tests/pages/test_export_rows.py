@@ -43,7 +43,7 @@ def test_a_table_held_back_has_a_line_among_the_periods_and_no_rows(county: Smal
     assert "finance" not in {name for name, _row in rows}
 
 
-def test_lists_of_persons_are_in_no_table_even_while_they_hang(county: SmallCounty):
+def test_lists_of_persons_are_in_no_table_even_while_displayed(county: SmallCounty):
     county.put_private(
         "subsidy/2026Q3--elderly.csv",
         "编号,组,户主,数量,单位,标准,金额,备注\n001,一组,田某甲,3.00,月,50.00,150.00,\n",
@@ -66,7 +66,7 @@ def test_no_item_that_lists_persons_has_a_table():
     assert not private & {item for item, _part in item_tables(catalogue)}
 
 
-def test_a_column_called_like_one_of_ours_is_told_from_it():
+def test_a_column_called_like_one_of_ours_is_distinguished_from_it():
     for table in (*own_tables(), *item_tables(load_config(ROOT).catalogue).values()):
         names = [column.name for column in table.columns]
         assert len(set(names)) == len(names), table.name

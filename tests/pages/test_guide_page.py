@@ -95,7 +95,7 @@ def test_the_common_mistakes_name_the_item_s_own_columns(config):
     assert not any("身份证号" in line for line in lines)
 
 
-def test_of_lists_of_persons_the_guide_says_what_must_not_be_in_them(config):
+def test_the_guide_says_what_lists_of_persons_must_not_hold(config):
     lines = list(mistake_lines(config.catalogue.versions["welfare_list"][-1]))
 
     assert any("身份证号" in line for line in lines)

@@ -59,7 +59,7 @@ def test_the_days_that_matter_come_first_in_their_order_then_what_is_overdue(boo
     assert told["zhuyuan"][-1] == ("", "2026年第三季度 财务收支报表")
 
 
-def test_a_last_day_is_told_from_two_weeks_before_it(county: SmallCounty):
+def test_a_last_day_is_reported_from_two_weeks_before_it(county: SmallCounty):
     county.put("notice/2026-09-01.yaml", NOTICE)
 
     told = {day: home_view(county.book(date(2026, 9, day)), digest="").week for day in range(1, 31)}
@@ -68,7 +68,7 @@ def test_a_last_day_is_told_from_two_weeks_before_it(county: SmallCounty):
     assert seen == list(range(6, 21))
 
 
-def test_the_largest_expense_of_the_newest_month_is_said(books):
+def test_the_largest_expense_of_the_newest_month_is_reported(books):
     largest = home_view(books["qingshi"], digest="").largest
 
     assert largest is not None
@@ -76,7 +76,7 @@ def test_the_largest_expense_of_the_newest_month_is_said(books):
     assert (largest.note, largest.url) == ("12,000.00 元", "qingshi/projects/no-2026-02/")
 
 
-def test_what_was_posted_last_comes_first(books):
+def test_the_latest_posting_comes_first(books):
     lines = home_view(books["qingshi"], digest="").recent
 
     posted = [
@@ -90,7 +90,7 @@ def test_what_was_posted_last_comes_first(books):
     assert [line.note.partition("张贴")[0] for line in lines] == [day(found) for found in newest]
 
 
-def test_what_is_overdue_is_said_with_its_day_and_led_to(books):
+def test_an_overdue_record_is_shown_with_its_day_and_a_link(books):
     lines = home_view(books["zhuyuan"], digest="").open
 
     assert [(line.title, line.note, line.chip.text, line.url) for line in lines] == [
@@ -99,7 +99,7 @@ def test_what_is_overdue_is_said_with_its_day_and_led_to(books):
     ]
 
 
-def test_a_month_that_is_missing_between_others_is_left_out_of_the_year_and_said(county: SmallCounty):
+def test_a_month_that_is_missing_between_others_is_left_out_of_the_year_and_reported(county: SmallCounty):
     county.put("finance/2026-07.csv", AUGUST.replace("2026-08", "2026-07"))
     county.put("finance/2026-09.csv", SEPTEMBER)
 
@@ -136,7 +136,7 @@ def test_a_month_that_is_missing_between_others_is_left_out_of_the_year_and_said
         ),
     ],
 )
-def test_what_is_held_back_is_left_out_of_the_year_and_said(county: SmallCounty, files, closing, remark):
+def test_a_held_back_month_is_left_out_of_the_year_with_a_note(county: SmallCounty, files, closing, remark):
     for stem, text in files.items():
         county.put(f"finance/{stem}.csv", text)
     view = home_view(county.book(), digest="")
@@ -179,7 +179,7 @@ def test_a_village_that_is_closed_says_since_when(county: SmallCounty):
     )
 
 
-def test_what_villagers_come_for_stands_open_in_its_order_and_leads_its_category(books):
+def test_the_most_wanted_items_stand_open_in_order_and_lead_their_category(books):
     doors = home_view(books["qingshi"], digest="").doors
     shown = [item.name for item in books["qingshi"].shown_items()]
 
@@ -193,11 +193,11 @@ def test_what_villagers_come_for_stands_open_in_its_order_and_leads_its_category
     assert shown.index("village_rules") < shown.index("directories")
 
 
-def test_an_account_that_is_overdue_is_told_beside_the_money(books):
+def test_an_account_that_is_overdue_is_reported_beside_the_money(books):
     assert "2026年9月还没有公开，没有计入上面的数" in home_view(books["zhuyuan"], digest="").remarks
 
 
-def test_what_was_never_published_and_no_law_sets_a_day_for_has_neither_door_nor_calendar_line(
+def test_an_unpublished_item_without_a_deadline_has_neither_door_nor_calendar_line(
     county: SmallCounty,
 ):
     county.put("finance/2026-09.csv", SEPTEMBER)

@@ -61,7 +61,7 @@ def test_the_classes_follow_one_another_without_a_gap():
     ]
 
 
-def test_a_share_is_told_to_the_fen():
+def test_a_share_is_reported_to_the_fen():
     assert per_household(Decimal("100"), 3) == Decimal("33.33")
     assert per_household(Decimal("0.05"), 2) == Decimal("0.03")
 
@@ -73,7 +73,7 @@ def test_five_like_villages_are_compared_in_order_of_folder():
     assert (group.amounts[0], group.middle, group.amounts[-1]) == (10, 30, 100)
 
 
-def test_of_an_even_number_the_middle_lies_between_two():
+def test_the_median_of_an_even_number_lies_between_two():
     [group] = comparison_groups([*five(), summary("己村", "16002")])
 
     assert group.middle == Decimal("35.01")
@@ -90,7 +90,7 @@ def test_of_an_even_number_the_middle_lies_between_two():
     ],
     ids=["kind", "class", "unknown", "period", "closed"],
 )
-def test_what_is_not_alike_is_not_compared(other: dict[str, Any]):
+def test_unlike_villages_are_not_compared(other: dict[str, Any]):
     four = five()[:4]
 
     assert [len(group.values) for group in comparison_groups([*four, summary("戊村", "1", **other)])][:1] != [
@@ -135,7 +135,7 @@ def test_the_public_page_shows_a_dot_for_each_village_and_names_none():
     assert "至少 5 个才比" in told
 
 
-def test_the_dots_stand_in_order_of_amount_so_that_no_folder_can_be_told():
+def test_the_dots_stand_in_order_of_amount_so_that_no_folder_can_be_identified():
     forwards, backwards = households_page(five(), RENDERER), households_page(five()[::-1], RENDERER)
 
     assert forwards.content == backwards.content
@@ -184,7 +184,7 @@ def county(tmp_path: Path) -> SmallCounty:
     return county
 
 
-def test_a_quarter_is_told_when_each_of_its_months_is_published(county: SmallCounty):
+def test_a_quarter_is_reported_when_each_of_its_months_is_published(county: SmallCounty):
     facts = household_facts(county.book())
 
     assert [(f.figure, f.entity, f.amount) for f in facts] == [

@@ -71,7 +71,7 @@ def test_headings_have_a_scope_and_cells_repeat_them_for_cards():
     assert found.unbalanced == []
 
 
-def test_rows_that_are_sums_are_told_apart():
+def test_rows_that_are_sums_are_distinguished():
     html = rows_html(
         table(("1", None, "水费", Decimal(3), None), ("2", None, "合计", Decimal(3), None)),
         TableLayout.of(SCHEMA),

@@ -31,7 +31,7 @@ def test_every_period_stands_there_with_its_state_the_newest_first(books):
     ]
 
 
-def test_states_that_the_sample_has_are_told_in_words(books):
+def test_states_that_the_sample_has_are_reported_in_words(books):
     found = {
         (line.chip.text if "天" not in line.chip.text and "至" not in line.chip.text else line.chip.text[:2])
         for book in books.values()
@@ -59,7 +59,7 @@ def test_charts_of_one_entity_stay_together_and_run_with_time(books):
     )
 
 
-def test_what_is_held_back_is_marked_in_the_list_and_left_out_of_the_charts(county: SmallCounty):
+def test_a_held_back_period_is_marked_in_the_list_and_left_out_of_the_charts(county: SmallCounty):
     rows = ("1,期初,村委会,银行,期初,,,1000.00", "6,购纸,村委会,银行,办公费,,30.00,970.00")
     for month in ("2026-06", "2026-07", "2026-08"):
         county.put(

@@ -33,17 +33,17 @@ from generator._internal.site.parts.number_text import amount, day, month_day, r
         ("-2000000000000", "-2.0 万亿元"),
     ],
 )
-def test_money_is_said_in_yuan_below_ten_thousand_and_in_tenths_of_wan_and_yi_above(value, said):
+def test_money_is_worded_in_yuan_below_ten_thousand_and_in_tenths_of_wan_and_yi_above(value, said):
     assert rounded_amount(Decimal(value)) == said
 
 
-def test_other_units_are_said_with_their_own_name():
+def test_other_units_are_worded_with_their_own_name():
     assert rounded_amount(Decimal("2.50"), "小时") == "2.50 小时"
     assert rounded_amount(Decimal(3), "小时") == "3 小时"
 
 
 @given(st.decimals(min_value=-(10**9), max_value=10**9, places=2))
-def test_what_is_said_is_never_off_by_more_than_half_a_tenth_of_its_unit(value):
+def test_a_rounded_amount_is_never_off_by_more_than_half_a_tenth_of_its_unit(value):
     number, unit = rounded_amount(value).split(" ")
     size = {"元": Decimal(1), "万元": Decimal(10**4), "亿元": Decimal(10**8)}[unit]
     allowed = 0 if unit == "元" else size / 20

@@ -33,7 +33,7 @@ def test_the_equation_comes_first_per_entity(sites):
     assert html.index('class="card purse"') < html.index('class="say"') < html.index('class="rows"')
 
 
-def test_what_a_ledger_begins_with_says_whose_it_is_where_there_are_several(county: SmallCounty):
+def test_an_opening_balance_names_its_account_where_there_are_several(county: SmallCounty):
     county.put(
         "finance/2026-09.csv",
         ledger(
@@ -94,7 +94,7 @@ def test_a_correction_stands_in_the_open_with_its_reason(sites):
     )
 
 
-def test_who_prepared_reviewed_and_posted_is_said(sites):
+def test_a_page_names_who_prepared_reviewed_and_posted_it(sites):
     found = page(sites, "qingshi", "finance/2026-09/")
 
     assert (
@@ -103,7 +103,7 @@ def test_who_prepared_reviewed_and_posted_is_said(sites):
     ) in found.texts("p")
 
 
-def test_what_was_never_registered_is_said_to_be_so(sites):
+def test_an_unregistered_record_is_marked_as_such(sites):
     assert "没有登记审核和张贴。" in page(sites, "qingshi", "village_rules/2021/").text
 
 
@@ -116,7 +116,7 @@ def test_the_digest_is_that_of_the_download(books, sites):
     )
 
 
-def test_the_version_is_the_last_commit_of_the_file_or_said_to_be_none(county: SmallCounty):
+def test_the_version_is_the_last_commit_of_the_file_or_shown_as_none(county: SmallCounty):
     path = "content/yunxi/liuhe/finance/2026-09.csv"
     county.put("finance/2026-09.csv", ledger("1,期初,村委会,银行,期初,,,1000.00"))
     by_path = {path: LastCommit("0a1b2c3", date(2026, 10, 9))}
@@ -269,7 +269,7 @@ def test_headings_never_skip_a_level(sites):
             assert all(after <= before + 1 for before, after in pairwise(levels)), each.url
 
 
-def test_what_was_planned_stands_beside_what_came_of_it(sites):
+def test_the_plan_stands_beside_the_outcome(sites):
     chart = next(
         text for text in page(sites, "qingshi", "projects/2026/").texts("section") if "蓄水池" in text
     )
@@ -278,7 +278,7 @@ def test_what_was_planned_stands_beside_what_came_of_it(sites):
     assert "四组人饮管网改造 预算65,000.00 四组人饮管网改造 已付59,700.00" in chart
 
 
-def test_of_a_plan_of_many_lines_the_totals_are_drawn(sites):
+def test_the_chart_of_a_long_plan_draws_its_totals(sites):
     chart = next(
         text for text in page(sites, "qingshi", "finance_plan/2026/").texts("section") if "现计划" in text
     )

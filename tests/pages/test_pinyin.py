@@ -21,7 +21,7 @@ def test_a_name_is_spelled_in_every_reading(name: str, spelled: str):
     assert spelling(name) == spelled
 
 
-def test_surnames_are_spelled_as_they_are_said_too():
+def test_surnames_are_also_spelled_as_they_are_pronounced():
     for name, said in (
         ("单", "shan"),
         ("曾", "zeng"),

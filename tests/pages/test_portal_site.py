@@ -104,7 +104,7 @@ def test_the_schema_is_offered_as_a_file(portal):
     assert "条款" in files["dictionary/village_rules.json"]["parts"]
 
 
-def test_there_is_a_page_for_lost_addresses_that_leads_home(portal):
+def test_the_portal_has_a_page_for_lost_addresses_that_leads_home(portal):
     found = Parsed(page_at(portal, "404.html").content)
 
     assert (found.texts("h1"), found.values("href")) == (["没有这一页"], ["./"])

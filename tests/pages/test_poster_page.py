@@ -87,7 +87,7 @@ def test_a_column_that_nobody_filled_in_takes_no_room(county: SmallCounty):
     assert "结余（元）" in html_of(sheet(county, "2026-09")).texts("th")
 
 
-def test_names_hang_during_the_display_and_totals_only_after_it(county: SmallCounty):
+def test_names_are_printed_during_the_display_and_totals_only_after_it(county: SmallCounty):
     put_list(county)
     during = html_of(sheet(county, "2026Q3--elderly", date(2026, 10, 29)))
     after = html_of(sheet(county, "2026Q3--elderly", date(2026, 10, 30)))
@@ -100,7 +100,7 @@ def test_names_hang_during_the_display_and_totals_only_after_it(county: SmallCou
     assert "金额合计 250.00 元" in after.text
 
 
-def test_a_table_held_back_is_not_printed_but_said(county: SmallCounty):
+def test_a_held_back_table_is_named_and_not_printed(county: SmallCounty):
     county.put(
         "finance/2026-09.csv",
         ledger("1,期初,村委会,银行,期初,,,1000.00", "6,收租金,村委会,银行,租赁收入,77.77,,1000.00"),
@@ -150,7 +150,7 @@ def test_the_code_leads_to_the_page(county: SmallCounty):
     assert [tag for tag, _ in html_of(view).tags if tag == "svg"] == ["svg"]
 
 
-def test_what_the_register_does_not_say_is_left_to_be_filled_in_by_hand(county: SmallCounty):
+def test_a_fact_that_the_register_lacks_is_left_to_be_filled_in_by_hand(county: SmallCounty):
     put_ledger(county)
 
     assert [(s.label, s.filled) for s in sheet(county, "2026-09").signatures] == [
@@ -161,7 +161,7 @@ def test_what_the_register_does_not_say_is_left_to_be_filled_in_by_hand(county: 
     ]
 
 
-def test_a_correction_hangs_by_its_own_line_of_the_register(books):
+def test_a_correction_is_displayed_by_its_own_line_of_the_register(books):
     book = books["qingshi"]
     resource = next(r for r in book.items["finance"] if r.stem == "2026-05")
     filled = {line.label: line.filled for line in poster_view(book, resource).signatures}

@@ -24,7 +24,7 @@ def public(tmp_path: Path) -> Public:
     return Public(tmp_path / "county")
 
 
-def test_what_is_changed_on_the_day_it_came_out_is_a_correction(public: Public):
+def test_a_change_on_the_day_of_publication_is_a_correction(public: Public):
     public.put(*RIGHT)
     public.records.commit("2026-10-09", "更新")
     public.publish("2026-10-09")
@@ -52,7 +52,7 @@ def test_the_page_says_the_same_before_and_after_the_publication_that_registers_
     assert [page.content for page in draw(public.book()).pages] == before
 
 
-def test_a_month_that_is_taken_away_with_its_line_in_the_register_is_told(public: Public):
+def test_a_month_that_is_taken_away_with_its_line_in_the_register_is_reported(public: Public):
     public.county.register()
     (public.county.root / SEPTEMBER).unlink()
     public.records.commit("2026-10-09", "更新")
@@ -96,7 +96,7 @@ def test_a_village_whose_folder_moves_keeps_its_record_and_its_corrections(publi
     assert public.told() == ["changed 2026-10-12", "changed 2026-10-10"]
 
 
-def test_a_village_that_is_gone_with_its_folder_is_told_of_its_township(public: Public):
+def test_a_village_that_is_gone_with_its_folder_is_reported_its_township(public: Public):
     shutil.rmtree(public.county.root / VILLAGE)
     public.records.commit("2026-10-10")
 
@@ -109,7 +109,7 @@ def test_a_village_that_is_gone_with_its_folder_is_told_of_its_township(public: 
         public.publish("2026-10-10")
 
 
-def test_what_was_put_out_and_never_committed_is_told_with_what_the_log_proves(public: Public):
+def test_an_uncommitted_publication_is_reported_with_what_the_log_proves(public: Public):
     public.put(ROWS[0], ROWS[1].replace("380.00", "90380.00"))
     public.publish("2026-10-10")
     public.put(*RIGHT)
@@ -119,7 +119,7 @@ def test_what_was_put_out_and_never_committed_is_told_with_what_the_log_proves(p
     assert "在记录历史里找不到。公开日志证明：2026 年 10 月 10 日公开，校验值" in public.list()
 
 
-def test_where_history_was_rewritten_the_correction_stays_with_day_and_hash(public: Public):
+def test_a_correction_keeps_its_day_and_hash_when_history_is_rewritten(public: Public):
     public.put(*RIGHT)
     public.records.commit("2026-10-10")
     public.records.git("checkout", "--quiet", "--orphan", "new")
@@ -130,7 +130,7 @@ def test_where_history_was_rewritten_the_correction_stays_with_day_and_hash(publ
     assert f"2026 年 10 月 9 日公开，校验值 {found.before.digest[:12]}" in public.list()
 
 
-def test_what_was_committed_and_not_put_out_is_no_correction(public: Public):
+def test_a_commit_that_was_never_published_is_no_correction(public: Public):
     public.put(*RIGHT)
     public.records.commit("2026-10-10", "改\n\n更正原因: 抄错\n")
     public.put(*ROWS)
@@ -190,7 +190,7 @@ def test_a_list_of_persons_whose_display_is_over_was_not_corrected(public: Publi
     assert correction_news(public.book()) == []
 
 
-def test_what_the_register_calls_a_correction_is_one_of_the_list(public: Public):
+def test_a_correction_in_the_register_is_listed(public: Public):
     second = LINE.replace(",1,公开,", ",2,更正,").replace("2026-10-09,2026-10-14", "2026-10-11,2026-10-12")
     public.county.register(LINE, f"{second}票据录入错误")
     public.records.commit("2026-10-11")
@@ -207,7 +207,7 @@ def test_what_the_register_calls_a_correction_is_one_of_the_list(public: Public)
     assert public.told() == ["changed 2026-10-20", "changed 2026-10-12 票据录入错误"]
 
 
-def test_a_site_that_was_put_back_is_told_as_that(public: Public):
+def test_a_site_that_was_put_back_is_reported_as_such(public: Public):
     public.put(*RIGHT)
     public.records.commit("2026-10-10", "改\n\n更正原因: 抄错\n")
     public.publish("2026-10-10")

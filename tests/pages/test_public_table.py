@@ -65,7 +65,7 @@ def test_names_are_never_shown_without_a_registered_display(county: SmallCounty)
     assert "没有在公示" in page_at(county.site(date(2026, 10, 20)), URL).content
 
 
-def test_a_corrected_list_shows_its_names_while_the_correction_hangs(county: SmallCounty):
+def test_a_corrected_list_shows_its_names_while_the_correction_is_displayed(county: SmallCounty):
     county.put_private("subsidy/2026Q3--elderly.csv", LIST)
     county.register(POSTED, AGAIN)
 

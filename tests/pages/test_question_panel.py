@@ -72,7 +72,7 @@ def test_a_row_has_the_address_that_its_number_says(sites):
     assert len(set(re.findall(r'<tr id="(n[^"]+)"', content))) == 42
 
 
-def test_a_row_is_asked_about_in_words_that_can_be_said(sites):
+def test_a_question_about_a_row_can_be_read_aloud(sites):
     text = Parsed(page_at(sites["qingshi"], "finance/2026-09/").content).text
 
     assert "打电话就说「青石村，2026年9月 财务收支」，问哪一条再说「第 42 号」（序号）" in text

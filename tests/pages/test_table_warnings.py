@@ -16,7 +16,7 @@ from tests.support.pages.parsing import Parsed
         ("shiqiao", "finance/2026-07/", "「备注」"),
     ],
 )
-def test_what_asks_for_an_explanation_is_told_on_its_page(sites, village: str, url: str, note: str):
+def test_a_warning_that_needs_an_explanation_is_shown_on_its_page(sites, village: str, url: str, note: str):
     found = Parsed(page_at(sites[village], url).content)
 
     assert "需要说明的 1 处" in page_at(sites[village], url).content
@@ -31,7 +31,7 @@ def test_every_planned_remark_of_a_law_stands_on_a_page(books, sites):
             assert ("需要说明的" in content) == bool(told)
 
 
-def test_a_clerk_is_told_what_to_write_and_a_reader_is_not(sites):
+def test_a_clerk_sees_what_to_write_and_a_reader_is_not(sites):
     content = page_at(sites["qingshi"], "contracts/2026/").content
 
     assert "请补上" not in content

@@ -53,7 +53,7 @@ def test_a_text_is_drawn_as_the_call_would_draw_it(text: str) -> None:
 
 
 @pytest.mark.parametrize("text", WRONG)
-def test_what_the_call_refuses_is_refused(text: str) -> None:
+def test_a_compiled_template_refuses_what_the_call_refuses(text: str) -> None:
     for is_worded in (True, False):
         template = _environment(is_worded=is_worded).from_string(text)
         with pytest.raises((KeyError, ValueError, jinja2.UndefinedError)):

@@ -45,7 +45,7 @@ def stages(page: Page) -> str:
     return page.content.partition('<ol class="stages">')[2].partition("</ol>")[0]
 
 
-def test_a_road_is_told_from_the_vote_to_the_last_payment(sites: dict[str, Site]):
+def test_a_road_is_traced_from_the_vote_to_the_last_payment(sites: dict[str, Site]):
     page = page_at(sites["qingshi"], "projects/no-2026-02/")
 
     assert "已付 100,200 元，是合同价的 79%" in text_of(page.content)
@@ -79,7 +79,7 @@ def test_a_thing_of_several_years_has_one_page_for_good(county: SmallCounty):
     assert things(county.site()) == ["projects/no-2025-01/"]
 
 
-def test_two_things_of_one_name_are_told_apart_by_their_key(county: SmallCounty):
+def test_two_things_of_one_name_are_distinguished_by_their_key(county: SmallCounty):
     county.put("projects/2026.csv", PROJECTS + project("2026-01") + project("2026-02"))
     county.put("finance/2026-03.csv", paid([("2026-03-09", "东沟桥石料（项目 2026-02）")]))
     site = county.site()
@@ -127,7 +127,7 @@ def test_the_address_of_a_thing_stays_while_its_table_is_held_back(county: Small
     assert "东沟桥" not in page.content
 
 
-def test_what_opens_a_row_holds_no_link(sites: dict[str, Site]):
+def test_the_control_that_opens_a_row_holds_no_link(sites: dict[str, Site]):
     for url in ("finance/2026-09/", "contracts/2026/"):
         openings = re.findall("<summary>.*?</summary>", page_at(sites["qingshi"], url).content)
 

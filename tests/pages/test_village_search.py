@@ -93,7 +93,7 @@ def test_every_public_row_of_the_sample_can_be_found(books: dict[str, VillageDat
             assert len(lines) == len(resource.table), url
 
 
-def test_a_list_of_persons_is_in_no_index_title_or_feed_while_it_hangs(county: SmallCounty):
+def test_a_list_of_persons_is_in_no_index_title_or_feed_while_it_is_displayed(county: SmallCounty):
     county.put_private("subsidy/2026Q3--elderly.csv", LIST)
     county.register(POSTED)
     site = county.site(date(2026, 10, 14))
@@ -124,7 +124,7 @@ def test_nobody_who_stood_for_election_is_found_by_name(
     assert [name for name in names if name in found] == []
 
 
-def test_of_a_table_that_is_held_back_only_the_title_is_found(county: SmallCounty):
+def test_search_finds_only_the_title_of_a_held_back_table(county: SmallCounty):
     county.put("finance/2026-09.csv", ledger("3,卖旧电线,村委会,银行,其他收入,三千,,3000.00"))
     entries = [entry for part in index_of(county.site()) for entry in part["pages"]]
 

@@ -54,7 +54,7 @@ def test_a_broken_picture_is_not_called_clean():
     assert ("damaged", "unreadable") in [found[4:] for found in leaks("a.jpg", b"\xff\xd8\xff\xe1\0\1")]
 
 
-def test_a_picture_of_untold_size_is_not_unpacked():
+def test_a_picture_of_unknown_size_is_not_unpacked():
     huge = files.photo("PNG").replace(b"\0\0\0\x08\0\0\0\x08", b"\0\1\0\0\0\1\0\0")
 
     assert [found[4:] for found in leaks("a.png", huge)] == [("damaged", "unreadable")]

@@ -212,7 +212,7 @@ def test_properties_of_an_old_workbook_are_read():
         ("a.heic", b"\0\0\0\x18ftypheic" + bytes(64), "format"),
     ],
 )
-def test_what_cannot_be_read_is_never_clean(name: str, content: bytes, reason: str):
+def test_an_unreadable_file_is_never_clean(name: str, content: bytes, reason: str):
     assert (None, None, None, None, reason, "unreadable") in leaks(name, content)
 
 
@@ -242,7 +242,7 @@ def test_members_of_a_zip_are_read_as_the_files_they_are():
     ]
 
 
-def test_of_two_members_of_one_name_neither_hides_the_other():
+def test_neither_of_two_members_of_one_name_hides_the_other():
     members = {"里\\a.csv": f"电话\n{PHONE}\n", "里/a.csv": "组\n一组\n"}
 
     assert [found[-1] for found in leaks("a.zip", files.zipped(members))] == ["mobile"]

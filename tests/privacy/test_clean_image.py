@@ -138,7 +138,7 @@ def test_words_hidden_in_a_png_are_gone():
     assert b"SECRET" not in clean_image(saved(picture(), "PNG", pnginfo=info))
 
 
-def test_of_what_moves_the_first_picture_is_kept():
+def test_an_animation_keeps_its_first_picture():
     frames = [Image.new("RGB", (40, 30), colour) for colour in ("red", "blue", "green")]
 
     for form in ("GIF", "WEBP"):

@@ -32,7 +32,7 @@ def test_the_text_stays_and_all_that_is_not_drawn_goes():
     assert set(reader.pages[0]) <= {"/Type", "/Parent", "/Contents", "/Resources", "/MediaBox"}
 
 
-def test_what_is_gone_is_gone_for_the_guard_too():
+def test_removed_content_is_gone_for_the_guard_too():
     def told(content: bytes) -> str:
         return repr(list(read_pdf(content, Limits(), lambda _name, _inner: iter(()))))
 
@@ -77,7 +77,7 @@ def test_pages_that_inherit_their_size_keep_it():
         (b"%PDF-1.7\n" + hashlib.sha256(b"noise").digest() * 99, "attach-damaged"),
     ],
 )
-def test_what_cannot_be_cleaned_is_refused(content: bytes, code: str):
+def test_a_pdf_that_cannot_be_cleaned_is_refused(content: bytes, code: str):
     with pytest.raises(ReceiptRejectedError) as caught:
         clean_pdf(content)
 

@@ -121,7 +121,7 @@ def test_codes_of_bodies_and_of_places_are_public(seed: int):
     st.text(MARKS, max_size=60),
     st.sampled_from(("", "电话", "身份证号", "账号", "出生日期", "姓名", "住址", "备注", "年龄")),
 )
-def test_what_the_gate_lets_pass_holds_nothing(text: str, heading: str):
+def test_a_text_that_passes_the_gate_holds_nothing(text: str, heading: str):
     with open_gate():
         hits = detect(text, heading)
 
@@ -140,7 +140,7 @@ def test_what_the_gate_lets_pass_holds_nothing(text: str, heading: str):
         max_size=8,
     )
 )
-def test_what_the_gate_lets_pass_holds_nothing_in_any_row(cells: list[tuple[str, str]]):
+def test_a_table_that_passes_the_gate_holds_nothing_in_any_row(cells: list[tuple[str, str]]):
     with open_gate():
         hits = detect_row(cells)
 

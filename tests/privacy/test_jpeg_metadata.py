@@ -37,7 +37,7 @@ def test_words_are_found_wherever_they_stand(marker: int, place: int):
 
 
 @pytest.mark.parametrize("rest", [b"\0", b" a film behind the picture", CLEAN])
-def test_what_hangs_behind_the_picture_counts(rest: bytes):
+def test_data_appended_behind_the_picture_counts(rest: bytes):
     assert not is_bare_jpeg(CLEAN + rest)
     assert bare_jpeg(CLEAN + rest) == CLEAN
 
@@ -45,7 +45,7 @@ def test_what_hangs_behind_the_picture_counts(rest: bytes):
 @pytest.mark.parametrize(
     "content", [b"", b"\xff\xd8", CLEAN[:-1], CLEAN[:200], b"%PDF-1.7", b"words" + CLEAN]
 )
-def test_what_is_no_whole_picture_is_not_bare(content: bytes):
+def test_an_incomplete_picture_is_not_bare(content: bytes):
     assert not is_bare_jpeg(content)
 
 

@@ -82,7 +82,7 @@ def test_every_kind_has_its_example():
 
 
 @pytest.mark.parametrize("kind", EXAMPLES)
-def test_a_kind_is_told_alone_with_what_to_do(kind: str, tmp_path: Path):
+def test_a_kind_is_reported_alone_with_what_to_do(kind: str, tmp_path: Path):
     root = county_at(tmp_path)
     EXAMPLES[kind](root)
     config = load_config(root)
@@ -99,7 +99,7 @@ def test_a_kind_is_told_alone_with_what_to_do(kind: str, tmp_path: Path):
     assert "{" not in found.message + found.hint
 
 
-def test_an_allowance_that_nothing_needs_is_told(tmp_path: Path):
+def test_an_allowance_that_nothing_needs_is_reported(tmp_path: Path):
     root = county_at(tmp_path)
     entry = "allow:\n  - {file: content/dong/xi/**, kind: mobile, reason: 值班电话, role: 镇纪委}\n"
     written(root, "site_config/privacy_allow.yaml", entry)
@@ -108,7 +108,7 @@ def test_an_allowance_that_nothing_needs_is_told(tmp_path: Path):
     assert [leak.kind for leak in allowlist.unused()] == ["allowance-unused"]
 
 
-def test_what_the_county_allows_is_no_finding_and_after_its_last_day_is_one(tmp_path: Path):
+def test_an_allowed_value_is_no_finding_and_after_its_last_day_is_one(tmp_path: Path):
     root = county_at(tmp_path)
     EXAMPLES["mobile"](root)
     entry = '{file: content/dong/xi/other/*, kind: mobile, reason: 值班, role: 镇纪委, until: "2026-03-31"}'

@@ -40,7 +40,7 @@ def test_a_name_in_one_cell_is_masked_for_the_fact_in_its_neighbour():
     assert masked_cells([("对方", "王秀英"), ("事由", "借款治病")]) == ["某某", "借款治病"]
 
 
-def test_who_acted_in_office_is_not_masked():
+def test_an_official_acting_in_office_is_not_masked():
     assert detect_row([("用印内容", "低保申请证明"), ("经办人", "王秀英")]) == []
 
 
@@ -82,7 +82,7 @@ def test_the_quick_pass_rules_out_no_table_and_no_document_with_a_hit():
             assert may_name(f"名称: 账\n落实:\n  - 摘要: {lead}\n    备注: {note}\n", is_table=False), text
 
 
-def test_of_200_made_up_summaries_of_each_sort_95_in_100_are_found_and_2_in_100_are_false():
+def test_the_detector_finds_95_percent_of_made_up_summaries_with_2_percent_false():
     for sort, results in judged("report").items():
         right = sum(is_right for _text, is_right in results)
         assert (len(results), right >= (196 if sort == HARMLESS else 190)) == (200, True), sort

@@ -13,7 +13,7 @@ def test_a_rare_character_hides_no_name(name: str):
 
 
 @pytest.mark.parametrize("name", ["王䶮", "李𬱖"])
-def test_a_sentence_that_names_somebody_with_a_rare_character_is_told_of(name: str):
+def test_a_sentence_that_names_somebody_with_a_rare_character_is_reported(name: str):
     assert named_persons(f"资助学生{name},三百元") == [4]
 
 

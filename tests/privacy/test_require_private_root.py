@@ -77,7 +77,7 @@ def test_private_files_that_any_commit_would_take_are_refused(tmp_path: Path):
         require_private_root(promises_of(root))
 
 
-def test_private_files_that_git_is_told_to_leave_out_are_fine(tmp_path: Path):
+def test_private_files_that_git_ignores_are_fine(tmp_path: Path):
     root = county(tmp_path)
     (root / ".gitignore").write_text("/content_private/\n", encoding="utf-8")
     Repo(root).commit()
@@ -85,7 +85,7 @@ def test_private_files_that_git_is_told_to_leave_out_are_fine(tmp_path: Path):
     require_private_root(promises_of(root))
 
 
-def test_being_told_to_leave_out_does_not_undo_what_was_committed(tmp_path: Path):
+def test_ignoring_a_file_does_not_undo_its_commit(tmp_path: Path):
     root = county(tmp_path)
     (root / "content_private" / "名单.csv").write_text("甲\n", encoding="utf-8")
     repository = Repo(root)
@@ -185,7 +185,7 @@ def second_address(private: Repo) -> None:
 @pytest.mark.parametrize(
     "stray", [push_elsewhere, rewrite_address, push_branch_elsewhere, push_all_elsewhere, second_address]
 )
-def test_where_git_would_really_push_is_what_counts(tmp_path: Path, stray: Callable[[Repo], None]):
+def test_the_real_push_address_counts(tmp_path: Path, stray: Callable[[Repo], None]):
     config = outside(tmp_path, "https://git.county.example/lists", hosts="git.county.example")
     require_private_root(config)
     stray(_reopened(tmp_path))

@@ -130,7 +130,7 @@ def test_links_are_named_and_not_followed(tmp_path: Path, tmp_path_factory: pyte
     ]
 
 
-def test_what_cannot_be_checked_is_an_error_among_records_and_a_warning_elsewhere(tmp_path: Path):
+def test_an_uncheckable_file_is_an_error_among_records_and_a_warning_elsewhere(tmp_path: Path):
     county = copy_sample(tmp_path)
     scan = files.pdf(has_text=False)
     write(
@@ -196,9 +196,7 @@ def test_an_output_is_scanned_page_by_page(tmp_path: Path):
 
 
 @pytest.mark.parametrize("break_", ["\n", ""])
-def test_what_is_new_on_a_page_is_found_where_it_stands_among_what_every_page_has(
-    tmp_path: Path, break_: str
-):
+def test_new_text_on_a_page_is_found_among_the_text_that_all_pages_share(tmp_path: Path, break_: str):
     page_frame = f"<nav>{break_}<p>电话 {OFFICE}</p>{break_}</nav>{break_}" * 9
     rows = f"<tr><th>户主</th><th>年龄</th></tr>{break_}<tr><td>王小明</td><td>9</td></tr>{break_}"
     leak = f"<p>打{PHONE}</p>"
@@ -229,7 +227,7 @@ def test_a_number_broken_over_lines_of_a_page_is_found(tmp_path: Path):
     assert [(leak.line, leak.kind) for leak in scan_output(tmp_path)] == [(31, "mobile")]
 
 
-def test_what_said_nothing_once_is_judged_again_under_another_heading(tmp_path: Path):
+def test_a_clean_text_is_checked_again_under_another_heading(tmp_path: Path):
     (tmp_path / "a.json").write_text('{"说明": "9", "电话": "无"}', encoding="utf-8")
     (tmp_path / "b.json").write_text('{"说明": "9", "户主年龄": "9", "电话": "无"}', encoding="utf-8")
 

@@ -77,7 +77,7 @@ def test_branches_that_were_never_merged_belong_to_the_history(repository: Repos
     assert [leak.file for leak in scan_history(repository.root)] == ["b.csv"]
 
 
-def test_what_only_a_merge_holds_is_read(repository: Repository):
+def test_content_that_only_a_merge_holds_is_read(repository: Repository):
     repository.commit("2026-01-01", a="公告")
     repository.git("checkout", "-q", "-b", "side")
     repository.commit("2026-01-02", b="一")
@@ -103,7 +103,7 @@ def test_a_push_is_scanned_with_all_its_commits_and_nothing_before_them(reposito
     assert tally.files == 2
 
 
-def test_of_a_log_that_goes_on_only_what_is_new_is_read_and_of_one_that_does_not_all(
+def test_a_continued_log_is_read_from_its_new_lines_and_any_other_in_full(
     repository: Repository,
 ):
     log = repository.root / "disclosure-log.jsonl"
@@ -166,7 +166,7 @@ def test_messages_of_a_push_are_read(repository: Repository):
     assert [leak.kind for leak in scan_range(repository.root, f"{base}..HEAD")] == ["mobile"]
 
 
-def test_what_is_staged_is_read_as_it_will_be_committed(repository: Repository):
+def test_staged_content_is_read_as_it_will_be_committed(repository: Repository):
     repository.write("a.csv", LEAK)
     repository.git("add", "a.csv")
     repository.write("a.csv", "公告")

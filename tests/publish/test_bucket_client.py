@@ -191,7 +191,7 @@ def test_a_service_that_answers_slowly_is_waited_for(release: Path, store: Store
     assert {k: v for k, v in store.contents().items() if k != INDEX} == plain(release)
 
 
-def test_what_the_manifest_says_is_the_same_is_not_read_again(release: Path, store: Store):
+def test_an_object_unchanged_by_the_manifest_is_not_read_again(release: Path, store: Store):
     write_manifest(release)
     put(release, store)
     path = release / "qingshi/data/finance.csv"

@@ -41,9 +41,7 @@ def county(tmp_path: Path) -> County:
     return County(tmp_path)
 
 
-def test_of_a_village_that_did_not_change_nothing_is_asked_and_nothing_read(
-    county: County, store: Store, failing: Any
-):
+def test_an_unchanged_village_is_neither_requested_nor_read(county: County, store: Store, failing: Any):
     assert brought(county.release(), store).put == 12
     county.villages["qingshi"]["qingshi/index.html"] += "新"
     release = county.release()
@@ -86,7 +84,7 @@ def in_one_index(store: Store) -> dict[str, str]:
     return marks
 
 
-def test_an_index_that_was_one_is_told_apart_and_no_object_is_sent_again(county: County, store: Store):
+def test_an_index_that_was_one_is_distinguished_and_no_object_is_sent_again(county: County, store: Store):
     release = county.release()
     brought(release, store)
     store.client.put_object(Bucket=store.name, Key="gone/index.html", Body=b"old")

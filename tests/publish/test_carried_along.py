@@ -65,7 +65,7 @@ def test_the_desk_sends_lists_and_receipts_and_another_desk_fetches_them(office:
 
 
 @pytest.mark.soak
-def test_a_push_without_the_hook_is_told_and_a_sync_makes_it_good(office: Office):
+def test_a_push_without_the_hook_is_reported_and_a_sync_makes_it_good(office: Office):
     office.post_list()
     office.attach()
     commit(office.root)

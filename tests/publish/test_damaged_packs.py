@@ -79,7 +79,7 @@ def damage_object(repo: Repo, name: str) -> None:
         pytest.param(damage_object, f"HEAD~1:{LEDGER}", FETCH, ("diff", "verify"), id="record-before"),
     ],
 )
-def test_what_git_cannot_read_is_said_by_all_who_need_it_and_nothing_is_put_out(
+def test_an_unreadable_repository_is_reported_by_every_verb_that_needs_it_and_nothing_is_published(
     place: Place, damage: Callable[[Repo, str], None], pattern: str, advice: str, verbs: tuple[str, ...]
 ):
     packed(place.repo)
@@ -100,7 +100,7 @@ def test_what_git_cannot_read_is_said_by_all_who_need_it_and_nothing_is_put_out(
     assert (place.root / LOG).read_bytes() == log
 
 
-def test_what_git_can_do_without_or_was_made_anew_as_advised_stops_nothing(place: Place):
+def test_damage_that_git_can_do_without_or_that_was_repaired_stops_nothing(place: Place):
     packed(place.repo)
     cut(place.repo, "objects/info/commit-graph")
     flipped(place.repo, MANY)
@@ -125,7 +125,7 @@ def test_a_repository_without_commits_and_a_folder_without_one_are_no_damage(tmp
     assert head_commit(fresh.root) == ""
 
 
-def test_a_branch_without_commits_beside_a_history_is_told(tmp_path: Path):
+def test_a_branch_without_commits_beside_a_history_is_reported(tmp_path: Path):
     repo = Repo(tmp_path / "county")
     repo.commit("起点")
     repo.git("update-ref", "-d", "refs/heads/main")

@@ -40,7 +40,9 @@ def closed(root: Path, files: Path, rows: str = ROWS, start: date | None = START
     return close_list(LIST, files, "xi", (start, END), DAY, PublicationRegisters(load_config(root)))
 
 
-def test_the_totals_of_the_published_rows_are_told_and_what_names_nobody_stays(county: Path, tmp_path: Path):
+def test_the_totals_of_the_published_rows_are_reported_and_what_names_nobody_stays(
+    county: Path, tmp_path: Path
+):
     page = closed_page(SHOWN, closed(county, tmp_path), None).decode()
 
     assert "名单不再显示。" in page
@@ -51,7 +53,7 @@ def test_the_totals_of_the_published_rows_are_told_and_what_names_nobody_stays(c
     assert not any(gone in page for gone in ("田某甲", "公示至", "一共"))
 
 
-def test_where_the_first_day_is_not_known_only_the_last_is_told(county: Path, tmp_path: Path):
+def test_a_page_gives_only_the_last_day_when_the_first_is_unknown(county: Path, tmp_path: Path):
     page = closed_page(SHOWN, closed(county, tmp_path, start=None), None).decode()
 
     assert "2026 年 1 月 25 日" in page
@@ -64,7 +66,9 @@ def test_where_the_first_day_is_not_known_only_the_last_is_told(county: Path, tm
     [ROWS.replace("金额", "款额"), ROWS.replace("150.00,", "一百五,"), ""],
     ids=["another column", "no number", "nothing"],
 )
-def test_rows_that_todays_schema_cannot_read_are_told_without_totals(county: Path, tmp_path: Path, rows: str):
+def test_rows_that_todays_schema_cannot_read_are_reported_without_totals(
+    county: Path, tmp_path: Path, rows: str
+):
     found = closed(county, tmp_path, rows)
 
     page = closed_page(SHOWN, found, None).decode()
@@ -79,7 +83,7 @@ def test_a_seal_that_the_log_does_not_know_is_not_put_out(county: Path, tmp_path
     assert closed(county, tmp_path).file is None
 
 
-def test_of_a_page_that_names_a_person_elsewhere_only_the_sentences_stay(county: Path, tmp_path: Path):
+def test_a_page_that_names_a_person_elsewhere_keeps_only_its_sentences(county: Path, tmp_path: Path):
     shown = SHOWN.replace("民政专干编制", "田某甲的女儿代领")
 
     page = closed_page(shown, closed(county, tmp_path), None).decode()

@@ -72,7 +72,7 @@ def count(told: str) -> int:
     return int(found[1])
 
 
-def test_what_is_sent_is_served_there_and_holds(work: Path, server: tuple[str, str]):
+def test_an_uploaded_site_is_served_there_and_holds(work: Path, server: tuple[str, str]):
     told = sent(work, server)
 
     assert read(work / "far/current") == read(work / "www/current")
@@ -137,7 +137,7 @@ def test_a_path_with_blanks_and_quotes_is_one_path(work: Path, server: tuple[str
 
 
 @pytest.mark.parametrize("address", ["host", "host:relative", "-oProxyCommand=x:/a", "a b:/c", ":/c"])
-def test_what_is_no_address_is_refused(work: Path, address: str):
+def test_a_malformed_address_is_refused(work: Path, address: str):
     with pytest.raises(SetupError, match="写成"):
         rsync_release(work, address, "000001-0", "ssh")
 
@@ -152,7 +152,7 @@ def test_a_machine_that_cannot_be_reached_leaves_what_was_put_out_here(work: Pat
     assert (work / "www/current" / PAGE).is_file()
 
 
-def test_a_line_that_is_cut_leaves_the_old_site_and_the_next_upload_mends_it(
+def test_a_line_that_is_cut_leaves_the_old_site_and_the_next_upload_fixes_it(
     work: Path, server: tuple[str, str]
 ):
     sent(work, server)

@@ -133,7 +133,7 @@ def test_a_target_that_may_only_be_read_publishes_nothing_and_says_so(place: Pla
         assert (place.root / LOG).read_bytes() == log
 
 
-def test_of_two_publishers_at_once_the_second_waits_and_says_so(place: Place):
+def test_the_second_of_two_publishers_waits_and_says_so(place: Place):
     command = [PROGRAM, "publish", str(place.www), "--root", str(place.root)]
     with file_lock(place.www / LOCK, lambda process: None):
         second = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
@@ -164,7 +164,7 @@ def loose_object(repo: Repo, name: str) -> Path:
 
 
 @pytest.mark.parametrize("name", ["HEAD", "HEAD^{tree}", f"HEAD:{LEDGER}"], ids=["commit", "tree", "file"])
-def test_a_damaged_repository_is_said_in_words_and_nothing_is_told_from_it(place: Place, name: str):
+def test_a_damaged_repository_is_reported_in_words_and_nothing_is_derived_from_it(place: Place, name: str):
     path = loose_object(place.repo, name)
     content = bytearray(path.read_bytes())
     content[len(content) // 2] ^= 0xFF

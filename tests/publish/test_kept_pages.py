@@ -71,7 +71,7 @@ MISTAKES = {
         MISTAKES, "key of the township", "no village.yaml", "name of the folder", "schema", "deleted village"
     ),
 )
-def test_a_mistake_leaves_pages_and_log_as_they_were_and_is_told(county: HookedServer, name: str):
+def test_a_mistake_leaves_pages_and_log_as_they_were_and_is_reported(county: HookedServer, name: str):
     before = logged(county, "content/")
     MISTAKES[name](county)
 

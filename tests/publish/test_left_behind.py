@@ -77,7 +77,7 @@ def test_an_erasure_is_in_step_once_it_is_committed_and_the_doctor_does_not_ask_
 
 
 @pytest.mark.soak
-def test_a_damaged_receipt_that_cannot_be_sent_is_told(tmp_path):
+def test_a_damaged_receipt_that_cannot_be_sent_is_reported(tmp_path):
     office = Office(tmp_path)
     office.attach().write_bytes(b"damaged")
     commit(office.root)

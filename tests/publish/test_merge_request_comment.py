@@ -112,7 +112,7 @@ def test_the_comment_is_found_behind_a_hundred_others(host: Host):
     assert len(host.comments) == 130
 
 
-def test_whoever_quotes_the_report_keeps_their_own_comment(host: Host):
+def test_a_person_who_quotes_the_report_keeps_their_own_comment(host: Host):
     host.comments[1] = f"> {MARK}\n> 错误 3 处\n这里是不是看错了？"
 
     put_comment(host.thread(), f"{MARK}\n没有问题\n", TOKEN)

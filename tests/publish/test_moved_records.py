@@ -49,7 +49,7 @@ def changes_of(county: ShownCounty, file: str) -> list[dict]:
 
 
 @pytest.mark.parametrize("is_held_between", [False, pytest.param(True, marks=pytest.mark.soak)])
-def test_an_opening_typed_in_as_the_month_before_goes_is_told_with_both_figures(
+def test_an_opening_typed_in_as_the_month_before_goes_is_reported_with_both_figures(
     county: ShownCounty, is_held_between: bool
 ):
     delete_august(county)
@@ -72,7 +72,7 @@ def test_an_opening_typed_in_as_it_was_shown_is_no_correction(county: ShownCount
     assert county.told() == [("2026年8月 财务收支", "整份撤下", "1000.00")]
 
 
-def test_an_opening_left_to_a_month_that_is_added_before_it_is_told(county: ShownCounty):
+def test_an_opening_left_to_a_month_that_is_added_before_it_is_reported(county: ShownCounty):
     county.write(JULY, f"{HEAD}001,2026-07-01,,期初,村委会,银行,期初,,,20000.00,\n")
     county.edit(AUGUST, "期初,,,50000.00,", BLANK)
     county.publish()
@@ -167,7 +167,7 @@ def test_a_list_that_is_unsealed_changed_and_sealed_again_counts_once(tmp_path: 
 
 
 @pytest.mark.soak
-def test_a_household_that_changes_its_group_in_an_unsealed_list_is_told(tmp_path: Path):
+def test_a_household_that_changes_its_group_in_an_unsealed_list_is_reported(tmp_path: Path):
     county = county_with_list(tmp_path, seals=False)
     county.edit(LIST, "002,一组", "002,二组")
     county.publish()
@@ -176,7 +176,7 @@ def test_a_household_that_changes_its_group_in_an_unsealed_list_is_told(tmp_path
 
 
 @pytest.mark.soak
-def test_a_posting_that_ends_earlier_is_told_with_both_days(county: ShownCounty):
+def test_a_posting_that_ends_earlier_is_reported_with_both_days(county: ShownCounty):
     county.edit(REGISTER, LINE, LINE.replace("2026-10-05", "2026-10-04"))
     county.publish()
 

@@ -36,7 +36,7 @@ def test_a_line_of_the_log_that_the_server_did_not_write_is_refused(server: Serv
     assert done.returncode != 0 and "push-log" in done.stderr
 
 
-def test_a_rollback_is_told_on_the_corrections_page_and_its_line_may_be_pushed_by_hand(server: Server):
+def test_a_rollback_is_reported_on_the_corrections_page_and_its_line_may_be_pushed_by_hand(server: Server):
     assert cunwu("rollback", server.www, "--root", server.work).returncode == 0
 
     page = (server.www / "current/xi/corrections/index.html").read_text("utf-8")

@@ -35,7 +35,7 @@ LIST = "content_private/dong/xi/subsidy/2025Q4--elderly"
         ("subsidy.html", False),
     ],
 )
-def test_what_a_list_brings_to_a_site_is_known_by_its_path(path: str, is_passing: bool):
+def test_the_files_of_a_list_are_known_by_its_path(path: str, is_passing: bool):
     assert is_list_file(path, LISTS) is is_passing
 
 
@@ -92,14 +92,14 @@ def reproduced(root: Path) -> Result:
     return CliRunner().invoke(verbs, ["reproduce", "HEAD", site, "--root", str(root), "--workers", "1"])
 
 
-def test_who_still_holds_the_list_makes_the_whole_site_anew(root: Path):
+def test_a_holder_of_the_list_makes_the_whole_site_anew(root: Path):
     done = reproduced(root)
 
     assert done.exit_code == 0, done.output
     assert done.output == "从版本 HEAD 按 2026-01-15 重做：一个字节都不差\n"
 
 
-def test_what_has_expired_since_is_listed_and_all_else_is_the_same(root: Path, tmp_path: Path):
+def test_reproduce_lists_expired_pages_and_finds_all_else_the_same(root: Path, tmp_path: Path):
     copy = tmp_path / "county"
     subprocess.run(["cp", "-a", str(root), str(copy)], check=True)
     for suffix in (".csv", ".salt"):
@@ -113,7 +113,7 @@ def test_what_has_expired_since_is_listed_and_all_else_is_the_same(root: Path, t
     assert "内容不同" not in done.output
 
 
-def test_a_stranger_without_the_private_root_is_told_the_same(root: Path, tmp_path: Path):
+def test_a_stranger_without_the_private_root_gets_the_same_result(root: Path, tmp_path: Path):
     copy = tmp_path / "county"
     subprocess.run(["cp", "-a", str(root), str(copy)], check=True)
     shutil.rmtree(copy / "content_private")

@@ -113,7 +113,7 @@ def verified(work: Path, *options: str | Path) -> tuple[int, list[tuple[str, str
     return done.exit_code, [(finding["file"], finding["code"]) for finding in findings]
 
 
-def test_what_was_published_matches_its_manifest_its_log_and_the_history(published: Path):
+def test_a_published_site_matches_its_manifest_its_log_and_the_history(published: Path):
     assert verified(published, "--log", published / "older.jsonl") == (0, [])
 
 
@@ -135,7 +135,7 @@ def test_releases_are_kept_to_go_back_to_and_unchanged_files_are_not_stored_twic
     assert (new / "xi/notice/index.html").samefile(old / "xi/notice/index.html")
 
 
-def test_of_more_releases_than_are_to_be_kept_the_oldest_go(copy: Path):
+def test_the_oldest_releases_beyond_the_limit_are_removed(copy: Path):
     for _time in range(3):
         done = run("publish", copy / "www", "--root", copy / "county", "--keep", "2")
         assert done.exit_code == 0, done.output
@@ -220,7 +220,7 @@ def test_one_changed_character_in_any_field_of_the_log_is_named_by_its_line(
 
 
 @pytest.mark.parametrize("field", [field for field in OF_A_LINE if field != "moment"])
-def test_who_also_holds_the_repository_cannot_change_a_field_of_the_newest_line(copy: Path, field: str):
+def test_a_holder_of_the_repository_cannot_change_a_field_of_the_newest_line(copy: Path, field: str):
     for log in (copy / "www" / "current" / LOG, copy / "county" / LOG):
         first, second = log.read_text(encoding="utf-8").splitlines(keepends=True)
         log.write_text(first + spoilt(second, field), encoding="utf-8")
@@ -300,7 +300,7 @@ def test_an_authorised_purge_explains_what_the_history_no_longer_holds(copy: Pat
     assert [code for _path, code in verified(copy)[1]] == ["purge-unproved", "history-rewritten"]
 
 
-def test_a_log_that_was_made_anew_is_told_from_the_one_that_was_kept(copy: Path):
+def test_a_log_that_was_made_anew_is_distinguished_from_the_one_that_was_kept(copy: Path):
     root = copy / "county"
     (root / LOG).unlink()
     shutil.rmtree(copy / "www")
@@ -318,7 +318,7 @@ def test_the_head_that_a_poster_printed_is_known_to_the_log(published: Path):
     assert verified(published, "--head", "0" * 8)[0] == 1
 
 
-def test_what_is_not_committed_is_not_published(copy: Path):
+def test_uncommitted_work_is_not_published(copy: Path):
     root = copy / "county"
     path = record(root)
     path.write_bytes(path.read_bytes().replace(b"\r\n", b"\n"))
@@ -346,7 +346,7 @@ def test_a_site_that_was_touched_after_the_build_is_not_published(copy: Path):
 
 
 @pytest.mark.parametrize("told", ["清单", "手机号"])
-def test_what_is_wrong_in_one_of_many_villages_is_found_whichever_process_looks(
+def test_a_fault_in_one_of_many_villages_is_found_whichever_process_looks(
     copy: Path, monkeypatch: pytest.MonkeyPatch, told: str
 ):
     monkeypatch.setattr(parallel_map, "_FEW", 0)
@@ -460,7 +460,7 @@ def test_anybody_with_the_commit_makes_the_same_bytes_anew(published: Path):
     assert "一个字节都不差" in done.output
 
 
-def test_what_comes_of_another_commit_is_listed_file_by_file(published: Path):
+def test_a_difference_from_another_commit_is_listed_file_by_file(published: Path):
     done = run("reproduce", "HEAD^", published / "www" / "current", "--root", published / "county")
 
     assert done.exit_code == 1
@@ -543,7 +543,7 @@ def test_a_county_that_asks_for_signatures_publishes_and_verifies_nothing_withou
     assert verified(copy) == (0, [])
 
 
-def test_a_stranger_without_the_list_of_signers_is_told_that_signatures_were_not_checked(copy: Path):
+def test_a_stranger_without_the_list_of_signers_learns_that_signatures_were_not_checked(copy: Path):
     root, key = copy / "county", allowed_key(copy)
     assert run("publish", copy / "www", "--root", root, "--key", key).exit_code == 0
     (root / "site_config" / "allowed_signers").unlink()

@@ -88,7 +88,7 @@ def test_a_branch_that_somebody_changed_by_hand_shows_what_is_served_again(repo:
 
 
 @pytest.mark.parametrize("lost", ["pages:qingshi/index.html", "pages:qingshi/data", "pages:qingshi"])
-def test_what_git_has_lost_is_hashed_anew(repo: Repo, county: County, lost: str):
+def test_an_object_that_git_has_lost_is_hashed_anew(repo: Repo, county: County, lost: str):
     branched(repo, county.release())
     name = repo.git("rev-parse", lost)
     (repo.root / ".git/objects" / name[:2] / name[2:]).unlink()

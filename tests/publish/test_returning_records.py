@@ -12,7 +12,7 @@ from tests.support.publish.listed_county import RAISED, amounts, county_with_lis
 from tests.support.publish.shown_county import AUGUST, LIST, PERSONS, VILLAGE, ShownCounty
 
 
-def test_a_list_that_is_withheld_and_sealed_again_is_told_with_the_difference(tmp_path):
+def test_a_list_that_is_withheld_and_sealed_again_is_reported_with_the_difference(tmp_path):
     county = county_with_list(tmp_path)
     county.write(LIST, RAISED)
     county.publish()
@@ -25,7 +25,7 @@ def test_a_list_that_is_withheld_and_sealed_again_is_told_with_the_difference(tm
 
 @pytest.mark.soak
 @pytest.mark.parametrize("seals", [True, False])
-def test_a_list_that_is_deleted_and_comes_back_changed_is_told_with_the_difference(tmp_path, seals):
+def test_a_list_that_is_deleted_and_comes_back_changed_is_reported_with_the_difference(tmp_path, seals):
     county = county_with_list(tmp_path, seals=seals)
     for folder in (f"{VILLAGE}/subsidy", Path(LIST).parent):
         shutil.rmtree(county.root / folder, ignore_errors=True)
@@ -53,7 +53,7 @@ def test_a_list_that_the_machine_lacked_comes_back_without_an_amount(tmp_path):
 
 
 @pytest.mark.soak
-def test_a_ledger_whose_unit_changed_while_it_was_held_back_is_told_with_the_difference(tmp_path):
+def test_a_ledger_whose_unit_changed_while_it_was_held_back_is_reported_with_the_difference(tmp_path):
     county = ShownCounty(tmp_path)
     county.begin()
     schema = (county.root / "schemas/finance.yaml").read_text("utf-8")

@@ -114,7 +114,7 @@ def test_a_list_past_its_day_is_not_published_and_one_that_is_served_alarms(work
         assert not any(person in said for person in PERSONS)
 
 
-def test_what_a_pipeline_keeps_of_a_site_names_nobody_and_the_next_build_is_whole_again(work: Path):
+def test_a_pipeline_s_copy_of_a_site_names_nobody_and_the_next_build_is_whole_again(work: Path):
     root = work / "county"
     before = (root / "site/manifest.json").read_bytes()
     assert shown_in(root / "site") == [LIST]
@@ -141,7 +141,7 @@ def test_the_release_before_is_served_again_and_the_log_tells_of_it(work: Path):
     assert "全部相符" in verified(work)
 
 
-def test_a_list_that_still_hangs_comes_back_with_it(work: Path):
+def test_a_list_that_is_still_displayed_comes_back_with_it(work: Path):
     put_back(work)
 
     assert shown_in(work / "www/current") == [LIST]
@@ -207,7 +207,7 @@ def test_a_release_of_before_whose_package_names_files_of_schemas_keeps_naming_t
     assert {entry["schema"] for entry in entries} == {"schema-of-then.json"}
 
 
-def test_who_verifies_a_site_that_was_put_back_is_told_what_was_changed_and_when(work: Path):
+def test_verify_reports_what_a_rollback_changed_and_when(work: Path):
     today_is(work, "2026-03-21")
     put_back(work)
 
@@ -218,7 +218,7 @@ def test_who_verifies_a_site_that_was_put_back_is_told_what_was_changed_and_when
     assert "只显示户数和合计的名单 1 份：和登记过的承诺核对了" in told
 
 
-def test_what_is_new_in_a_release_that_is_put_back_is_looked_through_again(work: Path):
+def test_new_content_in_a_release_that_is_put_back_is_looked_through_again(work: Path):
     today_is(work, "2026-03-21")
     phone = "1380013" + "8001"
     changed(work / "county", "schemas/subsidy.yaml", ("elderly: 高龄津贴", f"elderly: 高龄津贴{phone}"))
@@ -286,7 +286,7 @@ def test_a_release_that_is_not_kept_is_named_with_those_that_are(work: Path):
     assert "没有留着第 7 次公开的网站，可以退回到：1" in done.stderr
 
 
-def test_where_nothing_older_is_kept_it_says_so(work: Path):
+def test_rollback_reports_when_no_older_release_is_kept(work: Path):
     put_out(work, "--keep", "1")
 
     done = cunwu("rollback", work / "www", "--root", work / "county")

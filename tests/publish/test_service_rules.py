@@ -61,7 +61,7 @@ def test_under_its_own_domain_the_bucket_itself_is_the_root():
         ("SignatureDoesNotMatch", "SignatureDoesNotMatch"),
     ],
 )
-def test_a_refusal_is_told_by_its_cause(code: str, words: str):
+def test_a_refusal_is_reported_by_its_cause(code: str, words: str):
     refusal = ClientError({"Error": {"Code": code}, "ResponseMetadata": {"HTTPStatusCode": 403}}, "PutObject")
 
     assert words in str(Bucket("s3://gongkai", "http://127.0.0.1:9")._setup_error(refusal))
@@ -85,7 +85,9 @@ def test_suspended_versioning_will_do_once_no_numbered_version_is_left(store: St
     ("sizes", "words"),
     [((99,), []), ((60, 60), ["GitLab"]), ((101,), ["GitLab", "0.bin"]), ((99,) * 11, ["1 GB"])],
 )
-def test_a_site_that_passes_a_host_s_limit_is_told(tmp_path: Path, sizes: tuple[int, ...], words: list[str]):
+def test_a_site_that_passes_a_host_s_limit_is_reported(
+    tmp_path: Path, sizes: tuple[int, ...], words: list[str]
+):
     for number, size in enumerate(sizes):
         with (tmp_path / f"{number}.bin").open("wb") as file:
             file.truncate(size << 20)

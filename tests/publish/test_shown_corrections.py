@@ -44,7 +44,7 @@ def county(first: Path, tmp_path: Path) -> ShownCounty:
     return ShownCounty(tmp_path / "copy")
 
 
-def test_a_template_that_hides_the_rows_is_told_everywhere_with_their_amount(county: ShownCounty):
+def test_a_template_that_hides_the_rows_is_reported_everywhere_with_their_amount(county: ShownCounty):
     county.write(TEMPLATE, EXTENDS + "{% block body %}{% endblock %}\n")
     county.publish()
 
@@ -54,7 +54,7 @@ def test_a_template_that_hides_the_rows_is_told_everywhere_with_their_amount(cou
     county.run("verify", county.www / "current")
 
 
-def test_a_schema_that_changes_the_unit_is_told_with_the_difference(county: ShownCounty):
+def test_a_schema_that_changes_the_unit_is_reported_with_the_difference(county: ShownCounty):
     county.edit(SCHEMA, "unit: 元", "unit: 万元")
     county.publish()
 
@@ -70,7 +70,9 @@ def test_every_unit_of_money_that_a_table_may_state_is_counted(county: ShownCoun
     assert county.told() == [(MONTH, "规则改了", "99000.00"), (MONTH, "改动", "200.00")]
 
 
-def test_a_version_that_an_error_holds_back_is_told_as_withdrawn_and_its_figures_are_not(county: ShownCounty):
+def test_a_version_that_an_error_holds_back_is_reported_as_withdrawn_and_its_figures_are_not(
+    county: ShownCounty,
+):
     september = f"{VILLAGE}/finance/2026-09.csv"
     county.edit(AUGUST, "1000.00", "7000.0o")
     county.write(september, f"{HEAD}001,2026-09-01,,结转,村委会,银行,上月结转,,,4o,\n")
@@ -84,7 +86,7 @@ def test_a_version_that_an_error_holds_back_is_told_as_withdrawn_and_its_figures
     county.run("verify", county.www / "current")
 
 
-def test_a_posting_that_is_dated_back_is_told_with_both_days(county: ShownCounty):
+def test_a_posting_that_is_dated_back_is_reported_with_both_days(county: ShownCounty):
     county.edit(REGISTER, "2026-09-18,2026-09-20", "2026-09-08,2026-09-10")
     county.publish()
 
@@ -92,7 +94,7 @@ def test_a_posting_that_is_dated_back_is_told_with_both_days(county: ShownCounty
     assert (found["kind"], found["changes"][-1]) == ("登记改了", "张贴日：2026-09-20 → 2026-09-10")
 
 
-def test_what_reaches_every_page_is_told_once_for_the_village(county: ShownCounty):
+def test_a_change_that_reaches_every_page_is_reported_once_for_the_village(county: ShownCounty):
     county.write("site_config/theme/assets/own.css", ".rows { display: none }")
     county.edit("mkdocs.yml", "- assets/cunwu.css", "- assets/cunwu.css\n  - assets/own.css")
     county.edit(SETTINGS, "title: 示范县村务公开", "title: 示范县公开栏")
@@ -106,7 +108,7 @@ def test_what_reaches_every_page_is_told_once_for_the_village(county: ShownCount
     }
 
 
-def test_what_leaves_every_page_as_it_was_is_no_correction(county: ShownCounty):
+def test_a_change_that_leaves_every_page_as_it_was_is_no_correction(county: ShownCounty):
     county.edit(SCHEMA, "aliases: [附注]", "aliases: [附注, 说明栏]")
     county.edit(SCHEMA, "primaryKey:", "  - {name: 经手, type: string, optional: true}\nprimaryKey:")
     county.write(TEMPLATE, EXTENDS + "{# 还没有改什么 #}\n")
@@ -173,7 +175,7 @@ def test_a_list_without_a_commitment_is_corrected_too(county: ShownCounty):
     assert county.told() == [(QUARTER, "改动", "100.00")]
 
 
-def test_a_receipt_that_leaves_the_store_is_told(county: ShownCounty):
+def test_a_receipt_that_leaves_the_store_is_reported(county: ShownCounty):
     Image.new("RGB", (600, 400), "white").save(county.root.parent / "receipt.jpg")
     row = ("--village", "qingshi", "--item", "finance", "--period", "2026-08", "--row", "002")
     county.run("attach", county.root.parent / "receipt.jpg", *row, "--caption", "收据", "--looked-at")
@@ -185,7 +187,7 @@ def test_a_receipt_that_leaves_the_store_is_told(county: ShownCounty):
     assert ["显示不出的票据：0 张 → 1 张"] in [found["changes"] for found in county.corrections()]
 
 
-def test_a_rollback_of_a_look_is_told_and_verifies(county: ShownCounty):
+def test_a_rollback_of_a_look_is_reported_and_verifies(county: ShownCounty):
     county.write(TEMPLATE, EXTENDS + "{% block body %}{% endblock %}\n")
     county.publish()
     county.run("rollback", county.www)
@@ -226,7 +228,7 @@ def test_a_schema_that_drops_a_month_does_not_drop_its_corrections(county: Shown
     assert county.told() == [(MONTH, "改动", "8000.00")]
 
 
-def test_rows_in_another_order_and_a_withdrawn_nothing_to_report_are_told(county: ShownCounty):
+def test_rows_in_another_order_and_a_withdrawn_nothing_to_report_are_reported(county: ShownCounty):
     rows = [f"00{n},2026-08-05,,电费{n},村委会,银行,水电费,,{n}0.00,,\n" for n in (3, 4)]
     nil = LINE.replace("2026-08,1,公开", "2026-09,1,本期无")
     county.append(AUGUST, "".join(rows))
@@ -259,7 +261,7 @@ def test_a_village_that_is_dropped_loses_each_record_once(county: ShownCounty):
     assert county.told() == [(f"qingxi/qingshi {MONTH}", "整份撤下", "1000.00")]
 
 
-def test_a_month_that_a_schema_takes_off_the_site_is_told_with_its_amount(county: ShownCounty):
+def test_a_month_that_a_schema_takes_off_the_site_is_reported_with_its_amount(county: ShownCounty):
     county.append(SCHEMA, '  valid_from: "2026-10-01"\n')
     county.publish("--drop", "qingshi")
 

@@ -61,7 +61,7 @@ def test_two_sites_differ_by_what_one_lacks_and_by_what_is_not_the_same():
     ]
 
 
-def test_an_answer_may_be_as_long_as_was_said_and_no_longer(address: str):
+def test_an_answer_may_be_as_long_as_the_limit_and_no_longer(address: str):
     assert http_request(address, seconds=30, largest=2) == HttpResponse(b"[]", "")
     assert http_request(f"{address}/packed", seconds=30).encoding == "gzip"
     with pytest.raises(ResponseTooLargeError):
@@ -69,7 +69,7 @@ def test_an_answer_may_be_as_long_as_was_said_and_no_longer(address: str):
 
 
 @pytest.mark.parametrize("place", ["file:///etc/hostname", "ftp://127.0.0.1/a", "127.0.0.1", ""])
-def test_what_is_no_address_of_the_web_is_not_asked(place: str):
+def test_an_address_that_is_not_of_the_web_is_not_asked(place: str):
     with pytest.raises(ValueError, match=place or None):
         http_request(place, seconds=1)
 

@@ -52,7 +52,7 @@ def test_a_merge_that_puts_an_old_version_back_is_by_its_pusher(tmp_path: Path, 
 
 
 @pytest.mark.soak
-def test_a_key_that_only_mends_a_version_which_was_held_back_is_not_named(county: ShownCounty):
+def test_a_key_that_only_fixes_a_version_which_was_held_back_is_not_named(county: ShownCounty):
     key, signed = key_at(county.root.parent / "key")
     county.write("site_config/allowed_signers", f"admin {key}")
     county.publish()
@@ -72,7 +72,7 @@ def test_an_opening_that_goes_to_another_entity_counts_once(county: ShownCounty)
     assert county.told() == [("2026年8月 财务收支", "改动", "50000.00")]
 
 
-def test_a_table_in_the_place_of_nothing_to_report_is_told_with_its_amount(county: ShownCounty):
+def test_a_table_in_the_place_of_nothing_to_report_is_reported_with_its_amount(county: ShownCounty):
     nil = "财务收支,2026-09,1,本期无,报账员,村务监督委员会,2026-09-24,,,,\n"
     county.append(REGISTER, nil)
     county.publish()

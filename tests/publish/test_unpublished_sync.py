@@ -24,7 +24,7 @@ def test_a_clone_that_is_off_the_main_branch_is_named(tmp_path, away):
 
 
 @pytest.mark.soak
-def test_a_hook_that_cannot_run_is_told_by_sync_and_doctor(tmp_path):
+def test_a_hook_that_cannot_run_is_reported_by_sync_and_doctor(tmp_path):
     server = BackedUp(tmp_path)
     server.begin_with_lists_repository()
     (server.store / "hooks/post-receive").chmod(0o644)

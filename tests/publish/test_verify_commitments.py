@@ -44,7 +44,7 @@ def date_mentions_in(files: dict[str, bytes], seal: ListCommitment = SEAL) -> li
     return [(finding.place.file, finding.code) for finding in found]
 
 
-def test_a_page_that_says_what_was_sealed_while_the_list_hung_holds():
+def test_a_page_that_matches_the_commitment_made_during_the_display_verifies():
     assert date_mentions_in(site()) == []
 
 
@@ -110,7 +110,7 @@ def test_a_list_that_is_still_held_must_be_the_one_that_was_sealed(tmp_path: Pat
     assert lists_of(root) == [f"{LIST} seal-stale"]
 
 
-def test_of_a_list_that_is_gone_nothing_more_is_asked(tmp_path: Path):
+def test_verify_asks_nothing_more_of_a_list_that_is_gone(tmp_path: Path):
     root = county_at(tmp_path)
     (root / LIST).unlink()
 

@@ -61,7 +61,7 @@ def test_a_site_that_names_what_it_replaced_agrees_with_its_log():
 
 
 @pytest.mark.parametrize("log", [CHANGED, entries({RECORD: OLD}, {})])
-def test_a_changed_or_withdrawn_record_that_the_site_does_not_name_is_told(log: list[LogEntry]):
+def test_a_changed_or_withdrawn_record_that_the_site_does_not_name_is_reported(log: list[LogEntry]):
     assert codes(site(), log) == [(RECORD, "correction-missing")]
 
 

@@ -65,7 +65,7 @@ def file_of(*signatures: LogSignature) -> bytes:
     return b"".join(signature.line() + b"\n" for signature in signatures)
 
 
-def test_a_signature_that_holds_is_told_with_the_line_and_the_signer(key: Path, allowed: Path):
+def test_a_signature_that_holds_is_reported_with_the_line_and_the_signer(key: Path, allowed: Path):
     entries = entries_at(NOW, NOW)
     told: list[str] = []
 
@@ -90,7 +90,7 @@ def test_a_signature_of_another_line_of_another_purpose_or_cut_short_does_not_ho
         ]
 
 
-def test_a_key_that_is_not_listed_is_said_to_be_unknown(allowed: Path, tmp_path: Path):
+def test_a_key_that_is_not_listed_is_reported_as_unknown(allowed: Path, tmp_path: Path):
     (entry,) = entries_at(NOW)
     stranger = make_key(tmp_path, "stranger")
 
@@ -130,13 +130,13 @@ def test_a_line_that_is_no_signature_is_named_by_its_number(allowed: Path, key: 
     assert [(f.place.file, f.place.line, f.code) for f in found] == [(NAME, 2, "log-signature-line")]
 
 
-def test_a_signature_of_no_line_of_the_log_is_told_of(key: Path, allowed: Path):
+def test_a_signature_of_no_line_of_the_log_is_reported(key: Path, allowed: Path):
     first, second = entries_at(NOW, NOW)
 
     assert codes(verify_signatures([second], file_of(signed(first, key)), allowed)) == ["log-signature-line"]
 
 
-def test_what_a_killed_publisher_signed_and_never_wrote_is_a_reminder_and_gone_with_the_next_line(
+def test_a_killed_publisher_s_unwritten_signature_is_a_reminder_and_gone_with_the_next_line(
     key: Path, allowed: Path, tmp_path: Path
 ):
     first, second, third = entries_at(NOW, NOW, NOW)
@@ -198,7 +198,7 @@ def test_the_newest_line_alone_must_be_signed_where_the_county_asks_for_it(key: 
     assert codes(unsigned_newest([], b"", "x")) == []
 
 
-def test_what_is_read_of_a_signature_is_what_was_written(key: Path):
+def test_a_signature_reads_back_as_it_was_written(key: Path):
     (entry,) = entries_at(NOW)
     one = signed(entry, key)
 
@@ -215,7 +215,7 @@ def stamps_of(authority: Authority, *entries: LogEntry) -> dict[str, bytes]:
         return {timestamp_path(entry.number): request_timestamp(entry.line(), address) for entry in entries}
 
 
-def test_a_stamp_of_the_line_by_the_authority_holds_and_its_time_is_told(authority: Authority):
+def test_a_stamp_of_the_line_by_the_authority_holds_and_its_time_is_reported(authority: Authority):
     entries = entries_at(NOW, NOW)
     told: list[str] = []
 
@@ -246,7 +246,7 @@ def test_a_stamp_whose_signed_part_was_changed_does_not_hold(authority: Authorit
     ]
 
 
-def test_a_stamp_by_an_authority_that_was_not_given_is_said_to_be_unknown(
+def test_a_stamp_by_an_authority_that_was_not_given_is_reported_as_unknown(
     authority: Authority, tmp_path: Path
 ):
     (entry,) = entries_at(NOW)

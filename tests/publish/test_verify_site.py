@@ -61,7 +61,7 @@ def log_of(*states: dict[str, str], site: str = START) -> bytes:
     return content
 
 
-def test_a_clock_that_went_back_is_told_once_and_is_no_error():
+def test_a_clock_that_went_back_is_reported_once_and_is_no_error():
     content = b""
     for hours in (3, 1, 2, 1):
         moment = MOMENT + timedelta(hours=hours)
@@ -82,7 +82,7 @@ def test_a_clone_that_has_not_heard_of_the_newest_publication_is_a_reminder_and_
     assert [f.code for f in verify_clone(log_of({"b": "2" * 64}), new)] == ["log-not-grown"]
 
 
-def test_a_site_that_is_whole_has_nothing_said_of_it():
+def test_verify_reports_nothing_for_an_intact_site():
     assert said(site()) == []
 
 
@@ -110,7 +110,7 @@ def test_a_part_that_was_made_anew_for_a_changed_page_does_not_fit_the_whole():
 
 
 @pytest.mark.parametrize("content", [None, b"", b"{}"])
-def test_without_a_manifest_nothing_can_be_said(content: bytes | None):
+def test_verify_proves_nothing_without_a_manifest(content: bytes | None):
     files = site()
     del files["manifest.json"]
     if content is not None:
@@ -132,7 +132,7 @@ def test_anything_else_beside_the_log_is_a_stray_file():
     ]
 
 
-def test_a_log_of_another_site_is_told_of_and_its_own_is_not():
+def test_a_log_of_another_site_is_reported_and_its_own_is_not():
     own, other = "a" * 64, "b" * 64
     log = log_of({RECORD: "1" * 64}, site=own)
 
@@ -152,7 +152,7 @@ def test_a_log_that_says_otherwise_of_its_site_than_the_manifest_does_is_named_b
     assert [(f.place.line, f.place.column, f.code) for f in found] == [(1, field, "log-facts")]
 
 
-def test_faults_of_the_log_are_said_at_their_lines():
+def test_faults_of_the_log_are_reported_at_their_lines():
     log = log_of({RECORD: "1" * 64}, {RECORD: "2" * 64})
     second = log[log.index(b"\n") + 1 :]
 

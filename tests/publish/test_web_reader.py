@@ -84,7 +84,7 @@ def test_a_file_that_a_server_or_a_bucket_lacks_is_missing(answer: Answer):
         assert WebReader(address, set())("a.html") is None
 
 
-def test_a_publication_during_the_check_is_not_told_as_damage():
+def test_a_publication_during_the_check_is_not_reported_as_damage():
     with answering(in_turn(reply(200, b"one"), reply(200, b"two"))) as address:
         read = WebReader(address, set())
         read("manifest.json")

@@ -55,7 +55,7 @@ def test_a_former_code_that_two_villages_claim_leads_nowhere():
 
 
 @pytest.mark.parametrize("former", ["99990110100", "99990110100x", "../../../etc", '";return 200;#'])
-def test_what_is_no_code_does_not_get_into_a_configuration(former: str):
+def test_a_malformed_code_does_not_get_into_a_configuration(former: str):
     assert redirects_by_code([village("xi", "999901201000", former)]) == {"999901201000": "xi"}
 
 
@@ -79,7 +79,7 @@ def test_a_slug_that_is_no_address_does_not_get_into_a_configuration():
         ServerOptions(Path("/srv/a"), name="a.test", audit=Path("/srv/a")),
     ],
 )
-def test_what_no_server_may_be_told_is_refused(serving: ServerOptions):
+def test_an_unsafe_server_setting_is_refused(serving: ServerOptions):
     with pytest.raises(SetupError):
         require_serving(serving)
 
@@ -133,7 +133,7 @@ def test_the_part_for_a_shared_machine_fits_into_the_nginx_that_is_there(tmp_pat
     assert tried.returncode == 0, tried.stderr
 
 
-def test_what_is_written_is_the_same_each_time_and_names_no_folder_but_those_given():
+def test_the_configuration_is_the_same_each_time_and_names_no_folder_but_those_given():
     for server in ("nginx", "caddy"):
         first, second = written(server, "--site", "/srv/a"), written(server, "--site", "/srv/a")
         assert first == second

@@ -112,7 +112,7 @@ def test_a_correction_whose_only_difference_is_erased_stays(county: ShownCounty)
 
 
 @pytest.mark.soak
-def test_a_name_in_the_reason_of_an_earlier_purge_is_said_to_stay(county: ShownCounty):
+def test_a_name_in_the_reason_of_an_earlier_purge_is_reported_to_stay(county: ShownCounty):
     key, names = county.root.parent / "key", county.root.parent / "names"
     county.write("site_config/allowed_signers", f"admin {key_at(key)[0]}")
     county.edit(AUGUST, "押金", "郑小龙押金")

@@ -80,7 +80,7 @@ def test_an_amount_is_read(text, number):
         "5.",
     ],
 )
-def test_what_is_no_amount_is_not_guessed(text):
+def test_an_unclear_amount_is_not_guessed(text):
     assert read_amount(text) is None
 
 
@@ -150,7 +150,7 @@ def test_a_cell_becomes_the_text_of_its_column(cell, field, text):
         (day_cell(date(2026, 3, 5)), column("string"), "sheet-turned-date"),
     ],
 )
-def test_what_a_column_cannot_hold_is_a_problem(cell, field, code):
+def test_a_value_that_a_column_cannot_hold_is_a_problem(cell, field, code):
     answer = read_cell(cell, field, ParseOptions())
 
     assert isinstance(answer, CellProblem)
@@ -183,7 +183,7 @@ def test_a_day_is_read(text):
 @pytest.mark.parametrize(
     "text", ["3/5", "3.5", "26.3.5", "2026.3/5", "2026年2月30日", "2026年3月", "昨天", "", "2026-13-01"]
 )
-def test_what_is_no_day_is_not_guessed(text):
+def test_an_unclear_day_is_not_guessed(text):
     with pytest.raises(ValueError):
         read_day(text, 2026)
 

@@ -23,7 +23,7 @@ columns = (
 
 @given(fields(), columns)
 @settings(max_examples=scaled(400))
-def test_what_a_recogniser_accepts_frictionless_accepts_with_an_equal_value(field: Field, column: list[str]):
+def test_frictionless_accepts_a_recognised_cell_with_an_equal_value(field: Field, column: list[str]):
     values = ColumnParser(field).column(column)
 
     if values is not None:

@@ -46,7 +46,7 @@ def test_a_day_is_read_whatever_stands_behind_it(text: str):
         *("2026-10-19T16:00:00Z", "2026-10", "2026年10月1日至20日", "2026/10-20", "20261320093000"),
     ],
 )
-def test_what_could_be_another_day_is_not_guessed(text: str):
+def test_an_ambiguous_day_is_not_guessed(text: str):
     with pytest.raises(ValueError, match=r"^"):
         read_day(text, 2026)
 

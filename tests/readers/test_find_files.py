@@ -108,7 +108,7 @@ def test_a_file_name_is_stem_and_suffix(name: str, stem: str, suffix: str):
         ),
     ],
 )
-def test_what_fits_nowhere_is_told_and_the_rest_is_read(
+def test_a_stray_file_is_reported_and_the_rest_is_read(
     tmp_path: Path, file: str, text: str, lines: list[str]
 ):
     root = written(county_at(tmp_path), file, text)

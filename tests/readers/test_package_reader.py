@@ -155,7 +155,7 @@ def test_a_file_that_cannot_be_read_is_held_back_and_not_called_missing(tmp_path
     assert verdict.lines == [f"{TABLE}:::file-too-large"]
 
 
-def test_of_two_files_for_one_period_the_right_one_is_read(tmp_path: Path):
+def test_the_right_one_of_two_files_for_one_period_is_read(tmp_path: Path):
     root = written(county_at(tmp_path), f"{VILLAGE}/notice/2026-02-20.csv", "标题,日期\n")
 
     verdict = verdict_on(root)

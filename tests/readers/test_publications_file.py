@@ -54,7 +54,7 @@ def test_an_item_may_be_registered_by_its_folder_name(tmp_path: Path):
         ("2026-02-25,村委会公开栏", "9999-12-31,村委会公开栏", []),
     ],
 )
-def test_a_line_that_cannot_be_used_is_told_and_the_others_are_used(
+def test_a_line_that_cannot_be_used_is_reported_and_the_others_are_used(
     tmp_path: Path, old: str, new: str, lines: list[str]
 ):
     line = LINE.replace(old, new)

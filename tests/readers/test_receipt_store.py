@@ -25,7 +25,7 @@ def folder_with(path: Path, content: bytes = PICTURE) -> ReceiptFolder:
     return store
 
 
-def test_what_was_put_is_found_by_its_digest(tmp_path: Path):
+def test_a_stored_receipt_is_found_by_its_digest(tmp_path: Path):
     assert look_up(folder_with(tmp_path), DIGEST) == Stored(DIGEST, "jpg", len(PICTURE), 320, 240)
 
 
@@ -84,7 +84,7 @@ def test_only_receipts_are_listed(tmp_path: Path):
 
 @pytest.mark.parametrize("size", [(1, 1), (1600, 7), (333, 1599)])
 @pytest.mark.parametrize("progressive", [False, True])
-def test_the_size_of_a_picture_is_told_as_pillow_tells_it(size: tuple[int, int], progressive: bool):
+def test_the_size_of_a_picture_agrees_with_pillow(size: tuple[int, int], progressive: bool):
     content = saved(
         picture(*size), "JPEG", progressive=progressive, exif=b"Exif\0\0MM\0*", comment=b"\xff\xc0"
     )
@@ -95,5 +95,5 @@ def test_the_size_of_a_picture_is_told_as_pillow_tells_it(size: tuple[int, int],
 @pytest.mark.parametrize(
     "content", [b"", b"\xff\xd8\xff", b"\xff\xd8\xff\xe0\0\0" * 9, PICTURE[:40], b"GIF89a"]
 )
-def test_what_is_no_whole_picture_has_no_size(content: bytes):
+def test_an_incomplete_picture_has_no_size(content: bytes):
     assert picture_size(content) == (0, 0)

@@ -19,5 +19,5 @@ def test_a_path_names_village_item_and_period_wherever_the_content_root_lies(roo
 
 
 @pytest.mark.parametrize("place", ["content", "content/qingxi", "content/_county/qingshi"])
-def test_a_folder_that_is_no_village_is_told_from_one(place: str):
+def test_a_folder_that_is_no_village_is_distinguished_from_one(place: str):
     assert not parse_record_path(f"{place}/finance/2026-03.csv", load_config(ROOT)).has_village

@@ -33,7 +33,7 @@ def test_the_command_that_the_finding_names_puts_the_table_right(tmp_path: Path)
     assert (root / TABLE).read_bytes() == before
 
 
-def test_a_cell_that_somebody_typed_otherwise_is_told_by_itself(tmp_path: Path):
+def test_a_cell_that_somebody_typed_otherwise_is_reported_by_itself(tmp_path: Path):
     root = changed(county_at(tmp_path), TABLE, ("2026-02-12", "2026/2/12"))
 
     assert {finding.code for finding in verdict_on(root).findings} == {"cell-type"}

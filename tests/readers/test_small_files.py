@@ -63,7 +63,7 @@ def test_a_seal_is_read_as_it_was_written_whatever_its_groups_are_called():
         ("root:", "groups: 1\nroot:"),
     ],
 )
-def test_a_seal_that_was_tampered_with_is_told_and_never_read(was: str, now: str):
+def test_a_seal_that_was_tampered_with_is_reported_and_never_read(was: str, now: str):
     assert was in SEAL
     found = read_commitment(SEAL.replace(was, now).encode(), "a.sealed.yaml")
 
@@ -71,7 +71,7 @@ def test_a_seal_that_was_tampered_with_is_told_and_never_read(was: str, now: str
     assert found.code == "seal-form"
 
 
-def test_a_seal_in_another_encoding_is_told_as_such():
+def test_a_seal_in_another_encoding_is_reported_as_such():
     found = read_commitment(SEAL.encode("gb18030"), "a.sealed.yaml")
 
     assert isinstance(found, Finding)

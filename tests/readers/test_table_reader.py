@@ -69,7 +69,7 @@ def read(text: str, schema: TableSchema = LEDGER, *, hides_values: bool = False)
         ("收支明细\n号,日期,金额\n", [(1, None, "header-absent")]),
     ],
 )
-def test_what_is_wrong_is_found_at_its_row_and_column(text: str, found: list[tuple[object, ...]]):
+def test_an_error_is_found_at_its_row_and_column(text: str, found: list[tuple[object, ...]]):
     assert sorted(map(str, read(text))) == sorted(map(str, found))
 
 
@@ -152,7 +152,7 @@ def test_a_table_without_findings_passes_stock_frictionless(
         assert report.valid, report.flatten(["type", "note"])
 
 
-def test_a_text_that_an_office_program_damaged_is_told_and_kept():
+def test_a_text_that_an_office_program_damaged_is_reported_and_kept():
     found = read("号,日期,金额\n3月1日,,5\n#REF!,,6\n记-003,,7\n")
 
     assert found == [(2, "号", "cell-turned-date"), (3, "号", "cell-formula-error")]

@@ -93,7 +93,9 @@ def test_an_upgraded_server_publishes_with_lists_and_receipts_and_continues_its_
     office.shell(f"cunwu verify; cunwu verify {office.www}/current --all --log ../kept.jsonl")
 
 
-def test_an_operator_who_publishes_elsewhere_too_pushes_those_lines_until_the_server_is_told(tmp_path: Path):
+def test_an_operator_who_publishes_elsewhere_too_pushes_those_lines_until_the_server_is_configured(
+    tmp_path: Path,
+):
     office = ReleasedOffice(tmp_path)
     both = f"{CORRECT}; {ELSEWHERE}; git push"
     office.shell(both)

@@ -44,7 +44,9 @@ def wheel(folder: Path) -> Path:
 
 
 @pytest.mark.parametrize("requirement", ["cunwu==0", "requirements.txt", "missing.txt"])
-def test_what_has_no_hashes_is_refused_before_anything_is_installed(tmp_path: Path, requirement: str):
+def test_a_requirement_without_hashes_is_refused_before_anything_is_installed(
+    tmp_path: Path, requirement: str
+):
     (tmp_path / "requirements.txt").write_text("cunwu==0\n", encoding="utf-8")
 
     done = install(tmp_path, requirement)
@@ -54,7 +56,7 @@ def test_what_has_no_hashes_is_refused_before_anything_is_installed(tmp_path: Pa
     assert not (tmp_path / "temp").exists()
 
 
-def test_what_its_hash_names_is_installed_and_nothing_else(tmp_path: Path):
+def test_the_action_installs_only_what_its_hash_names(tmp_path: Path):
     path = wheel(tmp_path)
     digest = hashlib.sha256(path.read_bytes()).hexdigest()
     line = f"cunwu @ {path.as_uri()} --hash=sha256:"

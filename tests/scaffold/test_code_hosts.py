@@ -119,7 +119,7 @@ def test_a_night_that_ends_a_list_is_logged_though_no_record_changed(host: CodeH
 
 
 @pytest.mark.soak
-def test_a_protected_branch_is_told_as_not_published_with_what_to_do(host: CodeHost):
+def test_a_protected_branch_is_reported_as_not_published_with_what_to_do(host: CodeHost):
     host.send()
     hook = host.store / "hooks/pre-receive"
     hook.write_text("#!/bin/sh\nexit 1\n", "ascii")

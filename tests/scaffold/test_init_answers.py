@@ -24,7 +24,7 @@ def test_a_county_may_be_given_by_its_first_six_digits():
 
 
 @pytest.mark.parametrize("code", ["", "9999", "99990０", "999901000001", "999900x00000"])
-def test_what_is_no_county_code_is_refused(code: str):
+def test_a_malformed_county_code_is_refused(code: str):
     with pytest.raises(AnswerError, match="区划代码"):
         county_code(code)
 

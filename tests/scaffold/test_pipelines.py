@@ -104,7 +104,7 @@ def test_at_gitlab_a_request_is_judged_by_who_made_it_and_not_by_who_started_it(
     assert said == ["a b stranger\n", "a b 不知道是谁\n"]
 
 
-def test_github_is_given_no_packed_copies_and_a_large_site_is_told(tmp_path: Path):
+def test_github_is_given_no_packed_copies_and_a_large_site_is_reported(tmp_path: Path):
     jobs = yaml.safe_load((FILES / "github.yml").read_text(encoding="utf-8"))["jobs"]
     (step,) = [s["run"] for job in jobs.values() for s in job["steps"] if "ci/publish.sh" in s.get("run", "")]
     site = tmp_path / "www/current"
@@ -180,7 +180,7 @@ def test_each_host_gets_its_own_pipeline_and_no_other():
     assert ".gitea/workflows/cunwu.yml" in own["gitea"]
 
 
-def test_what_a_killed_publisher_left_of_the_log_is_committed_by_nobody(tmp_path: Path):
+def test_a_killed_publisher_s_partial_log_is_committed_by_nobody(tmp_path: Path):
     repo = Repo(tmp_path)
     repo.write(".gitignore", (FILES / "gitignore").read_bytes())
     repo.write("disclosure-log.jsonl", "{}\n")

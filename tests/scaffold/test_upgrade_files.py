@@ -36,7 +36,7 @@ def fates(root: Path) -> dict[str, FileAction]:
     return {step.path: step.fate for step in plan_upgrade(root, NEW).steps}
 
 
-def test_what_the_county_left_alone_follows_the_engine(county: Path):
+def test_a_file_that_the_county_left_alone_follows_the_engine(county: Path):
     plan = plan_upgrade(county, NEW)
 
     assert fates(county) == {
@@ -61,7 +61,7 @@ def test_applied_it_is_the_new_engines_and_a_second_time_there_is_nothing(county
     assert not plan_upgrade(county, NEW).is_needed
 
 
-def test_a_script_is_mended_where_the_engine_has_the_same_version(county: Path):
+def test_a_script_is_fixed_where_the_engine_has_the_same_version(county: Path):
     apply_upgrade(county, plan_upgrade(county, NEW))
     lock, old = read_lock(county), b"pip install --require-hashes -r ci/requirements.txt\n"
     write_repository_files(county, {"ci/install.sh": old})
@@ -74,7 +74,7 @@ def test_a_script_is_mended_where_the_engine_has_the_same_version(county: Path):
     assert b"--require-hashes --no-deps -r ci/requirements.txt" in (county / "ci/install.sh").read_bytes()
 
 
-def test_what_the_county_changed_stays_and_is_told(county: Path):
+def test_a_file_that_the_county_changed_stays_and_is_reported(county: Path):
     own = b"# ours\n"
     for path in (SCHEMA, GONE):
         (county / path).write_bytes(own)
@@ -89,7 +89,7 @@ def test_what_the_county_changed_stays_and_is_told(county: Path):
     assert not (county / PIPELINE).exists()
 
 
-def test_what_was_kept_once_is_the_countys_own_from_then_on(county: Path):
+def test_a_file_kept_once_is_the_countys_own_from_then_on(county: Path):
     (county / SCHEMA).write_bytes(b"# ours\n")
     apply_upgrade(county, plan_upgrade(county, NEW))
 
@@ -103,7 +103,7 @@ def test_a_file_of_the_countys_where_the_engine_brings_a_new_one_stays(county: P
     assert fates(county)[FRESH] is FileAction.KEPT
 
 
-def test_where_pip_gets_the_engine_from_is_the_countys_choice(county: Path):
+def test_the_county_chooses_where_pip_gets_the_engine(county: Path):
     lock = replace(read_lock(county), requirement="./wheels/cunwu.whl")
     (county / FILE).write_bytes(lock.content())
 

@@ -26,5 +26,5 @@ SKIPPED = {"name": "mkdocs", "skip_reason": "Dependency not found on PyPI and co
         ),
     ],
 )
-def test_what_was_not_asked_about_is_not_clean(packages: list[object], code: int, told: list[str]):
+def test_an_unaudited_package_is_not_clean(packages: list[object], code: int, told: list[str]):
     assert verdict({"dependencies": packages}) == (code, told)

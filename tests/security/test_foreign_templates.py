@@ -86,7 +86,9 @@ def test_a_template_of_the_county_reaches_neither_python_nor_the_disk(county: Pa
 
 
 @pytest.mark.parametrize("template", (*ESCAPES[:2], *IN_THE_SHELL))
-def test_nor_does_one_that_takes_the_place_of_the_page_s_own(county: Path, template: str):
+def test_a_template_that_replaces_the_page_s_own_reaches_neither_python_nor_the_disk(
+    county: Path, template: str
+):
     written(county, "site_config/theme/main.html", template)
 
     with pytest.raises(SetupError, match="模板有误"):
@@ -106,7 +108,7 @@ TROUBLES = {
 
 
 @pytest.mark.parametrize(("code", "told"), TROUBLES.items())
-def test_what_goes_wrong_while_it_is_drawn_is_told_with_its_file_and_line(county: Path, code: str, told: str):
+def test_a_rendering_error_is_reported_with_its_file_and_line(county: Path, code: str, told: str):
     with pytest.raises(SetupError, match="模板有误") as found:
         drawn(county, f"<p>一</p>\n<p>\n{code}</p>\n")
 
@@ -134,7 +136,7 @@ ENDLESS = [*((code, "没有算完") for code in SLOW), *((code, "太大") for co
 
 
 @pytest.mark.parametrize(("code", "told"), ENDLESS)
-def test_what_has_no_end_is_given_up_with_its_file_and_line(
+def test_an_endless_template_is_given_up_with_its_file_and_line(
     county: Path, code: str, told: str, monkeypatch: pytest.MonkeyPatch
 ):
     monkeypatch.setattr(template_sandbox, "SECONDS", 0.2)
@@ -147,7 +149,9 @@ def test_what_has_no_end_is_given_up_with_its_file_and_line(
 
 
 @pytest.mark.parametrize("name", ["main.html", "_parts.html.j2"])
-def test_so_is_what_all_pages_need(county: Path, name: str, monkeypatch: pytest.MonkeyPatch):
+def test_an_endless_template_that_all_pages_need_is_given_up(
+    county: Path, name: str, monkeypatch: pytest.MonkeyPatch
+):
     monkeypatch.setattr(template_sandbox, "SECONDS", 0.2)
     written(county, f"site_config/theme/{name}", LOOP)
 
@@ -167,7 +171,7 @@ def test_each_page_has_its_own_time(county: Path, monkeypatch: pytest.MonkeyPatc
         assert renderer.content("items/own.html.j2", "xi/").endswith("99979998")
 
 
-def test_so_is_what_goes_wrong_in_the_shell_and_in_what_a_template_takes_in(county: Path):
+def test_an_error_in_the_frame_or_an_included_template_is_reported_with_its_file(county: Path):
     written(county, "site_config/theme/part.html", "\n\n{{ 1 / 0 }}")
     written(county, "site_config/theme/main.html", "{% include 'part.html' %}")
 
@@ -184,7 +188,7 @@ def test_one_that_cannot_be_read_through_is_named(county: Path):
     assert found.value.file == "site_config/theme/items/own.html.j2"
 
 
-def test_what_goes_wrong_in_the_package_s_own_templates_is_no_fault_of_the_county_s(county: Path):
+def test_an_error_in_the_package_s_own_templates_is_no_fault_of_the_county_s(county: Path):
     renderer = Renderer(county / "site_config" / "theme")
 
     with pytest.raises(AttributeError):
@@ -261,7 +265,7 @@ def test_mkdocs_yml_names_no_hook_no_plugin_and_no_other_file_that_is_run(county
 
 
 @pytest.mark.parametrize("name", ["../../../outside.pem", "assets/../../../../outside.pem"])
-def test_what_lies_outside_the_look_is_not_published_as_an_asset(county: Path, name: str):
+def test_a_file_outside_the_theme_is_not_published_as_an_asset(county: Path, name: str):
     written(county.parent, "outside.pem", "KEY")
     changed(county, "mkdocs.yml", ("  - assets/cunwu.css\n", f"  - assets/cunwu.css\n  - {name}\n"))
 

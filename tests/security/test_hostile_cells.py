@@ -64,7 +64,7 @@ MARKUP = (
 
 
 @pytest.mark.parametrize("text", FORMULAS)
-def test_what_a_spreadsheet_would_run_is_no_cell(tmp_path: Path, text: str):
+def test_a_spreadsheet_formula_is_refused_as_a_cell(tmp_path: Path, text: str):
     root = county_at(tmp_path)
     quoted = '"' + text.replace('"', '""') + '"'
     changed(root, LEDGER, ("收三组林地租金", quoted))
@@ -73,7 +73,7 @@ def test_what_a_spreadsheet_would_run_is_no_cell(tmp_path: Path, text: str):
 
 
 @pytest.mark.parametrize("text", FORMULAS)
-def test_nor_is_it_one_that_a_clerk_s_sheet_brings(text: str):
+def test_a_spreadsheet_formula_is_refused_in_a_clerk_s_sheet(text: str):
     answer = read_cell(
         Cell(Kind.TEXT, text), Field("摘要", "string", {"name": "摘要", "type": "string"}), ParseOptions()
     )

@@ -48,7 +48,7 @@ QUICK = (
 
 
 @pytest.mark.parametrize("pattern", SLOW)
-def test_an_expression_that_can_take_for_ever_is_told(pattern: str):
+def test_an_expression_that_can_take_for_ever_is_reported(pattern: str):
     assert not is_quick(pattern)
 
 

@@ -51,7 +51,7 @@ def test_pages_and_memories_that_are_kept_in_git_stop_the_build(county: Repo, pa
     assert told.value.file == path
 
 
-def test_so_they_do_in_a_county_below_the_top_of_its_repository(tmp_path: Path):
+def test_committed_caches_stop_the_build_in_a_county_below_the_top_of_its_repository(tmp_path: Path):
     repo = Repo(tmp_path / "all")
     county_at(repo.root / "county")
     repo.commit("起点")

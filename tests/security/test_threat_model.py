@@ -25,7 +25,7 @@ def functions_of(path: str) -> frozenset[str]:
     return frozenset(node.name for node in tree.body if isinstance(node, ast.FunctionDef))
 
 
-def test_there_are_threats():
+def test_the_threat_model_lists_threats():
     assert len(ROWS) > 40
 
 

@@ -252,7 +252,7 @@ def proposed(repo: Repo, path: str = OURS, role: str = "青石村报账员") -> 
     repo.git("checkout", "--quiet", "main")
 
 
-def test_what_a_reviewer_signed_off_passes(strict: Repo, keys: dict[str, Path]):
+def test_a_signed_off_change_passes(strict: Repo, keys: dict[str, Path]):
     start = strict.git("rev-parse", "HEAD")
     proposed(strict)
     signed(strict, keys["shenhe"], "merge", "--quiet", "--no-ff", "--message", "审核通过", "mine")
@@ -260,7 +260,7 @@ def test_what_a_reviewer_signed_off_passes(strict: Repo, keys: dict[str, Path]):
     assert codes(strict, "qingshi", start) == []
 
 
-def test_what_nobody_signed_off_does_not_pass_but_may_be_proposed(strict: Repo):
+def test_a_change_without_sign_off_does_not_pass_but_may_be_proposed(strict: Repo):
     start = strict.git("rev-parse", "HEAD")
     change(strict, OURS)
 
@@ -417,7 +417,7 @@ def test_a_county_without_lists_has_no_rules(repo: Repo):
     assert not has_rules(repo.root, "HEAD")
 
 
-def test_what_a_push_brings_is_judged_before_it_is_taken(repo: Repo, tmp_path: Path):
+def test_a_push_is_checked_before_it_is_taken(repo: Repo, tmp_path: Path):
     """Git keeps the objects of a push apart until the hook has said yes."""
     bare = tmp_path / "hub.git"
     subprocess.run(["git", "clone", "--quiet", "--bare", str(repo.root), str(bare)], check=True)

@@ -66,7 +66,7 @@ def test_a_commit_names_a_role_and_no_person_whatever_the_machine_is_set_to(coun
     assert shown == f"{CLERK}|role@desk.invalid|{CLERK}|role@desk.invalid|2026-10-20T09:00:00+08:00"
 
 
-def test_what_is_signed_off_stands_on_main_signed_and_in_the_folder(county: DeskCounty):
+def test_a_signed_off_submission_stands_on_main_signed_and_in_the_folder(county: DeskCounty):
     reviewer = county.enrol()
     table = county.table()
     handed = county.hand_in(table)
@@ -274,7 +274,7 @@ def test_withdrawing_the_newer_one_lets_the_older_wait_again(county: DeskCounty)
     assert county.office.tables_of(second.name)[0][2] == county.read(FINANCE) + b"\n"
 
 
-def test_the_same_sheet_twice_is_said_and_kept_once(county: DeskCounty):
+def test_the_same_sheet_twice_is_reported_and_kept_once(county: DeskCounty):
     county.hand_in()
 
     with pytest.raises(GitRefusedError, match="同样的内容已经提交过"):
@@ -294,7 +294,7 @@ def test_a_sheet_drawn_up_against_an_older_table_clashes_unless_it_goes_over_it(
     assert county.hand_in(stale, minutes=8, over=(FINANCE,)).state is SubmissionStatus.WAITING
 
 
-def test_what_others_changed_meanwhile_is_shown_to_the_reviewer_and_stays(county: DeskCounty):
+def test_a_concurrent_change_is_shown_to_the_reviewer_and_stays(county: DeskCounty):
     reviewer, handed = county.enrol(), county.hand_in()
     county.repo.write(FINANCE, county.read(FINANCE) + b"\n")
     theirs = county.repo.commit("手工改动")
@@ -384,7 +384,7 @@ def test_undo_takes_out_its_own_line_of_the_register_alone(county: DeskCounty):
     assert [line.split(",")[1] for line in lines] == ["2026-08"]
 
 
-def test_what_is_sent_back_is_kept_with_the_reason(county: DeskCounty):
+def test_a_returned_submission_is_kept_with_the_reason(county: DeskCounty):
     reviewer, handed = county.enrol(), county.hand_in()
 
     with pytest.raises(GitRefusedError, match="口令不对"):
@@ -444,7 +444,7 @@ def test_a_path_that_is_no_place_of_a_table_is_refused(county: DeskCounty, shown
         county.office.hand_in(NewSubmission((astray,), CLERK), MORNING)
 
 
-def test_what_was_confirmed_of_a_layout_lands_with_its_table(county: DeskCounty):
+def test_a_confirmed_layout_lands_with_its_table(county: DeskCounty):
     reviewer = county.enrol()
     path = county.root / "mappings" / "qingxi" / "qingshi.yaml"
     text = "finance:\n  columns: {收入金额: 收入}\n".encode()
@@ -480,7 +480,7 @@ def test_a_folder_that_cannot_take_a_commit_says_what_to_do(tmp_path: Path):
     assert "还没有一次提交" in said()
 
 
-def test_without_git_it_is_said(county: DeskCounty, monkeypatch: pytest.MonkeyPatch):
+def test_the_service_reports_that_git_is_missing(county: DeskCounty, monkeypatch: pytest.MonkeyPatch):
     table = county.table()
     monkeypatch.setenv("PATH", "")
 

@@ -24,7 +24,7 @@ def test_a_file_takes_the_place_of_another_and_leaves_nothing_beside_it(tmp_path
     assert [entry.name for entry in path.parent.iterdir()] == ["b.csv"]
 
 
-def test_where_the_place_is_taken_the_draft_goes_again(tmp_path: Path):
+def test_the_draft_is_removed_when_its_place_is_taken(tmp_path: Path):
     (tmp_path / "b.csv").mkdir()
 
     with pytest.raises(OSError):
@@ -43,7 +43,7 @@ write_atomic(Path(sys.argv[1]), b"1")
 """
 
 
-def test_what_a_killed_process_left_goes_and_what_is_being_written_stays(tmp_path: Path):
+def test_a_killed_process_s_draft_is_removed_and_a_live_one_stays(tmp_path: Path):
     killed = subprocess.run([sys.executable, "-c", KILLED, str(tmp_path / "b.csv")], check=False)
     assert killed.returncode < 0
     (left,) = tmp_path.iterdir()

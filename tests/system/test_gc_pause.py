@@ -15,7 +15,7 @@ class _Knot:
         self.own = self
 
 
-def test_what_refers_to_itself_is_gone_after_the_block_and_not_within_it():
+def test_a_reference_cycle_is_gone_after_the_block_and_not_within_it():
     with gc_paused():
         left = weakref.ref(_Knot())
         for _number in range(100_000):

@@ -43,7 +43,7 @@ def results(tasks: Sequence[int]) -> tuple[list[int], set[int]]:
     return [result for result, _process in done], {process for _result, process in done}
 
 
-def test_what_comes_of_many_stands_in_their_order_and_was_done_elsewhere():
+def test_results_come_in_order_from_other_processes():
     found, processes = results(MANY)
 
     assert found == [number * number for number in MANY]
@@ -54,7 +54,7 @@ def test_a_few_are_done_where_they_are_asked_for():
     assert results(MANY[:4]) == ([0, 1, 4, 9], {os.getpid()})
 
 
-def test_what_is_wrong_with_one_is_raised_with_its_words():
+def test_a_worker_s_error_is_raised_with_its_words():
     with pytest.raises(SetupError, match="7") as caught:
         [*parallel_map(refused, MANY)]
 

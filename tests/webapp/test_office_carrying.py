@@ -47,7 +47,7 @@ def test_a_push_sends_main_and_what_waits(village: DeskCounty, far: Repo):
     assert far.git("rev-parse", "main") == village.repo.git("rev-parse", "main")
 
 
-def test_what_one_machine_hands_in_another_signs_off_and_the_first_sees_it(
+def test_a_submission_from_one_machine_is_signed_off_on_another_and_the_first_sees_it(
     village: DeskCounty, township: DeskCounty, far: Repo
 ):
     handed = village.hand_in()
@@ -69,7 +69,7 @@ def test_what_one_machine_hands_in_another_signs_off_and_the_first_sees_it(
     assert village.repo.git("branch", "--list", "desk/*") == ""
 
 
-def test_what_was_sent_back_reaches_the_clerk_with_its_reason(village: DeskCounty, township: DeskCounty):
+def test_a_returned_submission_reaches_the_clerk_with_its_reason(village: DeskCounty, township: DeskCounty):
     handed = village.hand_in()
     village.office.push()
     reviewer = township.enrol()

@@ -136,7 +136,7 @@ def test_without_the_list_on_this_machine_its_submission_cannot_be_signed(tmp_pa
         county.office.sign_off(handed.name, reviewer.name, PASSPHRASE, after(1))
 
 
-def test_what_the_guard_finds_in_a_list_is_refused(tmp_path: Path):
+def test_a_list_with_a_privacy_finding_is_refused(tmp_path: Path):
     county, lists = apart(tmp_path, has_git=True)
     table = brought(county, lists)
     phone = "1" + "39" + "1234" + "5678"

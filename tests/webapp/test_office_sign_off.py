@@ -24,7 +24,7 @@ def far(tmp_path: Path) -> Repo:
     return far
 
 
-def test_what_the_desk_lands_merges_and_takes_back_passes_the_servers_rule(
+def test_the_desk_s_commits_merges_and_reverts_pass_the_servers_rule(
     village: DeskCounty, township: DeskCounty, far: Repo
 ):
     start = far.git("rev-parse", "main")

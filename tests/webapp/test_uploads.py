@@ -47,7 +47,7 @@ def test_a_work_comes_back_as_it_was_kept(works: UploadStore):
     assert works.contents(work) == [("账.csv", b"1"), ("账(2).csv", b"2")]
 
 
-def test_who_comes_late_overwrites_nothing(works: UploadStore):
+def test_a_late_writer_overwrites_nothing(works: UploadStore):
     work = begun(works)
     works.save(replace(work, form={"role": "甲"}))
 
@@ -58,7 +58,7 @@ def test_who_comes_late_overwrites_nothing(works: UploadStore):
     assert works.load(work.key).form == {"role": "甲"}
 
 
-def test_what_stood_in_a_target_is_remembered_from_the_first_time(works: UploadStore):
+def test_a_target_s_first_content_is_remembered(works: UploadStore):
     work = works.note_seen(begun(works), {"content/x.csv": "first"})
     work = works.note_seen(work, {"content/x.csv": "later", "content/y.csv": ""})
 
@@ -75,7 +75,7 @@ def test_after_thirty_days_a_work_and_its_files_are_gone(works: UploadStore, tmp
 
 
 @pytest.mark.parametrize("key", ["", "..", "../../etc", "0123456789ABCDEF", "0123456789abcdef", "x" * 16])
-def test_there_is_no_work_but_those_that_were_begun(works: UploadStore, key: str):
+def test_only_uploads_that_were_begun_exist(works: UploadStore, key: str):
     with pytest.raises(UploadNotFoundError):
         works.load(key)
     works.drop(key)

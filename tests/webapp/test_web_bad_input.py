@@ -44,7 +44,7 @@ def test_a_hundred_sheets_are_too_many(clerk: Clerk):
 
 
 @pytest.mark.parametrize("start", ["=1+1", "+1", "@sum", "\tx"])
-def test_what_a_spreadsheet_would_take_for_a_formula_is_refused(clerk: Clerk, start: str):
+def test_a_value_that_a_spreadsheet_would_take_for_a_formula_is_refused(clerk: Clerk, start: str):
     page = clerk.put_in("账.csv", ledger(OPENING, INCOME + start, EXPENSE))
 
     assert "表格软件会把它当作公式" in page.text
@@ -57,7 +57,7 @@ def test_a_formula_that_is_typed_into_a_cell_is_refused_too(clerk: Clerk):
     assert "表格软件会把它当作公式" in page.text
 
 
-def test_what_a_cell_or_a_name_holds_is_text_and_never_markup(clerk: Clerk):
+def test_a_cell_or_a_name_is_text_and_never_markup(clerk: Clerk):
     page = clerk.put_in(
         "<b>账.csv", ledger(OPENING, INCOME.replace("收鱼塘承包费", "<img src=x onerror=y>"), EXPENSE)
     )
@@ -100,7 +100,7 @@ def test_a_file_with_a_path_for_a_name_stays_below_the_home(clerk: Clerk):
     assert "都对上了" in page.text
 
 
-def test_two_files_of_one_name_are_told_apart(clerk: Clerk):
+def test_two_files_of_one_name_are_distinguished(clerk: Clerk):
     november = ledger(title="竹园村2026年11月财务收支公开表")
     files = [(BytesIO(ledger()), "账.csv"), (BytesIO(november), "账.csv")]
     page = clerk.follow(clerk.post("/works", {"files": files}))
@@ -108,7 +108,7 @@ def test_two_files_of_one_name_are_told_apart(clerk: Clerk):
     assert "账(2).csv" in page.text
 
 
-def test_no_file_and_too_many_files_are_told(clerk: Clerk):
+def test_no_file_and_too_many_files_are_reported(clerk: Clerk):
     none = clerk.post("/works", {"files": (BytesIO(b""), "")})
     many = clerk.post("/works", {"files": [(BytesIO(b"a"), f"{number}.csv") for number in range(61)]})
 
@@ -117,7 +117,7 @@ def test_no_file_and_too_many_files_are_told(clerk: Clerk):
     assert "一次最多 60 个文件" in many.text
 
 
-def test_a_file_over_the_limit_is_told_by_its_name(clerk: Clerk):
+def test_a_file_over_the_limit_is_reported_by_its_name(clerk: Clerk):
     page = clerk.post("/works", {"files": (BytesIO(bytes(form_input.SIZE_LIMIT + 1)), "大表.xlsx")})
 
     assert page.status == 422
@@ -142,7 +142,7 @@ def test_a_body_over_the_limit_is_answered_in_chinese(clerk: Clerk, monkeypatch:
         ({"slug": "../x"}, "份名只用小写字母"),
     ],
 )
-def test_what_there_is_not_cannot_be_chosen(clerk: Clerk, says: dict[str, str], told: str):
+def test_an_unknown_option_cannot_be_chosen(clerk: Clerk, says: dict[str, str], told: str):
     page = clerk.post("/works", {"files": (BytesIO(ledger()), "账.csv"), **says})
 
     assert page.status == 422
@@ -209,7 +209,7 @@ def test_a_bug_is_answered_in_chinese_with_what_to_do(clerk: Clerk, monkeypatch:
     assert "ZeroDivisionError" not in page.html
 
 
-def test_a_broken_set_up_is_told_and_not_a_crash(tmp_path: Path):
+def test_a_broken_set_up_is_reported_and_not_a_crash(tmp_path: Path):
     county = git_county(tmp_path / "county")
     clerk = Clerk(county, tmp_path / "home")
     settings = county / "site_config" / "county.yaml"

@@ -51,7 +51,7 @@ def test_the_clerk_keeps_or_leaves_out_the_open_lines(clerk: Clerk, act: str, te
     assert (shown_fields(page)["正文"], "都填好了" in page.text) == (text, True)
 
 
-def test_the_reviewer_is_told_which_lines_were_left_out_but_not_their_words(clerk: Clerk):
+def test_the_reviewer_is_informed_which_lines_were_left_out_but_not_their_words(clerk: Clerk):
     page = clerk.put_in("通知.docx", NOTICE)
     page = filled(clerk, page, shown_fields(page), act="leave-lines", line=["3", "4"])
 

@@ -51,7 +51,7 @@ def test_a_notice_goes_from_the_form_to_the_public_page(clerk: Clerk, county: Pa
     assert "天干物燥" in (county / "site/qingshi/notice/2026-11-20/index.html").read_text(encoding="utf-8")
 
 
-def test_what_is_missing_is_told_at_its_field_and_what_was_filled_in_is_kept(clerk: Clerk):
+def test_a_missing_value_is_reported_at_its_field_and_the_rest_is_kept(clerk: Clerk):
     page = filled(clerk, begun(clerk, "notice"), {"标题": "停水"})
 
     assert "还有 3 处要填好" in page.text
@@ -115,7 +115,7 @@ def test_two_notices_of_one_day_are_two(clerk: Clerk):
     assert paths == {FILE, FILE.replace("2026-11-20", "2026-11-20--2")}
 
 
-def test_a_telephone_number_in_a_notice_is_told_at_its_field(clerk: Clerk):
+def test_a_telephone_number_in_a_notice_is_reported_at_its_field(clerk: Clerk):
     number = "".join(("138", "1234", "5678"))
     page = filled(clerk, begun(clerk, "notice"), NOTICE | {"正文": f"有事打 {number}"})
 
@@ -265,7 +265,7 @@ def test_a_text_that_does_not_say_what_it_is_asks_once(clerk: Clerk):
     assert shown_fields(page)["正文"] == "明天停水。"
 
 
-def test_a_text_that_cannot_be_read_is_told_and_the_form_keeps_what_was_typed(clerk: Clerk):
+def test_a_text_that_cannot_be_read_is_reported_and_the_form_keeps_what_was_typed(clerk: Clerk):
     page = filled(clerk, begun(clerk, "notice"), NOTICE, text=(BytesIO(b"\xd0\xcf\x11\xe0old"), "旧.doc"))
 
     assert "是旧格式的 Word" in page.text
@@ -305,7 +305,7 @@ def test_a_blank_form_that_was_filled_in_goes_in_as_it_is(clerk: Clerk):
     }
 
 
-def test_what_is_typed_is_kept_while_the_page_is_open_and_never_over_another_window(clerk: Clerk):
+def test_typed_text_is_kept_while_the_page_is_open_and_never_over_another_window(clerk: Clerk):
     page = begun(clerk, "notice")
     address, first = f"{work_of(page)}/document", page.field("version")
 

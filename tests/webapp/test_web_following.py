@@ -53,7 +53,7 @@ def last_line(county: Path) -> str:
     return (county / "content/qingxi/qingshi/publications.csv").read_text("utf-8").splitlines()[-1]
 
 
-def test_the_next_month_goes_with_a_correction_and_clerk_and_reviewer_are_told(clerk, county):
+def test_the_next_month_goes_with_a_correction_and_clerk_and_reviewer_are_informed(clerk, county):
     enrolled(clerk)
     publish(clerk, ledger())
     publish(clerk, november())
@@ -97,7 +97,7 @@ def test_a_revert_says_which_month_follows_and_then_carries_it(clerk, county):
     assert last_line(county).startswith("财务收支,2026-11,2,更正,")
 
 
-def test_one_edit_of_the_opening_mends_the_balances_that_are_formulas(clerk):
+def test_one_edit_of_the_opening_fixes_the_balances_that_are_formulas(clerk):
     rows = [
         [TITLE],
         HEADING.split(","),

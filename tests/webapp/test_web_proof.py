@@ -50,7 +50,7 @@ def test_a_ledger_that_proves_itself_is_read_back_as_proved(clerk: Clerk):
     assert "已核对：与表上的结余相符" in review_of(clerk, page).text
 
 
-def test_what_is_filled_in_by_rule_is_read_back_and_is_no_reminder(clerk: Clerk):
+def test_a_value_filled_in_by_rule_is_read_back_and_is_no_reminder(clerk: Clerk):
     page = put_in(clerk, *ROWS, "2026-10-11,记-3,付老李,村集体,银行,,80.00")
     read_back, _heading, findings = page.text.partition("错误 0 处")
     assert "表里没有「类别」" in read_back
@@ -164,7 +164,7 @@ def test_a_doubtful_row_is_answered_with_one_click_and_the_answer_can_be_taken_b
     assert "有 1 个问题要答" in page.text
 
 
-def test_any_row_can_be_left_out_and_the_reviewer_is_told_its_place_only(clerk: Clerk):
+def test_any_row_can_be_left_out_and_the_reviewer_is_informed_its_place_only(clerk: Clerk):
     page = clerk.get(f"{work_of(put_in(clerk))}?row=4")
     assert 'value="4=不收"' in page.html
     page = answer(clerk, page, "rows", answer="4=不收")
@@ -208,7 +208,7 @@ def test_a_checked_total_is_marked_as_checked_and_every_cell_is_counted(clerk: C
     assert "有内容的 23 格：12 格收进记录；11 格看懂了" in page.text
 
 
-def test_answers_from_a_stale_page_show_what_the_other_clerk_said(clerk: Clerk):
+def test_answers_from_a_stale_page_show_what_the_other_clerk_answered(clerk: Clerk):
     page = put_in(clerk)
     give(clerk.beside(), page, amount=CLOSING)
     stale = give(clerk, page, amount="5")

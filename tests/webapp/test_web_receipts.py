@@ -77,7 +77,7 @@ def signed_off(clerk: Clerk) -> Page:
     return clerk.follow(clerk.post(address, form))
 
 
-def test_rows_are_told_by_date_words_and_amount_and_can_be_found(clerk: Clerk):
+def test_rows_are_listed_by_date_words_and_amount_and_can_be_found(clerk: Clerk):
     work = work_of(clerk.put_in("账.csv", ledger()))
 
     everything = clerk.get(f"{work}/receipts")
@@ -141,7 +141,7 @@ def test_from_the_photograph_to_the_public_page(clerk: Clerk, county: Path):
     assert (county / "site/qingshi/receipts" / digest[:2] / f"{digest}.jpg").is_file()
 
 
-def test_mending_the_sheet_afterwards_keeps_the_receipts(clerk: Clerk, county: Path):
+def test_fixing_the_sheet_afterwards_keeps_the_receipts(clerk: Clerk, county: Path):
     page = clerk.put_in("账.csv", ledger(OPENING, INCOME.replace("收鱼塘承包费", "收鱼塘"), EXPENSE))
     work = work_of(page)
     (digest,) = kept(clerk.follow(attach(clerk, work)))
@@ -166,7 +166,7 @@ def test_a_receipt_of_a_row_that_says_something_else_now_is_pointed_out(clerk: C
     assert "请在「附票据」里对照着看" in page.text
 
 
-def test_a_receipt_whose_row_is_gone_goes_with_it_and_that_is_said(clerk: Clerk, county: Path):
+def test_a_receipt_whose_row_is_gone_goes_with_it_and_that_is_reported(clerk: Clerk, county: Path):
     work = work_of(clerk.put_in("账.csv", ledger()))
     attach(clerk, work)
 
@@ -178,7 +178,7 @@ def test_a_receipt_whose_row_is_gone_goes_with_it_and_that_is_said(clerk: Clerk,
     assert "sha256:" not in git(county, "show", f"HEAD:{TARGET}")
 
 
-def test_what_was_attached_can_be_taken_away_again(clerk: Clerk, county: Path):
+def test_an_attached_receipt_can_be_taken_away_again(clerk: Clerk, county: Path):
     page = clerk.put_in("账.csv", ledger())
     work = work_of(page)
     (digest,) = kept(clerk.follow(attach(clerk, work)))
@@ -312,7 +312,7 @@ def test_several_are_attached_with_one_press_and_a_paper_is_handed_out_as_a_file
         "telephone",
     ],
 )
-def test_what_cannot_be_taken_is_told_and_nothing_is_stored(
+def test_a_refused_receipt_is_reported_and_nothing_is_stored(
     clerk: Clerk, county: Path, file: tuple[str, bytes, str], looked: bool, words: str
 ):
     work = work_of(clerk.put_in("账.csv", ledger()))
@@ -343,7 +343,7 @@ def test_the_tick_is_asked_only_beside_the_receipt(clerk: Clerk, county: Path, n
     assert len(kept(clerk.follow(clerk.post(f"{work}/receipts/cover", form | {"looked": "1"})))) == 1
 
 
-def test_a_form_without_a_file_or_for_a_row_that_is_not_there_is_told(clerk: Clerk):
+def test_a_form_without_a_file_or_for_a_row_that_is_not_there_is_reported(clerk: Clerk):
     work = work_of(clerk.put_in("账.csv", ledger()))
 
     nothing = clerk.post(f"{work}/receipts", {"table": TARGET, "key_": "003", "looked": "1"})
@@ -369,7 +369,7 @@ def test_only_what_is_a_fingerprint_is_handed_out(clerk: Clerk):
         assert clerk.get(f"/receipts/{name}").status == 404
 
 
-def test_a_county_without_a_store_is_told_what_to_set(clerk: Clerk, county: Path):
+def test_a_county_without_a_store_learns_what_to_set(clerk: Clerk, county: Path):
     path = county / "site_config/county.yaml"
     path.write_text(path.read_text(encoding="utf-8").replace("receipts: receipts\n", ""), encoding="utf-8")
     work = work_of(clerk.put_in("账.csv", ledger()))

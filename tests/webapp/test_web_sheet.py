@@ -33,7 +33,7 @@ def test_the_first_page_asks_for_sheets_and_says_what_becomes_of_them(clerk: Cle
     assert "不会公开" in page.text
 
 
-def test_a_sound_sheet_is_told_by_village_period_and_item(clerk: Clerk):
+def test_a_sound_sheet_is_identified_by_village_period_and_item(clerk: Clerk):
     page = clerk.put_in("账.csv", ledger())
 
     assert "都对上了" in page.text
@@ -41,7 +41,7 @@ def test_a_sound_sheet_is_told_by_village_period_and_item(clerk: Clerk):
     assert "新的一期" in page.text
 
 
-def test_a_wrong_cell_is_named_and_open_for_mending(clerk: Clerk):
+def test_a_wrong_cell_is_named_and_open_for_fixing(clerk: Clerk):
     page = clerk.put_in("账.csv", WRONG)
 
     assert "有 2 处要改" in page.text
@@ -57,7 +57,7 @@ def test_a_column_with_a_closed_list_offers_its_words(clerk: Clerk):
     assert "<option>维修养护</option>" in page.html
 
 
-def test_what_is_mended_is_judged_anew_and_stays_marked_with_what_was_there(clerk: Clerk):
+def test_an_edited_cell_is_checked_anew_and_stays_marked_with_what_was_there(clerk: Clerk):
     page = clerk.put_in("账.csv", WRONG)
     page = clerk.mend(page, {"H4": "3000", "G5": "维修养护"})
 
@@ -66,7 +66,7 @@ def test_what_is_mended_is_judged_anew_and_stays_marked_with_what_was_there(cler
     assert "3000" in page.text
 
 
-def test_a_mended_cell_can_be_put_back(clerk: Clerk):
+def test_a_fixed_cell_can_be_put_back(clerk: Clerk):
     page = clerk.put_in("账.csv", WRONG)
     page = clerk.mend(page, {"H4": "3000"})
     form = {"version": page.field("version"), "file": "账.csv", "sheet": "账", "revert": "H4"}
@@ -83,7 +83,7 @@ def test_any_cell_opens_without_scripts_by_its_address(clerk: Clerk):
     assert clerk.get(f"{work_of(page)}?row=5").field("cell.I5") == "1200.00"
 
 
-def test_a_cell_that_nobody_touched_is_not_mended(clerk: Clerk):
+def test_a_cell_that_nobody_touched_is_not_fixed(clerk: Clerk):
     page = clerk.put_in("账.csv", WRONG)
     form = {"was.H4": "三千", "cell.H4": "三千"}
     sent = {"version": page.field("version"), "file": "账.csv", "sheet": "账", **form}
@@ -92,7 +92,7 @@ def test_a_cell_that_nobody_touched_is_not_mended(clerk: Clerk):
     assert clerk.context.uploads.load(work_of(page)[-16:]).edits == {}
 
 
-def test_the_title_may_be_mended_too(clerk: Clerk):
+def test_the_title_may_be_fixed_too(clerk: Clerk):
     page = clerk.put_in("账.csv", ledger(title="某某表"))
     assert "看不出这是哪个村的表" in page.text
 
@@ -101,7 +101,7 @@ def test_the_title_may_be_mended_too(clerk: Clerk):
     assert "都对上了" in page.text
 
 
-def test_what_the_sheet_does_not_say_is_chosen_beside_it(clerk: Clerk):
+def test_a_fact_that_the_sheet_lacks_is_chosen_beside_it(clerk: Clerk):
     page = clerk.put_in("账.csv", ledger(title="某某表"))
     form = {"version": page.field("version"), "file": "账.csv", "sheet": "账"}
     says = {"village": "qingshi", "item": "finance", "period": "2026-10"}
@@ -110,7 +110,7 @@ def test_what_the_sheet_does_not_say_is_chosen_beside_it(clerk: Clerk):
     assert "青石村 2026年10月 财务收支 3 行" in page.text
 
 
-def test_it_may_be_said_when_the_sheet_is_handed_over(clerk: Clerk):
+def test_a_sheet_s_identity_may_be_given_when_it_is_uploaded(clerk: Clerk):
     page = clerk.put_in("账.csv", ledger(title="某某表"), village="qingshi", item="finance", period="2026-10")
 
     assert "都对上了" in page.text
@@ -154,7 +154,7 @@ def test_a_missing_column_is_filled_once_for_all_rows(clerk: Clerk):
     assert "还未核对" in page.text
 
 
-def test_a_spelling_is_told_once_for_all_its_cells(clerk: Clerk):
+def test_a_spelling_is_reported_once_for_all_its_cells(clerk: Clerk):
     page = clerk.put_in("账.csv", ledger(OPENING, INCOME, EXPENSE.replace("维修养护", "老黄的事")))
     form = {"version": page.field("version"), "file": "账.csv", "sheet": "账"}
     words = {"spelling.0": "老黄的事", "of.0": "类别", "word.0": "维修养护"}
@@ -163,7 +163,7 @@ def test_a_spelling_is_told_once_for_all_its_cells(clerk: Clerk):
     assert "都对上了" in page.text
 
 
-def test_what_is_personal_is_never_repeated_and_can_be_emptied(clerk: Clerk):
+def test_a_personal_value_is_never_repeated_and_can_be_emptied(clerk: Clerk):
     number = identity()
     page = clerk.put_in("账.csv", ledger(OPENING, INCOME + number, EXPENSE))
 
@@ -175,7 +175,7 @@ def test_what_is_personal_is_never_repeated_and_can_be_emptied(clerk: Clerk):
     assert "都对上了" in page.text
 
 
-def test_what_is_personal_is_not_repeated_when_a_clerk_types_it(clerk: Clerk):
+def test_a_personal_value_is_not_repeated_when_a_clerk_types_it(clerk: Clerk):
     number = mobile()
     page = clerk.put_in("账.csv", ledger())
     page = clerk.mend(page, {"K4": number})

@@ -29,7 +29,7 @@ DISPLAY = {"posted_from": "2026-10-15", "posted_to": "2026-11-05", "place": "村
 PAGE = "qingshi/finance/2026-10/"
 
 
-def test_what_is_handed_in_waits_and_the_clerk_s_files_are_gone(clerk: Clerk, county: Path):
+def test_a_submission_waits_and_the_clerk_s_files_are_gone(clerk: Clerk, county: Path):
     page = hand_in(clerk, clerk.put_in("账.csv", ledger()), **DISPLAY)
 
     home = clerk.follow(page)
@@ -90,7 +90,7 @@ def settled(html: str) -> str:
     return re.sub(r"（?2026 年 11 月 22 日）?", "", html)
 
 
-def test_every_file_of_a_preview_is_there_and_other_villages_are_told_apart(clerk: Clerk):
+def test_every_file_of_a_preview_is_there_and_other_villages_are_distinguished(clerk: Clerk):
     page = clerk.put_in("账.csv", ledger())
     base = f"/preview/work/{work_of(page)[-16:]}/"
     html = clerk.get(base + PAGE).html
@@ -188,7 +188,7 @@ def test_the_second_clerk_may_leave_it_to_the_first_and_keeps_the_own_sheet(cler
     assert "乙.csv" in home.text
 
 
-def test_a_wrong_passphrase_and_a_second_that_differs_are_told(clerk: Clerk):
+def test_a_wrong_passphrase_and_a_second_that_differs_are_reported(clerk: Clerk):
     clerk.follow(hand_in(clerk, clerk.put_in("账.csv", ledger())))
     form = {
         "role": "村务监督委员会",
@@ -219,7 +219,7 @@ def test_the_passphrase_is_nowhere_on_disk(clerk: Clerk, county: Path):
             assert not path.is_file() or PASSPHRASE.encode() not in path.read_bytes(), path
 
 
-def test_what_is_sent_back_is_told_to_the_clerk_with_the_reason(clerk: Clerk):
+def test_a_returned_submission_is_shown_to_the_clerk_with_the_reason(clerk: Clerk):
     clerk.follow(hand_in(clerk, clerk.put_in("账.csv", ledger())))
     enrolled(clerk)
     address = waiting(clerk)
@@ -274,7 +274,7 @@ def signed(clerk: Clerk, **form: str) -> dict[str, str]:
     return {"reviewer": reviewer, "passphrase": PASSPHRASE, **form}
 
 
-def test_what_is_public_is_taken_back_by_two_and_a_commit_of_its_own(clerk: Clerk, county: Path):
+def test_a_published_record_is_taken_back_by_two_and_a_commit_of_its_own(clerk: Clerk, county: Path):
     published(clerk)
     before = int(git(county, "rev-list", "--count", "HEAD"))
     match = re.search(r"/done/[0-9a-f]{16}/undo", clerk.get("/done").html)
@@ -292,7 +292,7 @@ def test_what_is_public_is_taken_back_by_two_and_a_commit_of_its_own(clerk: Cler
     assert int(git(county, "rev-list", "--count", "HEAD")) == before + 1
 
 
-def test_what_is_done_is_sent_to_the_far_side_or_carried_there(clerk: Clerk, county: Path, tmp_path: Path):
+def test_finished_work_is_sent_to_the_far_side_or_carried_there(clerk: Clerk, county: Path, tmp_path: Path):
     alone = clerk.post("/send")
     assert alone.status == 409
 
@@ -312,7 +312,7 @@ def test_what_is_done_is_sent_to_the_far_side_or_carried_there(clerk: Clerk, cou
     assert "青石村 财务收支 2026-10" in far.get("/review").text
 
 
-def test_what_is_carried_here_and_is_no_bundle_is_refused(clerk: Clerk):
+def test_a_carried_file_that_is_no_bundle_is_refused(clerk: Clerk):
     page = clerk.post("/receive", {"bundle": (BytesIO(b"not a bundle"), "来.bundle")})
     none = clerk.post("/receive")
 
@@ -321,7 +321,7 @@ def test_what_is_carried_here_and_is_no_bundle_is_refused(clerk: Clerk):
     assert "没有办成" in page.text
 
 
-def test_what_cannot_be_handed_in_stays_when_the_rest_is(clerk: Clerk):
+def test_a_table_that_cannot_be_handed_in_stays_when_the_rest_is(clerk: Clerk):
     bad = ledger(OPENING, INCOME.replace("3000.00", "三千"), title="竹园村2026年10月财务收支公开表")
     files = [(BytesIO(ledger()), "甲.csv"), (BytesIO(bad), "乙.csv")]
     page = clerk.follow(clerk.post("/works", {"files": files}))
@@ -354,7 +354,7 @@ def test_each_village_s_committee_signs_its_own_part_of_what_was_handed_in_toget
     assert sorted(parts) == [("竹园村 财务收支 2026-10",), ("青石村 财务收支 2026-10",)]
 
 
-def test_who_reviews_reads_every_row_and_the_sums_before_signing(clerk: Clerk):
+def test_a_reviewer_reads_every_row_and_the_sums_before_signing(clerk: Clerk):
     hand_in(clerk, clerk.put_in("账.csv", ledger()))
 
     page = clerk.get(waiting(clerk)).text
@@ -372,7 +372,7 @@ def test_a_name_is_not_taken_for_a_role_and_the_form_keeps_what_was_written(cler
     assert clerk.context.office.submissions() == []
 
 
-def test_posting_days_are_added_when_the_paper_hangs(clerk: Clerk, county: Path):
+def test_posting_days_are_added_when_the_paper_is_displayed(clerk: Clerk, county: Path):
     address = published(clerk)
     days = {"posted_from": "2026-11-20", "posted_to": "2026-12-05", "place": "村委会公开栏"}
     register = county / "content/qingxi/qingshi/publications.csv"
@@ -400,7 +400,7 @@ def test_a_second_press_on_what_is_signed_already_says_so_again(clerk: Clerk):
     assert "审核通过，已写进公开的记录" in clerk.get("/done").text
 
 
-def test_what_was_sent_and_not_published_says_why_until_it_is(clerk: Clerk, county: Path, tmp_path: Path):
+def test_an_unpublished_submission_says_why_until_it_is(clerk: Clerk, county: Path, tmp_path: Path):
     far = tmp_path / "far.git"
     git(tmp_path, "clone", "--quiet", "--bare", str(county), str(far))
     git(county, "remote", "add", "origin", str(far))
@@ -421,7 +421,7 @@ def test_what_was_sent_and_not_published_says_why_until_it_is(clerk: Clerk, coun
     assert "县里没有发布" not in clerk.follow(clerk.post("/send")).text
 
 
-def test_that_nothing_happened_is_ticked_signed_and_entered(county: Path, tmp_path: Path):
+def test_a_nil_declaration_is_ticked_signed_and_entered(county: Path, tmp_path: Path):
     settings = county / "site_config/county.yaml"
     text = settings.read_text(encoding="utf-8")
     settings.write_text(re.sub(r"(?m)^as_of:.*$", 'as_of: "2026-12-18"', text), encoding="utf-8")
@@ -443,7 +443,7 @@ def test_that_nothing_happened_is_ticked_signed_and_entered(county: Path, tmp_pa
     assert not (county / TARGET).exists()
 
 
-def test_who_signs_first_chooses_a_passphrase_where_there_is_something_to_sign(clerk: Clerk, county: Path):
+def test_a_first_signer_chooses_a_passphrase_where_there_is_something_to_sign(clerk: Clerk, county: Path):
     page = clerk.follow(hand_in(clerk, clerk.put_in("账.csv", ledger())))
     assert "3,000.00" in page.text
 

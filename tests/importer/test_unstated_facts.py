@@ -39,7 +39,7 @@ def test_staff_costs_are_no_welfare():
     ]
 
 
-def test_what_is_due_beyond_a_year_s_rent_is_asked_about():
+def test_an_amount_due_beyond_a_year_s_rent_is_asked_about():
     report = sheet(LET[0], f"{LET[1]}|年租金|应收金额", f"{POND}|6000|18000")
 
     assert lines(report, "sheet-amount-meaning") == [2]

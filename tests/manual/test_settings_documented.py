@@ -108,7 +108,7 @@ def told(page: str, heading: str) -> list[str]:
     return [name.replace("×", "*") for name in named_below(page, heading)]
 
 
-def test_every_setting_of_the_county_is_told(root: Path):
+def test_every_setting_of_the_county_is_documented(root: Path):
     with noted() as asked:
         load_settings(root)
     own = {f"thresholds.{name}" for path in (ROOT / "schemas").glob("*.yaml") for name in thresholds(path)}
@@ -121,7 +121,7 @@ def thresholds(path: Path) -> list[str]:
     return _THRESHOLD.findall(path.read_text(encoding="utf-8"))
 
 
-def test_every_key_of_a_village_and_a_township_is_told(root: Path):
+def test_every_key_of_a_village_and_a_township_is_documented(root: Path):
     config = load_config(ROOT)
     with noted() as of_village:
         read_village(root / "content/dong/xi", config, "dong")
@@ -132,7 +132,7 @@ def test_every_key_of_a_village_and_a_township_is_told(root: Path):
     assert sorted(told("settings", "township.yaml")) == sorted(of_township)
 
 
-def test_every_key_of_people_allowances_and_profiles_is_told(root: Path):
+def test_every_key_of_people_allowances_and_profiles_is_documented(root: Path):
     with noted() as people:
         load_staff(root)
     with noted() as allowed:
@@ -145,7 +145,7 @@ def test_every_key_of_people_allowances_and_profiles_is_told(root: Path):
     assert sorted(told("settings", "profiles")) == sorted(profile)
 
 
-def test_every_key_of_the_base_configuration_is_told():
+def test_every_key_of_the_base_configuration_is_documented():
     assert sorted(told("settings", "mkdocs.yml")) == sorted(
         leaves(yaml.safe_load(template_text("mkdocs.yml")))
     )
@@ -159,14 +159,14 @@ def leaves(options: Mapping[str, Any], above: str = "") -> Iterator[str]:
             yield f"{above}{key}"
 
 
-def test_every_variable_of_the_environment_is_told():
+def test_every_variable_of_the_environment_is_documented():
     texts = [path for path in (ROOT / "generator").rglob("*") if path.suffix in (".py", ".sh", ".yml")]
     used = {name for path in texts for name in _VARIABLE.findall(path.read_text(encoding="utf-8"))}
 
     assert sorted(told("settings", "环境变量")) == sorted(used - _INWARD)
 
 
-def test_every_property_of_a_schema_is_told(root: Path):
+def test_every_property_of_a_schema_is_documented(root: Path):
     with noted() as asked:
         for name in ("everything", "persons"):
             load_item(root / f"schemas/{name}.yaml", root, {"finance": "财务"})
@@ -192,14 +192,14 @@ def test_every_property_of_a_schema_is_told(root: Path):
     assert sorted(told("schemas", "The disclosure")) == sorted(disclosure)
 
 
-def test_every_property_of_an_act_is_told(root: Path):
+def test_every_property_of_an_act_is_documented(root: Path):
     with noted() as asked:
         load_statutes(root)
 
     assert sorted(told("schemas", "Articles")) == sorted(asked)
 
 
-def test_every_role_is_told():
+def test_every_role_is_documented():
     texts = [path.read_text(encoding="utf-8") for path in (ROOT / "schemas").glob("*.yaml")]
 
     assert sorted(told("schemas", "Roles")) == sorted(
