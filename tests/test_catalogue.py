@@ -131,6 +131,8 @@ def _catalogue_calls(module):
     for node in ast.walk(module):
         if isinstance(node, ast.Call) and isinstance(node.func, ast.Name) and node.func.id in MARKS:
             yield node
+        elif isinstance(node, ast.keyword) and node.arg == "example":
+            yield node  # made-up facts of a finding, which are no words of the program
 
 
 def _docstrings(module):

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from pathlib import Path
 
 import pytest
@@ -14,11 +13,10 @@ from generator._internal.messages.findings.privacy_findings import PRIVACY
 from generator._internal.messages.findings.receipt_findings import ATTACHING
 from generator._internal.messages.findings.verification_findings import VERIFICATION
 from generator._internal.model.finding import Finding, Place
-from tests.support.counties import EXAMPLES, ROOT, county_at, examples, promise_of, verdict_on
+from tests.support.counties import EXAMPLES, county_at, examples, promise_of, verdict_on
 from tests.support.makers import MAKERS
 
 BAD, GOOD = EXAMPLES / "bad", EXAMPLES / "good"
-MANUAL = json.loads((ROOT / "docs/examples.json").read_text(encoding="utf-8"))
 ELSEWHERE = {"某省某办法": "测试办法", "content/qingxi/qingshi": "content/dong/xi", "清溪镇": "东山镇"} | {
     "qingshi": "xi"
 }
@@ -26,7 +24,7 @@ ELSEWHERE = {"某省某办法": "测试办法", "content/qingxi/qingshi": "conte
 
 def shown_in_the_manual(code: str) -> tuple[str, str]:
     """Return message and hint as the manual shows them, which tells of another county and of no real law."""
-    facts = MANUAL[code]
+    _place, facts = WORDING[code].example_case()
     for there, here in ELSEWHERE.items():
         facts = {name: fact.replace(there, here) for name, fact in facts.items()}
     return Finding.of(code, Place(""), **facts).told()

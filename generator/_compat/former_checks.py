@@ -21,6 +21,7 @@ from generator._internal.checks.elections.recalls import Recall
 from generator._internal.checks.registry import CHECK_BY_NAME, CHECKS
 from generator._internal.config.catalogue.schemas import Catalogue
 from generator._internal.config.catalogue.statutes import Article
+from generator._internal.messages import WORDING
 from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.period import Period
@@ -48,6 +49,7 @@ LISTS = (TEXTS, COLUMNS, NUMBERS)
 CONTINUITY = "continuity"
 OPENINGS = ("opening", "carried")
 item_categories = categories_of
+PLACE = "@"
 
 
 def _typed(kind: type[_Check], options: Options) -> _Check:
@@ -222,6 +224,11 @@ def require_column(
 
 def refuse(item: DisclosureItem, law: str, problem: str) -> NoReturn:
     raise SetupError(problem, file=item.source, key=f"disclosure.laws.{law}")
+
+
+def finding_examples() -> Mapping[str, Mapping[str, str]]:
+    cases = {code: wording.example_case() for code, wording in WORDING.items()}
+    return {code: {PLACE: place, **facts} if place else facts for code, (place, facts) in cases.items()}
 
 
 def rule_articles(self: CheckContext, rule: Options, resource: Resource, day: date) -> Iterator[Article]:

@@ -9,7 +9,7 @@ from pathlib import Path
 import click
 import pytest
 
-from generator._internal.commands.county.docs import GROUPS, PLACE, commands_of, examples, options_of
+from generator._internal.commands.county.docs import GROUPS, commands_of, options_of
 from generator._internal.messages import WORDING
 from generator.cli import verbs
 from tests.support.manual.blocks import PAGES
@@ -97,11 +97,10 @@ def test_no_page_names_an_option_alone_that_no_command_has(commands: dict[str, c
 
 
 def test_every_finding_has_an_example_that_fills_its_words_and_no_more():
-    assert list(examples()) == [code for group in GROUPS.values() for code in group]
-    assert set(examples()) == set(WORDING)
+    assert sorted(code for group in GROUPS.values() for code in group) == sorted(WORDING)
     for code, wording in WORDING.items():
         needed = set(_PLACEHOLDER.findall(wording.message + wording.hint))
-        assert set(examples()[code]) - {PLACE} == needed, code
+        assert set(wording.example_case()[1]) == needed, code
 
 
 def test_every_finding_stands_on_its_page_under_its_own_mark(manual: Path):

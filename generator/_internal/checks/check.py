@@ -64,6 +64,17 @@ class Check:
         return ()
 
     @classmethod
+    def summary(cls) -> str:
+        """Return what the check asks, for the manual."""
+        return (cls.__doc__ or "").partition("\n")[0]
+
+    @classmethod
+    def example(cls) -> str:
+        """Return the YAML of an example, for the manual."""
+        options = " ".join((cls.__doc__ or "").partition("Example:")[2].split())
+        return f"{{rules: [{options}]}}" if issubclass(cls, Rule) else options
+
+    @classmethod
     def options(cls) -> Mapping[str, Option]:
         """Return the options by their keys in YAML."""
         kind: type = cls

@@ -164,8 +164,19 @@ def translate_again(fact: object) -> object:
 
 @dataclass(frozen=True, slots=True)
 class Wording:
-    """The templates of a finding's message and hint; severity is "error" (错误) or "warning" (提醒)."""
+    """The templates of a finding's message and hint; severity is "error" (错误) or "warning" (提醒).
+
+    ``example`` is a made-up case for the manual: its place, if it has one, and a value for each placeholder.
+    It is written "finance/2026-02.csv 第 3 行 | stated=80.00 | computed=90.00".
+    """
 
     message: str
     hint: str
     severity: str = "error"
+    example: str = ""
+
+    def example_case(self) -> tuple[str, dict[str, str]]:
+        """Return the place and the facts of ``example``."""
+        parts = [part.partition("=") for part in self.example.split(" | ")]
+        place = "".join(name for name, equals, _value in parts if not equals)
+        return place, {name: value for name, equals, value in parts if equals}

@@ -2,16 +2,13 @@
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Iterator, Mapping
-from functools import cache
 from html import escape
 from pathlib import Path
 
 import click
 
-from generator._internal import MANUAL_FOLDER
 from generator._internal.messages import N_, Wording, _
 from generator._internal.messages.findings.arithmetic_findings import ARITHMETIC_WORDING
 from generator._internal.messages.findings.import_findings import SHEETS
@@ -22,9 +19,6 @@ from generator._internal.messages.findings.receipt_findings import ATTACHING, RE
 from generator._internal.messages.findings.record_findings import RECORDS
 from generator._internal.messages.findings.verification_findings import VERIFICATION
 
-_EXAMPLES = MANUAL_FOLDER / "examples.json"
-# The key of an example that holds the finding's place.
-PLACE = "@"
 GROUPS: Mapping[str, Mapping[str, Wording]] = {
     "findings-records": RECORDS,
     "findings-laws": ARITHMETIC_WORDING,
@@ -68,7 +62,7 @@ PROGRAM = "cunwu"
 
 def generated_parts(verbs: click.Group) -> dict[str, str]:
     """Return the Markdown of each ``<!-- generated: name -->`` of the manual, by name."""
-    return {"commands": commands_reference(verbs), **findings_references()}
+    return {"commands": commands_reference(verbs), "checks": checks_reference(), **findings_references()}
 
 
 def commands_reference(verbs: click.Group) -> str:
@@ -110,11 +104,20 @@ def _line(option: click.Option) -> str:
     return f"| `{names}{value}` | {str(option.help).replace('|', '&#124;')} |"
 
 
-@cache
-def examples() -> Mapping[str, Mapping[str, str]]:
-    """Return the facts of one made-up case for each finding code, with an optional ``PLACE``."""
-    by_code: dict[str, dict[str, str]] = json.loads(_EXAMPLES.read_bytes())
-    return by_code
+def checks_reference() -> str:
+    """Return a Markdown table of all checks, from their classes; required options are bold."""
+    from generator._internal.checks.registry import CHECKS
+
+    lines = [f"| {_('规则')} | {_('查什么')} | {_('选项')} | {_('例子')} |", "|---|---|---|---|"]
+    for check in CHECKS:
+        options = (
+            f"**`{key}`**" if option.is_required else f"`{key}`" for key, option in check.options().items()
+        )
+        asks = f"{_(check.title)}<br>{check.summary().replace('``', '`')}"
+        lines.append(
+            f"| `{check.name}` | {asks} | {', '.join(options)} | `{check.name}: {check.example()}` |"
+        )
+    return "\n".join(lines)
 
 
 def findings_references() -> dict[str, str]:
@@ -125,8 +128,7 @@ def findings_references() -> dict[str, str]:
 def _table(codes: Mapping[str, Wording]) -> Iterator[str]:
     yield f"| {_('代号')} | {_('例子')} | {_('怎么办')} |\n|---|---|---|"
     for code, wording in codes.items():
-        facts = examples()[code]
-        place, severity = facts.get(PLACE, ""), _(_SEVERITIES[wording.severity])
+        (place, facts), severity = wording.example_case(), _(_SEVERITIES[wording.severity])
         message, hint = (_text(_(words).format_map(facts)) for words in (wording.message, wording.hint))
         prefix = f"{_text(place)}<br>" if place else ""
         yield f'| <code id="{code}">{code}</code> {severity} | {prefix}{message} | {hint} |'

@@ -6,161 +6,279 @@ from generator._internal.messages.translate import N_, Wording
 
 RECORDS: dict[str, Wording] = {
     # Files and folders
-    "file-unreadable": Wording(N_("这个文件或文件夹打不开"), N_("请检查是否损坏、是否有读取权限")),
+    "file-unreadable": Wording(
+        N_("这个文件或文件夹打不开"), N_("请检查是否损坏、是否有读取权限"), example="finance/2026-02.csv"
+    ),
     "file-link": Wording(
-        N_("这是一个链接，不是文件本身"), N_("请放入文件本身；链接可能指向文件夹之外，一律不读")
+        N_("这是一个链接，不是文件本身"),
+        N_("请放入文件本身；链接可能指向文件夹之外，一律不读"),
+        example="content/qingxi/he/village.yaml",
     ),
     "file-encoding": Wording(
         N_("这个文件不是 UTF-8 编码"),
         N_("表格请在 WPS 或 Excel 里另存为「CSV UTF-8（逗号分隔）」；文本请在记事本里另存，编码选 UTF-8"),
+        example="finance/2026-02.csv 第 1 行",
     ),
     "file-saved-again": Wording(
         N_("这份表被表格软件另存过，写法和规定的不同：编码 {encoding}，改了写法的有 {count} 格"),
         N_(
             "内容都认得出来，请运行 cunwu import --replace --village {village} --item {item} --period {stem} {file}，会改写成规定的样子"
         ),
+        example="finance/2026-02.csv 第 2 行「日期」 | count=5 | encoding=UTF-8 | file=content/qingxi/qingshi/finance/2026-02.csv | item=finance | stem=2026-02 | village=qingshi",
     ),
     "file-nul": Wording(
         N_("文件里有空字节（NUL），不是文本"),
         N_("这多半不是 CSV 文件，只是改了名字；请在 WPS 或 Excel 里打开，另存为「CSV UTF-8（逗号分隔）」"),
+        example="finance/2026-02.csv 第 3 行",
     ),
     "file-too-large": Wording(
         N_("文件有 {size} MB，超过 {limit} MB，没有读"),
         N_("请检查是否放错了文件；确实这样大的，请按期间分开"),
+        example="finance/2026-02.csv | limit=32 | size=40",
     ),
     "file-empty": Wording(
         N_("文件是空的"),
         N_("第一行写表头：{header}，下面写数据；本期没有的，请删去本文件，并在公开登记簿写「本期无」"),
+        example="finance/2026-02.csv | header=序号，日期，凭证号，摘要，主体，账户，类别，收入，支出，结余，备注",
     ),
     "file-type": Wording(
         N_("「{item}」的文件应以 .{suffix} 结尾，这个文件没有读"),
         N_("请另存为 .{suffix} 文件，只改名字是不行的"),
+        example="notice/2026-03-01.txt | item=通知公告 | suffix=yaml",
     ),
     "file-suffix": Wording(
-        N_("文件名应以小写的 .{suffix} 结尾，这个文件没有读"), N_("请改名为 {name}，内容不用动")
+        N_("文件名应以小写的 .{suffix} 结尾，这个文件没有读"),
+        N_("请改名为 {name}，内容不用动"),
+        example="notice/2026-03-01.YAML | name=2026-03-01.yaml | suffix=yaml",
     ),
     "file-unexpected": Wording(
-        N_("不知道这个文件属于哪一项，没有读它"), N_("请移走，或放进对应项目的文件夹"), "warning"
+        N_("不知道这个文件属于哪一项，没有读它"),
+        N_("请移走，或放进对应项目的文件夹"),
+        "warning",
+        example="content/readme.md",
     ),
     "folder-not-village": Wording(
         N_("这个文件夹里没有 village.yaml，不是一个村，里面的文件没有读"),
         N_("请补上 village.yaml（可运行 cunwu new-village），或移走这个文件夹"),
+        example="content/qingxi/he",
     ),
     "folder-not-township": Wording(
         N_("这个文件夹里没有 township.yaml，不是一个乡镇，里面的文件没有读"),
         N_("请补上 township.yaml，写明 name 和 code；或移走这个文件夹"),
+        example="content/nan",
     ),
     "folder-name": Wording(
         N_("「{name}」不能用作网址"),
         N_(
             "只用小写字母、数字和短横，最多 40 个字符；county、assets、dictionary、villages、search、404 另有用处，也不能用"
         ),
+        example="content/qingxi/he/village.yaml 第 1 行「slug」 | name=河村",
     ),
     "slug-duplicate": Wording(
-        N_("网址名「{slug}」已被 {other} 使用，本村没有生成"), N_("请改用另一个 slug；已公开过的网址名不要改")
+        N_("网址名「{slug}」已被 {other} 使用，本村没有生成"),
+        N_("请改用另一个 slug；已公开过的网址名不要改"),
+        example="content/qingxi/yi/village.yaml | other=content/qingxi/qingshi | slug=xi",
     ),
     "village-file": Wording(
-        N_("{problem}"), N_("请改正；改好以前，照它上一个读得了的版本办，没有这样的版本就不读这里的记录")
+        N_("{problem}"),
+        N_("请改正；改好以前，照它上一个读得了的版本办，没有这样的版本就不读这里的记录"),
+        example="content/qingxi/he/village.yaml 第 3 行「code」 | problem=应当是 12 位数字，写在引号里",
     ),
     "item-unknown": Wording(
         N_("没有「{item}」这个公开项目，文件夹里的文件没有读"),
         N_("请检查文件夹名；新项目要先写 schemas/{item}.yaml"),
+        example="fishpond | item=fishpond",
     ),
     "item-must-be-private": Wording(
         N_("「{item}」列有个人姓名，不能放在公开的文件夹里，没有读"),
         N_("请移到 private_content 指定的文件夹；已提交过的，请联系维护人员清除历史"),
+        example="subsidy | item=补贴发放",
     ),
     "item-must-be-public": Wording(
-        N_("「{item}」是公开项目，放错在不公开的文件夹里，没有读"), N_("请移到 content 文件夹")
+        N_("「{item}」是公开项目，放错在不公开的文件夹里，没有读"),
+        N_("请移到 content 文件夹"),
+        example="notice | item=通知公告",
     ),
     "item-not-applicable": Wording(
-        N_("{village}不公开「{item}」这一项，没有读"), N_("请检查文件是否放错了地方")
+        N_("{village}不公开「{item}」这一项，没有读"),
+        N_("请检查文件是否放错了地方"),
+        example="content/qingxi/_township/finance/2026-01.csv | item=财务收支 | village=清溪镇",
     ),
     "schema-not-valid": Wording(
         N_("「{item}」在{period}还没有或不再有表格规定，没有读"),
         N_("请检查文件名里的期间是否写错；没有写错的，请县里补写当时的规定（schemas 文件夹）"),
+        example="well/2025.csv | item=水井 | period=2025年",
     ),
     "period-unknown": Wording(
         N_("「{name}」不是一个期间"),
         N_(
             "请写成 2026-03、2026Q1、2026H1、2026 或 2026-03-15；后面可加 --名称，名称只用小写字母、数字和短横"
         ),
+        example="finance/2026-03--Draft.csv | name=2026-03--Draft.csv",
     ),
-    "period-kind": Wording(N_("「{item}」的期间不应写成「{name}」"), N_("请照这样写：{example}")),
-    "period-duplicate": Wording(N_("同一期间已有 {other}，本文件没有读"), N_("请只保留一个")),
+    "period-kind": Wording(
+        N_("「{item}」的期间不应写成「{name}」"),
+        N_("请照这样写：{example}"),
+        example="finance/2026-03-05.csv | example=2026-03.csv | item=财务收支 | name=2026-03-05.csv",
+    ),
+    "period-duplicate": Wording(
+        N_("同一期间已有 {other}，本文件没有读"),
+        N_("请只保留一个"),
+        example="finance/2026-02.yaml | other=content/qingxi/qingshi/finance/2026-02.csv",
+    ),
     # The shape of a table
     "csv-syntax": Wording(
         N_("从这一行起英文引号不成对，读不下去"),
         N_("请检查这一行：内容里的英文引号要写成两个，外面再加一对引号；也可改用中文引号"),
+        example="finance/2026-02.csv 第 5 行",
     ),
     "csv-separator": Wording(
         N_("各列没有用英文逗号隔开"),
         N_("请在 WPS 或 Excel 里另存为「CSV UTF-8（逗号分隔）」；表头是：{columns}"),
+        example="finance/2026-02.csv 第 1 行 | columns=序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注",
     ),
-    "header-absent": Wording(N_("第一行不是表头"), N_("请删去上面的标题或空行，使第一行是：{columns}")),
-    "header-missing": Wording(N_("缺少「{column}」这一列"), N_("请在表头补上「{column}」")),
+    "header-absent": Wording(
+        N_("第一行不是表头"),
+        N_("请删去上面的标题或空行，使第一行是：{columns}"),
+        example="finance/2026-02.csv 第 1 行 | columns=序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注",
+    ),
+    "header-missing": Wording(
+        N_("缺少「{column}」这一列"),
+        N_("请在表头补上「{column}」"),
+        example="finance/2026-02.csv 第 1 行「日期」 | column=日期",
+    ),
     "header-alias": Wording(
-        N_("「{written}」这一列应叫「{column}」"), N_("请把表头里的「{written}」改为「{column}」")
+        N_("「{written}」这一列应叫「{column}」"),
+        N_("请把表头里的「{written}」改为「{column}」"),
+        example="subsidy/2025Q4--elderly.csv 第 1 行「户主姓名」 | column=户主 | written=户主姓名",
     ),
-    "header-duplicate": Wording(N_("表头里「{column}」不止一次"), N_("请只保留一列")),
+    "header-duplicate": Wording(
+        N_("表头里「{column}」不止一次"),
+        N_("请只保留一列"),
+        example="finance/2026-02.csv 第 1 行「摘要」 | column=摘要",
+    ),
     "header-unknown": Wording(
-        N_("表头第 {position} 列「{column}」不是本表的列"), N_("请删去这一列；本表的列是：{columns}")
+        N_("表头第 {position} 列「{column}」不是本表的列"),
+        N_("请删去这一列；本表的列是：{columns}"),
+        example="finance/2026-02.csv 第 1 行「经手人」 | column=经手人 | columns=序号、日期、凭证号、摘要、主体、账户、类别、收入、支出、结余、备注 | position=12",
     ),
     "header-personal": Wording(
         N_("第 {position} 列是个人信息，不能放在这里"),
         N_("请把这一整列从表里删掉再提交；已经提交过的，历史里还有，请告诉县里用 cunwu privacy purge 清除"),
+        example="finance/2026-02.csv 第 1 行「身份证号」 | position=12",
     ),
-    "header-order": Wording(N_("列的先后与规定的不同"), N_("请按此顺序：{columns}")),
+    "header-order": Wording(
+        N_("列的先后与规定的不同"),
+        N_("请按此顺序：{columns}"),
+        example="finance/2026-02.csv 第 1 行 | columns=序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注",
+    ),
     "rows-missing": Wording(
-        N_("只有表头，没有数据"), N_("请补上数据；本期没有的，请删去本文件，并在公开登记簿写「本期无」")
+        N_("只有表头，没有数据"),
+        N_("请补上数据；本期没有的，请删去本文件，并在公开登记簿写「本期无」"),
+        example="finance/2026-02.csv 第 1 行",
     ),
     "rows-too-many": Wording(
-        N_("超过 {limit} 行，没有读下去"), N_("请检查表尾是否多出了空行；确实这样多的，请按期间分开")
+        N_("超过 {limit} 行，没有读下去"),
+        N_("请检查表尾是否多出了空行；确实这样多的，请按期间分开"),
+        example="finance/2026-02.csv 第 100001 行 | limit=100000",
     ),
-    "row-blank": Wording(N_("这一行是空的"), N_("请删去空行")),
+    "row-blank": Wording(N_("这一行是空的"), N_("请删去空行"), example="finance/2026-02.csv 第 4 行"),
     "row-cells": Wording(
         N_("这一行有 {cells} 格，表头有 {columns} 列"),
         N_("请检查是否多了或少了逗号；内容里有英文逗号的，要用英文引号括起来，或改用中文逗号"),
+        example="finance/2026-02.csv 第 5 行 | cells=12 | columns=11",
     ),
     "row-unmerged": Wording(
         N_("这一行是 git 留下的标记：两个人改了同一处，还没有合并完"),
         N_(
             "请留下对的那几行，删去标记，再 git add 和 git rebase --continue；不合并了，用 git rebase --abort"
         ),
+        example="finance/2026-02.csv 第 5 行",
     ),
     # Cells
-    "cell-type": Wording(N_("「{value}」不是{expected}"), N_("请只写{expected}{example}")),
-    "cell-required": Wording(N_("这一格必须填写"), N_("请补上{example}")),
+    "cell-type": Wording(
+        N_("「{value}」不是{expected}"),
+        N_("请只写{expected}{example}"),
+        example="finance/2026-02.csv 第 4 行「收入」 | value=三千 | expected=数字 | example=，例如 18000.00",
+    ),
+    "cell-required": Wording(
+        N_("这一格必须填写"),
+        N_("请补上{example}"),
+        example="finance/2026-02.csv 第 5 行「摘要」 | example=，例如 收二组鱼塘承包费",
+    ),
     "cell-derived": Wording(
         N_("这一格空着，也算不出来：不知道前面是多少"),
         N_("请先补上前面缺的，或改好前面有错的那一期；从这里开始的，写上这一格{example}"),
+        example="finance/2026-02.csv 第 7 行「结余」 | example=，例如 616120.38",
     ),
-    "cell-enum": Wording(N_("「{value}」不在可选的内容里"), N_("只能写：{allowed}")),
-    "cell-minimum": Wording(N_("「{value}」小于 {minimum}"), N_("请核对，不能小于 {minimum}{reversal}")),
-    "cell-maximum": Wording(N_("「{value}」大于 {maximum}"), N_("请核对，不能大于 {maximum}")),
-    "cell-length": Wording(N_("有 {length} 个字，应当{limit}"), N_("请改写到合要求的字数")),
-    "cell-pattern": Wording(N_("「{value}」的写法不合要求"), N_("请按规定的样子写{example}")),
+    "cell-enum": Wording(
+        N_("「{value}」不在可选的内容里"),
+        N_("只能写：{allowed}"),
+        example="finance/2026-02.csv 第 6 行「账户」 | allowed=现金、银行 | value=微信",
+    ),
+    "cell-minimum": Wording(
+        N_("「{value}」小于 {minimum}"),
+        N_("请核对，不能小于 {minimum}{reversal}"),
+        example="operating_funds/2025Q4.csv 第 2 行「计划拨付」 | minimum=0 | reversal=；冲销和退款在财务收支里写成负数 | value=-13500.00",
+    ),
+    "cell-maximum": Wording(
+        N_("「{value}」大于 {maximum}"),
+        N_("请核对，不能大于 {maximum}"),
+        example="well/2026.csv 第 3 行「深度」 | maximum=30 | value=30.1",
+    ),
+    "cell-length": Wording(
+        N_("有 {length} 个字，应当{limit}"),
+        N_("请改写到合要求的字数"),
+        example="finance/2026-02.csv 第 6 行「摘要」 | length=61 | limit=最多 60 个字",
+    ),
+    "cell-pattern": Wording(
+        N_("「{value}」的写法不合要求"),
+        N_("请按规定的样子写{example}"),
+        example="finance/2026-02.csv 第 2 行「序号」 | example=，例如 001 | value=1",
+    ),
     "cell-number-form": Wording(
         N_("「{value}」不是普通的数字写法"),
         N_("请只写数字和小数点：不加千分位逗号、空格、正号和开头多余的 0，不用全角数字和科学计数法{example}"),
+        example="finance/2026-02.csv 第 4 行「收入」 | example=，例如 18000.00 | value=1_800.00",
     ),
-    "cell-step": Wording(N_("「{value}」比最小单位 {step} 还细"), N_("请写成 {step} 的整倍数{example}")),
-    "cell-formula": Wording(N_("内容以「{start}」开头，表格软件会把它当作公式"), N_("请去掉开头的这个符号")),
+    "cell-step": Wording(
+        N_("「{value}」比最小单位 {step} 还细"),
+        N_("请写成 {step} 的整倍数{example}"),
+        example="finance/2026-02.csv 第 5 行「支出」 | example=，例如 1234.50 | step=0.01 | value=320.505",
+    ),
+    "cell-formula": Wording(
+        N_("内容以「{start}」开头，表格软件会把它当作公式"),
+        N_("请去掉开头的这个符号"),
+        example="finance/2026-02.csv 第 5 行「凭证号」 | start=制表符",
+    ),
     "cell-unseen": Wording(
         N_("内容里有看不见的字符（{character}）"),
         N_("多半是从网页或聊天里粘贴来的，请删去这一格的内容，重新打字"),
+        example="finance/2026-02.csv 第 5 行「摘要」 | character=U+200B",
     ),
     "cell-turned-date": Wording(
         N_("「{value}」像是被表格软件变成了日期"),
         N_("「{column}」多半原来写的是 3-1 这样的号；请对照原件改过来"),
         "warning",
+        example="finance/2026-02.csv 第 5 行「凭证号」 | value=3月1日 | column=凭证号",
     ),
     "cell-formula-error": Wording(
-        N_("「{value}」是表格软件的公式出错"), N_("请照原件写上应有的内容"), "warning"
+        N_("「{value}」是表格软件的公式出错"),
+        N_("请照原件写上应有的内容"),
+        "warning",
+        example="finance/2026-02.csv 第 5 行「备注」 | value=#REF!",
     ),
-    "cell-narrow": Wording(N_("原来的格子太窄，存下来的只有 #"), N_("请照原件写上应有的内容"), "warning"),
+    "cell-narrow": Wording(
+        N_("原来的格子太窄，存下来的只有 #"),
+        N_("请照原件写上应有的内容"),
+        "warning",
+        example="finance/2026-02.csv 第 5 行「备注」",
+    ),
     "cell-number-cut": Wording(
-        N_("这个数太长，表格软件只留了前 15 位，后面的已经丢了"), N_("请对照原件重新输入"), "warning"
+        N_("这个数太长，表格软件只留了前 15 位，后面的已经丢了"),
+        N_("请对照原件重新输入"),
+        "warning",
+        example="finance/2026-02.csv 第 5 行「凭证号」",
     ),
     "cell-characters-lost": Wording(
         N_("这一格里有字丢了，成了问号、方块或乱码"),
@@ -168,10 +286,17 @@ RECORDS: dict[str, Wording] = {
             "请对照原件重新打字；从表格软件另存为 CSV 时丢的，请直接交原来的 xlsx；确实是问句的，请用中文问号"
         ),
         "warning",
+        example="finance/2026-02.csv 第 5 行「摘要」",
     ),
-    "cell-too-long": Wording(N_("这一格超过 {limit} 个字"), N_("请检查是否粘错了内容，或者少了一个英文引号")),
+    "cell-too-long": Wording(
+        N_("这一格超过 {limit} 个字"),
+        N_("请检查是否粘错了内容，或者少了一个英文引号"),
+        example="finance/2026-01.csv 第 5 行「摘要」 | limit=5000",
+    ),
     "key-duplicate": Wording(
-        N_("「{key}」与第 {line} 行重复"), N_("每行的「{key}」都要不同；重复录入的，请删去一行")
+        N_("「{key}」与第 {line} 行重复"),
+        N_("每行的「{key}」都要不同；重复录入的，请删去一行"),
+        example="finance/2026-02.csv 第 5 行「序号」 | key=序号 | line=4",
     ),
     # Documents
     "yaml-syntax": Wording(
@@ -179,81 +304,136 @@ RECORDS: dict[str, Wording] = {
         N_(
             "请检查这一行和上一行：缩进、冒号后的空格、成对的引号；内容里有冒号或 # 的，以 * & ! % 开头的，请加引号"
         ),
+        example="notice/2026-02-20.yaml 第 4 行",
     ),
-    "yaml-colon": Wording(N_("「{key}」{what}"), N_("请改成英文冒号，后面空一格，再写内容：「{key}: 」")),
+    "yaml-colon": Wording(
+        N_("「{key}」{what}"),
+        N_("请改成英文冒号，后面空一格，再写内容：「{key}: 」"),
+        example="notice/2026-02-20.yaml 第 3 行 | key=发布 | what=后面是中文冒号「：」",
+    ),
     "yaml-dash": Wording(
         N_("这一条开头的短横写法不对"),
         N_("请写成英文短横加一个空格：「- 」；同一条的其他各行，和短横后面的第一个字对齐"),
+        example="village_rules/2026.yaml 第 4 行",
     ),
     "yaml-indent": Wording(
         N_("这一行前面的空白{what}"),
         N_("请删去，改用英文空格：同一层的各行对齐，下一层多空两格；一段文字的各行也要对齐"),
+        example="notice/2026-02-20.yaml 第 4 行 | what=是制表符",
     ),
     "yaml-quotes": Wording(
         N_("这一行要加引号：{what}"),
         N_("请把冒号后面的全部内容放进一对英文单引号，里面不再用英文单引号"),
+        example="notice/2026-02-20.yaml 第 4 行 | what=内容里还有一个冒号加空格",
     ),
     "yaml-comma": Wording(
-        N_("方括号或花括号里用了中文的逗号或冒号"), N_("请改成英文的逗号和冒号，后面各空一格")
+        N_("方括号或花括号里用了中文的逗号或冒号"),
+        N_("请改成英文的逗号和冒号，后面各空一格"),
+        example="village_rules/2026.yaml 第 4 行",
     ),
     "yaml-comment": Wording(
         N_("「{text}」以 # 开头，被当作备注，不会公开"),
         N_("是正文的，请把这一项的全部内容放进一对英文单引号；确实是备注的，请另起一行，写成「# 备注」"),
         "warning",
+        example="notice/2026-02-20.yaml 第 4 行 | text=#2 水泵。",
     ),
     "yaml-folded": Wording(
         N_("从这里起的 {count} 行会连成一段"),
         N_("要分段的，请在冒号后面只写 |，各段另起一行，前面多空两格；本来是一段的，请写在一行里"),
         "warning",
+        example="notice/2026-02-20.yaml 第 5 行 | count=2",
     ),
-    "yaml-duplicate-key": Wording(N_("「{key}」写了两次"), N_("请只保留一处")),
+    "yaml-duplicate-key": Wording(
+        N_("「{key}」写了两次"), N_("请只保留一处"), example="notice/2026-02-20.yaml 第 3 行 | key=标题"
+    ),
     "yaml-anchor": Wording(
-        N_("不能使用 & 和 * 引用"), N_("请把内容直接写出来；内容以 & 或 * 开头的，请加引号")
+        N_("不能使用 & 和 * 引用"),
+        N_("请把内容直接写出来；内容以 & 或 * 开头的，请加引号"),
+        example="notice/2026-02-20.yaml 第 3 行",
     ),
     "yaml-documents": Wording(
         N_("单独一行的 --- 或 ... 把文件分成了两份"),
         N_("是正文里的，请和正文一样缩进；确实是两份内容的，请分成两个文件"),
+        example="notice/2026-02-20.yaml 第 3 行",
     ),
-    "yaml-tag": Wording(N_("不能使用 ! 开头的标记"), N_("请删去；内容以 ! 开头的，请加引号")),
-    "yaml-depth": Wording(N_("层次太深"), N_("请检查缩进")),
-    "yaml-key": Wording(N_("名称应当是文字"), N_("请写成「名称: 内容」")),
-    "document-empty": Wording(N_("没有内容，或不是「名称: 内容」的写法"), N_("应当写有：{fields}")),
-    "key-unknown": Wording(N_("不认识「{key}」"), N_("请检查是否写错；可以写的有：{known}")),
-    "value-shape": Wording(N_("这里应当只写一个值"), N_("请写成「名称: 内容」，不要再分条列出")),
-    "part-shape": Wording(N_("「{part}」应当是一组条目"), N_("每条以「- 」开头，里面写「名称: 内容」")),
+    "yaml-tag": Wording(
+        N_("不能使用 ! 开头的标记"),
+        N_("请删去；内容以 ! 开头的，请加引号"),
+        example="notice/2026-02-20.yaml 第 3 行",
+    ),
+    "yaml-depth": Wording(N_("层次太深"), N_("请检查缩进"), example="notice/2026-02-20.yaml 第 4 行"),
+    "yaml-key": Wording(
+        N_("名称应当是文字"), N_("请写成「名称: 内容」"), example="notice/2026-02-20.yaml 第 4 行"
+    ),
+    "document-empty": Wording(
+        N_("没有内容，或不是「名称: 内容」的写法"),
+        N_("应当写有：{fields}"),
+        example="notice/2026-02-20.yaml | fields=标题、日期、发布、截止日、正文",
+    ),
+    "key-unknown": Wording(
+        N_("不认识「{key}」"),
+        N_("请检查是否写错；可以写的有：{known}"),
+        example="election/2026-02-08.yaml 第 8 行「名额」 | key=名额 | known=轮次、职务、应选",
+    ),
+    "value-shape": Wording(
+        N_("这里应当只写一个值"),
+        N_("请写成「名称: 内容」，不要再分条列出"),
+        example="election/2026-02-08.yaml 第 11 行「姓名」",
+    ),
+    "part-shape": Wording(
+        N_("「{part}」应当是一组条目"),
+        N_("每条以「- 」开头，里面写「名称: 内容」"),
+        example="election/2026-02-08.yaml 第 7 行「职数」 | part=职数",
+    ),
     # Conflicts between villages
     "code-duplicate": Wording(
-        N_("代码 {number} 与{other}相同"), N_("请核对 12 位区划代码；合并、改名的，旧村请写 valid_to")
+        N_("代码 {number} 与{other}相同"),
+        N_("请核对 12 位区划代码；合并、改名的，旧村请写 valid_to"),
+        example="content/qingxi/yi/village.yaml「code」 | number=999901201000 | other=溪口村",
     ),
     "successor-unknown": Wording(
-        N_("successors 里的「{slug}」不是本县的村"), N_("请写接续的村的 slug；还没有建的，请先建")
+        N_("successors 里的「{slug}」不是本县的村"),
+        N_("请写接续的村的 slug；还没有建的，请先建"),
+        example="village.yaml「successors」 | slug=nowhere",
     ),
     # Lists of persons
     "seal-missing": Wording(
         N_("名单还没有写承诺：公示期满、名单删除以后，就无从证明合计和户数"),
         N_("请运行 cunwu privacy seal"),
         "warning",
+        example="subsidy/2025Q4--elderly.csv",
     ),
     "list-missing": Wording(
         N_("这份名单要公示到 {day}，这台机器上却只有它的承诺，网页上显示不了姓名"),
         N_("请在名单的仓库里推送它，再在这台机器上取回（git pull）"),
         "warning",
+        example="subsidy/2025Q4--elderly.sealed.yaml | day=2026-01-25",
     ),
     "seal-stale": Wording(
         N_("名单和写下的承诺不符：名单后来改过，或承诺被人改过"),
         N_("请核对名单；确实更正过的，在公开登记簿写一行「更正」，再运行 cunwu privacy seal"),
+        example="subsidy/2025Q4--elderly.csv",
     ),
     "seal-form": Wording(
-        N_("读不懂这份名单承诺"), N_("这个文件由程序写出，请不要手改；请运行 cunwu privacy seal 重写")
+        N_("读不懂这份名单承诺"),
+        N_("这个文件由程序写出，请不要手改；请运行 cunwu privacy seal 重写"),
+        example="subsidy/2025Q3--elderly.sealed.yaml",
     ),
     # The register
-    "register-item": Wording(N_("没有叫「{value}」的公开项目"), N_("请写项目的名称：{titles}")),
+    "register-item": Wording(
+        N_("没有叫「{value}」的公开项目"),
+        N_("请写项目的名称：{titles}"),
+        example="publications.csv 第 7 行「项目」 | value=通知 | titles=财务收支、补贴发放、通知公告……",
+    ),
     "register-stray": Wording(
         N_("登记了{item} {period}，但没有这份文件"),
         N_("请检查期间是否与文件名一致；本期没有的，类型请写「本期无」"),
         "warning",
+        example="publications.csv 第 7 行「期间」 | item=通知公告 | period=2026-02-20--water",
     ),
     "register-contradiction": Wording(
-        N_("登记为「本期无」，但有 {file} 这份文件"), N_("请删去登记的这一行，或移走文件")
+        N_("登记为「本期无」，但有 {file} 这份文件"),
+        N_("请删去登记的这一行，或移走文件"),
+        example="publications.csv 第 8 行「期间」 | file=content/qingxi/qingshi/finance/2026-02.csv",
     ),
 }

@@ -215,4 +215,7 @@ def _is_held(aspects: str) -> bool:
 def _page_of(path: str) -> str:
     """Return the address of a record's page below its village's home."""
     item, name = f"/{path}".split("/")[-2:]
-    return f"{item}/{name.removesuffix(COMMITMENT_SUFFIX) if name.endswith(COMMITMENT_SUFFIX) else name.rpartition('.')[0]}"
+    stem = (
+        name.removesuffix(COMMITMENT_SUFFIX) if name.endswith(COMMITMENT_SUFFIX) else name.rpartition(".")[0]
+    )
+    return f"{item}/{stem}"
