@@ -27,7 +27,7 @@ def shown_in_the_manual(code: str) -> tuple[str, str]:
     _place, facts = WORDING[code].example_case()
     for there, here in ELSEWHERE.items():
         facts = {name: fact.replace(there, here) for name, fact in facts.items()}
-    return Finding.of(code, Place(""), **facts).told()
+    return Finding.of(code, Place(""), **facts).translated()
 
 
 def test_every_code_has_exactly_one_home():

@@ -74,10 +74,10 @@ class SiteState:
 
 
 def _state(site: BuiltSite, history: dict[str, Any]) -> SiteState:
-    stamps = {name: (size, modified) for name, (size, modified) in site.stamps.items()}
+    stamps = {name: (size, modified) for name, (size, modified) in site.stats.items()}
     summary = json.loads(unpack_text(site.summary)) if site.summary else {}
     rest = (list(map(finding_as_dict, site.errors)), site.warnings, dict(site.receipts), site.root, history)
-    return SiteState(site.fingerprint, site.as_of, site.valid_until, stamps, summary, *rest)
+    return SiteState(site.source_digest, site.as_of, site.valid_until, stamps, summary, *rest)
 
 
 def _site(state: SiteState) -> BuiltSite:
@@ -108,7 +108,7 @@ class StateFolder:
     def load(self, name: str) -> SiteState | None:
         with suppress(DamagedCacheError), _cache(self.folder) as cache:
             if (site := built_site(cache, name)) is not NEVER_BUILT:
-                return _state(site, cache.get_json(_HISTORY, f"{name} {site.fingerprint}") or {})
+                return _state(site, cache.get_json(_HISTORY, f"{name} {site.source_digest}") or {})
         return None
 
     def begin(self, name: str, paths: Iterable[str], output: Path) -> list[str]:
@@ -125,7 +125,7 @@ class StateFolder:
 
     def forget(self, name: str) -> None:
         with _cache(self.folder) as cache:
-            cache.delete(_HISTORY, f"{name} {built_site(cache, name).fingerprint}")
+            cache.delete(_HISTORY, f"{name} {built_site(cache, name).source_digest}")
             BuiltSites(cache).forget(name)
 
 
@@ -378,8 +378,8 @@ def run_build(
         executor=None if crew is None else _CrewExecutor(crew),
         workers=workers,
         progress=progress,
-        patience=patience,
-        tell=tell,
+        lock_timeout=patience,
+        notify=tell,
     )
     return BuildReportOfDicts.of(report)
 

@@ -10,8 +10,7 @@ from generator._compat.former_calls import FormerConstructor
 from generator._internal.formats.cells import amounts
 from generator._internal.importer.recognise.rows.row_records import ReadContext
 from generator._internal.messages import _
-from generator._internal.site import page_views
-from generator._internal.site.village.period import group_filter
+from generator._internal.site.village.period import group_filter, period_page
 
 
 class Amount(amounts.Amount, metaclass=FormerConstructor):
@@ -41,10 +40,10 @@ _PERIOD_VIEW = Signature(
 )
 
 
-class PeriodView(page_views.PeriodView, metaclass=FormerConstructor):
+class PeriodView(period_page.PeriodView, metaclass=FormerConstructor):
     def __init__(*arguments: Any, **keywords: Any) -> None:
         given = _PERIOD_VIEW.bind(*arguments, **keywords).arguments
         download = next(iter(given.pop("downloads")), None)
-        page_views.PeriodView.__init__(given.pop("self"), **given, spreadsheet="", download=download)
+        period_page.PeriodView.__init__(given.pop("self"), **given, spreadsheet="", download=download)
 
     __init__.__signature__ = _PERIOD_VIEW  # type: ignore[attr-defined]

@@ -26,10 +26,11 @@ from generator._internal.reports import (
 from generator._internal.reports.finding_json import FindingDict, finding_as_dict
 from generator._internal.reports.finding_store import FindingDicts, FindingStore
 from generator._internal.reports.village_summaries import SummaryCache, SummaryDetails, pack_summary
-from generator._internal.site import cached_parts, household_comparison
+from generator._internal.site import cached_parts
 from generator._internal.site import households_page as households_page_module
 from generator._internal.site.audit import audit_boards, audit_site, audit_townships, correction_flags
 from generator._internal.site.feeds import correction_feeds
+from generator._internal.site.households import household_comparison, households_page
 from generator._internal.site.parts import pagination
 from generator._internal.site.portal import portal_site as portal_site_module
 from generator._internal.site.search import county_search, village_names
@@ -193,9 +194,9 @@ township_doors = _adapted(portal_site_module.township_doors, summaries=_summarie
 village_lines = _adapted(portal_site_module.village_lines, summaries=_summaries)
 county_search_page = _adapted(county_search.county_search_page, summaries=_summaries)
 search_parts = _adapted(county_search.search_parts, summaries=_summaries)
-common_marks = _adapted(village_names.common_marks, summaries=_summaries)
+common_characters = _adapted(village_names.common_characters, summaries=_summaries)
 names_files = _adapted(village_names.names_files, summaries=_summaries)
-names_fingerprint = _adapted(village_names.names_fingerprint, summaries=_summaries)
+names_digest = _adapted(village_names.names_digest, summaries=_summaries)
 names_index = _adapted(village_names.names_index, summaries=_summaries)
 names_parts = _adapted(village_names.names_parts, summaries=_summaries)
 REPORTS = {form: _adapted(report, findings=_findings) for form, report in report_formats.REPORTS.items()}

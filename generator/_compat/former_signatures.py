@@ -34,9 +34,10 @@ from generator._internal.publish.verify import verify_commitments
 from generator._internal.records.find_files import County
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.site.downloads.data_package import ResourceFiles
-from generator._internal.site.page_views import ListLink, PeriodView
+from generator._internal.site.parts.links import ListLink
 from generator._internal.site.village import item_page
 from generator._internal.site.village.period import period_page
+from generator._internal.site.village.period.period_page import PeriodView
 from generator._internal.site.village_data import VillageData
 from generator._internal.system.file_lock import file_lock
 

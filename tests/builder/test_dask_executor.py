@@ -129,7 +129,7 @@ def test_a_stuck_worker_is_started_anew(tmp_path: Path, cluster: Cluster, expect
     cluster.add_worker(*preload(tmp_path, deed))
     told: list[str] = []
 
-    report = built(county, cluster, patience=8, tell=told.append)
+    report = built(county, cluster, timeout=8, notify=told.append)
 
     assert mark.exists()
     assert told

@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from generator._internal.config.county_config import load_config
 from generator._internal.exports.export_rows import judged_rows, village_rows
-from generator._internal.exports.export_tables import PERIODS, PUBLICATIONS, item_tables, own_tables
+from generator._internal.exports.export_tables import PERIODS, PUBLICATIONS, fixed_tables, item_tables
 from tests.support.pages.drawing import SmallCounty, ledger
 from tests.support.sample import ROOT
 
@@ -15,7 +15,7 @@ from tests.support.sample import ROOT
 def rows_of(county: SmallCounty) -> list[tuple[str, dict[str, object]]]:
     village_data = county.book(date(2026, 10, 20))
     tables = item_tables(village_data.config.catalogue)
-    by_name = {table.name: table for table in (*own_tables(), *tables.values())}
+    by_name = {table.name: table for table in (*fixed_tables(), *tables.values())}
     rows = [*village_rows(village_data.village), *judged_rows(village_data, tables)]
     return [
         (name, dict(zip([c.name for c in by_name[name].columns], row, strict=True))) for name, row in rows
@@ -67,7 +67,7 @@ def test_no_item_that_lists_persons_has_a_table():
 
 
 def test_a_column_called_like_one_of_ours_is_distinguished_from_it():
-    for table in (*own_tables(), *item_tables(load_config(ROOT).catalogue).values()):
+    for table in (*fixed_tables(), *item_tables(load_config(ROOT).catalogue).values()):
         names = [column.name for column in table.columns]
         assert len(set(names)) == len(names), table.name
         assert set(table.key) <= set(names), table.name

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from generator._internal.reports.village_summaries import HouseholdFigure, VillageSummary
-from generator._internal.site.household_comparison import (
+from generator._internal.site.households.household_comparison import (
     CLASSES,
     LEAST,
     class_title,
@@ -19,7 +19,11 @@ from generator._internal.site.household_comparison import (
     per_household,
     size_class,
 )
-from generator._internal.site.households_page import households_board, households_page, own_lines
+from generator._internal.site.households.households_page import (
+    household_lines,
+    households_board,
+    households_page,
+)
 from generator._internal.site.renderer import Renderer
 from tests.support.pages.drawing import SmallCounty, draw, draw_audit, ledger, page_at
 from tests.support.pages.parsing import Parsed
@@ -204,12 +208,12 @@ def test_a_village_says_its_own_figures_and_leads_to_the_strips(county: SmallCou
         checked_village=replace(checked_village, package=replace(checked_village.package, village=village)),
     )
 
-    assert own_lines(village_data)[0].endswith("村集体收入每户 8.00 元")
+    assert household_lines(village_data)[0].endswith("村集体收入每户 8.00 元")
     content = page_at(draw(village_data), "").content
     assert 'href="../households/"' in content
     assert "每户 8.00 元" in content
 
 
 def test_a_village_of_unknown_size_says_nothing_per_household(county: SmallCounty):
-    assert own_lines(county.book()) == ()
+    assert household_lines(county.book()) == ()
     assert "households/" not in page_at(draw(county.book()), "").content

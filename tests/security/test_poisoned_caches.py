@@ -81,11 +81,11 @@ def test_a_link_in_a_commit_is_neither_read_nor_written_through(county: Repo, pa
 def test_a_cached_configuration_cannot_call_a_function(county: Repo, tmp_path: Path):
     later = 2**62
     with open_database(tmp_path / "cache") as cache:
-        expected = cached_config(county.root, cache, later).fingerprint
+        expected = cached_config(county.root, cache, later).digest
         [(key, _pickled)] = cache.items("config")
         cache.put("config", key, f"cos\nmkdir\n(V{tmp_path}/called\ntR.".encode())
 
-        assert cached_config(county.root, cache, later).fingerprint == expected
+        assert cached_config(county.root, cache, later).digest == expected
     assert not (tmp_path / "called").exists()
 
 

@@ -58,22 +58,23 @@ def run_build(
     workers: int = 1,
     is_whole: bool = False,
     progress: Callable[[int, int, str], None] = lambda done, total, name: None,
-    patience: float = LOCK_TIMEOUT,
-    tell: Callable[[str], None] = lambda text: None,
+    lock_timeout: float = LOCK_TIMEOUT,
+    notify: Callable[[str], None] = lambda text: None,
     today: date | None = None,
 ) -> BuildReport:
     """Build all sites of the county at ``root`` for the day ``as_of``; raises SetupError.
 
     Pages of unchanged villages are trusted; ``is_whole`` hashes every record and every village's pages.
     ``executor`` builds the villages; without one, ``workers`` processes of this machine do. Another build of
-    the same folder is waited for, ``patience`` seconds at most. ``tell`` receives notices for the operator.
-    ``today`` is the real day: outside a demonstration no list is shown beyond it, whatever ``as_of`` says.
+    the same folder is waited for, ``lock_timeout`` seconds at most. ``notify`` receives notices for the
+    operator. ``today`` is the real day: outside a demonstration no list is shown beyond it, whatever
+    ``as_of`` says.
     """
 
     def run_steps() -> BuildReport:
         with open_database(paths.cache) as cache, ExitStack() as stack:
             log_step(_("读设置和各村的名称"))
-            build = _Build(root, paths, as_of, tell, cache, stack, today)
+            build = _Build(root, paths, as_of, notify, cache, stack, today)
             if not build.finds_leaks_beside_villages():
                 log_step(_("看哪些村有变化"))
                 jobs = build.find_jobs(is_whole=is_whole)
@@ -87,7 +88,7 @@ def run_build(
                 build.write_portal()
             return build.report
 
-    with build_lock(paths.states, patience=patience, tell=tell):
+    with build_lock(paths.states, lock_timeout=lock_timeout, notify=notify):
         require_own_output(root, (paths.site, paths.audit, paths.states.parent))
         forget_purged(root, paths)
         try:
@@ -114,7 +115,7 @@ class _Build:
         root: Path,
         paths: BuildPaths,
         as_of: date | Callable[[Settings], date],
-        tell: Callable[[str], None],
+        notify: Callable[[str], None],
         cache: CacheDatabase,
         stack: ExitStack,
         today: date | None,
@@ -122,7 +123,7 @@ class _Build:
         """Load the county's configuration and list its villages, while git compares the records."""
         self._paths, self._cache = paths, cache
         before = racy_threshold()
-        self._loaded = _checked_config(root, cache, before, tell)
+        self._loaded = _checked_config(root, cache, before, notify)
         self._config = config = self._loaded.config
         # Only the settings say where the lists lie, and they come from the cache that is to go.
         if predates_erasure(root, paths, config.settings.lists_folder):
@@ -133,7 +134,7 @@ class _Build:
         self._sites = BuiltSites(cache)
         day = as_of if isinstance(as_of, date) else as_of(config.settings)
         self._context = BuildContext(
-            config, self._loaded.fingerprint, day, paths.site, paths.states, self._county.townships
+            config, self._loaded.digest, day, paths.site, paths.states, self._county.townships
         )
         if today != day and not config.settings.is_demo:
             self._context = replace(self._context, today=today)
@@ -212,7 +213,7 @@ class _Build:
             work=paths.states / "downloads",
             cache=self._context.templates,
             as_of=self._context.as_of,
-            setup=self._loaded.fingerprint,
+            setup=self._loaded.digest,
             engine=self._loaded.engine,
             head=state.head if state else "",
             is_shallow=bool(state and state.is_shallow),
@@ -237,26 +238,26 @@ class _Build:
 
 
 def _checked_config(
-    root: Path, cache: CacheDatabase, before: int, tell: Callable[[str], None]
+    root: Path, cache: CacheDatabase, before: int, notify: Callable[[str], None]
 ) -> LoadedConfig:
     """Return the configuration of a county that is safe to build; raises SetupError."""
     try:
         loaded = cached_config(root, cache, before)
     except SetupError:
-        _warn_of_old_engine(root, engine_version(), tell)
+        _warn_of_old_engine(root, engine_version(), notify)
         raise
-    _warn_of_old_engine(root, loaded.engine, tell)
+    _warn_of_old_engine(root, loaded.engine, notify)
     if loaded.config.settings.lacks_lists:
-        tell(_("这里没有名单的仓库，不查名单，网页上也不显示"))
+        notify(_("这里没有名单的仓库，不查名单，网页上也不显示"))
     require_git(root, loaded.config.settings.content)
     require_private_root(loaded.config)
     require_receipt_store(loaded.config)
     return loaded
 
 
-def _warn_of_old_engine(root: Path, engine: str, tell: Callable[[str], None]) -> None:
+def _warn_of_old_engine(root: Path, engine: str, notify: Callable[[str], None]) -> None:
     """Warn where the repository was made for a newer program, which may know more settings than this one."""
     wanted = engine_of(root)
     if is_older(engine, wanted):
         warning = _("提醒：这里的程序是 {engine}，仓库是给 {made} 的。请先升级这里的程序，再生成、发布")
-        tell(warning.format(engine=engine, made=wanted))
+        notify(warning.format(engine=engine, made=wanted))

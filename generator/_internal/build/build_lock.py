@@ -18,26 +18,26 @@ LOCK_TIMEOUT = 600.0
 
 @contextmanager
 def build_lock(
-    folder: Path, *, patience: float = LOCK_TIMEOUT, tell: Callable[[str], None] = lambda text: None
+    folder: Path, *, lock_timeout: float = LOCK_TIMEOUT, notify: Callable[[str], None] = lambda text: None
 ) -> Iterator[None]:
-    """Hold the lock of the builds whose caches lie in ``folder``; wait ``patience`` seconds for another.
+    """Hold the lock of the builds whose caches lie in ``folder``; wait ``lock_timeout`` seconds for another.
 
-    ``tell`` receives the notice that this build waits. Raises HaltError when the time is up.
+    ``notify`` receives the notice that this build waits. Raises HaltError when the time is up.
     """
 
     def waiting(process: str) -> None:
-        tell(_("另一个生成（进程 {process}）正在写这个文件夹，等它做完…").format(process=process))
+        notify(_("另一个生成（进程 {process}）正在写这个文件夹，等它做完…").format(process=process))
 
     make_folder(str(folder))
     with ExitStack() as held:
         try:
             with build_disk_errors(str(folder / NAME)):
-                held.enter_context(file_lock(folder / NAME, waiting, seconds=patience))
+                held.enter_context(file_lock(folder / NAME, waiting, seconds=lock_timeout))
         except LockTimeoutError as error:
             raise HaltError(
                 _(
                     "等了 {seconds:.0f} 秒，另一个生成（进程 {process}）还没有做完。"
                     "请等它做完再运行；它要是卡住了，先结束那个进程"
-                ).format(seconds=patience, process=error)
+                ).format(seconds=lock_timeout, process=error)
             ) from None
         yield

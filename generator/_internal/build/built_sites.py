@@ -23,11 +23,11 @@ class BuiltSite:
     """One site on disk, valid from ``as_of`` until the day before ``valid_until``."""
 
     # The digest of the contents that the site was made from.
-    fingerprint: str = ""
+    source_digest: str = ""
     as_of: date = date.max
     valid_until: date | None = None
     # Size and time of written files: of a village its manifest, of the other sites every file.
-    stamps: Mapping[str, FileStat] = field(default_factory=dict)
+    stats: Mapping[str, FileStat] = field(default_factory=dict)
     # Packed JSON: of a village what the portal shows, of the other sites their page groups.
     summary: bytes = b""
     errors: Sequence[Finding] = ()
@@ -36,7 +36,7 @@ class BuiltSite:
     receipts: Mapping[str, str] = field(default_factory=dict)
     # The root of the village's manifest.
     root: str = ""
-    # A digest that stands for the fingerprint without reading a record; "" where none can.
+    # A digest that stands for ``source_digest`` without reading a record; "" where none can.
     inputs: str = ""
     # The ``records_digest`` of the public files that a village's pages were made from; "" if one is unread.
     records: str = ""
@@ -95,15 +95,15 @@ def _encode(site: BuiltSite) -> bytes:
     days = [day and day.toordinal() for day in (site.as_of, site.valid_until)]
     errors, reminders = (list(map(finding_as_dict, found)) for found in (site.errors, site.reminders))
     rest = (errors, site.warnings, site.receipts, site.root, site.inputs, site.records, site.first_line)
-    fields = [site.fingerprint, *days, site.stamps, *rest, reminders]
+    fields = [site.source_digest, *days, site.stats, *rest, reminders]
     return json.dumps(fields).encode("ascii") + b"\n" + site.summary
 
 
 def _decode(value: bytes) -> BuiltSite:
     line, _newline, summary = value.partition(b"\n")
-    fingerprint, since, until, stamps, *rest = json.loads(line.decode("ascii"))
+    source_digest, since, until, stats, *rest = json.loads(line.decode("ascii"))
     valid_until = until and date.fromordinal(until)
-    site = BuiltSite(fingerprint, date.fromordinal(since), valid_until, stamps, summary, *rest)
+    site = BuiltSite(source_digest, date.fromordinal(since), valid_until, stats, summary, *rest)
     if not site.errors and not site.reminders:
         return site
     return replace(site, errors=_findings(site.errors), reminders=_findings(site.reminders))

@@ -43,7 +43,7 @@ class LoadedConfig:
     """The county's configuration, the digest of its files and of the engine, and the engine's version."""
 
     config: CountyConfig
-    fingerprint: str
+    digest: str
     engine: str
 
 
@@ -99,7 +99,7 @@ def layout_digest(loaded: LoadedConfig, before: int) -> str:
         layout += _layout(str(private), before, "") if private is not None else ()
     except (OSError, StatUnreliableError):
         return ""
-    return digest((loaded.fingerprint, layout))
+    return digest((loaded.digest, layout))
 
 
 def _layout(root: str, before: int, village_file: str) -> Iterator[object]:

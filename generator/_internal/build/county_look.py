@@ -11,7 +11,7 @@ from generator._internal.config.config_reader import load_section
 from generator._internal.config.translations import COUNTY as WORDS
 from generator._internal.model.shown_records import aspect_digest
 from generator._internal.site.mkdocs.theme_folder import PACKAGE_THEME
-from generator._internal.site.renderer import TEMPLATES
+from generator._internal.site.renderer import package_template
 from generator._internal.site.village.shown_aspects import CountyLook
 
 THEME = "site_config/theme"
@@ -53,10 +53,10 @@ def read_county_look(root: Path) -> CountyLook:
 
 
 def _reaches_pages(name: str, path: Path, named: str) -> bool:
-    """Return whether a file of the county's theme can change a page; a copy of one of ours cannot."""
-    ours = next((top / name for top in (TEMPLATES, PACKAGE_THEME) if (top / name).is_file()), None)
-    if ours is not None:
-        return _digest(ours) != _digest(path)
+    """Return whether a file of the county's theme can change a page; a copy of the package's cannot."""
+    original = package_template(name) or PACKAGE_THEME / name
+    if original.is_file():
+        return _digest(original) != _digest(path)
     return path.suffix in (".j2", ".html") or name in named
 
 

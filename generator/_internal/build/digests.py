@@ -24,7 +24,7 @@ _DIGEST = re.compile(rb" sha256:([0-9a-f]{64})")
 
 @dataclass(frozen=True, slots=True)
 class VillageDigest:
-    """The hash of what a village's site is made from; ``receipts`` are those its files name, with stamps."""
+    """The hash of what a village's site is made from; ``receipts`` are those its files name, with stats."""
 
     text: str
     receipts: dict[str, str] = field(default_factory=dict)

@@ -105,7 +105,7 @@ def find_changed_villages(
         past = (bool(head), is_shallow, history.digests.get(folder), uncommitted)
         # A village's own facts are among its files; an office's come from township.yaml.
         identity = village if village.kind == "township" else folder
-        unlogged = digest((context.terms, identity, links, files, past))
+        unlogged = digest((context.inputs_digest, identity, links, files, past))
         inputs = unlogged + log.digest(folder) if all(files) else ""
         is_same = site.inputs == inputs or (site.inputs == unlogged and site.foresaw(log.first_line(folder)))
         if is_whole or not inputs or not is_same or not _is_current(site, context):
@@ -120,5 +120,5 @@ def _is_current(site: BuiltSite, context: BuildContext) -> bool:
     return (
         site.holds_on(context.as_of)
         and all(receipt_stat(store, receipt) == stat for receipt, stat in site.receipts.items())
-        and is_unchanged(context.output, site.stamps)
+        and is_unchanged(context.output, site.stats)
     )

@@ -11,7 +11,7 @@ from generator._internal.history.county_erasures import county_erasures
 from generator._internal.system.cache_file import write_bytes_atomic
 from generator._internal.system.disk_errors import build_disk_errors
 
-_STAMP = "purges"
+_MARKER = "purges"
 
 
 class PurgedListsError(Exception):
@@ -24,8 +24,8 @@ class PurgedListsError(Exception):
 
 def predates_erasure(root: Path, paths: BuildPaths, private: Path | None) -> bool:
     """Return whether ``paths`` were filled before an erasure of the county, or of its lists ``private``."""
-    stamp = paths.states / _STAMP
-    known = stamp.read_bytes() if stamp.is_file() else b""
+    marker = paths.states / _MARKER
+    known = marker.read_bytes() if marker.is_file() else b""
     return any(note.digest.encode() not in known for note in county_erasures(root, private))
 
 
@@ -44,4 +44,4 @@ def forget_purged(root: Path, paths: BuildPaths, private: Path | None = None) ->
                 elif path not in (paths.states / LOCK, paths.posters / POSTER_NOTE):
                     path.unlink()
     digests = "\n".join(note.digest for note in county_erasures(root, private))
-    write_bytes_atomic(str(paths.states / _STAMP), digests.encode())
+    write_bytes_atomic(str(paths.states / _MARKER), digests.encode())

@@ -33,7 +33,7 @@ class BuildContext:
     today: date | None = None
 
     @property
-    def terms(self) -> str:
+    def inputs_digest(self) -> str:
         """Return what every village's pages depend on besides its own files and the day of judgement."""
         return f"{self.setup} {self.today}" if self.today else self.setup
 

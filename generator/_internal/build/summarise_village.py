@@ -11,7 +11,7 @@ from generator._internal.model.site import Site
 from generator._internal.reports.village_summaries import LateRecord, SummaryDetails
 from generator._internal.site.audit.correction_flags import correction_facts
 from generator._internal.site.feeds.correction_feeds import correction_news
-from generator._internal.site.household_comparison import household_facts
+from generator._internal.site.households.household_comparison import household_facts
 from generator._internal.site.search.village_search import TITLES, search_url
 from generator._internal.site.village_data import VillageData
 

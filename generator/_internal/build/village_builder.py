@@ -81,7 +81,7 @@ class VillageBuilder:
         commits, timeline = job.past.part()
         surroundings = f"{job.villages!r}{replace(timeline, logged='').digest}"
         digest = village_digest(
-            village, listing, context.terms, commits, surroundings, store_of(config.settings)
+            village, listing, context.inputs_digest, commits, surroundings, store_of(config.settings)
         )
         on_disk = village_files(context.output, slug, config.settings.languages)
         is_same = _is_made_from(former, digest, timeline) and former.holds_on(context.as_of)
@@ -118,7 +118,7 @@ class VillageBuilder:
 
     def _with_manifest_stat(self, slug: str, site: BuiltSite) -> BuiltSite:
         path = manifest_path(slug)
-        return replace(site, stamps={path: file_stat(self._context.output / path)})
+        return replace(site, stats={path: file_stat(self._context.output / path)})
 
     def attempt(self, job: VillageJob) -> Result:
         """Build one village; an exception becomes a BuildFailure, so that the other villages go on.
@@ -157,15 +157,15 @@ class VillageBuilder:
         return BlockedByPrivacy(village.slug, village.name, errors, removed)
 
 
-def _fingerprint(digest: VillageDigest, timeline: Timeline) -> str:
+def _source_digest(digest: VillageDigest, timeline: Timeline) -> str:
     return digest.text + (digest_of(timeline.logged) if timeline.logged else "")
 
 
 def _is_made_from(site: BuiltSite, digest: VillageDigest, timeline: Timeline) -> bool:
     """Return whether the records and the log give the pages of ``site``."""
-    if site.fingerprint == digest.text and site.foresaw(first_line_digest(timeline.logged)):
+    if site.source_digest == digest.text and site.foresaw(first_line_digest(timeline.logged)):
         return True
-    return site.fingerprint == _fingerprint(digest, timeline)
+    return site.source_digest == _source_digest(digest, timeline)
 
 
 def _built_site(
@@ -174,7 +174,7 @@ def _built_site(
     """Return the record of a rendered village; ``leaks`` counts the privacy scan's warnings."""
     findings = village_data.checked_village.findings
     return BuiltSite(
-        fingerprint=_fingerprint(digest, timeline),
+        source_digest=_source_digest(digest, timeline),
         as_of=village_data.checked_village.as_of,
         valid_until=_valid_until(village_data),
         summary=pack_summary(village_data.village, summary_details(village_data, site)),

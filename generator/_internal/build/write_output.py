@@ -21,9 +21,9 @@ FileStat = tuple[int, int]
 
 @dataclass(frozen=True, slots=True)
 class WriteResult:
-    """What is on disk after writing: the stamp (size, time in ns) of each file, and how many changed."""
+    """What is on disk after writing: the stat (size, time in ns) of each file, and how many changed."""
 
-    stamps: dict[str, FileStat]
+    stats: dict[str, FileStat]
     changed: int
     removed: int
 
@@ -100,11 +100,11 @@ def _remove(folder: Path, name: str) -> bool:
     return True
 
 
-def is_unchanged(folder: Path, stamps: Mapping[str, Iterable[int]]) -> bool:
+def is_unchanged(folder: Path, stats: Mapping[str, Iterable[int]]) -> bool:
     """Return whether every file is still there as it was written."""
     base = str(folder)
     try:
-        for name, (size, time) in stamps.items():
+        for name, (size, time) in stats.items():
             stat = os.stat(f"{base}/{name}")  # noqa: PTH116
             if stat.st_size != size or stat.st_mtime_ns != time:
                 return False

@@ -15,7 +15,7 @@ from generator._internal.checks.registry import require_valid_checks
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.exports.csv_export import CsvWriter, PackageWriter
 from generator._internal.exports.export_rows import Row, judged_rows, log_rows, village_rows
-from generator._internal.exports.export_tables import TABLES, ExportTable, item_tables, own_tables
+from generator._internal.exports.export_tables import TABLES, ExportTable, fixed_tables, item_tables
 from generator._internal.exports.parquet_export import ParquetWriter
 from generator._internal.exports.sqlite_export import SqliteWriter
 from generator._internal.git.queries import NO_VERSIONS
@@ -150,7 +150,7 @@ class _OpenTables:
         self._open: dict[str, ExportTable] = {}
         self._notes = {name: versions[-1].description for name, versions in config.catalogue.versions.items()}
         self.rows = 0
-        for table in own_tables():
+        for table in fixed_tables():
             self._begin(table)
 
     def put(self, name: str, row: Row) -> None:

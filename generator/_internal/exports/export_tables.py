@@ -56,7 +56,7 @@ _OF_RECORD = (
 )
 
 
-def own_tables() -> tuple[ExportTable, ...]:
+def fixed_tables() -> tuple[ExportTable, ...]:
     """Return the tables that every export has, whatever a county discloses."""
     of_period = (*_OF_VILLAGE, ExportColumn("项目"), ExportColumn("期间"), ExportColumn("分表"))
     return (
@@ -142,7 +142,7 @@ def item_tables(catalogue: Catalogue) -> dict[tuple[str, str], ExportTable]:
 
     Items that list persons have none.
     """
-    taken = {table.name for table in own_tables()}
+    taken = {table.name for table in fixed_tables()}
     tables: dict[tuple[str, str], ExportTable] = {}
     for name, versions in catalogue.versions.items():
         if any(item.is_private for item in versions):

@@ -61,7 +61,7 @@ class Finding:
             facts=facts,
         )
 
-    def told(self) -> tuple[str, str]:
+    def translated(self) -> tuple[str, str]:
         """Return the message and the hint in the current language."""
         wording = WORDING.get(self.code)
         if wording is None or not self.facts:

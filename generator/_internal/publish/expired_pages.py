@@ -37,8 +37,8 @@ from generator._internal.site.public_table import (
 )
 from generator._internal.site.templating.escaping import no_break
 from generator._internal.site.village.period.expired_list import (
+    lookup_sentence,
     over_sentence,
-    own_entry_sentence,
     totals_sentence,
 )
 from generator._internal.site.village.period.receipt_list import hidden_columns
@@ -144,7 +144,7 @@ def _reasons(closed: ExpiredList) -> tuple[str, ...]:
         return (expiry,)
     return (
         totals_sentence(closed.resource, closed.totals or totals_of_closed(closed.resource)),
-        own_entry_sentence(),
+        lookup_sentence(),
         expiry,
     )
 

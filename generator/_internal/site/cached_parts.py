@@ -25,12 +25,12 @@ Remember: TypeAlias = Callable[
 class CachedPart:
     """Pages and files that are rebuilt only when their inputs change.
 
-    The inputs are the set-up, the summaries in ``villages``, and the ``repr`` of ``told``. Within a site,
+    They depend on the set-up, the summaries in ``villages``, and the ``repr`` of ``inputs``. Within a site,
     each ``name`` and each output path belongs to one part only.
     """
 
     name: str
-    told: object
+    inputs: object
     make: Callable[[], Iterable[LazyPage | File]]
     villages: Sequence[VillageSummary] = ()
 

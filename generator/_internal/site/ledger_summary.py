@@ -152,7 +152,7 @@ def summarise(resource: Resource) -> LedgerSummary:
 
 
 def _category_label(category: str, of_other_side: Container[str], side: str) -> str:
-    """Return ``category``, with a remark if it belongs to the other side of the ledger.
+    """Return ``category``, with a note if it belongs to the other side of the ledger.
 
     Else a page would say that the village's money comes from 其他支出.
     """

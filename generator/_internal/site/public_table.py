@@ -102,7 +102,7 @@ def csv_bytes(table: Table) -> bytes:
 
 
 def mask_name(name: str) -> str:
-    """Return the surname with the rest hidden, always to the same length: a longer mask tells too much.
+    """Return the surname with the rest hidden, always to the same length: a longer mask reveals too much.
 
     A compound surname stays whole; of a name with a dot (买买提·艾力) its first part.
     """
@@ -114,7 +114,7 @@ def mask_name(name: str) -> str:
 
 
 def mask_all(text: str) -> str:
-    """Return a mask alone: in a small group even a surname tells who receives relief."""
+    """Return a mask alone: in a small group even a surname reveals who receives relief."""
     return "**" if text else ""
 
 

@@ -22,8 +22,24 @@ from generator._internal.site.templating.template_compiler import (
 )
 from generator._internal.site.templating.template_sandbox import cache_for, environment_kind, template_error
 
+# Macros and layouts, which many pages share. A page's template lies beside its module, in one of the others.
 TEMPLATES = Path(__file__).parent / "templates"
+_FOLDERS = (
+    TEMPLATES,
+    *(TEMPLATES.parent / name for name in ("village", "portal", "search", "households", "audit")),
+)
 _MACROS = {"parts": "_parts.html.j2", "corrections": "_corrections.html.j2"}
+
+
+class _PackageLoader(jinja2.FileSystemLoader):
+    """Loads the package's templates, and none of the modules beside them."""
+
+    def get_source(
+        self, environment: jinja2.Environment, template: str
+    ) -> tuple[str, str, Callable[[], bool]]:
+        if not template.endswith(".j2"):
+            raise jinja2.TemplateNotFound(template)
+        return super().get_source(environment, template)
 
 
 class Renderer:
@@ -34,7 +50,7 @@ class Renderer:
     """
 
     def __init__(self, theme: Path, cache: Path | None = None) -> None:
-        loader = jinja2.ChoiceLoader([jinja2.FileSystemLoader(theme), jinja2.FileSystemLoader(TEMPLATES)])
+        loader = jinja2.ChoiceLoader([jinja2.FileSystemLoader(theme), _PackageLoader(_FOLDERS)])
         kind = environment_kind(theme)
         if cache is not None:
             cache = cache_for(cache, kind)
@@ -50,7 +66,7 @@ class Renderer:
         )
         self._environment.code_generator_class = TranslatingCodeGenerator
         self._environment.install_gettext_callables(  # type: ignore[attr-defined]
-            _, lambda one, _many, n: ngettext(one, n), newstyle=True
+            _, lambda singular, _plural, count: ngettext(singular, count), newstyle=True
         )
         self._environment.filters["day"] = day
         self._environment.filters["said"] = translate_term
@@ -115,6 +131,12 @@ class Renderer:
         """Return the county's own template for the item, or its layout's."""
         name = f"items/{item.name}.html.j2"
         return name if name in self._item_templates else f"layouts/{item.layout}.html.j2"
+
+
+def package_template(name: str) -> Path | None:
+    """Return the package's template that a county's file ``name`` would override; None if there is none."""
+    paths = (folder / name for folder in _FOLDERS if name.endswith(".j2"))
+    return next((path for path in paths if path.is_file()), None)
 
 
 def relative_link_function(url: str, prefix: str = "") -> Callable[[str], str]:

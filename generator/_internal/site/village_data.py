@@ -190,7 +190,9 @@ def load_village(
     corrections = read_corrections(checked_village, timeline, config)
     today = None if today == as_of or config.settings.is_demo else today
     if today is not None:
-        obligations = tuple(_closed_unless_displayed(one, today) for one in checked_village.obligations)
+        obligations = tuple(
+            _closed_unless_displayed(obligation, today) for obligation in checked_village.obligations
+        )
         checked_village = replace(checked_village, obligations=obligations)
     loaded = village_data(checked_village, config, versions, stored, corrections)
     shown = describe(loaded) if describe is not None else None

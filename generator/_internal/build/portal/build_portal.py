@@ -59,8 +59,8 @@ def write_portal(
     pages = digest_of(summaries, roots, day) if config.settings.has_downloads else summaries
     inputs = {PORTAL: digest_of(pages, roots, json.dumps(context.facts())), AUDIT: digest_of(summaries, day)}
     folders = {PORTAL: context.site, AUDIT: context.audit}
-    intact = {name for name, folder in folders.items() if is_unchanged(folder, sites.get(name).stamps)}
-    stale = [name for name in folders if name not in intact or sites.get(name).fingerprint != inputs[name]]
+    intact = {name for name, folder in folders.items() if is_unchanged(folder, sites.get(name).stats)}
+    stale = [name for name in folders if name not in intact or sites.get(name).source_digest != inputs[name]]
     if not stale:
         return WriteResult({}, 0, 0)
     manifest, portal = partial(_manifest, villages, context), sites.get(PORTAL)
@@ -68,8 +68,8 @@ def write_portal(
     if stale == [PORTAL] and PORTAL in intact and recorded.get("pages") == pages:
         # Only files inside villages changed, so the portal needs nothing but a new manifest.
         written = write_files(context.site, [manifest(recorded["files"])], ())
-        stats = {**portal.stamps, **written.stamps}
-        sites.save({PORTAL: replace(portal, fingerprint=inputs[PORTAL], stamps=stats)})
+        stats = {**portal.stats, **written.stats}
+        sites.save({PORTAL: replace(portal, source_digest=inputs[PORTAL], stats=stats)})
         return written
     from generator._internal.build.portal.portal_renderer import PortalRenderer
 

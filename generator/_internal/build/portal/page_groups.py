@@ -52,7 +52,7 @@ def recorded_groups(site: BuiltSite) -> dict[str, Any]:
 
 def write_changed_groups(
     target: SiteTarget,
-    sheets: Iterable[PageGroup],
+    page_groups: Iterable[PageGroup],
     built_site: BuiltSite,
     beside: Mapping[str, str],
     last: Callable[[Mapping[str, str]], File] | None = None,
@@ -65,9 +65,9 @@ def write_changed_groups(
     former = target.states.get(target.name)
     recorded = recorded_groups(former)
     groups, unchanged, pending = {}, dict[str, FileStat](), list[LazyFile]()
-    for group in sheets:
+    for group in page_groups:
         key, paths = recorded.get("groups", {}).get(group.name, ("", ()))
-        stats = {path: former.stamps[path] for path in paths}
+        stats = {path: former.stats[path] for path in paths}
         if key == group.key and is_unchanged(target.folder, stats):
             unchanged |= stats
         else:
@@ -79,9 +79,9 @@ def write_changed_groups(
     digests |= beside
     earlier = _begin(target, former, [*(path for path, _make in pending), *beside])
     written = write_files(target.folder, _render(pending, digests, last), earlier - {*beside, *unchanged})
-    stats = unchanged | written.stamps | {path: file_stat(target.folder / path) for path in beside}
+    stats = unchanged | written.stats | {path: file_stat(target.folder / path) for path in beside}
     summary = pack_text(json.dumps(recorded_groups(built_site) | {"groups": groups, "files": digests}))
-    target.states.save({target.name: replace(built_site, stamps=stats, summary=summary)})
+    target.states.save({target.name: replace(built_site, stats=stats, summary=summary)})
     return written
 
 
@@ -90,9 +90,9 @@ def _begin(target: SiteTarget, former: BuiltSite, paths: Iterable[str]) -> set[s
 
     If this build is killed, the next one finds its files, and their unfinished copies, by that record.
     """
-    earlier = set(former.stamps or manifest_at(target.folder / MANIFEST).files)
-    target.states.save({target.name: BuiltSite(stamps=dict.fromkeys({*earlier, *paths}, (-1, -1)))})
-    return earlier if former.fingerprint else {*earlier, *partial_files(target.folder, earlier)}
+    earlier = set(former.stats or manifest_at(target.folder / MANIFEST).files)
+    target.states.save({target.name: BuiltSite(stats=dict.fromkeys({*earlier, *paths}, (-1, -1)))})
+    return earlier if former.source_digest else {*earlier, *partial_files(target.folder, earlier)}
 
 
 def _render(

@@ -84,7 +84,7 @@ class PortalRenderer:
             with use_language(language):
                 return [self._lazy_file(entry, site, language) for entry in part.make()]
 
-        key = digest_of_villages(self._context.setup, repr(part.told), part.villages)
+        key = digest_of_villages(self._context.setup, repr(part.inputs), part.villages)
         return PageGroup(part.name, key, make)
 
     def _lazy_file(self, entry: LazyPage | File, site: Site, language: Language | None) -> LazyFile:

@@ -28,10 +28,10 @@ from generator._internal.site.village_data import VillageData, load_village, rea
 
 @dataclass(frozen=True, slots=True)
 class Poster:
-    """One printed sheet: its title, the PDF and what is to be said of it.
+    """One printed sheet: its title, the PDF and what is to be reported of it.
 
-    ``is_closed`` tells that the names of a list are not on it; ``missing`` are characters without a font.
-    ``is_list`` tells that it is of a list, ``is_lacking`` that this machine lacks it while on display.
+    ``is_closed`` means that the names of a list are not on it; ``missing`` are characters without a font.
+    ``is_list`` means that it is of a list, ``is_lacking`` that this machine lacks it while on display.
     """
 
     title: str

@@ -48,18 +48,18 @@ class DaskExecutor:
     """Runs jobs on the workers of ``scheduler`` ("tcp://host:port", "tls://…").
 
     Workers read the county at the same path as this machine or, with ``remote``, from that git repository at
-    this machine's HEAD. When no batch finishes for ``patience`` seconds, busy workers are restarted and their
+    this machine's HEAD. When no batch finishes for ``timeout`` seconds, busy workers are restarted and their
     villages submitted one by one. ``portion`` is the batch size, ``arrival`` the seconds to wait for
-    scheduler and workers. ``tell`` receives warnings; a worker calls ``deliver`` with each village that it
+    scheduler and workers. ``notify`` receives warnings; a worker calls ``deliver`` with each village that it
     built.
     """
 
     scheduler: str
     remote: str = ""
-    patience: float = 600
+    timeout: float = 600
     portion: int = LARGEST
     arrival: float = 30
-    tell: Callable[[str], None] = field(default=lambda text: None)
+    notify: Callable[[str], None] = field(default=lambda text: None)
     deliver: UploadHook | None = None
 
     def run_jobs(self, tasks: Sequence[VillageJob], context: BuildContext) -> Iterator[Result]:
@@ -71,7 +71,7 @@ class DaskExecutor:
             return
         worker_config = self._worker_config(context)
         with self._client() as client, client.as_current():
-            run = _DaskRun(client, worker_config, self.patience, self.tell)
+            run = _DaskRun(client, worker_config, self.timeout, self.notify)
             try:
                 yield from run.run_jobs(shards_of(tasks, self.portion))
             except Exception as error:
@@ -128,8 +128,8 @@ class _DaskRun:
 
     client: Any
     worker_config: WorkerConfig
-    patience: float
-    tell: Callable[[str], None]
+    timeout: float
+    notify: Callable[[str], None]
     running: dict[Any, _Batch] = field(default_factory=dict)
 
     def run_jobs(self, shards: Iterable[tuple[VillageJob, ...]]) -> Iterator[Result]:
@@ -142,7 +142,7 @@ class _DaskRun:
         try:
             while self.running:
                 try:
-                    done = wait(list(self.running), timeout=self.patience, return_when="FIRST_COMPLETED").done
+                    done = wait(list(self.running), timeout=self.timeout, return_when="FIRST_COMPLETED").done
                 except TimeoutError:
                     yield from self._restart_stuck_workers()
                     continue
@@ -191,15 +191,15 @@ class _DaskRun:
             self._require_workers()
             return
         hosts = sorted({worker for _future, worker in stuck})
-        self.tell(
+        self.notify(
             _("{seconds:.0f} 秒没有动静，重新启动：{workers}").format(
-                seconds=self.patience, workers=_("、").join(hosts)
+                seconds=self.timeout, workers=_("、").join(hosts)
             )
         )
         again = [self.running.pop(future) for future, _worker in stuck]
         self.client.cancel([future for future, _worker in stuck], force=True)
         self.client.restart_workers(hosts, timeout=_RESTART, raise_for_error=False)
-        reason = _("做了 {seconds:.0f} 秒还没有做完").format(seconds=self.patience)
+        reason = _("做了 {seconds:.0f} 秒还没有做完").format(seconds=self.timeout)
         for batch in again:
             yield from self._retry(batch, reason, batch.strikes + 1)
 

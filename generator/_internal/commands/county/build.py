@@ -96,7 +96,7 @@ def build(
             scheduler,
             content_from,
             patience,
-            tell=lambda text: click.echo(text, err=True),
+            notify=lambda text: click.echo(text, err=True),
             deliver=_staging(root, address, endpoint) if address else None,
         )
     report = run_build(
@@ -106,8 +106,8 @@ def build(
         executor=executor,
         is_whole=is_whole,
         progress=show_progress,
-        patience=wait,
-        tell=lambda text: click.echo(text, err=True),
+        lock_timeout=wait,
+        notify=lambda text: click.echo(text, err=True),
         today=effective_date(None, None),
     )
     clear_expired_posters(root)

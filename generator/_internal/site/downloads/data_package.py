@@ -59,7 +59,7 @@ class ResourceFiles:
 
 
 def publish_resource(village_data: VillageData, resource: Resource) -> ResourceFiles:
-    """Return the downloads of one resource: none if held back; of a list its totals, and later its seal."""
+    """Return a resource's downloads: none if held back; of a list its totals, and later its commitment."""
     table = village_data.tables.get(resource.path)
     folder = f"{village_data.url}data/"
     name = file_name(resource.item.name, resource.stem)

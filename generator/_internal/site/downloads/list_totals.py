@@ -21,7 +21,7 @@ SCHEMA = {
 
 
 def totals_csv(totals: Totals) -> bytes:
-    """Return the number of rows, the sum of each column, and the total of each group that may be told."""
+    """Return the number of rows, the sum of each column, and each group's total that may be published."""
     buffer = io.StringIO(newline="")
     writer = csv.writer(buffer, lineterminator="\n")
     writer.writerow((_ROWS, _ALL, totals.rows))

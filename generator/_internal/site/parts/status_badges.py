@@ -61,7 +61,7 @@ def state_titles() -> dict[str, str]:
     return {state.value: _(title) for state, title in _TITLES.items()}
 
 
-def chip_of(obligation: Obligation) -> Badge:
+def badge_of(obligation: Obligation) -> Badge:
     """Return the badge of an obligation; a status that may change tomorrow carries its date."""
     if obligation.resource is not None and obligation.resource.is_held_back:
         return Badge(_("待更正"), Tone.HELD)

@@ -50,9 +50,9 @@ def downloads_page(downloads: Downloads, renderer: Renderer) -> Page:
 
 
 def _left_out(downloads: Downloads) -> Sequence[str]:
-    remarks = [_("补贴、救助等名单不在里面。")]
+    notes = [_("补贴、救助等名单不在里面。")]
     if downloads.held:
-        remarks.append(_("有 {count} 张表待更正，内容不在里面。").format(count=downloads.held))
+        notes.append(_("有 {count} 张表待更正，内容不在里面。").format(count=downloads.held))
     if downloads.withheld:
-        remarks.append(_("暂缺：{villages}。").format(villages="、".join(downloads.withheld)))
-    return remarks
+        notes.append(_("暂缺：{villages}。").format(villages="、".join(downloads.withheld)))
+    return notes

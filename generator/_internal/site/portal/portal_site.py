@@ -41,10 +41,10 @@ from generator._internal.site.feeds.correction_feeds import (
     county_correction_feed,
     newest_corrections,
 )
-from generator._internal.site.household_comparison import households_digest
-from generator._internal.site.households_page import HOUSEHOLDS, households_page
+from generator._internal.site.households.household_comparison import households_digest
+from generator._internal.site.households.households_page import HOUSEHOLDS, households_page
 from generator._internal.site.localised_sites import ONCE, build_per_language, placed_page
-from generator._internal.site.page_views import ListLink, MenuEntry
+from generator._internal.site.parts.links import ListLink, MenuEntry
 from generator._internal.site.parts.pagination import is_paged, township_titles, villages_of
 from generator._internal.site.parts.pinyin import letter_of, order_of, typed
 from generator._internal.site.parts.qr_code import qr_svg
@@ -60,7 +60,7 @@ from generator._internal.site.portal.guide_page import guide_page
 from generator._internal.site.portal.required_disclosures_page import codes_door, codes_page
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.search.county_search import TitlesOf, county_search_page, search_parts
-from generator._internal.site.search.village_names import names_fingerprint, names_pages, names_parts
+from generator._internal.site.search.village_names import names_digest, names_pages, names_parts
 from generator._internal.site.search.village_search import search_entry, search_url
 
 ABOUT_CODE = "about-qr/"
@@ -122,7 +122,7 @@ def portal_plan(
         CachedPart("pages", nav, partial(_static_pages, config, renderer, readings)),
         CachedPart(
             "names",
-            (nav, names_fingerprint(summaries), townships, is_compared, bool(downloads.files)),
+            (nav, names_digest(summaries), townships, is_compared, bool(downloads.files)),
             partial(_name_pages, config, townships, summaries, renderer, entries),
         ),
         *search_parts(townships, summaries, titles, main, remember),

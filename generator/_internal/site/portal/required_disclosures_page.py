@@ -6,7 +6,7 @@ from generator._internal.config.catalogue.code_lists import CodeLists
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import _, translate_term
 from generator._internal.model.site import Page
-from generator._internal.site.page_views import MenuEntry
+from generator._internal.site.parts.links import MenuEntry
 from generator._internal.site.renderer import Renderer
 
 # No item can have this address: names of items have no hyphen.

@@ -15,14 +15,14 @@ from generator._internal.reports.village_summaries import (
     VillageSummary,
 )
 from generator._internal.site.cached_parts import CachedPart, Remember, by_township, without_cache
-from generator._internal.site.page_views import ListLink
+from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.pagination import is_paged, township_titles
 from generator._internal.site.parts.pinyin import order_of, spelling
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.search.village_names import (
     NamesPart,
+    names_digest,
     names_files,
-    names_fingerprint,
     names_index,
 )
 from generator._internal.site.search.village_search import by_letter, compact, search_url, search_words
@@ -109,7 +109,7 @@ def search_parts(
     if main is not None:
         yield CachedPart(VILLAGES, shards, lambda: (_villages_file({}, shards),))
         return
-    names_key = (names_fingerprint(summaries), townships)
+    names_key = (names_digest(summaries), townships)
     if not is_paged(summaries):
         yield CachedPart(
             VILLAGES, (names_key, shards), lambda: (_villages_file(_rows(townships, summaries), shards),)

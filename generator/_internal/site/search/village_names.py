@@ -14,7 +14,7 @@ from generator._internal.model.village import Township
 from generator._internal.reports.village_summaries import (
     VillageSummary,
 )
-from generator._internal.site.page_views import ListLink
+from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.pagination import part_url, parts_of, township_titles
 from generator._internal.site.parts.pinyin import letter_of, order_of, spelling
 from generator._internal.site.renderer import Renderer
@@ -38,7 +38,7 @@ class NamesPart:
     lines: tuple[ListLink, ...]
 
 
-def names_fingerprint(summaries: Sequence[VillageSummary]) -> str:
+def names_digest(summaries: Sequence[VillageSummary]) -> str:
     """Return a digest of the names, kinds and townships of all villages and offices."""
     return digest(
         [
@@ -84,7 +84,7 @@ def names_files(townships: Sequence[Township], summaries: Sequence[VillageSummar
     that is not ``common``.
     """
     positions = {township.folder: position for position, township in enumerate(townships)}
-    common = frozenset(common_marks(summaries))
+    common = frozenset(common_characters(summaries))
     entries: dict[str, list[tuple[str, str, int]]] = {}
     for summary in summaries:
         entry = (summary.slug, summary.name, positions.get(summary.township, -1))
@@ -99,7 +99,7 @@ def names_files(townships: Sequence[Township], summaries: Sequence[VillageSummar
 def names_index(townships: Sequence[Township], summaries: Sequence[VillageSummary]) -> dict[str, Any]:
     """Return what the script must know beforehand: letters, how characters are spelled, the common ones."""
     titles = township_titles(townships)
-    common = frozenset(common_marks(summaries))
+    common = frozenset(common_characters(summaries))
     characters = {character for summary in summaries for character in summary.name if not character.isspace()}
     return {
         "letters": sorted({letter for summary in summaries for letter in _letters(summary.name, common)}),
@@ -109,7 +109,7 @@ def names_index(townships: Sequence[Township], summaries: Sequence[VillageSummar
     }
 
 
-def common_marks(summaries: Sequence[VillageSummary]) -> list[str]:
+def common_characters(summaries: Sequence[VillageSummary]) -> list[str]:
     """Return the characters that so many names have that a file of them would be nearly all names."""
     counts = Counter(character for summary in summaries for character in set(summary.name))
     return sorted(character for character, count in counts.items() if count * _COMMON > len(summaries))

@@ -11,7 +11,7 @@ from generator._internal.messages import _, translate_term
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 from generator._internal.model.site import File, NavEntry, Page
-from generator._internal.site.page_views import ListLink
+from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.pinyin import letter_of, order_of, typed
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.search.search_text import (

@@ -13,7 +13,7 @@ _SAFE_TYPES = (int, date)
 # A figure with its unit (12.3 万元), a date or a part of one (2026 年 3 月 5 日).
 _UNIT = "[万亿]*元|[万亿]+|年|个月|[月日天户人票张笔次条处]"
 _FIGURE_OR_DATE = re.compile(rf"(?<![\w.,-])-?\d[\d,.]*(?: (?:{_UNIT}))?(?: \d+ 月)?(?: \d+ 日)?")
-_TRAILING_REMARK = re.compile(r"（[^（）]*）$")
+_TRAILING_NOTE = re.compile(r"（[^（）]*）$")
 
 
 def escape_html(value: object) -> str:
@@ -45,8 +45,8 @@ def no_break(text: str) -> Markup:
 
 
 def small_suffix(text: str) -> Markup:
-    """Return ``text`` as HTML with the remark in brackets at its end set small and in one piece."""
-    small = _TRAILING_REMARK.sub(lambda match: f"<small>{match.group()}</small>", escape_html(text))
+    """Return ``text`` as HTML with the note in brackets at its end set small and in one piece."""
+    small = _TRAILING_NOTE.sub(lambda match: f"<small>{match.group()}</small>", escape_html(text))
     return Markup(small)  # noqa: S704 (escaped first)
 
 

@@ -23,7 +23,7 @@ from generator._internal.system.cache_file import read_cache, write_cache
 _CODE_VERSION = "4"
 _CALL = re.compile(r"""\b_\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')""")
 _PART = re.compile(r"%(?:(%)|\(([A-Za-z_]+)\)s)")
-_PACKAGE_TEMPLATES = str(Path(__file__).parents[1] / "templates")
+_PACKAGE_TEMPLATES = str(Path(__file__).parents[1])
 # Templates that are rendered for every village and get only views, never mappings: attribute access suffices.
 _VIEW_TEMPLATES = re.compile(r"layouts/.+|(?:_\w+|calendar|category|corrections|home|item|search)\.html\.j2")
 # Functions that need the template's context.

@@ -88,7 +88,7 @@ class _TimedTemplate(jinja2.Template):
 
     def _begin(self) -> None:
         if isinstance(self.environment, SandboxedTemplates):
-            self.environment.patience.begin()
+            self.environment.time_limit.begin()
 
 
 class SandboxedTemplates(ImmutableSandboxedEnvironment):
@@ -104,16 +104,16 @@ class SandboxedTemplates(ImmutableSandboxedEnvironment):
 
     def __init__(self, **options: Any) -> None:
         super().__init__(**options)
-        self.patience = TimeLimit(SECONDS)
-        self.filters.update(limited_filters(self.patience))
+        self.time_limit = TimeLimit(SECONDS)
+        self.filters.update(limited_filters(self.time_limit))
         # lipsum generates text of any length.
         del self.globals["lipsum"]
 
     def call(self, context: jinja2.runtime.Context, obj: Any, *args: Any, **kwargs: Any) -> Any:
         """Return the result of calling ``obj``; a recursive loop is timed like any other loop."""
-        self.patience.check()
+        self.time_limit.check()
         if isinstance(obj, LoopContext) and args:
-            args = (self.patience.rounds(args[0]), *args[1:])
+            args = (self.time_limit.rounds(args[0]), *args[1:])
         return super().call(context, obj, *args, **kwargs)
 
     def call_binop(self, context: jinja2.runtime.Context, operator: str, left: Any, right: Any) -> Any:
@@ -228,9 +228,9 @@ def with_loop_checks(template: nodes.Template) -> nodes.Template:
     return template
 
 
-def limited_filters(patience: TimeLimit) -> dict[str, Any]:
+def limited_filters(time_limit: TimeLimit) -> dict[str, Any]:
     """Return the loop check, and size-limited versions of Jinja's unbounded filters."""
-    return {_ROUNDS: patience.rounds, "batch": _batch, "round": _round, "slice": _slice}
+    return {_ROUNDS: time_limit.rounds, "batch": _batch, "round": _round, "slice": _slice}
 
 
 def result_of(operator: str, left: Any, right: Any) -> Any:

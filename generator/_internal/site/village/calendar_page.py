@@ -12,9 +12,10 @@ from generator._internal.checks.calendar.obligations import (
     coming_of,
 )
 from generator._internal.messages import _, translate_again, translate_term
-from generator._internal.model.site import File
-from generator._internal.site.page_views import ListLink
+from generator._internal.model.site import File, Page
+from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import day
+from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.home_page import expected_items, missing_disclosures, obligation_line
 from generator._internal.site.village_data import VillageData
 
@@ -33,6 +34,20 @@ class CalendarView:
     coming: tuple[ListLink, ...]
     nil: tuple[ListLink, ...]
     file: str
+
+
+def calendar_page(village_data: VillageData, renderer: Renderer) -> Page:
+    """Return the page that lists what is displayed, overdue and coming."""
+    url, view = calendar_url(village_data), calendar_view(village_data)
+    sections = (
+        (_("公示到哪一天"), view.on_display),
+        (_("该公开、还没公开"), view.open),
+        (_("最晚哪一天公开"), view.coming),
+        (_("村里登记没有的"), view.nil),
+    )
+    content = renderer.content("calendar.html.j2", url, sections=sections, file=view.file)
+    description = _("{village}公开日历").format(village=village_data.village.name)
+    return Page(url, _("公开日历"), description, content, section=url)
 
 
 def calendar_url(village_data: VillageData) -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from typing import Any
 
@@ -16,14 +16,16 @@ from generator._internal.history.corrections.correction_phrases import record_ti
 from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.item import DisclosureItem, Reminder
 from generator._internal.model.resource import Resource
+from generator._internal.model.site import Page
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 from generator._internal.site.downloads.data_zip import NAME as ZIP
 from generator._internal.site.ledger_summary import LedgerSummary, covered_until, sum_periods
-from generator._internal.site.page_views import HomeView, ListLink, MenuEntry, MoneyCard
 from generator._internal.site.parts.html_tables import format_cell
+from generator._internal.site.parts.links import ListLink, MenuEntry
 from generator._internal.site.parts.number_text import amount, day, in_unit, month_day, size_text
-from generator._internal.site.parts.status_badges import chip_of, note_of
+from generator._internal.site.parts.status_badges import badge_of, note_of
+from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.summary_sentences import year_sentence
 from generator._internal.site.village_data import VillageData
 
@@ -35,6 +37,65 @@ _MAX_FEATURED = 5
 _AHEAD, _AFTER = timedelta(days=14), timedelta(days=7)
 # This many corrections and overdue periods are named; a last line counts the others.
 _MAX_NAMED = 3
+
+
+@dataclass(frozen=True, slots=True)
+class MoneyCard:
+    """One entity's year so far, in large figures."""
+
+    entity: str
+    income: str
+    expense: str
+    closing: str
+    sentence: str
+
+
+@dataclass(frozen=True, slots=True)
+class HomeView:
+    """A village's home page; ``ledger`` links to the newest ledger.
+
+    ``week`` lists current dates and notices, ``largest`` is the newest ledger's largest expense. ``doors``
+    are the entries of ``menu`` that are always visible; the others are folded away. ``is_silent`` means that
+    the village has no record at all; ``names_missing`` that ``open`` stands where its money would.
+    """
+
+    name: str
+    heading: str
+    subtitle: str
+    cards: tuple[MoneyCard, ...]
+    ledger: ListLink | None
+    remarks: tuple[str, ...]
+    recent: tuple[ListLink, ...]
+    open: tuple[ListLink, ...]
+    menu: tuple[MenuEntry, ...]
+    contacts: tuple[tuple[str, str, str], ...]
+    closed: str
+    findings: int
+    package_url: str
+    zip_url: str
+    zip_size: str
+    calendar_url: str
+    digest: str
+    villages: tuple[ListLink, ...] = ()
+    household: tuple[str, ...] = ()
+    week: tuple[ListLink, ...] = ()
+    largest: ListLink | None = None
+    doors: tuple[MenuEntry, ...] = ()
+    is_silent: bool = False
+    names_missing: bool = False
+
+
+def home_page(village_data: VillageData, renderer: Renderer, view: HomeView) -> Page:
+    """Return the page that ``home.html.j2``, beside this module, makes of ``view``."""
+    url, title = village_data.url, site_name(village_data)
+    description = view.cards[0].sentence if view.cards else title
+    return Page(url, title, description, renderer.content("home.html.j2", url, view=view), section=url)
+
+
+def site_name(village_data: VillageData) -> str:
+    """Return the name over every page: 青石村 · 村务公开."""
+    kinds = {"village": _("村务公开"), "community": _("居务公开")}
+    return f"{village_data.village.name} · {kinds.get(village_data.village.kind, _('政务公开'))}"
 
 
 def home_view(
@@ -108,7 +169,7 @@ def _largest(village_data: VillageData, summary: LedgerSummary) -> ListLink | No
     entry = max(summary.largest.values(), key=lambda entry: entry.amount, default=None)
     if entry is None:
         return None
-    label, thing = village_data.things.said_of(translate_term(entry.label))
+    label, thing = village_data.things.label_and_thing(translate_term(entry.label))
     # The line above says until which day the figures go.
     month = re.sub(rf"^{summary.resource.period.start.year}\D", "", summary.resource.period.title)
     title = _("{period}最大一笔支出：{label}").format(period=month, label=label)
@@ -204,14 +265,14 @@ def obligation_line(village_data: VillageData, obligation: Obligation) -> ListLi
         return ListLink(
             title,
             note_of(obligation, times),
-            chip_of(obligation),
+            badge_of(obligation),
             village_data.resource_url(obligation.resource),
         )
     title = _("{period} {what}").format(
         period=obligation.period.title, what=translate_term(obligation.item.title)
     )
     return ListLink(
-        title, note_of(obligation), chip_of(obligation), village_data.item_url(obligation.item.name)
+        title, note_of(obligation), badge_of(obligation), village_data.item_url(obligation.item.name)
     )
 
 
@@ -358,7 +419,7 @@ def _overdue(village_data: VillageData) -> Iterator[ListLink]:
         title = _("{period} {what}").format(
             period=obligation.period.title, what=translate_term(obligation.item.title)
         )
-        yield ListLink(title, "", chip_of(obligation), village_data.item_url(obligation.item.name))
+        yield ListLink(title, "", badge_of(obligation), village_data.item_url(obligation.item.name))
     if len(obligations) > _MAX_NAMED:
         more = len(obligations) - _MAX_NAMED
         yield ListLink(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from decimal import Decimal
 
 from markupsafe import Markup
@@ -11,15 +12,17 @@ from generator._internal.checks.calendar.obligations import Obligation
 from generator._internal.messages import _, translate_term
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
+from generator._internal.model.site import Page
 from generator._internal.model.table import ZERO
 from generator._internal.site.ledger_summary import LedgerSummary
-from generator._internal.site.page_views import ChartGroup, ItemView, ListLink
 from generator._internal.site.parts.charts import BarChart, bar_chart, bar_percent
+from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import amount
+from generator._internal.site.renderer import Renderer
 from generator._internal.site.templating.escaping import escape_html
 from generator._internal.site.village.home_page import obligation_line
 from generator._internal.site.village.period.article_jumps import articles_of, is_rule_book, jumps_to
-from generator._internal.site.village.period.question_panel import item_asking
+from generator._internal.site.village.period.question_panel import AskingView, item_asking
 from generator._internal.site.village.thing_links import item_things
 from generator._internal.site.village_data import VillageData
 
@@ -27,6 +30,66 @@ _CHARTED_PERIODS = 12
 # This many elections, meetings or notices are named on the page of their category.
 _EVENTS = 3
 _Sides = tuple[Decimal, Decimal]
+
+
+@dataclass(frozen=True, slots=True)
+class ChartGroup:
+    """Charts that are looked at together, such as those of one accounting entity.
+
+    ``table`` lists income and expense per period; the charts after the first show the same figures.
+    """
+
+    title: str
+    charts: tuple[BarChart, ...]
+    table: Markup | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class ItemView:
+    """One item's page: what it answers, its periods, how it went over time.
+
+    ``remarks`` say which periods the charts leave out.
+    """
+
+    title: str
+    question: str
+    description: str
+    lines: tuple[ListLink, ...]
+    charts: tuple[ChartGroup, ...]
+    remarks: tuple[str, ...]
+    basis: tuple[tuple[str, str], ...]
+    dictionary_url: str
+    asking: AskingView | None = None
+    things: tuple[ListLink, ...] = ()
+
+
+def item_pages(village_data: VillageData, renderer: Renderer) -> Iterator[Page]:
+    """Yield a page for each item that the village shows."""
+    for item in village_data.shown_items():
+        url = village_data.item_url(item.name)
+        content = renderer.content("item.html.j2", url, view=item_view(village_data, item))
+        yield Page(url, translate_term(item.title), translate_term(item.question), content, section=url)
+
+
+def category_pages(village_data: VillageData, renderer: Renderer) -> Iterator[Page]:
+    """Yield a page for each category of items that the village shows."""
+    titles = village_data.config.settings.categories
+    for category in dict.fromkeys(item.category for item in village_data.shown_items()):
+        url, title = village_data.category_url(category), translate_term(titles[category])
+        items = tuple(category_lines(village_data, category))
+        things = {item.name: item_things(village_data, item.name) for item, *_lines in items}
+        jumps = {item.name: rule_book_jumps(village_data, item) for item, *_lines in items}
+        content = renderer.content(
+            "category.html.j2",
+            url,
+            title=title,
+            items=items,
+            home=village_data.url,
+            things=things,
+            jumps=jumps,
+        )
+        description = _("{village}{title}公开").format(village=village_data.village.name, title=title)
+        yield Page(url, title, description, content, section=url)
 
 
 def item_view(village_data: VillageData, item: DisclosureItem) -> ItemView:

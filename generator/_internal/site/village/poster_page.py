@@ -18,13 +18,12 @@ from generator._internal.model.resource import Publication, Resource
 from generator._internal.model.spoken_references import reference_of
 from generator._internal.model.table import ZERO, Table
 from generator._internal.site.downloads.data_package import publish_resource
-from generator._internal.site.page_views import PeriodView
 from generator._internal.site.parts.html_tables import TableLayout, rows_html
 from generator._internal.site.parts.number_text import amount, day
 from generator._internal.site.parts.qr_code import qr_svg
 from generator._internal.site.renderer import Renderer
-from generator._internal.site.village.period.period_page import period_view
-from generator._internal.site.village.village_site import site_name
+from generator._internal.site.village.home_page import site_name
+from generator._internal.site.village.period.period_page import PeriodView, period_view
 from generator._internal.site.village_data import VillageData
 
 PAPERS = ("a4", "a3")

@@ -10,7 +10,7 @@ from generator._internal.model.village import Village
 from generator._internal.records.find_files import County
 
 if TYPE_CHECKING:
-    from generator._internal.site.page_views import ListLink
+    from generator._internal.site.parts.links import ListLink
 
 _KINDS = ("village", "community")
 # Translated later, when the page is rendered.
@@ -27,7 +27,7 @@ class VillageLink(NamedTuple):
 
     def line(self) -> ListLink:
         """Return this link as a line of a list."""
-        from generator._internal.site.page_views import ListLink
+        from generator._internal.site.parts.links import ListLink
 
         return ListLink(self.title, self.note, None, self.url)
 

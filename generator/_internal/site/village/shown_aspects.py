@@ -28,11 +28,10 @@ from generator._internal.model.shown_records import (
 )
 from generator._internal.model.table import ZERO, Table
 from generator._internal.site.downloads.data_package import publish_resource
-from generator._internal.site.page_views import PeriodView
 from generator._internal.site.public_table import is_on_display
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.period.election_result import rounds_of
-from generator._internal.site.village.period.period_page import period_view
+from generator._internal.site.village.period.period_page import PeriodView, period_view
 from generator._internal.site.village.period.receipt_list import hidden_columns
 from generator._internal.site.village.period.table_warnings import public_warnings
 from generator._internal.site.village_data import VillageData
@@ -55,10 +54,10 @@ class CountyLook:
 
 
 class ShownAspects:
-    """Describes villages; made once per process. ``own`` draws with the county's templates, ``stock`` not."""
+    """Describes villages; made once per process. Only ``county_renderer`` uses the county's templates."""
 
-    def __init__(self, look: CountyLook, own: Renderer, stock: Renderer) -> None:
-        self._look, self._own, self._stock = look, own, stock
+    def __init__(self, look: CountyLook, county_renderer: Renderer, stock: Renderer) -> None:
+        self._look, self._county_renderer, self._stock = look, county_renderer, stock
         self._rules: dict[tuple[object, ...], str] = {}
 
     def of(self, village_data: VillageData) -> ShownVillage:
@@ -72,9 +71,11 @@ class ShownAspects:
             )
             for resource in village_data.checked_village.package.resources
         }
-        for (item, stem), own in lines.items():
+        for (item, stem), period_lines in lines.items():
             if nil := [
-                _sign_off(line) + line.note for line in own if line.kind == RegisterKind.NOTHING_TO_REPORT
+                _sign_off(line) + line.note
+                for line in period_lines
+                if line.kind == RegisterKind.NOTHING_TO_REPORT
             ]:
                 records[f"{item}/{stem}.{NIL}"] = aspects_text(nil="yes", register=aspect_digest(*nil))
         folder = (
@@ -117,7 +118,7 @@ class ShownAspects:
         if resource.is_held_back:
             return ",".join(filter(None, (aspects_text(state=ShownState.HELD), register)))
         look, is_cut = self._drawn(village_data, resource)
-        own = aspects_text(
+        aspects = aspects_text(
             state=ShownState.CUT if is_cut else _list_state(resource, obligation),
             money=_money(village_data, resource),
             rules=self._rules_of(village_data, resource),
@@ -127,7 +128,7 @@ class ShownAspects:
             look=look,
             unsealed="yes" if resource.item.is_private and resource.commitment is None else "",
         )
-        return ",".join(filter(None, (own, register)))
+        return ",".join(filter(None, (aspects, register)))
 
     def _rules_of(self, village_data: VillageData, resource: Resource) -> str:
         """Return a digest of what schema and statutes put on the page of a record."""
@@ -138,7 +139,8 @@ class ShownAspects:
         key = (id(item), kind, resource.period.end, resource.slug, hidden)
         if key not in self._rules:
             basis = [
-                one.citation for one in legal_basis_of(item, kind, village_data.config, resource.period.end)
+                article.citation
+                for article in legal_basis_of(item, kind, village_data.config, resource.period.end)
             ]
             titles = (item.title, item.schemes.get(resource.slug, ""), item.layout, item.category)
             # A ledger's page states its numbers of entries in the place of the question.
@@ -153,15 +155,19 @@ class ShownAspects:
 
     def _drawn(self, village_data: VillageData, resource: Resource) -> tuple[str, bool]:
         """Return a digest of the county's templates if they change the page, and whether they cut it."""
-        own = self._own.template_for(resource.item)
-        used = [one for one in self._look.templates if one[0] == own or not one[0].startswith("items/")]
+        template = self._county_renderer.template_for(resource.item)
+        used = [
+            entry
+            for entry in self._look.templates
+            if entry[0] == template or not entry[0].startswith("items/")
+        ]
         if not used:
             return "", False
         url, view = (
             village_data.resource_url(resource),
             period_view(village_data, resource, publish_resource(village_data, resource)),
         )
-        drawn = "".join(self._own.content(own, url, view=view).split())
+        drawn = "".join(self._county_renderer.content(template, url, view=view).split())
         plain = "".join(self._stock.content(self._stock.template_for(resource.item), url, view=view).split())
         if drawn == plain:
             return "", False
@@ -201,7 +207,7 @@ def _list_state(resource: Resource, obligation: Obligation | None) -> str:
 def _money(village_data: VillageData, resource: Resource) -> str:
     """Return the totals of income, expense and other amounts in 元, "0/1000.00/0"; "" without money.
 
-    Derived columns are left out: they follow a correction elsewhere, which is told there.
+    Derived columns are left out: they follow a correction elsewhere, which is reported there.
     """
     totals = dict.fromkeys(MONEY_ROLES, ZERO)
     summary, closed = village_data.summaries.get(resource.path), village_data.closed.get(resource.path)
@@ -246,14 +252,14 @@ def _cells(village_data: VillageData, resource: Resource, obligation: Obligation
         if field.name in table.texts and not field.is_numeric
     ]
     warnings = [
-        (one.code, one.place.line, one.place.column, str(one.facts.get("limit", "")))
-        for one in public_warnings(resource)
+        (finding.code, finding.place.line, finding.place.column, str(finding.facts.get("limit", "")))
+        for finding in public_warnings(resource)
     ]
     display = obligation.display if obligation is not None else None
     days_late, is_short = obligation.days_late if obligation is not None else 0, display and display.is_short
     rounds = rounds_of(resource, village_data.config.law) if resource.item.has_check(Ballots) else ()
     # The figures of an election follow from the statutes; the words around them are the program's.
-    figures = [_FIGURE.findall(" ".join((*one.says, *one.notes))) for one in rounds]
+    figures = [_FIGURE.findall(" ".join((*result.says, *result.notes))) for result in rounds]
     return aspect_digest("\0".join(columns), warnings, days_late, bool(is_short), figures)
 
 

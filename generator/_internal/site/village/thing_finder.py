@@ -108,7 +108,7 @@ class Things:
             if thing in self.by_id:
                 yield column, index, self.by_id[thing]
 
-    def said_of(self, text: str) -> tuple[str, Thing | None]:
+    def label_and_thing(self, text: str) -> tuple[str, Thing | None]:
         """Return ``text`` without its bracketed citations of things, and the first thing cited."""
         pattern = citation_pattern(tuple(self._item_by_word)) if self._item_by_word else None
         match = pattern.search(text) if pattern else None

@@ -9,8 +9,8 @@ from markupsafe import escape
 from generator._internal.messages import _, translate_term
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
-from generator._internal.site.page_views import ListLink
 from generator._internal.site.parts.html_tables import format_cell
+from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import plain_amount
 from generator._internal.site.renderer import relative_link_function
 from generator._internal.site.village.thing_finder import Thing, ThingId

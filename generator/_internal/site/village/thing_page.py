@@ -14,9 +14,9 @@ from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.receipt import Receipt
 from generator._internal.model.resource import Resource
 from generator._internal.model.site import Page
-from generator._internal.site.page_views import ListLink
 from generator._internal.site.parts.charts import BarChart, bar_chart
 from generator._internal.site.parts.html_tables import format_cell, heading
+from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import day, in_unit, month_day, plain_amount
 from generator._internal.site.renderer import Renderer, relative_link_function
 from generator._internal.site.village.home_page import resource_title
@@ -185,7 +185,7 @@ def _part_counts(entry: Entry) -> str:
 
 
 def _steps(thing: Thing) -> Iterator[tuple[date | None, str, str]]:
-    """Yield day, title and remark of each step; in a text cell, the remark follows the day."""
+    """Yield day, title and note of each step; in a text cell, the note follows the day."""
     for column, word in thing.rule.steps.items():
         cell = thing.newest.cell(column)
         if isinstance(cell, str):

@@ -39,10 +39,10 @@ def closed_sentences(village_data: VillageData, resource: Resource) -> tuple[str
         reason = _("这个网站不是按今天的日期生成的，姓名不显示。")
     else:
         reason = over_sentence(obligation.display.start, obligation.display.end)
-    return (totals_sentence(resource, totals), own_entry_sentence(), reason)
+    return (totals_sentence(resource, totals), lookup_sentence(), reason)
 
 
-def own_entry_sentence() -> str:
+def lookup_sentence() -> str:
     """Return how a household learns of its own entry once names are not shown."""
     return _("要查自己家的一份，本人到村里的服务窗口，或者打下面的电话。")
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
 from typing import Any
@@ -18,18 +19,12 @@ from generator._internal.model.finding import Finding
 from generator._internal.model.item import TableSchema
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.resource import UNSTATED, Resource
+from generator._internal.model.site import Page
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import Table
 from generator._internal.site.downloads.data_package import ResourceFiles, download_link
 from generator._internal.site.ledger_summary import LedgerSummary, covered_until
-from generator._internal.site.page_views import (
-    DocumentBlock,
-    Equation,
-    HeldBackNotice,
-    ListLink,
-    PeriodView,
-    SourceReference,
-)
+from generator._internal.site.parts.charts import BarChart
 from generator._internal.site.parts.html_tables import (
     TableLayout,
     format_cell,
@@ -39,18 +34,23 @@ from generator._internal.site.parts.html_tables import (
     rows_html,
     unfilled_columns,
 )
+from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import amount, day, in_unit, month_day
-from generator._internal.site.parts.status_badges import chip_of
+from generator._internal.site.parts.status_badges import Badge, badge_of
+from generator._internal.site.renderer import Renderer
 from generator._internal.site.templating.escaping import escape_html
-from generator._internal.site.village.correction_pages import period_corrections
-from generator._internal.site.village.correction_views import newest_reason
+from generator._internal.site.village.correction_pages import (
+    CorrectionsView,
+    newest_reason,
+    period_corrections,
+)
 from generator._internal.site.village.home_page import dissolved_village_notice, resource_title
 from generator._internal.site.village.period.article_jumps import articles_of, is_rule_book, jumps_to
-from generator._internal.site.village.period.election_result import rounds_of
-from generator._internal.site.village.period.expired_list import closed_sentences
-from generator._internal.site.village.period.group_filter import list_groups
+from generator._internal.site.village.period.election_result import ElectionRound, rounds_of
+from generator._internal.site.village.period.expired_list import closed_sentences, until_notice
+from generator._internal.site.village.period.group_filter import GroupsView, list_groups
 from generator._internal.site.village.period.period_charts import period_charts
-from generator._internal.site.village.period.question_panel import period_asking
+from generator._internal.site.village.period.question_panel import AskingView, period_asking
 from generator._internal.site.village.period.receipt_list import (
     drawn_receipts,
     hidden_columns,
@@ -66,6 +66,112 @@ _FEW, _FEW_WITH_RECEIPTS = 3, 8
 _LAYOUTS: dict[tuple[int, tuple[str, ...], str, bool], tuple[TableSchema, TableLayout]] = {}
 # More columns of money do not fit on a phone.
 _MOST_ENTITIES = 3
+
+
+@dataclass(frozen=True, slots=True)
+class Equation:
+    """Opening + income − expense = closing, of one entity; ``rows`` are (label, figure)."""
+
+    title: str
+    rows: tuple[tuple[str, str], ...]
+    total: tuple[str, str]
+
+
+@dataclass(frozen=True, slots=True)
+class DocumentBlock:
+    """One list of a document: a heading and its rows, or numbered articles.
+
+    ``jumps`` link to the articles of a long list: number, title, and everyday words for the subject.
+    """
+
+    title: str
+    table: Markup | None
+    articles: tuple[tuple[str, str, tuple[str, ...]], ...] = ()
+    stages: tuple[tuple[str, str, str], ...] = ()
+    jumps: tuple[tuple[int, str, str], ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class HeldBackNotice:
+    """Why a table is held back: which version, since when, and each finding as (place, message, hint)."""
+
+    version: str
+    since: str
+    findings: tuple[tuple[str, str, str], ...]
+
+
+@dataclass(frozen=True, slots=True)
+class SourceReference:
+    """Where the figures come from: path, commit, the day of the commit, and the SHA-256 of the download."""
+
+    path: str
+    commit: str
+    day: str
+    sha256: str
+
+
+@dataclass(frozen=True, slots=True)
+class PeriodView:
+    """One resource's page; ``remark`` warns a reader of a text that is no longer in force.
+
+    ``closed`` is the notice of a dissolved village, whose page at ``home_url`` names its successors.
+    ``notes`` are the warnings about a published table. ``receipts`` belong to the whole period, not to a row.
+    ``statement`` has the rows of ``table`` with a column per entity. ``things`` are the projects, contracts
+    and funds that a document names.
+    """
+
+    title: str
+    subtitle: str
+    question: str
+    chip: Badge | None
+    remark: str
+    held: HeldBackNotice | None
+    equations: tuple[Equation, ...]
+    sentences: tuple[str, ...]
+    corrections: tuple[tuple[str, str], ...]
+    notes: tuple[str, ...]
+    charts: tuple[BarChart, ...]
+    facts: tuple[tuple[str, str], ...]
+    texts: tuple[str, ...]
+    rounds: tuple[ElectionRound, ...]
+    blocks: tuple[DocumentBlock, ...]
+    table: Markup | None
+    sign_off: tuple[str, ...]
+    basis: tuple[str, ...]
+    spreadsheet: str
+    download: tuple[str, str] | None
+    proof: SourceReference
+    older: ListLink | None
+    newer: ListLink | None
+    item_title: str
+    item_url: str
+    home_url: str
+    closed: str = ""
+    receipts: Markup | None = None
+    asking: AskingView | None = None
+    groups: GroupsView | None = None
+    corrected: CorrectionsView | None = None
+    statement: Markup | None = None
+    things: tuple[ListLink, ...] = ()
+
+    @property
+    def downloads(self) -> tuple[tuple[str, str], ...]:
+        """Return ``download`` as a list of label and address, which counties' own templates loop over."""
+        return (self.download,) if self.download else ()
+
+
+def period_page(
+    village_data: VillageData, renderer: Renderer, resource: Resource, published: ResourceFiles
+) -> Page:
+    """Return the page of one resource, drawn by its item's layout."""
+    url = village_data.resource_url(resource)
+    view = period_view(village_data, resource, published)
+    content = renderer.content(renderer.template_for(resource.item), url, view=view)
+    content = f"{until_notice(village_data, resource)}{content}"
+    title = view.title
+    description = view.sentences[0] if view.sentences else f"{village_data.village.name} {title}"
+    is_passing = resource.item.is_private and resource.path in village_data.tables
+    return Page(url, title, description, content, village_data.item_url(resource.item.name), is_passing)
 
 
 def period_view(village_data: VillageData, resource: Resource, published: ResourceFiles) -> PeriodView:
@@ -85,7 +191,7 @@ def period_view(village_data: VillageData, resource: Resource, published: Resour
         title=title,
         subtitle=_subtitle(resource, summary, is_named=title != resource.title),
         question=translate_term(resource.item.question),
-        chip=chip_of(obligation) if obligation is not None else None,
+        chip=badge_of(obligation) if obligation is not None else None,
         remark=_remark(village_data, resource),
         held=_held_back_notice(village_data, resource) if resource.is_held_back else None,
         equations=tuple(_equations(summary, resource, village_data.checked_village.as_of)),
@@ -281,7 +387,7 @@ def _held_line(finding: Finding) -> tuple[str, str, str]:
         where.append(_("第 {line} 行").format(line=finding.place.line))
     if finding.place.column:
         where.append(_("「{column}」").format(column=translate_term(finding.place.column)))
-    return " ".join(where), *finding.told()
+    return " ".join(where), *finding.translated()
 
 
 def _sign_off(obligation: Obligation | None) -> tuple[str, ...]:

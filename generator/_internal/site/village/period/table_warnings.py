@@ -27,7 +27,7 @@ def notes_of(resource: Resource) -> tuple[str, ...]:
         "为保护个人信息，这一份有的字已遮住（写作「某某」或「不公开」），下载的文件也一样；数目没有动。"
     )
     return ((masked,) if resource.is_masked else ()) + tuple(
-        _("{where}{message}。").format(where=_where(resource, finding), message=finding.told()[0])
+        _("{where}{message}。").format(where=_where(resource, finding), message=finding.translated()[0])
         for finding in public_warnings(resource)
     )
 

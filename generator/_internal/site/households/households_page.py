@@ -15,7 +15,7 @@ from generator._internal.reports.village_summaries import (
     HouseholdFigure,
     VillageSummary,
 )
-from generator._internal.site.household_comparison import (
+from generator._internal.site.households.household_comparison import (
     LEAST,
     ComparisonGroup,
     class_title,
@@ -37,7 +37,7 @@ _ROWS_PER_PAGE, _UNKNOWN = 500, f"{HOUSEHOLDS}unknown/"
 _KINDS = {"village": N_("村"), "community": N_("社区")}
 
 
-def own_lines(village_data: VillageData) -> tuple[str, ...]:
+def household_lines(village_data: VillageData) -> tuple[str, ...]:
     """Return the village's figures per household for its home page; no other village is mentioned."""
     households = village_data.village.households
     if not households:

@@ -1,0 +1,1 @@
+"""Figures per household, compared among similar villages."""

@@ -1,0 +1,26 @@
+"""The links that the views of many pages hold."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from generator._internal.site.parts.status_badges import Badge
+
+
+@dataclass(frozen=True, slots=True)
+class ListLink:
+    """One line of a list: where it leads, a note below it, a state beside it."""
+
+    title: str
+    note: str
+    chip: Badge | None
+    url: str
+
+
+@dataclass(frozen=True, slots=True)
+class MenuEntry:
+    """A large link on a home page."""
+
+    title: str
+    note: str
+    url: str
