@@ -27,10 +27,10 @@ from generator._internal.reports.finding_json import FindingDict, finding_as_dic
 from generator._internal.reports.finding_store import FindingDicts, FindingStore
 from generator._internal.reports.village_summaries import SummaryCache, SummaryDetails, pack_summary
 from generator._internal.site import cached_parts
-from generator._internal.site import households_page as households_page_module
 from generator._internal.site.audit import audit_boards, audit_site, audit_townships, correction_flags
 from generator._internal.site.feeds import correction_feeds
-from generator._internal.site.households import household_comparison, households_page
+from generator._internal.site.households import household_comparison
+from generator._internal.site.households import households_page as households_page_module
 from generator._internal.site.parts import pagination
 from generator._internal.site.portal import portal_site as portal_site_module
 from generator._internal.site.search import county_search, village_names

@@ -37,6 +37,7 @@ ESCAPES = (
     "{% set n = namespace() %}{{ n.__init__.__globals__ }}",
     "{% include '../../county.yaml' %}",
     "{% include '/etc/passwd' %}",
+    "{% include '__init__.py' %}",
     "{{ folder.write_text('PWNED') }}",
     "{{ folder.parent.joinpath('PWNED').touch() }}",
     "{{ words.append('x') }}",
