@@ -17,7 +17,7 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.site import File, Page
 from generator._internal.site.search.village_search import searchable
 from generator._internal.site.templating.escaping import needs_escaping
-from generator._internal.site.village.correction_pages import newest_reason
+from generator._internal.site.village.correction_reasons import newest_reason
 from generator._internal.site.village_data import VillageData
 
 NEWEST = 30  # entries of a village's feed or an item's

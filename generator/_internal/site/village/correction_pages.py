@@ -28,11 +28,11 @@ from generator._internal.history.corrections.correction_phrases import (
 from generator._internal.history.corrections.record_corrections import Correction, kind_titles
 from generator._internal.messages import _, translate_term
 from generator._internal.model.site import File, NavEntry, Page
-from generator._internal.privacy.detectors.detect_personal_data import office_lines
 from generator._internal.records.record_path import parse_record_path
 from generator._internal.site.feeds.atom_feeds import feed_url
 from generator._internal.site.parts.number_text import day
 from generator._internal.site.renderer import Renderer
+from generator._internal.site.village.correction_reasons import offices_of
 from generator._internal.site.village_data import VillageData
 
 # Rows shown per correction on the record's page, and on the village's; the rest is only counted.
@@ -70,19 +70,6 @@ class CorrectionsView:
     entries: tuple[CorrectionView, ...]
 
 
-def offices_of(village_data: VillageData) -> frozenset[str]:
-    """Return the telephones of the village that are published anyway."""
-    return office_lines([contact.phone for contact in village_data.village.contacts])
-
-
-def newest_reason(village_data: VillageData, path: str) -> Iterator[tuple[str, str]]:
-    """Yield day and reason of the newest correction of the record at ``path`` that states one."""
-    for correction in village_data.corrections.of(path):
-        if correction.reason:
-            yield day(correction.day), redact_text(correction.reason, "", offices_of(village_data))
-            return
-
-
 def corrections_url(village_data: VillageData) -> str:
     """Return the address of the village's page of corrections."""
     return f"{village_data.url}corrections/"
@@ -110,7 +97,9 @@ def period_corrections(village_data: VillageData, path: str) -> CorrectionsView 
         first = _("首次公开：{day}（公开日志）").format(day=day(logged))
     else:
         first = _("首次公开：{day}张贴（未经日志证明）").format(day=day(posted)) if posted else ""
-    return CorrectionsView(first, tuple(correction_view(village_data, c, _MOST_ROWS) for c in corrections))
+    return CorrectionsView(
+        first, tuple(correction_view(village_data, correction, _MOST_ROWS) for correction in corrections)
+    )
 
 
 def corrections_page(village_data: VillageData, renderer: Renderer) -> Iterator[Page]:
@@ -118,7 +107,10 @@ def corrections_page(village_data: VillageData, renderer: Renderer) -> Iterator[
     if not village_data.corrections.is_known:
         return
     url = corrections_url(village_data)
-    entries = tuple(correction_view(village_data, c, _FIRST_ROWS) for c in village_data.corrections.entries)
+    entries = tuple(
+        correction_view(village_data, correction, _FIRST_ROWS)
+        for correction in village_data.corrections.entries
+    )
     content = renderer.content(
         "corrections.html.j2",
         url,

@@ -39,11 +39,8 @@ from generator._internal.site.parts.number_text import amount, day, in_unit, mon
 from generator._internal.site.parts.status_badges import Badge, badge_of
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.templating.escaping import escape_html
-from generator._internal.site.village.correction_pages import (
-    CorrectionsView,
-    newest_reason,
-    period_corrections,
-)
+from generator._internal.site.village.correction_pages import CorrectionsView, period_corrections
+from generator._internal.site.village.correction_reasons import newest_reason
 from generator._internal.site.village.home_page import dissolved_village_notice, resource_title
 from generator._internal.site.village.period.article_jumps import articles_of, is_rule_book, jumps_to
 from generator._internal.site.village.period.election_result import ElectionRound, rounds_of
