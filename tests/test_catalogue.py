@@ -20,7 +20,7 @@ _CRASH_REPORT = "system/crash.py"  # it may have to report that the catalogue fa
 _DATA_MODULES = {
     "checks/elections/quorum.py",
     "checks/calendar/obligations.py",
-    "checks/receipt_checks.py",
+    "model/resource.py",
     "desk/submissions/submit.py",
     "desk/web/build_submission.py",
     "desk/submissions/submission_contents.py",
