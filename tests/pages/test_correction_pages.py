@@ -193,3 +193,11 @@ def test_every_flag_has_a_rule_that_asks_and_does_not_accuse():
         assert not {"违法", "违规", "造假"} & {
             word for word in ("违法", "违规", "造假") if word in title + rule
         }
+
+
+def test_a_county_s_copy_of_the_first_release_s_template_still_links_home(corrections: Corrections):
+    theme = corrections.county.root / "site_config" / "theme"
+    theme.mkdir(exist_ok=True)
+    (theme / "corrections.html.j2").write_text('<a href="{{ link(home) }}">首页</a>', "utf-8")
+
+    assert corrections.content("corrections/") == '<a href="../../liuhe/">首页</a>'

@@ -57,7 +57,7 @@ def steps_of(root: Path) -> SimpleNamespace:
 @pytest.fixture
 def root(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     # Files that were copied a moment ago would be too young for their stats to count.
-    monkeypatch.setattr("generator._compat.former_build.racy_threshold", lambda now: now)
+    monkeypatch.setattr("generator._compat.former_build.racy_threshold", time.time_ns)
     return lean_sample(tmp_path / "county", "finance")
 
 
@@ -99,6 +99,7 @@ def test_a_program_s_crew_builds_a_site_that_can_be_put_out(root: Path, tmp_path
         def carry_out(self, tasks, order):
             return map(self.workshop.attempt, tasks)
 
+    (root / "content/qingxi/qingshi/finance/2026-09.csv").write_text("日期\n昨天\n", "utf-8")
     report = run_build(root, Places.below(root), as_of=AS_OF, crew=Crew())
     manifest, moment = read_manifest((root / "site" / "manifest.json").read_bytes()), datetime.now(UTC)
     entry = next_entry(b"", {}, moment=moment, as_of=AS_OF, engine="0.1", site=manifest.root)
@@ -108,6 +109,7 @@ def test_a_program_s_crew_builds_a_site_that_can_be_put_out(root: Path, tmp_path
     folder, unstamped = put_out(steps_of(root).promises, staged, Logbook(), entry, terms)
 
     assert report.built and not report.failures
+    assert report.errors[0]["file"].endswith("2026-09.csv")
     assert (folder / SLUG / "index.html").is_file() and unstamped == ""
 
 

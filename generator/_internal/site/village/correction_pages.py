@@ -117,6 +117,8 @@ def corrections_page(village_data: VillageData, renderer: Renderer) -> Iterator[
         entries=entries,
         is_shallow=village_data.corrections.is_shallow,
         feed=feed_url(url),
+        # A county's copy of the first release's template links there.
+        home=village_data.url,
     )
     title = _("更正记录")
     description = _("{village}公开以后改过的内容").format(village=village_data.village.name)
