@@ -7,7 +7,10 @@ import re
 from collections import Counter
 from collections.abc import Iterator
 from functools import cache
+from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
+
+import pytest
 
 ROOT = Path(__file__).parents[1]
 PACKAGE = ROOT / "generator"
@@ -155,6 +158,15 @@ def may_import(own: str, other: str) -> bool:
         # The package's own file finds former modules.
         return other == "_compat"
     return other in (own, "") or FLOOR[other] < FLOOR[own]
+
+
+def test_no_modules_import_each_other_in_a_circle():
+    graph = {name: set(imports_of(name)) for name in MODULES if name.startswith("generator._internal")}
+
+    try:
+        TopologicalSorter(graph).prepare()
+    except CycleError as error:
+        pytest.fail(" is imported by ".join(map(inner_name, error.args[1])))
 
 
 def test_each_outside_library_has_one_door():

@@ -44,7 +44,7 @@ def look_for_numbers(count: int) -> Counter[str]:
     for number in range(count):
         rng = Random(number)
         made = receipt(rng, numbers=number % 3 != 0)
-        leaks = LeakScanner().judge("", read_shown_text(photographed(made.picture, rng)), is_content=False)
+        leaks = LeakScanner().scan("", read_shown_text(photographed(made.picture, rng)), is_content=False)
         kinds = {leak.kind for leak in leaks}
         told = kinds - {UNREADABLE}
         missed = made.kinds - told
@@ -63,7 +63,7 @@ def look_at_layout(layout: str, count: int) -> Counter[str]:
         photo = clean_image(photographed(page.picture, Random(seed)))
         content = scan(photo) if layout == IN_PDF else photo
         before = time.process_time()
-        leaks = LeakScanner().judge("", read_file("", content), is_content=True)
+        leaks = LeakScanner().scan("", read_file("", content), is_content=True)
         seen = scanned_pages(content, 1)[0] if layout == IN_PDF else photo
         bars = [bar for _kind, bar in proposed_bars(seen, frozenset())]
         found["read_seconds"] += time.process_time() - before

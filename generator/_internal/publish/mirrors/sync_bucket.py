@@ -80,7 +80,7 @@ def mirror(folder: Path, bucket: Bucket, list_pattern: str) -> SyncResult:
         uploader.put(todo.steps[0])
         stray, villages = set(todo.gone), []
         for part in changed:
-            village = _mirror_village(bucket, root, folder, part, manifest.parts[part], headers, uploader)
+            village = _mirror_village(uploader, root, folder, part, manifest.parts[part], headers)
             villages.append(village.without_digests())
             # A key of the portal may belong to a village now.
             stray -= village.key_digests.keys()
@@ -177,19 +177,13 @@ def _read_index(bucket: Bucket, folder: Path, manifest: Manifest) -> tuple[Bucke
 
 
 def _mirror_village(
-    bucket: Bucket,
-    root: BucketIndex,
-    folder: Path,
-    part: str,
-    digest: str,
-    headers: Headers,
-    uploader: _Uploader,
+    uploader: _Uploader, root: BucketIndex, folder: Path, part: str, digest: str, headers: Headers
 ) -> _BucketVillage:
     """Upload the new files of the village whose manifest ``part`` has the root ``digest``.
 
     Stale objects stay for now, marked as uncertain in the village's index.
     """
-    manifest = part_at(folder / part)
+    bucket, manifest = uploader.bucket, part_at(folder / part)
     if manifest is None or manifest.root != digest:
         raise SetupError(_("文件和清单里写的不一样，没有放进存储桶：请重新生成、发布"), file=part)
     digests = {**manifest.files, part: hashlib.sha256((folder / part).read_bytes()).hexdigest()}
