@@ -161,8 +161,8 @@ class LazyGroup(click.Group):
                     formatter.write(f"  {verb:<16}{_(purpose)}\n")
 
 
-def _switch_verbose(context: click.Context, _option: click.Parameter, is_asked: bool) -> None:
-    if is_asked and VERBOSE not in os.environ:
+def _switch_verbose(context: click.Context, _option: click.Parameter, is_set: bool) -> None:
+    if is_set and VERBOSE not in os.environ:
         os.environ[VERBOSE] = "1"
         context.call_on_close(lambda: os.environ.pop(VERBOSE))
         log_step(f"cunwu: Python {sys.version.split()[0]}, {Path(__file__).parent}")
@@ -178,8 +178,8 @@ _verbose_option = click.option(
 )
 
 
-def _print_version(context: click.Context, _option: click.Parameter, is_asked: bool) -> None:
-    if is_asked:
+def _print_version(context: click.Context, _option: click.Parameter, is_set: bool) -> None:
+    if is_set:
         from generator._internal.config.engine_version import engine_version
 
         # Scripts read this line, so it is not translated.

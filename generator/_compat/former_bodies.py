@@ -91,13 +91,13 @@ def next_entry(
 def render_uncached(self: PageRenderer, site: Site, page: Page) -> str:
     """Return the same as ``render`` without page frames: slow, and the reference for tests."""
     key = frame_key(page, site, addresses=Menu.of(site).addresses(), heading=site.name)
-    return self._template.drawn(
+    return self._template.render(
         context_of(
             page,
             section=None if key.section is None else page.section,
             nav=site.nav,
             base=base_of(page.url, self._site_url),
-            own=home_of(page, site, self._site_url),
+            home_url=home_of(page, site, self._site_url),
             address=self._site_url + page.url if self._site_url and site.is_public else None,
             feeds=feeds_of(page, site, feed_addresses(site)),
             config=with_names(

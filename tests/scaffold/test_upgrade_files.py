@@ -32,14 +32,14 @@ def county(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def fates(root: Path) -> dict[str, FileAction]:
-    return {step.path: step.fate for step in plan_upgrade(root, NEW).steps}
+def actions(root: Path) -> dict[str, FileAction]:
+    return {step.path: step.action for step in plan_upgrade(root, NEW).steps}
 
 
 def test_a_file_that_the_county_left_alone_follows_the_engine(county: Path):
     plan = plan_upgrade(county, NEW)
 
-    assert fates(county) == {
+    assert actions(county) == {
         SCHEMA: FileAction.CHANGED,
         SCRIPT: FileAction.CHANGED,
         PIPELINE: FileAction.CHANGED,
@@ -79,7 +79,7 @@ def test_a_file_that_the_county_changed_stays_and_is_reported(county: Path):
     for path in (SCHEMA, GONE):
         (county / path).write_bytes(own)
     (county / PIPELINE).unlink()
-    told = fates(county)
+    told = actions(county)
 
     apply_upgrade(county, plan_upgrade(county, NEW))
 
@@ -93,14 +93,14 @@ def test_a_file_kept_once_is_the_countys_own_from_then_on(county: Path):
     (county / SCHEMA).write_bytes(b"# ours\n")
     apply_upgrade(county, plan_upgrade(county, NEW))
 
-    assert fates(county) == {SCHEMA: FileAction.OWN}
+    assert actions(county) == {SCHEMA: FileAction.EDITED}
     assert not plan_upgrade(county, NEW).is_needed
 
 
 def test_a_file_of_the_countys_where_the_engine_brings_a_new_one_stays(county: Path):
     (county / FRESH).write_bytes(b"# ours\n")
 
-    assert fates(county)[FRESH] is FileAction.KEPT
+    assert actions(county)[FRESH] is FileAction.KEPT
 
 
 def test_the_county_chooses_where_pip_gets_the_engine(county: Path):

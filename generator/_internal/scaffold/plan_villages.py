@@ -32,7 +32,7 @@ _SHORTEST = 3
 
 @dataclass(frozen=True, slots=True)
 class VillagePlan:
-    """What a list adds; ``notes`` tell what was left out, and what a person should know."""
+    """What a list adds; ``notes`` say what was left out, and what a person should know."""
 
     townships: tuple[TownshipAnswer, ...] = ()
     villages: tuple[VillageAnswer, ...] = ()
@@ -40,7 +40,7 @@ class VillagePlan:
 
 
 def listed_county(rows: Sequence[ListRow]) -> tuple[str, str]:
-    """Return the code and the name of the one county that a list is of; "" for what it does not tell."""
+    """Return the code and the name of the one county that a list is of; "" for what it does not state."""
     codes = {_parent(_parent(row.code)) for row in rows if not _is_office(row)}
     code = codes.pop() if len(codes) == 1 else ""
     names = {row.name if row.code == code else row.county for row in rows} - {""}
@@ -74,12 +74,12 @@ def plan_villages(
     by_name = {_township_name(township.name): township for township in townships}
     for name in dict.fromkeys([*(_township_name(row.name) for row in offices), *(n for _row, n in named)]):
         if name not in by_name:
-            own = [row for row, township in named if township == name]
+            members = [row for row, township in named if township == name]
             heads = [row for row in offices if _township_name(row.name) == name]
-            code = _township_code(name, own, heads, list(by_name.values()), problems)
+            code = _township_code(name, members, heads, list(by_name.values()), problems)
             if not _lies_in(code, county):
                 text = _("{name}的代码 {code} 不是本县的。由本县代管的，先用 --township 名称=代码 写明")
-                problems.append([*heads, *own][0].problem("code", text.format(name=name, code=code)))
+                problems.append([*heads, *members][0].problem("code", text.format(name=name, code=code)))
             folder = unused_folder(township_folder(name) or code, taken | {r.slug for r in listed})
             by_name[name] = TownshipAnswer(name, code, folder)
             taken.add(folder)
@@ -131,10 +131,10 @@ def _township_names(
     stated: dict[str, set[str]] = {}
     for row in rows:
         if row.township:
-            stated.setdefault(_own_township_code(row), set()).add(_township_name(row.township))
+            stated.setdefault(_township_code_of(row), set()).add(_township_name(row.township))
     named = []
     for row in rows:
-        code = _own_township_code(row)
+        code = _township_code_of(row)
         found = {_township_name(row.township)} if row.township else stated.get(code) or names.get(code, set())
         if len(found) == 1:
             named.append((row, min(found)))
@@ -144,7 +144,7 @@ def _township_names(
     return named
 
 
-def _own_township_code(row: ListRow) -> str:
+def _township_code_of(row: ListRow) -> str:
     return row.township_code.ljust(12, "0") if row.township_code else _parent(row.code)
 
 
@@ -156,7 +156,7 @@ def _township_code(
     problems: list[str],
 ) -> str:
     """Return a township's code: as the list states it, or else as all its villages' codes begin."""
-    stated = {row.code for row in heads} | {_own_township_code(row) for row in rows if row.township_code}
+    stated = {row.code for row in heads} | {_township_code_of(row) for row in rows if row.township_code}
     code, *rest = sorted(stated or {_parent(row.code) for row in rows})
     first = [*heads, *rows][0]
     if not re.fullmatch(r"[0-9]{9}000", code):
@@ -166,7 +166,7 @@ def _township_code(
         problems.append(first.problem("township", _("请只写乡镇的名称，最多 40 个字")))
     elif rest:
         # Villages often keep their codes when townships merge, and nothing says which code went on.
-        odd = next(row for row in (*heads, *rows) if code not in (row.code, _own_township_code(row)))
+        odd = next(row for row in (*heads, *rows) if code not in (row.code, _township_code_of(row)))
         text = _("{name}的代码有 {codes} 几种。写错的请改正；合并过的乡镇，请在「乡镇代码」一列写现在的代码")
         problems.append(odd.problem("code", text.format(name=name, codes="、".join([code, *rest]))))
     elif other := next((township for township in others if township.code == code), None):

@@ -33,7 +33,7 @@ class FileAction(StrEnum):
     # Both changed the file: the county's version stays, and needs a person's review.
     KEPT = "kept"
     # The county changed it and the engine did not.
-    OWN = "own"
+    EDITED = "own"
     # The county removed it; it stays away.
     GONE = "gone"
 
@@ -46,14 +46,14 @@ class UpgradeStep:
     """
 
     path: str
-    fate: FileAction
+    action: FileAction
     before: bytes | None
     after: bytes | None
 
     @property
     def is_taken(self) -> bool:
         """Return whether the engine's change is taken."""
-        return self.fate in (FileAction.ADDED, FileAction.CHANGED, FileAction.REMOVED)
+        return self.action in (FileAction.ADDED, FileAction.CHANGED, FileAction.REMOVED)
 
     def counts(self) -> tuple[int, int]:
         """Return how many lines would come and how many would go."""
@@ -112,7 +112,7 @@ def apply_upgrade(root: Path, upgrade: Upgrade) -> None:
         root, {s.path: s.after for s in upgrade.steps if s.is_taken and s.after is not None}
     )
     for step in upgrade.steps:
-        if step.fate is FileAction.REMOVED:
+        if step.action is FileAction.REMOVED:
             (root / step.path).unlink()
     # Write the lock last, so that an interrupted upgrade starts again from the old lock.
     (root / LOCK).write_bytes(upgrade.new.content())
@@ -135,7 +135,7 @@ def _file_action(base: str | None, before: bytes | None, after: bytes | None) ->
         return FileAction.ADDED if base is None else FileAction.GONE
     if ours == base:
         return FileAction.REMOVED if theirs is None else FileAction.CHANGED
-    return FileAction.OWN if theirs == base else FileAction.KEPT
+    return FileAction.EDITED if theirs == base else FileAction.KEPT
 
 
 def _read_if_present(path: Path) -> bytes | None:

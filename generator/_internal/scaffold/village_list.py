@@ -33,10 +33,12 @@ _HEADERS = {
     "kind": re.compile("(村居)?(类型|类别|性质)|kind"),
     "slug": re.compile("网址名|slug"),
 }
-# What the cells of a column look like where no header tells.
-_LOOKS = {"code": CODE, "name": VILLAGE_NAME, "township": TOWNSHIP_NAME}
+# What the cells of a column look like where no header names it.
+_CELL_PATTERNS = {"code": CODE, "name": VILLAGE_NAME, "township": TOWNSHIP_NAME}
 _HEADING = re.compile(r"(?:[一二三四五六七八九十0-9]+[、.])?(.+?)(?:\(.*\))?")
-_REMARK = re.compile(r"(合计|小计|总计|共计?[0-9]|备?注[:0-9]|说明|填[表报]|制表|审核|联系).*|.*(合计|小计)")
+_FOOTNOTE = re.compile(
+    r"(合计|小计|总计|共计?[0-9]|备?注[:0-9]|说明|填[表报]|制表|审核|联系).*|.*(合计|小计)"
+)
 _ENDED = re.compile(r"撤销|撤并|注销|并入|已合并")
 _DITTO = frozenset({"同上", "〃", '"', "′′", "”"})
 _SHOWN = 20
@@ -118,7 +120,7 @@ def _rows_of(grid: Grid, sheet: str, problems: list[str]) -> Iterator[ListRow]:
         elif problem := _row_problem(grid, index, row, columns):
             problems.append(_at(sheet, index + 1, *problem))
         else:
-            # A heading names the township of one row: the codes tell how far it reaches.
+            # A heading names the township of one row: the codes show how far it reaches.
             cells["township"], heading = cells.get("township") or heading, ""
             yield ListRow(sheet, index + 1, columns, **cells | {"code": code.ljust(12, "0")})
 
@@ -153,8 +155,8 @@ def _columns(texts: Sequence[Sequence[str]], first: int, sheet: str, problems: l
         # The lowest header counts, read together with the one that spans it: 乡镇 above 代码.
         roles = (_role(above[i - 1] + above[i]) or _role(above[i]) for i in range(len(above) - 1, 0, -1))
         found.setdefault(next(filter(None, roles), ""), []).append(column)
-    for role, looks in _LOOKS.items():
-        counts = {c: sum(bool(looks.fullmatch(row[c])) for row in texts[first:]) for c in found.get("", ())}
+    for role, pattern in _CELL_PATTERNS.items():
+        counts = {c: sum(bool(pattern.fullmatch(row[c])) for row in texts[first:]) for c in found.get("", ())}
         alike = [c for c, count in counts.items() if count and count == max(counts.values())]
         if role not in found and alike:
             found[role] = alike
@@ -164,12 +166,12 @@ def _columns(texts: Sequence[Sequence[str]], first: int, sheet: str, problems: l
         text = _("看不出哪一列是村名、哪一列是 12 位区划代码，请在表头写「村名」和「区划代码」")
         problems.append(_at(sheet, max(first, 1), 0, text))
         return {}
-    for role in _LOOKS:
-        one, *others = found.get(role, [0])
+    for role in _CELL_PATTERNS:
+        leftmost, *others = found.get(role, [0])
         for other in others:
-            if any(row[other] not in ("", row[one]) for row in texts[first:]):
+            if any(row[other] not in ("", row[leftmost]) for row in texts[first:]):
                 text = _("和 {column} 列是同一种内容，不知道用哪一列。请排成一栏，一个村一行")
-                problems.append(_at(sheet, max(first, 1), other, text.format(column=column_name(one))))
+                problems.append(_at(sheet, max(first, 1), other, text.format(column=column_name(leftmost))))
                 return {}
     return {role: places[0] for role, places in found.items()}
 
@@ -184,7 +186,7 @@ def _heading(row: Sequence[str]) -> str:
 
 def _is_beside_the_list(name: str, code: str) -> bool:
     """Return whether a row without a code is blank, a repeated header, a total or a note."""
-    is_note = name == code or _REMARK.fullmatch(name) or _REMARK.fullmatch(code)
+    is_note = name == code or _FOOTNOTE.fullmatch(name) or _FOOTNOTE.fullmatch(code)
     is_count = re.fullmatch(r"[0-9]{0,4}个?", name) and not re.search(r"[0-9]{5}", code)
     return bool(is_note or is_count or _role(code) == "code" or _role(name) == "name")
 

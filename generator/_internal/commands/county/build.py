@@ -84,7 +84,7 @@ def build(
     from generator._internal.build.build_county import run_build
     from generator._internal.build.workers.executors import ProcessPool
 
-    def judged_on(settings: Settings) -> date:
+    def build_date(settings: Settings) -> date:
         tell_pinned_day(as_of, settings)
         return effective_date(as_of, settings.as_of)
 
@@ -102,7 +102,7 @@ def build(
     report = run_build(
         root,
         BuildPaths.below(root),
-        as_of=judged_on,
+        as_of=build_date,
         executor=executor,
         is_whole=is_whole,
         progress=show_progress,
@@ -112,7 +112,7 @@ def build(
     )
     clear_expired_posters(root)
     print_report(report, time.monotonic() - started)
-    # The other villages are to be published, so the exit code cannot tell the script of a crash in one.
+    # The other villages are to be published, so the exit code cannot report a crash in one to the script.
     note = BuildPaths.below(root).states / "crashed"
     if report.failures:
         note.touch()

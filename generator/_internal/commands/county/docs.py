@@ -31,7 +31,7 @@ GROUPS: Mapping[str, Mapping[str, Wording]] = {
 }
 _SEVERITIES = {"error": N_("错误"), "warning": N_("提醒")}
 # Characters that Markdown treats as markup.
-_SIGNS = re.compile(r"([\\`*_{}\[\]#+!|])")
+_MARKUP = re.compile(r"([\\`*_{}\[\]#+!|])")
 
 
 @click.command()
@@ -94,11 +94,11 @@ def _command_sections(verbs: click.Group) -> Iterator[str]:
         options = options_of(command)
         if options:
             yield f"| {_('选项')} | {_('做什么')} |\n|---|---|"
-            yield from (_line(option) for option in options)
+            yield from (_option_row(option) for option in options)
             yield ""
 
 
-def _line(option: click.Option) -> str:
+def _option_row(option: click.Option) -> str:
     value = "" if option.is_flag else f" {option.make_metavar(click.Context(click.Command('')))}"
     names = "` `".join([*option.opts, *option.secondary_opts])
     return f"| `{names}{value}` | {str(option.help).replace('|', '&#124;')} |"
@@ -129,10 +129,10 @@ def _table(codes: Mapping[str, Wording]) -> Iterator[str]:
     yield f"| {_('代号')} | {_('例子')} | {_('怎么办')} |\n|---|---|---|"
     for code, wording in codes.items():
         (place, facts), severity = wording.example_case(), _(_SEVERITIES[wording.severity])
-        message, hint = (_text(_(words).format_map(facts)) for words in (wording.message, wording.hint))
-        prefix = f"{_text(place)}<br>" if place else ""
+        message, hint = (_escape_markdown(_(words).format_map(facts)) for words in (wording.message, wording.hint))
+        prefix = f"{_escape_markdown(place)}<br>" if place else ""
         yield f'| <code id="{code}">{code}</code> {severity} | {prefix}{message} | {hint} |'
 
 
-def _text(words: str) -> str:
-    return _SIGNS.sub(r"\\\1", escape(words, quote=False).replace("\n", " "))
+def _escape_markdown(words: str) -> str:
+    return _MARKUP.sub(r"\\\1", escape(words, quote=False).replace("\n", " "))

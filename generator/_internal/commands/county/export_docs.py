@@ -1,4 +1,4 @@
-"""cunwu export-docs: one village as a plain docs tree that stock MkDocs can print."""
+"""cunwu export-docs: one village as a plain docs tree that stock MkDocs can build."""
 
 from __future__ import annotations
 

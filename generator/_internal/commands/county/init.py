@@ -85,11 +85,13 @@ def init(
     private_folder = (private or folder.with_name(f"{folder.name}-private")).absolute()
     if answers is not None and private_folder.resolve().is_relative_to(folder):
         raise click.UsageError(_("不公开的名单不能放在公开的仓库里面，请用 --private 另给一个文件夹"))
-    shown = _shown(private_folder / "content", folder)
+    private_setting = _setting_path(private_folder / "content", folder)
     if answers is not None:
         create_private_repository(private_folder)
     message = _("建立{county}的公开仓库").format(county=answers.name if answers else _("演示县"))
-    commit = create_repository(folder, county_files(answers, engine, shown), message, driver_commands(folder))
+    commit = create_repository(
+        folder, county_files(answers, engine, private_setting), message, driver_commands(folder)
+    )
     config = load_config(folder)
     county = walk_county(config)
     click.echo(
@@ -197,7 +199,7 @@ def _name(text: str) -> str:
     return name
 
 
-def _shown(path: Path, folder: Path) -> str:
+def _setting_path(path: Path, folder: Path) -> str:
     """Return how county.yaml names a folder beside the county's own."""
     beside = path.is_relative_to(folder.parent)
     return f"../{path.relative_to(folder.parent).as_posix()}" if beside else path.as_posix()

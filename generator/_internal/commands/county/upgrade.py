@@ -27,7 +27,7 @@ _TITLES = {
     FileAction.CHANGED: N_("改动"),
     FileAction.REMOVED: N_("删去"),
     FileAction.KEPT: N_("本县改过，程序也有新的，保留本县的，请人看一看"),
-    FileAction.OWN: N_("本县改过，程序没有变，保留"),
+    FileAction.EDITED: N_("本县改过，程序没有变，保留"),
     FileAction.GONE: N_("本县删去了，不再放回"),
 }
 
@@ -101,7 +101,7 @@ def _lines(plan: Upgrade, *, shows_diff: bool) -> Iterator[str]:
     if plan.old.engine != plan.new.engine:
         yield _("程序：{old} → {new}").format(old=plan.old.engine, new=plan.new.engine)
     for action, title in _TITLES.items():
-        steps = [step for step in plan.steps if step.fate is action]
+        steps = [step for step in plan.steps if step.action is action]
         if steps:
             yield _("{title}（{count} 个文件）：").format(title=_(title), count=len(steps))
         for step in steps:

@@ -27,7 +27,7 @@ def write_docs_tree(site: Site, settings: Settings, target: Path, *, root: Path)
     for page in document_pages(site):
         write_bytes(target / "docs" / document_path(page.url), document_of(site, page).encode())
     if site.url:
-        write_bytes(target / "docs" / "index.md", signpost_to(site).encode())
+        write_bytes(target / "docs" / "index.md", index_document(site).encode())
     for file in site.files:
         write_bytes(target / "docs" / file.path, file.content)
     copy_theme(config, target / "overrides")
@@ -40,11 +40,11 @@ def document_of(site: Site, page: Page) -> str:
     return f"{front_matter(site, page)}\n<div>\n{page.content.translate(_FENCES)}\n</div>\n"
 
 
-def signpost_to(site: Site) -> str:
+def index_document(site: Site) -> str:
     """Return the first page of an exported village, which itself lies in a folder of its own."""
     title = site.name
-    signpost = Page("", title, title, f'<h1>{_("村务公开")}</h1><p><a href="{site.url}">{_("进入")}</a></p>')
-    return document_of(site, signpost)
+    index = Page("", title, title, f'<h1>{_("村务公开")}</h1><p><a href="{site.url}">{_("进入")}</a></p>')
+    return document_of(site, index)
 
 
 def stock_configuration(site: Site, config: MkDocsConfig) -> dict[str, Any]:

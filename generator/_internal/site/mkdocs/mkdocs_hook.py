@@ -25,7 +25,7 @@ from generator._internal.site.mkdocs.mkdocs_export import (
 
 
 class OneVillage:
-    """The village being printed: read once from the records, then handed to MkDocs piece by piece."""
+    """The village being rendered: read once from the records, then handed to MkDocs piece by piece."""
 
     site: Site
     contents: dict[str, str]

@@ -80,7 +80,7 @@ class PageFrameCache:
             for key, texts, gaps in cached["frames"]
         }
 
-    def keep(self, menu: Menu, chromes: Mapping[FrameKey, PageFrame]) -> None:
+    def keep(self, menu: Menu, frames: Mapping[FrameKey, PageFrame]) -> None:
         """Store the frames of ``menu``, merged with those that other processes of this build stored."""
         entries = [
             (
@@ -88,7 +88,7 @@ class PageFrameCache:
                 [part.decode() for part in page_frame.parts],
                 page_frame.gaps,
             )
-            for key, page_frame in (self.of(menu) | dict(chromes)).items()
+            for key, page_frame in (self.of(menu) | dict(frames)).items()
         ]
         cached = {"setup": self._setup, "menu": repr(menu), "frames": entries}
         write_cache(
@@ -163,7 +163,7 @@ class PageRenderer:
         return page_frame.fill(
             {
                 "base": base_of(page.url, self._site_url),
-                "own": home_of(page, site, self._site_url),
+                "homepage": home_of(page, site, self._site_url),
                 "name": escape_html(state.name),
                 "heading": escape_html(site.name),
                 "title": escape_html(page.title),
@@ -234,7 +234,7 @@ class PageRenderer:
             section=key.section,
             nav=menu.entries,
             base=placeholder("base"),
-            own=placeholder("own"),
+            home_url=placeholder("homepage"),
             address=placeholder("address") if self._site_url and menu.is_public else None,
             feeds=key.feeds,
             config=with_names(
@@ -247,7 +247,7 @@ class PageRenderer:
                 ),
             ),
         )
-        return PageFrame.of(self._template.drawn(context))
+        return PageFrame.of(self._template.render(context))
 
 
 def feed_addresses(site: Site) -> frozenset[str]:

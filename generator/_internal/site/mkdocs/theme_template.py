@@ -61,12 +61,12 @@ _MAIN = "main.html"
 class ThemeTemplate:
     """Material's template with the county's configuration and the trimmed style sheets.
 
-    ``look`` is the folder of the county's own templates.
+    ``custom_theme`` is the folder of the county's own templates.
     """
 
     config: MkDocsConfig
     template: jinja2.Template
-    look: Path
+    custom_theme: Path
     tongues: str
     styles: tuple[File, ...] = ()
 
@@ -93,12 +93,12 @@ class ThemeTemplate:
         config.extra["search"] = [published_name(config.theme, name) for name in SEARCH_SCRIPTS]
         return theme_template
 
-    def drawn(self, context: Mapping[str, object]) -> str:
+    def render(self, context: Mapping[str, object]) -> str:
         """Return the rendered template; raises SetupError for an error in a county's template."""
         try:
             return self.template.render(context)
         except Exception as error:
-            _raise_setup_error(error, self.look)
+            _raise_setup_error(error, self.custom_theme)
             raise
 
     def _trimmed_styles(self, settings: Settings) -> Iterator[File]:
@@ -112,12 +112,12 @@ class ThemeTemplate:
             section=probe.section,
             nav=site.nav,
             base=base_of(probe.url, site_address(settings)),
-            own=home_of(probe, site, site_address(settings)),
+            home_url=home_of(probe, site, site_address(settings)),
             address=site_address(settings) or None,
             feeds=(),
             config=with_names(self.config, site.name, name=short_name(site), home=site.url),
         )
-        page = self.drawn(context)
+        page = self.render(context)
         theme = self.config.theme
         extra_css = "".join(content_of(theme, name).decode() for name in self.config.extra_css)
         for name in dict.fromkeys(_MATERIAL_STYLE.findall(page)):
@@ -138,7 +138,7 @@ def context_of(
     section: str | None,
     nav: Sequence[NavEntry],
     base: str,
-    own: str,
+    home_url: str,
     address: str | None,
     feeds: Sequence[str],
     config: MkDocsConfig,
@@ -153,7 +153,7 @@ def context_of(
         url=page.url, title=page.title, content=page.content, meta=meta, canonical_url=address, toc=()
     )
     nav_items = SimpleNamespace(items=nav)
-    return {"config": config, "nav": nav_items, "page": stand_in, "base_url": base, "home_url": own}
+    return {"config": config, "nav": nav_items, "page": stand_in, "base_url": base, "home_url": home_url}
 
 
 def sample_site(settings: Settings) -> Site:
