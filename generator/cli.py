@@ -161,6 +161,14 @@ class LazyGroup(click.Group):
                     formatter.write(f"  {verb:<16}{_(purpose)}\n")
 
 
+class _SharedOption(click.Option):
+    """An option that is made before the language is known, so its help is translated when it is shown."""
+
+    def get_help_record(self, ctx: click.Context) -> tuple[str, str] | None:
+        record = super().get_help_record(ctx)
+        return record and (record[0], _(record[1]))
+
+
 def _switch_verbose(context: click.Context, _option: click.Parameter, is_set: bool) -> None:
     if is_set and VERBOSE not in os.environ:
         os.environ[VERBOSE] = "1"
@@ -171,6 +179,7 @@ def _switch_verbose(context: click.Context, _option: click.Parameter, is_set: bo
 # It may stand before or after the verb.
 _verbose_option = click.option(
     "--verbose",
+    cls=_SharedOption,
     is_flag=True,
     expose_value=False,
     callback=_switch_verbose,
@@ -202,7 +211,7 @@ def _in_source_language(callback: Callable[..., Any]) -> Callable[..., Any]:
     context_settings={"help_option_names": ["-h", "--help"]},
 )
 @click.option(
-    "--version", is_flag=True, is_eager=True, expose_value=False, callback=_print_version, help=N_("显示版本")
+    "--version", cls=_SharedOption, is_flag=True, is_eager=True, expose_value=False, callback=_print_version, help=N_("显示版本")
 )
 @_verbose_option
 def verbs() -> None:

@@ -1,1 +1,1 @@
-"""Clerks' workbooks and receipts become records; the only door to calamine and openpyxl."""
+"""Clerks' workbooks and receipts become records; the only door to openpyxl."""
