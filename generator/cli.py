@@ -211,7 +211,13 @@ def _in_source_language(callback: Callable[..., Any]) -> Callable[..., Any]:
     context_settings={"help_option_names": ["-h", "--help"]},
 )
 @click.option(
-    "--version", cls=_SharedOption, is_flag=True, is_eager=True, expose_value=False, callback=_print_version, help=N_("显示版本")
+    "--version",
+    cls=_SharedOption,
+    is_flag=True,
+    is_eager=True,
+    expose_value=False,
+    callback=_print_version,
+    help=N_("显示版本"),
 )
 @_verbose_option
 def verbs() -> None:

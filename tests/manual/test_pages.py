@@ -106,7 +106,7 @@ def test_every_page_has_one_heading_and_its_language(pages: dict[str, Parsed]):
         assert page.unbalanced == [], path
         assert len(set(page.values("id"))) == len(page.values("id")), path
     english = [path for path, page in pages.items() if ("div", "en") in languages(page)]
-    names = ("developers", "installation", "overview", "performance", "python", "schemas")
+    names = ("developers", "installation", "overview", "performance", "python")
     assert english == [f"{name}/index.html" for name in names]
 
 

@@ -185,23 +185,21 @@ def test_every_property_of_a_schema_is_documented(root: Path):
         else:
             item.add(key)
 
-    assert sorted(told("schemas", "The item")) == sorted(item | {"fields", "parts", "disclosure"})
-    assert sorted(told("schemas", "A part of a document")) == sorted(part)
-    assert sorted(told("schemas", "A column")) == sorted(column | {"fields.constraints"})
-    assert sorted(told("schemas", "Constraints")) == sorted(bounds)
-    assert sorted(told("schemas", "The disclosure")) == sorted(disclosure)
+    assert sorted(told("schemas", "项目")) == sorted(item | {"fields", "parts", "disclosure"})
+    assert sorted(told("schemas", "文书里的清单")) == sorted(part)
+    assert sorted(told("schemas", "列")) == sorted(column | {"fields.constraints"})
+    assert sorted(told("schemas", "约束")) == sorted(bounds)
+    assert sorted(told("schemas", "公开")) == sorted(disclosure)
 
 
 def test_every_property_of_an_act_is_documented(root: Path):
     with noted() as asked:
         load_statutes(root)
 
-    assert sorted(told("schemas", "Articles")) == sorted(asked)
+    assert sorted(told("schemas", "条文")) == sorted(asked)
 
 
 def test_every_role_is_documented():
     texts = [path.read_text(encoding="utf-8") for path in (ROOT / "schemas").glob("*.yaml")]
 
-    assert sorted(told("schemas", "Roles")) == sorted(
-        {role for text in texts for role in _ROLE.findall(text)}
-    )
+    assert sorted(told("schemas", "角色")) == sorted({role for text in texts for role in _ROLE.findall(text)})

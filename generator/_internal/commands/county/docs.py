@@ -129,7 +129,9 @@ def _table(codes: Mapping[str, Wording]) -> Iterator[str]:
     yield f"| {_('代号')} | {_('例子')} | {_('怎么办')} |\n|---|---|---|"
     for code, wording in codes.items():
         (place, facts), severity = wording.example_case(), _(_SEVERITIES[wording.severity])
-        message, hint = (_escape_markdown(_(words).format_map(facts)) for words in (wording.message, wording.hint))
+        message, hint = (
+            _escape_markdown(_(words).format_map(facts)) for words in (wording.message, wording.hint)
+        )
         prefix = f"{_escape_markdown(place)}<br>" if place else ""
         yield f'| <code id="{code}">{code}</code> {severity} | {prefix}{message} | {hint} |'
 
