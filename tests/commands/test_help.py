@@ -11,7 +11,7 @@ import pytest
 
 from generator._internal.commands.click_messages import MESSAGES
 from generator.cli import VERBS
-from tests.support.cli import cunwu
+from tests.support.cli import cunwu, started
 
 _ENGLISH = re.compile(
     r"\b(Usage|Options|Commands|Error|Try|Show|Missing|Invalid|No such|default|not|is|mean)\b"
@@ -51,7 +51,7 @@ def test_a_wrong_command_is_answered_in_chinese(words: str, expected: str):
 
 
 def test_a_verb_s_help_has_no_english_heading():
-    assert _ENGLISH.findall(cunwu("serve", "--help").stdout + cunwu("privacy", "--help").stdout) == []
+    assert _ENGLISH.findall(started("serve", "--help").stdout + started("privacy", "--help").stdout) == []
 
 
 def test_click_still_has_every_message_that_is_translated():

@@ -180,7 +180,8 @@ def test_every_block_is_run_or_has_a_reason_why_not():
         "performance",
         *WALKED,
     }
-    shown = [block for block in every_block() if block.language != "text"]
+    # "py" marks an excerpt of the package, "python" a program.
+    shown = [block for block in every_block() if block.language not in ("text", "py")]
 
     assert {block.page for block in shown} <= tried
     assert {block.language for block in shown} <= {"sh", "yaml", "python"}

@@ -160,7 +160,7 @@ def leaves(options: Mapping[str, Any], above: str = "") -> Iterator[str]:
 
 
 def test_every_variable_of_the_environment_is_documented():
-    texts = [path for path in (ROOT / "generator").rglob("*") if path.suffix in (".py", ".sh", ".yml")]
+    texts = [path for path in (ROOT / "generator").rglob("*") if path.suffix in (".py", ".sh", ".yml", ".j2")]
     used = {name for path in texts for name in _VARIABLE.findall(path.read_text(encoding="utf-8"))}
 
     assert sorted(told("settings", "环境变量")) == sorted(used - _INWARD)
