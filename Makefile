@@ -1,6 +1,6 @@
 # Every target works from a fresh clone: it prepares .venv first (see scripts/setup.sh).
 .DEFAULT_GOAL := site
-.PHONY: site serve check test soak format bench bench-city lighthouse audit lock catalogue docs clean
+.PHONY: site serve check quick test soak format bench bench-city lighthouse audit lock catalogue docs clean
 MAKEFLAGS += --no-print-directory
 
 PORT ?= 8000
@@ -20,12 +20,22 @@ check: ## check the content without building
 	@sh scripts/setup.sh run
 	.venv/bin/cunwu check
 
-# mypy uses one core, so it runs beside pytest; it ends first, and pytest's closing line is the last printed.
-test: ## lint, types, tests
+# The folders whose tests call functions and start no server; tests/conftest.py says what else is left out.
+quick_folders := checks config diff golden model pages privacy readers system
+
+quick: ## lint, types, and the tests that need no browser, server or whole build
 	@sh scripts/setup.sh test
 	.venv/bin/ruff check .
 	.venv/bin/ruff format --check .
-	.venv/bin/mypy & types=$$!; $(python) -m pytest -n 2 --dist worksteal; tests=$$?; wait $$types && exit $$tests
+	.venv/bin/mypy & types=$$!; $(python) -m pytest -q -n 2 --dist worksteal -m "not (slow or soak)" \
+		$(quick_folders:%=tests/%); tests=$$?; wait $$types && exit $$tests
+
+# mypy uses one core, so it runs beside pytest; it ends first, and pytest's closing line is the last printed.
+test: ## lint, types, tests, and which tests were slowest
+	@sh scripts/setup.sh test
+	.venv/bin/ruff check .
+	.venv/bin/ruff format --check .
+	.venv/bin/mypy & types=$$!; $(python) -m pytest -n 2 --dist worksteal --durations 15; tests=$$?; wait $$types && exit $$tests
 
 soak: ## the long tests, and every property with all its examples
 	@sh scripts/setup.sh test

@@ -25,6 +25,7 @@ if TYPE_CHECKING:
 _MEMORY = Path("/dev/shm")
 # What two workers ever hold at once, with as much again to spare.
 _ENOUGH = 4 * 1024**3
+_SLOW_FIXTURES = {"browser", "scheduler", "sample", "installed"}
 
 
 def _may_work_in(folder: Path) -> bool:
@@ -69,6 +70,13 @@ load_profiles()
 
 # Collecting the tests makes millions of objects that live to the end of the run.
 gc.set_threshold(50_000)
+
+
+def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
+    """Mark as slow each test that uses a slow fixture or tries random examples."""
+    for item in items:
+        if _SLOW_FIXTURES.intersection(item.fixturenames) or hasattr(item.obj, "hypothesis"):
+            item.add_marker(pytest.mark.slow)
 
 
 def pytest_collection_finish() -> None:

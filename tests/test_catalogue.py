@@ -49,6 +49,7 @@ _DATA_MODULES = {
     "messages/languages.py",
     "git/commit_text.py",
     "history/corrections/published_corrections.py",
+    "model/resource.py",
     "model/site.py",
     "site/downloads/list_totals.py",
 }
@@ -65,10 +66,11 @@ def test_chinese_in_python_goes_through_the_catalogue():
     loose = []
     for path in sorted((ROOT / "generator").rglob("*.py")):
         name = path.relative_to(ROOT / "generator").as_posix().removeprefix("_internal/")
-        if name == _CRASH_REPORT:
+        source = path.read_text("utf-8")
+        if name == _CRASH_REPORT or not _CHINESE.search(source):
             continue
         find = _loose_sentences if name in _DATA_MODULES or name.startswith(_DATA_FOLDERS) else _loose_words
-        loose += [f"{name}:{node.lineno} {node.value!r}" for node in find(ast.parse(path.read_text("utf-8")))]
+        loose += [f"{name}:{node.lineno} {node.value!r}" for node in find(ast.parse(source))]
 
     assert loose == []
 
@@ -93,17 +95,18 @@ def test_the_rule_distinguishes_a_sentence_from_the_words_of_a_form(source, is_f
 
 def _loose_words(module):
     """Return the Chinese strings that do not go through the catalogue."""
-    allowed = {id(node) for call in _catalogue_calls(module) for node in ast.walk(call)}
-    allowed |= {id(node) for node in _docstrings(module)}
-    return [
-        node
-        for node in ast.walk(module)
-        if isinstance(node, ast.Constant)
-        and isinstance(node.value, str)
-        and _CHINESE.search(node.value)
-        and node.value not in _DATA
-        and id(node) not in allowed
-    ]
+    found, waiting = [], [module]
+    for node in waiting:
+        match node:
+            case ast.Call(func=ast.Name(id=function)) if function in MARKS:
+                pass
+            case ast.Expr(value=ast.Constant()) | ast.keyword(arg="example"):  # a docstring, or made-up facts
+                pass
+            case ast.Constant(value=str(text)) if _CHINESE.search(text) and text not in _DATA:
+                found.append(node)
+            case _:
+                waiting += ast.iter_child_nodes(node)
+    return found
 
 
 def _loose_sentences(module):
@@ -125,20 +128,6 @@ def _loose_sentences(module):
 
 def _is_output(function):
     return getattr(function, "attr", getattr(function, "id", "")) in ("echo", "secho", "print", "warning")
-
-
-def _catalogue_calls(module):
-    for node in ast.walk(module):
-        if isinstance(node, ast.Call) and isinstance(node.func, ast.Name) and node.func.id in MARKS:
-            yield node
-        elif isinstance(node, ast.keyword) and node.arg == "example":
-            yield node  # made-up facts of a finding, which are no words of the program
-
-
-def _docstrings(module):
-    for node in ast.walk(module):
-        if isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant):
-            yield node.value
 
 
 def test_no_finding_is_worded_twice_under_one_code():

@@ -8,9 +8,8 @@ import pytest
 
 from generator._internal.checks.check import Rule
 from generator._internal.checks.check_context import CheckContext, Rows, cited
-from generator._internal.config.county_config import load_config
 from tests.support.checks.small import LAW, article, context_of, read, resource_of
-from tests.support.counties import ROOT
+from tests.support.counties import sample_config
 
 TABLE = read("类型 状态", "诉求,办结", "诉求,", "出租,办结", ",办结")
 ROWS = Rows(resource_of(TABLE), context_of(article()), TABLE, range(len(TABLE)), {})
@@ -54,7 +53,7 @@ def test_a_rule_without_articles_cites_none():
 
 
 def test_the_context_of_a_county_holds_its_law_thresholds_and_holidays():
-    config = load_config(ROOT)
+    config = sample_config()
 
     context = CheckContext.of(config, date(2026, 3, 10))
 

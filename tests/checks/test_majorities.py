@@ -8,9 +8,8 @@ from pathlib import Path
 import pytest
 
 from generator._internal.checks.elections.quorum import BODIES, MODES
-from generator._internal.config.county_config import load_config
 from generator._internal.site.portal.dictionary_pages import cited_by
-from tests.support.counties import ROOT, changed, county_at, verdict_on
+from tests.support.counties import changed, county_at, sample_config, verdict_on
 
 Spoil = Callable[..., list[str]]
 RULES, MEETING, ELECTION = "village_rules/2026.yaml", "meeting/2026-01-20.yaml", "election/2026-02-08.yaml"
@@ -185,20 +184,20 @@ def test_an_election_by_representatives_of_residents_allows_no_proxies(tmp_path:
 
 @pytest.mark.parametrize("name", OFFERS)
 def test_every_body_that_a_schema_offers_is_one_whose_majority_is_known(name: str):
-    part = load_config(ROOT).catalogue.versions[name][-1].parts["表决"]
+    part = sample_config().catalogue.versions[name][-1].parts["表决"]
 
     assert set(part.field_named("会议").constraints["enum"]) <= set(BODIES)
 
 
 def test_every_way_to_elect_that_a_schema_offers_is_known_in_some_village():
-    election = load_config(ROOT).catalogue.versions["election"][-1]
+    election = sample_config().catalogue.versions["election"][-1]
 
     offered = set(election.schema.field_named("选举方式").constraints["enum"])
     assert offered == {mode for modes in MODES.values() for mode in modes}
 
 
 def test_every_article_that_a_law_without_rules_cites_is_in_the_law_book():
-    config = load_config(ROOT)
+    config = sample_config()
 
     cited = {
         key

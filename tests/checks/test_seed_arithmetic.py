@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from generator._internal.checks.check_village import check_village
-from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.finding import Finding
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Package, Resource
@@ -20,7 +20,7 @@ from generator._internal.records.csv_file import read_csv
 from generator._internal.records.document_file import read_document
 from generator._internal.records.table_reader import TableReader
 from tests.support.checks.small import VILLAGE
-from tests.support.counties import AS_OF, BASE, ROOT
+from tests.support.counties import AS_OF, BASE, sample_config
 
 OVERVIEW = """\
 镇,建制村,社区,村（社区）合计,村民小组,居民小组,小组合计,户数,常住人口,面积
@@ -84,7 +84,7 @@ DONATED = """\
 @cache
 def config() -> CountyConfig:
     """Return the catalogue's promises, read once."""
-    return load_config(ROOT)
+    return sample_config()
 
 
 def resource_in(item: str, stem: str, text: str) -> Resource:

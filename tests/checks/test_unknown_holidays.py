@@ -6,11 +6,9 @@ from datetime import date
 
 import pytest
 
-from generator._internal.config.county_config import load_config
 from generator._internal.publish.server.outcome_health import holidays_reading
 from tests.support.cli import cunwu
-from tests.support.counties import county_at, written
-from tests.support.sample import ROOT
+from tests.support.counties import county_at, sample_config, written
 
 LIST = (
     "编号,组,户主,类别,保障人数,数量,单位,标准,金额,起始年月\n001,一组,田某甲,低保,1,3,月,400.00,1200.00,\n"
@@ -33,7 +31,7 @@ def test_a_list_whose_working_days_cannot_be_counted_is_reported_with_the_year(t
 
 
 def test_the_doctor_asks_for_next_year_s_holidays_in_december():
-    config = load_config(ROOT)
+    config = sample_config()
     last = max(config.workdays.years)
     days = (date(last, 11, 30), date(last, 12, 1), date(last, 12, 18), date(last + 1, 6, 1))
 

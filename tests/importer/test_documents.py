@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from generator._internal.config.county_config import load_config
 from generator._internal.importer.documents.fields.recognise_document import recognise_document
 from generator._internal.importer.documents.reading.text_source import DocumentTable
-from tests.support.importer.reading import ROOT
+from tests.support.counties import sample_config
 
 
 def test_seats_that_an_election_s_sheet_does_not_state_are_as_many_as_were_elected_and_that_is_reported():
@@ -18,7 +17,7 @@ def test_seats_that_an_election_s_sheet_does_not_state_are_as_many_as_were_elect
         ("副主任", "戊某某", "200", "进入另行选举"),
     )
 
-    found = recognise_document(load_config(ROOT).catalogue.versions["election"][-1], [DocumentTable(rows)])
+    found = recognise_document(sample_config().catalogue.versions["election"][-1], [DocumentTable(rows)])
 
     seats = [found.fields.get(f"职数.{number}.应选", "") for number in range(3)]
     assert seats == ["1", "2", ""]

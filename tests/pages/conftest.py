@@ -6,12 +6,12 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.site import Site
 from generator._internal.site.village_data import VillageData
+from tests.support.counties import sample_config
 from tests.support.pages.drawing import SmallCounty, draw, open_village
 from tests.support.pages.villages import VILLAGES
-from tests.support.sample import ROOT
 
 
 @pytest.fixture
@@ -21,7 +21,7 @@ def county(tmp_path: Path) -> SmallCounty:
 
 @pytest.fixture(scope="session")
 def config() -> CountyConfig:
-    return load_config(ROOT)
+    return sample_config()
 
 
 @pytest.fixture(scope="session")

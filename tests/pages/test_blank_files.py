@@ -9,14 +9,13 @@ import re
 import pytest
 
 from generator._internal.commands.clerk.new import blank_form
-from generator._internal.config.county_config import load_config
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.document_file import read_document
 from generator._internal.records.table_reader import TableReader
-from tests.support.sample import ROOT
+from tests.support.counties import sample_config
 
-CATALOGUE = load_config(ROOT).catalogue
+CATALOGUE = sample_config().catalogue
 ITEMS = [
     *(
         (f"{item.name} {item.valid_from or ''}".strip(), item)

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from generator._internal.checks.registry import CHECK_BY_NAME, CHECKS
-from generator._internal.config.county_config import load_config
 from generator._internal.site.portal.dictionary_pages import check_descriptions
-from tests.support.sample import ROOT
+from tests.support.counties import sample_config
 
 
 def test_every_law_has_a_title():
@@ -14,7 +13,7 @@ def test_every_law_has_a_title():
 
 
 def test_a_rule_is_reported_with_its_columns_and_its_article():
-    config = load_config(ROOT)
+    config = sample_config()
     lines = list(check_descriptions(config.catalogue.versions["election"][-1], config.law))
 
     gaps = next(line for line in lines if line.startswith("两步之间隔够法定的天数"))
@@ -23,7 +22,7 @@ def test_a_rule_is_reported_with_its_columns_and_its_article():
 
 
 def test_every_item_says_every_check_it_states():
-    config = load_config(ROOT)
+    config = sample_config()
     for versions in config.catalogue.versions.values():
         for item in versions:
             assert len(list(check_descriptions(item, config.law))) == len(item.check_names)

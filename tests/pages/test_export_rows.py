@@ -5,11 +5,10 @@ from __future__ import annotations
 from datetime import date
 from decimal import Decimal
 
-from generator._internal.config.county_config import load_config
 from generator._internal.exports.export_rows import judged_rows, village_rows
 from generator._internal.exports.export_tables import PERIODS, PUBLICATIONS, fixed_tables, item_tables
+from tests.support.counties import sample_config
 from tests.support.pages.drawing import SmallCounty, ledger
-from tests.support.sample import ROOT
 
 
 def rows_of(county: SmallCounty) -> list[tuple[str, dict[str, object]]]:
@@ -59,7 +58,7 @@ def test_lists_of_persons_are_in_no_table_even_while_displayed(county: SmallCoun
 
 
 def test_no_item_that_lists_persons_has_a_table():
-    catalogue = load_config(ROOT).catalogue
+    catalogue = sample_config().catalogue
     private = {item.name for versions in catalogue.versions.values() for item in versions if item.is_private}
 
     assert private == {"subsidy", "welfare_list"}
@@ -67,7 +66,7 @@ def test_no_item_that_lists_persons_has_a_table():
 
 
 def test_a_column_called_like_one_of_ours_is_distinguished_from_it():
-    for table in (*fixed_tables(), *item_tables(load_config(ROOT).catalogue).values()):
+    for table in (*fixed_tables(), *item_tables(sample_config().catalogue).values()):
         names = [column.name for column in table.columns]
         assert len(set(names)) == len(names), table.name
         assert set(table.key) <= set(names), table.name

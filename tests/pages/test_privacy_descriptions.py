@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from generator._internal.config.county_config import load_config
 from generator._internal.site.portal.dictionary_pages import privacy_lines
 from generator._internal.site.portal.portal_site import portal_site
 from generator._internal.site.renderer import Renderer
+from tests.support.counties import sample_config
 from tests.support.sample import ROOT
 
 
@@ -21,7 +21,7 @@ def test_every_item_has_its_policy_in_the_dictionary(config):
 
 
 def test_a_list_of_persons_says_how_long_names_show_and_what_stays():
-    item = load_config(ROOT).catalogue.versions["subsidy"][-1]
+    item = sample_config().catalogue.versions["subsidy"][-1]
 
     assert dict(privacy_lines(item))["姓名怎样显示"] == "公示期内显示全名；期满只留户数和合计，名单删除"
     kept = replace(item, names_during="mask", names_after="mask")

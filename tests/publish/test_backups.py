@@ -18,7 +18,7 @@ from generator._internal.backups.make_backup import make_backup
 from generator._internal.publish.server.server_state import read_state
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
-from tests.support.publish.backed_up import BackedUp
+from tests.support.publish.backed_up import BackedUp, running_server, server_with_lists
 from tests.support.publish.hooked_server import COUNTY, LISTED
 from tests.support.publish.shown_county import AUGUST
 
@@ -27,10 +27,8 @@ NAME = "欧阳某癸"
 
 
 @pytest.fixture
-def server(tmp_path: Path) -> BackedUp:
-    made = BackedUp(tmp_path)
-    made.begin()
-    return made
+def server() -> BackedUp:
+    return running_server()
 
 
 def kill_when(is_time: Callable[[], bool], *words: str | Path) -> None:
@@ -174,11 +172,10 @@ def test_the_doctor_sees_a_failed_night_after_a_good_one(server):
 
 
 @pytest.mark.soak
-def test_lists_and_receipts_that_were_sent_come_back_and_their_clones_go_on(tmp_path):
-    server = BackedUp(tmp_path)
-    lists = server.begin_with_lists_repository()
+def test_lists_and_receipts_that_were_sent_come_back_and_their_clones_go_on():
+    server, lists = server_with_lists()
     server.run("backup", server.store)
-    shutil.copy(tmp_path / "srv/county-keys/backup", server.secret)
+    shutil.copy(server.folder / "srv/county-keys/backup", server.secret)
     (lists.root / "late.txt").write_text("after the backup", "utf-8")
     lists.commit("备份以后")
     server.run("sync")
@@ -191,14 +188,13 @@ def test_lists_and_receipts_that_were_sent_come_back_and_their_clones_go_on(tmp_
     assert server.is_continued() and LISTED[0] in server.page(LIST_PAGE)
     server.run("sync")
     assert server.night().returncode == 0
-    assert (tmp_path / "srv/county-work/county-private/late.txt").exists()
+    assert (server.folder / "srv/county-work/county-private/late.txt").exists()
     assert lists.git("log", "--format=%s").split() == ["备份以后", "从备份恢复名单"]
 
 
 @pytest.mark.soak
-def test_a_damaged_receipt_is_fetched_again_by_the_night(tmp_path):
-    server = BackedUp(tmp_path)
-    server.begin_with_lists_repository()
+def test_a_damaged_receipt_is_fetched_again_by_the_night():
+    server, _lists = server_with_lists()
     (receipt,) = server.work.glob("receipts/*/*.jpg")
     sound = receipt.read_bytes()
     receipt.unlink()

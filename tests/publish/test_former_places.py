@@ -7,14 +7,13 @@ import shutil
 import pytest
 
 from tests.support.cli import cunwu
-from tests.support.publish.backed_up import BackedUp
+from tests.support.publish.backed_up import running_server
 
 
 @pytest.mark.soak
-def test_a_former_place_is_a_fault_after_an_erasure_until_it_is_forgotten(tmp_path):
-    server = BackedUp(tmp_path)
-    server.begin()
-    assert str(server.disk) in cunwu("backup", server.store, "--to", tmp_path / "new").stderr
+def test_a_former_place_is_a_fault_after_an_erasure_until_it_is_forgotten():
+    server = running_server()
+    assert str(server.disk) in cunwu("backup", server.store, "--to", server.folder / "new").stderr
     receipt = next(server.root.glob("receipts/*/*.jpg"))
     server.run("attach", "--erase", receipt.stem, "--reason", "有个人信息")
 
@@ -25,14 +24,13 @@ def test_a_former_place_is_a_fault_after_an_erasure_until_it_is_forgotten(tmp_pa
 
 
 @pytest.mark.soak
-def test_a_restore_from_a_copy_names_the_place_that_the_old_server_wrote_to(tmp_path):
-    server = BackedUp(tmp_path)
-    server.begin()
-    shutil.copytree(server.disk, tmp_path / "copy")
+def test_a_restore_from_a_copy_names_the_place_that_the_old_server_wrote_to():
+    server = running_server()
+    shutil.copytree(server.disk, server.folder / "copy")
     server.destroy()
 
     done = cunwu(
-        "restore", server.store, "--from", tmp_path / "copy", "--key", server.secret, "--no-newer-log"
+        "restore", server.store, "--from", server.folder / "copy", "--key", server.secret, "--no-newer-log"
     )
 
     assert f"{server.disk} 里的不再清理" in done.stdout, done.stderr
@@ -40,9 +38,8 @@ def test_a_restore_from_a_copy_names_the_place_that_the_old_server_wrote_to(tmp_
 
 
 @pytest.mark.soak
-def test_a_new_backup_in_an_emptied_place_says_that_the_old_ones_are_gone(tmp_path):
-    server = BackedUp(tmp_path)
-    server.begin()
+def test_a_new_backup_in_an_emptied_place_says_that_the_old_ones_are_gone():
+    server = running_server()
     shutil.rmtree(server.disk)
     server.disk.mkdir()
 

@@ -10,7 +10,7 @@ from generator._internal.config.settings import load_settings
 from generator._internal.desk.sync.left_behind import left_behind
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
-from tests.support.publish.backed_up import BackedUp
+from tests.support.publish.backed_up import running_server
 from tests.support.publish.office import LISTED, Office, append, commit, git
 from tests.support.publish.shown_county import AUGUST, LIST, SETTINGS
 
@@ -88,9 +88,8 @@ def test_a_damaged_receipt_that_cannot_be_sent_is_reported(tmp_path):
 
 
 @pytest.mark.soak
-def test_the_doctor_of_a_restored_server_names_the_backup_that_it_came_from(tmp_path):
-    server = BackedUp(tmp_path)
-    server.begin()
+def test_the_doctor_of_a_restored_server_names_the_backup_that_it_came_from():
+    server = running_server()
     server.destroy()
     assert server.restore("--log", server.kept).returncode == 0
 

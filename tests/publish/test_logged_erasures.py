@@ -14,7 +14,7 @@ from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import LogEntry, read_log
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo, allow, make_key
-from tests.support.publish.backed_up import BackedUp
+from tests.support.publish.backed_up import BackedUp, server_with_lists
 from tests.support.publish.hooked_server import LISTED
 from tests.support.publish.shown_county import AUGUST
 
@@ -48,13 +48,12 @@ def local(tmp_path: Path) -> BackedUp:
 
 
 @pytest.fixture
-def server(tmp_path: Path) -> BackedUp:
+def server() -> BackedUp:
     """A server whose backups fail from now on, since their disk is away."""
-    made = BackedUp(tmp_path)
-    made.begin_with_lists_repository()
+    made, _lists = server_with_lists()
     made.run("backup", made.store)
-    shutil.copy(tmp_path / "srv/county-keys/backup", made.secret)
-    made.disk = made.disk.rename(tmp_path / "away")
+    shutil.copy(made.folder / "srv/county-keys/backup", made.secret)
+    made.disk = made.disk.rename(made.folder / "away")
     return made
 
 

@@ -12,7 +12,7 @@ import pytest
 
 from generator._internal.publish.server.server_state import stored_setting
 from tests.support.cli import cunwu
-from tests.support.publish.backed_up import BackedUp
+from tests.support.publish.backed_up import BackedUp, server_with_lists
 from tests.support.publish.hooked_server import COUNTY, LISTED
 from tests.support.publish.shown_county import AUGUST, REGISTER
 
@@ -20,11 +20,10 @@ PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
 
 
 @pytest.fixture
-def server(tmp_path: Path) -> BackedUp:
-    made = BackedUp(tmp_path)
-    made.begin_with_lists_repository()
+def server() -> BackedUp:
+    made, _lists = server_with_lists()
     made.run("backup", made.store)
-    shutil.copy(tmp_path / "srv/county-keys/backup", made.secret)
+    shutil.copy(made.folder / "srv/county-keys/backup", made.secret)
     return made
 
 

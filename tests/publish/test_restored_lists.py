@@ -7,22 +7,21 @@ import shutil
 import pytest
 
 from tests.support.cli import cunwu
-from tests.support.publish.backed_up import BackedUp
+from tests.support.publish.backed_up import server_with_lists
 
 PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
 
 
 @pytest.mark.soak
 @pytest.mark.parametrize(("is_sealed", "code"), [(False, 3), (True, 1)])
-def test_a_list_corrected_after_the_backup_is_named_and_not_shown_as_it_was(tmp_path, is_sealed, code):
-    server = BackedUp(tmp_path)
-    lists = server.begin_with_lists_repository()
+def test_a_list_corrected_after_the_backup_is_named_and_not_shown_as_it_was(is_sealed, code):
+    server, lists = server_with_lists()
     if not is_sealed:
         next(server.root.glob("content/**/*.sealed.yaml")).unlink()
         server.commit()
         server.run("sync")
     server.run("backup", server.store)
-    shutil.copy(tmp_path / "srv/county-keys/backup", server.secret)
+    shutil.copy(server.folder / "srv/county-keys/backup", server.secret)
     file = next(lists.root.rglob("*.csv"))
     file.write_text(file.read_text("utf-8").replace("冉某戊", "孙某丁"), "utf-8")
     lists.commit("改正")
@@ -44,11 +43,10 @@ def test_a_list_corrected_after_the_backup_is_named_and_not_shown_as_it_was(tmp_
 
 
 @pytest.mark.soak
-def test_a_list_taken_off_after_the_backup_stops_the_restore(tmp_path):
-    server = BackedUp(tmp_path)
-    lists = server.begin_with_lists_repository()
+def test_a_list_taken_off_after_the_backup_stops_the_restore():
+    server, lists = server_with_lists()
     server.run("backup", server.store)
-    shutil.copy(tmp_path / "srv/county-keys/backup", server.secret)
+    shutil.copy(server.folder / "srv/county-keys/backup", server.secret)
     next(lists.root.rglob("*.csv")).unlink()
     lists.commit("撤下")
     cunwu("sync", cwd=server.root)

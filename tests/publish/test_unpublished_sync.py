@@ -5,15 +5,14 @@ from __future__ import annotations
 import pytest
 
 from tests.support.cli import cunwu
-from tests.support.publish.backed_up import BackedUp
+from tests.support.publish.backed_up import server_with_lists
 from tests.support.publish.shown_county import AUGUST
 
 
 @pytest.mark.soak
 @pytest.mark.parametrize("away", [("-b", "fix"), ("--detach",)])
-def test_a_clone_that_is_off_the_main_branch_is_named(tmp_path, away):
-    server = BackedUp(tmp_path)
-    lists = server.begin_with_lists_repository()
+def test_a_clone_that_is_off_the_main_branch_is_named(away):
+    server, lists = server_with_lists()
     for clone, folder in ((lists, lists.root), (server, server.root)):
         clone.git("checkout", "--quiet", *away)
 
@@ -24,9 +23,8 @@ def test_a_clone_that_is_off_the_main_branch_is_named(tmp_path, away):
 
 
 @pytest.mark.soak
-def test_a_hook_that_cannot_run_is_reported_by_sync_and_doctor(tmp_path):
-    server = BackedUp(tmp_path)
-    server.begin_with_lists_repository()
+def test_a_hook_that_cannot_run_is_reported_by_sync_and_doctor():
+    server, _lists = server_with_lists()
     (server.store / "hooks/post-receive").chmod(0o644)
     server.edit(AUGUST, "维修水渠", "维修东渠")
     server.commit()
@@ -39,9 +37,8 @@ def test_a_hook_that_cannot_run_is_reported_by_sync_and_doctor(tmp_path):
 
 
 @pytest.mark.soak
-def test_a_list_that_is_withdrawn_for_its_seal_is_a_fault(tmp_path):
-    server = BackedUp(tmp_path)
-    lists = server.begin_with_lists_repository()
+def test_a_list_that_is_withdrawn_for_its_seal_is_a_fault():
+    server, lists = server_with_lists()
     file = next(lists.root.rglob("*.csv"))
     file.write_text(file.read_text("utf-8").replace("冉某戊", "孙某丁"), "utf-8")
     lists.commit("改正")

@@ -4,15 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.config.county_config import load_config
 from generator._internal.records.record_path import parse_record_path
-from tests.support.sample import ROOT
+from tests.support.counties import sample_config
 
 
 @pytest.mark.parametrize("root", ["content", "data/public"])
 @pytest.mark.parametrize("village", ["qingxi/qingshi", "qingxi/_township", "_county"])
 def test_a_path_names_village_item_and_period_wherever_the_content_root_lies(root: str, village: str):
-    record = parse_record_path(f"{root}/{village}/finance/2026-03.csv", load_config(ROOT))
+    record = parse_record_path(f"{root}/{village}/finance/2026-03.csv", sample_config())
 
     assert (record.village, record.name, record.period.text) == (village, "finance", "2026-03")
     assert record.title == "2026年3月 财务收支"
@@ -20,4 +19,4 @@ def test_a_path_names_village_item_and_period_wherever_the_content_root_lies(roo
 
 @pytest.mark.parametrize("place", ["content", "content/qingxi", "content/_county/qingshi"])
 def test_a_folder_that_is_no_village_is_distinguished_from_one(place: str):
-    assert not parse_record_path(f"{place}/finance/2026-03.csv", load_config(ROOT)).has_village
+    assert not parse_record_path(f"{place}/finance/2026-03.csv", sample_config()).has_village

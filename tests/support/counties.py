@@ -128,9 +128,15 @@ def verdict_on(root: Path, as_of: date = AS_OF) -> Verdict:
 
 
 @cache
+def sample_config() -> CountyConfig:
+    """Return the sample county's configuration, which is loaded once: it has about a hundred schemas."""
+    return load_config(ROOT)
+
+
+@cache
 def sample_packages() -> tuple[CountyConfig, tuple[Package, ...]]:
     """Return the sample county's promises and packages, read and not yet judged."""
-    config = load_config(ROOT)
+    config = sample_config()
     package_reader = PackageReader(config)
     return config, tuple(package_reader.read_package(village) for village in walk_county(config).villages)
 

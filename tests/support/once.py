@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+import atexit
 import fcntl
 import os
 import shutil
+import subprocess
+import tempfile
 from collections.abc import Callable
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -29,3 +33,24 @@ def made_once(factory: pytest.TempPathFactory, name: str, make: Callable[[Path],
             make(folder)
             is_made.touch()
     return folder
+
+
+def as_first_made(make: Callable[[Path], object]) -> Path:
+    """Return a folder as ``make`` left it, which a test may change; ``make`` runs once in a process.
+
+    It is put back at the same path for each test, since a server's hooks and remotes hold absolute paths.
+    """
+    saved = _saved(make)
+    folder = saved.with_name("live")
+    shutil.rmtree(folder, ignore_errors=True)
+    subprocess.run(["cp", "-aT", saved, folder], check=True)
+    return folder
+
+
+@cache
+def _saved(make: Callable[[Path], object]) -> Path:
+    parent = Path(tempfile.mkdtemp(prefix="cunwu-made-"))
+    atexit.register(shutil.rmtree, parent, ignore_errors=True)
+    (parent / "live").mkdir()
+    make(parent / "live")
+    return (parent / "live").rename(parent / "saved")

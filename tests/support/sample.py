@@ -7,9 +7,8 @@ from collections.abc import Collection
 from datetime import date
 from pathlib import Path
 
-from generator._internal.config.county_config import load_config
 from tests.support.copies import lay
-from tests.support.counties import lean
+from tests.support.counties import lean, sample_config
 
 ROOT = Path(__file__).parents[2]
 AS_OF = date(2026, 10, 20)
@@ -43,7 +42,7 @@ def copy_sample(target: Path, *villages: str, items: Collection[str] = ()) -> Pa
 def sample_with(target: Path, *items: str, villages: Collection[str] = ()) -> Path:
     """Return the sample with all its schemas, and the records and register lines of ``items`` alone."""
     root = copy_sample(target, *villages, items=items)
-    versions = load_config(ROOT).catalogue.versions
+    versions = sample_config().catalogue.versions
     starts = tuple(f"{word}," for item in items for word in (item, versions[item][-1].title))
     for register in root.glob("content/*/*/publications.csv"):
         header, *lines = register.read_text(encoding="utf-8").splitlines(keepends=True)

@@ -4,17 +4,16 @@ from __future__ import annotations
 
 from datetime import date
 
-from generator._internal.config.county_config import load_config
 from generator._internal.formats.cells.header_names import ColumnMapping
 from generator._internal.importer.import_results import ImportReport
 from generator._internal.importer.import_tables import ImportOptions, import_tables
-from tests.support.importer.reading import ROOT
+from tests.support.counties import sample_config
 
 
 def put(*files: tuple[str, bytes], **wishes: object) -> ImportReport:
     """Return what the files become in the sample county, where nothing is written."""
     options = ImportOptions(writes=False, **wishes)  # type: ignore[arg-type]
-    return import_tables(files, load_config(ROOT), options, date(2026, 12, 18))
+    return import_tables(files, sample_config(), options, date(2026, 12, 18))
 
 
 def errors(report: ImportReport) -> list[str]:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 
-from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.config.county_config import CountyConfig
 from generator._internal.formats.cells.header_names import ColumnMapping
 from generator._internal.importer.read.open_file import open_workbook
 from generator._internal.importer.recognise.identity.table_identity import CountyIndex, GivenIdentity
@@ -15,6 +15,7 @@ from generator._internal.importer.recognise.recognise_tables import RecognisedWo
 from generator._internal.importer.write.table_csv import csv_content
 from generator._internal.model.period import Period
 from generator._internal.records.find_files import County, walk_county
+from tests.support.counties import sample_config
 
 ROOT = Path(__file__).parents[3]
 
@@ -50,7 +51,7 @@ class Read:
 @cache
 def county() -> tuple[CountyConfig, County]:
     """Return the sample county's promises and villages."""
-    config = load_config(ROOT)
+    config = sample_config()
     return config, walk_county(config)
 
 

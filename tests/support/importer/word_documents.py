@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from functools import cache
 
-from generator._internal.config.county_config import load_config
 from generator._internal.importer.documents.fields.recognise_document import (
     RecognisedDocument,
     recognise_document,
 )
 from generator._internal.importer.documents.reading.text_source import read_source
 from generator._internal.importer.recognise.identity.table_identity import CountyIndex
-from tests.support.importer.reading import ROOT
+from tests.support.counties import sample_config
 from tests.support.importer.word_files import word_file
 
 SIGNED = ("青石村村民委员会（盖章）", "二〇二六年十月十五日")
@@ -19,7 +18,7 @@ SIGNED = ("青石村村民委员会（盖章）", "二〇二六年十月十五�
 
 @cache
 def index() -> CountyIndex:
-    return CountyIndex(load_config(ROOT).catalogue.versions, ())
+    return CountyIndex(sample_config().catalogue.versions, ())
 
 
 def read(item: str, *blocks: str, **parts: str) -> RecognisedDocument:

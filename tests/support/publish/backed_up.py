@@ -9,7 +9,9 @@ from pathlib import Path
 from generator._internal.model.publication_log import NAME as LOG
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
+from tests.support.once import as_first_made
 from tests.support.publish.hooked_server import COUNTY, HookedServer
+from tests.support.publish.restic_keys import cheapen_key
 from tests.support.publish.shown_county import AUGUST
 from tests.support.receipts import photograph
 
@@ -42,6 +44,7 @@ class BackedUp(HookedServer):
         super().begin()
         self.run("backup", self.store, "--to", self.disk)
         shutil.copy(self.folder / "srv/county-keys/backup", self.secret)
+        self._cheapen_key()
 
     def correct(self) -> None:
         """Publish one more line, which the clone does not take in."""
@@ -81,5 +84,28 @@ class BackedUp(HookedServer):
         self.edit(COUNTY, "content_private", "../county-private/content")
         self.commit()
         self.install("--backup", self.disk)
+        self._cheapen_key()
         self.run("sync", self.store)
         return lists
+
+    def _cheapen_key(self) -> None:
+        cheapen_key(self.disk, (self.folder / "srv/county-keys/backup").read_text("utf-8").strip())
+
+
+def running_server() -> BackedUp:
+    """Return a server that has published and made its first backup."""
+    return BackedUp(as_first_made(_begin))
+
+
+def server_with_lists() -> tuple[BackedUp, Repo]:
+    """Return a server that has published and has no backup yet, and the clone of its lists' repository."""
+    folder = as_first_made(_begin_with_lists)
+    return BackedUp(folder), Repo(folder / "county-private")
+
+
+def _begin(folder: Path) -> None:
+    BackedUp(folder).begin()
+
+
+def _begin_with_lists(folder: Path) -> None:
+    BackedUp(folder).begin_with_lists_repository()
