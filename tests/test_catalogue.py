@@ -49,7 +49,6 @@ _DATA_MODULES = {
     "messages/languages.py",
     "git/commit_text.py",
     "history/corrections/published_corrections.py",
-    "model/resource.py",
     "model/site.py",
     "site/downloads/list_totals.py",
 }
