@@ -20,8 +20,8 @@ check: ## check the content without building
 	@sh scripts/setup.sh run
 	.venv/bin/cunwu check
 
-# The folders whose tests call functions and start no server; tests/conftest.py says what else is left out.
-quick_folders := checks config diff golden model pages privacy readers system
+# The folders that need no browser, server or build. importer/ and pages/ take too long.
+quick_folders := checks config diff golden model privacy readers system
 
 quick: ## lint, types, and the tests that need no browser, server or whole build
 	@sh scripts/setup.sh test
