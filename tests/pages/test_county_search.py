@@ -39,6 +39,6 @@ def test_the_portal_s_search_page_lists_all_villages_from_a_to_z(config: CountyC
     found = Parsed(page_at(portal, "search/").content)
 
     assert found.texts("h3") == ["B", "H", "L", "Q", "S"]
-    assert {f"../{summary['slug']}/" for summary in SUMMARIES} <= set(found.values("href"))
+    assert {f"../{summary.slug}/" for summary in SUMMARIES} <= set(found.values("href"))
     assert found.texts("option") == ["全县各乡镇", "白云镇", "清溪镇"]
     assert json.loads(file_at(portal, "search/villages.json"))["shards"] == []
