@@ -238,6 +238,14 @@ def test_a_display_that_was_shortened_since_counts_as_it_stands_today(work: Path
     assert not any(person in served(work, LIST) for person in PERSONS)
 
 
+def test_a_display_whose_last_day_was_removed_since_does_not_come_back(work: Path):
+    changed(work / "county", REGISTER, ("2026-03-20,村委会公开栏", ",村委会公开栏"))
+
+    put_back(work)
+
+    assert not any(person in served(work, LIST) for person in PERSONS)
+
+
 def test_no_kept_release_shows_a_list_whose_display_is_over(work: Path):
     today_is(work, "2026-03-21")
     county = Repo(work / "county")

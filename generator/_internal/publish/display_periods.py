@@ -63,14 +63,16 @@ class PublicationRegisters:
         """Return, by item and stem, the first and last day of each display that began by ``as_of``."""
         village = self._villages.get(slug)
         latest: dict[tuple[str, str], tuple[int, date, date]] = {}
+        # A newest posting without a last day displays nothing.
+        endless = date.min
         for line in self._reader.read_publications(village) if village else ():
-            if line.posted_from is None or line.posted_to is None or line.posted_from > as_of:
+            if line.posted_from is None or line.posted_from > as_of:
                 continue
-            key, display = (line.item, line.stem), (line.attempt, line.posted_from, line.posted_to)
+            key, display = (line.item, line.stem), (line.attempt, line.posted_from, line.posted_to or endless)
             latest[key] = max(
                 latest.get(key, display), display, key=lambda candidate: (candidate[0], candidate[2])
             )
-        return {key: (first, last) for key, (_attempt, first, last) in latest.items()}
+        return {key: (first, last) for key, (_attempt, first, last) in latest.items() if last != endless}
 
     def village(self, slug: str) -> Village | None:
         """Return the village at ``slug``, None where the county has none there any more."""

@@ -6,7 +6,7 @@ import hashlib
 import json
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
-from datetime import date
+from datetime import date, timedelta
 from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -68,7 +68,9 @@ def remove_expired_lists(
             slug = part.rpartition("/")[0]
             spans = registers.spans(slug, day)
             closed = {
-                displayed: close_list(displayed, tree.files, slug, _span(displayed, spans), day, registers)
+                displayed: close_list(
+                    displayed, tree.files, slug, _span(displayed, spans, day), day, registers
+                )
                 for displayed in expired
             }
             new_tree, root = _tree_without(target, trees_below(target), tree, closed, registers.config)
@@ -97,27 +99,21 @@ def expired_lists(tree: VillageTree, day: date, registers: PublicationRegisters)
     if not tree.metadata.lists:
         return []
     slug = tree.metadata.part.rpartition("/")[0]
-    spans = {} if registers.digest(slug) == tree.metadata.register else registers.spans(slug, day)
-    return [
-        displayed
-        for displayed in tree.metadata.lists
-        if displayed.is_over(day, _registered_end(displayed, spans))
-    ]
-
-
-def _registered_end(
-    displayed: DisplayedList, spans: Mapping[tuple[str, str], tuple[date, date]]
-) -> date | None:
-    span = spans.get((displayed.item, displayed.stem))
-    return span[1] if span is not None else None
+    if registers.digest(slug) == tree.metadata.register or registers.village(slug) is None:
+        return [displayed for displayed in tree.metadata.lists if displayed.is_over(day, None)]
+    spans = registers.spans(slug, day)
+    return [one for one in tree.metadata.lists if one.is_over(day, _span(one, spans, day)[1])]
 
 
 def _span(
-    displayed: DisplayedList, spans: Mapping[tuple[str, str], tuple[date, date]]
+    displayed: DisplayedList, spans: Mapping[tuple[str, str], tuple[date, date]], day: date
 ) -> tuple[date | None, date]:
-    """Return the first day of a list's display, where it is known, and the earlier of its last days."""
+    """Return the first day of a list's display, where it is known, and the earlier of its last days.
+
+    A display that the register no longer states ended before ``day``.
+    """
     end = date.fromisoformat(displayed.end)
-    first, last = spans.get((displayed.item, displayed.stem), (None, end))
+    first, last = spans.get((displayed.item, displayed.stem), (None, day - timedelta(days=1)))
     return first, min(last, end)
 
 
