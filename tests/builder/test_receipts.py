@@ -40,7 +40,7 @@ def published(county: Path) -> list[str]:
 
 def warnings(county: Path) -> list[str]:
     found = check_county(county, as_of=AS_OF, workers=1, below=["content/baiyun/shiqiao"]).findings
-    return [finding["code"] for finding in found if finding["code"].startswith("receipt")]
+    return [finding.code for finding in found if finding.code.startswith("receipt")]
 
 
 @pytest.fixture

@@ -156,6 +156,9 @@ def test_the_pages_claim_no_review_and_a_silent_village_shows_what_is_missing(pl
         ("王村/2025/作废/3月.csv", ""),
         ("王村/2025/3月（作废）.csv", ""),
         ("王村/2025/上年12月.csv", ""),
+        ("王村/2025/老年协会/3月.csv", ""),
+        ("王村/2025/预算/3月.csv", ""),
+        ("王村/2025/3月.csv", "老年协会"),
     ],
 )
 def test_a_ledger_of_a_namesake_or_a_void_one_is_not_taken(

@@ -114,20 +114,21 @@ def draft_table(
     if item is None:
         assert time.period is not None
         raise UnidentifiedTableError("schema-not-valid", item=latest.title, period=time.period.title)
+    labels = (grid.name, sheet.stem, *given.folders)
     if VOID in grid.name and not (given.sheet or grid.is_text_file):
         raise UnidentifiedTableError("sheet-other-book", book=VOID)
-    if book := other_book(item, titles, (grid.name, sheet.stem)):
+    if book := other_book(item, titles, labels):
         raise UnidentifiedTableError("sheet-other-book", book=book)
-    if body := other_body(item, titles):
+    if body := other_body(item, titles, labels):
         raise UnidentifiedTableError("sheet-other-body", body=body)
-    if word := other_list(item, titles, (grid.name, sheet.stem, *given.folders)):
+    if word := other_list(item, titles, labels):
         raise UnidentifiedTableError("sheet-other-list", word=word)
     require_kind(item, time)
     village, village_error = _village_of_table(sheet, table, first, grid)
     confirmed = sheet.context.confirmed(village, name)
     vocabulary = Vocabulary(item.schema, confirmed.columns, of_persons=item.is_private)
     reporter = FindingFactory(sheet.file, grid.name, sheet.context.hides, hides_all=item.is_private)
-    nearby_texts = (*titles, grid.name, sheet.stem, *given.folders)
+    nearby_texts = (*titles, *labels)
     answered_rows = sheet.context.rows.get((sheet.file, grid.name), {})
     setting = setting_of(sheet.context, item, village, time, titles, answered_rows)
     plan = plan_table(grid, table, vocabulary, confirmed, reporter, (grid.name, sheet.stem), setting)
@@ -152,7 +153,7 @@ def draft_table(
         suggested=suggested_words(item),
     )
     account = _account_in_titles(plan, item, nearby_texts, options.spellings)
-    for label in (grid.name, sheet.stem, *given.folders):
+    for label in labels:
         account |= group_as_entity(plan, item, titles, label)
     plan.findings += [
         reporter.finding(

@@ -31,6 +31,11 @@ _BODY = lazy_regex(
     "[村区][^0-9]{0,10}?(协会|理事会|基金会?|互助[会社]|专业合作社|公司|工会|妇联|[小中]学|幼儿园|卫生[室站]|食堂|[养敬]老院"
     "|[林茶]场|[水电]厂|祠堂|寺|庙|党费)"
 )
+# Those that no village is named after, so that they count without a village's name before them.
+_BODY_ALONE = lazy_regex(
+    "(协会|理事会|基金会|互助[会社]|专业合作社|工会|妇联|幼儿园|卫生[室站]|食堂|[养敬]老院|党费)"
+)
+_BUDGET = lazy_regex("^(?:[0-9]{4}年度?)?(预算)(?!执行|[内外])")
 _OF_MONEY = lazy_regex("日记[账帐]|(?:现金|银行|存款)(?:收支|明细|流水|[账帐](?![号户]))")
 _OF_PAYMENTS = lazy_regex("收支|流水|财务公[开示]|(?:收入|支出)明细")
 
@@ -44,21 +49,25 @@ def other_list(item: DisclosureItem, titles: Sequence[str], names: Sequence[str]
     return next((match[0] for match in found if match), "")
 
 
-def other_body(item: DisclosureItem, titles: Sequence[str]) -> str:
-    """Return the kind of body that keeps a ledger, where its title names one that is not the village."""
+def other_body(item: DisclosureItem, titles: Sequence[str], names: Sequence[str] = ()) -> str:
+    """Return the body that keeps a ledger, where its title or ``names`` say that the village does not."""
     if not item.has_check(RunningBalance) or item.schema.name_of("account") is None:
         return ""
     found = (_BODY.search(normalise_label(title)) for title in titles[:1])
-    return next((match[1] for match in found if match), "")
+    bare = (_BODY_ALONE.search(normalise_label(text)) for text in (*titles[:1], *names))
+    return next((match[1] for match in (*found, *bare) if match), "")
 
 
 def other_book(item: DisclosureItem, titles: Sequence[str], names: Sequence[str]) -> str:
     """Return the words by which a sheet calls itself another book than the cash book ``item``, or "".
 
-    The ``names`` of sheet and file count only where the titles name no book.
+    The ``names`` of sheet and file count only where the titles name no book, or they say 预算.
     """
     if not item.has_check(RunningBalance) or item.schema.name_of("account") is None:
         return ""
+    for text in (*titles[:1], *names):
+        if budget := _BUDGET.search(normalise_label(text)):
+            return budget[1]
     for texts in (titles, *([name] for name in names)):
         labels = [normalise_label(text) for text in texts]
         if subject := _SUBJECT_NAMED.search("".join(labels)):
