@@ -89,4 +89,4 @@ def test_check_tells_of_it_whichever_of_the_villages_is_asked_for(tmp_path: Path
 
     for below in ([], ["content/dong/xin"]):
         found = check_county(root, as_of=AS_OF, workers=1, below=below).findings
-        assert "balance-handed-on" in [finding["code"] for finding in found]
+        assert "balance-handed-on" in [finding.code for finding in found]
