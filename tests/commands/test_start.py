@@ -8,7 +8,7 @@ import sys
 import pytest
 
 
-@pytest.mark.parametrize("verb", ["check", "items", "import_sheets"])
+@pytest.mark.parametrize("verb", ["county.check", "county.items", "clerk.import_sheets"])
 def test_a_verb_that_prints_no_page_does_not_load_mkdocs(verb: str):
     code = f"import sys, generator._internal.commands.{verb}; print('mkdocs' in sys.modules)"
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)

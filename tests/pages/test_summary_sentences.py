@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from decimal import Decimal
 
 import pytest
@@ -145,3 +146,9 @@ def test_a_list_says_how_many_and_how_much(county: SmallCounty, rows: str, said:
     (resource,) = village_data.items["subsidy"]
 
     assert list_sentence(resource, resource.table) == said
+
+
+def test_a_table_without_persons_does_not_call_its_rows_households(sample):
+    page = (sample / "site/hexin/meal_subsidy/2026/index.html").read_text("utf-8")
+
+    assert "共 10 笔" in re.sub("<[^>]+>", "", page) and "户（人）" not in page

@@ -89,8 +89,12 @@ def list_sentence(resource: Resource, table: Table) -> str:
     unit = table.schema.field_named(name).unit or "元"
     amounts = [value for value in table.column(name) if value is not None] or [ZERO]
     total = sum(amounts, ZERO)
+    if table.schema.name_of("person") is not None or resource.item.is_private:
+        opening = ngettext("{title}共 {count} 户（人），合计 {total}", count)
+    else:
+        opening = ngettext("{title}共 {count} 笔，合计 {total}", count)
     parts = [
-        ngettext("{title}共 {count} 户（人），合计 {total}", count).format(
+        opening.format(
             title=resource.scheme or translate_term(resource.item.title),
             count=count,
             total=in_unit(amount(total), unit),
