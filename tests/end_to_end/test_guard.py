@@ -61,8 +61,8 @@ def test_a_leak_in_any_carrier_stops_check_commit_push_and_build_and_shows_nowhe
         return [file for file in files if file not in told] == []
 
     found = check_county(repo.root, as_of=AS_OF, workers=1).findings
-    leaks = [f for f in found if f["code"] == "private-citizen-id" and f["severity"] == "error"]
-    assert sorted(f["file"] for f in leaks) == files
+    leaks = [f for f in found if f.code == "private-citizen-id" and f.is_error]
+    assert sorted(f.place.file for f in leaks) == files
     assert tells_of_each(str(list(found)))
 
     repo.git("add", "--all")

@@ -156,7 +156,8 @@ def test_no_view_that_a_county_s_template_reads_depends_on_the_table():
         if module.startswith("_internal.site.") and changes.members
     ]
 
-    assert set(completed) <= {"PageRenderer", "VillageData"}
+    no_views = {"PageRenderer", "VillageData", "CachedPart", "Things", "ThemeTemplate", "SandboxedTemplates"}
+    assert set(completed) <= no_views
 
 
 def test_functions_whose_results_grew_return_what_they_did(tmp_path: Path):

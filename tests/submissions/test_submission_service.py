@@ -220,9 +220,7 @@ def test_enrolling_keeps_what_stood_in_both_lists(county: DeskCounty):
     assert county.read("site_config/people.yaml").startswith(
         b"# \xe5\x90\x8d\xe5\x8d\x95\nreviewers:\n  - {name: a,"
     )
-    assert county.read("site_config/allowed_signers").startswith(
-        b"# \xe9\x92\xa5\xe5\x8c\x99\nb ssh-ed25519 AAAA\n"
-    )
+    assert county.read("site_config/allowed_signers").startswith(SIGNERS.encode())
     assert county.repo.git("log", "-1", "--format=%s") == f"登记审核人：{COMMITTEE}"
     assert county.is_clean()
 
