@@ -158,6 +158,7 @@ def test_the_pages_claim_no_review_and_a_silent_village_shows_what_is_missing(pl
         ("王村/2025/上年12月.csv", ""),
         ("王村/2025/老年协会/3月.csv", ""),
         ("王村/2025/预算/3月.csv", ""),
+        ("王村/2025/村小学/3月.csv", ""),
         ("王村/2025/3月.csv", "老年协会"),
     ],
 )

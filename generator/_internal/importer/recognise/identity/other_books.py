@@ -53,7 +53,7 @@ def other_body(item: DisclosureItem, titles: Sequence[str], names: Sequence[str]
     """Return the body that keeps a ledger, where its title or ``names`` say that the village does not."""
     if not item.has_check(RunningBalance) or item.schema.name_of("account") is None:
         return ""
-    found = (_BODY.search(normalise_label(title)) for title in titles[:1])
+    found = (_BODY.search(normalise_label(text)) for text in (*titles[:1], *names))
     bare = (_BODY_ALONE.search(normalise_label(text)) for text in (*titles[:1], *names))
     return next((match[1] for match in (*found, *bare) if match), "")
 
