@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import signal
 import socket
 import subprocess
 import sys
@@ -108,7 +107,8 @@ def port(county: Path) -> Iterator[int]:
             assert any("Serving on" in line for line in server.stderr)
             yield free
         finally:
-            server.send_signal(signal.SIGINT)
+            # Not SIGINT: a shell that runs the tests in the background has it ignored.
+            server.terminate()
 
 
 def fetch(port: int, path: str) -> tuple[int, str]:
