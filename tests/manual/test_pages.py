@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+import subprocess
+import sys
 from pathlib import Path
 from posixpath import dirname, join, normpath
 from urllib.parse import unquote, urlsplit
@@ -13,11 +15,10 @@ from axe_playwright_python.sync_playwright import Axe
 from generator._internal.messages.languages import SOURCE
 from generator._internal.site.mkdocs.manual import CHAPTERS, FOLDER, reading_pages, url_of
 from tests.catalogue import draw_reading
-from tests.manual.generated import outdated_pages
 from tests.support.browser.browsing import DESK, PHONE
 from tests.support.manual.blocks import ROOT
 from tests.support.pages.parsing import Parsed
-from tests.support.sample import tree
+from tests.support.sample import ROOT, tree
 from tests.support.web import served
 
 _LINK = re.compile(r"(?<!`)\]\(([^)\s]+)\)")
@@ -41,7 +42,11 @@ def test_every_file_of_the_manual_is_a_chapter_or_a_picture_of_one():
 
 
 def test_the_generated_parts_in_the_repository_are_current():
-    assert [path.name for path in outdated_pages()] == [], "run: make docs"
+    # In a new process, as `make docs` is: verbs that ran in this one have changed their click commands.
+    code = "from tests.manual.generated import outdated_pages; print(list(outdated_pages()))"
+    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True, cwd=ROOT)
+
+    assert done.stdout == "[]\n", "run: make docs"
 
 
 def test_the_manual_is_read_from_disk(manual: Path, pages: dict[str, Parsed], browser):
