@@ -18,7 +18,7 @@ from tests.catalogue import draw_reading
 from tests.support.browser.browsing import DESK, PHONE
 from tests.support.manual.blocks import ROOT
 from tests.support.pages.parsing import Parsed
-from tests.support.sample import ROOT, tree
+from tests.support.sample import tree
 from tests.support.web import served
 
 _LINK = re.compile(r"(?<!`)\]\(([^)\s]+)\)")
