@@ -94,7 +94,7 @@ def test_one_explained_commit_does_not_explain_another_of_the_same_publication(c
     county.step("2026-10-11")
 
     assert county.reasons() == [("528.00", "", ""), ("0.00", "抄错了", "监委会")]
-    assert "几次提交一起发布，其中有的未说明原因" in county.list()
+    assert "几次提交一起发布，至少有一次未说明原因" in county.list()
 
 
 def test_the_last_commit_of_a_merged_branch_does_not_explain_those_before_it(county: Audited):

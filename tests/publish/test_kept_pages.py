@@ -11,8 +11,8 @@ import pytest
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log, state_after
 from tests.support.cli import cunwu
-from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, HookedServer
-from tests.support.publish.shown_county import AUGUST, LEDGER, VILLAGE
+from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, POSTED_LIST, HookedServer
+from tests.support.publish.shown_county import AUGUST, LEDGER, REGISTER, VILLAGE
 from tests.support.soak import with_soak
 
 MONTH, NEXT_DOOR = "qingshi/finance/2026-08/index.html", "zhuyuan/finance/2026-08/index.html"
@@ -95,6 +95,22 @@ def test_a_kept_village_loses_its_expired_list_and_leaves_when_it_is_dropped(cou
 
     assert "qingshi 有公开过的网页撤下了" in said
     assert not (county.www / "current/qingshi").exists() and logged(county, VILLAGE) == {}
+    county.verify()
+
+
+def test_a_list_that_leaves_the_register_of_a_kept_village_is_reported_and_not_called_expired(
+    county: HookedServer,
+):
+    MISTAKES["name of the file"](county)
+    county.edit(REGISTER, POSTED_LIST, "")
+
+    publish(county)
+
+    page = county.page("qingshi/subsidy/2026Q2--elderly/index.html")
+    assert LISTED[0] not in page and "提前结束或删去" in page and "公示期已满" not in page
+    assert [(kind, money) for title, kind, money in county.told() if "津贴" in title] == [
+        ("整份撤下", "250.00")
+    ]
     county.verify()
 
 

@@ -50,17 +50,14 @@ class CheckedVillage:
 
 def check_village(package: Package, config: CountyConfig, as_of: date) -> CheckedVillage:
     """Fill in the derived cells of ``package`` and check it as of ``as_of``."""
-    package = complete_package(package)
     context = CheckContext.of(config, as_of)
-    resources = [_with_findings(r, _single_table_findings(r, context)) for r in package.resources]
-    checked: list[Resource] = []
-    for name, group in groupby(resources, key=lambda resource: resource.item.name):
-        checked.extend(_with_sequence_findings(list(group), nil_lines(package, name)))
-    context = replace(context, others=_readable(checked))
-    checked = [
-        r if r.is_forgotten else _with_findings(r, check_resource(r, context, across=True)) for r in checked
-    ]
-    package = replace(package, resources=tuple(checked))
+    completed = complete_package(package)
+    checked = _checked_resources(completed, context)
+    held = {resource.path for resource in checked if resource.is_held_back}
+    if held and completed is not package:
+        # Empty cells may have been computed from a balance that has now proved wrong.
+        checked = _checked_resources(complete_package(package, held), context)
+    package = replace(package, resources=checked)
     obligations = obligations_of(package, config, as_of)
     findings = (
         *package.findings,
@@ -72,6 +69,18 @@ def check_village(package: Package, config: CountyConfig, as_of: date) -> Checke
     )
     next_change = _next_change(package, obligations, config, as_of)
     return CheckedVillage(replace(package, findings=findings), obligations, as_of, next_change)
+
+
+def _checked_resources(package: Package, context: CheckContext) -> tuple[Resource, ...]:
+    """Return the resources with their findings: of each alone, between periods, and between items."""
+    resources = [_with_findings(r, _single_table_findings(r, context)) for r in package.resources]
+    checked: list[Resource] = []
+    for name, group in groupby(resources, key=lambda resource: resource.item.name):
+        checked.extend(_with_sequence_findings(list(group), nil_lines(package, name)))
+    context = replace(context, others=_readable(checked))
+    return tuple(
+        r if r.is_forgotten else _with_findings(r, check_resource(r, context, across=True)) for r in checked
+    )
 
 
 def _single_table_findings(resource: Resource, context: CheckContext) -> Iterator[Finding]:

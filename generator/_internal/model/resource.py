@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date
+from decimal import Decimal
 from enum import StrEnum
 
 from generator._internal.messages import _, translate_term
@@ -36,7 +37,9 @@ class Resource:
     ``parts`` a document's lists. ``committed`` is None for a private resource, whose bytes never leave the
     private root; its list commitment (``commitment``) is stored in the public root, its ``salt`` beside its
     rows. Of an expired list (``is_forgotten``) only the commitment remains. Of one that ``is_masked`` cells
-    and bytes are in their masked wording, and ``sha256`` is still that of the stored file.
+    and bytes are in their masked wording, and ``sha256`` is still that of the stored file. ``carries`` is
+    what the table adds to each account's balance, where the empty cells of a later table are computed from
+    that.
     """
 
     village: Village
@@ -53,6 +56,7 @@ class Resource:
     salt: str = ""
     is_forgotten: bool = False
     is_masked: bool = False
+    carries: Mapping[tuple[object, ...], Decimal] | None = None
 
     @property
     def stem(self) -> str:

@@ -20,6 +20,10 @@ VILLAGE = "."
 NIL = "nil"
 # The aspect of a list that is shown without a commitment.
 UNSEALED = "unsealed"
+# The aspect of a table from whose balances the empty cells of later tables are computed.
+CARRIES = "carries"
+# The aspect of a table of balances: all the money that stands in it, where its totals say less.
+WHOLE = "whole"
 # Digests are written in letters: a run of digits could look like somebody's number.
 _LETTERS = str.maketrans("0123456789", "ghijklmnop")
 _DIGEST_BYTES = 7
@@ -39,6 +43,8 @@ class ShownState(StrEnum):
     CLOSED = "closed"
     # A list on display that the machine lacks.
     MISSING = "missing"
+    # A list that was taken from kept pages, because the register has ended its display early since.
+    ENDED = "ended"
 
 
 @dataclass(frozen=True, slots=True)

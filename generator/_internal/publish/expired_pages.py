@@ -64,6 +64,7 @@ class ExpiredList:
     ``start`` is the first day of display, None if unknown. ``resource`` holds the rows as published, None if
     unreadable; ``masked`` holds them with masked names where the county keeps those. ``file`` is the download
     that replaces the rows. ``totals`` are those of the published download, where it holds no rows.
+    One that ``is_early`` would still be displayed, had its register not been changed since it was built.
     """
 
     start: date | None
@@ -73,6 +74,7 @@ class ExpiredList:
     masked: Table | None = None
     file: File | None = None
     totals: Totals | None = None
+    is_early: bool = False
 
 
 def closed_page(page: str, closed: ExpiredList, language: Language | None) -> bytes:
@@ -108,7 +110,7 @@ def _with_masks(body: str, closed: ExpiredList) -> str | None:
         total=total_row(resource.item),
         keys=row_keys(table, table.schema),
     )
-    text, count = _TABLE.subn(lambda _found: f"{_rollback_note(closed)}{rows}", _COUNTDOWN.sub("", body))
+    text, count = _TABLE.subn(lambda _found: f"{_rewritten_note(closed)}{rows}", _COUNTDOWN.sub("", body))
     is_whole = count == 1 and not _names_someone(text, closed)
     if closed.file is not None:
         text = _PROOF.sub(_digest_html(closed), text)
@@ -131,12 +133,16 @@ def _with_totals(body: str, closed: ExpiredList, reasons: tuple[str, ...]) -> st
 
 def _expiry_notice(closed: ExpiredList, reasons: tuple[str, ...]) -> str:
     sentences = "".join(f'<p class="say">{no_break(reason)}</p>\n' for reason in reasons)
-    return f"\n{sentences}{_rollback_note(closed)}"
+    return f"\n{sentences}{_rewritten_note(closed)}"
 
 
 def _reasons(closed: ExpiredList) -> tuple[str, ...]:
     """Return sentences that give the list's totals, if known, and why the names are gone."""
-    if closed.resource is None or closed.start is None:
+    if closed.is_early:
+        expiry = _("这一页原定公示到 {end}；登记簿后来提前结束或删去了这一次公示，名单不再显示。").format(
+            end=in_words(closed.end)
+        )
+    elif closed.resource is None or closed.start is None:
         expiry = _("公示期已满（到 {end} 为止），名单不再显示。").format(end=in_words(closed.end))
     else:
         expiry = over_sentence(closed.start, closed.end)
@@ -149,10 +155,8 @@ def _reasons(closed: ExpiredList) -> tuple[str, ...]:
     )
 
 
-def _rollback_note(closed: ExpiredList) -> str:
-    note = _("这个网站以前的版本放回来过，这一页按 {day}的规定换成了公示期满以后的样子。").format(
-        day=in_words(closed.day)
-    )
+def _rewritten_note(closed: ExpiredList) -> str:
+    note = _("这一页是以前生成的，{day}换成了不在公示期时的样子。").format(day=in_words(closed.day))
     return f'<p class="sub">{html.escape(note)}</p>\n'
 
 
@@ -180,16 +184,17 @@ def close_list(
     displayed: DisplayedList,
     files: Path,
     slug: str,
-    span: tuple[date | None, date],
+    span: tuple[date | None, date | None],
     day: date,
     registers: PublicationRegisters,
 ) -> ExpiredList:
     """Return what may be shown of a village's published list from ``day`` on.
 
-    Today's schemas decide what stays. Earlier releases published the rows; otherwise the private root's rows
-    count if they add up to the published totals.
+    ``span`` is its display in today's register. Today's schemas decide what stays. Earlier releases published
+    the rows; otherwise the private root's rows count if they add up to the published totals.
     """
-    start, end = span
+    (start, last), end = span, date.fromisoformat(displayed.end)
+    is_early = day <= end or (last is not None and last < end)
     name = f"{slug}/data/{file_name(displayed.item, displayed.stem)}"
     download = files / f"{name}.csv"
     totals = read_totals_csv(download.read_bytes()) if download.is_file() else None
@@ -198,7 +203,8 @@ def close_list(
         if totals is None
         else _list_with(totals, displayed, slug, registers)
     )
-    bare = ExpiredList(start if start is not None and start <= end else None, end, day, totals=totals)
+    start = start if start is not None and start <= end else None
+    bare = ExpiredList(start, end, day, totals=totals, is_early=is_early)
     if resource is None:
         return bare
     if resource.item.names_after == "mask" and not resource.is_forgotten:

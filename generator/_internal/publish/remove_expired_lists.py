@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, timedelta
+from datetime import date
 from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -15,6 +15,8 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages.languages import Language
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import Manifest, read_manifest
+from generator._internal.model.shown_records import NAME as SHOWN
+from generator._internal.model.shown_records import ShownState, aspects_text, read_aspects, read_shown
 from generator._internal.publish.display_periods import PublicationRegisters
 from generator._internal.publish.releases.precompress import BROTLI, GZIP, compress
 from generator._internal.publish.releases.stage_release import link_or_copy, manifest_in
@@ -30,6 +32,7 @@ from generator._internal.publish.releases.village_trees import (
     read_tree,
     trees_of,
 )
+from generator._internal.records.source_file import COMMITMENT_SUFFIX
 
 # Mostly no list has expired, so the code that renders pages is imported where it is used.
 if TYPE_CHECKING:
@@ -68,9 +71,7 @@ def remove_expired_lists(
             slug = part.rpartition("/")[0]
             spans = registers.spans(slug, day)
             closed = {
-                displayed: close_list(
-                    displayed, tree.files, slug, _span(displayed, spans, day), day, registers
-                )
+                displayed: close_list(displayed, tree.files, slug, _span(displayed, spans), day, registers)
                 for displayed in expired
             }
             new_tree, root = _tree_without(target, trees_below(target), tree, closed, registers.config)
@@ -102,19 +103,15 @@ def expired_lists(tree: VillageTree, day: date, registers: PublicationRegisters)
     if registers.digest(slug) == tree.metadata.register or registers.village(slug) is None:
         return [displayed for displayed in tree.metadata.lists if displayed.is_over(day, None)]
     spans = registers.spans(slug, day)
-    return [one for one in tree.metadata.lists if one.is_over(day, _span(one, spans, day)[1])]
+    ends = {displayed: _span(displayed, spans)[1] for displayed in tree.metadata.lists}
+    return [displayed for displayed, end in ends.items() if end is None or displayed.is_over(day, end)]
 
 
 def _span(
-    displayed: DisplayedList, spans: Mapping[tuple[str, str], tuple[date, date]], day: date
-) -> tuple[date | None, date]:
-    """Return the first day of a list's display, where it is known, and the earlier of its last days.
-
-    A display that the register no longer states ended before ``day``.
-    """
-    end = date.fromisoformat(displayed.end)
-    first, last = spans.get((displayed.item, displayed.stem), (None, day - timedelta(days=1)))
-    return first, min(last, end)
+    displayed: DisplayedList, spans: Mapping[tuple[str, str], tuple[date, date]]
+) -> tuple[date | None, date | None]:
+    """Return the first and the last day of a list's display in today's register; None where it has none."""
+    return spans.get((displayed.item, displayed.stem), (None, None))
 
 
 def _tree_without(
@@ -194,6 +191,9 @@ def _rewritten_files(
         if closed.file is not None:
             yield closed.file.path, closed.file.content
     slug = part.rpartition("/")[0]
+    ended = [displayed for displayed, closed in expired.items() if closed.is_early]
+    if ended and f"{slug}/{SHOWN}" in before:
+        yield f"{slug}/{SHOWN}", _with_ended((files / slug / SHOWN).read_bytes(), ended)
     package = f"{slug}/{_PACKAGE}"
     if package not in before:
         return
@@ -205,6 +205,19 @@ def _rewritten_files(
         if home in before:
             text = (files / home).read_bytes().replace(old_digest.encode(), new_digest.encode())
             yield home, text.replace(f'"{old_digest[:8]}"'.encode(), f'"{new_digest[:8]}"'.encode())
+
+
+def _with_ended(content: bytes, ended: Sequence[DisplayedList]) -> bytes:
+    """Return what a village shows once the lists ``ended`` are gone, so that the log reports them."""
+    shown = read_shown(content)
+    if shown is None:
+        return content
+    names = {f"{displayed.item}/{displayed.stem}{COMMITMENT_SUFFIX}" for displayed in ended}
+    changed = {
+        name: aspects_text(**{**read_aspects(shown.records[name]), "state": ShownState.ENDED})
+        for name in names & shown.records.keys()
+    }
+    return replace(shown, records={**shown.records, **changed}).content()
 
 
 def _updated_package(before: bytes, expired: Mapping[DisplayedList, ExpiredList]) -> bytes:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from itertools import groupby
@@ -12,6 +12,7 @@ from generator._internal.checks.arithmetic.continuity import Nil, reaches
 from generator._internal.checks.arithmetic.derived_amounts import (
     Amounts,
     Key,
+    Others,
     closing_amounts,
     derivable_columns,
     derive_amounts,
@@ -24,16 +25,18 @@ from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import Package, Resource
+from generator._internal.model.table import ZERO
 
 
-def complete_package(package: Package) -> Package:
+def complete_package(package: Package, held: Container[str] = ()) -> Package:
     """Return ``package`` with its empty derived cells filled in.
 
-    A cell that cannot be computed is an error of its table.
+    A cell that cannot be computed is an error of its table. ``held`` are the paths of the tables that the
+    checks hold back.
     """
     if not any(map(_has_open_cells, package.resources)):
         return package
-    completed = {resource.path: resource for resource, _amounts in _complete_in_order(package)}
+    completed = {resource.path: resource for resource, _amounts in _complete_in_order(package, held)}
     return replace(package, resources=tuple(completed[resource.path] for resource in package.resources))
 
 
@@ -83,33 +86,39 @@ def _has_open_cells(resource: Resource) -> bool:
     return any("" in resource.table.texts.get(field.name, ()) for field in _derived(resource.item))
 
 
-def _complete_in_order(package: Package) -> Iterator[tuple[Resource, Amounts]]:
+def _complete_in_order(package: Package, held: Container[str] = ()) -> Iterator[tuple[Resource, Amounts]]:
     """Yield each completed resource with its derived amounts, in order of dependency."""
     return _complete_all(
-        package.resources, lambda name: frozenset(read_stem(line.stem) for line in nil_lines(package, name))
+        package.resources,
+        lambda name: frozenset(read_stem(line.stem) for line in nil_lines(package, name)),
+        held,
     )
 
 
 def _complete_all(
-    resources: Sequence[Resource], nil_of: Callable[[str], Nil]
+    resources: Sequence[Resource], nil_of: Callable[[str], Nil], held: Container[str] = ()
 ) -> Iterator[tuple[Resource, Amounts]]:
     groups = [list(group) for _name, group in groupby(resources, key=lambda entry: entry.item.name)]
     others: dict[str, Sequence[Resource]] = {}
     # Ledgers come first: a statement sums them up, and they depend on no other item.
     for group in sorted(groups, key=lambda group: group[0].item.has_check(CrossTotal)):
         name = group[0].item.name
-        done = list(_complete_item(group, nil_of(name), others))
-        yield from done
-        others[name] = [resource for resource, _amounts in done if _is_countable(resource)]
+        done = list(_complete_item(group, nil_of(name), others, held))
+        yield from ((resource, amounts) for resource, amounts, _is_sound in done)
+        # Without one of a period's tables the period's sum is unknown.
+        unknown = {resource.period for resource, _amounts, is_sound in done if not is_sound}
+        others[name] = [resource for resource, *_rest in done if resource.period not in unknown]
 
 
 def _complete_item(
-    resources: Sequence[Resource], nil: Nil, others: Mapping[str, Sequence[Resource]]
-) -> Iterator[tuple[Resource, Amounts]]:
+    resources: Sequence[Resource], nil: Nil, others: Others, held: Container[str]
+) -> Iterator[tuple[Resource, Amounts, bool]]:
+    """Yield each completed table, its derived amounts, and whether other tables may build on it."""
     closed: dict[str, tuple[Period, dict[Key, Decimal]]] = {}
+    last_open = {resource.slug: resource.period for resource in resources if _has_open_cells(resource)}
     for resource in resources:
         if not _derived(resource.item) or resource.is_forgotten:
-            yield resource, {}
+            yield resource, {}, _is_countable(resource)
             continue
         until, balances = closed.get(resource.slug, (resource.period, {}))
         is_known = resource.slug in closed and reaches(until, resource.period, nil, resource.slug)
@@ -118,13 +127,24 @@ def _complete_item(
         derived = {field.name for field in _derived(resource.item)}
         amounts = {place: amount for place, amount in amounts.items() if place[0] in derived}
         completed = _completed(resource, amounts)
-        # A table with unreadable amounts has unknown closing balances.
-        is_readable = _is_countable(resource)
-        closed[resource.slug] = (
-            resource.period,
-            {**opened, **closing_amounts(completed)} if is_readable else {},
-        )
-        yield completed, amounts
+        is_held = resource.is_held_back or resource.path in held
+        is_sound = _is_countable(resource) and not (is_held and _is_contradicted(resource, amounts))
+        closing = closing_amounts(completed) if is_sound else {}
+        closed[resource.slug] = resource.period, {**opened, **closing} if is_sound else {}
+        if is_sound and resource.period < last_open.get(resource.slug, resource.period):
+            start = opened if completed.table.is_completed else {}
+            carries = {key: amount - start.get(key, ZERO) for key, amount in closing.items()}
+            completed = replace(completed, carries=carries)
+        yield completed, amounts, is_sound and _is_countable(completed)
+
+
+def _is_contradicted(resource: Resource, amounts: Amounts) -> bool:
+    """Return whether a table states another amount than follows; nobody knows which of the two is right."""
+    columns = resource.table.values
+    return any(
+        amount is not None and columns[name][row] not in (None, amount)
+        for (name, row), amount in amounts.items()
+    )
 
 
 def _is_countable(resource: Resource) -> bool:

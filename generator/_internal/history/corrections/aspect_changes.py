@@ -6,12 +6,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
 
 from generator._internal.history.corrections.correction_kinds import CorrectionKind
-from generator._internal.model.shown_records import UNSEALED, ShownState
+from generator._internal.model.shown_records import CARRIES, UNSEALED, WHOLE, ShownState
 from generator._internal.model.table import ZERO
 
 Aspects = Mapping[str, str]
 OF_REGISTER = frozenset(("register", "posted", "until", "declared"))
-_UNSEEN = (None, ShownState.HELD, ShownState.CUT, ShownState.MISSING)
+_UNSEEN = (None, ShownState.HELD, ShownState.CUT, ShownState.MISSING, ShownState.ENDED)
 
 
 def has_other_rules(before: Aspects, after: Aspects) -> bool:
@@ -67,11 +67,7 @@ def kind_of(names: Sequence[str], before: Aspects, after: Aspects) -> Correction
     """Return the kind of the correction in which the aspects ``names`` changed."""
     was, now = _state(before), _state(after)
     if "state" in names and ShownState.CUT not in (was, now):
-        return (
-            CorrectionKind.REMOVED
-            if now in (None, ShownState.HELD, ShownState.MISSING)
-            else CorrectionKind.RESTORED
-        )
+        return CorrectionKind.REMOVED if now in _UNSEEN else CorrectionKind.RESTORED
     if "state" in names or "look" in names:
         return CorrectionKind.REMOVED if now in (None, ShownState.HELD) else CorrectionKind.LOOK
     if "rules" in names or ("cells" in names and UNSEALED not in after):
@@ -82,8 +78,25 @@ def kind_of(names: Sequence[str], before: Aspects, after: Aspects) -> Correction
 def moved_totals(before: Aspects, after: Aspects, names: Sequence[str]) -> Decimal:
     """Return by how many 元 the totals moved; of rows that went, all that stood in them."""
     if "state" in names and is_taken_off(before, after):
-        return totals_difference(before, {})
+        return whole_amount(before) or totals_difference(before, {})
     return totals_difference(before, after) if "money" in names else ZERO
+
+
+def whole_amount(aspects: Aspects) -> Decimal:
+    """Return how many 元 stand in a table of balances; 0 of any other."""
+    return _amount(aspects.get(WHOLE, ""))
+
+
+def carried_amount(aspects: Aspects) -> Decimal:
+    """Return how many 元 a table adds to the balances of later tables."""
+    return _amount(aspects.get(CARRIES, "").partition("/")[0])
+
+
+def _amount(text: str) -> Decimal:
+    try:
+        return Decimal(text)
+    except ArithmeticError:
+        return ZERO
 
 
 def totals_difference(before: Aspects, after: Aspects) -> Decimal:

@@ -76,8 +76,9 @@ class Correction:
 
     ``author`` is who pushed or signed it, as the log says; ``role`` and the day ``claimed`` are only what its
     commit says. ``shown`` is set where the page changed by another road than the record's file.
-    ``list_money`` is by how much the totals of a list of persons moved, ``opened`` by how much opening
-    balances did that no earlier period explains, both in 元. ``commits`` are all that made it, in full.
+    ``list_money`` is the amount where the log knows it better than the rows do, as of a list of persons;
+    ``opened`` is by how much opening balances moved that no earlier period explains, both in 元.
+    ``commits`` are all that made it, in full.
     """
 
     path: str

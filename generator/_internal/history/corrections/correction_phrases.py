@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from generator._internal.history.corrections.aspect_changes import is_taken_off, totals_in
 from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind, ShownChange
 from generator._internal.messages import _
-from generator._internal.model.shown_records import NIL, UNSEALED, ShownState
+from generator._internal.model.shown_records import CARRIES, NIL, UNSEALED, ShownState
 
 
 def author_text(correction: Correction) -> str:
@@ -23,7 +23,7 @@ def author_text(correction: Correction) -> str:
 def no_reason_text(correction: Correction) -> str:
     """Return what stands in the place of a reason; commits are read only for the files of records."""
     if len(correction.commits) > 1:
-        return _("几次提交一起发布，其中有的未说明原因")
+        return _("几次提交一起发布，至少有一次未说明原因")
     if correction.kind == CorrectionKind.CHANGED and not (
         correction.commit or correction.shown or correction.is_waiting
     ):
@@ -67,7 +67,7 @@ def _plain_text(name: str, change: ShownChange) -> str:
         return _("名单里姓名以外的内容改了；这份名单没有写承诺")
     if name == UNSEALED:
         if name in change.after:
-            return _("名单的承诺去掉了：从这时起只能比数，换了姓名看不出")
+            return _("名单的承诺去掉了：从这时起不比姓名，换了姓名看不出")
         return _("名单又写了承诺，和去掉以前的不同；其间换没换姓名，程序看不出")
     return {
         "village": _("村名、代码、网址、电话、户数或存续的情况改了"),
@@ -76,6 +76,7 @@ def _plain_text(name: str, change: ShownChange) -> str:
         "rules": _("规则改了：这一份的名称、列、单位、算法或依据和原来不同"),
         "cells": _("规则改了：格子里显示的字、需要说明的地方或是否按时和原来不同"),
         NIL: _("这一期原来登记的是「本期无」，现在有了内容"),
+        CARRIES: _("这一份不显示的时候，里面的数改过；以后各期的余额照它算，跟着变了"),
         "order": _("各行的先后变了"),
         "declared": _("登记簿里原有的「更正」一行改了或删了"),
     }[name]
@@ -86,9 +87,10 @@ def _state_text(change: ShownChange) -> str:
         return _("原来登记的「本期无」撤下了") if NIL in change.before else _("网站上不再有这一份")
     was_cut = change.before.get("state") == ShownState.CUT
     texts: dict[str, str] = {
-        ShownState.HELD: _("这一份查出错误，内容不再显示"),
+        ShownState.HELD: _("这一份没有通过检查，内容不再显示"),
         ShownState.CUT: _("本县的模板没有照原样显示这一份的内容"),
         ShownState.MISSING: _("名单还在公示期，发布的机器上却没有，姓名不再显示"),
+        ShownState.ENDED: _("登记簿提前结束或删去了这一次公示，姓名不再显示"),
     }
     return texts.get(change.after.get("state", ""), _("内容又照原样显示了") if was_cut else _("内容又显示了"))
 

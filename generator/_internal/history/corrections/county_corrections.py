@@ -16,7 +16,7 @@ from generator._internal.history.corrections.moved_money import moved_money
 from generator._internal.history.corrections.published_corrections import has_log, read_corrections, with_log
 from generator._internal.history.corrections.record_corrections import Correction
 from generator._internal.history.corrections.register_corrections import corrected_lines, with_register
-from generator._internal.history.corrections.shown_corrections import with_shown
+from generator._internal.history.corrections.shown_corrections import record_name, with_shown
 from generator._internal.history.history_index import read_timeline
 from generator._internal.history.logged_lines import is_held, logged_lines, served_versions
 from generator._internal.history.public_versions import public_versions, record_of
@@ -27,6 +27,7 @@ from generator._internal.model.shown_records import NIL, read_aspects
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
+from generator._internal.records.record_path import shown_subject
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,7 +111,11 @@ def read_county_corrections(
                 day = published.get(_key(correction.path, village))
                 corrections.append(CountyCorrection(village, correction, money_of(correction), day))
         # What was published and has gone since was new all the same.
-        titles = {_key(entry.path, village): (entry.subject.title, entry.path) for entry in entries}
+        titles = {
+            _key(path, village): (shown_subject(path, config).title, path)
+            for path in _unread(package, village_timeline, config)
+        }
+        titles |= {_key(entry.path, village): (entry.subject.title, entry.path) for entry in entries}
         titles |= {
             _key(resource.path, village): (resource.title, resource.path) for resource in package.resources
         }
@@ -123,6 +128,14 @@ def read_county_corrections(
     new.sort(key=lambda record: (record.day, record.path))
     title = config.settings.county_name
     return CountyCorrections(title, first, last, tuple(corrections), tuple(new), timeline.is_shallow)
+
+
+def _unread(package: Package, timeline: Timeline, config: CountyConfig) -> Iterator[str]:
+    """Yield the published files that are still there and that today's schemas do not admit."""
+    read = {record_name(resource) for resource in package.resources}
+    for record, versions in served_versions(timeline.logged).items():
+        if record not in read and (config.root / versions[-1].path).is_file():
+            yield versions[-1].path
 
 
 def _with_gone(timeline: Timeline, whole: Timeline) -> Timeline:

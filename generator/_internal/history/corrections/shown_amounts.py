@@ -12,7 +12,7 @@ from generator._internal.checks.cross_table import CrossTotal
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.file_diff import FileChanges, Tables, compare_read
 from generator._internal.diff.text_table import CompareProblem, TextTable
-from generator._internal.history.logged_lines import is_held, logged_lines
+from generator._internal.history.logged_lines import LoggedLine, is_held, logged_lines
 from generator._internal.history.public_versions import (
     PublicContents,
     PublicVersion,
@@ -73,7 +73,7 @@ class ShownAmounts:
         """Return the last line of the log that showed ``version`` before the ``following`` one."""
         last, record = version.line, self._name(version)
         is_shown = True
-        for line in logged_lines(self._timeline.logged):
+        for line in self._lines:
             if version.line < line.number < (following.line or inf):
                 aspects = line.shown.get(record)
                 is_shown = is_shown if aspects is None else bool(aspects) and not is_held(aspects)
@@ -127,7 +127,7 @@ class ShownAmounts:
                 yield Resource(*where, "", table, findings=tuple(findings))
 
     def _files(self, items: set[str], line: int) -> Iterator[tuple[str, bytes | None]]:
-        present = {record_of(resource.path): resource.committed for resource in self._package.resources}
+        present = self._present
         for record in self._logged if line else present:
             if record.rpartition("/")[0] not in items:
                 continue
@@ -147,6 +147,14 @@ class ShownAmounts:
             ]
             self._contents[record] = PublicContents(versions, content, self._read, self._erased)
         return self._contents[record]
+
+    @cached_property
+    def _present(self) -> dict[str, bytes | None]:
+        return {record_of(resource.path): resource.committed for resource in self._package.resources}
+
+    @cached_property
+    def _lines(self) -> list[LoggedLine]:
+        return logged_lines(self._timeline.logged)
 
     @cached_property
     def _logged(self) -> dict[str, tuple[PublicVersion, ...]]:

@@ -8,12 +8,14 @@ from datetime import date
 from math import inf
 
 from generator._internal.checks.check_village import CheckedVillage
+from generator._internal.checks.cross_table import CrossTotal
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.file_diff import FileChanges
 from generator._internal.git.proved_authors import UNKNOWN, joint_authors
 from generator._internal.history.corrections.aspect_changes import (
     OF_REGISTER,
     Aspects,
+    carried_amount,
     changed_aspects,
     content_of,
     has_other_rules,
@@ -21,6 +23,7 @@ from generator._internal.history.corrections.aspect_changes import (
     kind_of,
     moved_totals,
     totals_difference,
+    whole_amount,
 )
 from generator._internal.history.corrections.correction_kinds import (
     Correction,
@@ -34,6 +37,7 @@ from generator._internal.model.item import TableSchema
 from generator._internal.model.publication_log import SET_UP
 from generator._internal.model.resource import Package, Resource
 from generator._internal.model.shown_records import (
+    CARRIES,
     NIL,
     UNSEALED,
     VILLAGE,
@@ -115,6 +119,8 @@ class _VillageCorrections:
         self._last_shown: dict[str, tuple[Aspects, Aspects]] = {}
         # By record, the authors of its versions that were held back since it was last shown.
         self._unshown: dict[str, list[str]] = {}
+        # By record, its aspects when later tables were last computed from it.
+        self._carried: dict[str, Aspects] = {}
         self._folder = f"{config.shown(config.settings.content)}/{package.village.folder}"
         # By line and record, where the correction of the record's own file stands.
         self._of_files: dict[int, dict[str, int]] = {}
@@ -149,6 +155,7 @@ class _VillageCorrections:
             if record.rpartition("/")[2] != VILLAGE and record in self.seen and aspects != state[record]:
                 before, after = read_aspects(state[record]), read_aspects(aspects)
                 self._add_record(record, before, after, line, (old, new))
+                self._add_carried(record, before, after, line)
         has_records = any(aspects for record, aspects in state.items() if record != VILLAGE)
         for name in ("village", "settings", "look") if new and has_records else ():
             if old.get(name) != new.get(name) and (has_new_rules or name != "look"):
@@ -189,6 +196,9 @@ class _VillageCorrections:
         if place is not None:
             if record.endswith(COMMITMENT_SUFFIX):
                 self._count_list(place, last, after, line)
+            elif not after and (whole := whole_amount(last)):
+                # The file may leave its balances empty.
+                self.entries[place] = replace(self.entries[place], list_money=whole)
             # The file's correction covers all that, but not that the rows are no longer to be seen.
             covered = (
                 "money",
@@ -199,6 +209,8 @@ class _VillageCorrections:
             names = [name for name in names if after and name not in covered]
             # The line that declared a correction goes back with it.
             names = [name for name in names if not (line.is_back and name == "declared")]
+        elif names == ["money"] and self._follows_correction(record, line):
+            return
         if not names:
             return
         kind = kind_of(names, before, after)
@@ -218,6 +230,29 @@ class _VillageCorrections:
         path, subject = self._subject(record)
         money = moved_totals(last, after, names)
         self._add(path, subject, kind, ShownChange(tuple(names), last, after, money), line, author)
+
+    def _follows_correction(self, record: str, line: LoggedLine) -> bool:
+        """Return whether ``line`` corrects a table that the statement ``record`` sums up."""
+        statement = self._subject(record)[1]
+        if statement.item is None:
+            return False
+        sources = {rule.item for rule in statement.item.rules(CrossTotal)}
+        corrected = (self.entries[place].subject for place in self._of_files.get(line.number, {}).values())
+        return any(
+            table.name in sources
+            and table.item is not None
+            and statement.period.start <= table.period.start <= statement.period.end
+            for table in corrected
+        )
+
+    def _add_carried(self, record: str, before: Aspects, after: Aspects, line: LoggedLine) -> None:
+        """Add a correction where later balances changed with a table whose own change nobody was shown."""
+        last = self._carried[record] = before if CARRIES in before else self._carried.get(record, {})
+        is_held_back = ShownState.HELD in (before.get("state"), after.get("state"))
+        is_changed = CARRIES in last and CARRIES in after and last[CARRIES] != after[CARRIES]
+        if is_held_back and is_changed and record_of(record) not in self._of_files.get(line.number, {}):
+            change = ShownChange((CARRIES,), last, after, abs(carried_amount(after) - carried_amount(last)))
+            self._add(*self._subject(record), CorrectionKind.CHANGED, change, line, line.by.get(record, ""))
 
     def _count_list(self, place: int, last: Aspects, after: Aspects, line: LoggedLine) -> None:
         """Give the correction of a commitment its amount: that file has no rows to count it by."""

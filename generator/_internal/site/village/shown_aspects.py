@@ -116,11 +116,14 @@ class ShownAspects:
             ),
         )
         if resource.is_held_back:
-            return ",".join(filter(None, (aspects_text(state=ShownState.HELD), register)))
+            held = aspects_text(state=ShownState.HELD, carries=_carries(resource))
+            return ",".join(filter(None, (held, register)))
         look, is_cut = self._drawn(village_data, resource)
         aspects = aspects_text(
             state=ShownState.CUT if is_cut else _list_state(resource, obligation),
             money=_money(village_data, resource),
+            whole=_whole(resource),
+            carries=_carries(resource),
             rules=self._rules_of(village_data, resource),
             cells=_cells(village_data, resource, obligation),
             order=_order(resource),
@@ -207,7 +210,7 @@ def _list_state(resource: Resource, obligation: Obligation | None) -> str:
 def _money(village_data: VillageData, resource: Resource) -> str:
     """Return the totals of income, expense and other amounts in 元, "0/1000.00/0"; "" without money.
 
-    Derived columns are left out: they follow a correction elsewhere, which is reported there.
+    Balances are left out: they follow a correction elsewhere, which is reported there.
     """
     totals = dict.fromkeys(MONEY_ROLES, ZERO)
     summary, closed = village_data.summaries.get(resource.path), village_data.closed.get(resource.path)
@@ -228,6 +231,28 @@ def _money(village_data: VillageData, resource: Resource) -> str:
     if not any(totals.values()):
         return ""
     return "/".join(f"{total:.2f}" if total else "0" for total in totals.values())
+
+
+def _whole(resource: Resource) -> str:
+    """Return the sum of each row's largest amount in 元, of a table such as debts; "" of any other."""
+    fields = [f for f in resource.table.schema.fields if f.is_numeric and money_factor(f.unit)]
+    if resource.item.is_private or len(fields) < 2 or any(field.role in MONEY_ROLES for field in fields):
+        return ""
+    columns = [
+        [(money_factor(field.unit) or ZERO) * abs(amount) for amount in resource.table.amounts(field.name)]
+        for field in fields
+    ]
+    return f"{sum(map(max, *columns), ZERO):.2f}"
+
+
+def _carries(resource: Resource) -> str:
+    """Return how many 元 a table adds to the balances of later ones, and a digest of that by account."""
+    if resource.carries is None:
+        return ""
+    unit = next(field.unit for field in resource.item.schema.fields if field.is_derived)
+    total = (money_factor(unit) or ZERO) * sum(resource.carries.values(), ZERO)
+    accounts = sorted(f"{key} {amount:.4f}" for key, amount in resource.carries.items() if amount)
+    return f"{total:.2f}/{aspect_digest(*accounts)}"
 
 
 def _sum(table: Table, name: str) -> Decimal:
