@@ -88,7 +88,7 @@ def article_of(page: str) -> str:
 def without_state(article: str) -> list[str]:
     """Return the lines of a page, less how its duty stands, blank ones, and that it was changed."""
     lines = [re.sub(r' *<span class="chip.*?(?=</p>)', "", line) for line in article.splitlines()]
-    return [line for line in lines if line and "换成了公示期满以后的样子" not in line]
+    return [line for line in lines if line and "换成了不在公示期时的样子" not in line]
 
 
 def served(work: Path, path: str) -> str:
