@@ -6,11 +6,16 @@ import json
 import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
 
-from generator._internal.publish.server.server_state import stored_setting
+from generator._internal.backups.backup_health import backup_reading
+from generator._internal.backups.make_backup import make_backup, open_backups
+from generator._internal.model.finding import SetupError
+from generator._internal.publish.mirrors.known_mirrors import note_target
+from generator._internal.publish.server.server_state import read_state, stored_setting
 from tests.support.cli import cunwu
 from tests.support.publish.backed_up import BackedUp, server_with_lists
 from tests.support.publish.hooked_server import COUNTY, LISTED
@@ -172,3 +177,82 @@ def test_a_server_that_is_installed_again_keeps_its_backup_alarm_and_time_stamps
     server.install()
 
     assert {name: stored_setting(server.store, name) for name in given} == given
+
+
+def test_lists_follow_the_records_to_a_new_address_or_the_sync_is_not_done(tmp_path):
+    server, lists = server_with_lists()
+    beside = server.folder / "srv/county-private.git"
+    old = shutil.copytree(beside, tmp_path / "old-private.git", ignore=shutil.ignore_patterns("hooks"))
+    lists.git("remote", "set-url", "origin", str(old))
+    with without(beside):
+        apart = cunwu("sync", cwd=server.root)
+        lists.git("config", "cunwu.apart", str(server.store))
+        assert "已同步" in server.run("sync")
+    assert apart.returncode == 1 and "已同步" not in apart.stdout and str(old) in apart.stderr
+    lists.git("config", "cunwu.apart", "ssh://git@old.invalid/county.git")
+    (lists.root / "late.txt").write_text("after the move", "utf-8")
+    lists.commit("搬家以后")
+
+    assert "已同步" in server.run("sync")
+
+    assert (server.folder / "srv/county-work/county-private/late.txt").exists()
+    assert "搬家以后" not in server.git(f"--git-dir={old}", "log", "--all")
+
+
+def test_the_night_fails_for_a_missing_receipt_and_for_an_emptied_repository():
+    server, _lists = server_with_lists()
+    alarm, carrier = server.folder / "alarm", f"--git-dir={server.folder}/srv/county-private.git"
+    server.git(f"--git-dir={server.store}", "config", "cunwu.alarm", f"cat >{alarm}")
+    server.git(f"--git-dir={server.store}", "config", "--unset", "cunwu.backup")
+    ref = server.git(carrier, "for-each-ref", "--format=%(refname)", "refs/receipts").strip()
+    server.git(carrier, "update-ref", "-d", ref)
+    next(server.work.glob("receipts/*/*.jpg")).unlink()
+
+    assert server.night().returncode == 1 and "票据不在这里" in alarm.read_text("utf-8")
+    server.git(f"--git-dir={server.store}", "update-ref", "-d", "refs/heads/main")
+    assert server.night().returncode == 1 and "空了，或有损坏" in alarm.read_text("utf-8")
+    assert cunwu("backup", server.store, "--to", server.disk).returncode == 3
+
+
+def damage(pack: Path) -> None:
+    content = pack.read_bytes()
+    pack.chmod(0o600)
+    pack.write_bytes(content[:40] + bytes([content[40] ^ 1]) + content[41:])
+
+
+def test_a_damaged_data_file_fails_the_backup_and_the_doctor_says_what_was_read(server):
+    state, now = read_state(server.store), datetime.now(UTC)
+    assert "备份时全部读回核对过；现在只查了文件齐全" in backup_reading(state, now).message
+    pack = max(server.disk.glob("data/*/*"), key=lambda path: path.stat().st_size)
+    damage(pack)
+
+    done = cunwu("backup", server.store)
+
+    assert done.returncode == 3 and "有损坏" in done.stderr
+    assert backup_reading(state, now).state == "bad"
+    with pytest.raises(SetupError, match="有损坏"):
+        open_backups(server.store, str(server.disk)).read_back([pack.name])
+
+
+@pytest.mark.soak
+def test_a_large_backup_is_read_in_parts_and_whole_after_a_failure(server):
+    state, now = read_state(server.store), datetime.now(UTC)
+    assert make_backup(state, None, now, read_bytes=1).parts == 30
+    assert "新写的全部和以前的 1/30" in backup_reading(state, now).message
+    with without(server.disk / "config"), pytest.raises(SetupError):
+        make_backup(state, None, now, read_bytes=1)
+
+    assert make_backup(state, None, now, read_bytes=1).parts == 1
+
+
+@pytest.mark.soak
+def test_the_doctor_names_a_former_site_folder_until_its_erased_receipt_is_gone(server):
+    former = shutil.copytree(server.www, server.folder / "former", symlinks=True)
+    note_target(server.work, former)
+    server.run("attach", "--erase", next(server.root.glob("receipts/*/*.jpg")).stem)
+    server.commit()
+    cunwu("sync", cwd=server.root)
+
+    assert "erasures" in faults(server)
+    shutil.rmtree(former)
+    assert "erasures" not in faults(server)

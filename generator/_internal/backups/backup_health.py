@@ -14,7 +14,7 @@ from generator._internal.backups.backup_state import (
     stored_log,
     tip_of,
 )
-from generator._internal.backups.make_backup import open_backups
+from generator._internal.backups.make_backup import open_backups, read_back_text
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.restic import local_folder, without_password
@@ -23,7 +23,7 @@ from generator._internal.publish.server.server_state import ServerState
 
 
 def backup_reading(state: ServerState, now: datetime) -> HealthReading:
-    """Return how the last backup went, and whether the server's key opens it and finds it whole."""
+    """Return how the last backup went, and whether the server's key opens it and finds all its files."""
     return HealthReading("backup", *_last_backup_reading(state, now))
 
 
@@ -53,6 +53,7 @@ def _last_backup_reading(state: ServerState, now: datetime) -> tuple[Health, str
     message = _("最近一次备份：{moment}，在 {place}").format(
         moment=moment.astimezone().strftime("%Y-%m-%d %H:%M"), place=without_password(place)
     )
+    message += _("。{read}；现在只查了文件齐全，没有再读内容").format(read=read_back_text(outcome.parts))
     if not snapshots or snapshots[-1].moment < moment:
         return Health.BAD, _("{place} 里找不到最近一次备份").format(place=without_password(place)), again
     if now - moment > ONE_NIGHT:

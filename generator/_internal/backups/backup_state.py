@@ -32,12 +32,16 @@ _OUTCOME = "cunwu-backup.json"
 
 @dataclass(frozen=True, slots=True)
 class BackupOutcome:
-    """The last good backup (its ISO time, place and ``erasure_tag``), and why a later one failed."""
+    """The last good backup (its ISO time, place and ``erasure_tag``), and why a later one failed.
+
+    It read back all that it wrote and one of ``parts`` parts of the rest; 0 where that is not known.
+    """
 
     moment: str = ""
     place: str = ""
     erasures: str = ""
     problem: str = ""
+    parts: int = 0
 
 
 def read_outcome(repository: Path) -> BackupOutcome:

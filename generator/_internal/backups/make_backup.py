@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import math
 import os
 import secrets
 import shutil
@@ -26,25 +27,33 @@ from generator._internal.privacy.redact.expire_lists import last_days_of_files
 from generator._internal.programs.restic import Restic, without_password
 from generator._internal.publish.server.server_state import ServerState
 from generator._internal.records.find_files import walk_county
-from generator._internal.records.receipt_store import ReceiptFolder, look_up
+from generator._internal.records.receipt_store import ReceiptFolder, look_up, stored_of
 from generator._internal.system.atomic_write import write_atomic
 
 KEPT_DAYS = 14
-# Every stored byte is read back once in so many nights.
-_CHECK_NIGHTS = 30
+# A night reads back about so many bytes of the earlier backups, and at least one of so many parts.
+READ_BYTES, _MOST_PARTS = 2**30, 30
 _NOT_BEGUN = b"not begun\n"
 _SETTINGS = ("alarm", "timestamp", FORMER_PLACES)
 
 
 @dataclass(frozen=True, slots=True)
 class BackupSummary:
-    """What a backup holds, and how many earlier ones were deleted."""
+    """What a backup holds, how many earlier ones were deleted, and ``BackupOutcome.parts``."""
 
     log_lines: int
     lists: int
     expired: int
     receipts: int
     removed: int
+    parts: int
+
+
+def read_back_text(count: int) -> str:
+    """Return how much a backup has read back, given ``BackupOutcome.parts``."""
+    if count > 1:
+        return _("备份时读回核对了新写的全部和以前的 1/{parts}，其余的那一次没有读").format(parts=count)
+    return _("备份时全部读回核对过") if count else _("不知道备份时读回核对了多少")
 
 
 def open_backups(repository: Path, place: str) -> Restic:
@@ -80,24 +89,34 @@ def choose_place(repository: Path, place: str) -> bool:
     return is_new
 
 
-def make_backup(state: ServerState, home: Path | None, now: datetime) -> BackupSummary:
+def make_backup(
+    state: ServerState, home: Path | None, now: datetime, read_bytes: int = READ_BYTES
+) -> BackupSummary:
     """Back up the server and note the outcome for the doctor; raises SetupError."""
     with parts.staging_folder(state.repository) as stage:
         before = read_outcome(state.repository)
         # Noted first, so that a killed backup is seen too.
         write_outcome(state.repository, replace(before, problem=_("备份没有做完")))
         place, erasures = parts.backup_place(state.repository), parts.erasure_tag(state)
+        # Damage that one night found must not pass the next, which would read another part.
+        is_proved = before.place == place and not before.problem
         try:
-            summary = _back_up(state, home, now, stage, place, erasures)
+            summary = _back_up(state, home, now, stage, place, erasures, read_bytes if is_proved else None)
         except SetupError as problem:
             write_outcome(state.repository, replace(before, problem=str(problem)))
             raise
-        write_outcome(state.repository, BackupOutcome(now.isoformat(), place, erasures))
+        write_outcome(state.repository, BackupOutcome(now.isoformat(), place, erasures, parts=summary.parts))
         return summary
 
 
 def _back_up(
-    state: ServerState, home: Path | None, now: datetime, stage: Path, place: str, erasures: str
+    state: ServerState,
+    home: Path | None,
+    now: datetime,
+    stage: Path,
+    place: str,
+    erasures: str,
+    read_bytes: int | None,
 ) -> BackupSummary:
     if (state.repository / parts.RESTORING).exists():
         raise SetupError(_("恢复还没有做完，先不备份。请再运行一次 cunwu restore"))
@@ -111,15 +130,22 @@ def _back_up(
             ).format(place=without_password(place))
         )
     lists, expired, receipts = _gather(state, home, now, stage)
+    size = sum(path.stat().st_size for path in stage.rglob("*"))
+    count = min(math.ceil(size / read_bytes), _MOST_PARTS) if read_bytes else 1
+    known = restic.packs() if count > 1 else set()
     restic.save(stage, {"log": parts.log_tag(log), "erasures": erasures})
     # Read back before anything earlier is deleted.
-    restic.check(now.toordinal() % _CHECK_NIGHTS + 1, _CHECK_NIGHTS)
+    saved = restic.packs()
+    restic.read_back(saved - known if count > 1 else ())
+    restic.check(now.toordinal() % count + 1, count)
     oldest = now - timedelta(days=KEPT_DAYS)
     stale = [
         snapshot for snapshot in earlier if snapshot.moment < oldest or snapshot.tags["erasures"] != erasures
     ]
     restic.remove(stale)
-    return BackupSummary(log.count(b"\n"), lists, expired, receipts, len(stale))
+    # Deleting packs anew what stays.
+    restic.read_back(restic.packs() - saved)
+    return BackupSummary(log.count(b"\n"), lists, expired, receipts, len(stale), count)
 
 
 def _gather(state: ServerState, home: Path | None, now: datetime, stage: Path) -> tuple[int, int, int]:
@@ -190,5 +216,7 @@ def _gather_receipts(state: ServerState, folder: Path) -> int:
             for ref, blob in refs_below(state.lists, RECEIPTS).items():
                 path = folder / ref.removeprefix(RECEIPTS)
                 if path.stem not in erased and not path.exists():
-                    write_atomic(path, reader.read(blob) or b"")
+                    content = reader.read(blob) or b""
+                    if stored_of(path.stem, path.suffix[1:], content).is_sound:
+                        write_atomic(path, content)
     return len(list(ReceiptFolder(folder).names()))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import json
 import os
 import re
@@ -100,6 +101,17 @@ class Restic:
     def check(self, part: int, parts: int) -> None:
         """Check the structure of all backups, and read back the ``part``-th of ``parts`` of their bytes."""
         self._run("check", f"--read-data-subset={part}/{parts}")
+
+    def packs(self) -> set[str]:
+        """Return the names of the files that hold the backups' contents."""
+        return set((self._run("list", "packs", "--no-lock", "--quiet") or b"").decode().split())
+
+    def read_back(self, packs: Iterable[str]) -> None:
+        """Read ``packs`` and compare each with its name, which is its SHA-256."""
+        for name in packs:
+            content = self._run("cat", "pack", name, "--no-lock", "--quiet") or b""
+            if hashlib.sha256(content).hexdigest() != name:
+                raise SetupError(self._problem([f"pack {name[:8]}: hash does not match"]))
 
     def check_structure(self) -> None:
         """Check that every file that a backup needs is there, without writing anything."""

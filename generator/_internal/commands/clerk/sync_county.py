@@ -14,10 +14,17 @@ from generator._internal.desk.sync.left_behind import left_behind, off_main
 from generator._internal.git.hooks.install_hooks import install_hooks
 from generator._internal.git.remote.carried_note import forget_carried
 from generator._internal.git.remote.catch_up import catch_up, commit_of
-from generator._internal.git.remote.receipt_refs import PUBLISHING_HOOK, remote_settings
-from generator._internal.git.remote.remote_sync import CARRIED, MAIN, main_branch, remote_of, upstream_branch
+from generator._internal.git.remote.receipt_refs import PUBLISHING_HOOK, remote_settings, set_remote
+from generator._internal.git.remote.remote_sync import (
+    CARRIED,
+    MAIN,
+    main_branch,
+    push_address,
+    remote_of,
+    upstream_branch,
+)
 from generator._internal.git.remote.remotes import repository_root
-from generator._internal.git.run_git import git_output, git_text, last_line, outside_git, run_git, try_git
+from generator._internal.git.run_git import git_output, last_line, outside_git, try_git
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import HaltError, SetupError
 from generator._internal.programs.server_user import require_owner
@@ -65,7 +72,7 @@ def _sync(root: Path, address: str) -> bool:
     _pull(top, remote, tracked)
     has_news = commit_of(top, "HEAD") != commit_of(top, tracked)
     settings = load_settings(root, needs_private=False)
-    address = git_text(top, "remote", "get-url", "--", remote)
+    address = push_address(top)
     along = CarryAlong(root, settings, lists_address(top, address))
     _carry(along, publishes=not has_news)
     output = "\n".join(along.server_output)
@@ -107,10 +114,7 @@ def _connect(top: Path, branch: str, address: str) -> str:
         # A mistyped address must not replace the one that works.
         probe = [option.replace(f"remote.{remote}.", "remote.cunwu-new.", 1) for option in options]
         _ask(top, *probe, "ls-remote", "--", "cunwu-new", "HEAD")
-        for key in ("uploadpack", "receivepack"):
-            git_output(top, "config", "--unset", f"remote.{remote}.{key}")
-        for key, value in settings.items():
-            run_git(top, "config", "--replace-all", key, value)
+        set_remote(top, remote, place)
     if remote is None:
         raise SetupError(_("还没有远端。第一次请写上地址：cunwu sync ssh://git@服务器/srv/git/county.git"))
     return remote
@@ -129,7 +133,8 @@ def _ask(top: Path, *words: str) -> bytes:
 
 
 def _carry(along: CarryAlong, *, publishes: bool) -> None:
-    along.connect()
+    if moved_to := along.connect():
+        click.echo(_("名单和票据跟着记录，改送到 {address}").format(address=moved_to), err=True)
     along.send_lists(publishes=publishes)
     along.exchange_receipts(publishes=publishes)
     _report(along)

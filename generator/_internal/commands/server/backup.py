@@ -17,11 +17,12 @@ from generator._internal.backups.backup_state import (
     tip_of,
 )
 from generator._internal.backups.former_places import forget_place, former_readings
-from generator._internal.backups.make_backup import KEPT_DAYS, choose_place, make_backup
+from generator._internal.backups.make_backup import KEPT_DAYS, choose_place, make_backup, read_back_text
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import HaltError, SetupError
 from generator._internal.programs.restic import local_folder, without_password
 from generator._internal.programs.server_user import give_folders, owner_of, run_as, would_leave_root_files
+from generator._internal.publish.releases.release_folders import CURRENT
 from generator._internal.publish.server.server_state import read_state
 
 repository_argument = click.argument(
@@ -60,6 +61,8 @@ def backup(repository: Path, place: str, if_erased: bool, forget: str = "") -> N
         if not backup_place(repository):
             raise SetupError(_("还没有说备份到哪里。请加 --to 和另一块磁盘上的文件夹"))
         if not tip_of(repository):
+            if (state.target / CURRENT).is_symlink():
+                raise SetupError(_("记录的仓库 {folder} 空了，或有损坏").format(folder=repository))
             click.echo(_("仓库还是空的，没有要备份的"))
             return
         if if_erased and read_outcome(repository).erasures == erasure_tag(state):
@@ -74,6 +77,7 @@ def backup(repository: Path, place: str, if_erased: bool, forget: str = "") -> N
             "删去了 {done.removed} 份超过 {days} 天或清除以前的备份"
         ).format(place=without_password(backup_place(repository)), done=done, days=KEPT_DAYS)
     )
+    click.echo(read_back_text(done.parts))
     for reading in former_readings(state):
         click.echo(f"{reading.message}。{reading.advice}", err=True)
 

@@ -12,12 +12,13 @@ import click
 
 from generator._internal.backups.backup_health import backup_reading
 from generator._internal.backups.former_places import former_readings
+from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import engine_version
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import N_, _
 from generator._internal.model.publication_log import CHINA
 from generator._internal.programs.server_user import owner_of, run_as
-from generator._internal.publish.server.outcome_health import examine_outcomes
+from generator._internal.publish.server.outcome_health import examine_named_files, examine_outcomes
 from generator._internal.publish.server.server_health import Health, ServerPlaces, examine
 from generator._internal.publish.server.server_state import read_state, stored_setting
 from generator._internal.publish.server.store_health import examine_store
@@ -38,20 +39,23 @@ _SHOWN = {Health.GOOD: N_("好"), Health.DOUBTFUL: N_("留意"), Health.BAD: N_(
     help=N_("也看这张证书到哪天为止；nginx 配置里写的会自己找到"),
 )
 @click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("输出格式"))
-def doctor(folder: Path, certificates: tuple[Path, ...], form: str) -> None:
+@click.option("--named-files", is_flag=True, help=N_("只查网页要的名单和票据在不在；每夜的脚本自己会运行"))
+def doctor(folder: Path, certificates: tuple[Path, ...], form: str, named_files: bool = False) -> None:
     """Examine the server repository or the county in FOLDER; exit 1 on a fault."""
     owner = owner_of(folder)
     if owner is not None and os.geteuid() == 0 and owner.uid != 0:
         # Rerun as the owner: git refuses other users' repositories, and the owner's rights are what counts.
         options = [word for path in certificates for word in ("--certificate", str(path))]
+        options += ["--named-files"] * named_files
         arguments = ["-P", "-m", "generator.cli", "doctor", str(folder), *options, "--format", form]
         raise SystemExit(run_as(owner, [sys.executable, *arguments]))
     places, now = _places(folder, certificates), datetime.now(UTC)
-    readings = [
-        *examine(places, now, engine_version()),
-        *examine_outcomes(places, now.astimezone(CHINA).date()),
-    ]
-    if places.store is not None and places.target is not None:
+    today = now.astimezone(CHINA).date()
+    if named_files:
+        readings = list(examine_named_files(places, load_config(places.root, needs_private=False), today))
+    else:
+        readings = [*examine(places, now, engine_version()), *examine_outcomes(places, today)]
+    if places.store is not None and places.target is not None and not named_files:
         state = read_state(places.store)
         readings += examine_store(state, PUBLISH_SCRIPT)
         readings += (backup_reading(state, now), *former_readings(state))

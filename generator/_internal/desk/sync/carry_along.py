@@ -16,14 +16,22 @@ from generator._internal.git.remote.receipt_refs import (
     in_batches,
     named_digests,
     remote_settings,
+    set_remote,
 )
-from generator._internal.git.remote.remote_sync import MAIN, main_branch, remote_of, upstream_branch
+from generator._internal.git.remote.remote_sync import (
+    MAIN,
+    main_branch,
+    push_address,
+    remote_of,
+    upstream_branch,
+)
 from generator._internal.git.remote.remotes import host_of, repository_root
-from generator._internal.git.run_git import git_output, git_text, run_git
+from generator._internal.git.run_git import git_lines, git_output, git_text, run_git
 from generator._internal.messages import _
 from generator._internal.model.finding import HaltError
 from generator._internal.model.publication_log import PURGES
 from generator._internal.privacy.scan.private_folders import is_allowed_host, require_known_hosts
+from generator._internal.programs.restic import without_password
 from generator._internal.records.receipt_store import (
     ReceiptFolder,
     digest_of,
@@ -34,6 +42,8 @@ from generator._internal.records.receipt_store import (
 
 _ORIGIN, _PASSING = "origin", "cunwu-lists"
 _HEADS = "refs/heads/"
+# In the lists' clone: the address of the records for which its own remote is meant, though not beside them.
+_APART = "cunwu.apart"
 
 
 class CarryAlong:
@@ -52,34 +62,66 @@ class CarryAlong:
         self.server_output: list[str] = []
         self.has_sent = False
 
-    def connect(self) -> None:
-        """Give the lists' clone its remote, and make the clone where it is missing, if the county allows."""
+    def connect(self) -> str:
+        """Point the lists' clone at the repository beside the records; return its address if that changed.
+
+        A missing clone is made, if the county allows.
+        """
         private = self._settings.private_content
         if private is None or private.resolve().is_relative_to(self._root.resolve()):
-            return
+            return ""
         private = private.resolve()
         top = self._lists()
         if top is not None and git_output(top, "remote"):
-            return
+            return self._follow(top)
         has_lists = any(private.rglob("*.csv"))
         is_missing = not private.parent.exists()
-        host = host_of(self._address)
         if top is None and not is_missing:
             why = _("{folder} 不是 git 仓库").format(folder=private.parent)
-        elif self._address and host and not is_allowed_host(host, self._settings.private_hosts):
-            why = _("要经 {host} 传送，请在 site_config/county.yaml 里写 private_hosts: [{host}]").format(
-                host=host
-            )
-        elif host is None or self._passing().receipts() is None:
-            why = _(
+        elif not (why := self._obstacle()):
+            self._add_remote(top or private.parent)
+        if why and (has_lists or is_missing):
+            self.notes.append(_("名单没有传送：{why}").format(why=why))
+        return ""
+
+    def _obstacle(self) -> str:
+        """Return why lists cannot go to the repository beside the records, or ""."""
+        host = host_of(self._address)
+        if self._address and host and not is_allowed_host(host, self._settings.private_hosts):
+            text = _("要经 {host} 传送，请在 site_config/county.yaml 里写 private_hosts: [{host}]")
+            return text.format(host=host)
+        if host is None or self._passing().receipts() is None:
+            return _(
                 "远端旁边没有名单的仓库。自己的服务器请再运行一次 cunwu install-server；"
                 "代码托管平台请建一个不公开的，名称后面加 -private"
             )
-        else:
-            self._add_remote(top or private.parent)
-            return
-        if has_lists or is_missing:
-            self.notes.append(_("名单没有传送：{why}").format(why=why))
+        return ""
+
+    def _follow(self, top: Path) -> str:
+        """Move the remote of the clone at ``top`` beside the records, or note that it is elsewhere."""
+        carrier, public = self._lists_carrier(), push_address(self._root)
+        if carrier is None:
+            why = _("{folder} 有几个远端，不知道送到哪一个：请在那里运行 git push --set-upstream 远端 main")
+            self.notes.append(_("名单没有传送：{why}").format(why=why.format(folder=top)))
+            return ""
+        # A push of the records to a second remote moves nothing.
+        if not public or lists_address(self._root, public) != self._address:
+            return ""
+        sides = (("get-url",), ("get-url", "--push", "--all"))
+        urls = [url for side in sides for url in git_lines(top, "remote", *side, "--", carrier.remote)]
+        others = [url for url in urls if _stem(top, url) != _stem(top, self._address)]
+        if not others or git_output(top, "config", _APART) == without_password(public):
+            return ""
+        if why := self._obstacle():
+            text = _(
+                "名单和票据送的是 {lists}，不在记录的仓库旁边，不知道网站取不取得到。{why}。"
+                "本来就分开放的，请在 {folder} 里运行 git config {setting} {public}"
+            )
+            places = {"lists": without_password(others[0]), "public": without_password(public)}
+            self.notes.append(text.format(why=why, folder=top, setting=_APART, **places))
+            return ""
+        set_remote(top, carrier.remote, self._address)
+        return without_password(self._address)
 
     def send_lists(self, *, publishes: bool) -> None:
         """Take in the remote's lists and send ours; raises HaltError where ours cannot go."""
@@ -209,11 +251,15 @@ class CarryAlong:
 
 def lists_address(root: Path, public: str) -> str:
     """Return the address of the lists' repository beside the public one: county-private.git."""
-    address = public.rstrip("/")
+    return f"{_stem(root, public)}-private.git"
+
+
+def _stem(top: Path, address: str) -> str:
+    """Return an address of the clone at ``top`` without .git, and a folder by its full path."""
+    address = address.rstrip("/")
     if host_of(address) == "" and "://" not in address:
-        address = str((root / address).resolve())
-    stem = address.removesuffix(".git")
-    return f"{stem}-private.git"
+        address = str((top / address).resolve())
+    return address.removesuffix(".git")
 
 
 def _among(names: Iterable[str], digests: set[str]) -> list[str]:

@@ -20,6 +20,7 @@ from generator._internal.git.remote.remote_sync import (
     holds_bundle,
     no_prompts,
     push,
+    push_address,
     read_bundle,
     refs_below,
     refs_holding,
@@ -27,7 +28,7 @@ from generator._internal.git.remote.remote_sync import (
     upstream_branch,
 )
 from generator._internal.git.repository import GitRefusedError, Repository
-from generator._internal.git.run_git import git_lines, git_output
+from generator._internal.git.run_git import git_lines
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import HaltError
 from generator._internal.privacy.scan.private_folders import require_private_root
@@ -91,8 +92,8 @@ class Sync:
         raise GitRefusedError(_("远端一直有新内容进来，没有送成，请过一会儿再按一次推送"))
 
     def _carry_along(self) -> CarryAlong:
-        record_root, remote = self._remotes()[0]
-        public = git_output(record_root.folder, "remote", "get-url", "--", remote) or ""
+        record_root, _remote = self._remotes()[0]
+        public = push_address(record_root.folder)
         settings, address = self._record_roots.open().settings, lists_address(record_root.folder, public)
         return CarryAlong(self._record_roots.root, settings, address, no_prompts())
 

@@ -113,6 +113,14 @@ def named_digests(content: Path, *, with_proposals: bool) -> set[str]:
     return set(_NAMED.findall(text))
 
 
+def set_remote(top: Path, name: str, address: str) -> None:
+    """Make ``address`` the one place that the remote ``name`` fetches from and pushes to."""
+    for key in ("pushurl", "uploadpack", "receivepack"):
+        git_output(top, "config", "--unset-all", f"remote.{name}.{key}")
+    for key, value in remote_settings(name, address).items():
+        run_git(top, "config", "--replace-all", key, value)
+
+
 def remote_settings(name: str, address: str) -> dict[str, str]:
     """Return git's settings for the remote ``name`` at ``address``.
 

@@ -52,6 +52,12 @@ def remote_of(top: Path, branch: str) -> str | None:
     return remotes[0] if len(remotes) == 1 else None
 
 
+def push_address(top: Path) -> str:
+    """Return the address to which the checked-out branch is pushed, "" where there is none."""
+    remote = remote_of(top, git_output(top, "symbolic-ref", "HEAD") or "")
+    return (remote and git_output(top, "remote", "get-url", "--push", "--", remote)) or ""
+
+
 def upstream_branch(top: Path, branch: str) -> str:
     """Return the full name that ``branch`` has on its remote."""
     name = branch.removeprefix("refs/heads/")

@@ -16,6 +16,7 @@ from generator._internal.model.publication_log import SET_UP_PATHS, LogKind, rea
 from generator._internal.publish.lacking_files import lacking_files
 from generator._internal.publish.releases.release_folders import CURRENT, current_release, walk_files
 from generator._internal.publish.releases.stage_release import manifest_in
+from generator._internal.publish.server.erasure_health import examine_erasures
 from generator._internal.publish.server.server_health import (
     Health,
     HealthReading,
@@ -42,10 +43,17 @@ def examine_outcomes(places: ServerPlaces, today: date) -> Iterator[HealthReadin
         return
     try:
         config = load_config(places.root, needs_private=False)
-        lacking = lacking_files(config, config.settings.as_of or today)
+        yield from examine_named_files(places, config, today)
     except SetupError as problem:
         yield HealthReading("settings", Health.BAD, _("设置有误：{problem}").format(problem=problem))
         return
+    yield from examine_erasures(places)
+    yield holidays_reading(config, today)
+
+
+def examine_named_files(places: ServerPlaces, config: CountyConfig, today: date) -> Iterator[HealthReading]:
+    """Yield whether the lists and receipts that the pages name are here; raises SetupError."""
+    lacking = lacking_files(config, config.settings.as_of or today)
     # A clone need not hold what others handed in.
     state = Health.BAD if places.store is not None else Health.DOUBTFUL
     advice = _("请交它们的人运行 cunwu sync")
@@ -69,7 +77,6 @@ def examine_outcomes(places: ServerPlaces, today: date) -> Iterator[HealthReadin
         yield HealthReading("receipts", Health.GOOD, _("记录里写的票据，除了清除了的，一张不缺"))
     else:
         yield HealthReading("receipts", Health.GOOD, _("记录里写的票据一张不缺"))
-    yield holidays_reading(config, today)
 
 
 def _some(paths: Sequence[str]) -> dict[str, object]:
