@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shutil
 from pathlib import Path
 from typing import Any
@@ -192,3 +193,49 @@ def test_the_folders_below_a_village_tell_its_subsidies_apart(place: Path, tmp_p
     lists = [path.read_text("utf-8") for path in tmp_path.glob("county-private/**/subsidy/*.csv")]
     assert [text.count("某") for text in lists if "冉某戊" in text] == [1], done.stdout
     assert "向某丙" not in "".join(lists) and "sheet-other-list" in done.stdout
+
+
+# The path, the title, the day of the entry, and where the ledger is filed or why it is not.
+PATHS = [
+    ("白云乡/王村/2001/财务/已公开/3月.csv", "", "3月3日", "2001-03"),
+    ("01王村/2002年度/银行存款/三月份收支明细(1).csv", "", "3月3日", "2002-03"),
+    ("老张交来/2001-2020/王村2003年财务公开/200303.csv", "", "3月3日", "2003-03"),
+    ("王村/2004/老张交来/3月.csv", "王村", "3月3日", "2004-03"),
+    ("王村/2005/3月（第2稿）.csv", "王村", "2005-03-03", "2005-03"),
+    ("王村/06年/1-3月/03.csv", "", "3月3日", "2006-03"),
+    ("王村/2007/12月（2008年重打）.csv", "", "12月3日", "sheet-path-conflict"),
+    ("王村/12月（2009年重打）.csv", "", "12月3日", "sheet-path-period"),
+    ("王村/2010/3月.csv", "", "2011-03-03", "sheet-path-conflict"),
+    ("王村/2012/4月/3月.csv", "2012年3月", "3月3日", "sheet-path-conflict"),
+    ("王村/2013/河口村/3月.csv", "", "3月3日", "sheet-path-village"),
+    ("王村/2014/河口/3月.csv", "", "3月3日", "sheet-path-village"),
+    ("河东镇/王村/2015/3月.csv", "", "3月3日", "sheet-path-village"),
+    ("石板王村/2016/3月.csv", "石板王村", "3月3日", "sheet-path-village"),
+    ("白云乡/青石村/王村/2017/3月.csv", "", "3月3日", "sheet-path-conflict"),
+    ("王村/2018/12月.csv", "上年12月", "12月3日", "sheet-path-period"),
+    ("王村/2019/承包租赁合同/3月.csv", "王村", "3月3日", "sheet-path-conflict"),
+    ("2020/王村3月.csv", "河西村", "3月3日", "sheet-path-conflict"),
+    ("杂/3月.csv", "", "3月3日", "sheet-village-absent"),
+]
+
+
+def test_a_sheet_is_filed_only_where_all_evidence_agrees_and_every_file_is_counted(
+    place: Path, tmp_path: Path
+):
+    shutil.copytree(place, tmp_path, ignore=shutil.ignore_patterns("旧账", "finance"), dirs_exist_ok=True)
+    files = {name: ledger(title, day, 700 + number) for number, (name, title, day, _) in enumerate(PATHS)}
+    files |= {"王村/2001/3月 - 副本.csv": files[PATHS[0][0]], "空.csv": "", "发票.jpg": "picture"}
+    for name, text in files.items():
+        (tmp_path / "旧账" / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / "旧账" / name).write_text(text, "utf-8")
+
+    told = json.loads(imported(tmp_path, "--dry-run", "--format", "json").stdout)
+    *_rest, counted, totals = imported(tmp_path, "--dry-run").stdout.splitlines()
+
+    standing = {copy["file"]: copy["of"] for copy in told["copies"]}
+    fates = {(table["file"], table["period"]) for table in told["tables"] if table["state"] == "new"}
+    errors = {(finding["file"], finding["code"]) for finding in told["findings"]}
+    assert [row for row in PATHS if (standing.get(row[0], row[0]), row[3]) not in fates | errors] == []
+    assert len(fates) == 6
+    assert list(map(int, re.findall("[0-9]+", counted))) == [len(files), 6, 0, len(files) - 8, 1, 1]
+    assert f"没有收 {len(files) - 8} 份" in totals

@@ -15,6 +15,7 @@ from tests.support.importer.reading import read
 TESTS = Path(__file__).parent
 PICTURES = TESTS.parent / "ocr" / "test_photographed_tables.py"
 CELLS = TESTS.parent / "readers" / "test_cell_parser.py"
+FOLDERS = TESTS.parent / "commands" / "test_import_folder.py"
 WORD = TESTS.parent / "commands" / "test_import_documents.py"
 
 
@@ -23,7 +24,8 @@ def test_every_code_is_shown_by_a_test(code: str):
     shown = {remark.rpartition(":")[2] for case in CASES for remark in case.findings}
     shown |= {remark.rpartition(":")[2] for _file, _make, remark in FILES.values()}
     tested = "".join(
-        path.read_text(encoding="utf-8") for path in [*TESTS.glob("test_*.py"), CELLS, PICTURES, WORD]
+        path.read_text(encoding="utf-8")
+        for path in [*TESTS.glob("test_*.py"), CELLS, PICTURES, WORD, FOLDERS]
     )
 
     assert code in shown or f'"{code}"' in tested or f":{code}" in tested

@@ -27,6 +27,7 @@ from generator._internal.importer.receipts.keep_receipts import with_kept_receip
 from generator._internal.importer.receipts.receipt_changes import ReceiptChange, with_new_receipts
 from generator._internal.importer.recognise.answers.saved_mappings import SavedMappings
 from generator._internal.importer.recognise.columns.added_columns import completed
+from generator._internal.importer.recognise.identity.own_words import IdentityCheck, own_words
 from generator._internal.importer.recognise.identity.table_identity import CountyIndex, GivenIdentity
 from generator._internal.importer.recognise.import_context import ImportContext
 from generator._internal.importer.recognise.join_tables import closings_before, joined_tables
@@ -79,6 +80,7 @@ class ImportOptions:
     keeps_folders: bool = False  # in the names of files, where they tell namesakes apart
     masks_names: bool = False  # that stand with an illness, with welfare or with a child
     files: Mapping[str, GivenIdentity] = field(default_factory=dict)  # in place of ``asked``, by file
+    check_identity: IdentityCheck | None = None
 
 
 def import_tables(
@@ -142,7 +144,7 @@ def import_tables(
             report.skipped += [(file, skipped) for skipped in recognised.skipped]
             for draft in recognised.drafts:
                 report.skipped += [(file, skipped) for skipped in draft.skipped]
-                parsed.append((file, draft))
+                parsed.append((file, _with_checked_identity(draft, part, given, options)))
     joined = joined_tables(parsed, context.closings, lambda finished: carried_over(finished, packages))
     closings = closings_of([draft for _file, draft in joined], context.closings)
     for file, draft in joined:
@@ -165,6 +167,15 @@ def import_tables(
     if options.writes:
         write_tables(report, config)
     return report
+
+
+def _with_checked_identity(
+    draft: ParsedTable, workbook: Workbook, given: GivenIdentity, options: ImportOptions
+) -> ParsedTable:
+    if options.check_identity is None:
+        return draft
+    errors = options.check_identity(workbook.file, draft, own_words(draft, workbook, len(given.folders)))
+    return replace(draft, findings=(*draft.findings, *(CellFinding(error, draft.sheet) for error in errors)))
 
 
 def _edited_books(workbook: Workbook, options: ImportOptions) -> Iterator[tuple[Workbook, GivenIdentity]]:

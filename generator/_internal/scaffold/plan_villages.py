@@ -87,6 +87,10 @@ def plan_villages(
     villages = tuple(_addressed(new, taken, problems))
     if problems:
         raise ListError(problems)
+    filled = {name for _row, name in named}
+    text = _("{name}照代码是乡镇，名单里却没有它的村；它是村的，请写全村名和所在的乡镇")
+    bare = (row for row in offices if _township_name(row.name) not in filled)
+    notes += (row.problem("name", text.format(name=row.name)) for row in bare)
     notes += _notes(villages, listed, existing)
     return VillagePlan(tuple(t for t in by_name.values() if t not in townships), villages, tuple(notes))
 
@@ -136,7 +140,11 @@ def _township_names(
     for row in rows:
         code = _township_code_of(row)
         found = {_township_name(row.township)} if row.township else stated.get(code) or names.get(code, set())
-        if len(found) == 1:
+        if len(found) == 1 and row.heading and _township_name(row.heading) not in found:
+            text = _("{name}列在{heading}下面，照「乡镇」一列或代码却是{township}的。请改正写错的一处")
+            facts = {"name": row.name, "heading": row.heading, "township": min(found)}
+            problems.append(row.problem("code", text.format(**facts)))
+        elif len(found) == 1:
             named.append((row, min(found)))
         else:
             text = _("看不出{name}属于哪个乡镇，请在「乡镇」一列写上").format(name=row.name)

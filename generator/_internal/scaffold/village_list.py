@@ -67,6 +67,7 @@ class ListRow:
     county: str = ""
     kind: str = ""
     slug: str = ""
+    heading: str = ""  # the township under whose name the row stands
 
     def problem(self, role: str, text: str) -> str:
         """Return ``text`` with the place of the cell that it is about."""
@@ -110,19 +111,24 @@ def _rows_of(grid: Grid, sheet: str, problems: list[str]) -> Iterator[ListRow]:
     if not columns:
         return
     heading = grid.name if TOWNSHIP_NAME.fullmatch(grid.name) and not grid.is_text_file else ""
+    above = heading
     for index, row in enumerate(texts):
         cells = {role: row[column] for role, column in columns.items() if row[column] not in _DITTO}
         name, code = cells.setdefault("name", ""), cells.setdefault("code", "")
         if township := _heading(row):
-            heading = township
+            heading = above = township
+        elif not CODE.fullmatch(code) and (stray := _stray_code(row, columns)) is not None:
+            text = _("这一行的村名或代码不在它的那一列，请挪过去")
+            problems.append(_at(sheet, index + 1, stray, text))
         elif not CODE.fullmatch(code) and (index < first or _is_beside_the_list(name, code)):
             continue
         elif problem := _row_problem(grid, index, row, columns):
             problems.append(_at(sheet, index + 1, *problem))
         else:
-            # A heading names the township of one row: the codes show how far it reaches.
+            # A heading names the township of one row; the codes of the others must lead there too.
+            above = "" if TOWNSHIP_NAME.fullmatch(name) else above
             cells["township"], heading = cells.get("township") or heading, ""
-            yield ListRow(sheet, index + 1, columns, **cells | {"code": code.ljust(12, "0")})
+            yield ListRow(sheet, index + 1, columns, heading=above, **cells | {"code": code.ljust(12, "0")})
 
 
 def _text(cell: Cell) -> str:
@@ -182,6 +188,13 @@ def _heading(row: Sequence[str]) -> str:
     match = _HEADING.fullmatch(filled.pop()) if len(filled) == 1 else None
     is_township = match and TOWNSHIP_NAME.fullmatch(match[1]) and not _role(match[1]) and ":" not in match[1]
     return match[1] if match and is_township else ""
+
+
+def _stray_code(row: Sequence[str], columns: Mapping[str, int]) -> int | None:
+    """Return the column in which a row has a village's code though the codes stand in another, or None."""
+    codes = (column for column, text in enumerate(row) if CODE.fullmatch(text))
+    has_village = any(VILLAGE_NAME.fullmatch(text) for text in row)
+    return next((c for c in codes if has_village and c != columns.get("township_code")), None)
 
 
 def _is_beside_the_list(name: str, code: str) -> bool:

@@ -37,6 +37,7 @@ _SECTIONS = {
     "register": N_("要补的公开登记（谁编制、谁审核，照实际的改）"),
     "reminders": N_("提醒"),
     "unread": N_("没有读的文件（要读的，请写出文件名；压缩包先解开）"),
+    "empty": N_("里面没有表的文件"),
     "copies": N_("内容相同的副本，只收了一份"),
     "villages": N_("各村"),
 }
@@ -47,15 +48,18 @@ class FolderReport:
     """What is kept of the villages' reports: a county's five years would not fit in memory.
 
     ``facts`` are those of ``--format json``; they and ``findings`` are gathered only if it starts with a key.
+    ``outcomes`` has one for each file that was found.
     """
 
     facts: dict[str, Any]
     sections: dict[str, list[str]] = field(default_factory=lambda: {name: [] for name in _SECTIONS})
     counts: Counter[str] = field(default_factory=Counter)
     findings: list[Finding] = field(default_factory=list)
+    outcomes: Counter[str] = field(default_factory=Counter)
 
-    def add(self, report: ImportReport) -> None:
-        """Take in the report of one village."""
+    def add(self, report: ImportReport, files: Sequence[str] = ()) -> None:
+        """Take in the report of one village, which is about ``files``."""
+        self._count_files(report, files)
         for key, entries in report_facts(report).items() if self.facts else ():
             self.facts[key] += entries
         self.findings += report_findings(report) if self.facts else ()
@@ -95,6 +99,23 @@ class FolderReport:
                     f"{draft.village.folder}/publications.csv  {proposed_line(entry)}"
                 )
 
+    def _count_files(self, report: ImportReport, files: Sequence[str]) -> None:
+        """Give each file its outcome, and count a sheet that gave no table as one that is held back."""
+        tables = [*report.placed, *(document.table for document in report.documents)]
+        taken = {file for table in tables if table.is_sound for file, _sheet in table.sheets}
+        taken |= {empty.file for empty in report.nothing}
+        drafted = {sheet for table in tables for sheet in table.sheets}
+        errors = {(file, r.sheet) for file, r in report.findings if r.finding.is_error}
+        # An error of the whole file is counted with its tables, if it has any.
+        refused = errors - drafted - {(file, "") for file, _sheet in drafted}
+        held = {file for table in tables if not table.is_sound for file, _sheet in table.sheets}
+        held |= {file for file, _sheet in refused}
+        self.counts["held"] += len(refused)
+        self.sections["empty"] += [file for file in files if file not in taken and file not in held]
+        self.outcomes.update(
+            "refused" if file not in taken else "partly" if file in held else "taken" for file in files
+        )
+
     def lines(self, *, is_dry: bool) -> Iterator[str]:
         """Yield what needs a person, the most pressing first, and then the totals."""
         for name, title in _SECTIONS.items():
@@ -109,6 +130,10 @@ class FolderReport:
             yield text.format(count=self.counts["unstated"], words=UNSTATED)
         if self.counts["lists"] and not is_dry:
             yield _("收了列有个人的名单，请运行 cunwu privacy seal")
+        yield _(
+            "找到 {found} 个文件：收 {taken} 个，收一部分 {partly} 个，不收 {refused} 个，"
+            "副本 {copies} 个，没有读 {unread} 个"
+        ).format_map(Counter({**self.outcomes, "found": self.outcomes.total()}))
         totals = _(
             "写 {written} 份，没有变化 {same} 份，没有收 {held} 份，未核对 {unproved} 份，"
             "登记 {registered} 行；错误 {errors} 处，提醒 {warnings} 处"
@@ -128,7 +153,9 @@ def import_folder(
     originals, copies = without_copies(entries)
     summary.sections["copies"] = _shortened([f"{copy} = {name}" for copy, name in copies.items()])
     summary.sections["unread"] = _shortened(unread)
+    summary.outcomes.update(copies=len(copies), unread=len(unread))
     if summary.facts:
+        summary.facts["outcomes"] = summary.outcomes
         summary.facts["copies"] = [{"file": copy, "of": name} for copy, name in copies.items()]
         summary.facts["unread"] = list(unread)
     batches = list(village_batches(originals))
@@ -137,7 +164,7 @@ def import_folder(
         text = _("[{done}/{total}] {village}：{count} 个文件")
         click.echo(text.format(done=number, total=len(batches), village=name, count=len(batch)), err=True)
         report = import_batch(batch, run)
-        summary.add(report)
+        summary.add(report, [entry.file.name for entry in batch])
         summary.counts["lists"] += sum(t.is_sound and t.draft.item.is_private for t in report.placed)
         yield [entry.file for entry in batch], report
 

@@ -89,6 +89,11 @@ def item_for_period(item: str, period: Period | None, county_index: CountyIndex)
     return item if period.kind == "year" or is_year_end else INTERIM[item]
 
 
+def title_texts(blocks: Sequence[Block]) -> tuple[str, ...]:
+    """Return the titles and the last paragraphs, in which a text says whose it is and of when."""
+    return (*_titles(blocks), *[block.text for block in blocks if isinstance(block, Paragraph)][-3:])
+
+
 def _titles(blocks: Sequence[Block]) -> list[str]:
     """Return the first paragraphs, and the cells that stand above a statement's heading."""
     texts = [block.text for block in blocks if isinstance(block, Paragraph)][:_FIRST_LINES]

@@ -29,10 +29,12 @@ from generator._internal.importer.documents.identify_document import (
     item_for_period,
     period_named,
     statement_sheets,
+    title_texts,
 )
 from generator._internal.importer.documents.reading.text_source import SourceError, read_source
 from generator._internal.importer.import_results import ImportedDocument, ImportedTable, ImportReport
 from generator._internal.importer.import_tables import ImportOptions, import_tables
+from generator._internal.importer.recognise.identity.own_words import OwnWords
 from generator._internal.importer.recognise.identity.table_identity import CountyIndex
 from generator._internal.importer.write.import_target import ImportState, is_outside
 from generator._internal.importer.write.masked_wording import masked_finding
@@ -165,6 +167,7 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
         period = given_identity.period
     if period is None and item.period_kind is not None:
         return refusal("sheet-period-absent", example=Period.holding(run.as_of, item.period_kind).text)
+    check_identity = run.options.check_identity if period else None
     # Without its date a document is held anyway; the checks say so at that field.
     period = period or Period.holding(run.as_of, "day")
     lines = settled_lines(item, recognised.lines, fields, run.choices.left_out)
@@ -188,6 +191,9 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
         for note in recognised.notes
         if not any(f"「{key}」" in note for key in given) and not any(f"「{key}." in note for key in dropped)
     ]
+    if check_identity is not None:
+        own = OwnWords(title_texts(blocks), has_years=bool(recognised.period) or item.period_kind is None)
+        table.findings += map(CellFinding, check_identity(file, table.draft, own))
     _settle(table, run)
     run.report.documents.append(ImportedDocument(table, fields, lines))
     return table.findings

@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from generator._internal.importer.documents.import_documents import DocumentImport, import_documents
+from generator._internal.importer.folders.path_evidence import path_findings
 from generator._internal.importer.folders.sort_files import SortedFile
 from generator._internal.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
 from generator._internal.importer.recognise.answers.saved_mappings import SavedMappings
@@ -35,8 +36,12 @@ def sorting_context(run: DocumentImport) -> ImportContext:
 
 def import_batch(batch: Sequence[SortedFile], run: DocumentImport) -> ImportReport:
     """Import the files of one village together, so that each month opens with what the one before left."""
+    parts, index = {entry.file.name: entry.parts for entry in batch}, run.county_index
     options = replace(
         run.options,
+        check_identity=lambda file, draft, own: path_findings(
+            file, parts[file], draft, own, run.options.asked, index
+        ),
         files={entry.file.name: entry.given for entry in batch},
         sheets={
             (entry.file.name, sheet): replace(entry.given, period=period)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import hashlib
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
@@ -13,24 +12,23 @@ from generator._internal.formats.cells.grid import Grid, Workbook
 from generator._internal.importer.documents.identify_document import identify_document, is_document_text
 from generator._internal.importer.documents.reading.text_blocks import Paragraph
 from generator._internal.importer.documents.reading.text_source import SourceError, read_source
+from generator._internal.importer.folders.path_parts import PathPart, read_part
 from generator._internal.importer.read.open_file import open_workbook
 from generator._internal.importer.recognise.identity.table_identity import (
     CountyIndex,
     GivenIdentity,
     UnidentifiedTableError,
     village_of,
-    villages_in,
 )
 from generator._internal.importer.recognise.identity.title_dates import find_dates, times_of
 from generator._internal.importer.recognise.import_context import ImportContext
 from generator._internal.importer.recognise.recognise_tables import recognise_tables
+from generator._internal.importer.recognise.skipped_sheets import row_of_nothing
 from generator._internal.model.finding import Finding
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
 from generator._internal.records.source_file import read_bytes
 
-_YEAR = re.compile(r"(?<![0-9])(?:19|20)[0-9]{2}(?![0-9])")
-_OTHER_YEAR = re.compile("[上去前下次明]一?年度?[0-9一二三四五六七八九十第]")
 _TITLE_ROWS = 3
 # The findings of a sheet that does not say of which year it is.
 _UNDATED = frozenset({"sheet-period-absent", "sheet-date-year"})
@@ -54,6 +52,7 @@ class SortedFile:
     """What a first reading shows of a file.
 
     ``given`` is what its folders add to what it says itself, ``periods`` likewise for single sheets.
+    Both are proposals, which the import compares with all ``parts`` of the path.
     Files with one ``digest`` hold the same for the same villages and periods.
     """
 
@@ -63,16 +62,24 @@ class SortedFile:
     villages: tuple[Village, ...] = ()
     first_day: date = date.max
     digest: str = ""
+    parts: tuple[PathPart, ...] = ()
 
 
 def sort_file(file: FolderFile, given_identity: GivenIdentity, context: ImportContext) -> SortedFile:
     """Return whose and of what time a file is; what is wrong with it is left for the import to report."""
+    parts = tuple(read_part(name, context.directory) for name in (*file.folders, file.path.stem))
+    return replace(_sorted(file, parts, given_identity, context), parts=parts)
+
+
+def _sorted(
+    file: FolderFile, parts: Sequence[PathPart], given_identity: GivenIdentity, context: ImportContext
+) -> SortedFile:
     content, index = file.content(), context.directory
     if isinstance(content, Finding):
         return SortedFile(file, given_identity, {})
-    places = [place for place, folder in enumerate(file.folders) if _names_a_place(folder, index)]
+    places = [place for place, part in enumerate(parts[:-1]) if part.villages or part.townships]
     given_identity = replace(given_identity, folders=file.folders[max(places, default=0) + 1 :])
-    filed = replace(given_identity, village=given_identity.village or _village_of_folders(file, index))
+    filed = replace(given_identity, village=given_identity.village or _village_of_folders(parts))
     if is_document_text(file.name, content, index, given_identity.item):
         return _sorted_document(file, content, given_identity, filed, index)
     workbook = open_workbook(content, file.name)[0]
@@ -84,14 +91,17 @@ def sort_file(file: FolderFile, given_identity: GivenIdentity, context: ImportCo
         found = recognise_tables(workbook, given, context)
     findings = [*found.findings, *(finding for draft in found.drafts for finding in draft.findings)]
     undated = {finding.sheet for finding in findings if finding.finding.code in _UNDATED}
+    drafted = {draft.sheet for draft in found.drafts}
+    undated |= {g.name for g in workbook.grids if g.name not in drafted and row_of_nothing(g) is not None}
     periods = {
-        g.name: period for g in workbook.grids if g.name in undated and (period := _period_of(file, g))
+        g.name: period for g in workbook.grids if g.name in undated and (period := _period_of(parts, g))
     }
     villages = tuple(dict.fromkeys(filter(None, (given.village, *(d.village for d in found.drafts)))))
     covered = sorted([*(draft.period for draft in found.drafts), *periods.values()], key=lambda p: p.start)
     identity = (
         [v.slug for v in villages],
-        [p.text for p in covered],
+        # Equal files of which nothing was recognised may still be of different times.
+        [p.text for p in covered] or [(p.spans, sorted(p.months)) for p in parts if p.spans or p.months],
         [(d.item.name, d.slug) for d in found.drafts],
     )
     digest = _digest(identity, _cells(workbook) if found.drafts or periods else content)
@@ -113,48 +123,27 @@ def _sorted_document(
     return SortedFile(file, filed, {}, villages, digest=_digest([v.slug for v in villages], content))
 
 
-def _village_of_folders(file: FolderFile, index: CountyIndex) -> Village | None:
-    """Return the one village that a file's folders name; it must lie in a township that they name."""
-    townships = {
-        office.township
-        for folder in file.folders
-        for office in villages_in(index, folder)
-        if office.kind == "township"
-    }
-    for folder in reversed(file.folders):
-        by_address = [village for village in index.villages if folder in (village.slug, village.code)]
-        named = by_address or index.villages_called(folder) or villages_in(index, folder)
-        if villages := [village for village in named if village.kind in ("village", "community")]:
-            if townships and not by_address:
-                villages = [village for village in villages if village.township in townships]
-            if len(villages) != 1 or _is_longer_name(folder, villages[0]):
-                return None
-            return villages[0]
-    return None
+def _village_of_folders(parts: Sequence[PathPart]) -> Village | None:
+    """Return the one village that the innermost folder names, or else the file; townships tell namesakes apart."""
+    townships = {township for part in parts for township in part.townships}
+    named = next((part.villages for part in (*reversed(parts[:-1]), parts[-1]) if part.villages), ())
+    villages = [village for village in named if not townships or village.township in townships]
+    return villages[0] if len(villages) == 1 else None
 
 
-def _names_a_place(folder: str, index: CountyIndex) -> bool:
-    is_address = any(folder in (village.slug, village.code) for village in index.villages)
-    return is_address or bool(index.villages_called(folder) or villages_in(index, folder))
-
-
-def _is_longer_name(folder: str, village: Village) -> bool:
-    """Return whether a folder's name only ends in that of ``village``, as 石板王庄村 does in 王庄村."""
-    return re.search(f"(?![县区市镇乡道年度月])[\u4e00-\u9fff]{re.escape(village.name)}", folder) is not None
-
-
-def _period_of(file: FolderFile, grid: Grid) -> Period | None:
-    """Return the one period that a sheet's titles and names leave, given the year of its folder."""
-    dated = [place for place, folder in enumerate(file.folders) if _YEAR.search(folder)]
-    if not dated or len(years := set(_YEAR.findall(file.folders[dated[-1]]))) > 1:
+def _period_of(parts: Sequence[PathPart], grid: Grid) -> Period | None:
+    """Return the one period that a sheet's titles and names leave, given the first year on its path."""
+    years = ({day.year for span in part.spans for day in span} for part in parts)
+    year = next((min(found) for found in years if len(found) == 1), None)
+    if year is None:
         return None
     rows = ([cell.text for cell in row if cell.text] for row in grid.rows[:_TITLE_ROWS])
     titles = [row[0] for row in rows if len(set(row)) == 1]
-    texts = [*file.folders[dated[-1] :], file.path.stem, grid.name, *titles]
-    if any(map(_OTHER_YEAR.search, texts)):
-        return None
-    year = int(years.pop())
-    fitting = times_of([find_dates(text) for text in (f"{year}年", *texts)], None).fitting
+    dates = [*(part.dates for part in parts), *map(find_dates, (f"{year}年", grid.name, *titles))]
+    # 2023/03.xlsx
+    dates += (find_dates(f"{part.name}月") for part in parts[1:] if part.name.isdecimal() and not part.spans)
+    # Other years are left out here, so that the import names them as the cause.
+    fitting = times_of([replace(found, years=(year,)) for found in dates], None).fitting
     return fitting[0] if len(fitting) == 1 and fitting[0].start.year == year else None
 
 

@@ -504,6 +504,21 @@ SHEETS: dict[str, Wording] = {
         N_("请核对是哪个村的表，把写错的一处改正"),
         example="表.xlsx | one=竹园村 | other=青石村",
     ),
+    "sheet-path-conflict": Wording(
+        N_("这张表读出来是「{read}」的，文件夹、文件名或标题里却写着「{name}」"),
+        N_("请改正写错的名字，或把文件挪到对的文件夹；都没有错的，单独导入这个文件"),
+        example="2023/账.xlsx | name=2023 | read=2024年3月",
+    ),
+    "sheet-path-village": Wording(
+        N_("看不懂「{name}」是不是别的地方或单位，表里也没有写是{village}的"),
+        N_("是{village}的，请在标题里写上村名，或改掉这个名字；不是的，请挪走"),
+        example="青石村/河口/3月.xlsx | name=河口 | village=青石村",
+    ),
+    "sheet-path-period": Wording(
+        N_("看不懂「{name}」说的是什么时候，表里也没有写是{period}的"),
+        N_("请在标题里写明年月，或改掉这个名字"),
+        example="2023/上年12月.xlsx | name=上年12月 | period=2023年12月",
+    ),
     "sheet-period-absent": Wording(
         N_("看不出这张表是哪一期的"),
         N_("请在标题里写明年月，或用 --period 写明，例如 {example}"),

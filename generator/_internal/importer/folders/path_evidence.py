@@ -1,0 +1,162 @@
+"""Compares a table's village, period and item with every name on its path; what disagrees is held back.
+
+A name that is not understood may be another place or time. Then the sheet itself must say whose table it is,
+or of when.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+
+from generator._internal.checks.arithmetic.balances import RunningBalance
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.folders.path_parts import NUMERALS, PathPart, with_full_years
+from generator._internal.importer.recognise.filling.group_names import OF_A_GROUP
+from generator._internal.importer.recognise.identity.own_words import OwnWords
+from generator._internal.importer.recognise.identity.table_identity import (
+    CountyIndex,
+    GivenIdentity,
+    UnidentifiedTableError,
+    item_of,
+    village_of,
+    villages_in,
+    years_in,
+)
+from generator._internal.importer.recognise.identity.title_dates import find_dates
+from generator._internal.importer.recognise.parsed_table import ParsedTable, date_field
+from generator._internal.model.finding import Finding, Place
+
+_LIKE_A_PLACE = re.compile(r"[\u4e00-\u9fff](?:村|社区|嘎查|镇|乡|街道|苏木)(?: |$)")
+_LIKE_A_TIME = re.compile("[0-9年月季]")
+_YEAR_IN_WORDS = re.compile(f"(?<![{NUMERALS}])年度?[{NUMERALS}第]")
+_GROUP = re.compile(f"第?[{NUMERALS}]{{1,3}}(?:村民)?小?组")
+
+
+def path_findings(
+    file: str,
+    parts: Sequence[PathPart],
+    draft: ParsedTable,
+    own: OwnWords,
+    asked: GivenIdentity,
+    index: CountyIndex,
+) -> Iterator[Finding]:
+    """Yield an error for each of village, period and item that is not certain or ``asked`` for."""
+    words = _words_of(draft)
+    unknown = [_unknown_in(part, words, draft) for part in parts]
+    place, village, period = Place(file), draft.village, draft.period
+    if other := _other_place(parts, draft, own, asked, index):
+        yield Finding.of("sheet-path-conflict", place, name=other, read=village.name)
+    elif not asked.village and (name := _unclear_place(parts, unknown, draft, own, index)):
+        yield Finding.of("sheet-path-village", place, name=name, village=village.name)
+    if other := _other_time(parts, draft, own):
+        yield Finding.of("sheet-path-conflict", place, name=other, read=period.title)
+    elif not asked.period and (name := _unclear_time(parts, unknown, draft, own)):
+        yield Finding.of("sheet-path-period", place, name=name, period=period.title)
+    for part, left in zip(parts, unknown, strict=True):
+        if _is_other_item(part, left, draft, asked, index):
+            title = draft.item.schemes.get(draft.slug, draft.item.title)
+            yield Finding.of("sheet-path-conflict", place, name=part.name, read=title)
+
+
+def _words_of(draft: ParsedTable) -> set[str]:
+    """Return what the county calls a table's item, its schemes and its accounts."""
+    item = draft.item
+    values = (
+        value
+        for column in item.schema.fields
+        if column.role == "account"
+        for value in column.constraints.get("enum", ())
+    )
+    return {item.name, item.title, draft.slug, *item.called, *item.schemes.values(), *values, "存款"}
+
+
+def _unknown_in(part: PathPart, words: set[str], draft: ParsedTable) -> str:
+    """Return the words of a name that ``draft`` does not explain."""
+    left = part.unknown(words)
+    is_group_s = any(OF_A_GROUP in record.cells.values() for record in draft.records)
+    if is_group_s or not draft.item.has_check(RunningBalance):
+        left = _GROUP.sub("", left)
+    is_month = left.isdecimal() and draft.period.kind == "month" and int(left) == draft.period.start.month
+    return "" if is_month else left.strip()
+
+
+def _other_place(
+    parts: Sequence[PathPart], draft: ParsedTable, own: OwnWords, asked: GivenIdentity, index: CountyIndex
+) -> str:
+    """Return a name on the path or in the titles that is another village's or township's, or ""."""
+    for part in parts:
+        if part.villages and draft.village not in part.villages:
+            return part.name
+        if part.townships and draft.village.township not in part.townships:
+            return part.name
+    try:
+        if not (asked.village or draft.item.is_document or own.has_villages):
+            village_of(index, GivenIdentity(), [" ".join(own.titles)])
+    except UnidentifiedTableError as error:
+        return str(error.facts["name"]) if error.code == "sheet-village-unknown" else ""
+    return ""
+
+
+def _unclear_place(
+    parts: Sequence[PathPart], unknown: Sequence[str], draft: ParsedTable, own: OwnWords, index: CountyIndex
+) -> str:
+    """Return a name that may be another place's, unless the sheet names its village, or ""."""
+    first = next((number for number, part in enumerate(parts) if part.villages), None)
+    if first is None or own.has_villages:
+        return ""
+    titles = normalise_label(" ".join(own.titles))
+    for number, (part, left) in enumerate(zip(parts, unknown, strict=True)):
+        # Above the village's folder, only what is shaped like a place matters.
+        if re.search(r"[^\d ]", left) if number >= first else _LIKE_A_PLACE.search(left):
+            text = titles
+            for word in left.split():
+                text = text.replace(word + draft.village.name, " ")  # 石板王村 does not confirm 王村
+            if draft.village not in villages_in(index, text):
+                return part.name
+    return ""
+
+
+def _other_time(parts: Sequence[PathPart], draft: ParsedTable, own: OwnWords) -> str:
+    """Return a name on the path, or a year in the titles, that excludes the table's period, or ""."""
+    years = _years_of(own)
+    if draft.item.period_kind and years and draft.period.start.year not in years and not own.has_years:
+        return str(years[0])
+    return next((part.name for part in parts if not part.admits(draft.period)), "")
+
+
+def _unclear_time(
+    parts: Sequence[PathPart], unknown: Sequence[str], draft: ParsedTable, own: OwnWords
+) -> str:
+    """Return a name that may be of another time, unless the sheet states its period, or ""."""
+    has_part = any(dates.spans or dates.parts for dates in map(find_dates, own.titles))
+    has_part = has_part or draft.period.kind == "year" or date_field(draft.item) is not None
+    if own.has_years or (has_part and draft.period.start.year in _years_of(own)):
+        return ""
+    first = next((number for number, part in enumerate(parts) if part.spans), 0)
+    for part, left in zip(parts[first:], unknown[first:], strict=True):
+        # Beside unknown words, a year may be that of anything: 2024年重打.
+        if _LIKE_A_TIME.search(left) or (left and part.spans):
+            return part.name
+    relative = _YEAR_IN_WORDS.search(normalise_label(" ".join(own.titles)))
+    return relative.string[max(relative.start() - 1, 0) : relative.end() - 1] if relative else ""
+
+
+def _years_of(own: OwnWords) -> list[int]:
+    return years_in(
+        with_full_years(text) if "年" in text or text.isdecimal() else text for text in own.titles
+    )
+
+
+def _is_other_item(
+    part: PathPart, left: str, draft: ParsedTable, asked: GivenIdentity, index: CountyIndex
+) -> bool:
+    try:
+        name, slug = item_of(index, [part.name])
+    except UnidentifiedTableError:
+        return False
+    if name == draft.item.name:
+        return not asked.slug and bool(slug) and draft.slug in draft.item.schemes and slug != draft.slug
+    # 误工补贴发放 holds the title of another item, and is all this one's own words.
+    is_own = any(word in part.name for word in (draft.item.title, *draft.item.called))
+    return not asked.item and bool(left) and not is_own

@@ -1,0 +1,121 @@
+"""Reads one name on a file's path: the places and times that it states, and the words that are left."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass
+from datetime import date
+
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.recognise.identity.table_identity import CountyIndex, villages_in
+from generator._internal.importer.recognise.identity.title_dates import DateMentions, find_dates
+from generator._internal.model.period import Period
+from generator._internal.model.village import Village
+
+NUMERALS = "0-9〇○零一二三四五六七八九十"
+_YEAR = "(?:19|20)[0-9]{2}"
+_TO = "[-—–~至到]"
+_YEARS = re.compile(rf"(?<![0-9])({_YEAR})(?:年度?)?{_TO}({_YEAR})(?![0-9]|[年./-][0-9])(?:年度?)?")
+_MONTHS = re.compile(rf"(?<![0-9年])([0-9]{{1,2}})月?份?{_TO}([0-9]{{1,2}})月份?(?![0-9])")
+_SPELLINGS = (
+    (re.compile(r"(?<![0-9])([0-9]{2})(?=年)"), r"20\1"),
+    (re.compile(rf"(?<![0-9])({_YEAR})_?(0[1-9]|1[0-2])(?![0-9])月?"), r"\1年\2月"),
+    (re.compile(rf"(?<![0-9])({_YEAR})(?![0-9年]|[./-][0-9]|[QqHh][1-4])"), r"\1年"),
+)
+_TIME = re.compile(
+    rf"(?<![0-9]){_YEAR}(?:(?:[./-][0-9]{{1,2}}){{1,2}}月?|年?度?[QqHh][1-4]|年度?)|[〇○零一二三四五六七八九]{{4}}年度?"
+    rf"|第?[{NUMERALS}]{{1,2}}(?:[、,和及至到~-][{NUMERALS}]{{1,2}})*(?:月(?:份|[0-9]{{1,2}}[日号])?|季度)"
+    r"|[上下]半年|全年"
+)
+# What people call any file or folder. A word that is missing here costs a question, never a wrong figure.
+_FILING = re.compile(
+    r"[已未待]?(?:公开|公示|公布|归档|存档|审核|上报|打印|修?改)[版稿]?|村务|财务|会计|资料|材料|档案|文件夹?|数据"
+    r"|备份|副本|最终版?|[定终]稿|电子版|(?:工作|报)?表格?|工作簿|[旧老台]?[账帐][本目簿]?|明细|名单|发放|[历往]年"
+    r"|[月季年][度报]|[各全](?:县|乡镇|[乡镇村])|村集体|[村居]民?委员?会|(?:股份)?经济合作社|[的和及至]"
+    r"|\([0-9]{1,2}\)|(?:book|sheet)[0-9]*|copy",
+    re.IGNORECASE,
+)
+
+
+@dataclass(frozen=True, slots=True)
+class PathPart:
+    """A folder's or a file's name, and what it states; ``rest`` is the name without that.
+
+    ``spans`` are its times with a year, ``months`` the months of those without one.
+    """
+
+    name: str
+    villages: tuple[Village, ...]
+    townships: frozenset[str]
+    dates: DateMentions
+    spans: tuple[tuple[date, date], ...]
+    months: frozenset[int]
+    rest: str
+
+    def admits(self, period: Period) -> bool:
+        """Return whether ``period`` meets one of the times with a year, and one of those without."""
+        months = range(period.start.month, period.end.month + 1)
+        meets = not self.spans or any(a <= period.end and period.start <= b for a, b in self.spans)
+        return meets and (not self.months or not self.months.isdisjoint(months))
+
+    def unknown(self, words: Collection[str]) -> str:
+        """Return what is neither a place, a time, a word of filing nor a piece of one of ``words``."""
+        known = {place for match in _FILING.finditer(self.rest) for place in range(*match.span())}
+        for place in range(len(self.rest) - 1):
+            if any(self.rest[place : place + 2] in word for word in words):
+                known |= {place, place + 1}
+        left = "".join(" " if place in known else letter for place, letter in enumerate(self.rest))
+        return " ".join(re.findall(r"[^\W_]+", left))
+
+
+def with_full_years(text: str) -> str:
+    """Return ``text`` with 23年, 2023 and 202303 written as a title would."""
+    for pattern, spelled in _SPELLINGS:
+        text = pattern.sub(spelled, text)
+    return text
+
+
+def read_part(name: str, index: CountyIndex) -> PathPart:
+    """Return what one name on a path states."""
+    text = normalise_label(name)
+    addressed = [village for village in index.villages if name in (village.slug, village.code)]
+    bare = with_full_years(_YEARS.sub(" ", text))
+    short = re.sub(r"[\W\d_]", "", _FILING.sub("", _TIME.sub("", bare)))
+    named = addressed or index.villages_called(text) or villages_in(index, text)
+    named = named or index.villages_called(short)
+    villages = tuple(village for village in named if village.kind in ("village", "community"))
+    offices = [
+        office
+        for office in index.villages
+        if office.kind in ("township", "county") and (office in addressed or office.name in text)
+    ]
+    # A village whose name begins with a township's need not lie in it.
+    offices = [office for office in offices if not any(office.name in v.name for v in villages)]
+    text = "" if addressed else _without(text, (place.name for place in (*villages, *offices)))
+    if villages:
+        text = _without(text, (village.name.removesuffix("村") for village in villages))
+        text = re.sub(r"^[0-9]{1,3}[\W_]* ", " ", text)  # its number in the township
+    ranges = [(int(first), int(last)) for first, last in _YEARS.findall(text)]
+    text = with_full_years(_YEARS.sub(" ", text))
+    months = {month for first, last in _MONTHS.findall(text) for month in range(int(first), int(last) + 1)}
+    dates = find_dates(text)
+    for part in dates.parts:
+        period = Period.parse(f"2000{part}")
+        months.update(range(period.start.month, period.end.month + 1))
+    ranges += [(year, year) for year in dates.years]
+    return PathPart(
+        name,
+        villages,
+        frozenset(office.township for office in offices if office.kind == "township"),
+        dates,
+        (*dates.spans, *((date(first, 1, 1), date(last, 12, 31)) for first, last in ranges)),
+        frozenset(months),
+        _TIME.sub(" ", _MONTHS.sub(" ", text)),
+    )
+
+
+def _without(text: str, names: Iterable[str]) -> str:
+    for name in sorted(names, key=len, reverse=True):
+        text = text.replace(normalise_label(name), " ")
+    return text
