@@ -220,6 +220,7 @@ def damage(pack: Path) -> None:
     pack.write_bytes(content[:40] + bytes([content[40] ^ 1]) + content[41:])
 
 
+@pytest.mark.soak
 def test_a_damaged_data_file_fails_the_backup_and_the_doctor_says_what_was_read(server):
     state, now = read_state(server.store), datetime.now(UTC)
     assert "备份时全部读回核对过；现在只查了文件齐全" in backup_reading(state, now).message

@@ -100,8 +100,9 @@ def _sorted(
     covered = sorted([*(draft.period for draft in found.drafts), *periods.values()], key=lambda p: p.start)
     identity = (
         [v.slug for v in villages],
+        [p.text for p in covered],
         # Equal files of which nothing was recognised may still be of different times.
-        [p.text for p in covered] or [(p.spans, sorted(p.months)) for p in parts if p.spans or p.months],
+        [(p.spans, sorted(p.months)) for p in parts if not covered and (p.spans or p.months)],
         [(d.item.name, d.slug) for d in found.drafts],
     )
     digest = _digest(identity, _cells(workbook) if found.drafts or periods else content)
@@ -124,7 +125,7 @@ def _sorted_document(
 
 
 def _village_of_folders(parts: Sequence[PathPart]) -> Village | None:
-    """Return the one village that the innermost folder names, or else the file; townships tell namesakes apart."""
+    """Return the village of the innermost folder, or else of the file; townships tell namesakes apart."""
     townships = {township for part in parts for township in part.townships}
     named = next((part.villages for part in (*reversed(parts[:-1]), parts[-1]) if part.villages), ())
     villages = [village for village in named if not townships or village.township in townships]
