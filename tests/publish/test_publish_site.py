@@ -7,6 +7,7 @@ import json
 import os
 import shutil
 import subprocess
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -25,6 +26,7 @@ from generator._internal.model.publication_log import TIMESTAMPS
 from generator._internal.model.receipt import Receipt
 from generator._internal.privacy.redact.clean_image import clean_image
 from generator._internal.privacy.redact.clean_pdf import clean_pdf
+from generator._internal.publish.releases import stage_release
 from generator._internal.publish.releases.release_folders import files_below, kept_releases, log_line_number
 from generator._internal.publish.verify.verify_site import Read, VerifyParts, verify_site
 from generator._internal.system import parallel_map
@@ -345,10 +347,27 @@ def test_a_site_that_was_touched_after_the_build_is_not_published(copy: Path):
     assert (root / LOG).read_bytes() == lines
 
 
-@pytest.mark.parametrize("told", ["清单", "手机号"])
+def test_a_page_is_read_once_to_be_copied_checked_scanned_and_packed(copy: Path):
+    program = """import os, sys
+from generator.cli import main
+os.cpu_count = lambda: 1
+sys.addaudithook(lambda event, facts: event == "open" and print(facts[0], facts[1]))
+main()"""
+    command = [sys.executable, "-c", program, "publish", copy / "new", "--root", copy / "county"]
+
+    opened = subprocess.run(command, check=True, capture_output=True, text=True).stdout.splitlines()
+
+    assert [line for line in opened if line.endswith("/xi/index.html r")] == [
+        f"{copy}/county/site/xi/index.html r"
+    ]
+    assert (copy / "new/current/xi/index.html.gz").is_file()
+
+
+@pytest.mark.parametrize(("told", "held_bytes"), [("清单", 10**7), ("手机号", 10**7), ("手机号", 0)])
 def test_a_fault_in_one_of_many_villages_is_found_whichever_process_looks(
-    copy: Path, monkeypatch: pytest.MonkeyPatch, told: str
+    copy: Path, monkeypatch: pytest.MonkeyPatch, told: str, held_bytes: int
 ):
+    monkeypatch.setattr(stage_release, "_MOST_HELD", held_bytes)
     monkeypatch.setattr(parallel_map, "_FEW", 0)
     monkeypatch.setattr(os, "cpu_count", lambda: 2)
     root = copy / "county"

@@ -70,6 +70,7 @@ class _Entry:
     path: str
     shown: str
     problem: str = ""
+    content: bytes | None = None
 
 
 def scan_path(
@@ -143,11 +144,13 @@ def scan_output(
     """Return the leaks in a built site: pages, downloads, search index, feeds and images.
 
     ``offices`` are the public telephone numbers. ``only`` names the new files below ``folder``; None
-    means all. An unreadable file is an error. Mask styles of names are compared in the records, since
-    pages mask all names alike.
+    means all; where it maps a name to bytes, these are scanned and the file is not read. An unreadable file
+    is an error. Mask styles of names are compared in the records, since pages mask all names alike.
     """
     context = CountyContext(offices, ("",))
     entries = [entry for entry in _entries(folder, ()) if only is None or entry.shown in only]
+    if isinstance(only, Mapping):
+        entries = [_Entry(entry.path, entry.shown, entry.problem, only[entry.shown]) for entry in entries]
     downloads = [entry for entry in entries if entry.shown in _DOWNLOADS]
     others, tally = [entry for entry in entries if entry.shown not in _DOWNLOADS], tally or Tally()
     leaks = list(_scan(others, context, tally, Limits(), is_site=True))
@@ -192,6 +195,8 @@ def _extract(
 ) -> Iterable[Extracted]:
     if entry.problem:
         return [unreadable(entry.problem)]
+    if entry.content is not None:
+        return read_file(_name(entry.path), entry.content, limits, clean_texts=clean_cache)
     # A file too large to be a record is still scanned, up to the scan's own limit.
     if source is not None and isinstance(content := source.read(), bytes):
         return read_file(source.name, content, limits, parse_yaml=source.parse_yaml)

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Callable, Container, Iterable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
 from operator import call
 from pathlib import Path
+from types import MappingProxyType
 
 from generator._internal.model.finding import Finding, Place
 from generator._internal.privacy.leaks import Leak
@@ -18,7 +19,11 @@ from generator._internal.publish.releases.village_trees import VillageTree
 from generator._internal.system.parallel_map import parallel_map
 
 # Scans some files of a folder for personal data; runs in worker processes where many villages are new.
+# Where the files come as a mapping, it holds the bytes of those that need not be read again.
 Scan = Callable[[Path, Container[str]], list[Leak]]
+# A new tree, the root that its manifest must have, and the trusted tree that it replaces.
+TreeTask = tuple[VillageTree, str, VillageTree | None]
+_NO_CONTENTS: Mapping[str, bytes] = MappingProxyType({})
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,21 +37,27 @@ class ReleaseProblems:
         return bool(self.findings or self.leaks)
 
 
-def check_release(
-    staged: StagedRelease, scan: Scan, rules_digest: str, *, packs: bool = False
-) -> ReleaseProblems:
-    """Return the problems of a staged release; new files are read from where they will be served.
+def check_release(staged: StagedRelease, scan: Scan, rules_digest: str) -> ReleaseProblems:
+    """Return the problems of a staged release whose trees are filled; new files are read from there.
 
-    Files that passed the privacy rules of ``rules_digest`` are not scanned again. With
-    ``packs`` each village that passes is compressed at once, while its files are still in the system's
-    memory.
+    Files that passed the privacy rules of ``rules_digest`` are not scanned again.
     """
-    roots, before = staged.manifest.parts, staged.before
-    tasks = [(tree, roots[tree.metadata.part], before.get(tree.metadata.part)) for tree in staged.fresh]
     # The scan knows every office's telephone, so each process gets it once and not with every village.
-    results = [
-        *parallel_map(call, tasks, make_state=partial(partial, _inspect_tree, scan, rules_digest, packs))
-    ]
+    make_check = partial(partial, check_tree, scan, rules_digest)
+    results = [*parallel_map(call, tree_tasks(staged), make_state=make_check)]
+    return release_problems(staged, results, scan, rules_digest)
+
+
+def tree_tasks(staged: StagedRelease) -> list[TreeTask]:
+    """Return a task for each new tree of a release."""
+    roots, before = staged.manifest.parts, staged.before
+    return [(tree, roots[tree.metadata.part], before.get(tree.metadata.part)) for tree in staged.fresh]
+
+
+def release_problems(
+    staged: StagedRelease, results: Sequence[ReleaseProblems], scan: Scan, rules_digest: str
+) -> ReleaseProblems:
+    """Return the ``results`` of the new trees with the problems of the portal and of the reused trees."""
     portal_files = staged.manifest.files
     findings = [finding for result in results for finding in result.findings]
     findings += _mismatches(
@@ -81,7 +92,7 @@ def leaks_of_reused(staged: StagedRelease, scan: Scan, rules_digest: str) -> Ite
 def precompress_release(staged: StagedRelease) -> int:
     """Write the missing compressed copies; return how many had to be made."""
     tasks = [(tree, staged.before.get(tree.metadata.part)) for tree in staged.fresh]
-    return sum(parallel_map(_compress_tree, tasks)) + precompress_portal(staged)
+    return sum(parallel_map(compress_tree, tasks)) + precompress_portal(staged)
 
 
 def precompress_portal(staged: StagedRelease) -> int:
@@ -89,9 +100,10 @@ def precompress_portal(staged: StagedRelease) -> int:
     return compress(staged.folder, sorted(staged.copied | staged.linked), staged.former)
 
 
-def _inspect_tree(
-    scan: Scan, rules_digest: str, packs: bool, task: tuple[VillageTree, str, VillageTree | None]
+def check_tree(
+    scan: Scan, rules_digest: str, task: TreeTask, contents: Mapping[str, bytes] = _NO_CONTENTS
 ) -> ReleaseProblems:
+    """Return the problems of a new tree; files that were just written with ``contents`` are not read."""
     tree, root, former = task
     part = tree.metadata.part
     manifest = part_at(tree.files / part)
@@ -104,31 +116,36 @@ def _inspect_tree(
         else {}
     )
     new = {path for path, digest in manifest.files.items() if scanned.get(path) != digest}
-    leaks = _errors(scan(tree.files, {part, *new}))
-    problems = ReleaseProblems(tuple(_mismatches(tree.files, manifest.files)), tuple(leaks))
-    if packs and not problems:
-        _compress_tree((tree, former))
-    return problems
+    leaks = _errors(scan(tree.files, {path: contents.get(path) for path in (part, *new)}))
+    return ReleaseProblems(tuple(_mismatches(tree.files, manifest.files, contents)), tuple(leaks))
+
+
+def compress_tree(
+    task: tuple[VillageTree, VillageTree | None], contents: Mapping[str, bytes] = _NO_CONTENTS
+) -> int:
+    """Write the compressed copies of a tree, or link those of the one it replaces; return how many."""
+    tree, former = task
+    return compress(
+        tree.files, sorted(_paths_of(tree)), former.files if former is not None else None, contents
+    )
 
 
 def _leaks_of_tree(scan: Scan, tree: VillageTree) -> list[Leak]:
     return _errors(scan(tree.files, _paths_of(tree)))
 
 
-def _compress_tree(task: tuple[VillageTree, VillageTree | None]) -> int:
-    tree, former = task
-    return compress(tree.files, sorted(_paths_of(tree)), former.files if former is not None else None)
-
-
 def _errors(leaks: Iterable[Leak]) -> list[Leak]:
     return [leak for leak in leaks if leak.is_error]
 
 
-def _mismatches(folder: Path, expected: Mapping[str, str]) -> Iterator[Finding]:
+def _mismatches(
+    folder: Path, expected: Mapping[str, str], contents: Mapping[str, bytes] = _NO_CONTENTS
+) -> Iterator[Finding]:
     for path, digest in sorted(expected.items()):
         try:
-            with open(f"{folder}/{path}", "rb", buffering=0) as file:  # noqa: PTH123 (a million files)
-                content = file.read()
+            if (content := contents.get(path)) is None:
+                with open(f"{folder}/{path}", "rb", buffering=0) as file:  # noqa: PTH123 (a million files)
+                    content = file.read()
         except FileNotFoundError:
             yield Finding.of("site-file-missing", Place(path))
         else:

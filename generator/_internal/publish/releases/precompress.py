@@ -8,11 +8,12 @@ import os
 import posixpath
 import stat
 import zlib
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from functools import cache
 from importlib import import_module
+from io import BufferedWriter, FileIO
 from pathlib import Path
-from types import ModuleType
+from types import MappingProxyType, ModuleType
 
 GZIP, BROTLI = ".gz", ".br"
 _TEXTS = frozenset(
@@ -30,11 +31,16 @@ _ASSETS = "assets/"
 _WINDOWS = range(16, 23)
 
 
-def compress(folder: Path, paths: Iterable[str], former: Path | None) -> int:
+def compress(
+    folder: Path,
+    paths: Iterable[str],
+    former: Path | None,
+    contents: Mapping[str, bytes] = MappingProxyType({}),
+) -> int:
     """Write the compressed copies of ``paths`` below ``folder``; return how many had to be made.
 
     A file that is linked to the one in the release ``former`` shares that one's copies. Without the
-    package brotli only .gz is made.
+    package brotli only .gz is made. Files whose ``contents`` are given are not read.
     """
     endings = (GZIP, BROTLI) if _brotli() else (GZIP,)
     count = 0
@@ -48,15 +54,21 @@ def compress(folder: Path, paths: Iterable[str], former: Path | None) -> int:
         missing = [ending for ending in endings if not (is_same and _link(older, source, ending))]
         if not missing:
             continue
-        with open(source, "rb", buffering=0) as file:  # noqa: PTH123 (a million files)
-            content = file.read()
+        if (content := contents.get(path)) is None:
+            with FileIO(source) as file:
+                content = file.read()
         for ending in missing:
             packed = _compressed(content, ending, path)
             if len(packed) < len(content):
-                with open(f"{source}{ending}", "wb") as copy:  # noqa: PTH123 (as above)
-                    copy.write(packed)
+                write_bytes(packed, f"{source}{ending}")
                 count += 1
     return count
+
+
+def write_bytes(content: bytes, path: Path | str) -> None:
+    """Write a file with fewer system calls than ``open`` makes: a city has a million."""
+    with BufferedWriter(FileIO(path, "w")) as file:
+        file.write(content)
 
 
 def gzip_copy(path: str, content: bytes) -> bytes | None:

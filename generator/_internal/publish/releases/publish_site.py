@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date, datetime
-from functools import partial
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
@@ -28,15 +27,15 @@ from generator._internal.model.period import read_stem
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import LogEntry, state_after
 from generator._internal.model.village import Village
-from generator._internal.publish.display_periods import PublicationRegisters, lists_on_display
+from generator._internal.publish.display_periods import PublicationRegisters
 from generator._internal.publish.last_days import link_last_days
 from generator._internal.publish.log_file import LogFile, open_log, purge_lines
 from generator._internal.publish.releases.check_release import (
     ReleaseProblems,
     Scan,
-    check_release,
     precompress_portal,
 )
+from generator._internal.publish.releases.fill_release import ReleaseRules, fill_release
 from generator._internal.publish.releases.kept_villages import SiteChange
 from generator._internal.publish.releases.plan_release import NO_NOTICE, ReleaseNotice, plan_release
 from generator._internal.publish.releases.record_hashes import (
@@ -81,10 +80,8 @@ from generator._internal.publish.releases.village_trees import (
     tree_reader,
 )
 from generator._internal.publish.remove_expired_lists import expired_lists, remove_expired_lists
-from generator._internal.publish.server.web_server import temporary_lists
 from generator._internal.records.find_files import County, walk_county
 from generator._internal.system.file_lock import file_lock
-from generator._internal.system.parallel_map import parallel_map
 from generator._internal.system.verbose import log_step
 
 
@@ -157,9 +154,8 @@ def publish_site(
 ) -> PublishResult | UnchangedSite | ReleaseProblems:
     """Publish ``site`` below ``target`` and append to the log in the county's root.
 
-    The checks read the staged copy, which is the one that will be served. Raises SetupError for a broken log,
-    a foreign target or a key that does not sign, and OSError for a full or read-only disk; the served site
-    then stays as it was.
+    The checks see the very bytes that will be served. Raises SetupError for a broken log, a foreign target or
+    a key that does not sign, and OSError for a full or read-only disk; the served site then stays as it was.
     """
     if problems := missing_signer(config, options):
         return problems
@@ -199,12 +195,17 @@ def publish_site(
         name = name_of(line.number, line.site)
         log_step(_("复制有变化的文件"))
         with stage(
-            site, logged or plan.manifest, target, name, is_whole=options.is_whole, carried=plan.carried
+            site,
+            logged or plan.manifest,
+            target,
+            name,
+            is_whole=options.is_whole,
+            carried=plan.carried,
+            fills=False,
         ) as staged:
             log_step(_("核对网页，查个人信息"))
-            if problems := check_release(staged, options.scan, options.rules_digest, packs=True):
-                return problems
-            if problems := note_lists(staged, config, county, entry.as_of, options.day, options.rules_digest):
+            rules = ReleaseRules(config, county, options.scan, options.rules_digest, entry.as_of)
+            if problems := fill_release(staged, site, rules, options.day):
                 return problems
             result: PublishResult | UnchangedSite
             if may_repeat and staged.former is not None and _is_served(staged):
@@ -387,41 +388,3 @@ def _require_purged_lists(config: CountyConfig, log: LogFile) -> None:
     held = {note.digest for note in county_erasures(config.root, private)}
     if (problem := stale_lists_problem(log.entries, held, redone)) and any(private.rglob("*.csv")):
         raise SetupError(_("没有发布：{problem}").format(problem=problem))
-
-
-def note_lists(
-    staged: StagedRelease,
-    config: CountyConfig,
-    county: County,
-    as_of: date,
-    today: date,
-    rules_digest: str,
-) -> ReleaseProblems:
-    """Note each new tree's lists and privacy rules; return a finding for each page of an expired list.
-
-    Reused trees count too. Such a page was built before its list's last day, so the site must be built again.
-    """
-    note = partial(_noted, temporary_lists(config), as_of, rules_digest)
-    fresh = parallel_map(note, staged.fresh, make_state=partial(PublicationRegisters, config, county=county))
-    all_lists = [displayed for tree in (*fresh, *staged.known) for displayed in tree.metadata.lists]
-    return ReleaseProblems(
-        tuple(
-            Finding.of("list-over", Place(path), day=displayed.end)
-            for displayed in all_lists
-            if displayed.is_over(today, None)
-            for path in displayed.paths
-            if path.endswith(".html")
-        )
-    )
-
-
-def _noted(
-    items: Collection[str],
-    as_of: date,
-    rules_digest: str,
-    registers: PublicationRegisters,
-    tree: VillageTree,
-) -> VillageTree:
-    lists = lists_on_display(tree, items, as_of, registers)
-    register = registers.digest(tree.metadata.part.rpartition("/")[0])
-    return tree.update_metadata(rules_digest=rules_digest, lists=lists, register=register)

@@ -16,6 +16,7 @@ from generator._internal.model.finding import SetupError
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import Manifest, sound_manifest
 from generator._internal.model.publication_log import is_log_file
+from generator._internal.publish.releases.precompress import write_bytes
 from generator._internal.publish.releases.release_folders import (
     LAST_DAYS,
     RELEASES,
@@ -33,10 +34,11 @@ from generator._internal.publish.releases.village_trees import (
     place_tree,
     tree_in,
 )
-from generator._internal.system.parallel_map import parallel_map
 
 # Several steps ask for the manifests of the same few releases; checking a root hashes every entry.
 _parse_manifest = lru_cache(maxsize=8)(sound_manifest)
+# A village's pages are a few MB, but its receipts may be gigabytes.
+_MOST_HELD = 16_000_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,12 +92,13 @@ def stage(
     *,
     is_whole: bool = False,
     carried: Container[str] = (),
+    fills: bool = True,
 ) -> StagedRelease:
     """Write the files of ``site``, as ``manifest`` names them, into a release below ``target``.
 
     An unchanged village is not read: its tree was checked when it was made. With ``is_whole`` every file is
-    copied anew. The files and village manifests ``carried`` come from the served release. Raises
-    SetupError, OSError.
+    copied anew. The files and village manifests ``carried`` come from the served release. Without
+    ``fills`` the new trees stay empty, for ``fill_tree``. Raises SetupError, OSError.
     """
     for place in (RELEASES, TREES):
         remove_unfinished(target / place)
@@ -106,7 +109,6 @@ def stage(
     before: dict[str, VillageTree] = {}
     fresh: list[VillageTree] = []
     reused: list[VillageTree] = []
-    empty: list[tuple[VillageTree, VillageTree | None]] = []
     for part, root in manifest.parts.items():
         tree = None if is_whole and part not in carried else trees.find(part, root)
         if tree is not None:
@@ -116,11 +118,10 @@ def stage(
             tree = begin_tree(target, part, root, paths, trees.next_turn(part, root))
             if former is not None and not is_whole and (replaced := tree_in(former, part)):
                 before[part] = replaced
-            empty.append((tree, before.get(part)))
             fresh.append(tree)
         link_tree(folder, tree)
-    for _filled in parallel_map(partial(_fill_tree, site), empty):
-        pass
+    for tree in fresh if fills else ():
+        fill_tree(site, tree, before.get(tree.metadata.part))
     tops = {top for tree in (*fresh, *reused) for top in tree.metadata.tops}
     copied, linked = {MANIFEST}, set()
     (folder / MANIFEST).write_bytes(manifest.content())
@@ -207,9 +208,11 @@ def names_in(path: Path) -> dict[str, str]:
     return files
 
 
-def _fill_tree(site: Path, task: tuple[VillageTree, VillageTree | None]) -> None:
-    """Copy a village's files into its empty tree; hard-link those that the former tree has unchanged."""
-    tree, former = task
+def fill_tree(site: Path, tree: VillageTree, former: VillageTree | None) -> dict[str, bytes]:
+    """Copy a village's files into its empty tree; hard-link those that the former tree has unchanged.
+
+    Returns what was written, by path, for as many files as may be held in memory.
+    """
     paths = (part_at(site / tree.metadata.part) or Manifest({})).files
     former_files = (
         (part_at(former.files / tree.metadata.part) or Manifest({})).files if former is not None else {}
@@ -217,9 +220,16 @@ def _fill_tree(site: Path, task: tuple[VillageTree, VillageTree | None]) -> None
     # Paths stay text: a city has a million.
     built, new, old = str(site), str(tree.files), str(former.files) if former is not None else ""
     _copy(site / tree.metadata.part, tree.files / tree.metadata.part)
+    written, room = {}, _MOST_HELD
     for path, digest in paths.items():
-        if not (former_files.get(path) == digest and _link(f"{old}/{path}", f"{new}/{path}")):
-            _copy(f"{built}/{path}", f"{new}/{path}")
+        if former_files.get(path) == digest and _link(f"{old}/{path}", f"{new}/{path}"):
+            continue
+        # The check against the manifest reports a missing file.
+        if (content := _regular_bytes(f"{built}/{path}")) is not None:
+            _create_with_parents(partial(write_bytes, content), f"{new}/{path}")
+            if len(content) <= room:
+                written[path], room = content, room - len(content)
+    return written
 
 
 def link_or_copy(source: Path, goal: Path) -> None:
@@ -259,6 +269,13 @@ def _copy_bytes(source: Path | str, destination: Path | str) -> None:
     """Copy with a third of the system calls of ``shutil.copyfile``, which cost more than a page's bytes."""
     with FileIO(source) as original, BufferedWriter(FileIO(destination, "w")) as copy:
         shutil.copyfileobj(original, copy)
+
+
+def _regular_bytes(source: str) -> bytes | None:
+    if not os.path.isfile(source):  # noqa: PTH113 (a million files)
+        return None
+    with FileIO(source) as file:
+        return file.read()
 
 
 def _link(source: Path | str, destination: Path | str) -> bool:

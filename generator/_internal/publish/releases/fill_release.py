@@ -1,0 +1,76 @@
+"""Copies, checks and compresses each new village of a release in one go, while its bytes are in memory."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from datetime import date
+from functools import partial
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.model.finding import Finding, Place
+from generator._internal.publish.display_periods import PublicationRegisters, lists_on_display
+from generator._internal.publish.releases.check_release import (
+    ReleaseProblems,
+    Scan,
+    TreeTask,
+    check_tree,
+    compress_tree,
+    release_problems,
+    tree_tasks,
+)
+from generator._internal.publish.releases.stage_release import StagedRelease, fill_tree
+from generator._internal.publish.releases.village_trees import VillageTree
+from generator._internal.publish.server.web_server import temporary_lists
+from generator._internal.records.find_files import County
+from generator._internal.system.parallel_map import parallel_map
+
+
+@dataclass(frozen=True, slots=True)
+class ReleaseRules:
+    """What a site built for the day ``as_of`` is checked by; ``digest`` is that of the rules of ``scan``."""
+
+    config: CountyConfig
+    county: County
+    scan: Scan
+    digest: str
+    as_of: date
+
+
+def fill_release(staged: StagedRelease, site: Path, rules: ReleaseRules, today: date) -> ReleaseProblems:
+    """Fill the empty trees of ``staged`` from ``site``, on all cores; return the problems of the release.
+
+    A tree that passes is compressed, and its lists and privacy rules are noted.
+    """
+    # The rules know every office's telephone, so each process gets them once and not with every village.
+    done = [*parallel_map(_TreeFiller.fill, tree_tasks(staged), make_state=partial(_TreeFiller, site, rules))]
+    if problems := release_problems(staged, [problems for _tree, problems in done], rules.scan, rules.digest):
+        return problems
+    return ReleaseProblems(tuple(_expired_pages([*(tree for tree, _problems in done), *staged.known], today)))
+
+
+class _TreeFiller:
+    def __init__(self, site: Path, rules: ReleaseRules) -> None:
+        self._site, self._rules = site, rules
+        self._items = temporary_lists(rules.config)
+        self._registers = PublicationRegisters(rules.config, county=rules.county)
+
+    def fill(self, task: TreeTask) -> tuple[VillageTree, ReleaseProblems]:
+        (tree, _root, former), rules = task, self._rules
+        contents = fill_tree(self._site, tree, former)
+        if problems := check_tree(rules.scan, rules.digest, task, contents):
+            return tree, problems
+        compress_tree((tree, former), contents)
+        lists = lists_on_display(tree, self._items, rules.as_of, self._registers)
+        register = self._registers.digest(tree.metadata.part.rpartition("/")[0])
+        return tree.update_metadata(rules_digest=rules.digest, lists=lists, register=register), problems
+
+
+def _expired_pages(trees: Iterable[VillageTree], today: date) -> Iterator[Finding]:
+    """Yield a finding for each page that was built before its list's last day, which has passed."""
+    for tree in trees:
+        for displayed in tree.metadata.lists:
+            if displayed.is_over(today, None):
+                pages = (path for path in displayed.paths if path.endswith(".html"))
+                yield from (Finding.of("list-over", Place(page), day=displayed.end) for page in pages)
