@@ -5,17 +5,23 @@ from __future__ import annotations
 import gzip
 import hashlib
 import random
+import re
+import subprocess
 import tracemalloc
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import UTC, date, datetime
+from pathlib import Path
 
 import pytest
 
+from generator._internal.git.cat_file import BlobReader
+from generator._internal.git.file_hashes import CommittedVersions
 from generator._internal.model.long_log_lines import read_long_line
 from generator._internal.model.manifest import Manifest
 from generator._internal.model.publication_log import START, LogEntry, LogKind, read_line, read_log
 from generator._internal.publish.verify.verify_site import verify_site
+from tests.support.git.repositories import left_alone
 
 PAGE = b"<h1>"
 SHA256 = hashlib.sha256(PAGE).hexdigest()
@@ -127,3 +133,39 @@ def test_a_further_village_costs_a_verification_less_than_three_kilobytes():
         return most
 
     assert peak(400) - peak(200) < 200 * 3000
+
+
+def commit_packed(root: Path, contents: list[bytes]) -> None:
+    """Make a repository with the files content/0, content/1 and so on in one pack, not compressed."""
+    files = (b"M 644 inline content/%d\ndata %d\n%b\n" % (n, len(one), one) for n, one in enumerate(contents))
+    commit = b"".join((b"commit refs/heads/main\ncommitter a <a@b> 1 +0000\ndata 0\n", *files))
+    git = ["git", "-C", str(root), "-c", "core.compression=0", "-c", "fastimport.unpackLimit=0"]
+    (root / "content").mkdir()
+    subprocess.run([*git, "init", "--quiet", "--initial-branch=main"], env=left_alone(), check=True)
+    subprocess.run([*git, "fast-import", "--quiet", "--depth=0"], input=commit, env=left_alone(), check=True)
+
+
+def test_a_committed_version_costs_a_verification_less_than_forty_bytes(tmp_path: Path):
+    commit_packed(tmp_path, [PAGE] * 2000)
+
+    tracemalloc.start()
+    versions = CommittedVersions(tmp_path, tmp_path / "content", ())
+    held = tracemalloc.take_snapshot().filter_traces([tracemalloc.Filter(True, "*/file_hashes.py")])
+    tracemalloc.stop()
+
+    assert [versions.holds(f"content/{number}", SHA256) for number in (0, 1999, 2000)] == [True, True, False]
+    assert not versions.holds("content/0", START)
+    assert sum(trace.size for trace in held.traces) < 2000 * 40
+
+
+def test_git_does_not_keep_a_whole_history_in_memory_while_it_is_read(tmp_path: Path):
+    commit_packed(tmp_path, [bytes([number]) * 1_000_000 for number in range(60)])
+    children = Path("/proc/thread-self/children")
+    before = set(children.read_text("ascii").split())
+
+    with BlobReader(tmp_path) as reader:
+        assert all(reader.read(f"main:content/{number}") for number in range(60))
+        (git,) = set(children.read_text("ascii").split()) - before
+        (kilobytes,) = re.findall(r"VmHWM:\s*([0-9]+)", Path(f"/proc/{git}/status").read_text("ascii"))
+
+    assert int(kilobytes) < 50_000

@@ -21,6 +21,15 @@ from generator._internal.model.finding import SetupError
 # Reading asks a remote only for what a partial clone lacks.
 _FETCHING = re.compile(rb"read from remote|unable to access")
 _MOST = 32 * 1024 * 1024
+# Left to itself git keeps every pack that it has read in memory, and 96 MB of unpacked versions besides.
+_MEMORY = (
+    "-c",
+    "core.packedGitWindowSize=4m",
+    "-c",
+    "core.packedGitLimit=32m",
+    "-c",
+    "core.deltaBaseCacheLimit=16m",
+)
 
 
 def next_object(answer: IO[bytes]) -> tuple[str, bytes, bytes] | None:
@@ -134,6 +143,6 @@ class BlobReader:
             # A file, because git would block on a full pipe.
             self._stderr = tempfile.TemporaryFile()  # noqa: SIM115 (closed with the process)
             self._process = start_git(
-                self._folder, "cat-file", "--batch", stderr=self._stderr, in_hook=self._in_hook
+                self._folder, *_MEMORY, "cat-file", "--batch", stderr=self._stderr, in_hook=self._in_hook
             )
         return self._process

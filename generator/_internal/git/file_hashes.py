@@ -28,26 +28,35 @@ def contents_by_path(
 class CommittedVersions:
     """Every version in the history of ``content``, and of ``logged`` paths in a former folder of ``root``.
 
-    False where there is none. A city has hundreds of thousands, so each is kept as a digest of 128 bits.
+    False where there is none. A city has hundreds of thousands, so each is kept as 16 bytes of a digest,
+    side by side with the others that begin alike.
     """
 
     def __init__(self, root: Path, content: Path, logged: Iterable[str]) -> None:
         shown = content.relative_to(root).as_posix()
         moved = {f"/{path}" for path in logged if not path.startswith(f"{shown}/")}
-        self._keys = {_key(path, digest) for path, digest in _versions(content, shown, None)}
-        if moved:
-            self._keys.update(_key(path[1:], digest) for path, digest in _versions(root, "", moved))
+        self._buckets: dict[int, bytearray] = {}
+        for path, digest in _versions(content, shown, None):
+            self._add(path, digest)
+        for path, digest in _versions(root, "", moved) if moved else ():
+            self._add(path[1:], digest)
 
     def __bool__(self) -> bool:
-        return bool(self._keys)
+        return bool(self._buckets)
 
     def holds(self, path: str, digest: str) -> bool:
         """Return whether the file ``path`` was ever committed with this SHA-256."""
-        return _key(path, digest) in self._keys
+        bucket, key = _key(path, digest)
+        return key in self._buckets.get(bucket, b"")
+
+    def _add(self, path: str, digest: str) -> None:
+        bucket, key = _key(path, digest)
+        self._buckets.setdefault(bucket, bytearray()).extend(key)
 
 
-def _key(path: str, digest: str) -> int:
-    return int.from_bytes(hashlib.sha256(f"{digest}{path}".encode("utf-8", "surrogatepass")).digest()[:16])
+def _key(path: str, digest: str) -> tuple[int, bytes]:
+    hashed = hashlib.sha256(f"{digest}{path}".encode("utf-8", "surrogatepass")).digest()
+    return hashed[-1], hashed[:16]
 
 
 def _versions(folder: Path, shown: str, only: Container[str] | None) -> Iterator[tuple[str, str]]:

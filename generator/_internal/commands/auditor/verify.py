@@ -115,15 +115,17 @@ def verify(
     unread = 0
     if site:
         notes.append(_("网站：{site}").format(site=site))
-        watched = ExpiryWatcher(read, withheld)
+        watched, today = ExpiryWatcher(read, withheld), _today(root)
         folder_check = (
-            None if folder is None else FolderVerifier(folder, verify_cache_of(root, site, reads_all))
+            None
+            if folder is None
+            else FolderVerifier(folder, verify_cache_of(root, site, reads_all), today=today)
         )
         mismatches = list(verify_site(watched, names, folder_check))
         if folder_check is not None:
             watched.days |= folder_check.days
             unread += folder_check.unread
-        findings += watched.with_expiry_findings(mismatches, _today(root))
+        findings += watched.with_expiry_findings(mismatches, today)
         findings += _check_commitments(root, read, names, entries, notes)
     manifest = manifest_of_site(read) if site else None
     facts = manifest.facts if manifest is not None else None

@@ -120,14 +120,15 @@ class FolderVerifier:
     """Verifies the parts of the site in ``folder``.
 
     A part is skipped while its manifest and the stats of its files are unchanged. Afterwards ``unread``
-    counts the skipped files, and ``days`` holds the last day of each page that shows persons. A site may be
-    verified in several calls.
+    counts the skipped files, and ``days`` holds the last day of each page that shows persons, if it is before
+    ``today``. A site may be verified in several calls.
     """
 
     folder: Path
     cache: VerifyCache
     unread: int = 0
     days: dict[str, date] = field(default_factory=dict)
+    today: date = date.max
     _cached: dict[str, list[Any]] | None = field(default=None, init=False)
     _passed: dict[str, list[Any]] = field(default_factory=dict, init=False)
 
@@ -139,7 +140,7 @@ class FolderVerifier:
         reports = parallel_map(_verify_cached_part, tasks, make_state=partial(_site_state, self.folder))
         for part, report in zip(parts, reports, strict=True):
             yield report.findings
-            self.days |= report.days
+            self.days |= {page: day for page, day in report.days.items() if day < self.today}
             self.unread += 0 if report.is_read else len(part.files)
             if report.stats_digest and not report.findings:
                 days = {page: sys.intern(day.isoformat()) for page, day in report.days.items()}
@@ -147,6 +148,7 @@ class FolderVerifier:
         # The site's own part comes last.
         if any(part.name == MANIFEST for part in parts):
             self.cache.keep(self._passed)
+            self._passed = {}
 
 
 _SiteState = tuple[Callable[[str], "bytes | None"], Path]

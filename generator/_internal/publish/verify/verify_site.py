@@ -284,13 +284,15 @@ def verify_corrections(read: Read, entries: Sequence[LogEntry], shown: str = LOG
 
 def _logged_again(entries: Sequence[LogEntry]) -> dict[str, str | None]:
     """Return the last SHA-256 (None: gone) of every path that several lines name, and perhaps of others."""
-    seen: set[int] = set()
+    # A byte for each hash: a set of a city's paths would take five times the memory.
+    seen = bytearray(1 + 16 * sum(len(entry.changes) for entry in entries))
     last: dict[str, str | None] = {}
     for entry in entries:
         for path, digest in entry.changes.items():
-            if hash(path) in seen:
+            place = hash(path) % len(seen)
+            if seen[place]:
                 last[path] = digest
-            seen.add(hash(path))
+            seen[place] = 1
     return last
 
 
