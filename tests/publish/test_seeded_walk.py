@@ -107,8 +107,9 @@ class Walk:
     def night(self) -> None:
         done = self.server.night()
         assert "没有发布，" not in done.stdout and "核对没有通过" not in done.stdout, done.stdout
-        assert bool(done.returncode) == ("请改好再推送" in done.stdout), done.stdout
-        assert self.editor.faults or self.held or not done.returncode, done.stdout
+        is_lacking = "请交它们的人" in done.stdout
+        assert bool(done.returncode) == ("请改好再推送" in done.stdout or is_lacking), done.stdout
+        assert self.editor.faults or self.held or is_lacking or not done.returncode, done.stdout
         self._compare(done.stdout, still=self.held)
 
     def rollback(self) -> None:
