@@ -4,12 +4,14 @@
 # Installs exactly what requirements/<kind>.lock names, checked by hash, and the project itself as an
 # editable install. Adds the Debian packages that are missing when it may (as root, or by sudo without
 # a password); otherwise it prints the command to run. When nothing has changed it does nothing.
+# PYTHON names the interpreter for a new .venv.
 set -eu
 cd "$(dirname "$0")/.."
 root=$(pwd -P)
 kind=${1:-}
 lock=requirements/$kind.lock
 venv_python=.venv/bin/python
+system_python=/usr/bin/python3
 browser=/usr/bin/chromium
 cjk_font=/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc
 
@@ -57,9 +59,16 @@ lock_is_installed() {
     [ -f ".venv/.lock-$kind" ] && [ "$(cat ".venv/.lock-$kind")" = "$(lock_state "$kind")" ]
 }
 
-find_python() { # the first for which the locks name ready packages; a newer one, which must compile them, comes last
+# The system's own comes first if it can make a venv: distributions build theirs with profile-guided optimisation,
+# and it needs a quarter less time than one from pyenv. Then the first for which the locks name ready packages; a
+# newer one, which must compile them, comes last.
+find_python() {
+    names=${PYTHON:-python3 python3.14 python3.13 python3.12 python3.11}
+    if [ -z "${PYTHON:-}" ] && "$system_python" -I -c 'import ensurepip' >/dev/null 2>&1; then
+        names="$system_python $names"
+    fi
     for upto in 15 99; do
-        for name in python3 python3.14 python3.13 python3.12 python3.11; do
+        for name in $names; do
             if "$name" -I -S -c "import sys; sys.exit(not (3, 11) <= sys.version_info < (3, $upto))" >/dev/null 2>&1; then
                 echo "$name"
                 return
