@@ -16,6 +16,7 @@ from generator._internal.importer.recognise.filling.category_words import recogn
 from tests.support.cli import cunwu
 from tests.support.importer.making import xlsx
 from tests.support.importer.reading import ROOT
+from tests.support.new_counties import init_county
 
 HEADING = ["日期", "摘要", "收入", "支出"]
 UNSURE = "sheet-category-unsure"
@@ -25,9 +26,7 @@ RANGER = "付护林员张有财10月工资"
 @pytest.fixture
 def root(tmp_path: Path) -> Path:
     county = tmp_path / "county"
-    assert (
-        cunwu("init", county, "--code", "999900", "--name", "安和县", "--township", "柳河镇=999901000000")
-    ).returncode == 0
+    init_county(county, "--code", "999900", "--name", "安和县", "--township", "柳河镇=999901000000")
     for slug, name, code in (("xi", "溪口村", "999901201000"), ("ba", "坝上村", "999901202000")):
         assert cunwu("new-village", "liuhe", slug, name, code, "--root", county).returncode == 0
     private(county).mkdir(exist_ok=True)

@@ -11,13 +11,13 @@ import pytest
 from generator._internal.config.county_config import load_config
 from generator.api import open_county
 from tests.support.cli import cunwu
+from tests.support.new_counties import QINGXI, init_county
 
 
 @pytest.fixture(scope="module")
 def county(tmp_path_factory: pytest.TempPathFactory) -> Path:
     root = tmp_path_factory.mktemp("small") / "county"
-    place = ("--code", "999900", "--name", "示范县", "--township", "清溪镇=999901000000")
-    assert cunwu("init", root, *place, "--start", "2026-08-01").returncode == 0
+    init_county(root, *QINGXI)
     assert cunwu("new-village", "qingxi", "shan", "山村", "999901201000", "--root", root).returncode == 0
     return root
 

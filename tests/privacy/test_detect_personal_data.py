@@ -48,8 +48,8 @@ MARKS = st.sampled_from(
 def open_gate() -> Iterator[None]:
     """Let the detectors see everything: they ask the gate first, and would agree with any that is shut."""
     with (
-        patch.object(detect_personal_data, "may_match", return_value=True),
-        patch.object(detect_personal_data, "_needs_detectors", return_value=True),
+        patch.object(detect_personal_data, "may_match", lambda *_: True),
+        patch.object(detect_personal_data, "_needs_detectors", lambda *_: True),
     ):
         yield
 

@@ -16,6 +16,7 @@ from generator._internal.desk.web.access_control import AccessControl
 from generator._internal.desk.web.app import create_app
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.site.templating.template_compiler import HashedBytecodeCache
+from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.git.repositories import copy_of
 from tests.support.sample import lean_sample, sample_with
 
@@ -173,7 +174,8 @@ def hand_in(clerk: Clerk, page: Page, **form: str) -> Page:
 def enrolled(clerk: Clerk) -> Page:
     form = {"role": "村务监督委员会", "places": "qingxi/qingshi"}
     words = {"passphrase": PASSPHRASE, "again": PASSPHRASE}
-    return clerk.follow(clerk.post("/reviewers/new", form | words))
+    with cheap_keys():
+        return clerk.follow(clerk.post("/reviewers/new", form | words))
 
 
 def waiting(clerk: Clerk) -> str:

@@ -18,6 +18,7 @@ from generator._internal.desk.submissions.submission_service import (
 )
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import walk_county
+from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.git.repositories import Repo, copy_of
 from tests.support.sample import lean_sample
 
@@ -99,7 +100,8 @@ class DeskCounty:
 
     def enrol(self, *places: str, role: str = COMMITTEE) -> Reviewer:
         """Return a new reviewer, of 青石村 where nothing else is said."""
-        return self.office.enrol(role, places or ("qingxi/qingshi",), PASSPHRASE, MORNING)
+        with cheap_keys():
+            return self.office.enrol(role, places or ("qingxi/qingshi",), PASSPHRASE, MORNING)
 
     def sign_off(self, name: str, reviewer: Reviewer, minutes: int = 5) -> Submission:
         """Return what landed, which must not clash."""

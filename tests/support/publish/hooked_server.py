@@ -10,6 +10,7 @@ from pathlib import Path
 from tests.support.cli import cunwu
 from tests.support.counties import lean
 from tests.support.git.repositories import Repo, allow, left_alone, make_key
+from tests.support.new_counties import QINGXI, init_county
 from tests.support.publish.shown_county import (
     AUGUST,
     LEDGER,
@@ -38,8 +39,7 @@ class HookedServer(ShownCounty):
 
     def make(self) -> None:
         """Commit a county with a ledger in each village and a list on display until 2026-10-05."""
-        place = ("--code", "999900", "--name", "示范县", "--township", "清溪镇=999901000000")
-        assert cunwu("init", self.root, *place, "--start", "2026-08-01").returncode == 0
+        init_county(self.root, *QINGXI)
         self.run("new-village", "qingxi", "qingshi", "青石村", "999901201000")
         self.run("new-village", "qingxi", "zhuyuan", "竹园村", "999901202000")
         self.write(COUNTY, SETTINGS)

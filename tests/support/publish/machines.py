@@ -34,6 +34,8 @@ def ssh_server(work: Path) -> Iterator[tuple[str, str]]:
         f"Port {port}\nListenAddress 127.0.0.1\nHostKey {work}/host\nPidFile {work}/pid\n"
         f"AuthorizedKeysFile {work}/allowed\nPasswordAuthentication no\nUsePAM no\nStrictModes no\n"
         "PermitRootLogin prohibit-password\nMaxStartups 100\n"
+        # The default, a post-quantum exchange, takes most of the time of a call.
+        "KexAlgorithms curve25519-sha256\n"
     )
     (work / "sshd_config").write_text(lines, encoding="ascii")
     command = [str(SSHD), "-D", "-e", "-f", str(work / "sshd_config")]

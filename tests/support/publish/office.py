@@ -9,6 +9,7 @@ from pathlib import Path
 from tests.support.cli import cunwu
 from tests.support.counties import lean
 from tests.support.git.repositories import left_alone
+from tests.support.new_counties import QINGXI, init_county
 from tests.support.publish.shown_county import AUGUST, LEDGER, LINE, REGISTER
 from tests.support.receipts import photograph
 
@@ -25,8 +26,7 @@ class Office:
         self.folder, self.root, self.lists = folder, folder / "county", folder / "county-private"
         self.store, self.www = folder / "srv/county.git", folder / "srv/www"
         self.carrier = folder / "srv/county-private.git"
-        place = ("--code", "999900", "--name", "示范县", "--township", "清溪镇=999901000000")
-        assert cunwu("init", self.root, *place, "--start", "2026-08-01").returncode == 0
+        init_county(self.root, *QINGXI)
         self.run("new-village", "qingxi", "qingshi", "青石村", "999901201000")
         append(self.root / AUGUST, LEDGER)
         append(self.root / REGISTER, LINE)

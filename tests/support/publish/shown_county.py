@@ -10,6 +10,7 @@ from generator._internal.model.publication_log import NAME as LOG
 from tests.support.cli import cunwu
 from tests.support.counties import changed, lean, written
 from tests.support.git.repositories import Repo
+from tests.support.new_counties import QINGXI, init_county
 
 VILLAGE = "content/qingxi/qingshi"
 AUGUST, REGISTER = f"{VILLAGE}/finance/2026-08.csv", f"{VILLAGE}/publications.csv"
@@ -42,8 +43,7 @@ class ShownCounty:
 
     def begin(self) -> None:
         """Make the county, with a ledger of August, and publish it."""
-        place = ("--code", "999900", "--name", "示范县", "--township", "清溪镇=999901000000")
-        assert cunwu("init", self.root, *place, "--start", "2026-08-01").returncode == 0
+        init_county(self.root, *QINGXI)
         self.run("new-village", "qingxi", "qingshi", "青石村", "999901201000")
         self.write("site_config/county.yaml", SETTINGS)
         (self.root / "content_private").mkdir(exist_ok=True)
