@@ -139,6 +139,18 @@ class LazyGroup(click.Group):
                 parameter.help = _(parameter.help)
         return command
 
+    def resolve_command(
+        self, ctx: click.Context, args: list[str]
+    ) -> tuple[str | None, click.Command | None, list[str]]:
+        """Suggest a similar verb for a mistyped one; click itself knows only the commands that are loaded."""
+        if args[0] not in VERBS and not args[0].startswith("-") and not ctx.resilient_parsing:
+            from difflib import get_close_matches
+
+            for verb in get_close_matches(args[0], VERBS, 1):
+                unknown = _("没有 {name!r} 这个命令。").format(name=args[0])
+                ctx.fail(unknown + " " + _("是不是 {possibility}？").format(possibility=repr(verb)))
+        return super().resolve_command(ctx, args)
+
     def invoke(self, ctx: click.Context) -> Any:
         """Run the verb; click would end each of these failures with 1, as if the verb had finished."""
         try:

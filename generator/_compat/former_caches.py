@@ -16,6 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from generator._compat.former_dicts import other_file_leaks
+from generator._compat.former_timeline import logged_days, with_days
 from generator._internal.build.config_cache import LoadedConfig, read_config
 from generator._internal.build.find_changes import ContentRoot
 from generator._internal.build.jobs import manifest_path
@@ -118,7 +119,9 @@ class Past:
     def read(self, folders: Iterable[str]) -> Parts:
         histories = read_histories(self._config, list(folders))
         parts = Parts(None, {}, {folder: history[0].changed for folder, history in histories.items()})
-        parts.update(histories)
+        days, base = logged_days(self._config), self._config.shown(self._config.settings.content)
+        for folder, (commits, timeline) in histories.items():
+            parts[folder] = commits, with_days(timeline, days, f"{base}/{folder}/")
         return parts
 
     def changed(self, folders: Iterable[str]) -> dict[str, frozenset[str]]:

@@ -9,7 +9,7 @@ from functools import lru_cache, wraps
 from inspect import signature
 from typing import Any
 
-from generator._internal.build import build_county, scan_other_files
+from generator._internal.build import build_county, built_sites, scan_other_files
 from generator._internal.build.build_report import BuildReport, BuildReportOfDicts
 from generator._internal.build.summarise_village import obligation_details
 from generator._internal.checks.check_village import CheckedVillage
@@ -35,6 +35,7 @@ from generator._internal.site.parts import pagination
 from generator._internal.site.portal import portal_site as portal_site_module
 from generator._internal.site.search import county_search, village_names
 from generator._internal.site.village_data import VillageData
+from generator._internal.system.cache_database import CacheDatabase
 from generator._internal.system.packed_text import pack_text, unpack_text
 
 Fact = dict[str, str]
@@ -133,6 +134,31 @@ def _report(report: BuildReport) -> BuildReport:
 
 def _check_result(result: county_check.CheckResult[FindingStore]) -> county_check.CheckResult[FindingDicts]:
     return county_check.CheckResult(FindingDicts(result.findings), result.villages, result.rows)
+
+
+class _FindingDict(dict[str, Any]):
+    """A finding as a dict, which today's code can still read as a ``Finding``."""
+
+    def __getattr__(self, name: str) -> Any:
+        if name.startswith("_"):
+            raise AttributeError(name)
+        return getattr(finding_of_mapping(self), name)
+
+
+def _with_dicts(site: built_sites.BuiltSite) -> built_sites.BuiltSite:
+    errors: list[Any] = [_FindingDict(finding) for finding in _dicts(_findings(site.errors))]
+    return replace(site, errors=errors) if errors else site
+
+
+class BuiltSites(built_sites.BuiltSites):
+    """The records of all sites, whose errors are dicts."""
+
+    def __init__(self, cache: CacheDatabase) -> None:
+        super().__init__(cache)
+        self._sites = {name: _with_dicts(site) for name, site in self._sites.items()}
+
+    def save(self, sites: Mapping[str, built_sites.BuiltSite]) -> None:
+        super().save({name: _with_dicts(site) for name, site in sites.items()})
 
 
 def _adapted(

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any, Protocol
 
 from generator._compat.former_dicts import obligation_summary
+from generator._compat.former_timeline import LoggedDays, logged_days, with_days
 from generator._internal.checks.arithmetic.continuity import continuity as between_periods
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.checks.registry import check_sequence
@@ -21,7 +22,7 @@ from generator._internal.importer.prove.preview_checks import check_drafts
 from generator._internal.model.finding import Finding
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
-from generator._internal.model.publication_log import LogEntry, days_of
+from generator._internal.model.publication_log import LogEntry
 from generator._internal.model.resource import Resource
 from generator._internal.model.village import Village
 from generator._internal.publish.http_client import LARGEST
@@ -50,20 +51,18 @@ def with_line(self: LogFile, entry: LogEntry) -> LogFile:
     return self.with_lines([entry])
 
 
-def first_days(entries: Iterable[LogEntry]) -> dict[str, date]:
-    listed = list(entries)
-    dated = list(zip(listed, days_of(listed), strict=True))
-    return {path: day for entry, day in reversed(dated) for path in entry.changes}
-
-
 def with_log(timeline: Timeline, promises: CountyConfig) -> Timeline:
     """Return a county's timeline, whose parts carry each village's part of the publication log."""
+    days = logged_days(promises)
 
     class LoggedTimeline(Timeline):
         def split_by_folder(self, folders: Iterable[str], shown: str) -> dict[str, Timeline]:
-            return published_corrections.with_log(timeline.split_by_folder(folders, shown), promises)
+            parts = published_corrections.with_log(timeline.split_by_folder(folders, shown), promises)
+            return {folder: with_days(part, days, f"{shown}/{folder}/") for folder, part in parts.items()}
 
-    return LoggedTimeline(timeline.head, timeline.is_shallow, timeline.by_path)
+        parted = split_by_folder
+
+    return LoggedTimeline(timeline.head, timeline.is_shallow, timeline.by_path, LoggedDays("", days))
 
 
 def locked(target: Path, waiting: Callable[[], None]) -> AbstractContextManager[None]:

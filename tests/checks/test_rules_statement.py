@@ -45,8 +45,8 @@ BEFORE = (
         (TIES, "shares", "at_least: 2/3", "at_least: 0/3", "应写成 2/3"),
         (TIES, "shares", "at_least: 2/3, ", "", r"缺少「at_least\|more_than\|articles」"),
         (TIES, "date_order", "dates: [公示日, 开工日]", "dates: [公示日, 名称]", "「名称」这一列不是日期"),
-        (FIGURES, "ratios", RATIO, RATIO.replace('"1"', "百"), "「times」应当是数字"),
-        (FIGURES, "ratios", RATIO, RATIO.replace('"1"', '"0"'), "「times」应当是数字"),
+        (FIGURES, "ratios", RATIO, RATIO.replace('"1"', "百"), "「times」应当是 1 到 999999999 的整数"),
+        (FIGURES, "ratios", RATIO, RATIO.replace('"1"', '"0"'), "「times」应当是 1 到 999999999 的整数"),
         (FIGURES, "ratios", RATIO, RATIO.replace('"1"', "[1]"), "「times」应当是一个值"),
         (FIGURES, "of_which", "of: [实际]", "of: [大写]", "「大写」这一列不是数字"),
         (

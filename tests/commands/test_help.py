@@ -30,7 +30,8 @@ def test_the_help_lists_every_verb_once_under_its_users():
 @pytest.mark.parametrize(
     ("words", "expected"),
     [
-        ("chek", "没有 'chek' 这个命令"),
+        ("chek", "没有 'chek' 这个命令。 是不是 'check'？"),
+        ("zzz", "没有 'zzz' 这个命令。\n"),
         ("build --hole", "是不是"),
         ("publish", "缺少参数"),
         ("comment README.md", "缺少选项"),

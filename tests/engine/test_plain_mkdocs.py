@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import socket
 import subprocess
 import sys
@@ -10,6 +11,7 @@ import time
 from collections.abc import Iterator
 from http.client import HTTPConnection
 from pathlib import Path
+from urllib.parse import urljoin
 
 import pytest
 
@@ -59,12 +61,25 @@ def test_mkdocs_build_gives_the_pages_of_cunwu_build(county: Path, tmp_path: Pat
     assert expected.items() <= tree(county / "site").items()
 
 
-def test_cunwu_village_gives_that_village_alone(county: Path):
+def test_cunwu_village_gives_that_village_and_the_portal_without_a_dead_link(tmp_path: Path):
+    county = lean_sample(tmp_path, "finance", villages=("qingxi/qingshi", "qingxi/zhuyuan"))
+    (county / "generator").symlink_to(ROOT / "generator")
+
     done = mkdocs(county, "build", village="青石村")
 
     assert done.returncode == 0, done.stderr
     assert SUMMARY in (county / "build/mkdocs" / PAGE / "index.html").read_text("utf-8")
-    assert not (county / "build/mkdocs/dictionary").exists()
+    pages = tree(county / "build/mkdocs")
+    assert [name for name in pages if name.startswith("zhuyuan/")] == ["zhuyuan/index.html"]
+    assert "这次只生成了青石村" in pages["zhuyuan/index.html"].decode()
+    links = {
+        urljoin(f"/{name}", link)
+        for name in pages
+        if name.endswith(".html") and name.startswith(("qingshi/", "index.html"))
+        for link in re.findall(r'href="([^"#?:]+)["#?]', pages[name].decode())
+    }
+    assert {"/", "/zhuyuan/", "/dictionary/finance/"} <= links
+    assert {link for link in links if not {link[1:], f"{link[1:]}index.html"} & pages.keys()} == set()
 
 
 @pytest.mark.parametrize("village", ["", "qingshi"])

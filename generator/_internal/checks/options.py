@@ -100,7 +100,7 @@ def _share(scope: Scope, text: str) -> None:
 
 def _factor(scope: Scope, text: str) -> None:
     if not _FACTOR.fullmatch(text):
-        raise OptionError(_("「{key}」应当是数字，例如 100").format(key=scope.key))
+        raise OptionError(_("「{key}」应当是 1 到 999999999 的整数，例如 100").format(key=scope.key))
 
 
 def _column_words(scope: Scope, words: Mapping[str, object]) -> None:

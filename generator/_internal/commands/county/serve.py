@@ -44,6 +44,7 @@ def serve(root: Path, as_of: date | None, port: int) -> None:
 
 def build_preview(root: Path, emptied: Path | None = None, *, as_of: date | None = None) -> BuiltCounty:
     """Build the county at ``root`` and print the report; ``emptied`` is a folder that MkDocs has cleaned."""
+    from generator._internal.build.jobs import manifest_path
     from generator._internal.site.mkdocs.county_hook import BuiltCounty
 
     started, paths = time.monotonic(), BuildPaths.below(root)
@@ -63,4 +64,5 @@ def build_preview(root: Path, emptied: Path | None = None, *, as_of: date | None
         has_errors=bool(report.failures or report.errors),
         is_blocked=bool(report.errors) and not (report.built or report.unchanged or report.unbuilt),
         unbuilt=report.unbuilt,
+        slugs={manifest.parent.name for manifest in paths.site.glob(manifest_path("*"))},
     )

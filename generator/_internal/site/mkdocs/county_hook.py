@@ -19,6 +19,7 @@ from mkdocs.utils import clean_directory
 
 from generator._internal.messages import _
 from generator._internal.model.finding import HaltError, SetupError
+from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.site.mkdocs.mkdocs_hook import OneVillage
 
 _LOG = logging.getLogger("mkdocs.plugins.cunwu")
@@ -28,8 +29,8 @@ _LOG = logging.getLogger("mkdocs.plugins.cunwu")
 class BuiltCounty:
     """What a build left: its public site, and the folders that it was built from.
 
-    ``unbuilt`` are the slugs of villages that failed or were withheld. A build that ``is_blocked`` wrote
-    nothing, because a file that belongs to no village holds personal data.
+    ``slugs`` name all villages, ``unbuilt`` those that failed or were withheld. A build that ``is_blocked``
+    wrote nothing, because a file that belongs to no village holds personal data.
     """
 
     site: Path
@@ -37,6 +38,7 @@ class BuiltCounty:
     has_errors: bool
     is_blocked: bool
     unbuilt: Set[str]
+    slugs: Set[str]
 
 
 class CountyHook:
@@ -70,7 +72,7 @@ class CountyHook:
             self._village.on_config(config)
         except SetupError as error:
             raise PluginError(_("设置有误：{problem}").format(problem=error)) from None
-        if self._county.is_blocked or self._village.site.url.strip("/") in self._county.unbuilt:
+        if self._county.is_blocked or self._slug in self._county.unbuilt:
             raise PluginError(_("这个村没有生成，原因见上面"))
 
     def on_env(self, env: jinja2.Environment, **_others: object) -> None:
@@ -83,6 +85,7 @@ class CountyHook:
         if self._village is None:
             return Files([])
         self._village.on_files(files, config)
+        self._village.add_placeholders(sorted(self._county.slugs - {self._slug}), files, config)
         return files
 
     def on_page_content(self, html: str, page: Page, **_others: object) -> str:
@@ -90,10 +93,12 @@ class CountyHook:
         return html if self._village is None else self._village.on_page_content(html, page)
 
     def on_post_build(self, config: MkDocsConfig) -> None:
-        """Put the county's site into the folder that MkDocs has just emptied, and report errors."""
+        """Copy the county's site, or the portal around one village, into MkDocs' output; report errors."""
         if self._village is None:
             self._run_build(config)
             _copy_site(self._county.site, Path(config.site_dir))
+        else:
+            _copy_portal(self._county, self._slug, Path(config.site_dir))
         if not self._county.has_errors:
             return
         message = _("有错误，见上面；有错误的表和村没有更新")
@@ -107,6 +112,10 @@ class CountyHook:
             server.watch(str(folder))
         return server
 
+    @property
+    def _slug(self) -> str:
+        return self._village.site.url.strip("/") if self._village else ""
+
     def _run_build(self, config: MkDocsConfig) -> None:
         try:
             self._county = self._build(Path(config.config_file_path).parent, Path(config.site_dir))
@@ -117,13 +126,28 @@ class CountyHook:
 
 
 def _copy_site(site: Path, target: Path) -> None:
-    """Copy the pages. Hidden names hold a web server's data, and a link may lead out of the site."""
-
-    def left_out(folder: str, names: list[str]) -> list[str]:
-        return [name for name in names if name.startswith(".") or Path(folder, name).is_symlink()]
-
     if not site.is_dir() or target.resolve() == site.resolve():
         return
     # With --dirty MkDocs leaves the earlier pages, which may hold an expired list.
     clean_directory(str(target))
-    shutil.copytree(site, target, ignore=left_out, dirs_exist_ok=True)
+    shutil.copytree(site, target, ignore=_not_pages, dirs_exist_ok=True)
+
+
+def _copy_portal(county: BuiltCounty, slug: str, target: Path) -> None:
+    """Copy the pages that the village ``slug`` links to: the portal, and its own other languages."""
+
+    def ignore(folder: str, names: list[str]) -> set[str]:
+        ignored = _not_pages(folder, names)
+        if Path(folder) == county.site:
+            # The manifest lists the whole county.
+            return ignored | {*county.slugs, MANIFEST}
+        is_language_folder = Path(folder).parent == county.site and slug in names
+        return ignored | (county.slugs - {slug}) if is_language_folder else ignored
+
+    if county.site.is_dir() and target.resolve() != county.site.resolve():
+        shutil.copytree(county.site, target, ignore=ignore, dirs_exist_ok=True)
+
+
+def _not_pages(folder: str, names: list[str]) -> set[str]:
+    """Return hidden names, which hold a web server's data, and links, which may lead out of the site."""
+    return {name for name in names if name.startswith(".") or Path(folder, name).is_symlink()}

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import os
+from collections.abc import Iterable
+from html import escape
 from pathlib import Path
 
 import jinja2
@@ -13,7 +15,7 @@ from mkdocs.structure.pages import Page as MkDocsPage
 
 from generator._internal.config.settings import load_settings
 from generator._internal.messages import _
-from generator._internal.model.site import Site
+from generator._internal.model.site import Page, Site
 from generator._internal.site.mkdocs.assets import linked_files
 from generator._internal.site.mkdocs.mkdocs_config import complete_configuration, short_name
 from generator._internal.site.mkdocs.mkdocs_export import (
@@ -57,6 +59,16 @@ class OneVillage:
         names.append(config.extra["code_script"])
         for site_file in (*self.site.files, *linked_files(config.theme, names)):
             files.append(MkDocsFile.generated(config, site_file.path, content=site_file.content))
+
+    def add_placeholders(self, slugs: Iterable[str], files: Files, config: MkDocsConfig) -> None:
+        """Give each village of ``slugs``, to which the portal links, a page that says why it is missing."""
+        title = _("这次只生成了{village}").format(village=self.site.name)
+        content = f'<h1>{escape(title)}</h1><p><a href="../{self.site.url}">{_("进入")}</a></p>'
+        for slug in slugs:
+            page = Page(f"{slug}/", title, title, content)
+            self.contents[document_path(page.url)] = content
+            head = front_matter(self.site, page)
+            files.append(MkDocsFile.generated(config, document_path(page.url), content=head))
 
     def on_page_content(self, html: str, page: MkDocsPage, **_others: object) -> str:
         """Return the finished content, whatever Markdown made of the empty document."""
