@@ -79,6 +79,8 @@ RETIRED = {
     "crew": "executor",
     "duty": "obligation",
     "duties": "obligations",
+    "fate": "disposition",
+    "fates": "dispositions",
     "grounds": "record roots",
     "intake": "reader",
     "judgement": "checked village",

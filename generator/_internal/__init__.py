@@ -1,4 +1,4 @@
-"""The inside of the package, grouped by feature. No name in here is promised to anybody."""
+"""The private implementation, grouped by feature. Nothing in here is a stable API."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""cunwu import writes a document only when its fields are sound and each of its lines has a fate."""
+"""cunwu import writes a document only when its fields are sound and each of its lines has a disposition."""
 
 from __future__ import annotations
 

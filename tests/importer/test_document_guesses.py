@@ -128,7 +128,7 @@ def test_votes_that_reach_no_candidate_stay_open(lines: tuple[str, ...]):
 def test_last_year_s_column_is_accounted_for_as_unchecked():
     lines = statements.read(statements.INCOME)[1].lines
 
-    assert [line.number for line in lines if line.fate == "left_out" and "没有核对" in line.why] == [3]
+    assert [line.number for line in lines if line.disposition == "left_out" and "没有核对" in line.why] == [3]
 
 
 def test_a_statement_without_its_groups_says_how_to_supply_them(county: Path):
@@ -148,7 +148,7 @@ def test_a_statement_without_its_groups_says_how_to_supply_them(county: Path):
 def test_white_words_are_left_out_and_that_is_reported():
     found = read("notice", "通知", f"<w:p>{run('每户')}{run('80', WHITE)}{run('60元。')}</w:p>")
 
-    assert (found.fields["正文"], found.lines[-1].fate) == ("每户60元。", "left_out")
+    assert (found.fields["正文"], found.lines[-1].disposition) == ("每户60元。", "left_out")
 
 
 def test_white_words_on_a_dark_ground_are_read():

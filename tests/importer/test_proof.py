@@ -7,7 +7,11 @@ from decimal import Decimal
 import pytest
 
 from generator._internal.formats.cells.grid import Grid, text_cell
-from generator._internal.importer.account.cell_fates import Fate, account_for, without_fate
+from generator._internal.importer.account.cell_dispositions import (
+    Disposition,
+    account_for,
+    without_disposition,
+)
 from generator._internal.importer.cell_findings import FindingFactory
 from generator._internal.importer.prove.verdict import GivenFigure, Witness
 from generator._internal.importer.recognise.rows.row_words import Role
@@ -389,9 +393,17 @@ def test_debit_and_credit_are_asked_about_where_nothing_shows_their_sense():
 def test_every_filled_cell_has_exactly_one_fate():
     report = sheet(LEDGER, f"{PLAIN[0]}|经手人", f"{PLAIN[1]}|向某甲", *PLAIN[2:], "|合计|6000|3100")
 
-    counts = {fate: sum(span.count for _file, span in report.account if span.fate is fate) for fate in Fate}
+    counts = {
+        disposition: sum(span.count for _file, span in report.account if span.disposition is disposition)
+        for disposition in Disposition
+    }
 
-    assert counts == {Fate.TAKEN: 9, Fate.UNDERSTOOD: 1 + 5 + 3, Fate.LEFT_OUT: 1, Fate.OPEN: 0}
+    assert counts == {
+        Disposition.TAKEN: 9,
+        Disposition.UNDERSTOOD: 1 + 5 + 3,
+        Disposition.LEFT_OUT: 1,
+        Disposition.OPEN: 0,
+    }
 
 
 def test_a_figure_beside_a_total_that_is_none_of_its_sums_has_no_fate():
@@ -411,7 +423,7 @@ def test_a_cell_that_no_reading_accounts_for_stops_the_import():
 
     account = account_for(grid, [0], {0: [{0: "摘要"}]}, ())
 
-    found = without_fate(account, (), FindingFactory("表.xlsx", "表", bool))
+    found = without_disposition(account, (), FindingFactory("表.xlsx", "表", bool))
     assert [(finding.cell, finding.finding.code) for finding in found] == [("B1", "sheet-cell-unplaced")]
     assert found[0].finding.is_error
 
@@ -420,7 +432,10 @@ def test_the_filing_columns_of_a_bank_s_export_draw_no_reminder():
     report = sheet(LEDGER, f"{PLAIN[0]}|交易渠道|对手信息", f"{PLAIN[1]}|网银|某养殖场")
 
     assert "sheet-heading-left" not in [finding.finding.code for _file, finding in report.all_findings()]
-    assert [span.cells for _file, span in report.account if span.fate is Fate.LEFT_OUT] == ["E3", "F3"]
+    assert [span.cells for _file, span in report.account if span.disposition is Disposition.LEFT_OUT] == [
+        "E3",
+        "F3",
+    ]
 
 
 def test_a_sound_ledger_shows_no_reminder():

@@ -56,7 +56,7 @@ def test_a_quarter_s_income_keeps_both_columns():
     ],
 )
 def test_a_sum_that_does_not_hold_or_a_figure_without_a_place_leaves_its_row_open(text: str, why: str):
-    assert [line.why for line in read(text)[1].lines if line.fate == "open"] == [why]
+    assert [line.why for line in read(text)[1].lines if line.disposition == "open"] == [why]
 
 
 def test_the_day_on_which_a_plan_was_passed_is_not_its_period():

@@ -26,7 +26,7 @@ TABLES = [
 DAY = date(2026, 9, 30)
 
 
-def place_for(item: DisclosureItem) -> tuple[str, str, Period]:
+def location_for(item: DisclosureItem) -> tuple[str, str, Period]:
     """Return the slug and the name of somebody who discloses ``item``, and a period of it."""
     day = DAY if item.is_valid_on(DAY) else item.valid_to or item.valid_from or DAY
     village = next(v for v in county()[1].villages if v.kind in item.applies_to)
@@ -60,7 +60,7 @@ def ids(items: list[DisclosureItem]) -> list[str]:
 
 @pytest.mark.parametrize("item", TABLES, ids=ids(TABLES))
 def test_a_value_typed_into_a_template_comes_in_as_it_is(item: DisclosureItem):
-    slug, name, period = place_for(item)
+    slug, name, period = location_for(item)
     rows = list(example_rows(item))
     content = filled(template_bytes(item, village=name, period=period.title), item, rows)
 
@@ -76,7 +76,7 @@ def test_a_value_typed_into_a_template_comes_in_as_it_is(item: DisclosureItem):
 
 @pytest.mark.parametrize("item", TABLES, ids=ids(TABLES))
 def test_a_template_that_nobody_filled_in_gives_no_row(item: DisclosureItem):
-    _slug, name, period = place_for(item)
+    _slug, name, period = location_for(item)
 
     found = read(template_bytes(item, village=name, period=period.title), "表.xlsx")
 

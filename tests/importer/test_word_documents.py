@@ -1,4 +1,4 @@
-"""A text is read as Word shows it, and each of its lines has a fate."""
+"""A text is read as Word shows it, and each of its lines has a disposition."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def test_words_that_are_struck_hidden_or_deleted_are_left_out_and_that_is_report
     found = read("notice", "通知", f"<w:p>{run('每户')}{gone}<w:ins>{kept}</w:ins></w:p>", styles=styles)
 
     assert found.fields["正文"] == "每户60元。"
-    assert [line.fate for line in found.lines] == ["taken", "taken", "left_out"]
+    assert [line.disposition for line in found.lines] == ["taken", "taken", "left_out"]
 
 
 def test_a_text_box_stands_once_behind_its_paragraph():
@@ -69,7 +69,7 @@ def test_a_picture_and_a_list_of_persons_stay_open_until_the_clerk_decides():
     settled = settled_lines(index().items["notice"][-1], found.lines, found.fields, {3, 4})
 
     assert open_texts(found) == ["姓名 ｜ 金额", "甲某 ｜ 100", "（图片）"]
-    assert [line.number for line in settled if line.fate == "open"] == [5]
+    assert [line.number for line in settled if line.disposition == "open"] == [5]
 
 
 @pytest.mark.parametrize(

@@ -156,7 +156,14 @@ def test_no_view_that_a_county_s_template_reads_depends_on_the_table():
         if module.startswith("_internal.site.") and changes.members
     ]
 
-    no_views = {"PageRenderer", "VillageData", "CachedPart", "Things", "ThemeTemplate", "SandboxedTemplates"}
+    no_views = {
+        "PageRenderer",
+        "VillageData",
+        "CachedPageGroup",
+        "Things",
+        "ThemeTemplate",
+        "SandboxedTemplates",
+    }
     assert set(completed) <= no_views
 
 

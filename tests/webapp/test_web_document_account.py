@@ -1,4 +1,4 @@
-"""The desk hands in a document only when every line of its text has a fate."""
+"""The desk hands in a document only when every line of its text has a disposition."""
 
 from __future__ import annotations
 
@@ -100,7 +100,7 @@ def test_every_document_of_the_sample_comes_back_whole_from_its_blank_form():
 
         found = recognise_document(item, read_source("表.xlsx", buffer.getvalue()))
 
-        lost += [(item.name, line.text, line.why) for line in found.lines if line.fate == "open"]
+        lost += [(item.name, line.text, line.why) for line in found.lines if line.disposition == "open"]
         lost += [(item.name, *entry) for entry in set(fields.items()) ^ set(found.fields.items())]
     assert lost == []
 

@@ -1,1 +1,1 @@
-"""What has changed, who builds it, and what is written; the only door to Dask."""
+"""The incremental build: detects changed villages, renders them in workers and writes the output."""

@@ -1,4 +1,4 @@
-"""Builds a county: from its root folder to its sites on disk, touching only what changed."""
+"""Runs the incremental build of a whole county, from source files to static sites."""
 
 from __future__ import annotations
 
@@ -174,7 +174,7 @@ class _Build:
             if isinstance(result, BuildResult):
                 job = by_slug[result.slug]
                 # A file that changed during the build, or just before, may not be what the inputs describe.
-                is_settled = all(root.stat_digest(job.village.folder) for root in self._roots)
+                is_settled = all(content_root.stat_digest(job.village.folder) for content_root in self._roots)
                 self._sites.save({result.slug: replace(result.site, inputs=job.inputs if is_settled else "")})
             progress(done, len(jobs), result.slug if isinstance(result, BuildResult) else result.name)
         self.report.failures.sort(key=lambda failure: failure.slug)

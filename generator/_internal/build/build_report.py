@@ -1,4 +1,4 @@
-"""What a build did, and what it found."""
+"""The result of a build: counts, failures and findings."""
 
 from __future__ import annotations
 

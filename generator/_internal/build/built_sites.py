@@ -1,4 +1,4 @@
-"""The one record that a build keeps of each site: every village's, the portal and the audit site."""
+"""The cached build state of each site: the villages, the portal and the audit site."""
 
 from __future__ import annotations
 

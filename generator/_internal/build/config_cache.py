@@ -62,7 +62,8 @@ def cached_config(root: Path, cache: CacheDatabase, before: int) -> LoadedConfig
     loaded = _config_in(cache, key)
     if loaded is None:
         loaded = read_config(root)
-        # A missing private root may be there next time, and a file may have changed while it was read.
+        # A missing private content folder may be there next time, and a file may have changed while it was
+        # read.
         if key and not loaded.config.settings.lacks_lists and key == _config_key(root, before):
             _store(cache, _CONFIG, key, loaded)
     return loaded
@@ -103,12 +104,14 @@ def layout_digest(loaded: LoadedConfig, before: int) -> str:
 
 
 def _layout(root: str, before: int, village_file: str) -> Iterator[object]:
-    """Yield names and stats of all that lies in ``root`` or in a township's folder."""
-    for top in sorted_entries(root):
-        if top.name == ".git":
+    """Yield names and stats of all that is in ``root`` or in a township's folder."""
+    for top_folder in sorted_entries(root):
+        if top_folder.name == ".git":
             continue
-        yield top.path
-        for entry in sorted_entries(top.path) if top.is_dir(follow_symlinks=False) else [top]:
+        yield top_folder.path
+        for entry in (
+            sorted_entries(top_folder.path) if top_folder.is_dir(follow_symlinks=False) else [top_folder]
+        ):
             yield entry.name
             if not entry.is_dir(follow_symlinks=False):
                 yield file_stat_digest(entry.path, before)

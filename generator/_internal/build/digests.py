@@ -1,4 +1,4 @@
-"""Digests of everything that a village's site is made from."""
+"""Hashes all inputs of a village's site, to decide whether it must be rebuilt."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def config_digest(root: Path) -> str:
     digest = hashlib.blake2b(digest_size=16)
     chapters = [path.name for path in site_chapters()]
     for base, names in ((ENGINE.parent, [ENGINE.name]), (MANUAL_FOLDER, chapters), (root, list(SETUP))):
-        for name in sorted(file for top in names for file in _files(base, top)):
+        for name in sorted(file for top_folder in names for file in _files(base, top_folder)):
             digest.update(os.fsencode(name) + b"\0" + hashlib.sha256((base / name).read_bytes()).digest())
     for library in _LIBRARIES:
         digest.update(f"{library}={version(library)}\n".encode())
@@ -66,7 +66,7 @@ def _files(base: Path, name: str) -> Iterator[str]:
 def village_digest(
     village: Village,
     listing: VillageFiles,
-    setup: str,
+    setup_digest: str,
     versions: LastCommits,
     neighbours: str = "",
     store: ReceiptStore | None = None,
@@ -75,7 +75,7 @@ def village_digest(
 
     Receipts count by their stats in ``store``; their bytes are not read.
     """
-    digest = hashlib.blake2b(f"{setup}\0{village!r}\0{neighbours}\0".encode(), digest_size=16)
+    digest = hashlib.blake2b(f"{setup_digest}\0{village!r}\0{neighbours}\0".encode(), digest_size=16)
     receipts: dict[str, str] = {}
     public: list[tuple[str, str]] = []
     is_whole = True

@@ -24,7 +24,7 @@ from generator._internal.system.file_stats import StatUnreliableError, digest, t
 
 
 class ContentRoot:
-    """The public or the private root. Git starts comparing it at once, and ends with ``stack``.
+    """The public or the private content folder. Git starts comparing it at once, and ends with ``stack``.
 
     Stats cannot vouch for a file that changed after ``before`` (ns).
     """
@@ -66,7 +66,7 @@ class ContentRoot:
 
 
 def open_roots(settings: Settings, before: int, stack: ExitStack) -> list[ContentRoot]:
-    """Return the public root and, where the county has one, the private root; raises SetupError."""
+    """Return the public folder and, where the county has one, the private folder; raises SetupError."""
     roots = [ContentRoot(settings.content, read_head_state(settings.content), before, stack)]
     if settings.private_content is not None:
         state = None
@@ -92,15 +92,15 @@ def find_changed_villages(
     """
     config, public = context.config, roots[0]
     folders = {village.folder for village in county.villages}
-    relations, shown = VillageRelations(county), config.shown(config.settings.content)
-    history = HistoryCache(config.settings.content, shown, public.state, cache, context.setup)
+    relations, display_path = VillageRelations(county), config.shown(config.settings.content)
+    history = HistoryCache(config.settings.content, display_path, public.state, cache, context.setup)
     log = LogCache(config, folders, cache, context.setup)
     head, is_shallow = (public.state.head, public.state.is_shallow) if public.state else ("", False)
-    for number, root in enumerate(roots):
-        root.ask_git(folders, cache, f"git index {number}")
+    for number, content_root in enumerate(roots):
+        content_root.ask_git(folders, cache, f"git index {number}")
     for village in county.villages:
         folder, links, site = village.folder, relations.of(village), sites.get(village.slug)
-        files = [root.digest(folder) for root in roots]
+        files = [content_root.digest(folder) for content_root in roots]
         uncommitted = public.uncommitted.get(folder, [])
         past = (bool(head), is_shallow, history.digests.get(folder), uncommitted)
         # A village's own facts are among its files; an office's come from township.yaml.
@@ -109,7 +109,7 @@ def find_changed_villages(
         inputs = unlogged + log.digest(folder) if all(files) else ""
         is_same = site.inputs == inputs or (site.inputs == unlogged and site.foresaw(log.first_line(folder)))
         if is_whole or not inputs or not is_same or not _is_current(site, context):
-            changed = frozenset(f"{shown}/{path}" for path in uncommitted)
+            changed = frozenset(f"{display_path}/{path}" for path in uncommitted)
             packed = PackedHistory(head, history.packed(folder), changed, log.packed(folder), is_shallow)
             yield VillageJob(village, inputs, links, packed, site)
 

@@ -1,4 +1,4 @@
-"""Deletes what was built before the newest erasure: any page, cache or poster may quote the erased value."""
+"""Deletes build output older than the last purge, since it may contain the purged value."""
 
 from __future__ import annotations
 

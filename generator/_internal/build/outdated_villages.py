@@ -1,4 +1,4 @@
-"""Finds the villages whose built pages come from other records than those on disk."""
+"""Finds the villages whose built pages are out of date with the data files on disk."""
 
 from __future__ import annotations
 
@@ -32,16 +32,16 @@ def _outdated(paths: BuildPaths, change: SiteChange) -> list[str] | None:
     unbuilt, outdated = change.built.named(UNBUILT), []
     with open_database(paths.cache, read_only=True) as cache:
         for village in change.county.villages:
-            part = f"{village.slug}/{MANIFEST}"
-            root = change.built.parts.get(part)
-            is_served = root is not None and root == change.former.parts.get(part)
+            manifest_name = f"{village.slug}/{MANIFEST}"
+            root_hash = change.built.parts.get(manifest_name)
+            is_served = root_hash is not None and root_hash == change.former.parts.get(manifest_name)
             if village.slug in unbuilt or (is_served and village.folder not in change.changes):
                 continue
             site = built_site(cache, village.slug)
-            if root is not None and (site.root != root or not site.records):
+            if root_hash is not None and (site.root != root_hash or not site.records):
                 return None
             files = (file for file in list_files(village, change.config).all_files if not file.is_private)
             digests = [(file.shown, change.records.get(file.shown, "")) for file in files]
-            if root is None or site.records != records_digest(digests):
+            if root_hash is None or site.records != records_digest(digests):
                 outdated.append(village.folder)
     return outdated

@@ -23,9 +23,9 @@ def has_stray_folders(config: CountyConfig, county: County) -> bool:
     """Return whether a township holds a folder that is no village's: no digest covers the files in it."""
     folders = {village.folder for village in county.villages}
     return any(
-        entry.is_dir() and f"{top.name}/{entry.name}" not in folders
+        entry.is_dir() and f"{top_folder.name}/{entry.name}" not in folders
         for root in filter(None, (config.settings.content, config.settings.private_content))
-        for top in sorted_entries(root)
-        if top.is_dir() and top.name != ".git" and top.name not in folders
-        for entry in sorted_entries(top.path)
+        for top_folder in sorted_entries(root)
+        if top_folder.is_dir() and top_folder.name != ".git" and top_folder.name not in folders
+        for entry in sorted_entries(top_folder.path)
     )

@@ -1,4 +1,4 @@
-"""Sums up a rendered village for the portal and the audit site."""
+"""Extracts from a rendered village the summary that the portal and the audit site need."""
 
 from __future__ import annotations
 

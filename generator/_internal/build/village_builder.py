@@ -1,4 +1,4 @@
-"""A worker's part of the build: one village's folder becomes its site on disk."""
+"""The build worker: reads, checks and renders one village, and writes its site."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from datetime import date, timedelta
 from itertools import chain
 
 from generator._internal.build.built_sites import BuiltSite
-from generator._internal.build.county_look import read_county_look
+from generator._internal.build.county_appearance import read_county_appearance
 from generator._internal.build.digests import VillageDigest, village_digest
 from generator._internal.build.jobs import (
     BlockedByPrivacy,
@@ -66,7 +66,7 @@ class VillageBuilder:
         self._reader = PackageReader(context.config)
         root, cache = context.config.root, context.templates
         self._renderer = Renderer(root / "site_config" / "theme", cache)
-        self._aspects = ShownAspects(read_county_look(root), self._renderer, Renderer(TEMPLATES, cache))
+        self._aspects = ShownAspects(read_county_appearance(root), self._renderer, Renderer(TEMPLATES, cache))
         self._page_renderer = PageRenderer(root, context.config.settings, cache, context.setup)
         self._gate = PrivacyGate(context.config, context.townships, context.as_of)
 
@@ -169,7 +169,12 @@ def _is_made_from(site: BuiltSite, digest: VillageDigest, timeline: Timeline) ->
 
 
 def _built_site(
-    village_data: VillageData, site: Site, digest: VillageDigest, timeline: Timeline, root: str, leaks: int
+    village_data: VillageData,
+    site: Site,
+    digest: VillageDigest,
+    timeline: Timeline,
+    root_hash: str,
+    leaks: int,
 ) -> BuiltSite:
     """Return the record of a rendered village; ``leaks`` counts the privacy scan's warnings."""
     findings = village_data.checked_village.findings
@@ -182,7 +187,7 @@ def _built_site(
         warnings=leaks + sum(not finding.is_error for finding in findings),
         reminders=[masked(finding) for finding in findings if finding.code == "display-endless"],
         receipts=digest.receipts,
-        root=root,
+        root=root_hash,
         records=digest.records,
         first_line=harmless_first_line(
             village_data.checked_village, timeline, village_data.config, village_data.shown

@@ -25,17 +25,17 @@ def village_files(output: Path, slug: str, languages: Iterable[str]) -> set[str]
     The folders hold what a killed build left; the manifest names the pages of a language that was dropped.
     """
     names = set(manifest_at(output / manifest_path(slug)).files)
-    for top in (slug, *(f"{language}/{slug}" for language in languages)):
-        for folder, _folders, files in os.walk(output / top):
+    for top_folder in (slug, *(f"{language}/{slug}" for language in languages)):
+        for folder, _folders, files in os.walk(output / top_folder):
             below = Path(folder).relative_to(output).as_posix()
             names.update(f"{below}/{name}" for name in files)
     return names
 
 
-def matches_manifest(output: Path, slug: str, names: set[str], root: str) -> bool:
-    """Return whether the village's files ``names`` are, to the byte, those of the manifest with ``root``."""
+def matches_manifest(output: Path, slug: str, names: set[str], root_hash: str) -> bool:
+    """Return whether the village's files ``names`` exactly match the manifest with ``root_hash``."""
     manifest = manifest_at(output / manifest_path(slug))
-    if manifest.root != root or names != {*manifest.files, manifest_path(slug)}:
+    if manifest.root != root_hash or names != {*manifest.files, manifest_path(slug)}:
         return False
     try:
         return all(_sha256(output / name) == sha256 for name, sha256 in manifest.files.items())

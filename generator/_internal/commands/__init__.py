@@ -1,1 +1,1 @@
-"""The verbs of the command line, one to a module."""
+"""The subcommands of ``cunwu``, one per module."""

@@ -49,12 +49,12 @@ def resolve_item(catalogue: Catalogue, wanted: str, covered: Period | None = Non
     return item
 
 
-def resolve_stem(stem: str) -> tuple[Period, str]:
+def resolve_stem(file_stem: str) -> tuple[Period, str]:
     """Return the period and the slug of a stem such as "2026-09-21--water"; raises UsageError."""
     try:
-        return read_stem(stem)
+        return read_stem(file_stem)
     except ValueError:
-        raise _no_period(stem) from None
+        raise _no_period(file_stem) from None
 
 
 def resolve_period(text: str) -> Period:

@@ -1,4 +1,4 @@
-"""Options that several verbs share."""
+"""Command-line options that several subcommands share."""
 
 from __future__ import annotations
 
@@ -41,9 +41,9 @@ output_option = click.option(
 
 def county_around(folder: Path) -> Path | None:
     """Return the nearest county at or above ``folder``."""
-    for place in (folder, *folder.parents):
-        if (place / "site_config" / "county.yaml").is_file():
-            return place
+    for path in (folder, *folder.parents):
+        if (path / "site_config" / "county.yaml").is_file():
+            return path
     return None
 
 
@@ -59,13 +59,13 @@ def write_report_parts(parts: Iterable[str], output: Path | None) -> None:
             click.echo(part, nl=False)
         return
     output.parent.mkdir(parents=True, exist_ok=True)
-    place = output.resolve()
-    if place.exists() and not place.is_file():  # a pipe, or the screen by its name
-        with place.open("w", encoding="utf-8", newline="\n") as stream:
+    path = output.resolve()
+    if path.exists() and not path.is_file():  # a pipe, or the screen by its name
+        with path.open("w", encoding="utf-8", newline="\n") as stream:
             stream.writelines(parts)
         return
     # On a full disk the former report stays.
-    with replacing(str(place), str(place.with_name(f".{place.name}.{os.getpid()}"))) as file:
+    with replacing(str(path), str(path.with_name(f".{path.name}.{os.getpid()}"))) as file:
         for part in parts:
             write_all(file, part.encode())
 
@@ -127,7 +127,7 @@ def day_of_lists(settings: Settings) -> date:
     return effective_date(None, settings.as_of)
 
 
-def tell_pinned_day(asked: date | None, settings: Settings) -> None:
+def report_pinned_day(asked: date | None, settings: Settings) -> None:
     """Say that a county which is no demonstration is judged by today, whatever day its settings name."""
     if asked is None and settings.check_as_of != settings.as_of:
         click.echo(

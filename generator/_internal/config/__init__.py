@@ -1,4 +1,4 @@
-"""A county's configuration, read once and frozen; the only door to PyYAML.
+"""Loads a county's configuration into immutable objects; wraps PyYAML.
 
 It covers schemas, statutes, due dates, settings, people and translations.
 """

@@ -37,11 +37,11 @@ def code_owners(everybody: People, content: str, form: str, titles: dict[str, st
 def _areas(people: People, titles: dict[str, str]) -> Iterator[tuple[str, str, Sequence[Person]]]:
     """Yield each area with its owners, the widest first, since the last matching line wins."""
     yield _("设置和流水线"), "", people.keepers
-    places = {place for person in people.reviewers for place in person.places}
-    for place in sorted(places, key=lambda place: (place != EVERYWHERE, place.count("/"), place)):
-        owners = [person for person in people.reviewers if person.covers(place)]
-        title = titles.get(place, _("全县") if place == EVERYWHERE else place)
-        yield title, place, owners
+    scopes = {scope for person in people.reviewers for scope in person.places}
+    for scope in sorted(scopes, key=lambda scope: (scope != EVERYWHERE, scope.count("/"), scope)):
+        owners = [person for person in people.reviewers if person.covers(scope)]
+        title = titles.get(scope, _("全县") if scope == EVERYWHERE else scope)
+        yield title, scope, owners
 
 
 def _accounts(people: Sequence[Person]) -> list[str]:

@@ -122,8 +122,8 @@ def mask_digits(name: str) -> str:
 def load_config(root: Path, *, needs_private: bool = True) -> CountyConfig:
     """Return the configuration below ``root``; raises SetupError at the first mistake.
 
-    Without ``needs_private`` the private root may be missing, as it is in an auditor's clone: the county is
-    read as if it had none.
+    Without ``needs_private`` the private content folder may be missing, as it is in an auditor's clone: the
+    county is read as if it had none.
     """
     settings = load_settings(root, needs_private=needs_private)
     if settings.private_content is not None and not settings.private_content.is_dir():

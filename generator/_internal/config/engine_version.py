@@ -1,4 +1,4 @@
-"""The version of this engine, the one that a county's repository was made for, and their order.
+"""Reads and compares the version of this program and the one that a repository was made for.
 
 setup.py gives a wheel the release and its commit as version: ``0.2.0+20270105t083000.g1a2b3c4d5e``.
 """

@@ -1,4 +1,4 @@
-"""Loads site_config/people.yaml: who may submit, approve or configure, and for which places."""
+"""Loads site_config/people.yaml: who may submit, approve or configure, and for which villages."""
 
 from __future__ import annotations
 
@@ -62,16 +62,16 @@ class People:
         return any(person in self.keepers for person in self.named(user))
 
 
-def folders_without_permission(places: Iterable[str], folders: Iterable[str]) -> list[str]:
-    """Return the village ``folders`` that none of ``places`` covers.
+def folders_without_permission(scopes: Iterable[str], folders: Iterable[str]) -> list[str]:
+    """Return the village ``folders`` that none of ``scopes`` covers.
 
     This is the only permission rule: the web app, the server and the code-owner files all use it.
     """
-    permitted = tuple(places)
+    permitted = tuple(scopes)
     return [
         folder
         for folder in folders
-        if not any(place in (EVERYWHERE, folder) or folder.startswith(f"{place}/") for place in permitted)
+        if not any(scope in (EVERYWHERE, folder) or folder.startswith(f"{scope}/") for scope in permitted)
     ]
 
 
@@ -114,15 +114,15 @@ def _person(entry: Section, *, needs_places: bool) -> Person:
     role = entry.text("role")
     if len(role) > _ROLE_LENGTH or not role.isprintable():
         entry.fail(_("最多 {count} 个字，不能有换行").format(count=_ROLE_LENGTH), "role")
-    places = entry.texts("places")
-    wrong = [place for place in places if not _PLACE.fullmatch(place)]
-    if wrong or (needs_places and not places):
+    scopes = entry.texts("places")
+    wrong = [scope for scope in scopes if not _PLACE.fullmatch(scope)]
+    if wrong or (needs_places and not scopes):
         entry.fail(_("写 content 下面的文件夹，如 qingxi/qingshi；整个乡镇写 qingxi；全部写一个点"), "places")
     accounts = entry.texts("accounts")
     if not all(_ACCOUNT.fullmatch(account) for account in accounts):
         entry.fail(_("写代码托管平台上的账号，如 @qingshi，或 @组织/小组 的英文名"), "accounts")
     entry.close()
-    return Person(name, role, places, tuple(account.removeprefix("@") for account in accounts))
+    return Person(name, role, scopes, tuple(account.removeprefix("@") for account in accounts))
 
 
 def is_place(text: str) -> bool:
@@ -132,7 +132,7 @@ def is_place(text: str) -> bool:
 
 def with_person(before: bytes | None, person: Person) -> bytes:
     """Return people.yaml with one reviewer appended; the rest, including comments, is unchanged."""
-    places = ", ".join(json.dumps(place) for place in person.places)
+    places = ", ".join(json.dumps(scope) for scope in person.places)
     role = json.dumps(person.role, ensure_ascii=False)
     line = f"  - {{name: {person.name}, role: {role}, places: [{places}]}}\n"
     head = _("# 谁可以审核哪些村的公开内容。密钥的公开部分在 allowed_signers 里。")

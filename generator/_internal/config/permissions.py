@@ -32,9 +32,9 @@ class Permissions:
 
         A township's own files are its office's, "qingxi/_township".
         """
-        for root in self.roots:
-            if path.startswith(f"{root}/"):
-                return _place(path.removeprefix(f"{root}/").split("/"))
+        for content_root in self.roots:
+            if path.startswith(f"{content_root}/"):
+                return _place(path.removeprefix(f"{content_root}/").split("/"))
         mappings = f"{self.top}{MAPPINGS}/"
         if path.startswith(mappings) and path.endswith(".yaml"):
             # A village's confirmed sheet layouts are stored in <township>/<village>.yaml.
@@ -51,18 +51,18 @@ def _place(parts: list[str]) -> str:
     return f"{parts[0]}/_township" if len(parts) > 1 else ""
 
 
-def load_rules(root: Path, top: str = "") -> Permissions:
+def load_rules(root: Path, repo_root: str = "") -> Permissions:
     """Return the permissions configured below ``root``; raises SetupError.
 
-    ``top`` is the county's folder in its repository, with a trailing slash. Only settings and people are
-    read, since they may come from a commit whose records are not checked out.
+    ``repo_root`` is the county's folder in its repository, with a trailing slash. Only settings and people
+    are read, since they may come from a commit whose records are not checked out.
     """
     section = load_section(root / "site_config" / "county.yaml", root)
     configured = (section.text("content", "content"), section.text("private_content", ""))
-    roots = (posixpath.normpath(f"{top}{name}") for name in configured if name)
+    roots = (posixpath.normpath(f"{repo_root}{name}") for name in configured if name)
     return Permissions(
         load_staff(root),
-        top,
+        repo_root,
         tuple(root for root in roots if not root.startswith(("../", "/"))),
         is_required(section, "commit_signatures"),
         is_required(section, "sign_off"),

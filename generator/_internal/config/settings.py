@@ -83,7 +83,7 @@ class Settings:
     """The county's own choices.
 
     ``root``, ``content`` and ``private_content`` are folders (absolute); ``as_of`` pins the day of the checks
-    of a demonstration (None: the verb's clock); in a real county the setting moves only ``check_as_of``,
+    of a demonstration (None: the command's clock); in a real county the setting moves only ``check_as_of``,
     the day of ``cunwu check``, and nothing that is published;
     ``disclosure_start`` is the first day from which periods are owed.
     ``thresholds`` are sums in 元 above which the county asks for more; what it has not set is not checked.
@@ -135,7 +135,7 @@ class Settings:
 
 
 def lists_folder(root: Path) -> Path | None:
-    """Return the folder of the lists, be it missing; None where ``root`` has no sound settings."""
+    """Return the folder of the lists, be it missing; None where ``root`` has no valid settings."""
     try:
         return load_settings(root, needs_private=False).lists_folder
     except SetupError:
@@ -145,7 +145,8 @@ def lists_folder(root: Path) -> Path | None:
 def load_settings(root: Path, *, needs_private: bool = True) -> Settings:
     """Return the settings in ``root/site_config/county.yaml``; raises SetupError naming file and key.
 
-    Without ``needs_private`` the private root may be missing, as it is for readers of public records.
+    Without ``needs_private`` the private content folder may be missing, as it is for readers of public
+    records.
     """
     section = load_section(root / "site_config" / "county.yaml", root)
     county = section.section("county")

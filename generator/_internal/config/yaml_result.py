@@ -1,4 +1,4 @@
-"""What reading YAML gives: the values with their lines, and the problems."""
+"""The result of parsing YAML: values with their line numbers, and any problems."""
 
 from __future__ import annotations
 

@@ -1,1 +1,1 @@
-"""The clerk's desk: sheets are handed in, corrected, reviewed and approved in a browser."""
+"""The desk: a local web app in which clerks upload spreadsheets and reviewers approve them."""

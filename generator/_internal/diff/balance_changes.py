@@ -18,8 +18,9 @@ class BalanceChange:
     """By how much the opening and the closing balance of one series moved, in ``unit``.
 
     ``series`` is its label, or "" if there is only one series or the label would name a person. One that
-    ``is_new`` or ``is_gone`` stands in only one of the two versions. ``cell`` is the column and line in which
-    the later version states the opening. That ``is_typed`` where no earlier period is known to explain it.
+    ``is_new`` or ``is_gone`` appears in only one of the two versions. ``cell`` is the column and line in
+    which the later version states the opening. That ``is_typed`` where no earlier period is known to explain
+    it.
     """
 
     series: str
@@ -85,17 +86,17 @@ def _ledger(
     table: TextTable, names: Sequence[str], item: DisclosureItem, by: Series
 ) -> BalanceSummary | None:
     roles = [item.schema.name_of(role) for role in ("income", "expense", "balance")]
-    places = _places(names, (*by, *roles))
-    if places is None:
+    indexes = _places(names, (*by, *roles))
+    if indexes is None:
         return None
-    income, expense, balance = places[len(by) :]
+    income, expense, balance = indexes[len(by) :]
     opening: dict[Series, Decimal] = {}
     last: dict[Series, Decimal] = {}
     flows: dict[Series, Decimal] = {}
     following, cells = set(), {}
     column = str(roles[2])
     for row, line in zip(table.rows(), table.lines, strict=True):
-        series = tuple(row[place] for place in places[: len(by)])
+        series = tuple(row[index] for index in indexes[: len(by)])
         moved = cell_number(row[income]) - cell_number(row[expense])
         flows[series] = flows.get(series, ZERO) + moved
         stated = cell_number(row[balance]) if row[balance] else last.get(series, ZERO) + moved
@@ -112,19 +113,19 @@ def _statement(
     table: TextTable, names: Sequence[str], item: DisclosureItem, by: Series
 ) -> BalanceSummary | None:
     roles = [item.schema.name_of(role) for role in ("opening", "income", "expense", "closing")]
-    places = _places(names, (*by, *roles))
-    if places is None:
+    indexes = _places(names, (*by, *roles))
+    if indexes is None:
         return None
     opening: dict[Series, Decimal] = {}
     closing: dict[Series, Decimal] = {}
     following, cells = set(), {}
     for row, line in zip(table.rows(), table.lines, strict=True):
-        series = tuple(row[place] for place in places[: len(by)])
-        start, income, expense, end = (cell_number(row[place]) for place in places[len(by) :])
-        if row[places[len(by)]]:
+        series = tuple(row[index] for index in indexes[: len(by)])
+        start, income, expense, end = (cell_number(row[index]) for index in indexes[len(by) :])
+        if row[indexes[len(by)]]:
             opening[series] = opening.get(series, ZERO) + start
             cells[series] = str(roles[0]), line
-        end = end if row[places[-1]] else start + income - expense
+        end = end if row[indexes[-1]] else start + income - expense
         closing[series] = closing.get(series, ZERO) + end
         following.add((str(roles[0]), line))
         if start + income - expense == end:
@@ -136,16 +137,16 @@ def _summary(
     table: TextTable, names: Sequence[str], item: DisclosureItem, check: PeriodBalance
 ) -> BalanceSummary | None:
     by = check.by
-    places = _places(names, (*by, check.kind, check.label, check.amount))
-    if places is None:
+    indexes = _places(names, (*by, check.kind, check.label, check.amount))
+    if indexes is None:
         return None
     sums: dict[str, dict[Series, Decimal]] = {check.opening: {}, check.closing: {}}
     for row in table.rows():
-        kind, label, amount = (row[place] for place in places[len(by) :])
+        kind, label, amount = (row[index] for index in indexes[len(by) :])
         if label == check.total and kind in sums:
             if not amount:
                 return None  # the total is left to be derived
-            sums[kind][tuple(row[place] for place in places[: len(by)])] = cell_number(amount)
+            sums[kind][tuple(row[index] for index in indexes[: len(by)])] = cell_number(amount)
     opening, closing = sums[check.opening], sums[check.closing]
     return _balance_summary(item, by, check.amount, opening, closing, set())
 
@@ -165,6 +166,6 @@ def _balance_summary(
 
 def _places(names: Sequence[str], wanted: Sequence[str | None]) -> list[int] | None:
     """Return the positions of the ``wanted`` columns, or None if one is missing."""
-    positions = {name: place for place, name in enumerate(names)}
-    places = [positions[name] for name in wanted if name in positions]
-    return places if len(places) == len(wanted) else None
+    positions = {name: index for index, name in enumerate(names)}
+    indexes = [positions[name] for name in wanted if name in positions]
+    return indexes if len(indexes) == len(wanted) else None

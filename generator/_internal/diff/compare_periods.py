@@ -49,9 +49,9 @@ def compare_periods(
         period, slug = read_stem(subject.stem)
         if period.text != periods[0] or (below and not is_within(path, below)):
             continue
-        stem = f"{periods[1]}--{slug}" if slug else periods[1]
+        file_stem = f"{periods[1]}--{slug}" if slug else periods[1]
         folder, _slash, name = path.rpartition("/")
-        later = f"{folder}/{name.replace(subject.stem, stem, 1)}"
+        later = f"{folder}/{name.replace(subject.stem, file_stem, 1)}"
         if later not in snapshot.content_ids:
             continue
         looked_at += 1
@@ -105,9 +105,9 @@ def _lasting_key(item: DisclosureItem) -> tuple[str, ...]:
 
 def _without(table: TextTable, names: Sequence[str]) -> TextTable:
     """Return a table without some of its columns."""
-    remaining = [place for place, name in enumerate(table.columns) if name not in names]
-    rows = [tuple(row[place] for place in remaining) for row in table.rows()]
-    return TextTable(tuple(table.columns[place] for place in remaining), rows, table.lines)
+    remaining = [index for index, name in enumerate(table.columns) if name not in names]
+    rows = [tuple(row[index] for index in remaining) for row in table.rows()]
+    return TextTable(tuple(table.columns[index] for index in remaining), rows, table.lines)
 
 
 def _effects(before: TextTable, after: TextTable, item: DisclosureItem) -> tuple[BalanceChange, ...]:
@@ -127,15 +127,15 @@ def _sum_schema(schema: TableSchema) -> TableSchema:
 
 def _sums(table: TextTable, schema: TableSchema) -> TextTable:
     """Return a ledger's sums by entity and category, without rows that are all zero."""
-    places = {name: place for place, name in enumerate(table.columns)}
+    positions = {name: position for position, name in enumerate(table.columns)}
     money = [field.name for field in schema.fields if field.name not in schema.primary_key]
     sums: dict[tuple[str, ...], list[Decimal]] = {}
     for row in table.rows():
-        key = tuple(row[places[name]] if name in places else "" for name in schema.primary_key)
+        key = tuple(row[positions[name]] if name in positions else "" for name in schema.primary_key)
         totals = sums.setdefault(key, [ZERO] * len(money))
         for index, name in enumerate(money):
-            if name in places:
-                totals[index] += cell_number(row[places[name]])
+            if name in positions:
+                totals[index] += cell_number(row[positions[name]])
     rows: list[Row] = [
         (*key, *(str(value) if value else "" for value in totals))
         for key, totals in sums.items()

@@ -163,7 +163,7 @@ def compare_states(
 
 
 def is_within(path: str, folders: tuple[str, ...]) -> bool:
-    """Return whether ``path`` is one of ``folders`` or lies below one."""
+    """Return whether ``path`` is one of ``folders`` or is below one."""
     return any(path == folder or path.startswith(f"{folder}/") for folder in folders)
 
 

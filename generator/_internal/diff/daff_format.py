@@ -91,7 +91,7 @@ def _filled(difference: TableDiff, after: TextTable) -> Iterator[tuple[int, int,
     if not columns.added:
         return
     written = {row.line for row in difference.added} | {row.after.line for row in difference.changed}
-    places = columns.positions[1]
+    indexes = columns.positions[1]
     for cells, line in zip(after.rows(), after.lines, strict=True):
         if line not in written:
-            yield line, 1, (FILLED, *(cells[place] if place is not None else "" for place in places))
+            yield line, 1, (FILLED, *(cells[index] if index is not None else "" for index in indexes))

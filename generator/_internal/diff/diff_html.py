@@ -63,14 +63,14 @@ def _table_view(file: FileDiff, table: TableChange) -> _TableView:
     rows += [(row, "new", ()) for row in entered.added]
     rows.sort(key=lambda entry: entry[0].line)
     grid = [_cells(row, changed, names) for row, _style, changed in rows]
-    used = [place for place in range(len(names)) if any(cells[place] != (None, "") for cells in grid)]
+    used = [index for index in range(len(names)) if any(cells[index] != (None, "") for cells in grid)]
     views = [
-        _RowView(style, row_label(row, table.difference, table.schema), [cells[place] for place in used])
+        _RowView(style, row_label(row, table.difference, table.schema), [cells[index] for index in used])
         for (row, style, _changed), cells in zip(rows, grid, strict=True)
     ]
-    return _TableView(table.part, lines, [names[place] for place in used], views)
+    return _TableView(table.part, lines, [names[index] for index in used], views)
 
 
 def _cells(row: RowAt, changed: Sequence[CellChange], names: Sequence[str]) -> list[tuple[str | None, str]]:
     changes = {cell.column: (cell.before, cell.after) for cell in changed}
-    return [changes.get(name, (None, row.cells[place])) for place, name in enumerate(names)]
+    return [changes.get(name, (None, row.cells[index])) for index, name in enumerate(names)]

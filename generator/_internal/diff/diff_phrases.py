@@ -29,9 +29,13 @@ def row_label(row: RowAt, difference: TableDiff, schema: TableSchema) -> str:
         f"{translate_term(name)} {cell}"
         for name, cell in zip(difference.key, difference.key_of(row), strict=True)
     ]
-    lead = schema.name_of("lead")
-    if lead is not None and lead not in difference.key and lead in difference.columns.names:
-        about = row.cells[difference.columns.names.index(lead)]
+    lead_column = schema.name_of("lead")
+    if (
+        lead_column is not None
+        and lead_column not in difference.key
+        and lead_column in difference.columns.names
+    ):
+        about = row.cells[difference.columns.names.index(lead_column)]
         parts += [_("「{about}」").format(about=about)] if about else []
     return " ".join(parts)
 

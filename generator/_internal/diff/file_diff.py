@@ -174,8 +174,8 @@ def _sums(table: TextTable, schema: TableSchema) -> dict[str, Decimal]:
     for column in schema.fields:
         is_summed = column.is_numeric and (column.role == "amount" or column.unit in COUNTED_UNITS)
         if is_summed and column.name in table.columns:
-            place = table.columns.index(column.name)
-            sums[column.name] = sum((cell_number(row[place]) for row in table.rows()), ZERO)
+            index = table.columns.index(column.name)
+            sums[column.name] = sum((cell_number(row[index]) for row in table.rows()), ZERO)
     return sums
 
 

@@ -1,4 +1,4 @@
-"""Separates what a person changed from the balances and totals that follow from it."""
+"""Separates edits made by a person from the resulting changes to balances and totals."""
 
 from __future__ import annotations
 

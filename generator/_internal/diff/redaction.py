@@ -91,9 +91,9 @@ def _telling(names: Sequence[str], cells: Row) -> set[int]:
     return revealing_cells(list(zip(names, cells, strict=True)))
 
 
-def _hide(row: RowAt, places: set[int]) -> RowAt:
-    cells = tuple(_(_HIDDEN) if cell and n in places else cell for n, cell in enumerate(row.cells))
-    return RowAt(row.line, cells) if places else row
+def _hide(row: RowAt, indexes: set[int]) -> RowAt:
+    cells = tuple(_(_HIDDEN) if cell and n in indexes else cell for n, cell in enumerate(row.cells))
+    return RowAt(row.line, cells) if indexes else row
 
 
 def redact_difference(difference: TableDiff) -> TableDiff:

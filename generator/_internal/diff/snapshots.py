@@ -30,18 +30,20 @@ class Snapshot:
     commit: str = ""
 
 
-def state_at_commit(content: Path, shown: str, commit: str, title: str, reader: BlobReader) -> Snapshot:
-    """Return the files below ``content`` at ``commit``; ``shown`` is that folder's display path."""
+def state_at_commit(
+    content: Path, display_path: str, commit: str, title: str, reader: BlobReader
+) -> Snapshot:
+    """Return the files below ``content`` at ``commit``; ``display_path`` is that folder's display path."""
     output = run_git(content, "ls-tree", "-r", "-z", commit).decode("utf-8", "surrogateescape")
     blob_ids: dict[str, str] = {}
     for entry in output.split("\0"):
         head, _tab, path = entry.partition("\t")
         if path.endswith(_SUFFIXES) and not head.startswith("120000"):
-            blob_ids[f"{shown}/{path}"] = head.split()[2]
+            blob_ids[f"{display_path}/{path}"] = head.split()[2]
     return Snapshot(title, blob_ids, lambda path: reader.read(blob_ids[path]), commit)
 
 
-def state_of_folder(content: Path, shown: str, title: str) -> Snapshot:
+def state_of_folder(content: Path, display_path: str, title: str) -> Snapshot:
     """Return the files now on disk below ``content``; symlinks are not followed."""
     files: dict[str, Path] = {}
     for folder, folders, names in os.walk(content):
@@ -49,7 +51,7 @@ def state_of_folder(content: Path, shown: str, title: str) -> Snapshot:
         for name in sorted(names):
             path = Path(folder, name)
             if name.endswith(_SUFFIXES) and not name.startswith(".") and not path.is_symlink():
-                files[f"{shown}/{path.relative_to(content).as_posix()}"] = path
+                files[f"{display_path}/{path.relative_to(content).as_posix()}"] = path
 
     def read(path: str) -> bytes | None:
         try:
@@ -80,7 +82,7 @@ def commit_on(folder: Path, day: date) -> str | None:
     return last_id
 
 
-def renamed_between(content: Path, shown: str, before: str, after: str) -> dict[str, str]:
+def renamed_between(content: Path, display_path: str, before: str, after: str) -> dict[str, str]:
     """Return the old path of each file renamed between two commits, by its new path."""
     output = run_git(
         content,
@@ -97,14 +99,19 @@ def renamed_between(content: Path, shown: str, before: str, after: str) -> dict[
     fields = output.decode("utf-8", "surrogateescape").split("\0")
     pairs = zip(fields[1::3], fields[2::3], strict=False)
     return {
-        f"{shown}/{new}": f"{shown}/{old}"
+        f"{display_path}/{new}": f"{display_path}/{old}"
         for old, new in pairs
         if old.rpartition("/")[2] == new.rpartition("/")[2]
     }
 
 
 def as_published(
-    snapshot: Snapshot, content: Path, shown: str, entries: Sequence[LogEntry], day: date, reader: BlobReader
+    snapshot: Snapshot,
+    content: Path,
+    display_path: str,
+    entries: Sequence[LogEntry],
+    day: date,
+    reader: BlobReader,
 ) -> Snapshot:
     """Return the files that were public on ``day``, or ``snapshot`` itself if the log begins later.
 
@@ -119,7 +126,7 @@ def as_published(
     for commit in list_commits(content):
         for change in commit.changes:
             if change.blob and change.path.startswith(prefix):
-                path = f"{shown}/{change.path.removeprefix(prefix)}"
+                path = f"{display_path}/{change.path.removeprefix(prefix)}"
                 blobs.setdefault(path, {})[change.blob] = None
     blob_ids: dict[str, str] = {}
     for path, digest in state_after(entries[:until]).items():

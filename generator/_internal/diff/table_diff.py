@@ -215,14 +215,14 @@ class _Matcher:
         """Return the key of each row; numbers in a key are compared as numbers."""
         positions = [self._columns.common.index(name) for name in key]
         numeric = [self._numeric[position] for position in positions]
-        place, is_plain = positions[0], len(positions) == 1 and not numeric[0]
+        index, is_plain = positions[0], len(positions) == 1 and not numeric[0]
         has_quotes = self._tables[side].has_quotes
         if is_plain and self._has_raw and not has_quotes:
-            after = place + 1
-            return [raw_row.split(",", after)[place] for raw_row in raw_rows]  # type: ignore[union-attr]
+            after = index + 1
+            return [raw_row.split(",", after)[index] for raw_row in raw_rows]  # type: ignore[union-attr]
         rows = parse_rows(raw_rows, has_quotes=has_quotes)
         if is_plain:
-            return [row[place] for row in rows]
+            return [row[index] for row in rows]
         return [
             tuple(
                 normalise_number(row[position]) if is_number else row[position]

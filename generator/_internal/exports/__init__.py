@@ -1,1 +1,1 @@
-"""A county's records as SQLite, CSV and Parquet; the only door to PyArrow."""
+"""Exports a county's data as SQLite, CSV and Parquet."""

@@ -182,9 +182,9 @@ def _fill(
     result = ExportResult()
     county = walk_county(config)
     content = config.settings.content
-    shown = config.shown(content)
+    display_path = config.shown(content)
     folders = [village.folder for village in county.villages]
-    timelines = with_log(read_timeline(content, shown).split_by_folder(folders, shown), config)
+    timelines = with_log(read_timeline(content, display_path).split_by_folder(folders, display_path), config)
     privacy_gate, package_reader = PrivacyGate(config, county.townships, as_of), PackageReader(config)
     for number, village in enumerate(county.villages, start=1):
         progress(number, len(county.villages))

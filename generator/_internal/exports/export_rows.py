@@ -93,11 +93,11 @@ def _owner(village: Village) -> tuple[str, str, str]:
     return village.slug, village.code, village.name
 
 
-def _split(stem: str) -> tuple[str, str]:
+def _split(file_stem: str) -> tuple[str, str]:
     try:
-        period, slug = read_stem(stem)
+        period, slug = read_stem(file_stem)
     except ValueError:
-        return stem, ""
+        return file_stem, ""
     return period.text, slug
 
 

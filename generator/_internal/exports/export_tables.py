@@ -184,10 +184,10 @@ def _table(item: DisclosureItem, part: str, schemas: Sequence[TableSchema]) -> E
 
 def _column(field: Field) -> ExportColumn:
     kind = field.type if field.type in _KINDS else STRING
-    places = None
+    decimals = None
     if kind == NUMBER and field.step is not None:
-        places = max(0, -int(field.step.as_tuple().exponent))
-    return ExportColumn(export_column_name(field.name), kind, field.unit, places, field.description)
+        decimals = max(0, -int(field.step.as_tuple().exponent))
+    return ExportColumn(export_column_name(field.name), kind, field.unit, decimals, field.description)
 
 
 def export_column_name(name: str) -> str:

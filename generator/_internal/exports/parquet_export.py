@@ -1,4 +1,4 @@
-"""Exports one Parquet file per table, with exact decimals; the only door to PyArrow."""
+"""Exports one Parquet file per table, with exact decimals; wraps PyArrow."""
 
 from __future__ import annotations
 

@@ -66,11 +66,11 @@ def state_of(config: CountyConfig, language: str) -> TranslationStatus:
     county, header = _county_translations(config, path)
     package = _shipped_translations(language)
     entries = []
-    for message, context, places, is_counted in _messages(config):
+    for message, context, locations, is_counted in _messages(config):
         forms = (
             county.get((message, context)) or county.get((message, "")) or package.get((message, context), ())
         )
-        entries.append(TranslationEntry(message, context, forms, places, is_counted))
+        entries.append(TranslationEntry(message, context, forms, locations, is_counted))
     current = {entry.message for entry in entries}
     missing = tuple(entry.message for entry in entries if not entry.forms)
     unknown = tuple(dict.fromkeys(message for message, _context in county if message not in current))
@@ -85,10 +85,10 @@ def po_text(state: TranslationStatus) -> str:
     catalogue = Catalog(charset="utf-8", fuzzy=False)
     catalogue.mime_headers = list(state.header)  # sets the number of plural forms
     for entry in state.entries:
-        places = [(place, 0) for place in entry.places]
+        positions = [(location, 0) for location in entry.places]
         identity = (entry.message, entry.message) if entry.is_counted else entry.message
         translation = entry.forms if entry.is_counted else (entry.forms[0] if entry.forms else "")
-        catalogue.add(identity, translation or None, locations=places, context=entry.context or None)
+        catalogue.add(identity, translation or None, locations=positions, context=entry.context or None)
     buffer = io.BytesIO()
     write_po(buffer, catalogue, omit_header=True, width=0, include_lineno=False)
     lines = "".join(f'"{name}: {value}\\n"\n' for name, value in state.header)
@@ -104,9 +104,11 @@ def _messages(config: CountyConfig) -> list[tuple[str, str, tuple[str, ...], boo
         if entry.id:
             is_counted = isinstance(entry.id, tuple | list)
             message = str(entry.id[0] if is_counted else entry.id)
-            messages.append((message, "", tuple(str(place) for place, _line in entry.locations), is_counted))
-    pages = [row for row in messages if not all(place.startswith(_OFF_PAGE) for place in row[2])]
-    off_page = [row for row in messages if all(place.startswith(_OFF_PAGE) for place in row[2])]
+            messages.append(
+                (message, "", tuple(str(location) for location, _line in entry.locations), is_counted)
+            )
+    pages = [row for row in messages if not all(location.startswith(_OFF_PAGE) for location in row[2])]
+    off_page = [row for row in messages if all(location.startswith(_OFF_PAGE) for location in row[2])]
     terms = [(text, TERM_CONTEXT, (file,), False) for text, file in terms_of(config).items()]
     return [*pages, *terms, *off_page]
 
@@ -193,9 +195,9 @@ def _of_item(item: DisclosureItem) -> Iterator[str]:
     yield from (reminder.text for reminder in item.reminders)
     yield from item.things.steps.values() if item.things is not None else ()
     yield from _of_schema(item.schema)
-    for name, part in item.parts.items():
-        yield part.title or name
-        yield from _of_schema(part)
+    for name, part_schema in item.parts.items():
+        yield part_schema.title or name
+        yield from _of_schema(part_schema)
     # A money table may label income and expense differently from its column names.
     if balance := item.check(PeriodBalance):
         yield from filter(None, (balance.income, balance.expense))

@@ -1,1 +1,1 @@
-"""Reads the files that people make, whatever they hold: sheets, documents, pictures."""
+"""Parsers for input files: spreadsheets, office documents and images."""

@@ -1,4 +1,4 @@
-"""What extractors yield: pieces of text with their positions, rows of pieces, and notices."""
+"""The output types of text extractors: text fragments with positions, rows and notices."""
 
 from __future__ import annotations
 
@@ -90,18 +90,20 @@ def unreadable(reason: str) -> Notice:
     return Notice("unreadable", reason)
 
 
-def with_place(place: str, lifted: Iterable[Extracted]) -> Iterator[Extracted]:
-    """Yield the pieces extracted from a part of a file, with ``place`` prefixed to their positions."""
-    for part in lifted:
-        if isinstance(part, Row):
-            yield Row(tuple(replace(piece, where=joined(place, piece.where)) for piece in part.pieces))
+def with_location(location: str, lifted: Iterable[Extracted]) -> Iterator[Extracted]:
+    """Yield the pieces extracted from a part of a file, with ``location`` prefixed to their positions."""
+    for extracted in lifted:
+        if isinstance(extracted, Row):
+            yield Row(
+                tuple(replace(piece, where=joined(location, piece.where)) for piece in extracted.pieces)
+            )
         else:
-            yield replace(part, where=joined(place, part.where))
+            yield replace(extracted, where=joined(location, extracted.where))
 
 
-def joined(place: str, where: str | None) -> str:
-    """Return the position ``where`` nested inside ``place``."""
-    return f"{place};{where}" if place and where else place or where or ""
+def joined(location: str, where: str | None) -> str:
+    """Return the position ``where`` nested inside ``location``."""
+    return f"{location};{where}" if location and where else location or where or ""
 
 
 def lines_of(text: str, where: str | None = None) -> Iterator[Piece]:

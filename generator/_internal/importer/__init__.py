@@ -1,1 +1,1 @@
-"""Clerks' workbooks and receipts become records; the only door to openpyxl."""
+"""Converts clerks' spreadsheets, documents and receipts into the county's data files."""

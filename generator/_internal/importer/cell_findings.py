@@ -116,6 +116,6 @@ class FindingFactory:
         return quoted_heading(text)
 
 
-def answer_place(sheet: str, row: int, column: int) -> str:
+def answer_address(sheet: str, row: int, column: int) -> str:
     """Return how the option --row names a cell."""
     return typed(f"{sheet}:{cell_name(row, column)}")

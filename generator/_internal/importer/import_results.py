@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from generator._internal.formats.cells.grid import BLANK, Workbook
-from generator._internal.importer.account.cell_fates import CellSpan
+from generator._internal.importer.account.cell_dispositions import CellSpan
 from generator._internal.importer.cell_findings import HIDDEN, CellFinding, SkippedCells
 from generator._internal.importer.documents.fields.document_account import SourceLine
 from generator._internal.importer.prove.verdict import TableVerdict
@@ -82,7 +82,7 @@ class EmptyPeriod:
 
     @property
     def register(self) -> str:
-        """Return the line as it stands in the register."""
+        """Return the line as it appears in the register."""
         return register_line_text(self.entry)
 
 
@@ -93,8 +93,8 @@ class ImportReport:
     ``nothing`` lists the periods that a sheet declares 本期无. ``forms`` gives each file's format: xlsx, xls
     or the encoding of a text. ``books`` are the uploaded sheets without the clerk's edits, plus the columns
     that they lack; ``confirmed`` are the mapping files that change. ``following`` are existing tables whose
-    balances follow from the imported ones; their drafts have no records. ``account`` has the fate of every
-    filled cell.
+    balances follow from the imported ones; their drafts have no records. ``account`` has the disposition of
+    every filled cell.
     """
 
     placed: list[ImportedTable] = field(default_factory=list)
@@ -116,14 +116,14 @@ class ImportReport:
         """Return what was filled in or left out by rule, with the file that it is about."""
         return [(file, finding) for file, finding in self._findings() if finding.is_read_back]
 
-    def book_to_mark(self, file: str) -> Workbook:
+    def workbook_to_mark(self, file: str) -> Workbook:
         """Return a file's sheets without the balances that we computed: they would come back as a proof."""
         ours = {
-            (record.sheet, record.row, place)
+            (record.sheet, record.row, index)
             for table in self.placed
             for record in table.draft.records
             if record.file == file and not record.has_balance
-            for place, name in record.added.items()
+            for index, name in record.added.items()
             if name == table.draft.item.schema.name_of("balance")
         }
         workbook = self.books[file]

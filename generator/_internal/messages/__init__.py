@@ -1,4 +1,4 @@
-"""Every text that a person reads, its translation, and the wording of each finding.
+"""User-facing text: translation functions, and the message template of each finding.
 
 Chinese is the source language; ``generator/locale/cunwu.pot`` is extracted from the ``_`` calls.
 """

@@ -52,5 +52,5 @@ class Language:
 
     def _form(self, number: int) -> int:
         # Every rule of CLDR looks at the last two digits, and at small numbers as they are.
-        place = number if number < len(self.plural_of) else number % 200 + len(self.plural_of) - 200
-        return self.plural_of[max(0, place)] if len(self.plural_of) > 1 else self.plural_of[0]
+        index = number if number < len(self.plural_of) else number % 200 + len(self.plural_of) - 200
+        return self.plural_of[max(0, index)] if len(self.plural_of) > 1 else self.plural_of[0]

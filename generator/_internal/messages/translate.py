@@ -43,7 +43,7 @@ def translate_term(text: str) -> str:
     return text if language is None else language.terms.get(text, text)
 
 
-def spoken_language() -> Language | None:
+def current_language() -> Language | None:
     """Return the current language; None is the source language."""
     return _language.get()
 
@@ -166,7 +166,7 @@ def translate_again(fact: object) -> object:
 class Wording:
     """The templates of a finding's message and hint; severity is "error" (错误) or "warning" (提醒).
 
-    ``example`` is a made-up case for the manual: its place, if it has one, and a value for each placeholder.
+    ``example`` is a made-up case for the manual: its location, if it has one, and a value for each placeholder.
     It is written "finance/2026-02.csv 第 3 行 | stated=80.00 | computed=90.00".
     """
 
@@ -178,5 +178,5 @@ class Wording:
     def example_case(self) -> tuple[str, dict[str, str]]:
         """Return the place and the facts of ``example``."""
         parts = [part.partition("=") for part in self.example.split(" | ")]
-        place = "".join(name for name, equals, _value in parts if not equals)
-        return place, {name: value for name, equals, value in parts if equals}
+        location = "".join(name for name, equals, _value in parts if not equals)
+        return location, {name: value for name, equals, value in parts if equals}

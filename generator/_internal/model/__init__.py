@@ -1,1 +1,1 @@
-"""Plain values without I/O: villages, items, periods, tables, findings, sites, the publication log."""
+"""Data classes without I/O: villages, items, periods, tables, findings, sites and the log."""

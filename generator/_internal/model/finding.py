@@ -1,4 +1,4 @@
-"""A finding says what is wrong, where, and what to write instead."""
+"""A finding: an error or warning in the data, with its location and a hint on how to fix it."""
 
 from __future__ import annotations
 

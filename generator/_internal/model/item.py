@@ -184,7 +184,10 @@ class DisclosureItem:
     @property
     def all_fields(self) -> tuple[Field, ...]:
         """Return the columns of the table, or those of a document's head and of its lists."""
-        return (*self.schema.fields, *(field for part in self.parts.values() for field in part.fields))
+        return (
+            *self.schema.fields,
+            *(field for part_schema in self.parts.values() for field in part_schema.fields),
+        )
 
     def is_valid_on(self, day: date) -> bool:
         """Return whether this version governs a period that ends on ``day``."""

@@ -1,4 +1,4 @@
-"""Reads a long line of the log piece by piece: a city's first line names every record of every village."""
+"""Parses very long lines of the publication log in chunks, to limit memory use."""
 
 from __future__ import annotations
 
@@ -70,7 +70,7 @@ class _LongEntry(LogEntry):
 def read_long_line(content: bytes, start: int, end: int, piece: int = PIECE) -> LogEntry | None:
     """Return what ``read_line`` does, with tables that take no memory beside ``content``.
 
-    The line is sound if it is so with each piece of a table in the place of the whole, and the keys ascend.
+    The line is valid if it is so with each piece of a table in place of the whole, and the keys ascend.
     Wherever that cannot be shown, ``read_line`` decides on the whole line.
     """
     entry = _read_in_pieces(content, start, end, piece) if end - start > piece else None
@@ -82,21 +82,21 @@ def _read_in_pieces(content: bytes, start: int, end: int, size: int) -> LogEntry
 
     def read(chosen: Mapping[str, _Span]) -> LogEntry | None:
         line, position = b"", start
-        for name, own in pieces.items():
-            line += content[position : own[0][0]] + content[slice(*chosen[name])]
-            position = own[-1][1]
+        for name, spans in pieces.items():
+            line += content[position : spans[0][0]] + content[slice(*chosen[name])]
+            position = spans[-1][1]
         line += content[position:end]
         return read_line(line, 0, len(line))
 
-    firsts = {name: own[0] for name, own in pieces.items()}
+    firsts = {name: spans[0] for name, spans in pieces.items()}
     frame = read(firsts)
     if frame is None:
         return None
     tables: dict[str, Any] = {}
-    for name, own in pieces.items():
+    for name, spans in pieces.items():
         keys: list[str] = []
         last, count = None, 0
-        for span in own:
+        for span in spans:
             entry = read(firsts | {name: span})
             table = getattr(entry, name, None)
             if not table or _as_written(table) != content[slice(*span)]:
@@ -108,7 +108,7 @@ def _read_in_pieces(content: bytes, start: int, end: int, size: int) -> LogEntry
                 return None
             keys.append(names[0])
             last, count = names[-1], count + len(names)
-        tables[name] = _Table(content, own, keys, count)
+        tables[name] = _Table(content, spans, keys, count)
     values = {field.name: getattr(frame, field.name) for field in fields(frame)}
     return _LongEntry(**values | tables, written=memoryview(content)[start:end])
 
@@ -126,8 +126,8 @@ def _pieces(content: bytes, start: int, end: int, size: int) -> Iterator[tuple[s
         if found < 0:
             continue
         first = found + len(opening)
-        places = (content.find(closing, first, end) for closing in closings)
-        start = min((place for place in places if place >= 0), default=end - 2)
+        indexes = (content.find(closing, first, end) for closing in closings)
+        start = min((index for index in indexes if index >= 0), default=end - 2)
         # The first piece is a single item: it stands in while the other tables are read.
         spans, step = [], 0
         while (cut := content.find(comma, first + step, start)) >= 0:

@@ -1,4 +1,4 @@
-"""Manifests: the SHA-256 of every published file, and one root over all of them."""
+"""Manifests: the SHA-256 of every published file, and a root hash over all of them."""
 
 from __future__ import annotations
 
@@ -47,12 +47,12 @@ class Manifest:
         """Return the names that ``fact`` lists, one a line."""
         return self.facts[fact].split("\n") if self.facts.get(fact) else []
 
-    def content(self, root: str = "") -> bytes:
-        """Return the bytes of the manifest file; pass ``root`` where it is already computed."""
+    def content(self, root_hash: str = "") -> bytes:
+        """Return the bytes of the manifest file; pass ``root_hash`` where it is already computed."""
         fields = {
             "form": str(_FORM),
             **({"made": _lines(self.facts)} if self.facts else {}),
-            "root": json.dumps(root or self.root),
+            "root": json.dumps(root_hash or self.root),
             **({"parts": _lines(self.parts)} if self.parts else {}),
             "files": _lines(self.files),
         }

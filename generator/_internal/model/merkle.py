@@ -1,4 +1,4 @@
-"""Merkle trees: one hash over many leaves, from which none can be left out or put elsewhere unnoticed."""
+"""Merkle trees: a root hash that changes if any leaf is changed, removed or moved."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The span of time that one disclosure covers, and how it is written."""
+"""The time span that a disclosure covers, with its parsing and formatting."""
 
 from __future__ import annotations
 
@@ -118,11 +118,11 @@ def _title_of(start: date, kind: str) -> str:
 
 # All villages disclose the same periods.
 @lru_cache(maxsize=4_096)
-def read_stem(stem: str) -> tuple[Period, str]:
-    """Return the period and the slug ("" when there is none) of ``stem``; raises ValueError."""
-    match = _STEM.fullmatch(stem)
+def read_stem(file_stem: str) -> tuple[Period, str]:
+    """Return the period and the slug ("" when there is none) of ``file_stem``; raises ValueError."""
+    match = _STEM.fullmatch(file_stem)
     if match is None:
-        raise ValueError(stem)
+        raise ValueError(file_stem)
     return Period.parse(match["period"]), match["slug"] or ""
 
 

@@ -1,4 +1,4 @@
-"""The publication log: one line for each release, each holding the digest of the line before."""
+"""The publication log: an append-only hash chain with one line per release."""
 
 from __future__ import annotations
 
@@ -72,7 +72,7 @@ class LogEntry:
     reason: str = ""
 
     def line(self) -> bytes:
-        """Return the line as it stands in the log, without its line break."""
+        """Return the line as it appears in the log, without its line break."""
         is_sorted = isinstance(self.changes, dict) and list(self.changes) == sorted(self.changes)
         fields = {
             "number": self.number,

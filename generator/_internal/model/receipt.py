@@ -1,4 +1,4 @@
-"""How a record refers to the pictures and PDFs that prove a payment."""
+"""References from table rows to receipts: the images and PDFs that prove a payment."""
 
 from __future__ import annotations
 

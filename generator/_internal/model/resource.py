@@ -35,11 +35,11 @@ class Resource:
 
     ``path`` is relative to the root folder. ``table`` holds the rows (for a document, its head as one row),
     ``parts`` a document's lists. ``committed`` is None for a private resource, whose bytes never leave the
-    private root; its list commitment (``commitment``) is stored in the public root, its ``salt`` beside its
-    rows. Of an expired list (``is_forgotten``) only the commitment remains. Of one that ``is_masked`` cells
-    and bytes are in their masked wording, and ``sha256`` is still that of the stored file. ``carries`` is
-    what the table adds to each account's balance, where the empty cells of a later table are computed from
-    that.
+    private content folder; its list commitment (``commitment``) is stored in the public content folder, its
+    ``salt`` beside its rows. Of an expired list (``is_forgotten``) only the commitment remains. Of one that
+    ``is_masked`` cells and bytes are in their masked wording, and ``sha256`` is still that of the stored
+    file. ``carries`` is what the table adds to each account's balance, where the empty cells of a later table
+    are computed from that.
     """
 
     village: Village

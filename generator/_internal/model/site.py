@@ -89,6 +89,6 @@ class Site:
         return self.edition.prefix if self.edition is not None else ""
 
 
-def file_name(item: str, stem: str) -> str:
+def file_name(item: str, file_stem: str) -> str:
     """Return the name under which a record's file is published, without its suffix."""
-    return f"{item}-{stem}".lower().replace("--", "-").replace("_", "-")
+    return f"{item}-{file_stem}".lower().replace("--", "-").replace("_", "-")

@@ -19,9 +19,9 @@ def reference_of(resource: Resource) -> str:
     return reference_in(resource.village.slug, resource.item.name, resource.stem)
 
 
-def reference_in(village: str, item: str, stem: str = "") -> str:
+def reference_in(village: str, item: str, file_stem: str = "") -> str:
     """Return the reference of a file of an item, or of the item itself."""
-    words = [village, item, stem] if stem else [village, item]
+    words = [village, item, file_stem] if file_stem else [village, item]
     return "-".join(words).replace("_", "-").replace("--", "-")
 
 

@@ -1,4 +1,4 @@
-"""Carries an allowance for a record over to the pages, search and downloads that show the record."""
+"""Extends an allowlist entry for a data file to the pages and downloads generated from it."""
 
 from __future__ import annotations
 
@@ -30,8 +30,8 @@ class PageAllowances:
     def keep(self, leaks: Iterable[Leak]) -> Iterator[Leak]:
         """Yield the leaks in files of a site that no allowance for a record explains."""
         for leak in leaks:
-            top, _slash, rest = leak.file.partition("/")
-            path = rest if top in self.languages else leak.file
+            top_folder, _slash, rest = leak.file.partition("/")
+            path = rest if top_folder in self.languages else leak.file
             village_kinds = [self.kinds.get(path.partition("/")[0], frozenset())]
             if not any(
                 leak.kind in kinds

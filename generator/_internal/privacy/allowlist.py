@@ -1,4 +1,4 @@
-"""The leaks that a county allows, each with a reason and a responsible role."""
+"""The allowlist: personal data that a county has approved for publication, with reasons."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The kind and position of personal data in a text or a file, never its value."""
+"""A leak: the kind and position of personal data found in a text or file, never its value."""
 
 from __future__ import annotations
 

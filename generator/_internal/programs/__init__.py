@@ -1,1 +1,1 @@
-"""Runs other programs than git: ssh-keygen, OpenSSL, restic, rsync, and the web server."""
+"""Wrappers for external programs other than git: ssh-keygen, OpenSSL, restic, rsync, nginx."""

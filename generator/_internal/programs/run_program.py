@@ -79,7 +79,7 @@ def run_program(
 
 
 def log_program(command: Sequence[str]) -> None:
-    """Log, for --verbose, a program and its verb; its other words may be names or addresses."""
+    """Log, for --verbose, a program and its command; its other words may be names or addresses."""
     if is_verbose():
         command = command[3:] if command[0] == "setpriv" else command
         words = (word for before, word in pairwise(command) if not before.startswith("-"))

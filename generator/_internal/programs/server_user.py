@@ -50,21 +50,30 @@ def make_user(name: str, beside: Path) -> ServerUser:
     """
     with suppress(SetupError):
         return find_user(name)
-    home = Path("/var/lib") / name if beside.exists() and any(beside.iterdir()) else beside
+    home_folder = Path("/var/lib") / name if beside.exists() and any(beside.iterdir()) else beside
     shell = shutil.which("git-shell") or "/usr/bin/git-shell"
     # sshd lets no key into a locked account; "*" is no lock, and no password matches it.
-    options = ("--system", "--no-create-home", "--home-dir", str(home), "--shell", shell, "--password", "*")
+    options = (
+        "--system",
+        "--no-create-home",
+        "--home-dir",
+        str(home_folder),
+        "--shell",
+        shell,
+        "--password",
+        "*",
+    )
     done = run_program([shutil.which("useradd") or "/usr/sbin/useradd", *options, "--", name])
     if done.returncode:
         problem = done.stderr.decode("utf-8", "replace").strip()
         raise SetupError(_("没能建立用户 {name}：{problem}").format(name=name, problem=problem))
-    user, keys = find_user(name), home / ".ssh/authorized_keys"
+    user, keys = find_user(name), home_folder / ".ssh/authorized_keys"
     keys.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     keys.touch(mode=0o600)
-    for path in (home, keys.parent, keys):
+    for path in (home_folder, keys.parent, keys):
         os.chown(path, user.uid, user.gid)
     # The web server reads the audit site below it.
-    home.chmod(0o711)
+    home_folder.chmod(0o711)
     return user
 
 

@@ -240,9 +240,9 @@ def _updated_package(before: bytes, expired: Mapping[DisplayedList, ExpiredList]
 
 def language_of(path: str, config: CountyConfig) -> Language | None:
     """Return the language of a page by the folder that it stands in."""
-    from generator._internal.site.localised_sites import spoken_of
+    from generator._internal.site.localised_sites import language_argument
 
     prefix = path.partition("/")[0]
     main = config.languages[0] if config.languages else None
     language = next((other for other in config.languages[1:] if other.code == prefix), main)
-    return spoken_of(language) if language is not None else None
+    return language_argument(language) if language is not None else None

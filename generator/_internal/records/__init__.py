@@ -1,1 +1,1 @@
-"""Finds a village's files and reads them into typed tables, or findings; the only door to Frictionless."""
+"""Finds a village's CSV and YAML files, and parses them into typed tables or findings."""

@@ -128,8 +128,8 @@ def number_form(field: Field) -> re.Pattern[str]:
     if field.type == "integer":
         fraction = ""
     elif field.step is not None and field.step == Decimal(1).scaleb(int(field.step.as_tuple().exponent)):
-        places = -int(field.step.as_tuple().exponent)
-        fraction = rf"(?:\.[0-9]{{1,{places}}})?" if places > 0 else ""
+        decimals = -int(field.step.as_tuple().exponent)
+        fraction = rf"(?:\.[0-9]{{1,{decimals}}})?" if decimals > 0 else ""
     return re.compile(rf"-?(?:0|[1-9][0-9]{{0,14}}){fraction}")
 
 

@@ -1,4 +1,4 @@
-"""Reads and writes list commitments (in the public root) and their salts (in the private root)."""
+"""Reads and writes list commitments (public salted hashes) and their private salts."""
 
 from __future__ import annotations
 
@@ -58,12 +58,14 @@ def _read_as_written(text: str, content: bytes) -> ListCommitment | None:
     match = _AS_WRITTEN.fullmatch(text)
     if match is None:
         return None
-    rows, *blocks, root = match.groups("")
+    rows, *blocks, root_hash = match.groups("")
     totals, standard, groups = (
         {name: Decimal(amount) for name, amount in _SUM.findall(block)} for block in blocks
     )
     has_duplicate_key = len(totals) + len(standard) + len(groups) < "".join(blocks).count("\n")
-    return None if has_duplicate_key else ListCommitment(int(rows), totals, root, content, standard, groups)
+    return (
+        None if has_duplicate_key else ListCommitment(int(rows), totals, root_hash, content, standard, groups)
+    )
 
 
 def _sums(entry: object) -> dict[str, Decimal] | None:

@@ -1,4 +1,4 @@
-"""Reads a YAML record into a head table and the tables of its parts."""
+"""Parses a YAML document into a one-row table of its fields, and a table for each of its lists."""
 
 from __future__ import annotations
 

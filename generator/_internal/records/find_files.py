@@ -22,7 +22,7 @@ from generator._internal.records.village_file import (
 
 COUNTY = "_county"
 TOWNSHIP = "_township"
-# What a village's clerk answered while importing; it lies in the private root and is no record.
+# What a village's clerk answered while importing; it is in the private content folder and is no record.
 ANSWERS = "answers.yaml"
 RESERVED_SLUGS = frozenset(
     {
@@ -220,22 +220,26 @@ def _item_files(
     if versions is None:
         findings.append(Finding.of("item-unknown", Place(config.shown(folder)), item=item))
         return
-    shown = config.shown(folder)
+    display_path = config.shown(folder)
     entries = _entries(folder, config, findings, folders)
     if versions[-1].is_private != is_private:
         if versions[-1].is_private:
             for entry in (e for e in entries if e.name.endswith(COMMITMENT_SUFFIX)):
-                yield SourceFile(entry.path, f"{shown}/{printable(entry.name)}", item, entry.name, is_private)
+                yield SourceFile(
+                    entry.path, f"{display_path}/{printable(entry.name)}", item, entry.name, is_private
+                )
             if all(entry.name.endswith(COMMITMENT_SUFFIX) for entry in entries):
                 return
         code = "item-must-be-private" if versions[-1].is_private else "item-must-be-public"
-        findings.append(Finding.of(code, Place(shown), item=versions[-1].title))
+        findings.append(Finding.of(code, Place(display_path), item=versions[-1].title))
         return
     for entry in entries:
         if entry.is_dir(follow_symlinks=False):
             findings.append(_unexpected(entry.path, config))
         else:
-            yield SourceFile(entry.path, f"{shown}/{printable(entry.name)}", item, entry.name, is_private)
+            yield SourceFile(
+                entry.path, f"{display_path}/{printable(entry.name)}", item, entry.name, is_private
+            )
 
 
 def sorted_entries(folder: Path | str) -> list[os.DirEntry[str]]:

@@ -1,4 +1,4 @@
-"""Reads all files of one village into a package."""
+"""Reads all data files of one village into a ``Package``."""
 
 from __future__ import annotations
 
@@ -72,7 +72,7 @@ class PackageReader:
         return self._read_register(list_files(village, self._config))[0]
 
     def read_lists(self, village: Village) -> list[Resource]:
-        """Return only the lists of persons that the private root still holds, with their commitments."""
+        """Return only the lists of persons that the private folder still holds, with their commitments."""
         listing = list_files(village, self._config)
         found = [self._read_resource(village, file) for file in listing.files if file.is_private]
         lists = [resource for resource in found if isinstance(resource, Resource)]
@@ -84,8 +84,8 @@ class PackageReader:
         content = listing.publications.read()
         if isinstance(content, Finding):
             return (), [content], b""
-        shown = listing.publications.shown
-        return *read_register(content, shown, self._register, self._config.catalogue), content
+        display_path = listing.publications.shown
+        return *read_register(content, display_path, self._register, self._config.catalogue), content
 
     def _with_commitments(
         self,
@@ -230,7 +230,9 @@ class PackageReader:
         if readers is None:
             hides = item.is_private
             head = TableReader(item.schema, hides_values=hides)
-            parts = {name: TableReader(part, hides_values=hides) for name, part in item.parts.items()}
+            parts = {
+                name: TableReader(part_schema, hides_values=hides) for name, part_schema in item.parts.items()
+            }
             readers = self._readers[id(item)] = (head, parts)
         return readers
 

@@ -1,4 +1,4 @@
-"""Reads a village's register, publications.csv."""
+"""Reads publications.csv, a village's register of what was posted when and by whom."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ def _looks_resaved(table: Table, findings: list[Finding]) -> bool:
     """Return whether a spreadsheet may have re-saved a register: it has errors, or dates for periods."""
     if any(finding.is_error for finding in findings):
         return True
-    return any(_OFFICE_PERIOD.search(stem) for stem in table.texts.get("期间", ()))
+    return any(_OFFICE_PERIOD.search(file_stem) for file_stem in table.texts.get("期间", ()))
 
 
 def _stem_before(text: str, item: DisclosureItem) -> str:
@@ -107,15 +107,15 @@ def _names(catalogue: Catalogue) -> Mapping[str, str]:
     return names
 
 
-def _wrong_period(stem: str, item: DisclosureItem, place: Place, reader: TableReader) -> Finding | None:
-    """Return the finding that ``stem`` names no period of ``item``, or None."""
+def _wrong_period(file_stem: str, item: DisclosureItem, place: Place, reader: TableReader) -> Finding | None:
+    """Return the finding that ``file_stem`` names no period of ``item``, or None."""
     try:
-        period, _slug = read_stem(stem)
+        period, _slug = read_stem(file_stem)
     except ValueError:
-        return Finding.of("period-unknown", place, name=reader.shown(stem))
+        return Finding.of("period-unknown", place, name=reader.shown(file_stem))
     if item.period_kind is not None and period.kind != item.period_kind:
         example = Period.holding(period.start, item.period_kind).text
-        return Finding.of("period-kind", place, item=item.title, name=stem, example=example)
+        return Finding.of("period-kind", place, item=item.title, name=file_stem, example=example)
     return None
 
 

@@ -57,18 +57,18 @@ def parse_record_path(path: str, config: CountyConfig) -> RecordPath:
     """Return what the file at ``path`` (as findings name it) is about."""
     *folders, name = path.split("/")
     suffix = COMMITMENT_SUFFIX if name.endswith(COMMITMENT_SUFFIX) else "." + name.rpartition(".")[2]
-    stem = name.removesuffix(suffix)
+    file_stem = name.removesuffix(suffix)
     if name == _REGISTER:
-        return RecordPath(path, _village_in(folders), "", stem, None, config.catalogue.register.schema)
+        return RecordPath(path, _village_in(folders), "", file_stem, None, config.catalogue.register.schema)
     item_folder = folders.pop() if folders else ""
     item = None
     if item_folder in config.catalogue.versions:
         try:
-            item = config.catalogue.governing(item_folder, read_stem(stem)[0])
+            item = config.catalogue.governing(item_folder, read_stem(file_stem)[0])
         except ValueError:
             item = None
     schema = item.schema if item is not None else _NO_SCHEMA
-    return RecordPath(path, _village_in(folders), item_folder if item else "", stem, item, schema)
+    return RecordPath(path, _village_in(folders), item_folder if item else "", file_stem, item, schema)
 
 
 def shown_subject(path: str, config: CountyConfig) -> RecordPath:

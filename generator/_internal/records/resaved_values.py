@@ -1,4 +1,4 @@
-"""Recovers a record that a spreadsheet re-saved in its own formats, using the importer's parsers."""
+"""Recovers the values of a CSV file that Excel saved again in its own formats."""
 
 from __future__ import annotations
 

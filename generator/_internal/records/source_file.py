@@ -1,4 +1,4 @@
-"""One file of a village, opened once for its digest, its privacy scan and its table."""
+"""A data file that is read once, then reused for hashing, the privacy scan and parsing."""
 
 from __future__ import annotations
 
@@ -67,16 +67,18 @@ class SourceFile:
         return self._parsed[1]
 
 
-def read_bytes(path: str, shown: str) -> bytes | Finding:
+def read_bytes(path: str, display_path: str) -> bytes | Finding:
     """Return the bytes of a content file, or the finding that it cannot be read."""
     try:
         # Paths stay text here: a county has tens of thousands of files.
         with FileIO(path) as file:
             size = os.fstat(file.fileno()).st_size
             if size > SIZE_LIMIT:
-                return Finding.of("file-too-large", Place(shown), size=size >> 20, limit=SIZE_LIMIT >> 20)
+                return Finding.of(
+                    "file-too-large", Place(display_path), size=size >> 20, limit=SIZE_LIMIT >> 20
+                )
             content = file.read(size)
             # A complete first read saves the system call that would find the end of the file.
             return content if len(content) == size else content + file.readall()
     except OSError:
-        return Finding.of("file-unreadable", Place(shown))
+        return Finding.of("file-unreadable", Place(display_path))

@@ -17,7 +17,7 @@ from generator._internal.checks.succession import succession_findings, successio
 from generator._internal.config.county_config import CountyConfig, load_config, mask_digits
 from generator._internal.messages import use_language
 from generator._internal.messages.languages import Language
-from generator._internal.messages.translate import spoken_language
+from generator._internal.messages.translate import current_language
 from generator._internal.model.finding import Finding
 from generator._internal.model.resource import Package
 from generator._internal.model.village import Township, Village
@@ -86,7 +86,7 @@ def check_county(
         county = walk_county(config)
     roots = _content_roots(config)
     villages = [village for village in county.villages if not below or _touches(village, roots, below)]
-    job = CheckJob(config, county.townships, as_of, spoken_language(), below)
+    job = CheckJob(config, county.townships, as_of, current_language(), below)
     leaks = map(finding_of, _leaks_outside_villages(county, job, below, progress))
     handed_on = _succession_findings(county, villages, job)
     findings, rows = _store((*county.findings, *leaks, *handed_on), below), 0
@@ -103,7 +103,9 @@ def _leaks_outside_villages(
     """Return the leaks in the configuration, in stray files and on receipts, unless ``below`` omits them."""
     if below:
         folders = [
-            f"{root}{village.folder}" for root in _content_roots(job.config) for village in county.villages
+            f"{content_root}{village.folder}"
+            for content_root in _content_roots(job.config)
+            for village in county.villages
         ]
         if all(_is_below(path, folders) for path in below):
             return []
@@ -160,8 +162,12 @@ def _content_roots(config: CountyConfig) -> list[str]:
 
 def _touches(village: Village, roots: Sequence[str], below: Sequence[str]) -> bool:
     """Return whether any file of the village can lie below one of the paths, in either root."""
-    places = [f"{root}{village.folder}" for root in roots]
-    return any(_is_below(place, below) or _is_below(path, [place]) for place in places for path in below)
+    village_paths = [f"{content_root}{village.folder}" for content_root in roots]
+    return any(
+        _is_below(village_path, below) or _is_below(path, [village_path])
+        for village_path in village_paths
+        for path in below
+    )
 
 
 def _is_below(file: str, paths: Sequence[str]) -> bool:

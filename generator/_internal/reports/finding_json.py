@@ -1,4 +1,4 @@
-"""A finding as it leaves the program: with its file name masked, and as a JSON object."""
+"""Converts findings to and from JSON, masking long numbers in file names."""
 
 from __future__ import annotations
 

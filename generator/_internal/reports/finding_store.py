@@ -31,8 +31,8 @@ class FindingStore(Collection[Finding]):
 
     def merge(self, other: FindingStore) -> None:
         """Add the findings of another store without unpacking them."""
-        for file, parts in other._packed.items():
-            self._packed.setdefault(file, []).extend(parts)
+        for file, chunks in other._packed.items():
+            self._packed.setdefault(file, []).extend(chunks)
         self._count += len(other)
         self.errors += other.errors
 

@@ -1,4 +1,4 @@
-"""What the portal and the audit site know of each village, kept compressed until it is needed."""
+"""The summary of each village for the portal and the audit site, decompressed on demand."""
 
 from __future__ import annotations
 
@@ -148,6 +148,6 @@ class VillageSummary:
         return self._cache.details(self.content)
 
 
-def digest_of_villages(setup: str, inputs: str, villages: Iterable[VillageSummary]) -> str:
+def digest_of_villages(setup_digest: str, inputs: str, villages: Iterable[VillageSummary]) -> str:
     """Return a digest of the configuration's digest, other ``inputs``, and the summaries of ``villages``."""
-    return digest_of(setup, inputs, *(village.digest for village in villages))
+    return digest_of(setup_digest, inputs, *(village.digest for village in villages))

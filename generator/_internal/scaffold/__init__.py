@@ -1,1 +1,1 @@
-"""What ``init`` and ``upgrade`` write into a county's repository, and how villages merge or split."""
+"""Creates and upgrades a county's repository, and merges or splits villages."""

@@ -66,8 +66,8 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
         facts["private"] = "content_private"
     else:
         files["content/.gitkeep"] = b""
-        places = place_files(answers.townships, answers.villages, shipped_catalogue())
-        files |= {f"content/{name}": content for name, content in places.items()}
+        locations = place_files(answers.townships, answers.villages, shipped_catalogue())
+        files |= {f"content/{name}": content for name, content in locations.items()}
         facts |= {"name": answers.name, "title": answers.title}
         settings = {
             "name": _quoted(answers.name),
@@ -85,8 +85,8 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
     if answers is None:
         # The made-up lists lie beside the records, so that a clone works.
         lines = ignored.splitlines(keepends=True)
-        place = lines.index("/content_private/\n")
-        ignored = "".join(lines[: place - 1] + lines[place + 1 :])
+        index = lines.index("/content_private/\n")
+        ignored = "".join(lines[: index - 1] + lines[index + 1 :])
     files[".gitignore"] = ignored.encode()
     files["CODEOWNERS"] = code_owners(People(), "content", "github").encode()
     return dict(sorted(files.items()))

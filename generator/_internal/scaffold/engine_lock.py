@@ -1,4 +1,4 @@
-"""The engine lock: a repository's engine version, its pip requirement, and the files the engine wrote."""
+"""The lock file of a county: this program's version, its pip requirement and generated files."""
 
 from __future__ import annotations
 

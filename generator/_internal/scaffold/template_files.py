@@ -1,4 +1,4 @@
-"""The files that the installed engine ships for a county's repository."""
+"""The template files that ``init`` and ``upgrade`` copy into a county's repository."""
 
 from __future__ import annotations
 

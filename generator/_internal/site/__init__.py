@@ -1,1 +1,1 @@
-"""Records become pages: no writing and no clock."""
+"""Turns validated data into pages, without writing files or reading the clock."""

@@ -22,7 +22,7 @@ Remember: TypeAlias = Callable[
 
 
 @dataclass(frozen=True, slots=True)
-class CachedPart:
+class CachedPageGroup:
     """Pages and files that are rebuilt only when their inputs change.
 
     They depend on the set-up, the summaries in ``villages``, and the ``repr`` of ``inputs``. Within a site,

@@ -1,4 +1,4 @@
-"""Sums up what each accounting entity received, spent and kept; sums never mix entities."""
+"""Totals income, expense and balance for each accounting entity separately."""
 
 from __future__ import annotations
 

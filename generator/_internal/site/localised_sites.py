@@ -21,7 +21,7 @@ def editions_of(languages: Sequence[Language]) -> tuple[Edition, ...]:
     )
 
 
-def spoken_of(language: Language) -> Language | None:
+def language_argument(language: Language) -> Language | None:
     """Return the argument of ``use_language`` for a language: None for the source language."""
     return None if language.code == SOURCE else language
 
@@ -40,9 +40,9 @@ def build_per_language(
     editions = editions_of(languages)
     sites = []
     for language, edition in zip(languages, editions, strict=True):
-        spoken = spoken_of(language)
-        with use_language(spoken):
-            sites.append((spoken, with_url_prefix(make(edition.prefix), edition, editions)))
+        active_language = language_argument(language)
+        with use_language(active_language):
+            sites.append((active_language, with_url_prefix(make(edition.prefix), edition, editions)))
     return tuple(sites)
 
 

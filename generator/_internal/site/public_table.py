@@ -1,4 +1,4 @@
-"""Decides what a private table may show today, and masks the names in it."""
+"""Decides what a list of persons may show on a given day, and masks its names."""
 
 from __future__ import annotations
 

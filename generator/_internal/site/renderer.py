@@ -11,7 +11,7 @@ import jinja2
 from markupsafe import Markup
 
 from generator._internal.messages import _, ngettext, translate_term
-from generator._internal.messages.translate import spoken_language
+from generator._internal.messages.translate import current_language
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.spoken_references import spoken_row
 from generator._internal.site.parts.number_text import day, dialled_digits
@@ -22,7 +22,7 @@ from generator._internal.site.templating.template_compiler import (
 )
 from generator._internal.site.templating.template_sandbox import cache_for, environment_kind, template_error
 
-# Macros and layouts, which many pages share. A page's template lies beside its module, in one of the others.
+# Macros and layouts, which many pages share. A page's template is beside its module, in one of the others.
 TEMPLATES = Path(__file__).parent / "templates"
 _FOLDERS = (
     TEMPLATES,
@@ -107,7 +107,7 @@ class Renderer:
 
     def _template(self, name: str) -> jinja2.Template:
         """Return a template compiled for the current language."""
-        language = spoken_language()
+        language = current_language()
         code = language.code if language is not None else ""
         template = self._templates.get((code, name))
         if template is None:

@@ -1,4 +1,4 @@
-"""One checked village, with the lookups that its pages share."""
+"""A village's validated data, with the lookups that its pages share."""
 
 from __future__ import annotations
 

@@ -1,1 +1,1 @@
-"""This machine: atomic writes, the cache, locks, file stats, worker processes."""
+"""Operating-system helpers: atomic writes, caches, locks, file stats and worker processes."""

@@ -32,7 +32,7 @@ def write_atomic(path: Path, content: bytes, *, mode: int | None = None) -> None
 def replacing(path: str, draft: str, *, clears_folders: bool = False) -> Iterator[int]:
     """Open the file ``draft``, which takes the place of ``path`` when the block comes to its end.
 
-    Where the block fails, nothing is left of the draft. ``clears_folders`` removes a folder that lies in the
+    Where the block fails, nothing is left of the draft. ``clears_folders`` removes a folder that is in the
     place of either: only where nothing but our own output can lie.
     """
     try:

@@ -1,4 +1,4 @@
-"""Checksummed cache files, for what workers and other verbs cache outside the build's database."""
+"""Checksummed cache files, for data that is cached outside the build's SQLite database."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def write_cache(path: Path, content: bytes, writer: str = "") -> None:
 
 
 def remove_file(path: Path) -> None:
-    """Remove a file, or a folder in its place; raises HaltError."""
+    """Remove a file, or a folder in its location; raises HaltError."""
     with build_disk_errors(str(path)):
         try:
             path.unlink(missing_ok=True)
@@ -57,7 +57,7 @@ def make_folder(folder: str) -> bool:
 
 
 def write_bytes_atomic(path: str, content: bytes, writer: str = "") -> None:
-    """Write a file at once, in the place of whatever bears its name: a reader sees the old one or the new.
+    """Write a file at once, in place of whatever bears its name: a reader sees the old one or the new.
 
     Raises HaltError; where writing fails nothing is left of the new one.
     """

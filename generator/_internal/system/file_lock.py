@@ -1,4 +1,4 @@
-"""A lock on a file, which the system releases however its process ends."""
+"""A file lock that the operating system releases even if the process is killed."""
 
 from __future__ import annotations
 

@@ -19,7 +19,8 @@ class StatUnreliableError(Exception):
 def racy_threshold() -> int:
     """Return the time (ns) after which a change is too recent for stats to be trusted.
 
-    This is the only look at the clock below the verbs: it decides what is read again, never what is written.
+    This is the only look at the clock below the commands: it decides what is read again, never what is
+    written.
     """
     return time.time_ns() - RACY_NS
 
@@ -43,7 +44,7 @@ def is_hidden(name: str) -> bool:
 def tree_stats(
     folder: str, before: int, *, depth: int, leave_out: Callable[[str], bool] = is_hidden
 ) -> list[object]:
-    """Return the names and stats of what lies in ``folder``, ``depth`` folders deep, in order of name.
+    """Return the names and stats of what is in ``folder``, ``depth`` folders deep, in order of name.
 
     Raises StatUnreliableError.
     """

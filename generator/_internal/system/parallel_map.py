@@ -1,4 +1,4 @@
-"""The one process pool: spreads the same work on many tasks over this machine's cores."""
+"""A parallel ``map`` over a process pool."""
 
 from __future__ import annotations
 

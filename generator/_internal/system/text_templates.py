@@ -1,4 +1,4 @@
-"""Renders the Jinja templates of what is no page of the site: server configurations, scripts, reports."""
+"""Renders Jinja templates other than site pages: server configurations, scripts and reports."""
 
 from __future__ import annotations
 

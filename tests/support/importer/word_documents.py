@@ -30,4 +30,4 @@ def body(*blocks: str, **parts: str) -> str:
 
 
 def open_texts(found: RecognisedDocument) -> list[str]:
-    return [line.text for line in found.lines if line.fate == "open"]
+    return [line.text for line in found.lines if line.disposition == "open"]

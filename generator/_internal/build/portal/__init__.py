@@ -1,1 +1,1 @@
-"""Builds the portal and the audit site, part by part."""
+"""Builds the portal (the county's landing site) and the audit site incrementally."""

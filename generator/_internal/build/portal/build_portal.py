@@ -1,4 +1,4 @@
-"""Decides which parts of the portal and the audit site are out of date, and has them written."""
+"""Finds the outdated page groups of the portal and the audit site, and rewrites them."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What one writing of the portal and the audit site depends on, besides the villages."""
+"""The inputs of the portal and the audit site, other than the villages' summaries."""
 
 from __future__ import annotations
 

@@ -18,7 +18,7 @@ from generator._internal.model.village import Township
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.reports.village_summaries import VillageSummary, digest_of_villages
 from generator._internal.site.audit.audit_site import audit_plan
-from generator._internal.site.cached_parts import CachedPart, LazyPage, Remember
+from generator._internal.site.cached_parts import CachedPageGroup, LazyPage, Remember
 from generator._internal.site.mkdocs.assets import public_files, theme_files
 from generator._internal.site.mkdocs.manual import reading_pages
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
@@ -59,7 +59,11 @@ class PortalRenderer:
             reading_pages(),
             self._remember,
         )
-        groups = [self._group(part, site, language) for language, site, parts in plans for part in parts]
+        groups = [
+            self._group(page_group, site, language)
+            for language, site, page_groups in plans
+            for page_group in page_groups
+        ]
         beside = {f"{DOWNLOADS}{file.name}": file.sha256 for file in downloads.files}
         return [*groups, self._static_group("assets", self._public)], beside
 
@@ -72,20 +76,20 @@ class PortalRenderer:
         plan = audit_plan(
             self._townships, self._summaries, as_of, self._renderer, titles, allowed, self._remember
         )
-        groups = [self._group(part, plan.site, None) for part in plan.parts]
+        groups = [self._group(page_group, plan.site, None) for page_group in plan.parts]
         return [*groups, self._static_group("assets", lambda: self._assets)]
 
     def keep(self) -> None:
         """Cache the rendered page frames for later builds."""
         self._page_renderer.keep()
 
-    def _group(self, part: CachedPart, site: Site, language: Language | None) -> PageGroup:
+    def _group(self, page_group: CachedPageGroup, site: Site, language: Language | None) -> PageGroup:
         def make() -> list[LazyFile]:
             with use_language(language):
-                return [self._lazy_file(entry, site, language) for entry in part.make()]
+                return [self._lazy_file(entry, site, language) for entry in page_group.make()]
 
-        key = digest_of_villages(self._context.setup, repr(part.inputs), part.villages)
-        return PageGroup(part.name, key, make)
+        key = digest_of_villages(self._context.setup, repr(page_group.inputs), page_group.villages)
+        return PageGroup(page_group.name, key, make)
 
     def _lazy_file(self, entry: LazyPage | File, site: Site, language: Language | None) -> LazyFile:
         if isinstance(entry, File):

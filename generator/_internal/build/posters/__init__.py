@@ -1,1 +1,1 @@
-"""Prints posters, and deletes those that name persons once their list has expired."""
+"""Renders printable posters, and deletes those with personal names after their display period."""

@@ -1,4 +1,4 @@
-"""Deletes the posters that name persons once their list is no longer on display."""
+"""Deletes posters with personal names once their display period has ended."""
 
 from __future__ import annotations
 
@@ -47,11 +47,11 @@ def clear_posters(root: Path, today: date) -> Iterator[Path]:
 def _is_over(name: str, registers: PublicationRegisters, today: date) -> bool:
     """Return whether ``name``, written slug-item-stem, is a list that no display, now or later, covers."""
     for item in registers.config.catalogue.latest():
-        slug, separator, stem = name.partition(f"-{item.name}-")
+        slug, separator, file_stem = name.partition(f"-{item.name}-")
         if separator and item.is_private:
-            span = registers.spans(slug, date.max).get((item.name, stem))
+            span = registers.spans(slug, date.max).get((item.name, file_stem))
             return (span is None or span[1] < today) and registers.hides_more(
-                item.name, stem, is_displayed=True
+                item.name, file_stem, is_displayed=True
             )
     return False
 

@@ -56,10 +56,10 @@ class Posters:
     log_head: str = ""
 
     def print(
-        self, stem: str, items: Sequence[str] = (), *, paper: str = "a4", most_rows: int = MOST_ROWS
+        self, file_stem: str, items: Sequence[str] = (), *, paper: str = "a4", most_rows: int = MOST_ROWS
     ) -> Iterator[Poster]:
         """Yield a PDF for each disclosure of the period; raises SetupError where no PDF can be made."""
-        for resource in resources_for(self.village_data, stem, items):
+        for resource in resources_for(self.village_data, file_stem, items):
             view = poster_view(self.village_data, resource, most_rows=most_rows, log_head=self.log_head)
             html = poster_html(view, self.renderer, paper)
             name = f"{self.village_data.village.slug}-{resource.item.name}-{resource.stem}-{paper}"

@@ -1,1 +1,1 @@
-"""Who carries out a build's jobs: this machine's cores, or a Dask cluster; the only door to Dask."""
+"""Executors that run build jobs on local processes or on a Dask cluster."""

@@ -108,9 +108,13 @@ class DaskExecutor:
         if not self.remote:
             return brief_of(context, deliver=self.deliver)
         root, settings = context.config.root, context.config.settings
-        top = git_output(root, "rev-parse", "--show-toplevel")
+        repo_root = git_output(root, "rev-parse", "--show-toplevel")
         commit = git_output(root, "rev-parse", "--verify", "--quiet", "HEAD")
-        if not top or not commit or git_output(settings.content, "rev-parse", "--show-toplevel") != top:
+        if (
+            not repo_root
+            or not commit
+            or git_output(settings.content, "rev-parse", "--show-toplevel") != repo_root
+        ):
             raise SetupError(_("用 --content-from，县的整个文件夹要在同一个 git 仓库里"))
         private = settings.private_content
         if private is not None and private.is_relative_to(root) and private.parent != root:
@@ -118,8 +122,8 @@ class DaskExecutor:
         read = [str(settings.content), *(str(root / name) for name in SETUP)]
         if git_output(root, "status", "--porcelain", "--untracked-files=all", "--", *read):
             raise SetupError(_("有改动还没有提交：工作机取的是仓库里的，请先提交，再生成"))
-        place = str(root.relative_to(top))
-        return brief_of(context, remote=self.remote, commit=commit, place=place, deliver=self.deliver)
+        location = str(root.relative_to(repo_root))
+        return brief_of(context, remote=self.remote, commit=commit, location=location, deliver=self.deliver)
 
 
 @dataclass(slots=True)
@@ -230,8 +234,9 @@ class WorkerConfig:
 
     ``root`` is a shared folder or, where ``remote`` names a git repository, the county's path in it at
     ``commit``. ``private_content`` and ``receipts`` ("" for none) are never in that repository; the worker
-    must see the folders in ``needed``. ``private_place`` is the private root relative to the county. The
-    worker's own configuration must have the digest ``setup``. It calls ``deliver`` with each village built.
+    must see the folders in ``needed``. ``private_place`` is the private content folder relative to the
+    county. The worker's own configuration must have the digest ``setup``. It calls ``deliver`` with each
+    village built.
     """
 
     root: str
@@ -255,14 +260,14 @@ def brief_of(
     *,
     remote: str = "",
     commit: str = "",
-    place: str = "",
+    location: str = "",
     deliver: UploadHook | None = None,
 ) -> WorkerConfig:
-    """Return ``context`` for remote workers; ``place`` is the county's path in the repository."""
+    """Return ``context`` for remote workers; ``location`` is the county's path in the repository."""
     settings = context.config.settings
     shared = (settings.private_content, settings.receipts)
     return WorkerConfig(
-        root=place if remote else str(context.config.root),
+        root=location if remote else str(context.config.root),
         remote=remote,
         commit=commit,
         private_content=str(settings.private_content or ""),
@@ -316,8 +321,8 @@ def _open(worker_config: WorkerConfig, scratch: Path) -> VillageBuilder:
     for folder in worker_config.needed:
         _require(Path(folder))
     config = load_config(root)
-    setup = config_digest(root)
-    if setup != worker_config.setup:
+    setup_digest = config_digest(root)
+    if setup_digest != worker_config.setup:
         raise SetupError(
             _("工作机 {host} 上的程序或者设置，和发出任务的机器不一样：两边装同一个版本，再运行一次").format(
                 host=socket.gethostname()
@@ -331,7 +336,7 @@ def _open(worker_config: WorkerConfig, scratch: Path) -> VillageBuilder:
     return VillageBuilder(
         BuildContext(
             replace(config, settings=settings),
-            setup,
+            setup_digest,
             worker_config.as_of,
             Path(worker_config.output),
             Path(worker_config.states),
@@ -348,9 +353,9 @@ def _root(worker_config: WorkerConfig, scratch: Path) -> Path:
     root = clone_at(worker_config.remote, worker_config.commit, scratch) / worker_config.root
     if worker_config.private_content and not (root / worker_config.private_place).exists():
         # The settings name a place relative to the county's folder: there it must lead to the lists.
-        place = Path(os.path.normpath(root / worker_config.private_place))
-        place.parent.mkdir(parents=True, exist_ok=True)
-        place.symlink_to(worker_config.private_content)
+        path = Path(os.path.normpath(root / worker_config.private_place))
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.symlink_to(worker_config.private_content)
     return root
 
 

@@ -1,1 +1,1 @@
-"""The verbs of auditors: they compare, verify and export."""
+"""Subcommands for auditors: compare, verify and export."""

@@ -282,15 +282,15 @@ class SnapshotResolver:
                     raise click.UsageError(
                         _("不公开的名单不逐行比较；户数和合计的变动看公开目录里的承诺文件")
                     )
-                shown = path.relative_to(root).as_posix() if path.is_relative_to(root) else ""
-                return "" if shown in ("", ".") else shown
-        shown = name.strip("/")
+                display_path = path.relative_to(root).as_posix() if path.is_relative_to(root) else ""
+                return "" if display_path in ("", ".") else display_path
+        display_path = name.strip("/")
         if any(
-            file == shown or file.startswith(f"{shown}/")
+            file == display_path or file.startswith(f"{display_path}/")
             for snapshot in snapshots
             for file in snapshot.content_ids
         ):
-            return shown
+            return display_path
         raise click.UsageError(
             _("「{name}」不是提交、标签、日期（2026-06-30）、文件夹，也不是记录的路径").format(name=name)
         )
@@ -331,7 +331,7 @@ def asked_path(name: str, root: Path) -> str:
     for base in (root, Path.cwd()):
         path = (base / name).resolve()
         if path.exists() and path.is_relative_to(root):
-            shown = path.relative_to(root).as_posix()
-            return "" if shown == "." else shown
+            display_path = path.relative_to(root).as_posix()
+            return "" if display_path == "." else display_path
     problem = _("「{name}」不是日期（2026-06-30）、期间（2026Q3），也不是记录的路径")
     raise click.UsageError(problem.format(name=name))

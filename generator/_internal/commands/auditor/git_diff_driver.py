@@ -66,8 +66,8 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
 
 def _shown(path: str, config: CountyConfig) -> str:
     """Return the display path for a path that git gives relative to the repository's top."""
-    top = git_output(config.settings.content, "rev-parse", "--show-toplevel")
-    return config.shown(Path(top) / path) if top else path
+    repo_root = git_output(config.settings.content, "rev-parse", "--show-toplevel")
+    return config.shown(Path(repo_root) / path) if repo_root else path
 
 
 def print_rows(file: Path) -> None:

@@ -73,15 +73,15 @@ def reproduce(commit: str, site: Path, root: Path, workers: int | None) -> None:
     if "as_of" not in published.facts:
         raise SetupError(_("清单里没有判断日，不能重做"), file=MANIFEST)
     day = date.fromisoformat(published.facts["as_of"])
-    top = repository_root(root)
-    if top is None:
+    repo_root = repository_root(root)
+    if repo_root is None:
         raise outside_git(root)
-    _require_commit(top, commit)
+    _require_commit(repo_root, commit)
     with (
         tempfile.TemporaryDirectory() as work,
-        worktree(top, commit, Path(work) / "county") as county,
+        worktree(repo_root, commit, Path(work) / "county") as county,
     ):
-        checkout = county / root.relative_to(top)
+        checkout = county / root.relative_to(repo_root)
         _restore_private_files(checkout, Path(work).resolve(), site, load_settings(root, needs_private=False))
         paths = BuildPaths(Path(work) / "site", Path(work) / "site-audit", Path(work) / "build" / "state")
         report = run_build(checkout, paths, as_of=day, workers=workers or os.cpu_count() or 1)
@@ -97,12 +97,12 @@ def reproduce(commit: str, site: Path, root: Path, workers: int | None) -> None:
     _print_mismatches(mismatches, by_lists, commit, day)
 
 
-def _require_commit(top: Path, commit: str) -> None:
+def _require_commit(repo_root: Path, commit: str) -> None:
     """Raise SetupError if the repository lacks the commit, with a hint for shallow clones."""
-    if resolve_commit(top, commit) is not None:
+    if resolve_commit(repo_root, commit) is not None:
         return
     problem = _("这个仓库里没有版本 {commit}").format(commit=commit)
-    if is_shallow(top):
+    if is_shallow(repo_root):
         problem += _("：这份克隆只有最近一段历史，git fetch --unshallow 取回全部以后再试")
     raise SetupError(problem)
 
@@ -110,8 +110,8 @@ def _require_commit(top: Path, commit: str) -> None:
 def _restore_private_files(checkout: Path, work: Path, site: Path, current: Settings) -> None:
     """Add to the checkout the files that are not in the public history.
 
-    Unexpired lists come from the private root of the ``current`` settings, if any. Receipts come from
-    ``site``, where they are named by their digest. Nothing is written outside ``work``.
+    Unexpired lists come from the private content folder of the ``current`` settings, if any. Receipts come
+    from ``site``, where they are named by their digest. Nothing is written outside ``work``.
     """
     settings = load_settings(checkout, needs_private=False)
     private, receipts = settings.private_content, settings.receipts
@@ -177,9 +177,9 @@ def _print_mismatches(
 
 def _files_of(site: Path) -> Mapping[str, str]:
     """Return the SHA-256 of every file by its path, as the manifests of ``site`` state them."""
-    top = _manifest_of(site)
-    files = dict(top.files)
-    for part in top.parts:
+    site_manifest = _manifest_of(site)
+    files = dict(site_manifest.files)
+    for part in site_manifest.parts:
         files |= _read(site / part, part).files
     return files
 
@@ -188,11 +188,11 @@ def _manifest_of(site: Path) -> Manifest:
     return _read(site / MANIFEST, MANIFEST)
 
 
-def _read(path: Path, shown: str) -> Manifest:
+def _read(path: Path, display_path: str) -> Manifest:
     try:
         return read_manifest(path.read_bytes())
     except (OSError, ManifestError):
-        raise SetupError(_("不是网站的清单，或被改动过"), file=shown) from None
+        raise SetupError(_("不是网站的清单，或被改动过"), file=display_path) from None
 
 
 def compare_sites(published: Mapping[str, str], anew: Mapping[str, str]) -> Iterator[SiteMismatch]:

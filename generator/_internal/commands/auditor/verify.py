@@ -253,7 +253,7 @@ def _rollback_notes(read: Callable[[str], bytes | None], entries: list[LogEntry]
 
 
 def _check_lists(root: Path, notes: list[str], skipped: list[str], *, reads_all: bool) -> ListReport:
-    """Compare the lists in the private root with their list commitments."""
+    """Compare the lists in the private content folder with their list commitments."""
     private = load_settings(root, needs_private=False).private_content
     if private is not None and not private.is_dir():
         skipped.append(_("这里没有名单的仓库，不查名单"))

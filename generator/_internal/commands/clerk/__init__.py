@@ -1,1 +1,1 @@
-"""The verbs of clerks: they bring records in."""
+"""Subcommands for clerks: enter, import and send data."""

@@ -1,4 +1,4 @@
-"""cunwu desk: a local web page on which a clerk hands sheets over, without git and without a command line."""
+"""cunwu desk: starts the local web app in which clerks submit spreadsheets without using git."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The part of an import's report about documents."""
+"""Formats the section of an import report that covers text documents."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def document_facts(document: ImportedDocument) -> dict[str, Any]:
         "register": table.register,
         "fields": _shown_fields(document),
         "account": [
-            {"line": line.number, "fate": line.fate, "fields": list(line.fields), "why": line.why}
+            {"line": line.number, "fate": line.disposition, "fields": list(line.fields), "why": line.why}
             for line in document.lines
         ],
     }
@@ -74,13 +74,15 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> It
             yield "  " + _(
                 "「{part}」没有记数的，用 --set {part}=无 不填；去掉一行，用 --set {part}.2=无"
             ).format(part=part)
-        fates = Counter(line.fate for line in document.lines)
-        counts = {fate: fates[fate] for fate in (TAKEN, UNDERSTOOD, LEFT_OUT, OPEN)}
+        dispositions = Counter(line.disposition for line in document.lines)
+        counts = {
+            disposition: dispositions[disposition] for disposition in (TAKEN, UNDERSTOOD, LEFT_OUT, OPEN)
+        }
         yield "  " + _(
             "原文 {count} 段：收 {taken}，标题、落款等 {understood}，不收 {left_out}，没有着落 {open}"
         ).format(count=len(document.lines), **counts)
         for line in document.lines:
-            if line.fate == LEFT_OUT:
+            if line.disposition == LEFT_OUT:
                 what = "" if line.is_text else line.text
                 yield "  " + _("未收第 {number} 段{what}：{why}").format(
                     number=line.number, what=what, why=line.why

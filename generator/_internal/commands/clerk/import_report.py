@@ -1,4 +1,4 @@
-"""The report of an import, as JSON for a program and as lines for a clerk."""
+"""Formats the report of an import, as JSON or as text."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from string import ascii_uppercase
 from typing import Any
 
 from generator._internal.commands.clerk.document_report import document_facts, document_lines
-from generator._internal.importer.account.cell_fates import FATE_WORDS, CellSpan
+from generator._internal.importer.account.cell_dispositions import DISPOSITION_WORDS, CellSpan
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
 from generator._internal.importer.prove.verdict import TableSums
@@ -182,8 +182,8 @@ def _filled_lines(report: ImportReport, file: str) -> Iterator[str]:
     for source, finding in report.read_back():
         if source == file:
             cells.setdefault((finding.sheet, finding.finding.message), []).append(finding.cell)
-    for (sheet, message), places in cells.items():
-        rows = [int(digits) for place in places if (digits := place.lstrip(ascii_uppercase))]
+    for (sheet, message), locations in cells.items():
+        rows = [int(digits) for location in locations if (digits := location.lstrip(ascii_uppercase))]
         where = _("第 {rows} 行").format(rows=_ranges(sorted(set(rows)))) if rows else ""
         yield "  " + _("照规则 {where}：{message}").format(where=f"{sheet} {where}".strip(), message=message)
 
@@ -213,11 +213,11 @@ def _skipped_lines(report: ImportReport, file: str) -> Iterator[str]:
             else:
                 where = _("{column} 列").format(column=skipped.column) if skipped.column else ""
             places_by_reason.setdefault((skipped.sheet, skipped.why), []).append(where)
-    for (sheet, why), places in places_by_reason.items():
-        if places[0].isdigit():
-            listed = _("第 {rows} 行").format(rows=_ranges(sorted(set(map(int, places)))))
+    for (sheet, why), locations in places_by_reason.items():
+        if locations[0].isdigit():
+            listed = _("第 {rows} 行").format(rows=_ranges(sorted(set(map(int, locations)))))
         else:
-            listed = "、".join(place for place in places if place)
+            listed = "、".join(location for location in locations if location)
         yield "  " + _("未收 {sheet} {where}：{why}").format(sheet=sheet, where=listed, why=why)
 
 
@@ -309,13 +309,13 @@ def _moved_rows(table: ImportedTable) -> int:
 
 
 def account_facts(report: ImportReport) -> list[dict[str, Any]]:
-    """Return the fate of every filled cell, in spans of one column."""
+    """Return the disposition of every filled cell, in spans of one column."""
     return [_span_facts(file, span) for file, span in report.account]
 
 
 def _span_facts(file: str, span: CellSpan) -> dict[str, Any]:
     place = {"file": file, "sheet": span.sheet, "cells": span.cells}
-    return place | {"count": span.count, "fate": span.fate.value, "why": span.why}
+    return place | {"count": span.count, "fate": span.disposition.value, "why": span.why}
 
 
 def verdict_facts(table: ImportedTable) -> dict[str, Any]:
@@ -344,19 +344,19 @@ def _plain(amount: Decimal) -> str:
 
 
 def account_lines(report: ImportReport, file: str) -> Iterator[str]:
-    """Yield how many cells of each sheet of a file met each fate."""
+    """Yield how many cells of each sheet of a file met each disposition."""
     counts: dict[str, Counter[str]] = {}
     for source, span in report.account:
         if source == file:
-            counts.setdefault(span.sheet, Counter())[span.fate] += span.count
-    for sheet, by_fate in counts.items():
+            counts.setdefault(span.sheet, Counter())[span.disposition] += span.count
+    for sheet, by_disposition in counts.items():
         parts = (
-            _("{count} 格{fate}").format(count=by_fate[fate], fate=_(words))
-            for fate, words in FATE_WORDS.items()
-            if by_fate[fate]
+            _("{count} 格{fate}").format(count=by_disposition[disposition], fate=_(words))
+            for disposition, words in DISPOSITION_WORDS.items()
+            if by_disposition[disposition]
         )
         text = _("{sheet} 有内容的 {count} 格：{parts}")
-        yield "  " + text.format(sheet=sheet, count=by_fate.total(), parts=_("；").join(parts))
+        yield "  " + text.format(sheet=sheet, count=by_disposition.total(), parts=_("；").join(parts))
 
 
 def read_back_lines(table: ImportedTable) -> Iterator[str]:

@@ -60,12 +60,12 @@ def given_rows(answers: Sequence[str], files: Sequence[Path]) -> dict[tuple[str,
         raise click.UsageError(_("--row 说的是一个文件里的行，请把这个文件单独导入"))
     found = {}
     for answer in answers:
-        place, _equals, word = (part.strip() for part in answer.rpartition("="))
-        if not place or word not in ANSWERS:
+        location, _equals, word = (part.strip() for part in answer.rpartition("="))
+        if not location or word not in ANSWERS:
             problem = _("--row 要写成「工作表:格子=是什么」，等号后面是{words}，「{text}」不是")
             raise click.UsageError(problem.format(words=_("、").join(ANSWERS), text=answer))
-        sheet, _colon, cell = place.replace("：", ":").rpartition(":")
-        found[printable(files[0].name), place[: len(sheet)], cell.upper()] = ANSWERS[word]
+        sheet, _colon, cell = location.replace("：", ":").rpartition(":")
+        found[printable(files[0].name), location[: len(sheet)], cell.upper()] = ANSWERS[word]
     return found
 
 
@@ -344,18 +344,18 @@ def _annotated(names: Mapping[Path, str], report: ImportReport, folder: Path) ->
         workbook = report.books.get(name)
         if workbook is None or not workbook.grids:
             continue
-        copy = marked_copy(content, report.book_to_mark(name), file_findings)
+        copy = marked_copy(content, report.workbook_to_mark(name), file_findings)
         target = _free_name(folder, path.stem.removeprefix(_("待修改-")), copy)
         folder.mkdir(parents=True, exist_ok=True)
         write_atomic(target, copy)
         yield target
 
 
-def _free_name(folder: Path, stem: str, content: bytes) -> Path:
+def _free_name(folder: Path, file_stem: str, content: bytes) -> Path:
     """Return an unused path, or that of an identical copy: a clerk may be editing an earlier copy."""
-    target = folder / _("待修改-{name}.xlsx").format(name=stem)
+    target = folder / _("待修改-{name}.xlsx").format(name=file_stem)
     number = 1
     while target.exists() and target.read_bytes() != content:
         number += 1
-        target = folder / _("待修改-{name}.xlsx").format(name=f"{stem}-{number}")
+        target = folder / _("待修改-{name}.xlsx").format(name=f"{file_stem}-{number}")
     return target

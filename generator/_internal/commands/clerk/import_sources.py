@@ -1,4 +1,4 @@
-"""The files that an import is given: those in a folder, and a name for each that distinguishes it."""
+"""Collects the input files of an import, and gives each a unique display name."""
 
 from __future__ import annotations
 
@@ -40,10 +40,10 @@ def folder_files(paths: Sequence[Path], files: Sequence[Path]) -> list[FolderFil
     names = distinct_names(files)
     found = []
     for file, name in names.items():
-        top = next((path for path in paths if path.is_dir() and file.is_relative_to(path)), None)
-        folders = (top.resolve().name, *file.relative_to(top).parts[:-1]) if top else ()
-        shown = file.relative_to(top).as_posix() if top and len(paths) == 1 else name
-        found.append(FolderFile(file, printable(shown), folders))
+        top_folder = next((path for path in paths if path.is_dir() and file.is_relative_to(path)), None)
+        folders = (top_folder.resolve().name, *file.relative_to(top_folder).parts[:-1]) if top_folder else ()
+        display_path = file.relative_to(top_folder).as_posix() if top_folder and len(paths) == 1 else name
+        found.append(FolderFile(file, printable(display_path), folders))
     return found
 
 

@@ -1,4 +1,4 @@
-"""cunwu new: an empty form for one village, item and period."""
+"""cunwu new: creates an empty data file for one village, item and period."""
 
 from __future__ import annotations
 
@@ -57,9 +57,9 @@ def blank_form(item: DisclosureItem) -> str:
         return buffer.getvalue()
     lines = [_("# {title}：{question}").format(title=item.title, question=item.question)]
     lines += [f'{field.name}: ""{_comment(field)}' for field in item.schema.fields]
-    for name, part in item.parts.items():
+    for name, part_schema in item.parts.items():
         lines += [f"{name}:"]
-        for position, field in enumerate(part.fields):
+        for position, field in enumerate(part_schema.fields):
             lines.append(f'  {"-" if position == 0 else " "} {field.name}: ""{_comment(field)}')
     return "\n".join(lines) + "\n"
 

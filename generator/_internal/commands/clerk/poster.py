@@ -1,4 +1,4 @@
-"""cunwu poster: what a village disclosed in a period, as sheets for the notice board."""
+"""cunwu poster: renders a village's disclosures of one period as PDF for the notice board."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""cunwu template: a workbook per item that a clerk fills in and hands over as it is."""
+"""cunwu template: writes a blank Excel form for an item, ready to fill in and import."""
 
 from __future__ import annotations
 

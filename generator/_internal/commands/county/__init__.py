@@ -1,1 +1,1 @@
-"""The verbs that set a county up, and check and build it."""
+"""Subcommands that set up, check and build a county."""

@@ -16,9 +16,9 @@ from generator._internal.commands.clerk.poster import clear_expired_posters
 from generator._internal.commands.common_options import (
     as_of_option,
     effective_date,
+    report_pinned_day,
     root_option,
     show_progress,
-    tell_pinned_day,
     workers_option,
 )
 from generator._internal.messages import N_, _
@@ -85,7 +85,7 @@ def build(
     from generator._internal.build.workers.executors import ProcessPool
 
     def build_date(settings: Settings) -> date:
-        tell_pinned_day(as_of, settings)
+        report_pinned_day(as_of, settings)
         return effective_date(as_of, settings.as_of)
 
     executor: BuildExecutor = ProcessPool(workers or os.cpu_count() or 1)

@@ -1,4 +1,4 @@
-"""cunwu check: say everything that is wrong with the records, and write nothing."""
+"""cunwu check: validates the data files and reports all findings, without writing anything."""
 
 from __future__ import annotations
 
@@ -145,12 +145,12 @@ def summary_line(findings: FindingStore, villages: int, rows: int) -> str:
 
 def annotation(finding: Finding) -> str:
     """Return a finding as a workflow command that code hosts show beside the line."""
-    place = f"file={_escaped(finding.place.file, ':,')}"
+    location = f"file={_escaped(finding.place.file, ':,')}"
     if finding.place.line:
-        place += f",line={finding.place.line}"
+        location += f",line={finding.place.line}"
     title = _escaped(f"{finding.place.column or ''} {finding.code}".strip(), ":,")
     text = _escaped(f"{finding.message}。{finding.hint}")
-    return f"::{finding.severity} {place},title={title}::{text}"
+    return f"::{finding.severity} {location},title={title}::{text}"
 
 
 def _escaped(text: str, extra: str = "") -> str:
@@ -167,10 +167,10 @@ def permission_findings(root: Path, user: str, span: str, *, is_proposed: bool) 
     old, separator, new = span.rpartition("..")
     if not separator or not old:
         raise click.UsageError(_("--range 写成 A..B；A 全为 0 表示新分支"))
-    top, prefix = _repository_and_prefix(root)
+    repo_root, prefix = _repository_and_prefix(root)
     if not is_proposed and new.strip("0"):
-        require_sound_setup(top, old, new or "HEAD", prefix=prefix)
-    found = check_push(top, old, new or "HEAD", user, prefix=prefix, is_proposed=is_proposed)
+        require_sound_setup(repo_root, old, new or "HEAD", prefix=prefix)
+    found = check_push(repo_root, old, new or "HEAD", user, prefix=prefix, is_proposed=is_proposed)
     return list(map(masked, found))
 
 
@@ -178,11 +178,11 @@ def permission_summary(root: Path, span: str, findings: list[Finding]) -> str:
     """Return the last line of the report."""
     from generator._internal.desk.sync.push_rules import has_rules
 
-    top, prefix = _repository_and_prefix(root)
+    repo_root, prefix = _repository_and_prefix(root)
     old = span.rpartition("..")[0]
     if findings:
         return _("不能收下：{count} 处").format(count=len(findings))
-    if not has_rules(top, old if old.strip("0") else "HEAD", prefix):
+    if not has_rules(repo_root, old if old.strip("0") else "HEAD", prefix):
         return _("没有规定谁可以改什么：site_config/people.yaml 里还没有 editors 和 keepers")
     return _("这些提交都在职责范围内")
 
@@ -191,8 +191,8 @@ def _repository_and_prefix(root: Path) -> tuple[Path, str]:
     """Return the top of the repository around ``root``, and the path from there, with a slash behind it."""
     from generator._internal.git.queries import find_top
 
-    top = find_top(root)
-    if top is None:
+    repo_root = find_top(root)
+    if repo_root is None:
         raise click.UsageError(_("{path} 不在 git 仓库里").format(path=root))
-    is_below = root.is_relative_to(top) and root != top
-    return top, f"{root.relative_to(top).as_posix()}/" if is_below else ""
+    is_below = root.is_relative_to(repo_root) and root != repo_root
+    return repo_root, f"{root.relative_to(repo_root).as_posix()}/" if is_below else ""

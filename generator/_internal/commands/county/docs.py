@@ -66,7 +66,7 @@ def generated_parts(verbs: click.Group) -> dict[str, str]:
 
 
 def commands_reference(verbs: click.Group) -> str:
-    """Return Markdown on each verb below ``verbs``, those of groups too; hidden options are left out."""
+    """Return Markdown on each command below ``verbs``, those of groups too; hidden options are left out."""
     return "\n".join(_command_sections(verbs))
 
 
@@ -128,11 +128,11 @@ def findings_references() -> dict[str, str]:
 def _table(codes: Mapping[str, Wording]) -> Iterator[str]:
     yield f"| {_('代号')} | {_('例子')} | {_('怎么办')} |\n|---|---|---|"
     for code, wording in codes.items():
-        (place, facts), severity = wording.example_case(), _(_SEVERITIES[wording.severity])
+        (location, facts), severity = wording.example_case(), _(_SEVERITIES[wording.severity])
         message, hint = (
             _escape_markdown(_(words).format_map(facts)) for words in (wording.message, wording.hint)
         )
-        prefix = f"{_escape_markdown(place)}<br>" if place else ""
+        prefix = f"{_escape_markdown(location)}<br>" if location else ""
         yield f'| <code id="{code}">{code}</code> {severity} | {prefix}{message} | {hint} |'
 
 

@@ -1,4 +1,4 @@
-"""cunwu init: creates a county's repository, complete but without the engine's source."""
+"""cunwu init: creates a county's data repository, without this program's source code."""
 
 from __future__ import annotations
 

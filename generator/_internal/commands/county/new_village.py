@@ -1,4 +1,4 @@
-"""cunwu new-village: folders for one village, or for those of a list, that do not have one yet."""
+"""cunwu new-village: creates the folders of one village, or of all new villages in a list."""
 
 from __future__ import annotations
 

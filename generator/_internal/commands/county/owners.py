@@ -1,4 +1,4 @@
-"""cunwu owners: writes the code host's file of who must approve which changes."""
+"""cunwu owners: generates the CODEOWNERS file that says who must approve which changes."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def owners(form: str, root: Path, output: Path | None) -> None:
     titles |= {township.folder: township.name for township in county.townships}
     content = config.settings.content.relative_to(root).as_posix()
     write_report(code_owners(people, content, form, titles), output)
-    listed = {place for person in (*people.editors, *people.reviewers) for place in person.places}
+    listed = {scope for person in (*people.editors, *people.reviewers) for scope in person.places}
     unknown = sorted(listed - {".", *titles})
     if unknown:
         click.echo(

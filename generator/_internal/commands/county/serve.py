@@ -1,4 +1,4 @@
-"""cunwu serve: show the sites on this machine and rebuild what changes."""
+"""cunwu serve: runs a local preview server that rebuilds when files change."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""cunwu upgrade: bring a county's repository to the installed engine, and say first what that changes."""
+"""cunwu upgrade: previews or applies the upgrade of a county's repository to this version."""
 
 from __future__ import annotations
 

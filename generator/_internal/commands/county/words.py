@@ -1,4 +1,4 @@
-"""cunwu words: a file for translating the pages into one more language, and what is still missing in it."""
+"""cunwu words: writes the .po file for a new language, and lists missing translations."""
 
 from __future__ import annotations
 

@@ -1,1 +1,1 @@
-"""cunwu privacy and its verbs."""
+"""cunwu privacy and its subcommands."""

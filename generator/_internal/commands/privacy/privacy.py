@@ -1,4 +1,4 @@
-"""cunwu privacy: find personal data, and report each leak by place and kind, never by value."""
+"""cunwu privacy: scans for personal data and reports location and kind, never the value."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ from generator._internal.messages.findings.privacy_findings import (
     IN_PICTURE,
     KINDS,
     PLACES,
+    describe_location,
     is_in_picture,
-    place_words,
 )
 from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.privacy.allowlist import Allowlist, load_allowances
@@ -95,13 +95,13 @@ def scan(
     if county is None and (history or pushed is not None):
         # A server keeps the repository without its files.
         allowlist = _allowances_pushed(base, pushed)
-    top = county or base
+    top_folder = county or base
 
     def named(file: str) -> str:
-        return Path(os.path.relpath(base / file, top)).as_posix()
+        return Path(os.path.relpath(base / file, top_folder)).as_posix()
 
     reported = list(allowlist.keep(leaks, china_date(datetime.now(UTC)), named=named))
-    if base == top and not (staged or pushed or message):
+    if base == top_folder and not (staged or pushed or message):
         reported.extend(allowlist.unused())
     if form == "json":
         click.echo(json.dumps([leak.facts() for leak in reported], ensure_ascii=False, indent=1))
@@ -119,31 +119,35 @@ def _git_leaks(
     from generator._internal.git.queries import find_top
     from generator._internal.privacy.scan.scan_git import scan_history, scan_message, scan_range, scan_staged
 
-    top = find_top(folder)
-    if top is None:
+    top_folder = find_top(folder)
+    if top_folder is None:
         raise click.UsageError(_("{path} 不在 git 仓库里").format(path=folder))
     if message is not None:
-        return top, scan_message(message.read_text(encoding="utf-8", errors="replace"), tally=tally)
+        return top_folder, scan_message(message.read_text(encoding="utf-8", errors="replace"), tally=tally)
     if history:
-        return top, scan_history(top, tally=tally)
+        return top_folder, scan_history(top_folder, tally=tally)
     if pushed is not None:
         # Hooks name the commit that is pushed; the publishing script asks up to HEAD, which is stored.
         is_push = not pushed.endswith("..HEAD")
-        return top, scan_range(top, _without_erased(top, pushed), tally=tally, is_push=is_push)
-    return top, scan_staged(top, tally=tally)
+        return top_folder, scan_range(
+            top_folder, _without_erased(top_folder, pushed), tally=tally, is_push=is_push
+        )
+    return top_folder, scan_staged(top_folder, tally=tally)
 
 
-def _without_erased(top: Path, pushed: str) -> str:
+def _without_erased(top_folder: Path, pushed: str) -> str:
     """Return the range to scan; exit 1 where the push brings back what a purge took out."""
     from generator._internal.git.run_git import git_output
 
     # Most counties have no purge, and every push waits for these imports.
     tips = ("HEAD", pushed.rpartition("..")[2])
-    if not any(git_output(top, "ls-tree", "--end-of-options", tip, "purges", in_hook=True) for tip in tips):
+    if not any(
+        git_output(top_folder, "ls-tree", "--end-of-options", tip, "purges", in_hook=True) for tip in tips
+    ):
         return pushed
     from generator._internal.git.purge.erased_history import check_push
 
-    new_commits, findings = check_push(top, pushed)
+    new_commits, findings = check_push(top_folder, pushed)
     if findings:
         from generator._internal.reports.finding_text import line_with_file
 
@@ -152,10 +156,10 @@ def _without_erased(top: Path, pushed: str) -> str:
     return new_commits
 
 
-def _allowances_pushed(top: Path, pushed: str | None) -> Allowlist:
+def _allowances_pushed(top_folder: Path, pushed: str | None) -> Allowlist:
     from generator._internal.privacy.scan.scan_git import allowances_at
 
-    return allowances_at(top, (pushed or "").rpartition("..")[2] or "HEAD")
+    return allowances_at(top_folder, (pushed or "").rpartition("..")[2] or "HEAD")
 
 
 def report_lines(leaks: Sequence[Leak]) -> Iterator[str]:
@@ -207,7 +211,7 @@ def place_of(leak: Leak) -> str:
         words.append(_("第 {line} 行").format(line=leak.line))
     if leak.column:
         words.append(_("「{column}」").format(column=leak.column))
-    words.append(place_words(leak.sheet, leak.where))
+    words.append(describe_location(leak.sheet, leak.where))
     return " ".join(word for word in words if word) + " " if any(words) else ""
 
 

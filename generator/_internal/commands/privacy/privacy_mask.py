@@ -1,4 +1,4 @@
-"""cunwu privacy mask: put record files into their masked wording."""
+"""cunwu privacy mask: rewrites data files with sensitive names masked."""
 
 from __future__ import annotations
 

@@ -238,8 +238,8 @@ def _found_lines(matches: SearchResult) -> Iterator[str]:
     yield from _unread_lines(matches)
 
 
-def _path_lines(places: Mapping[str, tuple[str, ...]], heading: str) -> Iterator[str]:
-    for path, commits in places.items():
+def _path_lines(locations: Mapping[str, tuple[str, ...]], heading: str) -> Iterator[str]:
+    for path, commits in locations.items():
         yield "  " + _("{path}（提交 {commits}）：{what}").format(
             path=path, commits=_first_commits(commits), what=heading
         )

@@ -1,4 +1,4 @@
-"""cunwu privacy seal, expire and withhold: commit to lists of persons, and remove them in time."""
+"""cunwu privacy seal, expire and withhold: hash lists of persons, and delete them on expiry."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""cunwu privacy sweep: clears the machine that publishes, and its mirrors, of what was erased."""
+"""cunwu privacy sweep: removes purged data from the publishing server and its mirrors."""
 
 from __future__ import annotations
 
@@ -38,8 +38,8 @@ def sweep(target: Path, root: Path) -> None:
         # Of lists and receipts the public repository has only the pages on its sites' branches.
         state = [*erasures, *branches] if branches else list(record_digests(root))
         store = _server_store(root)
-        for top in (root, *filter(None, [store])) if state else ():
-            problems += _sweep_repository(top, state, is_server=store is not None)
+        for top_folder in (root, *filter(None, [store])) if state else ():
+            problems += _sweep_repository(top_folder, state, is_server=store is not None)
     lists = purged_lists(root, lists_folder(root))
     if lists is not None and find_top(lists) == lists:
         problems += _sweep_repository(lists, list(record_digests(lists)), is_server=False)
@@ -157,7 +157,7 @@ def _server_store(root: Path) -> Path | None:
     return root / origin if work and Path(work).resolve() == root.resolve() else None
 
 
-def _sweep_repository(top: Path, purges: Sequence[str], *, is_server: bool) -> Iterator[str]:
+def _sweep_repository(top_folder: Path, purges: Sequence[str], *, is_server: bool) -> Iterator[str]:
     """Delete the erased objects of one repository, once for each state of ``purges``; yield what is left.
 
     A server also deletes the branches and tags that lead to them. Elsewhere they are somebody's work.
@@ -171,18 +171,18 @@ def _sweep_repository(top: Path, purges: Sequence[str], *, is_server: bool) -> I
     )
     from generator._internal.git.run_git import git_output, run_git
 
-    folder, state = git_folder(top), "\n".join(purges)
+    folder, state = git_folder(top_folder), "\n".join(purges)
     note = folder / _SWEPT
     if note.is_file() and note.read_text("utf-8") == state:
         return
-    records = proved_records(top, "HEAD", "HEAD")
-    main = git_output(top, "symbolic-ref", "--quiet", "HEAD")
-    for ref in stale_refs(top, stored_remains(top, records)):
+    records = proved_records(top_folder, "HEAD", "HEAD")
+    main = git_output(top_folder, "symbolic-ref", "--quiet", "HEAD")
+    for ref in stale_refs(top_folder, stored_remains(top_folder, records)):
         if ref != main and (is_server or ref.startswith("refs/remotes/")):
-            run_git(top, "update-ref", "--no-deref", "-d", ref)
-            if folder == top:
+            run_git(top_folder, "update-ref", "--no-deref", "-d", ref)
+            if folder == top_folder:
                 click.echo(_("删去了 {ref}：它还连着清除以前的历史").format(ref=ref))
-    prune(top)
+    prune(top_folder)
     if "CUNWU_NIGHT" not in os.environ:
         # The last night's findings quote cells.
         (folder / "cunwu-night.txt").unlink(missing_ok=True)
@@ -190,9 +190,11 @@ def _sweep_repository(top: Path, purges: Sequence[str], *, is_server: bool) -> I
         from generator._internal.formats.ocr.reader import ocr_cache_folder
 
         shutil.rmtree(ocr_cache_folder().parent, ignore_errors=True)
-    remains = stored_remains(top, records)
+    remains = stored_remains(top_folder, records)
     if any(not remains.isdisjoint(record.commits) for record in records):
-        yield _("{folder} 里还有清除以前的提交：请删去连着它们的分支和标签，再运行一次").format(folder=top)
+        yield _("{folder} 里还有清除以前的提交：请删去连着它们的分支和标签，再运行一次").format(
+            folder=top_folder
+        )
         return
     note.write_text(state, "utf-8")
-    click.echo(_("已删去清除以前的提交：{folder}").format(folder=top))
+    click.echo(_("已删去清除以前的提交：{folder}").format(folder=top_folder))

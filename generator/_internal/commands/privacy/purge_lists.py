@@ -1,4 +1,4 @@
-"""What a purge in the lists' repository needs of the county's: its list of signers, and its log."""
+"""Gives a purge of the private repository the signers and the log of the public one."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Checks a purge by what readers get: the cells of the records, and the pages that are made of them."""
+"""Verifies a purge by searching the data files and the rendered pages for the value."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ class Inspection:
 def inspect_records(root: Path, patterns: ValuePatterns, *, draws_pages: bool = True) -> Inspection:
     """Return what the working tree at ``root`` shows of the values, and what is wrong in its records."""
     paths = filter(None, (git_output(root, "ls-files", "-z") or "").split("\0"))
-    places = [place for path in paths for place in cells_with_value(root / path, path, patterns)]
+    locations = [place for path in paths for place in cells_with_value(root / path, path, patterns)]
     findings: list[Finding] = []
     unseen: list[str] = []
     errors = {}
@@ -65,7 +65,7 @@ def inspect_records(root: Path, patterns: ValuePatterns, *, draws_pages: bool = 
             day = effective_date(None, config.settings.as_of)
             work = partial(_inspect_village, day=day, patterns=patterns if draws_pages else ValuePatterns(()))
             for pages, found, lists in parallel_map(work, county.villages, make_state=partial(_open, root)):
-                places += pages
+                locations += pages
                 findings += found
                 unseen += lists
     except SetupError as problem:
@@ -77,7 +77,7 @@ def inspect_records(root: Path, patterns: ValuePatterns, *, draws_pages: bool = 
         errors[redact(place.file), redact(place.column or ""), finding.code] = (
             f"{redact(where)} [{finding.code}]"
         )
-    return Inspection(tuple(map(redact, places)), errors, tuple(map(redact, unseen)))
+    return Inspection(tuple(map(redact, locations)), errors, tuple(map(redact, unseen)))
 
 
 def confirm_purge(root: Path, patterns: ValuePatterns, before: Inspection | None = None) -> bool:
@@ -91,13 +91,13 @@ def confirm_purge(root: Path, patterns: ValuePatterns, before: Inspection | None
         click.echo(
             _("没有清除干净：它是公开日志里的账号或密钥名称。日志不能改写，请以后换一个名称"), err=True
         )
-    for place in after.places:
+    for location in after.places:
         message = _("没有清除干净：{place} 读起来还有，写法不同。请照文件里的写法再清除一次")
         if is_in_reason:
             message = _("没有清除干净：{place} 还有。以前一次清除的原因里写了它，那里的再清除也去不掉")
         elif is_account:
             message = _("没有清除干净：{place} 还有")
-        click.echo(message.format(place=place), err=True)
+        click.echo(message.format(place=location), err=True)
     for problem in broken:
         message = _("清除以后不合要求，会从网站上撤下：{problem}。请运行 cunwu check，改好再推送")
         click.echo(message.format(problem=problem), err=True)
@@ -115,8 +115,8 @@ def _is_logged_author(root: Path, patterns: ValuePatterns) -> bool:
     return any(patterns.are_shown_in(author.partition(":")[2]) for author in authors)
 
 
-def cells_with_value(path: Path, shown: str, patterns: ValuePatterns) -> Iterator[str]:
-    """Yield the places in a table or a document whose text, once it is read, holds a value."""
+def cells_with_value(path: Path, display_path: str, patterns: ValuePatterns) -> Iterator[str]:
+    """Yield the positions in a table or a document whose text, once it is read, holds a value."""
     is_record = path.suffix.lower() in (".csv", ".yaml", ".yml") and path.is_file()
     text = decode_or_none(path.read_bytes()) if is_record and patterns.values else None
     if text is None:
@@ -124,14 +124,14 @@ def cells_with_value(path: Path, shown: str, patterns: ValuePatterns) -> Iterato
     if path.suffix.lower() != ".csv":
         for piece in read_yaml_text(text):
             if isinstance(piece, Piece) and patterns.are_shown_in(piece.text):
-                yield _place(shown, piece.line)
+                yield _place(display_path, piece.line)
         return
     try:
         for line, row in enumerate(csv.reader(io.StringIO(text, newline="")), 1):
             if patterns.are_shown_in(",".join(row)):
-                yield _place(shown, line)
+                yield _place(display_path, line)
     except csv.Error:
-        yield from [shown] if patterns.are_shown_in(text) else ()
+        yield from [display_path] if patterns.are_shown_in(text) else ()
 
 
 def _open(root: Path) -> tuple[CountyConfig, PackageReader]:

@@ -1,4 +1,4 @@
-"""Brings a purge to the county's remote, and reports where the value may still be."""
+"""Pushes a purged history to the county's remote, and reports where the value may remain."""
 
 from __future__ import annotations
 

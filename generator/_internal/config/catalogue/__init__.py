@@ -1,1 +1,1 @@
-"""The disclosure items: their schemas, due dates and statutes."""
+"""The catalogue of what villages must disclose: schemas, due dates and statutes."""

@@ -95,12 +95,12 @@ class Statutes:
             )
         return in_force
 
-    def require(self, keys: Iterable[str], source: str, place: str) -> None:
-        """Raise SetupError if the file ``source`` cites an unknown article under the key ``place``."""
+    def require(self, keys: Iterable[str], source: str, location: str) -> None:
+        """Raise SetupError if the file ``source`` cites an unknown article under the key ``location``."""
         for key in keys:
             if key not in self.articles:
                 raise SetupError(
-                    _("依据「{key}」在 schemas/law/ 里找不到").format(key=key), file=source, key=place
+                    _("依据「{key}」在 schemas/law/ 里找不到").format(key=key), file=source, key=location
                 )
 
 

@@ -1,1 +1,1 @@
-"""Submit, review, approve, reject, revert and sync: branches and signed merges."""
+"""The review workflow on top of git: a submission is a branch, an approval a signed merge."""

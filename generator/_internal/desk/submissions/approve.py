@@ -145,7 +145,7 @@ class Approval:
             plan = plans[table.record_root.folder]
             if table.record_root.repository is None and not table.sheet.is_nil:
                 plan.files[table.name] = table.ours
-        # The clerk's answers lie in the private root, even where all her tables are public.
+        # The clerk's answers lie in the private content folder, even where all her tables are public.
         for private in map(self._record_roots.of, self._record_roots.bases()[1:]):
             plan = plans.get(private.folder) or self._plan(private, record, tips)
             plan.files |= self._contents_store.kept_answers(record.number, private, tables)
@@ -192,10 +192,12 @@ class Approval:
         base = f"{theirs}^1"
         for name, blob in repository.changes(base, theirs).items():
             path = repository.top / name
-            shown = self._record_roots.shown(path)
+            display_path = self._record_roots.shown(path)
             is_mapping = self._record_roots.is_mapping(path)
-            if blob is None or not blob.is_plain or not (is_mapping or shown in message.paths):
-                raise GitRefusedError(_("这份提交改了不该改的文件（{path}），没有收下").format(path=shown))
+            if blob is None or not blob.is_plain or not (is_mapping or display_path in message.paths):
+                raise GitRefusedError(
+                    _("这份提交改了不该改的文件（{path}），没有收下").format(path=display_path)
+                )
             if is_mapping:
                 before, now = repository.blobs([f"{base}:{name}", f"{tip}:{name}"])
                 if now != before or repository.dirty_paths([name]):

@@ -1,4 +1,4 @@
-"""Adds to the register when and where an approved table was posted on the notice board."""
+"""Records in publications.csv when and where a table was posted on the notice board."""
 
 from __future__ import annotations
 

@@ -13,7 +13,7 @@ from generator._internal.desk.submissions.record_roots import RecordRoots
 from generator._internal.formats.cells.damaged_text import FORMULA, UNSEEN
 from generator._internal.git.repository import GitRefusedError
 from generator._internal.messages import WORDING, _
-from generator._internal.messages.findings.privacy_findings import place_words
+from generator._internal.messages.findings.privacy_findings import describe_location
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.detectors.detect_personal_data import detect, office_lines
 from generator._internal.privacy.detectors.named_facts import masked_text
@@ -82,7 +82,7 @@ def reject_personal_data(
 ) -> None:
     """Raise GitRefusedError for personal data in ``files`` (content by display path) or ``message``.
 
-    The error names the place, never the value.
+    The error names the location, never the value.
     """
     config = record_roots.open()
     county = walk_county(config)
@@ -107,7 +107,7 @@ def _leak_message(leaks: list[Leak]) -> str:
         where.append(_("第 {line} 行").format(line=leak.line))
     if leak.column:
         where.append(f"「{leak.column}」")
-    where.append(place_words(leak.sheet, leak.where))
+    where.append(describe_location(leak.sheet, leak.where))
     message = f"{' '.join(part for part in where if part)}：{_(wording.message)}。{_(wording.hint)}"
     if len(leaks) > 1:
         message += _("（还有 {count} 处）").format(count=len(leaks) - 1)

@@ -1,4 +1,4 @@
-"""Generates what an approval adds to the public root: register lines and list commitments."""
+"""Generates the lines of publications.csv and the list hashes that an approval commits."""
 
 from __future__ import annotations
 
@@ -67,9 +67,9 @@ def with_publication_lines(
             cells["说明"] = record.message.get(REASON)
         content = with_line(before, csv_line([cells[name] for name in names]), schema)
         if content is None:
-            shown = record_roots.shown(path)
+            display_path = record_roots.shown(path)
             raise GitRefusedError(
-                _("{path} 的表头和规定的不一样，加不上这一行，请管理员先改正").format(path=shown)
+                _("{path} 的表头和规定的不一样，加不上这一行，请管理员先改正").format(path=display_path)
             )
         registers[path] = content
     return registers

@@ -1,4 +1,4 @@
-"""Finds the repositories and plain folders that hold a county's records, and resolves paths in them."""
+"""Finds the repositories and folders that hold a county's data, and resolves paths in them."""
 
 from __future__ import annotations
 
@@ -113,15 +113,18 @@ class RecordRoots:
                 return path.relative_to(base).as_posix()
         return path.name
 
-    def locate(self, shown: str) -> TableLocation:
-        """Return the location of the table with the display path ``shown``.
+    def locate(self, display_path: str) -> TableLocation:
+        """Return the location of the table with the display path ``display_path``.
 
         Paths may come from another machine, so GitRefusedError is raised for any that is not a table's.
         """
         config = self.open()
         for base in self.bases():
-            path = next((p for p in (self.root / shown, base.parent / shown) if p.is_relative_to(base)), None)
-            if path is None or ".." in path.parts or self.shown(path) != shown:
+            path = next(
+                (p for p in (self.root / display_path, base.parent / display_path) if p.is_relative_to(base)),
+                None,
+            )
+            if path is None or ".." in path.parts or self.shown(path) != display_path:
                 continue
             record = parse_record_path(path.relative_to(base.parent).as_posix(), config)
             if record.item is None or not record.has_village or path.suffix not in _SUFFIXES:
@@ -130,12 +133,12 @@ class RecordRoots:
                 continue
             if record.item.is_private == (base != self.bases()[0]) and record.stem == path.stem:
                 return TableLocation(path, base, record.village, record.item, path.stem)
-        raise GitRefusedError(_("「{path}」不是本县公开内容的位置，没有收下").format(path=shown))
+        raise GitRefusedError(_("「{path}」不是本县公开内容的位置，没有收下").format(path=display_path))
 
     def is_mapping(self, path: Path) -> bool:
         """Return whether ``path`` is a mapping file, which stores the confirmed layouts of sheets.
 
-        A village's answers in the private root count as one.
+        A village's answers in the private content folder count as one.
         """
         for private in self.bases()[1:]:
             if path.name == ANSWERS and path.is_relative_to(private):
@@ -160,18 +163,18 @@ class RecordRoots:
 def _find_roots(config: CountyConfig) -> Iterator[RecordRoot]:
     """Yield the repository of the settings first, then the others and the folders without git."""
     settings = config.settings
-    top = repository_root(config.root)
+    repo_root = repository_root(config.root)
     if not has_git():
         raise GitRefusedError(_("没有安装 git，不能提交。请安装 git 后再试。"))
-    if top is None:
+    if repo_root is None:
         raise GitRefusedError(
             _(
                 "{folder} 不在 git 仓库里，提交没有地方存。请管理员在这个文件夹里运行 "
                 "git init、git add . 和 git commit，再来用。"
             ).format(folder=config.root.name)
         )
-    yield RecordRoot(top, Repository(top))
-    seen = {top}
+    yield RecordRoot(repo_root, Repository(repo_root))
+    seen = {repo_root}
     for base in (settings.content, settings.private_content):
         if base is None:
             continue

@@ -218,18 +218,18 @@ class Revert:
         for name, before, after, now in zip(
             names, contents[::3], contents[1::3], contents[2::3], strict=True
         ):
-            shown = self._record_roots.shown(repository.top / name)
+            display_path = self._record_roots.shown(repository.top / name)
             if name.endswith("/publications.csv") and now is not None and after is not None:
                 header = after.splitlines(keepends=True)[0]
                 files[name] = without_lines(now, before if before is not None else header, after)
                 if files[name] is None:
                     raise GitRefusedError(
-                        _("{path} 里这一行后来又改过，不能自动撤回，请改用更正").format(path=shown)
+                        _("{path} 里这一行后来又改过，不能自动撤回，请改用更正").format(path=display_path)
                     )
             elif now != after:
                 raise GitRefusedError(
                     _("{path} 后来又改过，不能撤回这一次；请先撤回后来的那次，或者提交更正").format(
-                        path=shown
+                        path=display_path
                     )
                 )
             else:

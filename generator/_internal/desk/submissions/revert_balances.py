@@ -1,4 +1,4 @@
-"""Lets the later periods follow when an approved submission is reverted."""
+"""Recomputes the balances of later periods when an approved submission is reverted."""
 
 from __future__ import annotations
 
@@ -95,13 +95,15 @@ def _register_cells(
     table: CarriedTable, package: Package, request: RevertRequest, note: str
 ) -> dict[str, str]:
     """Return the register line of a table that follows; none for one that was never registered."""
-    item, stem = table.resource.item, table.resource.stem
-    attempts = [line.attempt for line in package.publications if (line.item, line.stem) == (item.name, stem)]
+    item, file_stem = table.resource.item, table.resource.stem
+    attempts = [
+        line.attempt for line in package.publications if (line.item, line.stem) == (item.name, file_stem)
+    ]
     if not attempts:
         return {}
     return {
         "项目": item.title,
-        "期间": stem,
+        "期间": file_stem,
         "次": str(max(attempts) + 1),
         "类型": RegisterKind.CORRECTED,
         "编制": request.role,

@@ -66,10 +66,10 @@ class FailedAttempts:
 
 
 class Reviewers:
-    """The reviewers of a county as its main branch lists them, and the keys that ``home`` keeps."""
+    """The reviewers of a county as its main branch lists them, and the keys that ``home_folder`` keeps."""
 
-    def __init__(self, record_roots: RecordRoots, home: Path) -> None:
-        self._record_roots, self._keys = record_roots, home / "keys"
+    def __init__(self, record_roots: RecordRoots, home_folder: Path) -> None:
+        self._record_roots, self._keys = record_roots, home_folder / "keys"
         self._attempts = FailedAttempts()
 
     def people(self) -> tuple[Person, ...]:
@@ -120,10 +120,10 @@ class Reviewers:
             raise self._attempts.wrong(name, moment) from None
         self._attempts.right(name)
 
-    def enrol(self, role: str, places: Sequence[str], passphrase: str, moment: datetime) -> Reviewer:
+    def enrol(self, role: str, scopes: Sequence[str], passphrase: str, moment: datetime) -> Reviewer:
         """Create a passphrase-protected key for a reviewer, and commit its public key."""
         role = validate_role(role)
-        self._require_places(places)
+        self._require_places(scopes)
         if not _SHORTEST <= len(passphrase) <= _LONGEST or not _is_typable(passphrase):
             raise GitRefusedError(
                 _("口令要 {shortest} 到 {longest} 个字符，不能有换行").format(
@@ -134,7 +134,7 @@ class Reviewers:
         branch = main_repository.branch()
         files = [self._repository_path(FILE), self._repository_path(SIGNERS)]
         require_saved(main_repository, files)
-        person = Person(self._new_name(places), role, tuple(dict.fromkeys(places)))
+        person = Person(self._new_name(scopes), role, tuple(dict.fromkeys(scopes)))
         key = self._key_path(person.name)
         public = make_locked_key(key, person.name, passphrase)
         try:
@@ -146,30 +146,30 @@ class Reviewers:
         main_repository.follow(files, old)
         return Reviewer(person.name, role, person.places, has_key=True)
 
-    def _require_places(self, places: Sequence[str]) -> None:
+    def _require_places(self, scopes: Sequence[str]) -> None:
         villages = walk_county(self._record_roots.open()).villages
         valid_places = {
             EVERYWHERE,
             *(v.folder for v in villages),
             *(v.township for v in villages if v.township),
         }
-        if not places:
+        if not scopes:
             raise GitRefusedError(_("请选这位审核人负责的村"))
-        for place in places:
-            if not is_place(place) or place not in valid_places:
-                raise GitRefusedError(_("没有「{place}」这个村或乡镇").format(place=place))
+        for scope in scopes:
+            if not is_place(scope) or scope not in valid_places:
+                raise GitRefusedError(_("没有「{place}」这个村或乡镇").format(place=scope))
 
     def _village_names(self, folders: Iterable[str]) -> list[str]:
         names = {v.folder: v.name for v in walk_county(self._record_roots.open()).villages}
         return sorted({names.get(folder, folder) for folder in folders})
 
-    def _new_name(self, places: Sequence[str]) -> str:
-        place = places[0]
-        stem = "county" if place == EVERYWHERE else re.sub("[^a-z0-9]+", "-", place).strip("-")[:50]
+    def _new_name(self, scopes: Sequence[str]) -> str:
+        scope = scopes[0]
+        file_stem = "county" if scope == EVERYWHERE else re.sub("[^a-z0-9]+", "-", scope).strip("-")[:50]
         taken = {person.name for person in self.people()}
         taken |= _principals(self.signers("HEAD"))
         # The suffix is random so that two machines enrolling at once do not give two keys one name.
-        while (name := f"{stem}-{secrets.token_hex(2)}") in taken or self._key_path(name).exists():
+        while (name := f"{file_stem}-{secrets.token_hex(2)}") in taken or self._key_path(name).exists():
             continue
         return name
 

@@ -1,4 +1,4 @@
-"""The values that the web app and the submission service exchange."""
+"""The data classes that the web app and the submission service exchange."""
 
 from __future__ import annotations
 

@@ -61,10 +61,10 @@ def differing(location: TableLocation, theirs: bytes | None, ours: bytes) -> Row
 
 
 class SubmissionContents:
-    """Reads and stores submitted tables; lists bound for a root without git are stored below ``home``."""
+    """Reads and stores submitted tables; lists for a folder without git are stored below ``home_folder``."""
 
-    def __init__(self, record_roots: RecordRoots, home: Path) -> None:
-        self._record_roots, self._home = record_roots, home
+    def __init__(self, record_roots: RecordRoots, home_folder: Path) -> None:
+        self._record_roots, self._home = record_roots, home_folder
 
     def read(
         self, wanted: Iterable[tuple[str, str, SubmissionMessage]]

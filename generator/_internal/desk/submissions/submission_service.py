@@ -53,15 +53,15 @@ class SubmissionService:
     broken configuration.
     """
 
-    def __init__(self, root: Path, home: Path) -> None:
-        self.root, self.home = root, home
+    def __init__(self, root: Path, home_folder: Path) -> None:
+        self.root, self.home = root, home_folder
         self._record_roots = RecordRoots(root)
-        self._contents_store = SubmissionContents(self._record_roots, home)
-        self._reviewers = Reviewers(self._record_roots, home)
+        self._contents_store = SubmissionContents(self._record_roots, home_folder)
+        self._reviewers = Reviewers(self._record_roots, home_folder)
         self._approval = Approval(self._record_roots, self._contents_store, self._reviewers)
         self._revert = Revert(self._record_roots, self._contents_store, self._reviewers, self._approval)
         self._postings = Postings(self._record_roots, self._contents_store, self._reviewers)
-        self._sync = Sync(self._record_roots, self._reviewers, home)
+        self._sync = Sync(self._record_roots, self._reviewers, home_folder)
         # The web app serves several browsers at once, so operations on the repository take turns.
         self._lock = threading.RLock()
 
@@ -119,10 +119,10 @@ class SubmissionService:
         self._record_roots.refresh()
         return self._reviewers.reviewers()
 
-    def enrol(self, role: str, places: Sequence[str], passphrase: str, moment: datetime) -> Reviewer:
+    def enrol(self, role: str, locations: Sequence[str], passphrase: str, moment: datetime) -> Reviewer:
         """Create a passphrase-protected key for a reviewer, and commit its public key."""
         with self._locked():
-            return self._reviewers.enrol(role, places, passphrase, moment)
+            return self._reviewers.enrol(role, locations, passphrase, moment)
 
     def sign_off(
         self, name: str, reviewer: str, passphrase: str, moment: datetime
@@ -194,14 +194,16 @@ class SubmissionService:
             return self._sync.receive(bundle)
 
 
-def delete_expired_copies(record_roots: RecordRoots, contents_store: SubmissionContents, home: Path) -> None:
-    """Delete the copies in ``home`` of approved lists that have expired in a root without git.
+def delete_expired_copies(
+    record_roots: RecordRoots, contents_store: SubmissionContents, home_folder: Path
+) -> None:
+    """Delete the copies in ``home_folder`` of approved lists that have expired in a root without git.
 
     These copies exist only to allow a revert, and must not outlive the list that ``cunwu
     privacy expire`` removes.
     """
     unversioned = [record_root for record_root in record_roots.all() if record_root.repository is None]
-    copies = home / "held"
+    copies = home_folder / "held"
     if not unversioned or not copies.is_dir():
         return
     for folder in sorted(copies.iterdir()):

@@ -1,4 +1,4 @@
-"""Finds what belongs to a county and does not travel with a push of its branch."""
+"""Finds a county's files that a plain ``git push`` of its branch would not transfer."""
 
 from __future__ import annotations
 
@@ -35,21 +35,21 @@ def left_behind(root: Path, settings: Settings, remote: str) -> Iterator[str]:
         yield _("有等待审核的表没有送出：请在填报台按「送出」")
 
 
-def off_main(top: Path, main: str) -> str:
+def off_main(repo_root: Path, main: str) -> str:
     """Return the sentence for a clone whose commits do not go to ``main``, the branch that is published."""
     text = _(
         "{folder} 不在 {main} 分支上，这里的提交不会发布：请在那里把它们合并进 {main}，再运行 cunwu sync"
     )
-    return text.format(folder=top, main=main.removeprefix("refs/heads/"))
+    return text.format(folder=repo_root, main=main.removeprefix("refs/heads/"))
 
 
-def unsaved_files(folder: Path, places: Sequence[Path]) -> list[str]:
-    """Return what is new or changed in ``places``, records that git ignores included.
+def unsaved_files(folder: Path, paths: Sequence[Path]) -> list[str]:
+    """Return what is new or changed in ``paths``, records that git ignores included.
 
     Elsewhere below ``folder``, only the files that git knows count.
     """
     status = ("-c", "core.autocrlf=input", "status", "--porcelain", "-z", "--no-renames")
-    inside = [str(place.resolve()) for place in places if place.resolve().is_relative_to(folder.resolve())]
+    inside = [str(path.resolve()) for path in paths if path.resolve().is_relative_to(folder.resolve())]
     entries = run_git(folder, *status, "--untracked-files=no", "--", ".")
     if inside:
         entries += run_git(folder, *status, "--untracked-files=all", "--ignored", "--", *inside)

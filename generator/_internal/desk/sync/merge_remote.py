@@ -87,8 +87,8 @@ class RemoteMerge:
         repository = record_root.repository
         if repository is None or repository.top != self._record_roots.main_repository.top:
             return
-        top = self._record_roots.root.relative_to(repository.top).as_posix()
-        permissions = load_rules(self._record_roots.root, "" if top == "." else f"{top}/")
+        repo_root = self._record_roots.root.relative_to(repository.top).as_posix()
+        permissions = load_rules(self._record_roots.root, "" if repo_root == "." else f"{repo_root}/")
         if not permissions.needs_sign_off:
             return
         commits = list_commits(repository.top, theirs, since=ours)
@@ -122,7 +122,7 @@ class RemoteMerge:
         self.require_clean(repository, ours, theirs)
 
     def require_clean(self, repository: Repository, known: str, new: str) -> None:
-        """Raise GitRefusedError, naming only the place, if ``known``..``new`` adds personal data."""
+        """Raise GitRefusedError, naming only the location, if ``known``..``new`` adds personal data."""
         day = max(logged.moment for logged in list_notes(repository.top, "-n", "1", new)).date()
         leaks = load_allowances(self._record_roots.root).keep(
             scan_range(repository.top, f"{known}..{new}"),

@@ -29,16 +29,16 @@ _CONFIG_PATHS = ("site_config", "schemas", "mkdocs.yml")
 
 
 def check_push(
-    top: Path, old: str, new: str, user: str, *, prefix: str = "", is_proposed: bool = False
+    repo_root: Path, old: str, new: str, user: str, *, prefix: str = "", is_proposed: bool = False
 ) -> list[Finding]:
-    """Return why the commits ``old``..``new`` of the repository ``top`` may not be added by ``user``.
+    """Return why the commits ``old``..``new`` of the repository ``repo_root`` may not be added by ``user``.
 
     With an empty ``user`` only signatures are checked. ``prefix`` is the county's folder in the repository,
     with a trailing slash. A change that ``is_proposed`` awaits review and needs no second signature yet.
     People and settings are read from the trusted commit ``old``; later versions count only where a keeper
     changed them. Raises SetupError if git fails or a list cannot be read.
     """
-    repository = Repository(top)
+    repository = Repository(repo_root)
     tip = repository.find(new) if new.strip("0") else None
     before = repository.find(old) if old.strip("0") else _branch_point(repository, tip)
     if before is None and old.strip("0"):
@@ -72,7 +72,7 @@ def check_push(
         return [Finding.of("push-unproved", Place(PURGES), old=before[:_SHORT], problem=problem)]
     if not _restricts_changes(permissions):
         return []
-    commits = list_commits(top, tip, since=base)
+    commits = list_commits(repo_root, tip, since=base)
     allowed = {name for path in purges for name in (path, f"{path}.sig")} if base != before else set()
     if user and is_listed:
         findings += _forbidden_changes(repository, commits, (base, tip), permissions, user, allowed)
@@ -87,9 +87,9 @@ def check_push(
     return findings
 
 
-def has_rules(top: Path, commit: str, prefix: str = "") -> bool:
+def has_rules(repo_root: Path, commit: str, prefix: str = "") -> bool:
     """Return whether the county at ``commit`` says who may change what, or asks for signatures."""
-    repository = Repository(top)
+    repository = Repository(repo_root)
     commit_id = repository.find(commit)
     permissions = _rules_at(repository, commit_id, prefix) if commit_id else None
     return permissions is not None and _restricts_changes(permissions)
@@ -130,17 +130,17 @@ def _forbidden_changes(
     allowed: set[str],
 ) -> Iterator[Finding]:
     """Yield a finding for each file that ``user`` may not change, with the first commit that does."""
-    places = [place for person in permissions.people.named(user) for place in person.places]
+    scopes = [scope for person in permissions.people.named(user) for scope in person.places]
     is_keeper = permissions.people.keeps(user)
     reported: set[str] = set()
     for commit_id, paths in _touched(repository, commits, span):
         for path in paths:
-            place = permissions.place_of(path)
-            is_permitted = is_keeper if not place else not folders_without_permission(places, (place,))
+            scope = permissions.place_of(path)
+            is_permitted = is_keeper if not scope else not folders_without_permission(scopes, (scope,))
             if is_permitted or path in allowed or path in reported:
                 continue
             reported.add(path)
-            code = "change-outside" if place else "change-setup"
+            code = "change-outside" if scope else "change-setup"
             yield Finding.of(code, Place(path), user=user, commit=commit_id[:_SHORT])
 
 
@@ -212,18 +212,18 @@ def _read_purge(
 ) -> tuple[PurgeRecord, Verdict]:
     """Return the purge record at ``path`` in ``tip``, and whether one of the ``allowed`` keys signed it."""
     with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
-        place = Path(folder) / PURGES / Path(path).name
-        place.parent.mkdir()
+        directory = Path(folder) / PURGES / Path(path).name
+        directory.parent.mkdir()
         signers = Path(folder) / "allowed_signers"
         signers.write_bytes(allowed or b"")
         for name, content in zip(
-            (place, place.with_name(f"{place.name}.sig")),
+            (directory, directory.with_name(f"{directory.name}.sig")),
             repository.read([f"{tip}:{path}", f"{tip}:{path}.sig"]),
             strict=True,
         ):
             if content is not None:
                 name.write_bytes(content)
-        return read_purge_record(place), verify_record(place, signers)
+        return read_purge_record(directory), verify_record(directory, signers)
 
 
 def _unproved(repository: Repository, tip: str, prefix: str, purges: Sequence[str]) -> str:
@@ -237,36 +237,38 @@ def _is_named(path: str, named: set[str]) -> bool:
     return any(is_named(path, name) for name in named)
 
 
-def require_sound_setup(top: Path, old: str, new: str, *, prefix: str = "") -> None:
+def require_sound_setup(repo_root: Path, old: str, new: str, *, prefix: str = "") -> None:
     """Raise SetupError if ``old``..``new`` changes the configuration and leaves it broken.
 
     A configuration that was already broken does not block the push. ``prefix`` is the county's folder in the
     repository, with a trailing slash.
     """
-    repository = Repository(top)
+    repository = Repository(repo_root)
     before, tip = repository.find(old) if old.strip("0") else None, repository.find(new)
     names = [f"{prefix}{name}" for name in _CONFIG_PATHS]
-    listed = _config_files(top, tip, names) if tip is not None else {}
-    if not listed or (before is not None and _config_files(top, before, names) == listed):
+    listed = _config_files(repo_root, tip, names) if tip is not None else {}
+    if not listed or (before is not None and _config_files(repo_root, before, names) == listed):
         return
     with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
         root = Path(folder).resolve()
         paths = [path for path, (mode, _oid) in listed.items() if mode.startswith("100")]
         for path, content in zip(paths, repository.read([listed[path][1] for path in paths]), strict=True):
-            place = root / path.removeprefix(prefix)
-            place.parent.mkdir(parents=True, exist_ok=True)
-            place.write_bytes(content or b"")
+            directory = root / path.removeprefix(prefix)
+            directory.parent.mkdir(parents=True, exist_ok=True)
+            directory.write_bytes(content or b"")
         content_root = load_section(root / "site_config/county.yaml", root).text("content", "content")
-        place = (root / content_root).resolve()
-        if place.is_relative_to(root):
+        directory = (root / content_root).resolve()
+        if directory.is_relative_to(root):
             # Records are checked table by table and never block a push.
-            place.mkdir(parents=True, exist_ok=True)
+            directory.mkdir(parents=True, exist_ok=True)
             load_config(root, needs_private=False)
 
 
-def _config_files(top: Path, commit: str, names: list[str]) -> dict[str, tuple[str, str]]:
+def _config_files(repo_root: Path, commit: str, names: list[str]) -> dict[str, tuple[str, str]]:
     """Return the mode and blob id of every configuration file at ``commit``, by path."""
-    listed = run_git(top, "ls-tree", "-r", "-z", commit, "--", *names).decode("utf-8", "surrogateescape")
+    listed = run_git(repo_root, "ls-tree", "-r", "-z", commit, "--", *names).decode(
+        "utf-8", "surrogateescape"
+    )
     entries = (line.partition("\t") for line in listed.split("\0") if line)
     return {path: (metadata.split()[0], metadata.split()[2]) for metadata, _tab, path in entries}
 

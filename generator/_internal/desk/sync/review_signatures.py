@@ -67,7 +67,7 @@ def _records(repository: Repository, commit: Commit, permissions: Permissions) -
 
 
 def _is_record(path: str, permissions: Permissions) -> bool:
-    return any(path.startswith(f"{root}/") for root in permissions.roots)
+    return any(path.startswith(f"{content_root}/") for content_root in permissions.roots)
 
 
 def _check_reviewed_merge(

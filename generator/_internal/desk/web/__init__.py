@@ -1,1 +1,1 @@
-"""The clerk's pages in a browser of this machine; the only door to Flask."""
+"""The Flask application of the desk."""

@@ -1,4 +1,4 @@
-"""Decides who may use the clerk's pages and under which host names, and sets the security headers."""
+"""Restricts the web app to allowed users and host names, and sets the security headers."""
 
 from __future__ import annotations
 

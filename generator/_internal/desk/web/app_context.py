@@ -69,18 +69,20 @@ class AppContext:
     pending: PendingForms = field(default_factory=PendingForms)
 
     @classmethod
-    def open(cls, root: Path, home: Path, clock: Callable[[], datetime], gate: AccessControl) -> AppContext:
+    def open(
+        cls, root: Path, home_folder: Path, clock: Callable[[], datetime], gate: AccessControl
+    ) -> AppContext:
         """Return the desk of the county at ``root``; raises SetupError for a county that cannot be read."""
-        uploads = UploadStore(home / "works")
+        uploads = UploadStore(home_folder / "works")
         context = cls(
             root,
-            home,
+            home_folder,
             clock,
             gate,
             CountyCache(root),
             uploads,
             ImportCache(uploads),
-            SubmissionService(root, home),
+            SubmissionService(root, home_folder),
         )
         snapshot = context.snapshot()
         require_valid_checks(snapshot.config.catalogue)

@@ -1,4 +1,4 @@
-"""Builds submissions from the tables of an upload and their lines of the register."""
+"""Builds submissions from an upload's tables and their lines of publications.csv."""
 
 from __future__ import annotations
 
@@ -122,12 +122,12 @@ def changes_of(imported: ImportedUpload, form: Mapping[str, str]) -> tuple[Draft
     )
 
 
-def open_line(item: str, stem: str, cells: Mapping[str, str]) -> Publication:
+def open_line(item: str, file_stem: str, cells: Mapping[str, str]) -> Publication:
     """Return a register line for the preview; its reviewer is not known yet."""
     attempt = cells.get("次", "")
     return Publication(
         item=item,
-        stem=stem,
+        stem=file_stem,
         attempt=int(attempt) if attempt.isdecimal() else 1,
         kind=cells.get("类型", ""),
         prepared_by=cells.get("编制", ""),
@@ -181,6 +181,6 @@ def notes_on(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]]:
             yield LEFT_OUT, text.format(count=len(rows), answer=title, places=places)
 
 
-def _places(places: Iterable[str]) -> str:
-    listed = list(places)
+def _places(locations: Iterable[str]) -> str:
+    listed = list(locations)
     return _("、").join(listed[:_LISTED_PLACES]) + ("…" if len(listed) > _LISTED_PLACES else "")

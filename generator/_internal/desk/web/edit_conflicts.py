@@ -29,7 +29,7 @@ _FORM_TITLES = {
 
 @dataclass(frozen=True, slots=True)
 class EditConflict:
-    """One value that two people changed: its place, its current text, and the text in this form."""
+    """One value that two people changed: its location, its current text, and the text in this form."""
 
     where: str
     now: str
@@ -91,11 +91,11 @@ def _conflict_page(
 
 def collisions(now: Upload, ours: Upload) -> Iterator[EditConflict]:
     """Yield the differences between the current upload and the one that a form would produce."""
-    for place in sorted({*now.edits, *ours.edits}):
-        pair = (now.edits.get(place), ours.edits.get(place))
+    for key in sorted({*now.edits, *ours.edits}):
+        pair = (now.edits.get(key), ours.edits.get(key))
         if pair[0] != pair[1]:
             texts = [_("（表上原来的）") if text is None else text or _("（空）") for text in pair]
-            yield EditConflict(" ".join(place), texts[0], texts[1])
+            yield EditConflict(" ".join(key), texts[0], texts[1])
     for sheet in sorted({*now.sheets, *ours.sheets}):
         before, after = now.sheets.get(sheet, TableHints()), ours.sheets.get(sheet, TableHints())
         if before != after:
@@ -120,7 +120,7 @@ def collisions(now: Upload, ours: Upload) -> Iterator[EditConflict]:
 
 def _row_texts(upload: Upload) -> dict[str, str]:
     titles = answer_titles()
-    return {" ".join(place): titles[word] for place, word in upload.rows.items()}
+    return {" ".join(key): titles[word] for key, word in upload.rows.items()}
 
 
 def _figure_texts(upload: Upload) -> dict[str, str]:

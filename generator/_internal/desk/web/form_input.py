@@ -41,8 +41,8 @@ def display_file_name(name: str) -> str:
     last = mask_digits(_UNPRINTED.sub("", last).strip()) or _("没有名字的文件")
     if len(last) <= _NAME_LIMIT:
         return last
-    stem, dot, suffix = last.rpartition(".")
-    return f"{stem[: _NAME_LIMIT - 8]}…{dot}{suffix[:6]}" if dot else last[:_NAME_LIMIT]
+    file_stem, dot, suffix = last.rpartition(".")
+    return f"{file_stem[: _NAME_LIMIT - 8]}…{dot}{suffix[:6]}" if dot else last[:_NAME_LIMIT]
 
 
 def uploads_of(files: Iterable[FileStorage]) -> list[tuple[str, bytes]]:

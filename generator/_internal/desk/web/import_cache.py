@@ -56,7 +56,7 @@ _CacheKey = tuple[str, int, tuple[ReceiptChange, ...], int, date]
 # Findings that the desk handles itself: its form gives the register line, approval writes the list
 # commitment, and the page shows what is replaced.
 IGNORED_CODES = frozenset({"sheet-register-open", "seal-missing", "seal-stale", "sheet-differs"})
-# Findings about other tables than those of the upload: they stand above all its sheets.
+# Findings about other tables than those of the upload: they appear above all its sheets.
 FOLLOWING_CODES = frozenset({"sheet-later-follows", "sheet-other-wrong"})
 
 
@@ -79,7 +79,7 @@ class ImportedUpload:
 
     @property
     def tables(self) -> list[ImportedTable]:
-        """Return the tables that can be submitted: sound, changed, and not given up."""
+        """Return the tables that can be submitted: valid, changed, and not given up."""
         given_up = self.upload.given_up
         return [
             table
@@ -200,7 +200,11 @@ class ImportCache:
     def _with_seen(self, upload: Upload, report: ImportReport) -> Upload:
         """Return the upload with the digest that each target file had when it was first seen."""
         digests = {table.target.shown: _digest(table) for table in (*report.placed, *report.following)}
-        new = {shown: digest for shown, digest in digests.items() if shown not in upload.seen}
+        new = {
+            display_path: digest
+            for display_path, digest in digests.items()
+            if display_path not in upload.seen
+        }
         if not new:
             return upload
         return self._uploads.note_seen(upload, new)
@@ -240,7 +244,7 @@ def _digest(table: ImportedTable) -> str:
 
 
 def _import_options(upload: Upload, snapshot: CountySnapshot) -> ImportOptions:
-    sheets = {place: given_identity(upload.hints_of(*place), snapshot) for place in upload.sheets}
+    sheets = {key: given_identity(upload.hints_of(*key), snapshot) for key in upload.sheets}
     return ImportOptions(
         asked=given_identity(upload.hints, snapshot),
         confirmed=ColumnMapping(upload.columns, upload.values, upload.constants),
@@ -251,7 +255,7 @@ def _import_options(upload: Upload, snapshot: CountySnapshot) -> ImportOptions:
         writes=False,
         has_compared=upload.has_compared,
         masks_names=upload.masks_names,
-        rows={place: ANSWERS[word] for place, word in upload.rows.items()},
+        rows={key: ANSWERS[word] for key, word in upload.rows.items()},
         figures=[figure for figure in upload.figures.values() if figure is not None],
     )
 

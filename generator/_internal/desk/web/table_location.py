@@ -58,19 +58,21 @@ class TablePath:
         return f"{self.period.text}--{self.slug}" if self.slug else self.period.text
 
 
-def parse_table_path(shown: str, snapshot: CountySnapshot) -> TablePath | None:
+def parse_table_path(display_path: str, snapshot: CountySnapshot) -> TablePath | None:
     """Return where a table or document belongs; None for the register, or a village that is gone."""
     config = snapshot.config
-    record = parse_record_path(shown, config)
+    record = parse_record_path(display_path, config)
     village = next(
         (village for village in snapshot.county.villages if village.folder == record.village), None
     )
-    if village is None or record.item is None or not shown.endswith(f".{suffix_of(record.item)}"):
+    if village is None or record.item is None or not display_path.endswith(f".{suffix_of(record.item)}"):
         return None
     bases = (config.settings.content, config.settings.private_content or config.settings.content)
-    if shown.rpartition("/")[0] not in [config.shown(base / village.folder / record.name) for base in bases]:
+    if display_path.rpartition("/")[0] not in [
+        config.shown(base / village.folder / record.name) for base in bases
+    ]:
         return None
-    return TablePath(shown, village, record.item, record.period, record.slug)
+    return TablePath(display_path, village, record.item, record.period, record.slug)
 
 
 def document_items(snapshot: CountySnapshot) -> Iterator[DisclosureItem]:
@@ -83,7 +85,7 @@ def first_place(item: DisclosureItem, village: str, day: date) -> TableHints:
     return TableHints(village, item.name, str(day.year) if _is_by_year(item) else day.isoformat())
 
 
-def place_for(
+def location_for(
     upload: Upload, item: DisclosureItem, snapshot: CountySnapshot, is_taken: Callable[[Path], bool]
 ) -> TableHints:
     """Return where a changed document is filed; a published one keeps its file, whatever its date.
@@ -111,8 +113,8 @@ def file_of(hints: TableHints, snapshot: CountySnapshot) -> Path:
     """Return the file of a document."""
     village = snapshot.county.village_named(hints.village)
     folder = village.folder if village is not None else hints.village
-    stem = f"{hints.period}--{hints.slug}" if hints.slug else hints.period
-    return snapshot.config.settings.content / folder / hints.item / f"{stem}.yaml"
+    file_stem = f"{hints.period}--{hints.slug}" if hints.slug else hints.period
+    return snapshot.config.settings.content / folder / hints.item / f"{file_stem}.yaml"
 
 
 def _is_by_year(item: DisclosureItem) -> bool:

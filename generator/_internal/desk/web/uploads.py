@@ -230,11 +230,11 @@ class UploadStore:
 
 def _unused_name(name: str, taken: Mapping[str, str]) -> str:
     """Return a name that no other file of the upload has: findings identify files by name."""
-    stem, dot, suffix = name.rpartition(".")
+    file_stem, dot, suffix = name.rpartition(".")
     number, free = 1, name
     while free in taken:
         number += 1
-        free = f"{stem}({number}){dot}{suffix}" if dot else f"{name}({number})"
+        free = f"{file_stem}({number}){dot}{suffix}" if dot else f"{name}({number})"
     return free
 
 
@@ -244,10 +244,10 @@ def _to_json(upload: Upload) -> dict[str, Any]:
         "begun": upload.begun.isoformat(),
         "files": dict(upload.files),
         "says": _hint_values(upload.hints),
-        "sheets": [[*place, _hint_values(hints)] for place, hints in upload.sheets.items()],
-        "mends": [[*place, text] for place, text in upload.edits.items()],
+        "sheets": [[*key, _hint_values(hints)] for key, hints in upload.sheets.items()],
+        "mends": [[*key, text] for key, text in upload.edits.items()],
         "columns": dict(upload.columns),
-        "values": [[*place, text] for place, text in upload.values.items()],
+        "values": [[*key, text] for key, text in upload.values.items()],
         "constants": dict(upload.constants),
         "seen": dict(upload.seen),
         "given_up": list(upload.given_up),
@@ -256,7 +256,7 @@ def _to_json(upload: Upload) -> dict[str, Any]:
         "document": None if upload.document is None else dict(upload.document),
         "compared": upload.has_compared,
         "left_out": list(upload.left_out),
-        "rows": [[*place, word] for place, word in upload.rows.items()],
+        "rows": [[*key, word] for key, word in upload.rows.items()],
         "figures": [
             [names, str(given.amount), given.reason] if given else [names, None, ""]
             for names, given in upload.figures.items()

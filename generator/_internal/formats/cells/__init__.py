@@ -1,1 +1,1 @@
-"""A sheet as a grid of cells, and the ways in which people write amounts, dates and labels in them."""
+"""The grid model of a spreadsheet, and parsers for amounts, dates and labels in its cells."""

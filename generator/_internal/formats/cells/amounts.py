@@ -33,7 +33,7 @@ class Amount:
 
     @property
     def has_unit(self) -> bool:
-        """Return whether the unit stands beside the number."""
+        """Return whether the unit appears beside the number."""
         return bool(self.unit)
 
 

@@ -51,7 +51,7 @@ class YearMissingError(ValueError):
 def read_day(text: str, year: int | None) -> date:
     """Return the date that ``text`` states, ``year`` being that of the title; raises ValueError.
 
-    The time of day and the day of the week may stand behind it.
+    The time of day and the day of the week may follow it.
     """
     words = _without_time(text)
     if _TORN.search(words) and not _THREE_PARTS.fullmatch(words):

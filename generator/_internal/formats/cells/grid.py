@@ -75,7 +75,7 @@ class Cell:
 
     @property
     def is_blank(self) -> bool:
-        """Return whether nothing stands in the cell."""
+        """Return whether nothing appears in the cell."""
         return self.kind is Kind.BLANK
 
 

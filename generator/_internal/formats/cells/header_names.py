@@ -27,7 +27,7 @@ _UNSHOWN = lazy_regex(
     r"|是否(?:已)?(?:公开|审核|入账|核对|到账)|(?:发放|打款|到账)(?:状态|情况|方式)|录入时间|创建时间|更新时间"
 )
 _OF_OTHER_TIMES = lazy_regex("上年|去年|上期|上季|上月|往年|累计|计划|预算|应收|应付|应发|拖欠|尚欠")
-# What may stand in brackets without changing what a column means; (上年) would.
+# What may appear in brackets without changing what a column means; (上年) would.
 _NEUTRAL = lazy_regex(
     r"(?:单位:?)?(?:人民币)?(?:[十百千万亿]{0,2}元|[亩个人户月次份件条天时分元]|公顷|平方米|平米|m2|平方公里|小时|人次|工日|公斤|吨|%)"
     r"(?:/.{1,4})?|小写|必填|选填|签字|签名|盖章|公章|户主|姓名|全称|年月日|年[./-]?月(?:[./-]?日)?|[Yy]{4}.*|可不填|非必填|可空|可选|如有|自动(?:计算|生成)|勿填|不填|公式"
@@ -83,7 +83,7 @@ class ColumnMapping:
     """What a clerk confirmed for the sheets of one village and item.
 
     ``columns`` maps a heading to a column ("" leaves it out), ``values`` a column and a spelling to the
-    word that the schema allows, ``constants`` a column that the sheet lacks to what stands in all its rows.
+    word that the schema allows, ``constants`` a column that the sheet lacks to what appears in all its rows.
     """
 
     columns: Mapping[str, str] = field(default_factory=dict)
@@ -225,7 +225,7 @@ class Vocabulary:
         whole = plain_heading(label)
         stripped, notes = without_brackets(whole)
         meant = self._names.get(stripped)
-        # 收入（借方）: what stands in the brackets is another name of the same column.
+        # 收入（借方）: what appears in the brackets is another name of the same column.
         if not all(_NEUTRAL.fullmatch(note) or (meant and self._names.get(note) is meant) for note in notes):
             stripped = whole
         found = self._names.get(whole) or self._names.get(stripped) or self._in_ledger(stripped)
@@ -242,7 +242,7 @@ class Vocabulary:
         return self.schema.field_named(name) if name else None
 
     def likely(self, label: str, free: Collection[str]) -> Field | None:
-        """Return the one of the ``free`` columns whose name stands in a longer heading: 资源名称 is 名称."""
+        """Return the one of the ``free`` columns whose name appears in a longer heading: 资源名称 is 名称."""
         if _OF_OTHER_TIMES.search(normalise_label(label)):
             return None
         words = without_brackets(label)[0]

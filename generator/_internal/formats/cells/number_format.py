@@ -134,12 +134,14 @@ def plain_places(code: str) -> int | None:
 
     Returns None for a format that may add a unit or leading zeros, or show only part of the number.
     """
-    parts = [s for s in _sections(code)[:2] if not any(kind == "text" for kind, _text in s.tokens)]
-    if not parts:
+    sections = [s for s in _sections(code)[:2] if not any(kind == "text" for kind, _text in s.tokens)]
+    if not sections:
         return _EXACT_PLACES
-    signs = ("", "-") if len(parts) > 1 else ("",)
-    places = [_plain_places(section, sign) for section, sign in zip(parts, signs, strict=True)]
-    return min((count for count in places if count is not None), default=None) if None not in places else None
+    signs = ("", "-") if len(sections) > 1 else ("",)
+    indexes = [_plain_places(section, sign) for section, sign in zip(sections, signs, strict=True)]
+    return (
+        min((count for count in indexes if count is not None), default=None) if None not in indexes else None
+    )
 
 
 def _plain_places(section: _Section, sign: str) -> int | None:
@@ -234,8 +236,10 @@ def _filled(number: Decimal, section: _Section) -> ShownNumber:
     tokens = section.tokens
     if not section.has_digits:
         return ShownNumber("".join(text for _kind, text in tokens), "", "")
-    places = [index for index, (kind, _text) in enumerate(tokens) if kind in ("digit", "general", "exponent")]
-    first, last = places[0], places[-1]
+    indexes = [
+        index for index, (kind, _text) in enumerate(tokens) if kind in ("digit", "general", "exponent")
+    ]
+    first, last = indexes[0], indexes[-1]
     before = "".join(text for _kind, text in tokens[:first])
     tail = [(kind, text) for kind, text in tokens[last + 1 :] if kind not in ("comma", "point")]
     after = "".join(text for _kind, text in tail)

@@ -39,11 +39,11 @@ def chinese_number(number: Decimal, kind: str) -> str:
     zero = _DIGITS[kind][0]
     groups = [whole[max(0, end - 4) : end] for end in range(len(whole), 0, -4)]
     parts: list[str] = []
-    for place, group in reversed(list(enumerate(groups))):
+    for index, group in reversed(list(enumerate(groups))):
         written = _group(group, kind)
         if written:
             gap = zero if parts and group.startswith("0") else ""
-            parts.append(f"{gap}{written}{_SECTIONS[place]}")
+            parts.append(f"{gap}{written}{_SECTIONS[index]}")
     text = "".join(parts) or zero
     return f"{text}.{chinese_digits(fraction, kind)}" if fraction else text
 
@@ -51,12 +51,12 @@ def chinese_number(number: Decimal, kind: str) -> str:
 def _group(digits: str, kind: str) -> str:
     """Return up to four digits with their units, a gap among them as one zero."""
     text, is_gap = "", False
-    for place, digit in enumerate(digits):
+    for index, digit in enumerate(digits):
         if digit == "0":
             is_gap = bool(text)
             continue
         text += (_DIGITS[kind][0] if is_gap else "") + _DIGITS[kind][int(digit)]
-        text += _UNITS[kind][len(digits) - place - 1]
+        text += _UNITS[kind][len(digits) - index - 1]
         is_gap = False
     return text
 

@@ -30,7 +30,7 @@ _UNIT = (
     "([十百千万亿]{0,2}元|万(?![\u4e00-\u9fff]))(?![/每]|以[上下内])"
 )
 _UNITS = re.compile(_UNIT)
-# 万元 is a unit wherever no number stands before it; 元 also ends words, so it needs 单位 or brackets.
+# 万元 is a unit wherever no number appears before it; 元 also ends words, so it needs 单位 or brackets.
 _PLAIN = re.compile(r"(?<![制报填工算])单位[^。;]{0,24}|\((?:人民币)?[元万]\)|^万$")
 _ENDS_IN_UNIT = re.compile("(?<![0-9])([十百千万亿]{1,2}元)$")
 _AMOUNT = re.compile(

@@ -1,4 +1,4 @@
-"""Recognises text in pictures, with positions and confidence; the only door to ONNX Runtime."""
+"""OCR: recognises text in images, with positions and confidence; wraps ONNX Runtime."""
 
 import os
 

@@ -1,4 +1,4 @@
-"""Groups the pixels that the detection model marks as text into stretches with a box and a direction."""
+"""Groups the pixels that the detection model marks as text into oriented boxes."""
 
 from __future__ import annotations
 

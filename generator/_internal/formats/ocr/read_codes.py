@@ -1,4 +1,4 @@
-"""Reads the QR codes and barcodes in a picture; the only door to zxing-cpp."""
+"""Reads the QR codes and barcodes in a picture; wraps zxing-cpp."""
 
 from __future__ import annotations
 
@@ -28,14 +28,14 @@ def read_codes(picture: Image.Image, slant: float) -> tuple[Code, ...]:
         for found in zxingcpp.read_barcodes(grey, wanted, try_invert=not degrees, return_errors=True):
             at, is_linear = found.position, found.symbology not in _SQUARE
             points = (at.top_left, at.top_right, at.bottom_right, at.bottom_left)
-            places = [(point.x, point.y) for point in points]
+            positions = [(point.x, point.y) for point in points]
             # Rules and print often look like a broken barcode, seldom like a QR code's three corners.
-            if not found.valid and not (found.format == _FORMAT.QRCode and _is_square(places)):
+            if not found.valid and not (found.format == _FORMAT.QRCode and _is_square(positions)):
                 continue
             widened = _widened(
-                _whole_bars(grey, places) if is_linear or found.symbology == _FORMAT.PDF417 else places
+                _whole_bars(grey, positions) if is_linear or found.symbology == _FORMAT.PDF417 else positions
             )
-            corners = tuple(_in_original(place, grey, picture, degrees, scale) for place in widened)
+            corners = tuple(_in_original(key, grey, picture, degrees, scale) for key in widened)
             code = Code(_text(found) if found.valid else "", corners, is_linear)
             known = [other for other in codes if _is_same_place(other, code)]
             if not known or (code.text and all(other.text != code.text for other in known)):
@@ -94,8 +94,8 @@ def _evenly_lit(grey: Image.Image) -> Image.Image:
     return ImageOps.autocontrast(Image.fromarray(np.minimum(light, 255).astype(np.uint8)))
 
 
-def _is_square(places: list[tuple[int, int]]) -> bool:
-    sides = [math.dist(place, places[index - 1]) for index, place in enumerate(places)]
+def _is_square(positions: list[tuple[int, int]]) -> bool:
+    sides = [math.dist(position, positions[index - 1]) for index, position in enumerate(positions)]
     return min(sides) > max(_LEAST_SIDE, max(sides) / 2)
 
 
@@ -109,11 +109,11 @@ def _text(found: zxingcpp.Barcode) -> str:
     return found.text
 
 
-def _whole_bars(grey: Image.Image, places: list[tuple[int, int]]) -> list[tuple[int, int]]:
+def _whole_bars(grey: Image.Image, positions: list[tuple[int, int]]) -> list[tuple[int, int]]:
     """Return the corners of a barcode's whole height: the library gives only the rows that it could read."""
-    xs, ys = [x for x, _y in places], [y for _x, y in places]
+    xs, ys = [x for x, _y in positions], [y for _x, y in positions]
     left, top, right, bottom = min(xs), min(ys), max(xs) + 1, max(ys) + 1
-    is_level = abs(places[1][0] - places[0][0]) >= abs(places[1][1] - places[0][1])
+    is_level = abs(positions[1][0] - positions[0][0]) >= abs(positions[1][1] - positions[0][1])
     if not is_level:
         grey, (left, top, right, bottom) = (
             grey.transpose(Image.Transpose.TRANSPOSE),
@@ -131,12 +131,12 @@ def _whole_bars(grey: Image.Image, places: list[tuple[int, int]]) -> list[tuple[
     return corners if is_level else [(y, x) for x, y in corners]
 
 
-def _widened(places: list[tuple[int, int]]) -> Iterator[Corner]:
-    for index, place in enumerate(places):
-        x, y = float(place[0]), float(place[1])
-        for other in (places[index - 1], places[(index + 1) % len(places)]):
-            share = max(_MARGIN, _LEAST_MARGIN / max(1.0, math.dist(place, other)))
-            x, y = x + (place[0] - other[0]) * share, y + (place[1] - other[1]) * share
+def _widened(positions: list[tuple[int, int]]) -> Iterator[Corner]:
+    for index, position in enumerate(positions):
+        x, y = float(position[0]), float(position[1])
+        for other in (positions[index - 1], positions[(index + 1) % len(positions)]):
+            share = max(_MARGIN, _LEAST_MARGIN / max(1.0, math.dist(position, other)))
+            x, y = x + (position[0] - other[0]) * share, y + (position[1] - other[1]) * share
         yield x, y
 
 

@@ -1,4 +1,4 @@
-"""Finds characters that stand apart at even steps: one to a box on a form, or one below the other.
+"""Finds evenly spaced characters, as in the boxes of a form or in vertical text.
 
 The detection model drops some of them, and the recognition model reads the boxes' sides as ones. So they are
 found by their ink, and set close together for reading.

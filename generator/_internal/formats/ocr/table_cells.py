@@ -46,7 +46,7 @@ def table_cells(text: PictureText) -> list[Cells]:
 def _borders(rows: Sequence[Sequence[TextLine]]) -> list[float]:
     """Return where one column ends and the next begins.
 
-    A border lies in each gap that no text crosses, and between any two neighbours in one row even if another
+    A border is in each gap that no text crosses, and between any two neighbours in one row even if another
     text crosses there. A left-aligned heading and right-aligned amounts form one column.
     """
     spans = sorted(_span(line) for row in rows for line in row)
@@ -86,9 +86,9 @@ def _separating_borders(borders: Sequence[float], rows: Sequence[Sequence[TextLi
     """Return the borders that have text on both sides in the heading, or in more rows than one."""
     separating = list(borders)
     for border in borders:
-        place = separating.index(border)
-        left = separating[place - 1] if place else float("-inf")
-        right = separating[place + 1] if place + 1 < len(separating) else float("inf")
+        index = separating.index(border)
+        left = separating[index - 1] if index else float("-inf")
+        right = separating[index + 1] if index + 1 < len(separating) else float("inf")
         separated_rows = []
         for number, row in enumerate(rows):
             middles = [sum(_span(line)) / 2 for line in row]

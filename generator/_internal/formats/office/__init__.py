@@ -1,1 +1,1 @@
-"""The parts of Office files: zip members, XML, workbooks, Word texts and old binary documents."""
+"""Low-level readers for Office files: zip members, XML, Word text and old binary formats."""

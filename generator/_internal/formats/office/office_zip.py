@@ -10,7 +10,7 @@ from generator._internal.formats.office.word_text import read_word
 from generator._internal.formats.office.xlsx_text import read_workbook
 from generator._internal.formats.office.xml_parts import parse_xml, read_xml
 from generator._internal.formats.office.zip_reader import UnpackError, ZipMembers
-from generator._internal.formats.text_piece import Extracted, Limits, Piece, unreadable, with_place
+from generator._internal.formats.text_piece import Extracted, Limits, Piece, unreadable, with_location
 
 # Extracts the text of a member, given its name and bytes.
 ReadMember = Callable[[str, bytes], Iterator[Extracted]]
@@ -39,9 +39,9 @@ def read_package(content: bytes, limits: Limits, read_member: ReadMember) -> Ite
             shown = package.shown(name)
             yield Piece(shown, where="member-name")
             if isinstance(member, str):
-                yield from with_place(f"member:{shown}", [unreadable(member)])
+                yield from with_location(f"member:{shown}", [unreadable(member)])
             else:
-                yield from with_place(f"member:{shown}", read_member(shown, member))
+                yield from with_location(f"member:{shown}", read_member(shown, member))
 
 
 def _read_office(package: ZipMembers, read_member: ReadMember) -> Iterator[Extracted]:
@@ -68,7 +68,7 @@ def _property_part(package: ZipMembers, name: str) -> Iterator[Extracted]:
 
 
 def _member_part(package: ZipMembers, name: str, read_member: ReadMember) -> Iterator[Extracted]:
-    return with_place(f"part:{name}", read_member(name, package.read(name)))
+    return with_location(f"part:{name}", read_member(name, package.read(name)))
 
 
 def _raw_part(package: ZipMembers, name: str) -> Iterator[Extracted]:
@@ -83,7 +83,7 @@ def _read_or_report(name: str, read: Callable[[], Iterator[Extracted]]) -> Itera
     try:
         yield from read()
     except UnpackError as problem:
-        yield from with_place(f"part:{name}", [unreadable(problem.reason)])
+        yield from with_location(f"part:{name}", [unreadable(problem.reason)])
 
 
 def read_properties(content: bytes) -> Iterator[Extracted]:

@@ -1,4 +1,4 @@
-"""Extracts the text of old Office and WPS documents (.xls, .et, .doc, .wps); the only door to olefile."""
+"""Extracts the text of old Office and WPS documents (.xls, .et, .doc, .wps); wraps olefile."""
 
 from __future__ import annotations
 

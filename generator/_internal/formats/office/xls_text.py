@@ -1,4 +1,4 @@
-"""Extracts the cells, notes and names of an old workbook (.xls, .et); the only door to xlrd."""
+"""Extracts the cells, notes and names of an old workbook (.xls, .et); wraps xlrd."""
 
 from __future__ import annotations
 

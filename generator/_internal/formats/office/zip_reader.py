@@ -91,7 +91,7 @@ class ZipMembers:
 
 def gunzipped(content: bytes, limits: Limits) -> bytes:
     """Return what a gzip file holds; raises UnpackError when it is broken or too large."""
-    parts: list[bytes] = []
+    chunks: list[bytes] = []
     left, rest = limits.unpacked_bytes, content
     while rest.startswith(b"\x1f\x8b"):
         stream = zlib.decompressobj(wbits=31)
@@ -104,6 +104,6 @@ def gunzipped(content: bytes, limits: Limits) -> bytes:
         if not stream.eof:
             raise UnpackError(DAMAGED)
         left -= len(part)
-        parts.append(part)
+        chunks.append(part)
         rest = stream.unused_data
-    return b"".join(parts)
+    return b"".join(chunks)

@@ -1,1 +1,1 @@
-"""Reads workbooks as their office program shows them: .xlsx, .xls, .et and .ods."""
+"""Reads spreadsheets with values as Excel would display them: .xlsx, .xls, .et and .ods."""

@@ -1,4 +1,4 @@
-"""Parses and computes the formulas that ledgers and lists are made of; any other is refused."""
+"""Parses and evaluates the formulas common in ledgers and lists, and rejects all others."""
 
 from __future__ import annotations
 

@@ -194,8 +194,8 @@ class _OdsReader:
             sheet.silent += [] if any(self._texts) else [(row, column)]
         self._row += [BLANK] * (column - len(self._row)) + [cell] * repeat
         if formula := attributes.get("formula"):
-            places = product(range(row, row + self._row_repeat), range(column, self._column))
-            sheet.formulas |= dict.fromkeys(places, in_a1_notation(formula))
+            positions = product(range(row, row + self._row_repeat), range(column, self._column))
+            sheet.formulas |= dict.fromkeys(positions, in_a1_notation(formula))
         if is_red:
             sheet.red.update(product(range(row, row + self._row_repeat), range(column, self._column)))
         if self._styles.is_indented(style):
@@ -308,7 +308,7 @@ class OdsColours:
                 form = part
                 break
         places = ((True, form), *((False, name) for name in line))
-        return next((self._red[place] for place in places if place in self._red), False)
+        return next((self._red[key] for key in places if key in self._red), False)
 
 
 @dataclass(slots=True)

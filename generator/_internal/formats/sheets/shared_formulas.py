@@ -1,4 +1,4 @@
-"""The formulas of a sheet in A1 notation, whichever way its file stores them."""
+"""Expands a sheet's formulas to A1 notation, however the file stores them."""
 
 from __future__ import annotations
 
@@ -25,16 +25,16 @@ class SheetFormulas(Mapping[tuple[int, int], str]):
         self._cells: dict[tuple[int, int], tuple[str, tuple[int, int]]] = {}
         self._shared: dict[str, tuple[str, tuple[int, int]]] = {}
 
-    def add(self, place: tuple[int, int], text: str, group: str | None) -> None:
+    def add(self, position: tuple[int, int], text: str, group: str | None) -> None:
         """Add the formula of a cell; without a ``text`` it repeats the first formula of its ``group``."""
-        formula = (text.removeprefix("="), place)
+        formula = (text.removeprefix("="), position)
         if group is not None and text:
             self._shared[group] = formula
-        self._cells[place] = formula if group is None else self._shared.get(group, formula)
+        self._cells[position] = formula if group is None else self._shared.get(group, formula)
 
-    def __getitem__(self, place: tuple[int, int]) -> str:
-        text, first = self._cells[place]
-        return text if first == place else _shifted(text, place[0] - first[0], place[1] - first[1])
+    def __getitem__(self, position: tuple[int, int]) -> str:
+        text, first = self._cells[position]
+        return text if first == position else _shifted(text, position[0] - first[0], position[1] - first[1])
 
     def __contains__(self, place: object) -> bool:
         return place in self._cells
@@ -48,10 +48,10 @@ class SheetFormulas(Mapping[tuple[int, int], str]):
 
 def _shifted(text: str, down: int, across: int) -> str:
     def shift(match: re.Match[str]) -> str:
-        place = parse_cell_name(f"{match[2]}{match[4]}") if match[2] else None
-        if place is None:
+        position = parse_cell_name(f"{match[2]}{match[4]}") if match[2] else None
+        if position is None:
             return match[0]
-        row, column = place[0] + (0 if match[3] else down), place[1] + (0 if match[1] else across)
+        row, column = position[0] + (0 if match[3] else down), position[1] + (0 if match[1] else across)
         return f"{match[1]}{column_name(column)}{match[3]}{row + 1}" if min(row, column) >= 0 else "#REF!"
 
     return _REFERENCE.sub(shift, text)

@@ -39,24 +39,26 @@ class _ResultChecker:
         self._reads_left = _READ_LIMIT
 
     def stale(self, grid: Grid, awaits_computing: bool) -> set[tuple[int, int]]:
-        """Return the places of the results that cannot be believed."""
+        """Return the positions of the results that cannot be believed."""
         saved = {
-            place: number for place in grid.formulas if (number := _number(_cell(grid, *place))) is not None
+            position: number
+            for position in grid.formulas
+            if (number := _number(_cell(grid, *position))) is not None
         }
-        zeros = {place for place, number in saved.items() if not number}
+        zeros = {position for position, number in saved.items() if not number}
         doubted = saved if awaits_computing else zeros
-        holds = {place: self._holds(grid, place, saved[place]) for place in sorted(doubted)}
-        stale = {place for place, verdict in holds.items() if verdict is False}
+        holds = {position: self._holds(grid, position, saved[position]) for position in sorted(doubted)}
+        stale = {position for position, verdict in holds.items() if verdict is False}
         is_blind = awaits_computing and len(zeros) == len(saved) and None in holds.values()
         # A sum of results that were never computed is 0 too, and seems right.
         return stale | zeros if is_blind or stale & zeros else stale
 
-    def _holds(self, grid: Grid, place: tuple[int, int], saved: Decimal) -> bool | None:
+    def _holds(self, grid: Grid, position: tuple[int, int], saved: Decimal) -> bool | None:
         """Return whether a formula gives its saved result; None for one that cannot be computed here."""
         if self._reads_left < 0:
             return None
         try:
-            term = parse_formula(grid.formulas[place], grid.name)
+            term = parse_formula(grid.formulas[position], grid.name)
             self._reads_left -= sum(map(len, areas_of(term)))
             value = value_of(term, self._value) if self._reads_left >= 0 else True
         except (FormulaError, ArithmeticError, RecursionError):

@@ -133,7 +133,9 @@ def _grid(workbook: Any, index: int) -> Grid:
 def _formulas(workbook: Any, index: int) -> dict[tuple[int, int], str]:
     """Return the formulas of a sheet; xlrd itself keeps only their results."""
     names = workbook.sheet_names()
-    sheet_names = {place: names[sheet] for place, sheet in enumerate(workbook._all_sheets_map) if sheet >= 0}
+    sheet_names = {
+        position: names[sheet] for position, sheet in enumerate(workbook._all_sheets_map) if sheet >= 0
+    }
     sheets = [
         sheet_names.get(first, "") if source == workbook._supbook_locals_inx and first == last else ""
         for source, first, last in workbook._externsheet_info
@@ -200,12 +202,12 @@ def formula_texts(stream: bytes, start: int, sheets: Sequence[str] | None) -> di
         elif record == _SHARED and len(content) >= 10:
             shared[last] = content[10 : 10 + struct.unpack_from("<H", content, 8)[0]]
     texts = dict.fromkeys(tokens, "")
-    for place, cell_tokens in tokens.items() if sheets is not None else ():
+    for position, cell_tokens in tokens.items() if sheets is not None else ():
         try:
             is_shared = cell_tokens[0] == _REPEATS
             formula = shared[struct.unpack_from("<2H", cell_tokens, 1)] if is_shared else cell_tokens
             if len(formula) <= _LONGEST:
-                texts[place] = _text(formula, place, sheets or (), is_shared=is_shared)
+                texts[position] = _text(formula, position, sheets or (), is_shared=is_shared)
         except (LookupError, ValueError, struct.error):
             continue
     return texts

@@ -72,7 +72,7 @@ def read_structure(parts: Mapping[str, bytes]) -> WorkbookStructure:
             _SheetReader(sheet, styles, struck_texts).read(parts[listed.part])
         sheets.append(sheet)
     notes = (note for name in parts if _NOTES.search(name) for note in read_notes(parts[name]))
-    noted = frozenset(place[0] for cell, _text in notes if (place := parse_cell_name(cell)))
+    noted = frozenset(position[0] for cell, _text in notes if (position := parse_cell_name(cell)))
     is_1904, is_waiting = (bool(flag.search(parts[MAIN])) for flag in (_COUNTS_FROM_1904, _AWAITS_COMPUTING))
     return WorkbookStructure(tuple(sheets), is_1904, noted, is_waiting)
 
@@ -130,8 +130,8 @@ class _SheetReader:
             self._sheet.struck_by_rule.append(self._range)
 
     def _start_cell(self, attributes: dict[str, str]) -> None:
-        place = parse_cell_name(attributes.get("r", ""))
-        self._row, self._column = place or (self._row, self._column + 1)
+        position = parse_cell_name(attributes.get("r", ""))
+        self._row, self._column = position or (self._row, self._column + 1)
         self._type = attributes.get("t", "n")
         self._style = self._styles.get(int(attributes.get("s", "0")), _PLAIN)
         self._is_struck = self._style.is_struck
@@ -185,13 +185,13 @@ class _SheetReader:
         code = self._style.code
         if self._type != "n":
             return "@" not in code or code == "@"
-        places = plain_places(code)
+        decimal_places = plain_places(code)
         # A format of several parts may have one for zero.
         is_zero = ";" in code and not self._value.strip("-0.")
         decimals = len(self._value.partition(".")[2])
         # 2024.10 is a month and 3.10 the number of a plot: the zero that the format adds is part of them.
-        adds_zero = decimals == 1 and places == 2
-        return places is not None and not is_zero and not adds_zero and decimals <= places
+        adds_zero = decimals == 1 and decimal_places == 2
+        return decimal_places is not None and not is_zero and not adds_zero and decimals <= decimal_places
 
 
 def _merge(reference: str) -> Merge:

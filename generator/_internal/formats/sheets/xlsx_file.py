@@ -1,4 +1,4 @@
-"""Reads the values of XML workbooks (.xlsx, .xlsm, and .et in that format); the only door to calamine."""
+"""Reads the values of XML workbooks (.xlsx, .xlsm, and .et in that format); wraps calamine."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ def _grid(values: Sequence[Sequence[object]], sheet: SheetStructure, structure: 
     rows = [list(map(_cell, row)) for row in values]
     special_cells: dict[tuple[int, int], Cell] = dict.fromkeys(sheet.uncounted, NOT_CALCULATED)
     special_cells |= dict.fromkeys(sheet.long_numbers, TRUNCATED)
-    special_cells |= {place: Cell(Kind.ERROR, text) for place, text in sheet.errors.items()}
+    special_cells |= {position: Cell(Kind.ERROR, text) for position, text in sheet.errors.items()}
     width = max([len(row) for row in rows[:1]] + [column + 1 for _row, column in special_cells], default=0)
     height = max([len(rows)] + [row + 1 for row, _column in special_cells])
     rows.extend([] for _missing in range(height - len(rows)))

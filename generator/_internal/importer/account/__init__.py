@@ -1,1 +1,1 @@
-"""Gives every filled cell its fate: taken, understood, or left out with a reason."""
+"""Tracks whether each non-empty cell was imported, interpreted or ignored, so none is lost."""

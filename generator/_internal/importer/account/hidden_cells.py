@@ -1,4 +1,4 @@
-"""Warns of cells that a sheet hides or strikes out; they are imported all the same."""
+"""Warns about hidden or struck-out cells, which are still imported."""
 
 from __future__ import annotations
 
@@ -35,19 +35,19 @@ def _struck_parts(grid: Grid, reporter: FindingFactory) -> Iterator[CellFinding]
         yield reporter.finding(
             "sheet-struck-rows", rows=_listed([str(row + 1) for row in sorted(struck_rows)])
         )
-    cells = [cell_name(*place) for place in struck if place[0] not in struck_rows]
+    cells = [cell_name(*position) for position in struck if position[0] not in struck_rows]
     if cells:
         yield reporter.finding("sheet-struck-cells", cells=_listed(cells))
     if grid.struck_by_rule:
         yield reporter.finding("sheet-struck-by-rule", cells=_listed(grid.struck_by_rule))
-    unseen = [cell_name(*place) for place in _filled_cells(grid, grid.unseen)]
+    unseen = [cell_name(*position) for position in _filled_cells(grid, grid.unseen)]
     if unseen:
         yield reporter.finding("sheet-unseen-cells", cells=_listed(unseen))
 
 
-def _filled_cells(grid: Grid, places: Collection[tuple[int, int]]) -> list[tuple[int, int]]:
-    """Return those of ``places`` that hold anything, in reading order."""
-    return [(row, column) for row, column in sorted(places) if not grid.rows[row][column].is_blank]
+def _filled_cells(grid: Grid, positions: Collection[tuple[int, int]]) -> list[tuple[int, int]]:
+    """Return those of ``positions`` that hold anything, in reading order."""
+    return [(row, column) for row, column in sorted(positions) if not grid.rows[row][column].is_blank]
 
 
 def _is_struck(grid: Grid, row: int) -> bool:

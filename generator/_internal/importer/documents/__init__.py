@@ -1,1 +1,1 @@
-"""Reads notices, rules, minutes and statements into the fields of their forms."""
+"""Imports text documents (notices, rules, minutes, statements) into structured fields."""

@@ -98,7 +98,7 @@ def _line_findings(
     lines: Sequence[SourceLine], target: TargetFile, offices: frozenset[str]
 ) -> Iterator[CellFinding]:
     for line in lines:
-        if line.fate != OPEN:
+        if line.disposition != OPEN:
             continue
         if line.why and line.is_text:
             why = _(HIDDEN) if detect(line.why, offices=offices) else line.why

@@ -28,8 +28,8 @@ class DocumentText:
 
     def field_at(self, line: int | None, column: str | None, item: DisclosureItem) -> str:
         """Return the field that a finding at a line and column is about, "" for the whole document."""
-        place = bisect_right(self.lines, line or 1) - 1
-        part, dot, rest = (self.fields[place] if place >= 0 else "").partition(".")
+        index = bisect_right(self.lines, line or 1) - 1
+        part, dot, rest = (self.fields[index] if index >= 0 else "").partition(".")
         if dot and part in item.parts:
             row = f"{part}.{rest.partition('.')[0]}"
             names = [field.name for field in item.parts[part].fields]

@@ -247,7 +247,7 @@ def _at_given_name(finding: CellFinding) -> CellFinding:
 
 def _choice_findings(file: str, lines: Sequence[SourceLine], choices: LineChoices) -> Iterator[CellFinding]:
     """Yield an error for a choice without effect: she would believe a line left out that is published."""
-    open_numbers = {line.number for line in lines if line.fate == OPEN}
+    open_numbers = {line.number for line in lines if line.disposition == OPEN}
     for number in sorted((choices.left_out | choices.kept) - open_numbers)[:1]:
         yield CellFinding(Finding.of("document-line-unknown", Place(file), number=number))
 

@@ -16,7 +16,7 @@ from generator._internal.importer.excel_output.workbook import (
     Workbook,
     link,
     note,
-    open_book,
+    open_workbook,
     sheet_name,
     to_reproducible_bytes,
     write_text,
@@ -115,7 +115,7 @@ def marked_copy(content: bytes, book: grid.Workbook, findings: Sequence[CellFind
     findings = [finding for finding in findings if is_of_sheet(finding)]
     if book.form == "xlsx":
         try:
-            copy = open_book(content)
+            copy = open_workbook(content)
             for source in book.grids:
                 if source.name in copy.sheetnames:
                     _write_added(copy[source.name], source)
@@ -264,10 +264,10 @@ def _write_findings_sheet(
         sheet.cell(2, 1),
         _("点「格子」到那一格；红色是错误，黄色是提醒。改好后保存，把这个文件再导入一次，这一页不用删。"),
     )
-    for place, (heading, width) in enumerate(_HEADINGS, start=1):
-        write_text(sheet.cell(3, place), _(heading))
-        sheet.cell(3, place).font = Font(bold=True)
-        sheet.column_dimensions[grid.column_name(place - 1)].width = width
+    for index, (heading, width) in enumerate(_HEADINGS, start=1):
+        write_text(sheet.cell(3, index), _(heading))
+        sheet.cell(3, index).font = Font(bold=True)
+        sheet.column_dimensions[grid.column_name(index - 1)].width = width
     for row, (cell_finding, target) in enumerate(zip(findings, targets, strict=True), start=4):
         finding = cell_finding.finding
         texts = (
@@ -278,8 +278,8 @@ def _write_findings_sheet(
             finding.message,
             sheet_hint(finding),
         )
-        for place, text in enumerate(texts, start=1):
-            cell = sheet.cell(row, place)
+        for index, text in enumerate(texts, start=1):
+            cell = sheet.cell(row, index)
             write_text(cell, text)
             cell.alignment = Alignment(vertical="top", wrap_text=True)
         sheet.cell(row, 1).fill = _FILLS[finding.is_error]

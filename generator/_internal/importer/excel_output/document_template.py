@@ -39,8 +39,8 @@ def document_template_bytes(item: DisclosureItem, village: str) -> bytes:
         sheet.column_dimensions[letters].width = width
     for part, schema in item.parts.items():
         page: Any = workbook.create_sheet(sheet_name(schema.title or part))
-        for place, field in enumerate(schema.fields, start=1):
-            cell = page.cell(1, place)
+        for index, field in enumerate(schema.fields, start=1):
+            cell = page.cell(1, index)
             _name(cell, field)
             page.column_dimensions[cell.column_letter].width = 16
     return to_reproducible_bytes(workbook)

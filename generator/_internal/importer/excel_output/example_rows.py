@@ -1,4 +1,4 @@
-"""Derives the example rows that show how a table is filled in from its schema."""
+"""Generates example rows for a blank form from its schema."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def _next_code(text: str) -> str:
     if len(text) != 18 or not text[16].isdigit() or not set(text) <= set(_CODE_ALPHABET):
         return text
     body = f"{text[:16]}{(int(text[16]) + 1) % 10}"
-    total = sum(_CODE_ALPHABET.index(character) * 3**place % 31 for place, character in enumerate(body))
+    total = sum(_CODE_ALPHABET.index(character) * 3**index % 31 for index, character in enumerate(body))
     return body + _CODE_ALPHABET[-total % 31]
 
 
@@ -73,8 +73,8 @@ def _following(column: Field, text: str) -> str:
     """Return a valid key value that follows ``text``; ``text`` itself where nothing else fits."""
     allowed = list(column.constraints.get("enum", ()))
     if allowed:
-        place = allowed.index(text) + 1 if text in allowed else 0
-        return str(allowed[place % len(allowed)])
+        index = allowed.index(text) + 1 if text in allowed else 0
+        return str(allowed[index % len(allowed)])
     if not text:
         return text
     digits = _LAST_DIGITS.fullmatch(text)
@@ -94,10 +94,10 @@ def _continue_ledger(item: DisclosureItem, first: Mapping[str, str], second: dic
     income, expense, balance = (schema.name_of(role) for role in ("income", "expense", "balance"))
     if income is None or expense is None or balance is None or not first[balance]:
         return
-    kind, lead = schema.name_of("category"), schema.name_of("lead")
+    kind, lead_column = schema.name_of("category"), schema.name_of("lead")
     if kind is not None and "办公费" in schema.field_named(kind).constraints.get("enum", ()):
         second |= {kind: "办公费", income: "", expense: "120.00"}
-        if lead is not None:
-            second[lead] = "付打印纸款"
+        if lead_column is not None:
+            second[lead_column] = "付打印纸款"
     change = Decimal(second[income] or 0) - Decimal(second[expense] or 0)
     second[balance] = written(Decimal(first[balance]) + change, schema.field_named(balance)) or ""

@@ -1,4 +1,4 @@
-"""Writes workbooks as reproducible bytes; the only door to openpyxl."""
+"""Writes workbooks as reproducible bytes; wraps openpyxl."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ __all__ = [
     "Workbook",
     "link",
     "note",
-    "open_book",
+    "open_workbook",
     "sheet_name",
     "to_reproducible_bytes",
     "write_text",
@@ -46,7 +46,7 @@ _NAME_LIMIT = 31
 _AUTHOR = "cunwu"
 
 
-def open_book(content: bytes) -> Workbook:
+def open_workbook(content: bytes) -> Workbook:
     """Return a clerk's own workbook to be written on; raises whatever openpyxl and its parsers do."""
     with warnings.catch_warnings():
         # openpyxl warns, in English, about extensions of WPS that no clerk can change.

@@ -53,13 +53,13 @@ def template_bytes(item: DisclosureItem, *, village: str, period: str) -> bytes:
     last = column_name(len(fields) - 1)
     example = example_rows(item)[0]
     _title_rows(sheet, template_title(item, village, period), last)
-    for place, column in enumerate(fields, start=1):
-        _heading(sheet.cell(HEADING_ROW, place), column, item.schema)
-        _example(sheet.cell(EXAMPLE_ROW, place), example[column.name], is_first=place == 1)
-        _column(sheet, column_name(place - 1), column, example[column.name])
+    for index, column in enumerate(fields, start=1):
+        _heading(sheet.cell(HEADING_ROW, index), column, item.schema)
+        _example(sheet.cell(EXAMPLE_ROW, index), example[column.name], is_first=index == 1)
+        _column(sheet, column_name(index - 1), column, example[column.name])
         validation = _validation(column)
         if validation is not None:
-            letters = column_name(place - 1)
+            letters = column_name(index - 1)
             validation.add(f"{letters}{FIRST_ROW}:{letters}{LAST_ROW}")
             sheet.add_data_validation(validation)
     sheet.row_dimensions[HEADING_ROW].height = 32
@@ -139,8 +139,8 @@ def _format(column: Field) -> str:
     if column.type == "integer":
         return "0"
     if column.type == "number":
-        places = -int(column.step.as_tuple().exponent) if column.step is not None else 0
-        return "0." + "0" * places if places > 0 else "General"
+        decimals = -int(column.step.as_tuple().exponent) if column.step is not None else 0
+        return "0." + "0" * decimals if decimals > 0 else "General"
     # As text: 001 stays 001, and no long number loses its tail.
     return "@"
 

@@ -1,1 +1,1 @@
-"""Holds a reading against the figures that the sheet, the last period and the clerk state."""
+"""Reconciles imported rows with the sheet's totals, the previous period and the clerk's figures."""

@@ -1,4 +1,4 @@
-"""Follows a ledger's column of balances: a row that moves it is an entry, and a row that does not is none."""
+"""Uses a ledger's running balance to classify rows: only a transaction changes the balance."""
 
 from __future__ import annotations
 
@@ -80,6 +80,6 @@ def runs_backwards(lines: Sequence[FigureLine], facts: TableFacts) -> bool:
     )
     if forwards != backwards:
         return backwards > forwards
-    is_numbered_down = days[0] > days[-1] and all(one >= other for one, other in pairwise(days))
-    # Two days in the wrong order are a slip, and an opening on top says which way the table runs.
+    is_numbered_down = days[0] > days[-1] and all(first >= other for first, other in pairwise(days))
+    # Two days in the wrong order are a typo, and an opening on top says which way the table runs.
     return is_numbered_down and len(set(days)) > 2 and lines[0].worded is not Role.OPENING

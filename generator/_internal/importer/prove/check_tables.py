@@ -1,4 +1,4 @@
-"""Runs the privacy scan and the ordinary checks on an import's tables, and holds back those that fail."""
+"""Runs the privacy scan and the schema checks on imported tables, and blocks those that fail."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def check_tables(
     hides: Callable[[str], bool],
     read_package: Callable[[Village], Package],
 ) -> None:
-    """Scan the drafts for personal data, then run the ordinary checks on the sound ones."""
+    """Scan the drafts for personal data, then run the ordinary checks on the valid ones."""
     allowlist = load_allowances(config.root)
     for table in report.placed:
         offices = public_phone_numbers(table.draft.village, county.townships, config)
@@ -84,5 +84,5 @@ def _register(table: ImportedTable, entry: DraftRegisterLine, config: CountyConf
     table.register = register_line_text(entry)
     table.is_registered = entry.is_complete
     if not entry.is_complete:
-        shown = config.shown(register_path(table.draft, config))
-        table.findings.append(CellFinding(open_finding(entry, shown), table.draft.sheet))
+        display_path = config.shown(register_path(table.draft, config))
+        table.findings.append(CellFinding(open_finding(entry, display_path), table.draft.sheet))

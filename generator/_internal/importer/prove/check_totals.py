@@ -1,4 +1,4 @@
-"""Holds each total of a table against its entries, and notes which entries a total proves."""
+"""Compares each total with the sum of its rows, and records which rows it confirms."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def check_totals(
 ) -> CheckedTotals:
     """Return how each total fits the entries above it, below it, or in the whole table.
 
-    A line of block -1 stands outside the table, in a title or a note.
+    A line of block -1 appears outside the table, in a title or a note.
     """
     checked = CheckedTotals()
     wanted = {line for line, role in roles.items() if role in (Role.TOTAL, Role.CARRIED) and line.as_total}

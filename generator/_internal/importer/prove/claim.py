@@ -1,4 +1,4 @@
-"""A figure that a sheet states of its entries, and that only the finished table can confirm."""
+"""A balance or total stated in a sheet, to be verified once the table is complete."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Finds a table's openings, totals and closings by arithmetic, and the rows of which two readings fit."""
+"""Identifies opening, total and closing rows by arithmetic, and flags ambiguous rows."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from generator._internal.importer.recognise.rows.figure_line import FigureLine, 
 from generator._internal.importer.recognise.rows.row_words import Role, speaks_of_all
 
 _ZERO = Decimal(0)
-# Between these shares of the sum, a dated line may be its total with a slip.
+# Between these shares of the sum, a dated line may be its total with a typo.
 _LEAST, _MOST = Decimal("0.6"), Decimal("1.6")
 # A line that looks like an entry equals the sum of so many unequal others by no chance.
 _LONG_RUN = {Likeness.NONE: 4, Likeness.WORDS: 4, Likeness.CELLS: 6}
@@ -28,7 +28,7 @@ _LONG_RUN = {Likeness.NONE: 4, Likeness.WORDS: 4, Likeness.CELLS: 6}
 class Structure:
     """The lines that are no entries, the totals as checked, and the likeliest role of each doubtful line.
 
-    ``holding`` are the totals and closings that hold, as lines, or as figures where they stand outside.
+    ``holding`` are the totals and closings that hold, as lines, or as figures where they appear outside.
     """
 
     roles: Roles
@@ -113,7 +113,7 @@ def doubt_odd_lines(search: LineSearch) -> None:
     closings = search.closings(search.net())
     for block in search.blocks:
         entries = [line for line in block if line not in search.roles and line.figure]
-        columns = {place: _column(entries, place) for place in {line.column for line in entries}}
+        columns = {index: _column(entries, index) for index in {line.column for line in entries}}
         for line in entries:
             if line not in search.unsettled or line.likeness is Likeness.CELLS or line.figure is None:
                 continue
@@ -141,8 +141,8 @@ def _doubt_appendix(search: LineSearch, block: Sequence[FigureLine]) -> None:
             is_closed = has_entries
 
 
-def _column(entries: Sequence[FigureLine], place: int) -> _Column:
-    figures = [line.figure or _ZERO for line in entries if line.column == place]
+def _column(entries: Sequence[FigureLine], index: int) -> _Column:
+    figures = [line.figure or _ZERO for line in entries if line.column == index]
     return _Column(len(figures), sum(figures, _ZERO), max(figures))
 
 

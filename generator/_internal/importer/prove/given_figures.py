@@ -1,4 +1,4 @@
-"""Holds the tables of an import against the figures that the clerk reads from a passbook or an order."""
+"""Compares imported tables with control figures that the clerk enters, such as a bank balance."""
 
 from __future__ import annotations
 
@@ -22,17 +22,17 @@ def names_of(table: ImportedTable, sums: TableSums) -> tuple[str, ...]:
 
 def compare_given(tables: Sequence[ImportedTable], figures: Sequence[GivenFigure]) -> None:
     """Add each figure to the verdict of its table; hold back what differs without a reason."""
-    tallies = [(table, place) for table in tables for place in range(len(table.verdict.tallies))]
+    tallies = [(table, index) for table in tables for index in range(len(table.verdict.tallies))]
     for figure in figures:
         meant = [
-            (table, place)
-            for table, place in tallies
-            if set(figure.names) <= set(names_of(table, table.verdict.tallies[place]))
+            (table, index)
+            for table, index in tallies
+            if set(figure.names) <= set(names_of(table, table.verdict.tallies[index]))
         ]
         if len(meant) == 1:
             _compare(*meant[0], figure)
         elif not any(table.state == ImportState.HELD for table in tables):
-            choices = _("；").join(",".join(names_of(t, t.verdict.tallies[place])) for t, place in tallies)
+            choices = _("；").join(",".join(names_of(t, t.verdict.tallies[index])) for t, index in tallies)
             for table in tables:
                 _hold(table, "sheet-given-unplaced", given=money(figure.amount), choices=choices or _("没有"))
 
@@ -47,10 +47,10 @@ def with_reasons(entry: DraftRegisterLine, table: ImportedTable) -> DraftRegiste
     return replace(entry, cells={**entry.cells, "说明": text})
 
 
-def _compare(table: ImportedTable, place: int, figure: GivenFigure) -> None:
+def _compare(table: ImportedTable, index: int, figure: GivenFigure) -> None:
     tallies = list(table.verdict.tallies)
-    sums = replace(tallies[place], given=figure)
-    tallies[place] = sums if sums.differs else replace(sums, witnesses=(*sums.witnesses, Witness.GIVEN))
+    sums = replace(tallies[index], given=figure)
+    tallies[index] = sums if sums.differs else replace(sums, witnesses=(*sums.witnesses, Witness.GIVEN))
     table.verdict = replace(table.verdict, tallies=tuple(tallies))
     if sums.differs and not figure.reason:
         account = _("{series}：").format(series=" ".join(sums.names)) if sums.names else ""

@@ -1,4 +1,4 @@
-"""The state of one search for a table's structure: what each line is taken for so far."""
+"""The state of the search for a table's structure: the role assigned to each row so far."""
 
 from __future__ import annotations
 
@@ -70,7 +70,7 @@ class LineSearch:
         return [line for line in self.lines if line in self.unsettled and line not in self.roles]
 
     def widen_edges(self) -> None:
-        """Add the lines that have come to stand at an edge."""
+        """Add the lines that have come to appear at an edge."""
         for block in self.blocks:
             for order in (block, block[::-1]):
                 for line in islice((line for line in order if line not in self.roles), _EDGE):
@@ -95,7 +95,7 @@ class LineSearch:
 
     @property
     def known_openings(self) -> tuple[Decimal, ...]:
-        """Return the balances that the table may start from, by what stands outside its lines."""
+        """Return the balances that the table may start from, by what appears outside its lines."""
         return self.facts.closings if self.facts.opening is None else (self.facts.opening,)
 
     def is_plain_entry(self, line: FigureLine) -> bool:

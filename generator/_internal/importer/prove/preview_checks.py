@@ -1,4 +1,4 @@
-"""Runs the ordinary checks on drafts before they are written, with findings at the clerk's own cells."""
+"""Runs the schema checks on unsaved tables, and maps findings back to the spreadsheet's cells."""
 
 from __future__ import annotations
 
@@ -140,7 +140,7 @@ def _staged_resource(village: Village, staged: StagedTable, old: Resource | None
     reader = TableReader(item.schema, hides_values=item.is_private)
     parts: dict[str, Table] = {}
     if item.is_document:
-        readers = {name: TableReader(part) for name, part in item.parts.items()}
+        readers = {name: TableReader(part_schema) for name, part_schema in item.parts.items()}
         table, parts, findings = read_document(staged.content, staged.shown, reader, readers)
     else:
         table, findings = read_csv(staged.content, staged.shown, reader)
@@ -199,5 +199,5 @@ def _locate(finding: Finding, draft: ParsedTable, lines: Mapping[int, int]) -> C
 
 def _cell_finding(finding: Finding, draft: ParsedTable, index: int, column: str | None) -> CellFinding:
     record = draft.records[index]
-    place = draft.columns[record.block].get(column or "")
-    return CellFinding(finding, record.sheet or draft.sheet, cell_name(record.row, place), record.file)
+    position = draft.columns[record.block].get(column or "")
+    return CellFinding(finding, record.sheet or draft.sheet, cell_name(record.row, position), record.file)

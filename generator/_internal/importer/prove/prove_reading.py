@@ -85,17 +85,17 @@ class _OcrProof:
     def _follow(self, rows: Sequence[int], income: str, expense: str, balance: str) -> Iterator[CellFinding]:
         flows = [(self._amount(row, income) or _ZERO) - (self._amount(row, expense) or _ZERO) for row in rows]
         stated = [self._amount(row, balance) or _ZERO for row in rows]
-        for place in range(1, len(rows)):
-            before, current = rows[place - 1], rows[place]
-            if stated[place - 1] + flows[place] == stated[place]:
+        for index in range(1, len(rows)):
+            before, current = rows[index - 1], rows[index]
+            if stated[index - 1] + flows[index] == stated[index]:
                 self._proved |= {(before, balance), (current, income), (current, expense), (current, balance)}
                 continue
-            fits = stated[place - 1] + flows[place]
+            fits = stated[index - 1] + flows[index]
             follows = [
-                value + flows[place + 1] == stated[place + 1] if place + 1 < len(rows) else None
-                for value in (fits, stated[place])
+                value + flows[index + 1] == stated[index + 1] if index + 1 < len(rows) else None
+                for value in (fits, stated[index])
             ]
-            change = stated[place] - stated[place - 1]
+            change = stated[index] - stated[index - 1]
             suspects = [_Suspect(current, balance, fits)] if not follows[1] else []
             if not follows[0]:
                 side = (
@@ -107,11 +107,11 @@ class _OcrProof:
                 )
                 side = side or (income if change > 0 else expense)
                 suspects.append(_Suspect(current, side, change if side == income else -change))
-                if place == 1:
-                    suspects.append(_Suspect(before, balance, stated[place] - flows[place]))
+                if index == 1:
+                    suspects.append(_Suspect(before, balance, stated[index] - flows[index]))
             suspect = min(suspects, key=self._distance)
             if suspect.name == balance and suspect.index == current:
-                stated[place] = fits
+                stated[index] = fits
             self._proved.add((suspect.index, suspect.name))
             yield self._finding("picture-figure", suspect.index, suspect.name, fits=f"{suspect.fits:.2f}")
 

@@ -1,4 +1,4 @@
-"""Holds a finished table against the balances that its sheets state, and says what is proved."""
+"""Reconciles a finished table with the balances in its sheets, and reports what is confirmed."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ from typing import Any
 
 from generator._internal.checks.arithmetic.balances import PeriodBalance, RunningBalance
 from generator._internal.checks.arithmetic.totals import Total
-from generator._internal.importer.cell_findings import CellFinding, FindingFactory, answer_place
+from generator._internal.importer.cell_findings import CellFinding, FindingFactory, answer_address
 from generator._internal.importer.prove.claim import Claim
-from generator._internal.importer.prove.likely_slip import with_likely_row
+from generator._internal.importer.prove.likely_typo import with_likely_row
 from generator._internal.importer.prove.verdict import TableSums, TableVerdict, Witness
 from generator._internal.importer.recognise.last_balances import Closings, Series, series_columns
 from generator._internal.importer.recognise.meanings.debt_sides import side_of_debt
@@ -63,9 +63,9 @@ def _wrong_counts(draft: ParsedTable) -> Iterator[CellFinding]:
     for claim in draft.claims:
         if claim.amount != len(draft.records):
             facts: dict[str, Any] = {"stated": claim.amount, "counted": len(draft.records)}
-            place = answer_place(claim.sheet, claim.row, claim.column)
+            location = answer_address(claim.sheet, claim.row, claim.column)
             reporter = FindingFactory(claim.file, claim.sheet, bool)
-            yield reporter.finding("sheet-households", claim.row, claim.column, cell=place, **facts)
+            yield reporter.finding("sheet-households", claim.row, claim.column, cell=location, **facts)
 
 
 def _list_verdict(draft: ParsedTable) -> TableVerdict:
@@ -166,8 +166,8 @@ class _LedgerProof:
         if claim.is_aside and not self._is_near(claim, scopes[0]):
             return
         if claim.role is None:
-            place = answer_place(claim.sheet, claim.row, claim.column)
-            yield reporter.finding("sheet-figure-unplaced", claim.row, claim.column, cell=place)
+            location = answer_address(claim.sheet, claim.row, claim.column)
+            yield reporter.finding("sheet-figure-unplaced", claim.row, claim.column, cell=location)
             return
         scope = scopes[0]
         opening = sum(map(self._opening, scope), _ZERO)
@@ -277,14 +277,14 @@ class _LedgerProof:
 
     def _witnesses(self, series: Series) -> tuple[Witness, ...]:
         records = self._accounts[series]
-        stated = [place for place, record in enumerate(records) if record.has_balance]
+        stated = [index for index, record in enumerate(records) if record.has_balance]
         first = -1 if series in self._opened else min(stated, default=len(records))
         last = len(records) if series in self._closed else max(stated, default=-1)
         by_balance, by_totals = [], []
-        for place, record in enumerate(records):
+        for index, record in enumerate(records):
             sides = [side for side in self._sides if _amount(record, side)]
             if sides:
-                by_balance.append(first < place <= last)
+                by_balance.append(first < index <= last)
                 by_totals.append(record.is_summed or all((series, side) in self._summed for side in sides))
         if not by_balance:
             return (Witness.BALANCE,) if series in self._closed or (stated and series in self._opened) else ()

@@ -1,4 +1,4 @@
-"""Adds up the entries of a table as they come, and finds the run of them that a total states."""
+"""Keeps running sums of a table's rows, and finds the range of rows that a total covers."""
 
 from __future__ import annotations
 
@@ -46,8 +46,8 @@ class Run:
     def terms(self) -> Iterator[FigureLine]:
         """Yield the entries that count towards the total, the nearest first."""
         is_of_both = NET in self.stated or GROSS in self.stated
-        for place in reversed(range(self.start, self.end)):
-            line = self.entries[place]
+        for index in reversed(range(self.start, self.end)):
+            line = self.entries[index]
             if line.flow if is_of_both else any(map(line.amounts.get, self.stated)):
                 yield line
 
@@ -63,7 +63,7 @@ class RunSums:
     def __init__(self, facts: TableFacts) -> None:
         self._facts = facts
         self._names = (*facts.names, NET, GROSS, _SLACK)
-        self._places = {name: place for place, name in enumerate(self._names)}
+        self._places = {name: index for index, name in enumerate(self._names)}
         self._entries: list[FigureLine] = []
         self._here: _Mark = (0, (_ZERO,) * len(self._names))
         self._top = self._account = self._level = self._section = self._group = self._day = self._here
@@ -132,10 +132,10 @@ class RunSums:
         if line.worded is None and not self._facts.sides:
             starts.append(self._second)
         end, now = self._here
-        places = {name: self._places[name] for name in (*stated, _SLACK)}
+        positions = {name: self._places[name] for name in (*stated, _SLACK)}
         for start, then in dict(starts).items():
             if start < end:
-                counted = {name: now[place] - then[place] for name, place in places.items()}
+                counted = {name: now[index] - then[index] for name, index in positions.items()}
                 yield Run(self._entries, start, end, counted, stated)
 
     def is_near(self, line: FigureLine) -> bool:

@@ -1,4 +1,4 @@
-"""Looks among a ledger's lines for last period's closing, and for the figure that the entries lead to."""
+"""Searches a ledger's rows for its opening and closing balances."""
 
 from __future__ import annotations
 

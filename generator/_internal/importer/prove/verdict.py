@@ -1,4 +1,4 @@
-"""Whether a table is proved (已核对) and by what, and the figures to read back to the clerk."""
+"""The result of reconciling a table (已核对 or not), with the figures to show the clerk."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The roles that lines have before any sum is tried: by their words and by the cells that they fill."""
+"""Guesses each row's role (entry, total, balance) from its text, before any sum is tested."""
 
 from __future__ import annotations
 
@@ -86,14 +86,14 @@ def _find_parts(block: Sequence[FigureLine], roles: Roles, doubts: Roles, chain:
             roles.get(line) is Role.PART or (is_free and (line.is_bare or is_like_part))
         )
 
-    for place, whole in enumerate(block[:-1]):
-        figure, first = whole.figure or whole.balance, block[place + 1]
+    for index, whole in enumerate(block[:-1]):
+        figure, first = whole.figure or whole.balance, block[index + 1]
         is_worded = roles.get(first) is Role.PART
         if not figure or roles.get(whole) is Role.PART or not may_be_part(first, whole):
             continue
         if not is_worded and (whole in roles or whole.is_bare or whole.is_summary):
             continue
-        below = list(takewhile(partial(may_be_part, whole=whole), block[place + 1 : place + 1 + _MOST_PARTS]))
+        below = list(takewhile(partial(may_be_part, whole=whole), block[index + 1 : index + 1 + _MOST_PARTS]))
         sums = list(accumulate(abs(line.figure or Decimal(0)) for line in below))
         is_exact = abs(figure) in sums
         parts = [line for line, so_far in zip(below, sums, strict=True) if so_far <= abs(figure)]

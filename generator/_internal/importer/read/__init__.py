@@ -1,1 +1,1 @@
-"""Opens a clerk's file and gives its sheets as the office program shows them."""
+"""Opens an input file of any supported format as a workbook of cell grids."""

@@ -1,4 +1,4 @@
-"""Applies a clerk's corrections to the cells of a workbook, and computes the formulas that read them anew."""
+"""Applies a clerk's cell edits to a workbook, and recalculates the dependent formulas."""
 
 from __future__ import annotations
 
@@ -51,7 +51,9 @@ def with_edits(workbook: Workbook, edits: Mapping[tuple[str, str], str]) -> Work
 def with_following(workbook: Workbook, edits: Mapping[tuple[str, str], str]) -> Workbook:
     """Return ``workbook`` with the results that its formulas have after ``edits``, but without the edits."""
     typed = {
-        (sheet, *place): text for (sheet, cell), text in edits.items() if (place := parse_cell_name(cell))
+        (sheet, *position): text
+        for (sheet, cell), text in edits.items()
+        if (position := parse_cell_name(cell))
     }
     by_sheet: dict[str, dict[tuple[int, int], Cell]] = {}
     for (sheet, row, column), cell in following_cells(workbook, typed).items() if typed else ():
@@ -66,21 +68,23 @@ def _edit_grid(grid: Grid, edits: Mapping[str, str]) -> Grid:
     widths = list(grid.widths)
     beyond = dict(grid.beyond)
     for name, text in edits.items():
-        place = parse_cell_name(name)
-        if place is None or place[0] >= len(rows):
+        position = parse_cell_name(name)
+        if position is None or position[0] >= len(rows):
             continue
-        if place[1] >= grid.width:
-            beyond[place] = text
+        if position[1] >= grid.width:
+            beyond[position] = text
             continue
-        row, column = place
+        row, column = position
         cells = list(rows[row])
         cells[column] = text_cell(text)
         rows[row] = cells
         # A clerk who fills a missing cell of a short CSV line has checked that line: count it as complete.
         if widths and column >= widths[row]:
             widths[row] = grid.width
-    typed = frozenset(place for name in edits if (place := parse_cell_name(name)) and place[0] < len(rows))
-    seen = {place: cell for place, cell in grid.seen.items() if place not in typed}
+    typed = frozenset(
+        position for name in edits if (position := parse_cell_name(name)) and position[0] < len(rows)
+    )
+    seen = {position: cell for position, cell in grid.seen.items() if position not in typed}
     grid = replace(grid, typed=typed, red=grid.red - typed)
     return replace(grid, rows=rows, widths=tuple(widths), beyond=beyond, seen=seen)
 
@@ -112,7 +116,7 @@ class _Recalculation:
             if row < len(grid.rows) and column < grid.width
         }
         waiting -= self._typed.keys()
-        stack: list[tuple[Address, Term | None]] = [(place, None) for place in sorted(waiting, reverse=True)]
+        stack: list[tuple[Address, Term | None]] = [(key, None) for key in sorted(waiting, reverse=True)]
         while stack and self._reads_left > 0:
             address, term = stack.pop()
             if term is not None:
@@ -189,7 +193,7 @@ def _result_cell(value: Decimal | str | None, saved: Cell) -> Cell:
     if isinstance(value, str):
         return text_cell(value)
     cell = number_cell(float(value or 0))
-    places = sum(map(str.isdigit, saved.text.partition(".")[2]))
-    shown = formatted_cell(cell, f"0.{'0' * places}".rstrip("."))
+    decimals = sum(map(str.isdigit, saved.text.partition(".")[2]))
+    shown = formatted_cell(cell, f"0.{'0' * decimals}".rstrip("."))
     # The cell's format is not kept; its places are, where it rounded or where they lose nothing.
     return shown if saved.is_rounded or not shown.is_rounded else cell

@@ -158,9 +158,9 @@ def _open_zip(content: bytes, file: str) -> Workbook:
             raise FindingError("sheet-password")
         return _open_ods(filter(None, map(package.get, ("styles.xml", "content.xml"))), file, names)
     if "word/document.xml" in package:
-        from generator._internal.importer.read.word_file import read_word_book
+        from generator._internal.importer.read.word_file import read_word_workbook
 
-        if workbook := read_word_book(package, file):
+        if workbook := read_word_workbook(package, file):
             return workbook
     parts = read_workbook_parts(package)
     if MAIN not in parts:
@@ -299,13 +299,13 @@ def without_cell_pictures(workbook: Workbook) -> tuple[Workbook, list[CellFindin
     """Return ``workbook`` without the pictures in its cells, and one finding for each sheet that had any."""
     grids, findings = [], []
     for grid in workbook.grids:
-        places = _picture_places(grid)
-        grids.append(grid.with_cells(dict.fromkeys(places, BLANK)))
-        if places:
+        positions = _picture_places(grid)
+        grids.append(grid.with_cells(dict.fromkeys(positions, BLANK)))
+        if positions:
             finding = Finding.of(
-                "sheet-cell-picture", Place(workbook.file, places[0][0] + 1), count=len(places)
+                "sheet-cell-picture", Place(workbook.file, positions[0][0] + 1), count=len(positions)
             )
-            findings.append(CellFinding(finding, grid.name, cell_name(*places[0])))
+            findings.append(CellFinding(finding, grid.name, cell_name(*positions[0])))
     return replace(workbook, grids=tuple(grids)), findings
 
 
@@ -331,5 +331,7 @@ def with_doubtful_months(grid: Grid) -> Grid:
         if ".1" in cell.text and _FIRST_OR_TENTH.fullmatch(cell.text)
     }
     whole = {column for (_row, column), text in found.items() if text.endswith("0")}
-    doubtful = {place: number_cell(float(text)) for place, text in found.items() if place[1] not in whole}
+    doubtful = {
+        position: number_cell(float(text)) for position, text in found.items() if position[1] not in whole
+    }
     return grid.with_cells(doubtful)

@@ -10,7 +10,7 @@ from generator._internal.importer.documents.reading.text_blocks import DocumentT
 from generator._internal.importer.documents.reading.word_body import read_word_body
 
 
-def read_word_book(package: ZipMembers, file: str) -> Workbook | None:
+def read_word_workbook(package: ZipMembers, file: str) -> Workbook | None:
     """Return the workbook of a Word file, None where it has no table; raises UnpackError."""
     blocks = read_word_body(package)
     if not any(isinstance(block, DocumentTable) for block in blocks):

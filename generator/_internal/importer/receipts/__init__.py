@@ -1,1 +1,1 @@
-"""Attaches receipts to rows, and keeps them there."""
+"""Attaches receipts to table rows, and preserves the links when a table is imported again."""

@@ -208,11 +208,11 @@ def _find_cell(
 ) -> tuple[AttachResult, _Cell | None]:
     """Return the unchanged result and the receipts cell; without a cell the result has a finding."""
     path = table_path(location, config)
-    shown = config.shown(path)
-    outcome = AttachResult(path, shown, before or b"", before or b"")
+    display_path = config.shown(path)
+    outcome = AttachResult(path, display_path, before or b"", before or b"")
 
     def refused(code: str, **facts: object) -> tuple[AttachResult, None]:
-        return replace(outcome, findings=(Finding.of(code, Place(shown), **facts),)), None
+        return replace(outcome, findings=(Finding.of(code, Place(display_path), **facts),)), None
 
     schema = location.item.schema if location.key else config.catalogue.register.schema
     if location.item.is_private:
@@ -222,7 +222,7 @@ def _find_cell(
     if before is None:
         if not path.is_file() or path.is_symlink():
             return refused("attach-no-table" if location.key else "attach-unregistered")
-        read = read_bytes(str(path), shown)
+        read = read_bytes(str(path), display_path)
         if isinstance(read, Finding):
             return replace(outcome, findings=(read,)), None
         outcome = replace(outcome, before=read, content=read)

@@ -1,4 +1,4 @@
-"""Carries the receipts of a table over when its sheet, which names none, is imported again."""
+"""Preserves a table's receipt links when a sheet without them is imported again."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def with_kept_receipts(draft: ParsedTable, config: CountyConfig) -> tuple[Parsed
     Findings report the receipts that were lost or may now be on the wrong row.
     """
     schema = draft.item.schema
-    on_sheet = {name for places in draft.columns for name in places}
+    on_sheet = {name for positions in draft.columns for name in positions}
     columns = [field.name for field in schema.fields if field.is_optional and field.name not in on_sheet]
     path = path_of(draft, config)
     if not columns or path is None or not path.is_file():
@@ -61,9 +61,9 @@ def _filled_rows(
 ) -> Iterator[tuple[tuple[str, ...], Row]]:
     """Yield each row that has anything in ``columns``, with its key."""
     names = [field.name for field in schema.fields]
-    places = [names.index(name) for name in columns]
+    indexes = [names.index(name) for name in columns]
     for row in rows:
-        if any(row[place] for place in places):
+        if any(row[index] for index in indexes):
             yield key_of(schema, dict(zip(names, row, strict=True))), row
 
 
@@ -87,5 +87,5 @@ def _is_same(text: str, other: str) -> bool:
 
 def _finding(draft: ParsedTable, config: CountyConfig, code: str, **facts: object) -> CellFinding:
     path = path_of(draft, config)
-    shown = config.shown(path) if path is not None else ""
-    return CellFinding(Finding.of(code, Place(shown), **facts), draft.sheet)
+    display_path = config.shown(path) if path is not None else ""
+    return CellFinding(Finding.of(code, Place(display_path), **facts), draft.sheet)

@@ -61,10 +61,10 @@ def with_new_receipts(
     column = schema.name_of(ROLE)
     if not changes or path is None or column is None:
         return draft, []
-    shown = config.shown(path)
+    display_path = config.shown(path)
     by_key: dict[tuple[str, ...], list[ReceiptChange]] = {}
     for change in changes:
-        if change.shown == shown:
+        if change.shown == display_path:
             by_key.setdefault(change.key, []).append(change)
     if not by_key:
         return draft, []
@@ -78,7 +78,7 @@ def with_new_receipts(
             findings.append(moved_finding(draft, record, column, _identifying_columns(schema)))
     for key, row_changes in by_key.items():
         if not all(edit.is_taken for edit in row_changes):
-            gone = Finding.of("sheet-receipts-gone", Place(shown), key="、".join(key))
+            gone = Finding.of("sheet-receipts-gone", Place(display_path), key="、".join(key))
             findings.append(CellFinding(gone, draft.sheet))
     return replace(draft, records=tuple(records)), findings
 

@@ -1,1 +1,1 @@
-"""Proposes what a sheet holds: its tables, their item, village and period."""
+"""Infers the structure of a sheet: its tables and their item, village and period."""

@@ -1,4 +1,4 @@
-"""Turns one table of a sheet into drafts, with the account of its cells."""
+"""Converts one table of a sheet into drafts (unsaved tables), tracking the use of each cell."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from generator._internal.formats.cells.cell_parser import ParseOptions
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.importer.account.cell_fates import CellSpan, account_for, without_fate
+from generator._internal.importer.account.cell_dispositions import CellSpan, account_for, without_disposition
 from generator._internal.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
 from generator._internal.importer.recognise.columns.added_columns import widened
 from generator._internal.importer.recognise.columns.column_plan import TableSetting
@@ -79,7 +79,7 @@ from generator._internal.model.village import Village
 
 @dataclass(slots=True)
 class RecognisedWorkbook:
-    """The drafts of a workbook, the findings and skipped rows that belong to none, and every cell's fate."""
+    """The drafts of a workbook, the findings and skipped rows outside them, and how each cell was used."""
 
     drafts: list[ParsedTable] = field(default_factory=list)
     findings: list[CellFinding] = field(default_factory=list)
@@ -91,13 +91,13 @@ def draft_table(
     grid: Grid,
     table: SheetTable,
     tables: Sequence[SheetTable],
-    place: tuple[str, str],
+    location: tuple[str, str],
     sheet: SheetContext,
     result: RecognisedWorkbook,
 ) -> None:
     """Add the drafts of one of a sheet's ``tables`` to ``result``; raises UnidentifiedTableError."""
     county_index, given, first = sheet.context.directory, sheet.asked, tables[0]
-    name, slug = place
+    name, slug = location
     latest = county_index.items[name][-1]
     titles = table.titles or first.titles
     if table is not first and not any(
@@ -157,10 +157,10 @@ def draft_table(
         account |= group_as_entity(plan, item, titles, label)
     plan.findings += [
         reporter.finding(
-            "sheet-column-filled", None, place, under=name, column=name, source=_("标题"), value=word
+            "sheet-column-filled", None, location, under=name, column=name, source=_("标题"), value=word
         )
         for name, word in account.items()
-        for place in [place for place, column in plan.added.items() if column.name == name][:1]
+        for location in [location for location, column in plan.added.items() if column.name == name][:1]
     ]
     constants = {**confirmed.constants, **account}
     filled = with_label_values(widened(grid.with_cells(plan.cells), plan.added), plan)
@@ -185,9 +185,9 @@ def draft_table(
     reading = read_sheet_table(
         filled, table, plan, item, options, constants, reporter, closings_for, answers, unit.rows
     )
-    fates = _account(grid, all_rows, plan, reading)
-    result.account += fates
-    reading.findings += without_fate(fates, reading.findings, reporter)
+    dispositions = _account(grid, all_rows, plan, reading)
+    result.account += dispositions
+    reading.findings += without_disposition(dispositions, reading.findings, reporter)
     listed = ListRows(grid, table.heading.labels, plan, reading.records, setting.answered, reporter)
     name_rows_by_totals(listed, reading, item, setting)
     closings = closings_for(reading.records)
@@ -257,23 +257,23 @@ def rows_of(table: SheetTable) -> list[int]:
 
 
 def _account(grid: Grid, rows: Sequence[int], plan: ColumnPlan, reading: TableRows) -> list[CellSpan]:
-    """Return the fate of each cell of a table, as it stands in the clerk's sheet."""
+    """Return the disposition of each cell of a table, as it appears in the clerk's sheet."""
     fields = []
     for block in plan.blocks:
-        places = {column.index: column.field.name for column in reversed(block.columns)}
+        indexes = {column.index: column.field.name for column in reversed(block.columns)}
         if block.split_date is not None:
-            places |= dict.fromkeys(
+            indexes |= dict.fromkeys(
                 (block.split_date.month, block.split_date.day), block.split_date.field.name
             )
         if block.village_column is not None:
-            places[block.village_column] = _("哪个村")
+            indexes[block.village_column] = _("哪个村")
         if block.sides is not None:
-            places[block.sides] = _("收入还是支出")
-        fields.append(places)
+            indexes[block.sides] = _("收入还是支出")
+        fields.append(indexes)
     taken: dict[int, list[Mapping[int, str]]] = {}
     for record in reading.records:
         block = plan.blocks[record.block]
-        # An opening's label and amount may stand in any column.
+        # An opening's label and amount may appear in any column.
         whole = dict.fromkeys(range(block.first, block.last + 1), _("上期结转")) if record.is_opening else {}
         taken.setdefault(record.row, []).append(whole or fields[record.block])
     return account_for(grid, rows, taken, reading.skipped)

@@ -46,19 +46,19 @@ def joined_tables(
     """
     result: list[tuple[str, ParsedTable]] = []
     for file, draft in found:
-        for place, (first_file, first) in enumerate(result):
+        for index, (first_file, first) in enumerate(result):
             if _is_same_target(first, draft) and completes(first, draft):
-                result[place] = (first_file, _joined(first_file, first, file, draft))
+                result[index] = (first_file, _joined(first_file, first, file, draft))
                 break
         else:
             result.append((file, draft))
     done: list[ParsedTable] = []
-    for place in sorted(range(len(result)), key=lambda place: result[place][1].period.start):
-        file, draft = result[place]
+    for index in sorted(range(len(result)), key=lambda index: result[index][1].period.start):
+        file, draft = result[index]
         latest = closings_of(done, closings)
         draft = with_paired_transfers(file, draft)
         done.append(_with_balances(file, draft, carried(done) if carried else latest, latest))
-        result[place] = (file, done[-1])
+        result[index] = (file, done[-1])
     return result
 
 
@@ -84,22 +84,22 @@ def _is_same_target(first: ParsedTable, second: ParsedTable) -> bool:
     return places[0] == places[1]
 
 
-def completes(one: ParsedTable, other: ParsedTable) -> bool:
+def completes(first: ParsedTable, other: ParsedTable) -> bool:
     """Return whether two tables of one period are parts of it, and not two versions of the same."""
-    item = one.item
-    if not one.records or not other.records or _contents(one) & _contents(other):
+    item = first.item
+    if not first.records or not other.records or _contents(first) & _contents(other):
         return False
     if item.schema.name_of("income") and item.schema.name_of("expense") and item.has_check(RunningBalance):
-        accounts = [_cells(draft, series_columns(item)) for draft in (one, other)]
+        accounts = [_cells(draft, series_columns(item)) for draft in (first, other)]
         if accounts[0].isdisjoint(accounts[1]):
             return True
-        sides = [_sides(draft) for draft in (one, other)]
-        return sides[0].isdisjoint(sides[1]) or _are_consecutive(one, other)
+        sides = [_sides(draft) for draft in (first, other)]
+        return sides[0].isdisjoint(sides[1]) or _are_consecutive(first, other)
     person, group = item.schema.name_of("person"), item.schema.name_of("group")
     if person is None or group is None:
         return False
-    people = [_cells(draft, (group, person)) for draft in (one, other)]
-    return people[0].isdisjoint(people[1]) and _subject(one, group) == _subject(other, group)
+    people = [_cells(draft, (group, person)) for draft in (first, other)]
+    return people[0].isdisjoint(people[1]) and _subject(first, group) == _subject(other, group)
 
 
 def _subject(draft: ParsedTable, group: str) -> set[str]:
@@ -204,7 +204,7 @@ def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Cl
 
 
 def _stated_opening(draft: ParsedTable, record: Record) -> Decimal | None:
-    """Return the one opening that stands in the titles or notes of a record's own sheet."""
+    """Return the one opening that appears in the titles or notes of a record's own sheet."""
     claims = (claim for claim in draft.claims if (claim.file, claim.sheet) == (record.file, record.sheet))
     stated = {claim.amount for claim in claims if claim.role is Role.OPENING}
     return stated.pop() if len(stated) == 1 else None
@@ -217,7 +217,7 @@ def _in_order_of_days(draft: ParsedTable, balance: Field) -> ParsedTable:
     if column is None or any(record.cells[balance.name] for record in entries):
         return draft
     income = draft.item.schema.name_of("income") or ""
-    turns = sum(bool(one.cells[income]) != bool(other.cells[income]) for one, other in pairwise(entries))
+    turns = sum(bool(first.cells[income]) != bool(other.cells[income]) for first, other in pairwise(entries))
     days = [record.cells[column.name] for record in entries]
     if days == sorted(days) or (len(draft.columns) < 2 and turns != 1):
         return draft
@@ -239,7 +239,7 @@ def _fill_balances(
     if first.get(kind) in opening_words(item) and not first[balance.name] and before is not None:
         first[balance.name] = written(before, balance) or ""
     flows = [Decimal(r.cells[income.name] or 0) - Decimal(r.cells[expense.name] or 0) for r in records]
-    first_stated = next((place for place, record in enumerate(records) if record.cells[balance.name]), None)
+    first_stated = next((index for index, record in enumerate(records) if record.cells[balance.name]), None)
     if first_stated is not None:
         before = Decimal(records[first_stated].cells[balance.name]) - sum(flows[: first_stated + 1], _ZERO)
     if before is None:

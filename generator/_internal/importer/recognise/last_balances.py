@@ -32,8 +32,8 @@ def closings_after(found: Sequence[tuple[str, ParsedTable]], closings: Closings)
         balances = dict(closings(village, item, period))
         balance = item.schema.name_of("balance")
         for _file, draft in found:
-            place = (draft.village, draft.item.name, draft.period)
-            if balance is None or place != (village, item.name, period):
+            key = (draft.village, draft.item.name, draft.period)
+            if balance is None or key != (village, item.name, period):
                 continue
             for record in draft.records:
                 if record.cells[balance]:

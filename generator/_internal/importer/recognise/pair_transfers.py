@@ -1,4 +1,4 @@
-"""Finds the two halves of money moved between cash and bank, whatever each book calls its half."""
+"""Matches the two entries of each transfer between the cash book and the bank book."""
 
 from __future__ import annotations
 
@@ -104,13 +104,13 @@ class _TransferPairing:
     def ask_about_look_alikes(self) -> set[_Half]:
         """Ask about the entries that another account mirrors within days, and return both halves of each."""
         asked: set[_Half] = set()
-        for one, other in _look_alikes(self._unpaired, lambda half: self._guess(half) is not None):
-            asked |= {one, other}
-            self._settle([one], [other])
+        for first, other in _look_alikes(self._unpaired, lambda half: self._guess(half) is not None):
+            asked |= {first, other}
+            self._settle([first], [other])
         left = {half: key for half, key in self._unpaired.items() if half not in asked}
-        for whole, parts in _split_look_alikes(left):
-            asked |= {whole, *parts}
-            self._settle(*((parts, [whole]) if self._is_answered(whole) else ([whole], parts)))
+        for whole, halves in _split_look_alikes(left):
+            asked |= {whole, *halves}
+            self._settle(*((halves, [whole]) if self._is_answered(whole) else ([whole], halves)))
         return asked
 
     def _settle(self, halves: Sequence[_Half], others: Sequence[_Half]) -> None:
@@ -210,11 +210,11 @@ def _split_look_alikes(
         )
         near = (half for key in keys for half in by_day.get(key, ()) if half not in taken)
         others = [half for half in islice(near, _MOST_CANDIDATES) if abs(half.flow) < abs(whole.flow)]
-        sets = (parts for size in range(2, _MOST_PARTS + 1) for parts in combinations(others, size))
-        parts = next((parts for parts in sets if sum(part.flow for part in parts) == -whole.flow), ())
-        if parts and whole not in taken:
-            taken |= {whole, *parts}
-            yield whole, parts
+        sets = (halves for size in range(2, _MOST_PARTS + 1) for halves in combinations(others, size))
+        halves = next((halves for halves in sets if sum(part.flow for part in halves) == -whole.flow), ())
+        if halves and whole not in taken:
+            taken |= {whole, *halves}
+            yield whole, halves
 
 
 def _are_near(first: str, second: str) -> bool:

@@ -106,7 +106,7 @@ def drafts_of(
     earlier: EarlierRows = lambda village, item, period: (),
 ) -> Iterator[ParsedTable]:
     """Yield a draft for each village and period among the records of one table."""
-    places = tuple(
+    positions = tuple(
         {column.field.name: column.index for column in block.columns if column.shared != WORDS}
         for block in plan.blocks
     )
@@ -149,7 +149,7 @@ def drafts_of(
             period=periods[text],
             slug=origin.slug,
             records=tuple(group),
-            columns=places,
+            columns=positions,
             footer=reading.footer,
             findings=shared,
             skipped=tuple(reading.skipped) if number == 0 else (),
@@ -246,16 +246,16 @@ def _period(
     assert column is not None  # the caller has refused tables without a time and without dates
     assert kind is not None
     text = record.cells.get(column.name, "")
-    place = next((c.index for c in plan.blocks[record.block].columns if c.field is column), None)
+    index = next((c.index for c in plan.blocks[record.block].columns if c.field is column), None)
     if not text:
         if not any(finding.finding.place.line == record.row + 1 for finding in findings):
-            findings.append(reporter.finding("sheet-period-row", record.row, place, under=column.name))
+            findings.append(reporter.finding("sheet-period-row", record.row, index, under=column.name))
         return None
     day = date.fromisoformat(text)
     span = origin.time.span
     if span is not None and not span[0] <= day <= span[1]:
         facts = {"first": span[0].isoformat(), "last": span[1].isoformat()}
-        findings.append(reporter.finding("sheet-date-outside", record.row, place, under=column.name, **facts))
+        findings.append(reporter.finding("sheet-date-outside", record.row, index, under=column.name, **facts))
         return None
     return Period.holding(day, kind)
 

@@ -7,7 +7,7 @@ from typing import Any
 
 from generator._internal.formats.cells.grid import Grid, Workbook
 from generator._internal.formats.cells.header_names import Vocabulary, side_in
-from generator._internal.importer.account.cell_fates import Fate, account_for, whole_sheet
+from generator._internal.importer.account.cell_dispositions import Disposition, account_for, whole_sheet
 from generator._internal.importer.account.hidden_cells import hidden_parts
 from generator._internal.importer.cell_findings import FindingFactory, SkippedCells
 from generator._internal.importer.read.open_file import holds_anything
@@ -57,7 +57,7 @@ def recognise_tables(workbook: Workbook, given: GivenIdentity, context: ImportCo
         why = reason_to_pass(workbook, grid, given)
         if why:
             result.skipped.append(SkippedCells(grid.name, None, None, why))
-            result.account += whole_sheet(grid, Fate.LEFT_OUT, why)
+            result.account += whole_sheet(grid, Disposition.LEFT_OUT, why)
             if grid.is_hidden and not given.sheet and holds_anything(grid):
                 result.findings.append(reporter.finding("sheet-hidden"))
             continue
@@ -67,7 +67,7 @@ def recognise_tables(workbook: Workbook, given: GivenIdentity, context: ImportCo
             with_joined_digits(grid), SheetContext(workbook.file, given, context, reporter), result
         )
         if len(result.account) == accounted:
-            result.account += whole_sheet(grid, Fate.OPEN)
+            result.account += whole_sheet(grid, Disposition.OPEN)
     return result
 
 
@@ -120,10 +120,10 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
 
 
 def _empty_period(
-    grid: Grid, row: int, place: tuple[str, str], village: Village | None, sheet: SheetContext
+    grid: Grid, row: int, key: tuple[str, str], village: Village | None, sheet: SheetContext
 ) -> ParsedTable:
     """Return the empty draft of a sheet that has no table and declares 本期无."""
-    item = sheet.context.directory.items[place[0]][-1]
+    item = sheet.context.directory.items[key[0]][-1]
     titles = [text for above in range(row) for text in row_texts(grid, above)]
     name_dates = [date_mentions_in(grid.name), date_mentions_in(sheet.stem, sheet.name)]
     time = time_of(item, sheet.asked, [date_mentions_in(text) for text in titles], name_dates)
@@ -140,7 +140,7 @@ def _empty_period(
         if row_texts(grid, number)
     ]
     return ParsedTable(
-        grid.name, item, village, time.period, place[1], (), (), skipped=tuple(skipped), says_nothing=True
+        grid.name, item, village, time.period, key[1], (), (), skipped=tuple(skipped), says_nothing=True
     )
 
 

@@ -46,7 +46,7 @@ def _own_reason(grid: Grid, given: GivenIdentity) -> str:
 
 
 def row_of_nothing(grid: Grid) -> int | None:
-    """Return the row that says 本月无收支 where nothing but titles stands above it, else None."""
+    """Return the row that says 本月无收支 where nothing but titles appears above it, else None."""
     rows = [number for number, row in enumerate(grid.rows) if not is_empty(row)]
     return next((number for number in rows[1 : TITLE_ROWS + 1] if says_nothing(grid.rows[number])), None)
 
@@ -70,7 +70,7 @@ def _heading(grid: Grid, words: re.Pattern[str]) -> tuple[int, int] | None:
 
 def _total(grid: Grid) -> Decimal:
     """Return the sum of a sheet's amounts, leaving out the rows that are called totals."""
-    if (place := _heading(grid, _AMOUNT)) is None:
+    if (position := _heading(grid, _AMOUNT)) is None:
         return Decimal(0)
-    rows = (cells for cells in grid.rows[place[0] + 1 :] if not total_word(cells))
-    return sum((figure_in(cells[place[1]]) or Decimal(0) for cells in rows), Decimal(0))
+    rows = (cells for cells in grid.rows[position[0] + 1 :] if not total_word(cells))
+    return sum((figure_in(cells[position[1]]) or Decimal(0) for cells in rows), Decimal(0))

@@ -65,7 +65,7 @@ def cut_tables(
 
 
 def _without_page(text: str) -> str:
-    """Return a text without what says which page it stands on: 第2页 共3页, （续表）."""
+    """Return a text without what says which page it appears on: 第2页 共3页, （续表）."""
     return _PAGE_LABEL.sub("", normalise_label(text))
 
 

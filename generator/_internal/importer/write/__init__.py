@@ -1,1 +1,1 @@
-"""Turns proved tables into record files and lines of the register."""
+"""Writes validated tables as CSV files, and registers them in publications.csv."""

@@ -1,4 +1,4 @@
-"""Holds back the ledgers of an import that took their opening balance from one that is held back."""
+"""Blocks an imported ledger whose opening balance came from another ledger that is blocked."""
 
 from __future__ import annotations
 

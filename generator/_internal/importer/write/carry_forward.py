@@ -1,4 +1,4 @@
-"""Computes anew the balances and sums that a village's tables take from tables that have changed."""
+"""Recomputes the balances and sums that depend on changed tables."""
 
 from __future__ import annotations
 
@@ -88,7 +88,9 @@ class _Chain:
     def close(self, table: Resource, known: Known) -> None:
         """Keep a table's figures for the tables after it."""
         figures = _derived(table, *known)
-        table = _with_figures(table, {spot: n for spot, n in figures.items() if _stated(table, spot) is None})
+        table = _with_figures(
+            table, {position: n for position, n in figures.items() if _stated(table, position) is None}
+        )
         self._others.setdefault(table.item.name, []).append(table)
         if _has_derived_cells(table):
             self._closed[table.item.name, table.slug] = (table.period, {**known[0], **closing_amounts(table)})
@@ -100,7 +102,7 @@ def _has_derived_cells(table: Resource) -> bool:
 
 def _derived(table: Resource, opened: Mapping[Key, Decimal], others: Others) -> Figures:
     amounts = derive_amounts(table, opened, others) if _has_derived_cells(table) else {}
-    return {spot: amount for spot, amount in amounts.items() if amount is not None}
+    return {position: amount for position, amount in amounts.items() if amount is not None}
 
 
 def _stated(table: Resource, spot: Spot) -> Decimal | None:
@@ -123,13 +125,19 @@ def _moved(table: Resource, was: Figures, known: Known, *, follows_new: bool) ->
     if now == was:
         return {}
     # A cell that was left empty is written out when its source is gone.
-    fixed = {spot: amount for spot, amount in was.items() if spot not in now and _stated(table, spot) is None}
+    fixed = {
+        position: amount
+        for position, amount in was.items()
+        if position not in now and _stated(table, position) is None
+    }
     following = [
-        spot for spot in now if (_stated(table, spot) in (None, was[spot]) if spot in was else follows_new)
+        position
+        for position in now
+        if (_stated(table, position) in (None, was[position]) if position in was else follows_new)
     ]
     fixed |= _shifted_closings(table, now, following)
     figures = _derived(_with_figures(table, {**dict.fromkeys(following), **fixed}), *known)
-    return {**{spot: figures[spot] for spot in following if spot in figures}, **fixed}
+    return {**{position: figures[position] for position in following if position in figures}, **fixed}
 
 
 def _shifted_closings(table: Resource, now: Figures, following: Sequence[Spot]) -> dict[Spot, Decimal]:
@@ -143,11 +151,11 @@ def _shifted_closings(table: Resource, now: Figures, following: Sequence[Spot]) 
         for word in (check.opening, check.closing)
     )
     shifted = {}
-    for key, spot in closings.items():
-        if spot not in now and openings.get(key) in following:
-            opening, closing = _stated(table, openings[key]), _stated(table, spot)
+    for key, position in closings.items():
+        if position not in now and openings.get(key) in following:
+            opening, closing = _stated(table, openings[key]), _stated(table, position)
             if opening is not None and closing is not None:
-                shifted[spot] = closing + now[openings[key]] - opening
+                shifted[position] = closing + now[openings[key]] - opening
     return shifted
 
 
@@ -155,9 +163,13 @@ def _rewritten(table: Resource, figures: Figures, derivable: Container[Spot]) ->
     """Return a table's bytes with ``figures``, or None when no cell changes; empty cells stay empty."""
     schema = table.item.schema
     cells = {
-        spot: written(Decimal(amount), schema.field_named(spot[0])) or f"{amount:f}"
-        for spot, amount in figures.items()
-        if (spot not in derivable if _stated(table, spot) is None else _stated(table, spot) != amount)
+        position: written(Decimal(amount), schema.field_named(position[0])) or f"{amount:f}"
+        for position, amount in figures.items()
+        if (
+            position not in derivable
+            if _stated(table, position) is None
+            else _stated(table, position) != amount
+        )
     }
     rows = read_rows(table.committed, schema) if cells and table.committed else None
     if rows is None:
@@ -183,10 +195,10 @@ def with_missing_rows(summary: Resource, before: Others, after: Others) -> Resou
     number = max((int(line[key]) for line in lines if line[key].isdecimal()), default=0)
     for cells in missing:
         total = {**cells, label: check.total}
-        place = next((place for place, line in enumerate(lines) if total.items() <= line.items()), None)
-        if place is not None:
+        index = next((index for index, line in enumerate(lines) if total.items() <= line.items()), None)
+        if index is not None:
             number += 1
-            lines.insert(place, {**cells, key: str(number), check.amount: "0"})
+            lines.insert(index, {**cells, key: str(number), check.amount: "0"})
     content = written_rows(
         rows, [rows.header, *([line.get(name, "") for name in rows.header] for line in lines)]
     )

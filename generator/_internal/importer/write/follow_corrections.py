@@ -1,4 +1,4 @@
-"""Adds to an import the existing tables that follow from its own, and reports them."""
+"""Adds to an import the existing tables whose derived amounts it changes, and reports them."""
 
 from __future__ import annotations
 
@@ -144,7 +144,9 @@ def _moves(carried: CarriedTable) -> Iterator[str]:
             (_("期末 {before} → {after}"), was.closing, now.closing),
         )
         moves = [
-            text.format(before=money(one), after=money(other)) for text, one, other in ends if one != other
+            text.format(before=money(first), after=money(other))
+            for text, first, other in ends
+            if first != other
         ]
         if moves:
             yield account_prefix(old, was) + "，".join(moves)

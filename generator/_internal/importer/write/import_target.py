@@ -42,28 +42,28 @@ class TargetFile:
 
 
 def path_of(draft: ParsedTable, config: CountyConfig) -> Path | None:
-    """Return the file of ``draft``; None for a list of persons in a county without a private root."""
+    """Return the file of ``draft``; None for a list of persons in a county without a private folder."""
     settings = config.settings
     base = settings.private_content if draft.item.is_private else settings.content
     return None if base is None else base / draft.village.folder / draft.item.name / f"{draft.stem}.csv"
 
 
 def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:
-    """Return where ``draft`` goes; None for a list of persons in a county without a private root."""
+    """Return where ``draft`` goes; None for a list of persons in a county without a private folder."""
     path = path_of(draft, config)
     if path is None:
         return None
     existing = path.read_bytes() if path.is_file() else None
-    header = {name for places in draft.columns for name in places} | set(header_of(existing or b""))
+    header = {name for positions in draft.columns for name in positions} | set(header_of(existing or b""))
     content = csv_content(draft.item.schema, draft.rows, header)
-    shown = config.shown(path)
+    display_path = config.shown(path)
     if existing is None:
-        return TargetFile(path, shown, content, ImportState.NEW)
+        return TargetFile(path, display_path, content, ImportState.NEW)
     before = parse_table_rows(existing, draft.item.schema)
     changes = difference(draft.item.schema, before or [], draft.rows, draft.item)
     if before is not None and not changes:
-        return TargetFile(path, shown, content, ImportState.SAME)
-    return TargetFile(path, shown, content, ImportState.DIFFERENT, changes)
+        return TargetFile(path, display_path, content, ImportState.SAME)
+    return TargetFile(path, display_path, content, ImportState.DIFFERENT, changes)
 
 
 def is_outside(path: Path, base: Path) -> bool:

@@ -1,4 +1,4 @@
-"""Gives the rows of a period that is imported again the numbers under which they were published."""
+"""Preserves the published row numbers when a period is imported again."""
 
 from __future__ import annotations
 
@@ -33,8 +33,8 @@ def with_kept_numbers(draft: ParsedTable, config: CountyConfig) -> ParsedTable:
         return draft
     key = schema.field_named(schema.primary_key[0])
     before, after = parse_table_rows(path.read_bytes(), schema) or [], draft.rows
-    place = schema.fields.index(key)
-    old, new = ([row[place] for row in rows] for rows in (before, after))
+    index = schema.fields.index(key)
+    old, new = ([row[index] for row in rows] for rows in (before, after))
     if not _are_numbers(old) or not _are_numbers(new) or not _only_counts(draft.item, key, new):
         return draft
     pairs = _pairs(draft.item, key, before, after)
@@ -69,17 +69,17 @@ def _pairs(item: DisclosureItem, key: Field, before: Sequence[Row], after: Seque
         for column in schema.fields
         if column is not key and not (column.is_optional or column.is_derived or column.role == "balance")
     ]
-    places = [(schema.fields.index(column), column.is_numeric) for column in compared]
+    positions = [(schema.fields.index(column), column.is_numeric) for column in compared]
 
     def contents(rows: Sequence[Row]) -> list[Cells]:
         return [
-            tuple(normalise_number(row[place]) if is_number else row[place] for place, is_number in places)
+            tuple(normalise_number(row[index]) if is_number else row[index] for index, is_number in positions)
             for row in rows
         ]
 
-    distinctive = [place for place, column in enumerate(compared) if "enum" not in column.constraints]
+    distinctive = [index for index, column in enumerate(compared) if "enum" not in column.constraints]
     named = [
-        place for role in ("person", "lead") for place, column in enumerate(compared) if column.role == role
+        index for role in ("person", "lead") for index, column in enumerate(compared) if column.role == role
     ]
     return matched_rows(contents(before), contents(after), named[0] if named else None, distinctive)
 

@@ -1,4 +1,4 @@
-"""Works out what a change of some tables does to the other tables of their village."""
+"""Computes how changes to some tables affect the village's other tables."""
 
 from __future__ import annotations
 
@@ -54,19 +54,19 @@ def consequences_of(
     if not any(r.path not in paths and rests_on(r, changes) for r in package.resources):
         return Consequences()
     before = _related(package, changes)
-    sound = {r.path: r for r in before.resources if r.path not in paths}
+    valid = {r.path: r for r in before.resources if r.path not in paths}
     for path in _errors(before, config, as_of):
-        sound.pop(path, None)
+        valid.pop(path, None)
     items = {change.item.name for change in changes}
     after = _with_changes(before, changes)
-    contents = carried_contents(before, after, sound, items)
+    contents = carried_contents(before, after, valid, items)
     while True:
-        carried = [CarriedTable(sound[path], content) for path, content in contents.items()]
+        carried = [CarriedTable(valid[path], content) for path, content in contents.items()]
         errors = _errors(_with_changes(after, map(staged_table, carried)), config, as_of)
         broken = [
             BrokenTable(resource, finding, resource.item.name in items)
             for path, (resource, finding) in errors.items()
-            if path in sound or (path in paths and finding.code in ("continuity", "cross-total"))
+            if path in valid or (path in paths and finding.code in ("continuity", "cross-total"))
         ]
         # A summary that is wrong even so stays as its author wrote it, and so do those after it.
         left = [
@@ -77,7 +77,7 @@ def consequences_of(
         contents = {
             path: content
             for path, content in contents.items()
-            if sound[path].item.name != left[0].item.name or sound[path].period < left[0].period
+            if valid[path].item.name != left[0].item.name or valid[path].period < left[0].period
         }
 
 

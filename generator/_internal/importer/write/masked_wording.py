@@ -1,4 +1,4 @@
-"""Puts drafts into their masked wording, where the clerk asks for it."""
+"""Masks sensitive names in imported tables, at the clerk's request."""
 
 from __future__ import annotations
 

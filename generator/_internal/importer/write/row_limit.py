@@ -1,4 +1,4 @@
-"""Reports once that a table has more rows than the county's schema has running numbers for."""
+"""Reports a single error when a table has more rows than its schema's row numbers allow."""
 
 from __future__ import annotations
 

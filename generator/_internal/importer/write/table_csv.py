@@ -42,16 +42,16 @@ def csv_content(schema: TableSchema, rows: Sequence[Row], header: Container[str]
     ``rows`` have a cell for each column of the schema. An optional column is written when ``header`` names it
     or any row fills it.
     """
-    places = [
-        place
-        for place, column in enumerate(schema.fields)
-        if not column.is_optional or column.name in header or any(row[place] for row in rows)
+    indexes = [
+        index
+        for index, column in enumerate(schema.fields)
+        if not column.is_optional or column.name in header or any(row[index] for row in rows)
     ]
     buffer = io.StringIO(newline="")
     writer = csv.writer(buffer, lineterminator="\n")
-    writer.writerow([schema.fields[place].name for place in places])
-    is_whole = len(places) == len(schema.fields)
-    writer.writerows(rows if is_whole else ([row[place] for place in places] for row in rows))
+    writer.writerow([schema.fields[index].name for index in indexes])
+    is_whole = len(indexes) == len(schema.fields)
+    writer.writerows(rows if is_whole else ([row[index] for index in indexes] for row in rows))
     return buffer.getvalue().encode("utf-8")
 
 
@@ -72,8 +72,8 @@ def parse_table_rows(content: bytes, schema: TableSchema) -> list[Row] | None:
         return None
     if len(header) == len(schema.fields):
         return rows
-    places = [header.index(column.name) if column.name in header else None for column in schema.fields]
-    return [tuple("" if place is None else row[place] for place in places) for row in rows]
+    indexes = [header.index(column.name) if column.name in header else None for column in schema.fields]
+    return [tuple("" if index is None else row[index] for index in indexes) for row in rows]
 
 
 def header_of(content: bytes) -> Row:
@@ -117,7 +117,7 @@ def _followed_lines(found: TableDiff, old: TextTable, new: TextTable, item: Disc
     entered = entered_of(found, old, new, item.schema, item)
     reported = {row.after.line for row in entered.changed}
     if item.has_check(RunningBalance):
-        flows = [place for place, column in enumerate(item.schema.fields) if column.role in MONEY_ROLES]
+        flows = [index for index, column in enumerate(item.schema.fields) if column.role in MONEY_ROLES]
         reported |= {row.after.line for row in found.changed if not any(row.after.cells[at] for at in flows)}
     if not reported and not entered:
         reported = {found.changed[0].after.line}

@@ -1,4 +1,4 @@
-"""Keeps a period's ledger whole: one book for each account, and no part lost to another part."""
+"""Ensures that a period has one ledger per account, and that a partial import loses no rows."""
 
 from __future__ import annotations
 
@@ -83,7 +83,7 @@ def _lost(draft: ParsedTable, stored: Sequence[Cells]) -> list[_Movement]:
     kept = _recurring(old, new)
     gone = [move for move in old if move not in kept]
     accounts = _accounts(draft.item, _cells(draft))
-    sides = {move.side for move in new} | {name for places in draft.columns for name in places}
+    sides = {move.side for move in new} | {name for positions in draft.columns for name in positions}
     if new and len(gone) == len(old) and not any(record.is_opening for record in draft.records):
         # Nothing in common and no beginning of its own: an empty column, or an empty week, says nothing.
         sides = {move.side for move in new}
@@ -104,7 +104,7 @@ def _recurring(old: Iterable[_Movement], new: Iterable[_Movement]) -> set[_Movem
     def marks(move: _Movement) -> set[tuple[object, ...]]:
         # The two halves of a transfer differ in both account and side, and are two entries.
         parts = (move.series, move.side, move.day, move.summary, move.amount)
-        return {(*parts[:place], None, *parts[place + 1 :]) for place in range(len(parts))}
+        return {(*parts[:index], None, *parts[index + 1 :]) for index in range(len(parts))}
 
     known = {mark for move in new for mark in marks(move)}
     return {move for move in old if not known.isdisjoint(marks(move))}

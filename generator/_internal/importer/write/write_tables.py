@@ -1,4 +1,4 @@
-"""Writes the sound tables of an import, their lines of the register and the clerk's answers."""
+"""Writes an import's valid tables, their lines of publications.csv and the clerk's answers."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from generator._internal.system.atomic_write import write_atomic
 
 
 def write_tables(report: ImportReport, config: CountyConfig) -> None:
-    """Write what ``report`` has found sound."""
-    sound = [table for table in (*report.placed, *report.following) if table.is_sound]
-    for table in sound:
+    """Write what ``report`` has found valid."""
+    valid = [table for table in (*report.placed, *report.following) if table.is_sound]
+    for table in valid:
         if table.state != ImportState.SAME:
             write_atomic(table.target.path, table.target.content)
-    write_register_lines([*sound, *report.nothing], config)
+    write_register_lines([*valid, *report.nothing], config)
     for path, content in report.confirmed.items():
         write_atomic(path, content)
 

@@ -1,1 +1,1 @@
-"""The wording of each finding, by the part of the program that reports it."""
+"""The message templates of findings (errors and warnings), grouped by topic."""

@@ -1,4 +1,4 @@
-"""Wordings of findings about sums, numbers, rows, and comparisons between tables."""
+"""Messages of findings about sums, numbers, rows, and comparisons between tables."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Wordings of findings about the headings, columns and cells of a clerk's sheet."""
+"""Messages of findings about the headings, columns and cells of a clerk's sheet."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Wordings of findings about votes, terms of office, members, dates and the calendar."""
+"""Messages of findings about votes, terms of office, members, dates and the calendar."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Wordings of findings about changes made without permission or without a second signature."""
+"""Messages of findings about changes made without permission or without a second signature."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Wordings of findings about leaks of personal data."""
+"""Messages of findings about leaks of personal data."""
 
 from __future__ import annotations
 
@@ -117,7 +117,7 @@ def is_in_picture(where: str | None) -> bool:
 PRIVACY: dict[str, Wording] = {f"private-{kind}": wording for kind, wording in KINDS.items()}
 
 
-def place_words(sheet: str | None, where: str | None) -> str:
+def describe_location(sheet: str | None, where: str | None) -> str:
     """Return a description of a place in a file beyond its line and column, or ""."""
     words = [_("工作表「{sheet}」").format(sheet=sheet)] if sheet else []
     for part in (where or "").split(";"):

@@ -1,4 +1,4 @@
-"""Wordings of findings about receipts, in records and while attaching them."""
+"""Messages of findings about receipts, in records and while attaching them."""
 
 from __future__ import annotations
 

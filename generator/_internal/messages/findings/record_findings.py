@@ -1,4 +1,4 @@
-"""Wordings of findings about files, tables, cells, documents and the register."""
+"""Messages of findings about files, tables, cells, documents and the register."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Wordings of findings about mismatches between a published site, its log and its repository."""
+"""Messages of findings about mismatches between a published site, its log and its repository."""
 
 from __future__ import annotations
 

@@ -103,7 +103,7 @@ def _is_bare(numbers: Numbers, at: int, length: int) -> bool:
 
 
 def _fours(numbers: Numbers, at: int) -> int:
-    """Return how many digits stand in four or more groups of four, as on cards; years do not count."""
+    """Return how many digits appear in four or more groups of four, as on cards; years do not count."""
     joined, length = numbers.joined, 0
     while (
         length < 20

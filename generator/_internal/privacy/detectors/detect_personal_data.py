@@ -115,7 +115,7 @@ def detect_row(
     ]
     whole = {index for index, hit in found if hit.is_error}
     found.extend((index, hit) for index, hit in split_hits(cells, offices) if index not in whole)
-    return sorted(found, key=lambda place: (place[0], place[1].start))
+    return sorted(found, key=lambda key: (key[0], key[1].start))
 
 
 @lru_cache(maxsize=4096)
@@ -185,22 +185,22 @@ def split_hits(cells: Row, offices: frozenset[str]) -> Iterator[tuple[int, Match
             continue
         kind, length = found
         runs = numbers.joined.runs_within(at, length)
-        places = [bisect_right(starts, run.start) - 1 for run in runs]
+        indexes = [bisect_right(starts, run.start) - 1 for run in runs]
         if kind not in ("citizen-id", "residence-permit"):
             wanted = {
                 "mobile": NumberLabel.PHONE,
                 "bank-card": NumberLabel.ACCOUNT,
                 "citizen-id-15": NumberLabel.ID,
             }[kind]
-            labels = {numbers.near(at), *(headings[place] for place in places)}
+            labels = {numbers.near(at), *(headings[index] for index in indexes)}
             has_zero = any(numbers.joined.digits[run.at] == "0" for run in runs[1:])
-            is_likely = kind != "citizen-id-15" and (has_zero or all(is_free[place] for place in places))
+            is_likely = kind != "citizen-id-15" and (has_zero or all(is_free[index] for index in indexes))
             if wanted not in labels and not is_likely:
                 continue
         numbers.release(at, length)
-        for place in dict.fromkeys(places):
-            cell_runs = [run for run, other in zip(runs, places, strict=True) if other == place]
-            yield place, error(kind, cell_runs[0].start - starts[place], cell_runs[-1].end - starts[place])
+        for index in dict.fromkeys(indexes):
+            cell_runs = [run for run, other in zip(runs, indexes, strict=True) if other == index]
+            yield index, error(kind, cell_runs[0].start - starts[index], cell_runs[-1].end - starts[index])
 
 
 def _split_at(numbers: Numbers, at: int) -> tuple[str, int] | None:

@@ -17,7 +17,7 @@ _SEPARATORS = frozenset(" -._/\\()·+\n\r\u200b'\"")
 
 @dataclass(frozen=True, slots=True)
 class DigitRun:
-    """A run of digits, or one check digit X: where it stands in the joined digits and in the text."""
+    """A run of digits, or one check digit X: where it appears in the joined digits and in the text."""
 
     at: int
     start: int

@@ -1,4 +1,4 @@
-"""The words that indicate an illness, of welfare or of a child."""
+"""Keywords that indicate sensitive facts: an illness, welfare status, or being a minor."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Finds persons' names in running text, by weighing their characters and what stands on both sides."""
+"""Finds personal names in running text by scoring their characters and their context."""
 
 from __future__ import annotations
 
@@ -111,7 +111,7 @@ def find_names(text: str, fact_spans: Sequence[Span] = ()) -> list[Span]:
     starts, ends = {start for start, _end in fact_spans}, {end for _start, end in fact_spans}
     weighed = sorted(_candidates(text, starts, ends), key=lambda pair: (-pair[0], pair[1][0] - pair[1][1]))
     taken: list[Span] = [_without_cue(text, m.span(), starts, ends) for m in _FOREIGN.finditer(text)]
-    used = {place for start, end in (*taken, *fact_spans) for place in range(start, end)}
+    used = {index for start, end in (*taken, *fact_spans) for index in range(start, end)}
     for _weight, (start, end) in weighed:
         if used.isdisjoint(range(start, end)):
             used.update(range(start, end))
@@ -120,7 +120,7 @@ def find_names(text: str, fact_spans: Sequence[Span] = ()) -> list[Span]:
 
 
 def _listed_with(text: str, names: list[Span], used: set[int]) -> Iterator[Span]:
-    """Yield what stands in one enumeration with a name: an unusual name is recognised by its neighbours."""
+    """Yield what appears in one enumeration with a name: an unusual name is recognised by its neighbours."""
     pending = list(names) if "、" in text else []
     while pending:
         start, end = pending.pop()

@@ -148,18 +148,18 @@ class MaskStyles(Generic[Where]):
                 self._people.setdefault((person, value.family), []).append(seen)
         return bool(values)
 
-    def _remember(self, family: str, style: str, place: tuple[Where, int, int]) -> None:
-        self._styles.setdefault(family, {}).setdefault(style, []).append(place)
+    def _remember(self, family: str, style: str, key: tuple[Where, int, int]) -> None:
+        self._styles.setdefault(family, {}).setdefault(style, []).append(key)
 
     def hits(self) -> Iterator[tuple[Where, Match]]:
         """Yield masks that differ from their family's usual style, or that combine to reveal more digits."""
         for styles in self._styles.values():
-            counts = Counter({style: len(places) for style, places in styles.items()})
+            counts = Counter({style: len(positions) for style, positions in styles.items()})
             most = max(counts.values())
             usual = [style for style, count in counts.items() if count == most]
-            for style, places in styles.items():
+            for style, positions in styles.items():
                 if usual != [style]:
-                    for where, start, end in places:
+                    for where, start, end in positions:
                         yield where, error("masked-mixed", start, end)
         for values in self._people.values():
             if _recombine([seen for seen, *_ in values]):

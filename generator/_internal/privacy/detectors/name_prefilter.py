@@ -1,4 +1,4 @@
-"""A quick pass over a whole file that rules out a name with an illness, with welfare or with a child."""
+"""A fast pass that rules out files without a name near a sensitive fact, such as an illness."""
 
 from __future__ import annotations
 

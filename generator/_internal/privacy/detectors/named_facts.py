@@ -1,4 +1,4 @@
-"""Finds a name that stands with an illness, with welfare or with a child, and gives the masked wording."""
+"""Finds names linked to a sensitive fact (illness, welfare, a minor), and masks them."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 # records, which are Chinese in every language of a site.
 NO_NAME, NO_FACT = "某某", "（不公开）"
 Cells = Sequence[tuple[str, str]]
-# Whether the county lets a kind stand in a column of one file.
+# Whether the county lets a kind appear in a column of one file.
 IsAllowed = Callable[[str, str], bool]
 
 # Columns of fixed words, and columns that say who acted in office.

@@ -42,7 +42,7 @@ _ROOM = lazy_regex(
     rf"|{_NUMBER} ?号院? ?{_NUMBER} ?(?:单元|号楼|栋|幢) ?[0-9]{{2,4}}"
     r"|(?<![0-9])[0-9]{1,3}-[0-9]{1,2}-[0-9]{3,4} ?室"
 )
-_DOOR = lazy_regex(
+_HOUSE_NUMBER = lazy_regex(
     rf"(?:[组队社路街巷弄道村庄湾屯坪沟院里段]|胡同|小区|花园|新村|家园) ?{_NUMBER}(?:附{_NUMBER}|"
     rf"-[0-9]{{1,4}})? ?号"
     rf"(?:附{_NUMBER}号|之{_NUMBER})?"
@@ -60,9 +60,9 @@ _PUBLIC_PLACE = lazy_regex(
 _BESIDE = 40
 
 
-def names_a_door(text: str) -> bool:
+def has_house_number(text: str) -> bool:
     """Return whether a text has a house number."""
-    return _DOOR.search(text) is not None
+    return _HOUSE_NUMBER.search(text) is not None
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,8 +83,9 @@ class _Persons:
             return True
         index = bisect_right(self.places, start)
         return any(
-            abs(place - start) <= _BESIDE and "\n" not in self.text[min(place, start) : max(place, start)]
-            for place in self.places[max(0, index - 1) : index + 1]
+            abs(position - start) <= _BESIDE
+            and "\n" not in self.text[min(position, start) : max(position, start)]
+            for position in self.places[max(0, index - 1) : index + 1]
         )
 
 
@@ -115,7 +116,7 @@ def _birth_hits(text: str, heading: str) -> Iterator[Match]:
 
 def _address_hits(text: str, heading: str, persons: _Persons) -> Iterator[Match]:
     is_home_column = bool(_HOME_HEADING.search(heading))
-    for pattern, needs_reason in ((_ROOM, False), (_DOOR, True)):
+    for pattern, needs_reason in ((_ROOM, False), (_HOUSE_NUMBER, True)):
         for match in pattern.finditer(text):
             before = text[max(0, match.start() - _BESIDE) : match.start()]
             is_home = is_home_column or bool(_HOME.search(before)) or persons.are_beside(match.start())

@@ -6,7 +6,7 @@ import re
 
 from generator._internal.privacy.detectors.fact_words import may_state_facts
 from generator._internal.privacy.detectors.id_documents import PLATE_PROVINCES
-from generator._internal.privacy.detectors.personal_facts import names_a_door
+from generator._internal.privacy.detectors.personal_facts import has_house_number
 from generator._internal.privacy.detectors.word_search import by_rare_char
 
 # Every label and every personal fact that the detectors know contains one of these words.
@@ -106,7 +106,7 @@ def may_match(text: str) -> bool:
         if _has_odd_chars(raw):
             return True
     return _has_number(raw) or any(
-        names_a_door(text[max(0, match.start() - 16) : match.end() + 16])
+        has_house_number(text[max(0, match.start() - 16) : match.end() + 16])
         for match in _NUMBERED.finditer(text)
     )
 

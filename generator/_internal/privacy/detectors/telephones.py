@@ -73,7 +73,7 @@ def claim_mobile(numbers: Numbers, at: int) -> bool:
 
 
 def _is_decimal(numbers: Numbers, at: int) -> bool:
-    """Return whether the run at ``at`` is what stands before a decimal point."""
+    """Return whether the run at ``at`` is what appears before a decimal point."""
     end = numbers.joined.runs[numbers.joined.run_index(at)].end
     return numbers.text[end : end + 1] == "."
 

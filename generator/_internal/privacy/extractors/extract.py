@@ -19,7 +19,7 @@ from generator._internal.formats.text_piece import (
     lines_of,
     never_clean,
     unreadable,
-    with_place,
+    with_location,
 )
 from generator._internal.privacy.detectors.name_prefilter import may_name
 from generator._internal.privacy.detectors.prefilter import is_suspicious, may_match
@@ -119,7 +119,7 @@ class _Reading:
         except UnpackError as problem:
             yield unreadable(problem.reason)
             return
-        yield from with_place("member", self.read(name.removesuffix(".gz"), inside, depth + 1))
+        yield from with_location("member", self.read(name.removesuffix(".gz"), inside, depth + 1))
 
     def _text(self, name: str, content: bytes) -> Iterator[Extracted]:
         text = decode_or_none(content)

@@ -22,7 +22,7 @@ from generator._internal.formats.text_piece import (
     Notice,
     Piece,
     unreadable,
-    with_place,
+    with_location,
 )
 from generator._internal.privacy.extractors.picture_text import read_shown_text
 
@@ -82,7 +82,7 @@ def _metadata(image: Image.Image) -> Iterator[Extracted]:
 def read_packet(packet: bytes) -> Iterator[Extracted]:
     """Yield the texts of an XMP packet."""
     try:
-        yield from with_place("property:XMP", read_xml(packet.strip(b"\0 \r\n\t")))
+        yield from with_location("property:XMP", read_xml(packet.strip(b"\0 \r\n\t")))
     except UnpackError:
         yield Piece(decode_or_none(packet) or packet.decode("utf-8", "replace"), where="property:XMP")
 
@@ -91,33 +91,33 @@ def _tags(tags: Iterable[tuple[int, Any]], names: dict[int, str]) -> Iterator[Ex
     for number, value in tags:
         if number in _PACKED_TAGS:
             continue
-        place = f"property:{names.get(number, f'{number:#06x}')}"
+        location = f"property:{names.get(number, f'{number:#06x}')}"
         if number in _WIDE_TAGS:
             packed = value if isinstance(value, bytes) else bytes(value)
-            yield Piece(packed.decode("utf-16-le", "replace").rstrip("\0"), where=place)
+            yield Piece(packed.decode("utf-16-le", "replace").rstrip("\0"), where=location)
         elif number == _COMMENT_TAG and isinstance(value, bytes):
             encoding = _COMMENT_CODES.get(value[:8])
             if encoding:
                 for guess in (encoding, "utf-16-be") if encoding == "utf-16" else (encoding,):
-                    yield Piece(value[8:].decode(guess, "replace").rstrip("\0"), where=place)
+                    yield Piece(value[8:].decode(guess, "replace").rstrip("\0"), where=location)
             else:
-                yield from _value(value[8:], place)
+                yield from _value(value[8:], location)
         else:
-            yield from _value(value, place)
+            yield from _value(value, location)
 
 
-def _value(value: Any, place: str) -> Iterator[Extracted]:
+def _value(value: Any, location: str) -> Iterator[Extracted]:
     """Yield a tag's value as text: Pillow takes every byte for a Latin letter, whatever was written."""
     if isinstance(value, str):
         try:
             value = value.encode("latin-1")
         except UnicodeEncodeError:
-            yield Piece(value, where=place)
+            yield Piece(value, where=location)
             return
     if isinstance(value, bytes):
         text = decode_or_none(value.rstrip(b"\0")) or ""
         if text.strip():
-            yield Piece(text, where=place)
+            yield Piece(text, where=location)
 
 
 def _png_texts(content: bytes, limits: Limits) -> Iterator[Extracted]:
@@ -146,8 +146,8 @@ def _png_texts(content: bytes, limits: Limits) -> Iterator[Extracted]:
             if left < 0:
                 yield unreadable(TOO_LARGE)
                 return
-        place = decode_or_none(name) or "PNG"
-        if place.startswith("XML:com.adobe"):
+        location = decode_or_none(name) or "PNG"
+        if location.startswith("XML:com.adobe"):
             yield from read_packet(rest)
         else:
-            yield Piece(decode_or_none(rest) or "", where=f"property:{place}")
+            yield Piece(decode_or_none(rest) or "", where=f"property:{location}")

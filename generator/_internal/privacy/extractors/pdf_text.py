@@ -28,7 +28,7 @@ from generator._internal.formats.text_piece import (
     Notice,
     Piece,
     unreadable,
-    with_place,
+    with_location,
 )
 from generator._internal.model.finding import SetupError
 from generator._internal.privacy.extractors.image_metadata import read_packet
@@ -77,17 +77,17 @@ def _document(
         yield from read_packet(packet.get_data())
     pages = len(reader.pages)
     for number, page in enumerate(reader.pages[: limits.pages], start=1):
-        place = f"page:{number}"
+        location = f"page:{number}"
         drawn = PageShapes()
         text = page.extract_text(visitor_operand_before=None if ocr_problem() else drawn.visit)
         is_readable = _is_readable(text)
         if is_readable:
             lines = rejoined_lines(text.translate(_RADICALS))
-            yield from (Piece(line, line_number, where=place) for line_number, line in lines)
-        yield from with_place(place, _shown(page, is_readable=is_readable))
-        yield from with_place(place, _drawn_codes(page, drawn.shapes))
+            yield from (Piece(line, line_number, where=location) for line_number, line in lines)
+        yield from with_location(location, _shown(page, is_readable=is_readable))
+        yield from with_location(location, _drawn_codes(page, drawn.shapes))
         for note in _resolved(page.get("/Annots")) or ():
-            yield from with_place(place, _annotation(_resolved(note)))
+            yield from with_location(location, _annotation(_resolved(note)))
     if pages > limits.pages:
         yield unreadable(TOO_LARGE)
     for name, field in (reader.get_fields() or {}).items():
@@ -97,7 +97,7 @@ def _document(
     for name, files in reader.attachments.items():
         yield Piece(name, where="member-name")
         for attached in files:
-            yield from with_place(f"member:{name}", read_member(name, attached))
+            yield from with_location(f"member:{name}", read_member(name, attached))
 
 
 def _shown(page: PageObject, *, is_readable: bool) -> Iterator[Extracted]:

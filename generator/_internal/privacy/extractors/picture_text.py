@@ -140,13 +140,15 @@ def _hundredths(place: float, size: int) -> int:
 
 def _is_harmless(text: PictureText) -> bool:
     """Return whether an OCR result may be cached; personal data is never written to disk."""
-    for part in pieces_of(text):
-        if isinstance(part, Notice):
+    for extracted in pieces_of(text):
+        if isinstance(extracted, Notice):
             # What is too faint to judge may be most of a number.
-            if part.where.endswith(UNCLEAR):
+            if extracted.where.endswith(UNCLEAR):
                 return False
             continue
-        cells = [("", piece.text) for piece in (part.pieces if isinstance(part, Row) else (part,))]
+        cells = [
+            ("", piece.text) for piece in (extracted.pieces if isinstance(extracted, Row) else (extracted,))
+        ]
         if any(hit.is_error for _index, hit in detect_row(cells)):
             return False
     return True

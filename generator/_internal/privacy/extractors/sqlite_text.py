@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from contextlib import closing
 
 from generator._internal.formats.csv_text import read_csv_cells
-from generator._internal.formats.text_piece import DAMAGED, Extracted, lines_of, unreadable, with_place
+from generator._internal.formats.text_piece import DAMAGED, Extracted, lines_of, unreadable, with_location
 from generator._internal.privacy.detectors.prefilter import may_match
 
 _ROWS_AT_ONCE = 2_000
@@ -27,9 +27,9 @@ def read_database(content: bytes) -> Iterator[Extracted]:
             for kind, name, definition in database.execute(
                 "SELECT type, name, sql FROM sqlite_master"
             ).fetchall():
-                yield from with_place("member", lines_of(definition or ""))
+                yield from with_location("member", lines_of(definition or ""))
                 if kind == "table":
-                    yield from with_place("member", _cells(database, name))
+                    yield from with_location("member", _cells(database, name))
     except sqlite3.Error:
         yield unreadable(DAMAGED)
 

@@ -117,7 +117,7 @@ def _scalar(value: str, line: int, column: str | None, lines: list[str], blocks:
 
 
 def _shared(value: str, source: str) -> int:
-    """Return how many characters of a value stand on its first source line."""
+    """Return how many characters of a value appear on its first source line."""
     words = value.split(maxsplit=1)
     start = source.find(words[0]) if words else -1
     if start < 0:

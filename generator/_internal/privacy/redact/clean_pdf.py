@@ -61,7 +61,7 @@ def clean_pdf(content: bytes) -> bytes:
 def covered_pdf(content: bytes, bars_on: Callable[[bytes], Sequence[Bar]]) -> tuple[bytes, int]:
     """Return a cleaned PDF with the bars that ``bars_on`` gives for each picture, and how many they are.
 
-    A picture through which the page shows stays as it is: an opaque copy would hide what lies under it.
+    A picture through which the page shows stays as it is: an opaque copy would hide what is under it.
     """
     from generator._internal.privacy.redact.clean_image import covered_copy
 

@@ -22,12 +22,12 @@ def proposed_bars(content: bytes, offices: frozenset[str]) -> list[tuple[str, Ba
     PictureUnreadableError.
     """
     text = read_picture(content)
-    places: dict[int, list[tuple[str, Box]]] = {}
+    indexes: dict[int, list[tuple[str, Box]]] = {}
     for row in shown_rows(text):
-        places.setdefault(id(row.view), []).extend(_places(row, offices))
+        indexes.setdefault(id(row.view), []).extend(_places(row, offices))
     bars: list[tuple[str, Sequence[Corner]]] = []
     for view in (text, *text.turned):
-        bars += ((kind, view.corners(box)) for kind, box in _merged(places.get(id(view), ())))
+        bars += ((kind, view.corners(box)) for kind, box in _merged(indexes.get(id(view), ())))
     for code in text.codes or ():
         kinds = [hit.kind for hit in detect(text_in(code), offices=offices) if hit.is_error]
         if kinds or not code.text:
@@ -46,9 +46,9 @@ def _places(row: ShownRow, offices: frozenset[str]) -> Iterator[tuple[str, Box]]
 
 
 def _merged(places: Iterable[tuple[str, Box]]) -> list[tuple[str, Box]]:
-    """Return one box for the groups and readings of a number that stand in one row."""
+    """Return one box for the groups and readings of a number that appear in one row."""
     merged: list[tuple[str, Box]] = []
-    for kind, box in sorted(places, key=lambda place: place[1].left):
+    for kind, box in sorted(places, key=lambda key: key[1].left):
         for index, (known, other) in enumerate(merged):
             height = min(box.height, other.height, max(box.width, other.width))
             is_near = box.left - other.right < (2 * height if kind == known else -height)
@@ -57,4 +57,4 @@ def _merged(places: Iterable[tuple[str, Box]]) -> list[tuple[str, Box]]:
                 break
         else:
             merged.append((kind, box))
-    return sorted(merged, key=lambda place: place[1].middle)
+    return sorted(merged, key=lambda key: key[1].middle)

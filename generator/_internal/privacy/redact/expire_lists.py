@@ -1,4 +1,4 @@
-"""Writes the commitments of lists of persons, and deletes the lists when their display has ended."""
+"""Stores a salted hash of each list of persons, and deletes the list after its display period."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Puts a record file into its masked wording, and changes nothing else in it."""
+"""Rewrites a data file with sensitive names masked, leaving everything else unchanged."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Masks the names that a village's stored records hold with an illness, with welfare or with a child.
+"""Masks the names in a village's data that are linked to an illness, welfare or a minor.
 
 Pages, search, feeds, downloads, posters and exports all take their text from what this returns. The checks
 run before it, on the true text, so that masking holds no table back.
@@ -100,7 +100,7 @@ class _VillageMasker:
             return resource
         is_allowed = self._is_allowed(resource.path)
         table = self._table(resource.table, is_allowed)
-        parts = {name: self._table(part, is_allowed) for name, part in resource.parts.items()}
+        parts = {name: self._table(part_table, is_allowed) for name, part_table in resource.parts.items()}
         is_masked = table is not resource.table or any(parts[n] is not resource.parts[n] for n in parts)
         if content and (is_masked or (not is_table and b"#" in content)):
             content = masked_file(resource.path, content, is_allowed) or None

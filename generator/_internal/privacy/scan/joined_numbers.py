@@ -1,4 +1,4 @@
-"""Decides whether groups of digits that a layout has parted are one personal number."""
+"""Decides whether digit groups split by the layout form one personal number."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ _DAY = lazy_regex("20[2-4][0-9]-?[01][0-9]-?[0-3][0-9]")
 
 
 def is_proven(digits: str) -> bool:
-    """Return whether its check digit shows a number to be somebody's, whatever stands beside it."""
+    """Return whether its check digit shows a number to be somebody's, whatever appears beside it."""
     return _is_identity(digits) or (digits.isdigit() and is_domestic_card(digits))
 
 
@@ -55,7 +55,7 @@ def joined_number(
 
     Figures in neighbouring cells join to anything, so a check digit or a label must say so; where the groups
     run on as text does (``is_running``), the form of a mobile number is enough. ``is_column`` says that
-    more figures of their length stand above or below them.
+    more figures of their length appear above or below them.
     """
     digits = "".join(groups)
     if "X" in digits[:-1] or len(digits) > MOST_DIGITS:
@@ -117,7 +117,7 @@ def _wrapped(lines: Sequence[str], at: int, above: NumberLabel, *, has_phones: b
     label = label_alone(words) if words else above
     parts = lines[at][len(words) :].replace("-", " ").split()
     follows_figure = at > 0 and lines[at - 1].isdigit()
-    # The figures of the cells before it may stand on the same line.
+    # The figures of the cells before it may appear on the same line.
     for tail in dict.fromkeys(("".join(parts), parts[-1])):
         groups = [tail]
         for end, line in enumerate(lines[at + 1 : at + MOST_DIGITS], at + 2):

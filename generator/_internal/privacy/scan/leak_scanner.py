@@ -57,23 +57,23 @@ class LeakScanner:
         found: list[Leak] = []
         reported: set[tuple[str, str]] = set()
         raw: list[Piece] = []
-        for part in lifted:
-            if isinstance(part, Notice) and part.kind == UNSEEN:
+        for extracted in lifted:
+            if isinstance(extracted, Notice) and extracted.kind == UNSEEN:
                 self.unseen += 1
-            elif isinstance(part, Notice):
+            elif isinstance(extracted, Notice):
                 # Only a warning: many receipts have faint writing, and a person reviews them.
-                is_error = part.kind != UNREADABLE or (
-                    is_content and not part.where.endswith(LEFT_TO_A_PERSON)
+                is_error = extracted.kind != UNREADABLE or (
+                    is_content and not extracted.where.endswith(LEFT_TO_A_PERSON)
                 )
                 severity = Severity.ERROR if is_error else Severity.WARNING
-                found.append(Leak(shown, part.kind, severity, where=self._shown(part.where)))
-            elif isinstance(part, Piece) and part.is_raw:
-                raw.append(part)
+                found.append(Leak(shown, extracted.kind, severity, where=self._shown(extracted.where)))
+            elif isinstance(extracted, Piece) and extracted.is_raw:
+                raw.append(extracted)
             else:
                 # Clean texts are remembered: a schema's texts and headings recur in a hundred tables.
-                text_hash = _hash_of(part)
+                text_hash = _hash_of(extracted)
                 if text_hash not in self._clean_hashes and not self._scan_part(
-                    part, shown, found, reported, is_new
+                    extracted, shown, found, reported, is_new
                 ):
                     self._clean_hashes.add(text_hash)
         if len(self._clean_hashes) > _MAX_CLEAN_HASHES:
@@ -91,8 +91,8 @@ class LeakScanner:
         """Yield the leaks in the name of a file and of its folders."""
         for part in file.split("/"):
             for hit in _name_hits(part, self._offices):
-                place = f"{where};{_FILENAME}" if where else _FILENAME
-                yield Leak(self.shown(file), hit.kind, hit.severity, where=place)
+                location = f"{where};{_FILENAME}" if where else _FILENAME
+                yield Leak(self.shown(file), hit.kind, hit.severity, where=location)
 
     def shown(self, file: str) -> str:
         """Return a path with its personal data redacted."""
@@ -106,11 +106,16 @@ class LeakScanner:
             )
 
     def _scan_part(
-        self, part: Piece | Row, shown: str, found: list[Leak], reported: set[tuple[str, str]], is_new: IsNew
+        self,
+        extracted: Piece | Row,
+        shown: str,
+        found: list[Leak],
+        reported: set[tuple[str, str]],
+        is_new: IsNew,
     ) -> bool:
         """Add the leaks in a piece or a row to ``found``; return whether it has a leak or a mask."""
         before = len(found)
-        for piece, hit in self._hits(part):
+        for piece, hit in self._hits(extracted):
             reported.add((hit.kind, _matched_value(piece, hit)))
             leak = self._leak(shown, piece, hit)
             if hit.mask and is_new(piece.text):
@@ -118,17 +123,19 @@ class LeakScanner:
             # The names of one cell are masked together.
             if not hit.mask or found[-1:] != [leak]:
                 found.append(leak)
-        is_masked = self._collect(shown, part.pieces if isinstance(part, Row) else (part,))
+        is_masked = self._collect(shown, extracted.pieces if isinstance(extracted, Row) else (extracted,))
         return is_masked or len(found) > before
 
-    def _hits(self, part: Piece | Row) -> Iterator[tuple[Piece, Match]]:
-        if isinstance(part, Piece):
-            for hit in detect(part.text, part.column or "", offices=self._offices, beside=part.beside):
-                yield part, hit
+    def _hits(self, extracted: Piece | Row) -> Iterator[tuple[Piece, Match]]:
+        if isinstance(extracted, Piece):
+            for hit in detect(
+                extracted.text, extracted.column or "", offices=self._offices, beside=extracted.beside
+            ):
+                yield extracted, hit
             return
-        cells = [(piece.column or "", piece.text) for piece in part.pieces]
+        cells = [(piece.column or "", piece.text) for piece in extracted.pieces]
         for index, hit in detect_row(cells, offices=self._offices):
-            yield part.pieces[index], hit
+            yield extracted.pieces[index], hit
 
     def _collect(self, file: str, pieces: Sequence[Piece]) -> bool:
         """Collect the masked values of ``pieces`` for comparison; return whether there are any."""
@@ -163,11 +170,11 @@ class LeakScanner:
         return text
 
 
-def _hash_of(part: Piece | Row) -> int:
+def _hash_of(extracted: Piece | Row) -> int:
     """Return a hash of all that the detectors receive of a piece or a row."""
-    if isinstance(part, Row):
-        return hash(tuple([(piece.column, piece.text) for piece in part.pieces]))
-    return hash((part.column, part.text, part.beside))
+    if isinstance(extracted, Row):
+        return hash(tuple([(piece.column, piece.text) for piece in extracted.pieces]))
+    return hash((extracted.column, extracted.text, extracted.beside))
 
 
 # Every village has the same folder and period names.

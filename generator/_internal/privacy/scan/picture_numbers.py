@@ -115,7 +115,7 @@ def _without_serials(view: PictureText, line: TextLine) -> TextLine:
 
 
 def _laid_out(view: PictureText, rows: Sequence[Sequence[TextLine]]) -> Iterator[ShownRow]:
-    """Yield the personal numbers in a view whose digits or labels stand on several lines."""
+    """Yield the personal numbers in a view whose digits or labels appear on several lines."""
     phrases = [phrase for row in rows for phrase in _phrases(row)]
     edges = {row[0].box for row in rows}, {row[-1].box for row in rows}
     below = {id(phrase): list(_below(phrase, phrases, *edges)) for phrase in phrases}

@@ -11,7 +11,11 @@ from pathlib import Path
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.formats.ocr.reader import use_models
 from generator._internal.messages import WORDING, _
-from generator._internal.messages.findings.privacy_findings import IN_PICTURE, is_in_picture, place_words
+from generator._internal.messages.findings.privacy_findings import (
+    IN_PICTURE,
+    describe_location,
+    is_in_picture,
+)
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.site import File
 from generator._internal.model.village import Contact, Township, Village
@@ -151,10 +155,10 @@ class PrivacyGate:
 
 
 def finding_of(leak: Leak) -> Finding:
-    """Return a leak as a finding: its place, its kind, what to do; never the value."""
+    """Return a leak as a finding: its location, its kind, what to do; never the value."""
     wording = WORDING[f"private-{leak.kind}"]
     place = Place(leak.file, leak.line, leak.cell or leak.column)
-    message = f"{place_words(leak.sheet, leak.where)}{_(wording.message)}"
+    message = f"{describe_location(leak.sheet, leak.where)}{_(wording.message)}"
     hint = IN_PICTURE if leak.is_error and is_in_picture(leak.where) else wording.hint
     return Finding(f"private-{leak.kind}", place, message, _(hint), leak.severity)
 

@@ -1,4 +1,4 @@
-"""Refuses folders of lists or receipts that lie in the public history, or are sent to unapproved hosts."""
+"""Rejects folders of private lists or receipts that are in public git or on unapproved hosts."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ _CONTENT, _HOSTS, _RECEIPTS = "private_content", "private_hosts", "receipts"
 
 
 def require_private_root(config: CountyConfig) -> None:
-    """Raise SetupError when the private root lies where it would be published or kept for ever.
+    """Raise SetupError when the private content folder lies where it would be published or kept for ever.
 
     The demonstration county keeps a made-up one beside the public records, so that a clone works.
     """
@@ -35,11 +35,11 @@ def require_private_root(config: CountyConfig) -> None:
         _require_left_out(private_repository, private)
 
 
-def _require_left_out(top: Path, private: Path) -> None:
-    """Raise SetupError when the public repository tracks the private root or does not ignore it."""
+def _require_left_out(repo_root: Path, private: Path) -> None:
+    """Raise SetupError when the public repository tracks the private content folder or does not ignore it."""
     from generator._internal.git.remote.remotes import count_tracked, is_ignored
 
-    tracked = count_tracked(top, private)
+    tracked = count_tracked(repo_root, private)
     if tracked:
         raise SetupError(
             _(
@@ -49,7 +49,7 @@ def _require_left_out(top: Path, private: Path) -> None:
             file=_FILE,
             key=_CONTENT,
         )
-    if not is_ignored(top, private):
+    if not is_ignored(repo_root, private):
         raise SetupError(
             _("不公开的名单放在公开内容的 git 仓库里，随时可能被提交。请移到仓库外面，或写进 .gitignore"),
             file=_FILE,
@@ -62,11 +62,11 @@ def is_allowed_host(host: str, hosts: tuple[str, ...]) -> bool:
     return host in {allowed.strip().lower().rstrip(".") for allowed in hosts}
 
 
-def require_known_hosts(top: Path, hosts: tuple[str, ...]) -> None:
-    """Raise SetupError if the lists' repository at ``top`` has a remote on any other host than ``hosts``."""
+def require_known_hosts(repo_root: Path, hosts: tuple[str, ...]) -> None:
+    """Raise SetupError if the lists' repository at ``repo_root`` has a remote outside ``hosts``."""
     from generator._internal.git.remote.remotes import list_remotes
 
-    for remote in list_remotes(top):
+    for remote in list_remotes(repo_root):
         if remote.host is None:
             raise SetupError(
                 _(
@@ -109,14 +109,14 @@ def require_receipt_store(config: CountyConfig, *, is_needed: bool = False) -> N
     from generator._internal.git.remote.remotes import count_tracked, is_ignored, repository_root
 
     near = next(parent for parent in (folder, *folder.parents) if parent.is_dir())
-    top = repository_root(near)
-    if top is None:
+    repo_root = repository_root(near)
+    if repo_root is None:
         return
-    tracked = count_tracked(top, folder)
+    tracked = count_tracked(repo_root, folder)
     if tracked:
         problem = _("票据图像已有 {count} 个文件进了 git，以后删不干净。请移到仓库外面，并从 git 里去掉")
         raise SetupError(problem.format(count=tracked), file=_FILE, key=_RECEIPTS)
-    if not is_ignored(top, folder):
+    if not is_ignored(repo_root, folder):
         raise SetupError(
             _("票据图像放在 git 仓库里，随时可能被提交。请移到仓库外面，或写进 .gitignore"),
             file=_FILE,

@@ -9,7 +9,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from generator._internal.config.county_config import printable
-from generator._internal.formats.text_piece import Limits, joined, lines_of, with_place
+from generator._internal.formats.text_piece import Limits, joined, lines_of, with_location
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.queries import (
     AddedBlob,
@@ -212,13 +212,13 @@ def _scan_files(
         yield from scanner.scan_name(name, _place("commit", change.commit))
     limits = Limits()
     for change, content in _contents(root, changes):
-        name, place = printable(change.path), _place("commit", change.commit)
+        name, location = printable(change.path), _place("commit", change.commit)
         extracted = read_file(
             name, _blank_scanned_lines(content, additions.scanned_logs.get(change.path, b"")), limits
         )
         leaks = scanner.scan(
             name,
-            with_place(place, extracted) if place else extracted,
+            with_location(location, extracted) if location else extracted,
             is_content=context.holds(name),
             is_new=_new_in(root, change, additions.is_coming),
         )
@@ -241,9 +241,9 @@ def _scan_messages(
     is_coming: _IsComing = never_new,
 ) -> Iterator[Leak]:
     for message in messages:
-        place = joined(_place(of, message.commit) or of, kind)
+        location = joined(_place(of, message.commit) or of, kind)
         is_new = partial(_is_new_message, message.commit, is_coming)
-        yield from scanner.scan("", lines_of(message.text, place), is_content=False, is_new=is_new)
+        yield from scanner.scan("", lines_of(message.text, location), is_content=False, is_new=is_new)
 
 
 def _is_new_message(commit: str, is_coming: _IsComing, _text: str) -> bool:

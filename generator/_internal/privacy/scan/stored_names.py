@@ -1,4 +1,4 @@
-"""Distinguishes a new name, which is refused, from one that is stored already, which is masked."""
+"""Distinguishes newly added sensitive names (rejected) from already stored ones (masked)."""
 
 from __future__ import annotations
 
@@ -38,9 +38,11 @@ def new_against_file(path: Path) -> IsNew:
 
 
 def _named_texts(name: str, content: bytes) -> Iterator[str]:
-    for part in read_file(name, content):
-        if isinstance(part, Row):
-            cells = [(piece.column or "", piece.text) for piece in part.pieces]
+    for extracted in read_file(name, content):
+        if isinstance(extracted, Row):
+            cells = [(piece.column or "", piece.text) for piece in extracted.pieces]
             yield from (cells[index][1] for index, _hit in named_hits(cells))
-        elif isinstance(part, Piece) and hits_beside(part.text, part.column or "", part.beside):
-            yield part.text
+        elif isinstance(extracted, Piece) and hits_beside(
+            extracted.text, extracted.column or "", extracted.beside
+        ):
+            yield extracted.text

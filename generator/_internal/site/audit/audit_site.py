@@ -16,7 +16,7 @@ from generator._internal.reports.village_summaries import VillageSummary
 from generator._internal.site.audit.audit_boards import BOARD, AuditScope, items_board, timeliness_board
 from generator._internal.site.audit.audit_townships import township_boards
 from generator._internal.site.audit.correction_flags import CORRECTIONS, corrections_board
-from generator._internal.site.cached_parts import CachedPart, LazyPage, Remember, without_cache
+from generator._internal.site.cached_parts import CachedPageGroup, LazyPage, Remember, without_cache
 from generator._internal.site.households.households_page import HOUSEHOLDS, households_board
 from generator._internal.site.parts.pagination import is_paged, villages_of
 from generator._internal.site.renderer import Renderer
@@ -32,7 +32,7 @@ class AuditPlan:
     """
 
     site: Site
-    parts: tuple[CachedPart, ...]
+    parts: tuple[CachedPageGroup, ...]
 
 
 def audit_plan(
@@ -44,7 +44,7 @@ def audit_plan(
     allowances: Sequence[AllowlistEntry] = (),
     remember: Remember = without_cache,
 ) -> AuditPlan:
-    """Return the boards; villages stand in order of folder, never of merit.
+    """Return the boards; villages appear in order of folder, never of merit.
 
     ``titles`` are the items' titles by name, ``allowances`` the allowlist; both come from the set-up. With
     many villages, each township gets its own boards.
@@ -61,8 +61,8 @@ def audit_plan(
         boards = tuple(township_boards(townships, villages, as_of, renderer, titles, remember))
     else:
         make = partial(_boards, townships, villages, as_of, renderer, titles)
-        boards = (CachedPart("boards", (as_of.isoformat(), townships), make, villages),)
-    allowed = CachedPart(ALLOWED, allowances, partial(_allowlist_page, allowances, renderer))
+        boards = (CachedPageGroup("boards", (as_of.isoformat(), townships), make, villages),)
+    allowed = CachedPageGroup(ALLOWED, allowances, partial(_allowlist_page, allowances, renderer))
     return AuditPlan(Site(_("公开时效（内部）"), "", nav, (), is_public=False), (*boards, allowed))
 
 

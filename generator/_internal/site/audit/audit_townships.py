@@ -1,4 +1,4 @@
-"""The audit boards where there are many villages: sums in front, and each township with boards of its own."""
+"""Audit pages for large counties: an overview, and separate pages for each township."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from generator._internal.site.audit.correction_flags import (
     count_flags,
     flag_lines,
 )
-from generator._internal.site.cached_parts import CachedPart, LazyPage, Remember, by_township
+from generator._internal.site.cached_parts import CachedPageGroup, LazyPage, Remember, by_township
 from generator._internal.site.households.household_comparison import households_digest
 from generator._internal.site.households.households_page import HOUSEHOLDS, household_pages
 from generator._internal.site.parts.pagination import part_url, parts_of, township_titles
@@ -65,7 +65,7 @@ def township_boards(
     renderer: Renderer,
     titles: Mapping[str, str],
     remember: Remember,
-) -> Iterator[CachedPart]:
+) -> Iterator[CachedPageGroup]:
     """Yield the boards: the county's sums, then those of each township's villages."""
     names = township_titles(townships)
     grouped = by_township(villages)
@@ -77,14 +77,14 @@ def township_boards(
         [totals for _folder, totals in sums], [members for _folder, members in present], names
     )
     inputs = (as_of.isoformat(), names, sums)
-    yield CachedPart(TIMELINESS, (inputs, late), partial(_fronts, sums, late, names, as_of, renderer))
-    yield CachedPart(BOARD, inputs, partial(_items_front, sums, names, titles, renderer))
-    yield CachedPart(CORRECTIONS, inputs, partial(_corrections_front, sums, names, renderer))
+    yield CachedPageGroup(TIMELINESS, (inputs, late), partial(_fronts, sums, late, names, as_of, renderer))
+    yield CachedPageGroup(BOARD, inputs, partial(_items_front, sums, names, titles, renderer))
+    yield CachedPageGroup(CORRECTIONS, inputs, partial(_corrections_front, sums, names, renderer))
     for folder, members in present:
         make = partial(_boards_of, folder, members, names, as_of, renderer, titles)
-        yield CachedPart(f"{TIMELINESS}{folder}/", (inputs[0], names[folder]), make, members)
+        yield CachedPageGroup(f"{TIMELINESS}{folder}/", (inputs[0], names[folder]), make, members)
     digests = [remember(f"households {folder}", members, households_digest) for folder, members in present]
-    yield CachedPart(HOUSEHOLDS, digests, partial(household_pages, villages, renderer))
+    yield CachedPageGroup(HOUSEHOLDS, digests, partial(household_pages, villages, renderer))
 
 
 def township_sums(villages: Sequence[VillageSummary]) -> TownshipSums:

@@ -104,8 +104,8 @@ def _adds_older(correction: Correction, posted: date) -> bool:
         name = table.schema.name_of("date")
         if name is None or name not in table.difference.columns.names:
             continue
-        place = table.difference.columns.names.index(name)
-        if any(row.cells[place] and row.cells[place] < posted.isoformat() for row in table.entered.added):
+        index = table.difference.columns.names.index(name)
+        if any(row.cells[index] and row.cells[index] < posted.isoformat() for row in table.entered.added):
             return True
     return False
 
@@ -125,7 +125,7 @@ def _is_closed(village_data: VillageData, obligation: Obligation, day: date) -> 
 def corrections_board(
     villages: Sequence[VillageSummary], names: Mapping[str, str], renderer: Renderer, place: AuditScope
 ) -> Page:
-    """Return the board of corrections; villages stand in order of folder, never of merit.
+    """Return the board of corrections; villages appear in order of folder, never of merit.
 
     ``names`` are those of the townships, by folder.
     """

@@ -197,7 +197,9 @@ def item_descriptor(item: DisclosureItem) -> dict[str, Any]:
         **table_schema_descriptor(item.schema),
     }
     if item.parts:
-        descriptor["parts"] = {name: table_schema_descriptor(part) for name, part in item.parts.items()}
+        descriptor["parts"] = {
+            name: table_schema_descriptor(part_schema) for name, part_schema in item.parts.items()
+        }
     return descriptor
 
 

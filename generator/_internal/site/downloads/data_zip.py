@@ -46,7 +46,7 @@ def uncompressed_zip(files: Iterable[tuple[str, bytes]]) -> bytes:
     Nothing is compressed, because compressed bytes depend on the library's version and builds must be
     reproducible. ``zipfile`` would take ten times as long, for every village of a build.
     """
-    parts: list[bytes] = []
+    chunks: list[bytes] = []
     listing: list[bytes] = []
     offset = 0
     for path, content in files:
@@ -54,9 +54,9 @@ def uncompressed_zip(files: Iterable[tuple[str, bytes]]) -> bytes:
         local = _LOCAL.pack(b"PK\3\4", _VERSION, 0, 0, 0, _DAY, crc, size, size, len(name), 0)
         about = (_VERSION | _UNIX, _VERSION, 0, 0, 0, _DAY, crc, size, size, len(name), 0, 0, 0, 0)
         listing += (_CENTRAL.pack(b"PK\1\2", *about, _READABLE, offset), name)
-        parts += (local, name, content)
+        chunks += (local, name, content)
         offset += len(local) + len(name) + size
     listed = b"".join(listing)
     count = len(listing) // 2
     end = _END.pack(b"PK\5\6", 0, 0, count, count, len(listed), offset, 0)
-    return b"".join((*parts, listed, end))
+    return b"".join((*chunks, listed, end))

@@ -1,4 +1,4 @@
-"""The download of a list of persons: its totals. A saved file outlives the display, so it names nobody."""
+"""The download for a list of persons: totals only, since saved files cannot expire."""
 
 from __future__ import annotations
 

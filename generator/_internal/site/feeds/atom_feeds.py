@@ -114,7 +114,7 @@ def feed_title(village: str, what: str) -> str:
 
 
 def feed_id(settings: Settings, address: str) -> str:
-    """Return the id of what stands at ``address``; it stays when a county moves to another server."""
+    """Return the id of what appears at ``address``; it stays when a county moves to another server."""
     return f"{_AUTHORITY}:{settings.county_code[:6]}/{address.rstrip('/')}"
 
 

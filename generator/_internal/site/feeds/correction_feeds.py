@@ -1,4 +1,4 @@
-"""Feeds of corrections as Atom: what a village changed after it was published, and all villages together."""
+"""Atom feeds of corrections to published data, per village and for the whole county."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Per-household comparisons: with names on the audit board, as unnamed dots on the portal; no ranking."""
+"""Per-household comparison pages: named on the audit site, anonymous on the portal."""
 
 from __future__ import annotations
 
@@ -79,7 +79,7 @@ def households_page(summaries: Sequence[VillageSummary], renderer: Renderer) -> 
 
 
 def households_board(summaries: Sequence[VillageSummary], renderer: Renderer) -> Page:
-    """Return the audit board's page, with names; villages stand in order of folder, never of merit."""
+    """Return the audit board's page, with names; villages appear in order of folder, never of merit."""
     groups = comparison_groups(summaries)
     shown = [
         (_title(group), _text(group), [(name, amount(value)) for name, value in group.values])

@@ -1,4 +1,4 @@
-"""MkDocs and Material: finished content becomes whole pages; the only door to both."""
+"""Wraps MkDocs and its Material theme, which turn page content into complete HTML pages."""
 
 from __future__ import annotations
 

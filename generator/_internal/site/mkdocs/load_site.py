@@ -14,7 +14,7 @@ from generator._internal.model.finding import SetupError
 from generator._internal.model.site import Site
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
-from generator._internal.site.localised_sites import spoken_of
+from generator._internal.site.localised_sites import language_argument
 from generator._internal.site.mkdocs.public_receipts import receipt_file
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.period.receipt_list import receipt_paths
@@ -40,7 +40,7 @@ def load_site(root: Path, village: str | None, today: date | None = None) -> Sit
     if as_of is None:
         as_of = max((r.period.end for r in records[0].resources), default=config.settings.disclosure_start)
     village_data = load_village(records, config, as_of, read_history(chosen, config), today=today or date.min)
-    main_language = spoken_of(config.languages[0]) if config.languages else None
+    main_language = language_argument(config.languages[0]) if config.languages else None
     with use_language(main_language):
         site = village_site(village_data, Renderer(root / "site_config" / "theme"))
     receipts = [receipt_file(config, path, stored) for path, stored in receipt_paths(village_data).items()]

@@ -17,7 +17,7 @@ from generator._internal.site.mkdocs.mkdocs_config import CODE_SCRIPT, load_conf
 from generator._internal.site.mkdocs.site_menu import NOT_FOUND_PAGE, PASSING_ROBOTS
 from generator._internal.site.mkdocs.theme_folder import PACKAGE_THEME
 
-# Python-Markdown looks for fences before it looks for HTML: neither sign may stand at the head of a line.
+# Python-Markdown looks for fences before it looks for HTML: neither sign may appear at the head of a line.
 _FENCES = str.maketrans({"`": "&#96;", "~": "&#126;"})
 
 
@@ -41,7 +41,7 @@ def document_of(site: Site, page: Page) -> str:
 
 
 def index_document(site: Site) -> str:
-    """Return the first page of an exported village, which itself lies in a folder of its own."""
+    """Return the first page of an exported village, which itself is in a folder of its own."""
     title = site.name
     index = Page("", title, title, f'<h1>{_("村务公开")}</h1><p><a href="{site.url}">{_("进入")}</a></p>')
     return document_of(site, index)

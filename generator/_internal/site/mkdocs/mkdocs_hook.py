@@ -1,4 +1,4 @@
-"""MkDocs' events for one village, whose pages MkDocs itself puts into the theme."""
+"""MkDocs hooks that build a single village, rendered page by page by MkDocs itself."""
 
 from __future__ import annotations
 

@@ -65,10 +65,10 @@ _FIELDS = tuple(key_field.name for key_field in fields(FrameKey))
 
 
 class PageFrameCache:
-    """Stores page frames in ``folder``, one file per menu; ``setup`` is the digest of the set-up."""
+    """Stores page frames in ``folder``, one file per menu; ``setup_digest`` is the digest of the set-up."""
 
-    def __init__(self, folder: Path, setup: str) -> None:
-        self._folder, self._setup = folder, setup
+    def __init__(self, folder: Path, setup_digest: str) -> None:
+        self._folder, self._setup = folder, setup_digest
 
     def of(self, menu: Menu) -> dict[FrameKey, PageFrame]:
         """Return the cached frames of ``menu``."""
@@ -119,15 +119,19 @@ class PageRenderer:
     """Puts pages into Material's templates; one per process.
 
     ``cache`` is a folder for compiled templates: compiling them takes longer than printing a village. With
-    ``setup``, the digest of the set-up, page frames are cached there too, and MkDocs is loaded only for a
-    frame that is not in the cache.
+    ``setup_digest``, the digest of the set-up, page frames are cached there too, and MkDocs is loaded only
+    for a frame that is not in the cache.
     """
 
-    def __init__(self, root: Path, settings: Settings, cache: Path | None = None, setup: str = "") -> None:
+    def __init__(
+        self, root: Path, settings: Settings, cache: Path | None = None, setup_digest: str = ""
+    ) -> None:
         self._root, self._settings, self._cache = root, settings, cache
         self._site_url = site_address(settings)
         self._frames: OrderedDict[Menu, dict[FrameKey, PageFrame]] = OrderedDict()
-        self._frame_cache = PageFrameCache(cache, setup) if cache is not None and setup else None
+        self._frame_cache = (
+            PageFrameCache(cache, setup_digest) if cache is not None and setup_digest else None
+        )
         self._loaded_template = ThemeTemplate.of(root, settings, cache) if self._frame_cache is None else None
         self._translation_files: dict[str, str] = {}
         self._site_state: _SiteState | None = None

@@ -1,4 +1,4 @@
-"""Converts a poster's HTML to PDF; the only door to WeasyPrint."""
+"""Converts a poster's HTML to PDF; wraps WeasyPrint."""
 
 from __future__ import annotations
 

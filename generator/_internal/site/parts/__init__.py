@@ -1,1 +1,1 @@
-"""What many pages are made of: tables, charts, badges, numbers in words, QR codes."""
+"""Shared page components: tables, charts, badges, number formatting and QR codes."""

@@ -38,14 +38,14 @@ def bar_chart(
     entries: Sequence[tuple[str, Decimal]],
     *,
     tone: str = "plain",
-    places: int = 2,
+    decimals: int = 2,
     note: str = "",
 ) -> BarChart | None:
     """Return a chart of ``entries`` in the order given, or None when there is nothing to compare."""
     longest = max((abs(value) for _label, value in entries), default=ZERO)
     if not longest:
         return None
-    bars = tuple(Bar(label, amount(value, places), bar_percent(value, longest)) for label, value in entries)
+    bars = tuple(Bar(label, amount(value, decimals), bar_percent(value, longest)) for label, value in entries)
     return BarChart(title, tone, bars, note)
 
 

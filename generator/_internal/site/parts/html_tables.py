@@ -31,7 +31,7 @@ _LEADING_ROLES = ("lead", "person", "candidate", "stage", "round", "body", "seri
 class TableLayout:
     """How the rows of one schema are set: the order of columns and the HTML around their cells.
 
-    ``opens`` stands before each cell, after what opens the row. On a phone a folded row is one line
+    ``opens`` appears before each cell, after what opens the row. On a phone a folded row is one line
     until it is tapped.
     """
 
@@ -90,7 +90,7 @@ def heading(field: Field) -> str:
 
 
 def _summary_columns(fields: Sequence[Field]) -> dict[str, str]:
-    """Return the columns that stand in the line of a folded row, each with its further classes."""
+    """Return the columns that appear in the line of a folded row, each with its further classes."""
     by_role = {field.role: field.name for field in reversed(fields) if field.role}
     if "closing" in by_role:
         # The closing balance is more useful than income and expense, which are often zero.
@@ -206,10 +206,10 @@ def format_column(field: Field, values: Sequence[Any], texts: Sequence[str] = ()
         # Years, articles and ordinals are integers that no one writes with thousands marks.
         if field.type == "integer" and not field.unit:
             return ["" if value is None else str(value) for value in values]
-        places = places_of(field)
-        if texts and (written := _format_from_texts(values, texts, places)) is not None:
+        decimals = places_of(field)
+        if texts and (written := _format_from_texts(values, texts, decimals)) is not None:
             return written
-        form = ",f" if places is None else f",.{places}f"
+        form = ",f" if decimals is None else f",.{decimals}f"
         return ["" if value is None else format(value, form) for value in values]
     is_enum = "enum" in field.constraints
     if field.type == "string" and not is_enum:
@@ -227,32 +227,32 @@ def _escaped_cell(value: Any, *, is_enum: bool) -> str:
     return escape_html(translate_term(value) if is_enum else value)
 
 
-def _format_from_texts(values: Sequence[Any], texts: Sequence[str], places: int | None) -> list[str] | None:
+def _format_from_texts(values: Sequence[Any], texts: Sequence[str], decimals: int | None) -> list[str] | None:
     """Return formatted numbers derived from their source texts; None if a text is not plain enough."""
     distinct = list(set(texts))  # rates, quantities and empty cells repeat
-    if not are_plain_numbers(distinct, places):
+    if not are_plain_numbers(distinct, decimals):
         return None
     if sum(map(is_, values, repeat(None))) != texts.count(""):
         return None
-    if places is None:
+    if decimals is None:
         return list(texts)
-    end = 4 + places if places else 3
+    end = 4 + decimals if decimals else 3
     grouped = {text: f"{text[:-end]},{text[-end:]}" for text in distinct if len(text) > end}
     return list(map(grouped.get, texts, texts) if grouped else texts)
 
 
-def are_plain_numbers(texts: Sequence[str], places: int | None) -> bool:
-    """Return whether all ``texts`` are numbers below a million with so many ``places``, or empty."""
-    return _plain_numbers_pattern(places).fullmatch("\n".join(texts)) is not None
+def are_plain_numbers(texts: Sequence[str], decimals: int | None) -> bool:
+    """Return whether all ``texts`` are numbers below a million with so many ``decimals``, or empty."""
+    return _plain_numbers_pattern(decimals).fullmatch("\n".join(texts)) is not None
 
 
 @cache
-def _plain_numbers_pattern(places: int | None) -> re.Pattern[str]:
+def _plain_numbers_pattern(decimals: int | None) -> re.Pattern[str]:
     """Return the pattern of lines that are each empty or a plain number."""
-    if places is None:
+    if decimals is None:
         number = r"(?:[1-9][0-9]{0,2}|0)(?:\.[0-9]+)?"
     else:
-        number = "(?:[1-9][0-9]{0,5}|0)" + (rf"\.[0-9]{{{places}}}" if places else "")
+        number = "(?:[1-9][0-9]{0,5}|0)" + (rf"\.[0-9]{{{decimals}}}" if decimals else "")
     # Written out like this it is searched three times as fast as with an optional number.
     return re.compile(rf"(?:{number}|)(?:\n{number}|\n)*")
 
@@ -262,8 +262,8 @@ def format_cell(field: Field, value: Any) -> str:
     if value is None:
         return ""
     if field.is_numeric and (field.type != "integer" or field.unit):
-        places = places_of(field)
-        return f"{value:,f}" if places is None else f"{value:,.{places}f}"
+        decimals = places_of(field)
+        return f"{value:,f}" if decimals is None else f"{value:,.{decimals}f}"
     return translate_term(str(value)) if "enum" in field.constraints else str(value)
 
 

@@ -1,4 +1,4 @@
-"""The links that the views of many pages hold."""
+"""The link types that view models share."""
 
 from __future__ import annotations
 

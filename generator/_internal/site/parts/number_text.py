@@ -1,4 +1,4 @@
-"""Words for numbers and days, as a villager says them in the language of the page."""
+"""Formats numbers and dates in everyday wording, in the language of the page."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ _KILO, _MEGA = 1000, 1_000_000
 YUAN = "元"
 
 
-def amount(value: Decimal | int, places: int = 2) -> str:
+def amount(value: Decimal | int, decimals: int = 2) -> str:
     """Return a number with thousands marks: 12,345.60."""
-    return f"{value:,.{places}f}"
+    return f"{value:,.{decimals}f}"
 
 
 def in_unit(figure: str, unit: str) -> str:

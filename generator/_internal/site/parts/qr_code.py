@@ -1,4 +1,4 @@
-"""Draws an address as a QR code; the only door to segno."""
+"""Draws an address as a QR code; wraps segno."""
 
 from __future__ import annotations
 

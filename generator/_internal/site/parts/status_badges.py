@@ -1,4 +1,4 @@
-"""Shows the status of an obligation in a few words and a colour."""
+"""Badges that show whether a required disclosure is published, due or late."""
 
 from __future__ import annotations
 

@@ -1,1 +1,1 @@
-"""Pages of the county's portal, the data dictionary and the guides among them."""
+"""Pages of the portal, the county's landing site: village index, data dictionary and guides."""

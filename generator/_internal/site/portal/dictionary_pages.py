@@ -15,7 +15,7 @@ from generator._internal.model.item import CADENCES, DisclosureItem, TableSchema
 from generator._internal.model.site import File, Page
 from generator._internal.site.downloads.data_package import item_descriptor
 from generator._internal.site.portal.guide_page import guide_url
-from generator._internal.site.portal.required_disclosures_page import codes_door
+from generator._internal.site.portal.required_disclosures_page import codes_link
 from generator._internal.site.renderer import Renderer
 
 DICTIONARY = "dictionary/"
@@ -66,7 +66,7 @@ def dictionary_files(config: CountyConfig) -> Iterator[File]:
 def _front(config: CountyConfig, items: Sequence[DisclosureItem], renderer: Renderer) -> Page:
     groups = config.item_groups((*items, config.catalogue.register))
     content = renderer.content(
-        "dictionary.html.j2", DICTIONARY, categories=groups, door=codes_door(config.codes)
+        "dictionary.html.j2", DICTIONARY, categories=groups, door=codes_link(config.codes)
     )
     return Page(DICTIONARY, _("数据字典"), _("公开项目和各列的说明"), content, section=DICTIONARY)
 
@@ -76,7 +76,10 @@ def _item(config: CountyConfig, item: DisclosureItem, renderer: Renderer) -> Pag
     keys = dict.fromkeys(key for keys in item.basis.values() for key in keys)
     articles = [config.law.articles[key] for key in keys]
     tables = [(_("各列") if not item.is_document else _("开头"), list(_rows(item.schema)))]
-    tables += [(translate_term(part.title or name), list(_rows(part))) for name, part in item.parts.items()]
+    tables += [
+        (translate_term(part_schema.title or name), list(_rows(part_schema)))
+        for name, part_schema in item.parts.items()
+    ]
     view = {
         "name": item.name,
         "title": translate_term(item.title),

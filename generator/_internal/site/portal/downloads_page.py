@@ -1,4 +1,4 @@
-"""The county's page of downloads: all villages' records in a few files, for those who want to add them up."""
+"""The portal's download page, which offers the data of all villages in a few files."""
 
 from __future__ import annotations
 

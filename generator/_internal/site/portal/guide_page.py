@@ -41,7 +41,8 @@ def guide_page(
     title = _("{item}填报指南").format(item=item.title)
     tables = [(translate_term(item.schema.title) or _("要填的列"), list(_columns(item.schema)))]
     tables += [
-        (translate_term(part.title or name), list(_columns(part))) for name, part in item.parts.items()
+        (translate_term(part_schema.title or name), list(_columns(part_schema)))
+        for name, part_schema in item.parts.items()
     ]
     view = {
         "title": title,

@@ -15,14 +15,14 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.settings import Settings
 from generator._internal.messages import _, translate_term
 from generator._internal.messages.languages import SOURCE, Language
-from generator._internal.messages.translate import spoken_language
+from generator._internal.messages.translate import current_language
 from generator._internal.model.site import File, NavEntry, Page, Site
 from generator._internal.model.village import Township
 from generator._internal.reports.village_summaries import (
     VillageSummary,
 )
 from generator._internal.site.cached_parts import (
-    CachedPart,
+    CachedPageGroup,
     LazyPage,
     Remember,
     by_township,
@@ -57,7 +57,7 @@ from generator._internal.site.portal.dictionary_pages import (
 )
 from generator._internal.site.portal.downloads_page import DOWNLOADS, NO_DOWNLOADS, Downloads, downloads_page
 from generator._internal.site.portal.guide_page import guide_page
-from generator._internal.site.portal.required_disclosures_page import codes_door, codes_page
+from generator._internal.site.portal.required_disclosures_page import codes_link, codes_page
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.search.county_search import TitlesOf, county_search_page, search_parts
 from generator._internal.site.search.village_names import names_digest, names_pages, names_parts
@@ -86,8 +86,8 @@ def portal_site(
     readings: Mapping[str, Page] = MappingProxyType({}),
 ) -> Site:
     """Return the portal, all of it, in one language; ``titles`` are the villages' own lists, by address."""
-    site, parts = portal_plan(config, townships, summaries, renderer, titles.get, downloads, readings)
-    outputs = [output for part in parts for output in part.make()]
+    site, page_groups = portal_plan(config, townships, summaries, renderer, titles.get, downloads, readings)
+    outputs = [output for page_group in page_groups for output in page_group.make()]
     pages = tuple(output[1]() for output in outputs if not isinstance(output, File))
     return replace(site, pages=pages, files=tuple(output for output in outputs if isinstance(output, File)))
 
@@ -102,7 +102,7 @@ def portal_plan(
     readings: Mapping[str, Page],
     remember: Remember = without_cache,
     main: TitlesOf | None = None,
-) -> tuple[Site, tuple[CachedPart, ...]]:
+) -> tuple[Site, tuple[CachedPageGroup, ...]]:
     """Return the portal without pages, with empty feeds, and the parts that make all of it.
 
     ``summaries`` cover all villages and offices, in order of folder. ``titles`` returns a village's list of
@@ -118,9 +118,9 @@ def portal_plan(
     ]
     is_compared = any(compared)
     entries = partial(_home_entries, config, summaries, readings, downloads, is_compared=is_compared)
-    parts = [
-        CachedPart("pages", nav, partial(_static_pages, config, renderer, readings)),
-        CachedPart(
+    page_groups = [
+        CachedPageGroup("pages", nav, partial(_static_pages, config, renderer, readings)),
+        CachedPageGroup(
             "names",
             (nav, names_digest(summaries), townships, is_compared, bool(downloads.files)),
             partial(_name_pages, config, townships, summaries, renderer, entries),
@@ -128,15 +128,19 @@ def portal_plan(
         *search_parts(townships, summaries, titles, main, remember),
     ]
     if is_compared:
-        parts.append(CachedPart(HOUSEHOLDS, (nav, compared), partial(_households, summaries, renderer)))
+        page_groups.append(
+            CachedPageGroup(HOUSEHOLDS, (nav, compared), partial(_households, summaries, renderer))
+        )
     if downloads.files:
-        parts.append(CachedPart(DOWNLOADS, (nav, downloads), partial(_downloads, downloads, renderer)))
+        page_groups.append(
+            CachedPageGroup(DOWNLOADS, (nav, downloads), partial(_downloads, downloads, renderer))
+        )
     site = Site(translate_term(config.settings.title), "", nav, ())
     if main is not None:
-        return site, tuple(parts)
+        return site, tuple(page_groups)
     feeds = _feed_parts(config, by_township(summaries), titles, remember)
-    parts += [CachedPart("files", "", partial(_static_files, config)), *feeds]
-    return replace(site, files=tuple(File(feed.name, b"") for feed in feeds)), tuple(parts)
+    page_groups += [CachedPageGroup("files", "", partial(_static_files, config)), *feeds]
+    return replace(site, files=tuple(File(feed.name, b"") for feed in feeds)), tuple(page_groups)
 
 
 def portal_plans(
@@ -148,12 +152,12 @@ def portal_plans(
     downloads: Downloads,
     readings: Mapping[str, Page],
     remember: Remember,
-) -> tuple[tuple[Language | None, Site, tuple[CachedPart, ...]], ...]:
+) -> tuple[tuple[Language | None, Site, tuple[CachedPageGroup, ...]], ...]:
     """Return the portal's plan in each language of the county, the main one with the files first.
 
     ``titles`` takes a language's address prefix and returns the lookup of titles in that language.
     """
-    parts: list[tuple[CachedPart, ...]] = []
+    page_groups: list[tuple[CachedPageGroup, ...]] = []
 
     def plan(prefix: str) -> Site:
         def remembered(name: str, villages: Sequence[VillageSummary], make: Callable[..., Any]) -> Any:
@@ -164,26 +168,28 @@ def portal_plans(
         site, planned = portal_plan(
             config, townships, summaries, localised, titles(prefix), downloads, readings, remembered, main
         )
-        parts.append(tuple(_prefixed_part(part, prefix) for part in planned) if prefix else planned)
+        page_groups.append(
+            tuple(_prefixed_part(page_group, prefix) for page_group in planned) if prefix else planned
+        )
         return site
 
     sites = build_per_language(config.languages, plan)
     return tuple(
-        (language, site, site_parts) for (language, site), site_parts in zip(sites, parts, strict=True)
+        (language, site, site_parts) for (language, site), site_parts in zip(sites, page_groups, strict=True)
     )
 
 
-def _prefixed_part(part: CachedPart, prefix: str) -> CachedPart:
-    """Return ``part`` with a language's ``prefix`` before its name and all its paths."""
+def _prefixed_part(page_group: CachedPageGroup, prefix: str) -> CachedPageGroup:
+    """Return ``page_group`` with a language's ``prefix`` before its name and all its paths."""
 
     def make() -> Iterator[LazyPage | File]:
-        for output in part.make():
+        for output in page_group.make():
             if isinstance(output, File):
                 yield replace(output, path=f"{prefix}{output.path}")
             elif output[0] not in ONCE:
                 yield f"{prefix}{output[0]}", partial(_prefixed_page, output[1], prefix)
 
-    return replace(part, name=f"{prefix}{part.name}", make=make)
+    return replace(page_group, name=f"{prefix}{page_group.name}", make=make)
 
 
 def _prefixed_page(make: Callable[[], Page], prefix: str) -> Page:
@@ -192,7 +198,7 @@ def _prefixed_page(make: Callable[[], Page], prefix: str) -> Page:
 
 def _reading_page(readings: Mapping[str, Page]) -> Page | None:
     """Return the villagers' chapter in the current language, or else in the source language."""
-    language = spoken_language()
+    language = current_language()
     return readings.get(language.code if language is not None else SOURCE) or readings.get(SOURCE)
 
 
@@ -205,7 +211,7 @@ def _static_pages(
         *([reading] if reading is not None else []),
         *dictionary_pages(config, renderer),
         *(guide_page(config, item, renderer, DICTIONARY, KIND_TITLES) for item in config.catalogue.latest()),
-        *([codes_page(config, renderer, DICTIONARY)] if codes_door(config.codes) else []),
+        *([codes_page(config, renderer, DICTIONARY)] if codes_link(config.codes) else []),
         how_page(renderer, DICTIONARY),
         offline_page(renderer),
         about_code_page(config.settings, renderer),
@@ -248,7 +254,7 @@ def _feed_parts(
     grouped: Mapping[str, Sequence[VillageSummary]],
     titles: TitlesOf,
     remember: Remember,
-) -> tuple[CachedPart, CachedPart]:
+) -> tuple[CachedPageGroup, CachedPageGroup]:
     def posted_of(villages: Sequence[VillageSummary]) -> list[Posted]:
         entries = (
             (summary.slug, listing) for summary in villages if (listing := titles(summary.slug)) is not None
@@ -262,8 +268,10 @@ def _feed_parts(
     posted = newest("posted", posted_of)
     corrected = newest("corrected", partial(newest_corrections, config))
     return (
-        CachedPart(feed_url(""), posted, lambda: (county_feed(config, posted),)),
-        CachedPart(feed_url(CORRECTIONS), corrected, lambda: (county_correction_feed(config, corrected),)),
+        CachedPageGroup(feed_url(""), posted, lambda: (county_feed(config, posted),)),
+        CachedPageGroup(
+            feed_url(CORRECTIONS), corrected, lambda: (county_correction_feed(config, corrected),)
+        ),
     )
 
 
@@ -320,7 +328,7 @@ def _home(
     }
     lines = village_lines(summaries)
     if is_paged(summaries):
-        letters = township_doors(townships, summaries, lines)
+        letters = township_links(townships, summaries, lines)
         content = renderer.content("portal_townships.html.j2", "", letters=letters, **common)
     else:
         content = renderer.content(
@@ -367,7 +375,7 @@ class TownshipLink:
     villages: Sequence[ListLink] = ()
 
 
-def township_doors(
+def township_links(
     townships: Sequence[Township],
     summaries: Sequence[VillageSummary],
     lines_of: Mapping[str, Sequence[ListLink]],

@@ -13,7 +13,7 @@ from generator._internal.site.renderer import Renderer
 CODES = "dictionary/finance-codes/"
 
 
-def codes_door(codes: CodeLists) -> MenuEntry | None:
+def codes_link(codes: CodeLists) -> MenuEntry | None:
     """Return the link to the page, or None if the page would be empty."""
     if not codes.disclosures and not codes.accounts:
         return None

@@ -14,7 +14,7 @@ from generator._internal.model.village import Township
 from generator._internal.reports.village_summaries import (
     VillageSummary,
 )
-from generator._internal.site.cached_parts import CachedPart, Remember, by_township, without_cache
+from generator._internal.site.cached_parts import CachedPageGroup, Remember, by_township, without_cache
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.pagination import is_paged, township_titles
 from generator._internal.site.parts.pinyin import order_of, spelling
@@ -88,7 +88,7 @@ def search_parts(
     titles: TitlesOf,
     main: TitlesOf | None = None,
     remember: Remember = without_cache,
-) -> Iterator[CachedPart]:
+) -> Iterator[CachedPageGroup]:
     """Yield the list of all villages, and for each township a file of its villages' ``titles``.
 
     The list gives each township file's compressed size in kB, so that a phone can show it before loading.
@@ -103,20 +103,20 @@ def search_parts(
         size = remember(f"titles {township}", villages, partial(_shard_size, titles, main))
         if size:
             shards.append((township, _shard_name(township), size))
-            yield CachedPart(
+            yield CachedPageGroup(
                 f"titles {township}", "", partial(_shard_file, township, villages, titles, main), villages
             )
     if main is not None:
-        yield CachedPart(VILLAGES, shards, lambda: (_villages_file({}, shards),))
+        yield CachedPageGroup(VILLAGES, shards, lambda: (_villages_file({}, shards),))
         return
     names_key = (names_digest(summaries), townships)
     if not is_paged(summaries):
-        yield CachedPart(
+        yield CachedPageGroup(
             VILLAGES, (names_key, shards), lambda: (_villages_file(_rows(townships, summaries), shards),)
         )
         return
-    yield CachedPart("letters", names_key, partial(names_files, townships, summaries))
-    yield CachedPart(
+    yield CachedPageGroup("letters", names_key, partial(names_files, townships, summaries))
+    yield CachedPageGroup(
         VILLAGES, (names_key, shards), lambda: (_villages_file(names_index(townships, summaries), shards),)
     )
 

@@ -83,10 +83,10 @@ def published_rows(resource: Resource, table: Table) -> Iterator[Group]:
         yield ROW, 0, searchable_rows(table)
         return
     first = 0
-    for part in resource.parts.values():
-        if len(part) and not is_rule_book(part) and not _is_steps(part.schema):
-            yield ROW, first, searchable_rows(part)
-            first += len(part)
+    for part_table in resource.parts.values():
+        if len(part_table) and not is_rule_book(part_table) and not _is_steps(part_table.schema):
+            yield ROW, first, searchable_rows(part_table)
+            first += len(part_table)
 
 
 def searchable_rows(table: Table) -> list[str]:
@@ -120,7 +120,7 @@ def _columns(schema: TableSchema) -> tuple[Field, ...]:
 
 
 def _position_of(field: Field) -> int:
-    """Return where a column stands in a line, which begins as a sentence would."""
+    """Return where a column appears in a line, which begins as a sentence would."""
     return _ROLE_ORDER.index(field.role) if field.role in _ROLE_ORDER else len(_ROLE_ORDER)
 
 
@@ -147,11 +147,11 @@ def _is_steps(schema: TableSchema) -> bool:
 
 
 def _article_lines(table: Table) -> Iterator[str]:
-    number, lead, text = (table.schema.name_of(role) for role in ("number", "lead", "text"))
+    number, lead_column, text = (table.schema.name_of(role) for role in ("number", "lead", "text"))
     for record in table.records():
         article_number = record[number or ""]
         parts = [_("第 {number} 条").format(number=article_number) if article_number is not None else ""]
-        parts += [str(record[lead] or "")] if lead else []
+        parts += [str(record[lead_column] or "")] if lead_column else []
         yield one_line(" ".join((*parts, str(record[text or ""] or ""))))
 
 

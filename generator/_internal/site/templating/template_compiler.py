@@ -15,7 +15,7 @@ from jinja2.bccache import Bucket
 from jinja2.compiler import CodeGenerator, Frame
 
 from generator._internal.messages import _
-from generator._internal.messages.translate import spoken_language
+from generator._internal.messages.translate import current_language
 from generator._internal.site.templating.escaping import escape_html
 from generator._internal.system.cache_file import read_cache, write_cache
 
@@ -132,7 +132,7 @@ class LocalisedBytecodeCache(HashedBytecodeCache):
 
     def get_cache_key(self, name: str, filename: str | None = None) -> str:
         """Return the key of a template: its name and the current language."""
-        language = spoken_language()
+        language = current_language()
         key = super().get_cache_key(name, filename)
         return key if language is None else f"{key}-{language.code}"
 

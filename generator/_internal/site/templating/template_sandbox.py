@@ -144,8 +144,8 @@ def has_custom_templates(theme: Path) -> bool:
     entries = sorted(theme.rglob("*")) if theme.is_dir() else []
     for path in (theme, *entries):
         if path.is_symlink():
-            shown = path.relative_to(theme.parent.parent).as_posix()
-            raise SetupError(_("外观的文件夹里不能有链接，请放文件本身"), file=shown)
+            display_path = path.relative_to(theme.parent.parent).as_posix()
+            raise SetupError(_("外观的文件夹里不能有链接，请放文件本身"), file=display_path)
     return any(path.is_file() and path.name not in _PLACEHOLDER_FILES for path in entries)
 
 
@@ -201,11 +201,11 @@ def template_error(error: Exception, template: str, theme: Path) -> SetupError |
 
 def _error_location(error: Exception, template: str, theme: Path) -> tuple[str, int | None]:
     """Return file and line in the county's own template where ``error`` arose, "" where none had a part."""
-    places = [(frame.f_code.co_filename, line) for frame, line in walk_tb(error.__traceback__)]
+    positions = [(frame.f_code.co_filename, line) for frame, line in walk_tb(error.__traceback__)]
     if isinstance(error, jinja2.TemplateSyntaxError):
-        places.append((error.filename or "", error.lineno))
+        positions.append((error.filename or "", error.lineno))
     root, theme_folder = theme.parent.parent, theme.resolve()
-    for name, line in reversed(places):
+    for name, line in reversed(positions):
         if Path(name).is_absolute() and Path(name).resolve().is_relative_to(theme_folder):
             return Path(name).resolve().relative_to(root.resolve()).as_posix(), line
     custom_template = theme / template

@@ -247,13 +247,13 @@ def _row(row: RowAt | RowChange, order: int, table: TableChange, offices: frozen
 
 def _whole_row(row: RowAt, table: TableChange, offices: frozenset[str]) -> str:
     names = table.difference.columns.names
-    place = _("第 {line} 行").format(line=row.line) if row.line else _("一条")
+    location = _("第 {line} 行").format(line=row.line) if row.line else _("一条")
     cells = (
         f"{translate_term(name)} {redact_text(cell, name, offices)}"
         for name, cell in zip(names, row.cells, strict=True)
         if cell
     )
-    return _("{row}：{cells}").format(row=place, cells=_("，").join(cells))
+    return _("{row}：{cells}").format(row=location, cells=_("，").join(cells))
 
 
 def _redacted_cell(cell: CellChange, offices: frozenset[str]) -> CellChange:

@@ -77,23 +77,23 @@ class PosterView:
     log_head: str = ""
 
 
-def resources_for(village_data: VillageData, stem: str, items: Sequence[str] = ()) -> Iterator[Resource]:
-    """Yield what the village disclosed in the period or under the stem ``stem``, in the menu's order.
+def resources_for(village_data: VillageData, file_stem: str, items: Sequence[str] = ()) -> Iterator[Resource]:
+    """Yield what the village disclosed in the period or under the stem ``file_stem``, in the menu's order.
 
     A quarter holds its months and days. ``items`` are names or titles; none stands for all.
     """
-    period = _period_of(stem)
+    period = _period_of(file_stem)
     for item in village_data.shown_items():
         if items and not {item.name, item.title} & set(items):
             continue
         for resource in village_data.items.get(item.name, ()):
-            if resource.stem == stem or (period is not None and _contains(period, resource.period)):
+            if resource.stem == file_stem or (period is not None and _contains(period, resource.period)):
                 yield resource
 
 
-def _period_of(stem: str) -> Period | None:
+def _period_of(file_stem: str) -> Period | None:
     try:
-        return Period.parse(stem)
+        return Period.parse(file_stem)
     except ValueError:
         return None
 
@@ -151,7 +151,7 @@ def poster_html(view: PosterView, renderer: Renderer, paper: str) -> str:
 
 def _rows_of(resource: Resource) -> int:
     if resource.item.is_document:
-        return sum(len(part) for part in resource.parts.values())
+        return sum(len(part_table) for part_table in resource.parts.values())
     return len(resource.table)
 
 

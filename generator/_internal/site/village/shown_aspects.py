@@ -42,7 +42,7 @@ _DRAWING_CHECKS = ("total", "running_balance", "continuity", "cross_total", "bal
 
 
 @dataclass(frozen=True, slots=True)
-class CountyLook:
+class CountyAppearance:
     """Digests of a county's own files: ``setup`` of all, ``frame`` of those that reach every page.
 
     ``templates`` has one for each template that may draw a record, by its name.
@@ -56,7 +56,7 @@ class CountyLook:
 class ShownAspects:
     """Describes villages; made once per process. Only ``county_renderer`` uses the county's templates."""
 
-    def __init__(self, look: CountyLook, county_renderer: Renderer, stock: Renderer) -> None:
+    def __init__(self, look: CountyAppearance, county_renderer: Renderer, stock: Renderer) -> None:
         self._look, self._county_renderer, self._stock = look, county_renderer, stock
         self._rules: dict[tuple[object, ...], str] = {}
 

@@ -1,4 +1,4 @@
-"""Finds the records of a village that concern the same thing: a road, a contract or a fund."""
+"""Groups rows from different tables that are about one subject (a "thing"), such as a road."""
 
 from __future__ import annotations
 

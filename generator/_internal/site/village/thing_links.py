@@ -1,4 +1,4 @@
-"""Links the cells that name a road or a contract to the page of that thing."""
+"""Links cells that name a subject (a "thing"), such as a road or contract, to its page."""
 
 from __future__ import annotations
 
@@ -28,15 +28,15 @@ def linked_cells(
         return {}
     link = relative_link_function(village_data.resource_url(resource), village_data.prefix)
     things_by_column: dict[str, dict[int, dict[ThingId, Thing]]] = {}
-    rule, lead = resource.item.things, table.schema.name_of("lead")
-    if rule is not None and lead is not None:
+    rule, lead_column = resource.item.things, table.schema.name_of("lead")
+    if rule is not None and lead_column is not None:
         for index, key in enumerate(table.texts.get(rule.key, ())):
             if thing := village_data.things.by_id.get((resource.item.name, key)):
-                things_by_column.setdefault(lead, {})[index] = {thing.id: thing}
+                things_by_column.setdefault(lead_column, {})[index] = {thing.id: thing}
     for column, index, thing in village_data.things.named_in(resource, table):
         things_by_column.setdefault(column, {}).setdefault(index, {})[thing.id] = thing
-    if folded and lead is not None and lead in things_by_column:
-        rows = things_by_column.pop(lead)
+    if folded and lead_column is not None and lead_column in things_by_column:
+        rows = things_by_column.pop(lead_column)
         beside = rule.key if rule is not None else table.schema.name_of("category")
         if beside is not None:
             things_by_column[beside] = {**rows, **things_by_column.get(beside, {})}

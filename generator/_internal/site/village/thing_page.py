@@ -1,4 +1,4 @@
-"""The page of one thing, such as a road from vote to last payment, from all records that name it."""
+"""The timeline page of one subject (a "thing"), such as a road from vote to last payment."""
 
 from __future__ import annotations
 

@@ -1,1 +1,1 @@
-"""The addresses of the clerk's pages."""
+"""The Flask routes of the desk."""

@@ -1,4 +1,4 @@
-"""Routes that take the clerk's word on a sheet: what a row is, and the figure in the passbook."""
+"""Routes that take the clerk's answers about a sheet: the kind of a row, or the bank balance."""
 
 from __future__ import annotations
 

@@ -20,7 +20,7 @@ from generator._internal.desk.web.table_location import (
     document_items,
     file_of,
     first_place,
-    place_for,
+    location_for,
     published_documents,
 )
 from generator._internal.desk.web.uploads import TableHints, Upload
@@ -125,9 +125,9 @@ def begin() -> AnyResponse:
         upload = begin_document(context, (), TableHints(item=text_field(request.form, "item", 60)))
         return redirect(url_for("sheet.show", key=upload.key))
     village, item = _chosen(context)
-    stem = text_field(request.form, "stem", 60)
-    if stem:
-        hints, fields = _published(context, item, village.slug, stem)
+    file_stem = text_field(request.form, "stem", 60)
+    if file_stem:
+        hints, fields = _published(context, item, village.slug, file_stem)
         upload = context.uploads.begin((), hints, context.clock(), fields)
     else:
         upload = begin_document(context, (), TableHints(village.slug, item.name))
@@ -167,7 +167,7 @@ def _filled_from_source(context: AppContext, upload: Upload) -> Upload:
     fields = with_closing_day(item, recognise_document(item, text).fields, stated) if text else {}
     hints = _with_stated(first_place(item, upload.hints.village, context.day(snapshot)), item, fields, stated)
     begun = replace(upload, hints=hints, document=fields, left_out=())
-    return replace(begun, hints=place_for(begun, item, snapshot, _is_taken_test(context)))
+    return replace(begun, hints=location_for(begun, item, snapshot, _is_taken_test(context)))
 
 
 def _with_stated(
@@ -188,7 +188,9 @@ def _with_choices(context: AppContext, upload: Upload, item: DisclosureItem, for
         return upload
     ticked, lines = MultiDict(form).getlist("line"), account_of(context.uploads, upload, item).lines
     numbers = [
-        line.number for line in lines if line.fate == OPEN and ("all" in ticked or str(line.number) in ticked)
+        line.number
+        for line in lines
+        if line.disposition == OPEN and ("all" in ticked or str(line.number) in ticked)
     ]
     if act == "keep-lines":
         return replace(upload, document=with_lines(item, upload.document or {}, lines, numbers))
@@ -220,12 +222,12 @@ def _chosen(context: AppContext) -> tuple[Village, DisclosureItem]:
 
 
 def _published(
-    context: AppContext, item: DisclosureItem, village: str, stem: str
+    context: AppContext, item: DisclosureItem, village: str, file_stem: str
 ) -> tuple[TableHints, Mapping[str, str]]:
     snapshot = context.snapshot()
-    if all(candidate.stem != stem for candidate in published_documents(item, village, snapshot)):
+    if all(candidate.stem != file_stem for candidate in published_documents(item, village, snapshot)):
         raise BadFormError(_("没有这一份，请在单子里选。"))
-    period, _dash, slug = stem.partition("--")
+    period, _dash, slug = file_stem.partition("--")
     hints = TableHints(village, item.name, period, slug)
     return hints, fields_of(item, file_of(hints, snapshot).read_bytes())
 
@@ -282,7 +284,7 @@ def save(key: str) -> AnyResponse:
             hints = hints if fields else _with_stated(hints, item, found.fields, found.period)
             fields = tidy_fields(item, with_fields(item, fields, found.fields))
         changed = _with_choices(context, replace(upload, hints=hints, document=fields), item, form)
-        changed = replace(changed, hints=place_for(changed, item, snapshot, _is_taken_test(context)))
+        changed = replace(changed, hints=location_for(changed, item, snapshot, _is_taken_test(context)))
         draft = document_draft(changed, snapshot) if form.get("act") == "mask" else None
         if draft is None:
             return changed

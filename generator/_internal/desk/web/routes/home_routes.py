@@ -117,7 +117,7 @@ def _begin_sheets(context: AppContext, files: Sequence[tuple[str, bytes]], hints
     upload = context.uploads.begin(files, hints, context.clock())
     imported = context.read(upload)
     report, contents = imported.report, context.uploads.contents(upload)
-    taken = {place for table in report.placed for place in table.sheets}
+    taken = {key for table in report.placed for key in table.sheets}
     documents, rest = [], []
     for name, content in contents:
         workbook = report.books.get(name)

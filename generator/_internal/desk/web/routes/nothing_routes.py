@@ -1,4 +1,4 @@
-"""Routes for nil returns: a period in which nothing happened gets a register line and no file."""
+"""Routes for declaring that a period had nothing to report; no data file is written."""
 
 from __future__ import annotations
 

@@ -46,10 +46,12 @@ receipts = Blueprint("receipts", __name__)
 AT_ONCE = 4
 
 
-def _requested_table(imported: ImportedUpload, shown: str) -> ImportedTable:
-    """Return the upload's table at the path ``shown``, or its first table for ""."""
+def _requested_table(imported: ImportedUpload, display_path: str) -> ImportedTable:
+    """Return the upload's table at the path ``display_path``, or its first table for ""."""
     tables = tables_with(imported)
-    found = [table for table in tables if table.target.shown == shown] or (tables if not shown else [])
+    found = [table for table in tables if table.target.shown == display_path] or (
+        tables if not display_path else []
+    )
     if not found:
         raise BadFormError(_("这里没有可以附票据的表。名单和文书不能附；请回到「整理」看看。"))
     return found[0]
@@ -91,12 +93,12 @@ def _page(
     # This page shows no picture, so it asks nobody to have looked.
     found = outcome.findings if outcome else ()
     findings = [(entry, hint_of(entry)) for entry in found if entry.code != "attach-unlooked"]
-    shown = table.target.shown
+    display_path = table.target.shown
     return render_template(
         "receipts.html.j2",
         work=imported.upload,
-        shown=shown,
-        title=titles[shown],
+        shown=display_path,
+        title=titles[display_path],
         tables=[
             (titles[entry.target.shown], _address(imported.upload.key, entry), entry is table)
             for entry in tables_with(imported)
@@ -113,7 +115,7 @@ def _page(
         can_read=not ocr_problem(),
         limit=FILE_LIMIT // 1_000_000,
         caption_limit=CAPTION_LIMIT,
-        ready=any(entry.target.shown == shown for entry in imported.tables),
+        ready=any(entry.target.shown == display_path for entry in imported.tables),
     )
 
 

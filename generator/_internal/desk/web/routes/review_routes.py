@@ -46,14 +46,14 @@ def show() -> str:
     return render_template(
         "review.html.j2",
         waiting=[(submission_slug(entry.name), entry) for entry in waiting],
-        reviewers=[(entry, _place_titles(entry.places, context.snapshot())) for entry in office.reviewers()],
+        reviewers=[(entry, _scope_titles(entry.places, context.snapshot())) for entry in office.reviewers()],
     )
 
 
-def _place_titles(places: Sequence[str], snapshot: CountySnapshot) -> str:
+def _scope_titles(scopes: Sequence[str], snapshot: CountySnapshot) -> str:
     """Return the titles of the places for which a reviewer may sign."""
     titles = {choice.value: choice.title for group in _places(snapshot) for choice in group.choices}
-    return "、".join(titles.get(place, place) for place in places)
+    return "、".join(titles.get(scope, scope) for scope in scopes)
 
 
 @review.get("/review/<name>")
@@ -178,14 +178,14 @@ def enrol() -> AnyResponse:
 
 def _enrol_from_form(context: AppContext) -> Reviewer:
     role = text_field(request.form, "role", 60)
-    places = [place for place in request.form.getlist("places") if place]
+    scopes = [scope for scope in request.form.getlist("places") if scope]
     passphrase = request.form.get("passphrase", "")
     if not role:
         raise BadFormError(_("请写审核人的身份，例如「村务监督委员会」。"))
-    if not places:
+    if not scopes:
         raise BadFormError(_("请选这位审核人管哪些村。"))
     if passphrase != request.form.get("again", ""):
         raise BadFormError(_("两次输入的口令不一样，请再输一次。"))
     if not _LEAST_PASSPHRASE <= len(passphrase) <= PASSPHRASE_LIMIT:
         raise BadFormError(_("口令要有 {count} 个字以上。").format(count=_LEAST_PASSPHRASE))
-    return context.office.enrol(role, places, passphrase, context.clock())
+    return context.office.enrol(role, scopes, passphrase, context.clock())

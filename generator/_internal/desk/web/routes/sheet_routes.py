@@ -16,7 +16,7 @@ from generator._internal.desk.web.routes.document_routes import document_page
 from generator._internal.desk.web.routes.home_routes import download
 from generator._internal.desk.web.uploads import Upload
 from generator._internal.desk.web.views.choices import item_choices, village_choices
-from generator._internal.desk.web.views.fate_view import GridMarks, fates_of, marks_of
+from generator._internal.desk.web.views.disposition_view import GridMarks, dispositions_of, marks_of
 from generator._internal.desk.web.views.following_view import upload_notices
 from generator._internal.desk.web.views.proof_view import headline, withheld_balances, without_cells
 from generator._internal.desk.web.views.receipt_views import tables_with
@@ -26,8 +26,8 @@ from generator._internal.desk.web.views.upload_view import (
     Tab,
     filled_by_rule,
     findings_of,
+    identity_view,
     mapping_view,
-    place_view,
     recognised_tables,
     tabs_of,
 )
@@ -76,7 +76,7 @@ def show(key: str) -> str:
         headline=headline(imported),
         marks=marks,
         money=money,
-        fates=fates_of(imported.report, tab) if tab else [],
+        dispositions=dispositions_of(imported.report, tab) if tab else [],
         by_rule=filled_by_rule(tab) if tab else [],
         has_tables=bool(tables),
         is_proved=bool(tables) and all(table.is_proved for table in tables),
@@ -86,7 +86,7 @@ def show(key: str) -> str:
         row_parts=row_parts(tables, _number("row")) if _number("row") else [],
         ready=len(imported.tables),
         has_receipts=bool(tables_with(imported)),
-        place=place_view(imported, tab) if tab else None,
+        place=identity_view(imported, tab) if tab else None,
         mapping=mapping_view(imported, tab, tables, context.hides(snapshot)) if tab else None,
         villages=village_choices(snapshot),
         items=item_choices(snapshot),
@@ -145,8 +145,8 @@ def _with_cell_edits(upload: Upload, form: Form, grid: Grid, file: str, name: st
     cleared = form.get("clear", "")
     for field, typed in form.items():
         kind, _dot, cell = field.partition(".")
-        place = parse_cell_name(cell)
-        if kind != "cell" or place is None or place[0] >= len(grid.rows) or place[1] >= grid.width:
+        position = parse_cell_name(cell)
+        if kind != "cell" or position is None or position[0] >= len(grid.rows) or position[1] >= grid.width:
             continue
         text = typed.replace("\r", " ").replace("\n", " ").replace("\0", " ")
         if len(text) > CELL_LIMIT:
@@ -156,7 +156,7 @@ def _with_cell_edits(upload: Upload, form: Form, grid: Grid, file: str, name: st
         if text == form.get(f"was.{cell}", ""):
             continue
         edits[file, name, cell] = text
-        if text == grid.rows[place[0]][place[1]].text:
+        if text == grid.rows[position[0]][position[1]].text:
             del edits[file, name, cell]
     if parse_cell_name(cleared) is not None:
         edits[file, name, cleared] = ""
@@ -228,7 +228,7 @@ def annotated_copy(key: str, number: int) -> Response:
     if workbook is None or not workbook.grids:
         raise BadFormError(_("这个文件读不出来，没有可以标的。"))
     findings = [finding for file, finding in imported.findings if file == name]
-    copy = marked_copy(content, imported.report.book_to_mark(name), findings)
+    copy = marked_copy(content, imported.report.workbook_to_mark(name), findings)
     return download(copy, _("待修改-{name}.xlsx").format(name=name.rpartition(".")[0] or name))
 
 

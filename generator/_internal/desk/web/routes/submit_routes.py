@@ -1,4 +1,4 @@
-"""Routes that submit an upload with its register details, and resolve conflicts with other submissions."""
+"""Routes that submit an upload for review, and resolve conflicts with other submissions."""
 
 from __future__ import annotations
 
@@ -177,8 +177,8 @@ def take_up(name: str) -> AnyResponse:
     snapshot = context.snapshot()
     submission = submission_named(context, name)
     files, sheets = [], {}
-    for shown, _before, content in context.office.tables_of(submission.name):
-        location = parse_table_path(shown, snapshot)
+    for display_path, _before, content in context.office.tables_of(submission.name):
+        location = parse_table_path(display_path, snapshot)
         if location is not None and location.item.is_document:
             hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
             upload = context.uploads.begin((), hints, context.clock(), fields_of(location.item, content))

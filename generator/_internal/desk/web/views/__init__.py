@@ -1,1 +1,1 @@
-"""What the desk's pages show, computed for their templates."""
+"""View models for the desk's templates."""

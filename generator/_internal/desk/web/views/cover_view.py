@@ -1,4 +1,4 @@
-"""The page on which a clerk sees receipts, and blacks out parts of them, before they are stored."""
+"""The page on which a clerk previews and redacts receipts before they are stored."""
 
 from __future__ import annotations
 
@@ -147,15 +147,15 @@ def cover_page(
     outcome: AttachResult | None = None,
 ) -> str:
     """Return the page that shows pictures with their bars, and the findings of ``outcome``."""
-    key, shown = imported.upload.key, imported_table.target.shown
+    key, display_path = imported.upload.key, imported_table.target.shown
     return render_template(
         "cover.html.j2",
         work=imported.upload,
-        shown=shown,
+        shown=display_path,
         row=row,
         pictures=pictures,
         findings=[(finding, hint_of(finding)) for finding in outcome.findings] if outcome else [],
-        back=url_for("receipts.show", key=key, table=shown, key_=list(row.key), _anchor="row"),
+        back=url_for("receipts.show", key=key, table=display_path, key_=list(row.key), _anchor="row"),
         by_hand=_("涂黑：{why}").format(why=_(BY_HAND)),
         can_read=not ocr_problem(),
     )

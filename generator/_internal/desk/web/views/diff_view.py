@@ -91,17 +91,17 @@ def _filled(item: DisclosureItem, rows: Sequence[Row]) -> tuple[tuple[str, ...],
     if item.is_private:
         return (), ()
     names = [column.name for column in item.schema.fields]
-    places = [place for place in range(len(names)) if any(row[place] for row in rows)]
-    listed = (tuple(_cell(item, names[place], row[place]) for place in places) for row in rows[:SHOWN])
-    return tuple(names[place] for place in places), tuple(listed)
+    indexes = [index for index in range(len(names)) if any(row[index] for row in rows)]
+    listed = (tuple(_cell(item, names[index], row[index]) for index in indexes) for row in rows[:SHOWN])
+    return tuple(names[index] for index in indexes), tuple(listed)
 
 
 def table_totals(item: DisclosureItem, rows: Sequence[Row]) -> Iterator[tuple[str, str]]:
     """Yield the sums of a table's money and the balance that each of its accounts ends with."""
     names = [column.name for column in item.schema.fields]
-    for place, column in enumerate(item.schema.fields):
+    for index, column in enumerate(item.schema.fields):
         if column.is_numeric and column.role in _SUMMED:
-            total = sum((cell_number(row[place]) for row in rows), ZERO)
+            total = sum((cell_number(row[index]) for row in rows), ZERO)
             yield _("{name}合计").format(name=translate_term(column.name)), _amount(total, column.unit)
     balances = None if item.is_private else summarise_balances(table_of(names, rows), names, item)
     if balances is None:
@@ -146,7 +146,7 @@ def _document_changes(location: TablePath, before: bytes | None, after: bytes) -
     return TableChanges(location.title, location.shown, summary, tuple(rows), 0, False)
 
 
-def describe_diff(title: str, shown: str, item: DisclosureItem, found: RowsDiff) -> TableChanges:
+def describe_diff(title: str, display_path: str, item: DisclosureItem, found: RowsDiff) -> TableChanges:
     """Return a difference in words."""
     rows = list(_rows(item, found))
     parts = change_counts(found)
@@ -154,7 +154,7 @@ def describe_diff(title: str, shown: str, item: DisclosureItem, found: RowsDiff)
         parts.append(_("各行相同，先后不同"))
     summary = "，".join(parts) or _("内容相同")
     return TableChanges(
-        title, shown, summary, tuple(rows[:SHOWN]), max(0, len(rows) - SHOWN), item.is_private
+        title, display_path, summary, tuple(rows[:SHOWN]), max(0, len(rows) - SHOWN), item.is_private
     )
 
 

@@ -31,7 +31,7 @@ class SourceView:
     """The source text: each line with the titles of the fields that it filled, "" for none.
 
     ``warnings`` name values that the text lacks and that were inferred. ``account`` has each line with
-    its fate in words; ``keeps_in`` is the title of the field that can take an open line as it is.
+    its disposition in words; ``keeps_in`` is the title of the field that can take an open line as it is.
     """
 
     name: str
@@ -43,7 +43,7 @@ class SourceView:
     @property
     def open_lines(self) -> list[SourceLine]:
         """Return the lines that the clerk has yet to place or leave out."""
-        return [line for line, _words in self.account if line.fate == OPEN]
+        return [line for line, _words in self.account if line.disposition == OPEN]
 
 
 def blocks_of(context: AppContext, upload: Upload) -> tuple[str, tuple[Block, ...]]:
@@ -66,17 +66,17 @@ def source_view(context: AppContext, upload: Upload, item: DisclosureItem) -> So
         _("粘贴的文字") if name == PASTED else name,
         tuple((line.text, fields) for line, fields in went),
         recognised.notes,
-        tuple((line, _fate_words(line, fields)) for line, fields in went),
+        tuple((line, _disposition_words(line, fields)) for line, fields in went),
         translate_term(text_field_of(item)),
     )
 
 
-def _fate_words(line: SourceLine, fields: str) -> str:
-    if line.fate == TAKEN:
+def _disposition_words(line: SourceLine, fields: str) -> str:
+    if line.disposition == TAKEN:
         return _("填进了{fields}").format(fields=fields)
-    if line.fate == OPEN:
+    if line.disposition == OPEN:
         return _("还没有着落")
-    return _("没有用上：{why}").format(why=line.why) if line.fate == LEFT_OUT else line.why
+    return _("没有用上：{why}").format(why=line.why) if line.disposition == LEFT_OUT else line.why
 
 
 def index_of(snapshot: CountySnapshot) -> CountyIndex:

@@ -105,9 +105,9 @@ def _list(
         title = _("{list}第 {number} 行").format(list=translate_term(schema.title or part), number=number + 1)
         row_findings = by_field.get(f"{part}.{number}", ())
         cells = []
-        for place, column in enumerate(schema.fields):
+        for index, column in enumerate(schema.fields):
             name = field_name(part, number, column.name)
-            cell_findings = {name: [*(row_findings if place == 0 else ()), *by_field.get(name, ())]}
+            cell_findings = {name: [*(row_findings if index == 0 else ()), *by_field.get(name, ())]}
             cells.append(
                 _field(
                     column,

@@ -1,4 +1,4 @@
-"""Shows the clerk and the reviewer what a submission does to tables that are public already."""
+"""Shows how a submission changes the derived amounts of tables that are already published."""
 
 from __future__ import annotations
 

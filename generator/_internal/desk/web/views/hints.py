@@ -1,4 +1,4 @@
-"""Hints for the clerk's pages, replacing those that name an option of the command line."""
+"""Replaces hints that mention command-line options with hints for the web app."""
 
 from __future__ import annotations
 

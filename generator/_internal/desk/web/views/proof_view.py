@@ -1,4 +1,4 @@
-"""What the desk says of a table's figures: proved or not, its sums, and the figure that it asks for."""
+"""Shows whether a table's amounts reconcile, its totals, and any figure to be confirmed."""
 
 from __future__ import annotations
 
@@ -122,14 +122,14 @@ def headline(imported: ImportedUpload) -> str:
 def withheld_balances(imported: ImportedUpload, file: str, sheet: str) -> set[tuple[int, int]]:
     """Return those of our balances that she could copy instead of reading the passbook."""
     upload = imported.upload
-    places = set()
-    for table, record, place in _computed_balances(imported, file, sheet):
+    positions = set()
+    for table, record, position in _computed_balances(imported, file, sheet):
         series = tuple(record.cells[name] for name in series_columns(table.draft.item))
         sums = next((sums for sums in table.verdict.tallies if sums.names == series), None)
         # A table with errors has no sums yet, and may be asked about once it is fixed.
         if _is_asked(table, sums, upload) if sums else table.state == ImportState.HELD:
-            places.add(place)
-    return places
+            positions.add(position)
+    return positions
 
 
 def _computed_balances(
@@ -144,10 +144,10 @@ def _computed_balances(
                         yield table, record, (record.row, column)
 
 
-def without_cells(grid: Grid, places: Iterable[tuple[int, int]]) -> Grid:
+def without_cells(grid: Grid, positions: Iterable[tuple[int, int]]) -> Grid:
     """Return ``grid`` with these cells empty."""
     rows = list(grid.rows)
-    for row, column in places:
+    for row, column in positions:
         if row < len(rows) and column < len(rows[row]):
             rows[row] = [*rows[row][:column], BLANK, *rows[row][column + 1 :]]
     return replace(grid, rows=rows)

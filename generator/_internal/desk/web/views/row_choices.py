@@ -1,4 +1,4 @@
-"""The answers that the desk offers about a row, and those that the clerk has given."""
+"""The choices offered for an ambiguous row, and the clerk's answers so far."""
 
 from __future__ import annotations
 
@@ -40,17 +40,17 @@ def answer_titles(tables: Sequence[ImportedTable] = ()) -> dict[str, str]:
 
 def row_of(cell: str) -> int:
     """Return the number of the row that a cell (C5) or a row (5) names; 0 for anything else."""
-    place = parse_cell_name(f"A{cell}" if cell.isdigit() else cell)
-    return place[0] + 1 if place else 0
+    position = parse_cell_name(f"A{cell}" if cell.isdigit() else cell)
+    return position[0] + 1 if position else 0
 
 
 def choices_made(upload: Upload, file: str, sheet: str) -> list[RowChoice]:
     """Return the answers about the rows of one sheet, from the top down."""
     titles = answer_titles()
     made = [
-        RowChoice(place[2], row_of(place[2]), titles[word])
-        for place, word in upload.rows.items()
-        if place[:2] == (file, sheet)
+        RowChoice(key[2], row_of(key[2]), titles[word])
+        for key, word in upload.rows.items()
+        if key[:2] == (file, sheet)
     ]
     return sorted(made, key=lambda choice: (choice.row, choice.cell))
 

@@ -1,4 +1,4 @@
-"""A clerk's sheet as the page shows it: rows, column letters, findings and edits."""
+"""The view model of an uploaded sheet: rows, column letters, findings and edits."""
 
 from __future__ import annotations
 
@@ -209,10 +209,10 @@ def _by_place(
     by_cell: dict[str, list[CellFinding]] = {}
     by_row: dict[int, list[CellFinding]] = {}
     for finding in findings:
-        place = parse_cell_name(finding.cell)
-        if place is not None:
+        position = parse_cell_name(finding.cell)
+        if position is not None:
             by_cell.setdefault(finding.cell, []).append(finding)
-            by_row.setdefault(place[0], []).append(finding)
+            by_row.setdefault(position[0], []).append(finding)
         elif finding.cell.isdigit():
             by_row.setdefault(int(finding.cell) - 1, []).append(finding)
     return by_cell, by_row
@@ -220,8 +220,8 @@ def _by_place(
 
 def _personal_columns(findings: Sequence[CellFinding]) -> set[int]:
     letters = [finding.cell for finding in findings if finding.finding.code == "sheet-personal-column"]
-    places = (parse_cell_name(f"{name}1") for name in letters)
-    return {place[1] for place in places if place is not None}
+    positions = (parse_cell_name(f"{name}1") for name in letters)
+    return {position[1] for position in positions if position is not None}
 
 
 def _choices(tables: Sequence[ImportedTable]) -> dict[int, tuple[str, ...]]:

@@ -1,4 +1,4 @@
-"""Reads the text that a document is filled from, and accounts for its lines."""
+"""Reads a document's source text, and tracks which of its lines were used in the form."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def source_blocks(uploads: UploadStore, upload: Upload) -> tuple[str, tuple[Bloc
 
 
 def account_of(uploads: UploadStore, upload: Upload, item: DisclosureItem) -> RecognisedDocument:
-    """Return the reading of a document's source, with the fates of its lines after the clerk's edits."""
+    """Return the reading of a document's source, with the uses of its lines after the clerk's edits."""
     recognised = recognise_document(item, source_blocks(uploads, upload)[1])
     lines = settled_lines(item, recognised.lines, upload.document or {}, upload.left_out)
     return replace(recognised, lines=lines)

@@ -53,10 +53,10 @@ def changes_in(context: AppContext, submission: Submission) -> list[TableChanges
     """Return what a submission changes, table by table."""
     snapshot = context.snapshot()
     found = []
-    for shown, before, after in context.office.tables_of(submission.name):
-        location = parse_table_path(shown, snapshot)
+    for display_path, before, after in context.office.tables_of(submission.name):
+        location = parse_table_path(display_path, snapshot)
         if location is None:
-            found.append(TableChanges(shown, shown, _("另外的文件"), (), 0, False))
+            found.append(TableChanges(display_path, display_path, _("另外的文件"), (), 0, False))
         else:
             found.append(table_changes(location, before, after))
     return found
@@ -66,8 +66,8 @@ def new_receipts_of(context: AppContext, submission: Submission) -> list[Receipt
     """Return the new receipts of a submission, row by row: the reviewer looks at each."""
     snapshot = context.snapshot()
     found: list[ReceiptRow] = []
-    for shown, before, after in context.office.tables_of(submission.name):
-        location = parse_table_path(shown, snapshot)
+    for display_path, before, after in context.office.tables_of(submission.name):
+        location = parse_table_path(display_path, snapshot)
         if location is not None:
             found += new_receipts(snapshot.config, location, before, after)
     return found
@@ -80,15 +80,15 @@ def changes_of_submission(context: AppContext, submission: Submission) -> tuple[
     schema = snapshot.config.catalogue.register.schema
     columns = [column.name for column in schema.columns_of(())]
     grouped: dict[str, tuple[Village, list[StagedTable], list[Publication]]] = {}
-    for shown, _before, after in context.office.tables_of(submission.name):
-        location = parse_table_path(shown, snapshot)
+    for display_path, _before, after in context.office.tables_of(submission.name):
+        location = parse_table_path(display_path, snapshot)
         if location is None:
             continue
         _village, tables, lines = grouped.setdefault(location.village.slug, (location.village, [], []))
         if after:
-            tables.append(StagedTable(location.item, location.period, location.slug, shown, after))
-        if shown in registers:
-            cells = dict(zip(columns, csv_cells(registers[shown]), strict=False))
+            tables.append(StagedTable(location.item, location.period, location.slug, display_path, after))
+        if display_path in registers:
+            cells = dict(zip(columns, csv_cells(registers[display_path]), strict=False))
             lines.append(open_line(location.item.name, location.stem, cells))
     return tuple(
         DraftChange(village, tuple(tables), tuple(lines)) for village, tables, lines in grouped.values()

@@ -1,4 +1,4 @@
-"""The parts of an upload's page around the sheet: tabs, tables, findings and mapping forms."""
+"""View models for the upload page: tabs, tables, findings and column-mapping forms."""
 
 from __future__ import annotations
 
@@ -84,11 +84,11 @@ def tabs_of(imported: ImportedUpload) -> list[Tab]:
         of_file = tuple(finding for finding in cell_findings if not finding.sheet)
         if not grids:
             tabs.append(Tab(file, number, "", file, None, of_file))
-        for place, grid in enumerate(grids):
+        for index, grid in enumerate(grids):
             of_sheet = tuple(finding for finding in cell_findings if finding.sheet == grid.name)
             name = mask_digits(grid.name)
             title = f"{file} · {name}" if several else name
-            findings = (*of_file, *of_sheet) if place == 0 else of_sheet
+            findings = (*of_file, *of_sheet) if index == 0 else of_sheet
             by_rule = tuple(r for source, r in read_back if source == file and r.sheet in ("", grid.name))
             tabs.append(Tab(file, number, grid.name, title, grid, findings, grid.is_hidden, by_rule))
     return tabs
@@ -207,24 +207,24 @@ def _sides(finding: CellFinding) -> tuple[str, ...]:
 
 
 def _order(finding: CellFinding) -> tuple[bool, str, int, str]:
-    place = parse_cell_name(finding.cell)
-    row = place[0] + 1 if place else int(finding.cell) if finding.cell.isdigit() else 0
+    position = parse_cell_name(finding.cell)
+    row = position[0] + 1 if position else int(finding.cell) if finding.cell.isdigit() else 0
     return (not finding.finding.is_error, finding.finding.code, row, finding.cell)
 
 
 @dataclass(frozen=True, slots=True)
-class PlaceView:
+class IdentityView:
     """The village, item and period given for a sheet; ``is_asked`` when the clerk must supply them."""
 
     hints: TableHints
     is_asked: bool
 
 
-def place_view(imported: ImportedUpload, tab: Tab) -> PlaceView:
+def identity_view(imported: ImportedUpload, tab: Tab) -> IdentityView:
     """Return the form for a sheet's village, item and period."""
     codes = {finding.finding.code for finding in tab.findings}
     asked = any(code.startswith(("sheet-item-", "sheet-village-", "sheet-period-")) for code in codes)
-    return PlaceView(imported.upload.hints_of(tab.file, tab.sheet), asked or bool(codes & _PLACING))
+    return IdentityView(imported.upload.hints_of(tab.file, tab.sheet), asked or bool(codes & _PLACING))
 
 
 @dataclass(frozen=True, slots=True)
@@ -306,11 +306,16 @@ def _heading_in(imported: ImportedUpload, tab: Tab, finding: CellFinding) -> str
 
 
 def _text_at(imported: ImportedUpload, tab: Tab, cell: str) -> str:
-    place = parse_cell_name(cell)
-    if place is None or tab.grid is None or place[0] >= len(tab.grid.rows) or place[1] >= tab.grid.width:
+    position = parse_cell_name(cell)
+    if (
+        position is None
+        or tab.grid is None
+        or position[0] >= len(tab.grid.rows)
+        or position[1] >= tab.grid.width
+    ):
         return ""
     return imported.upload.edits.get(
-        (tab.file, tab.sheet, cell), tab.grid.rows[place[0]][place[1]].text
+        (tab.file, tab.sheet, cell), tab.grid.rows[position[0]][position[1]].text
     ).strip()
 
 

@@ -1,4 +1,4 @@
-"""The fate of every paragraph and table row of a text."""
+"""Records for each paragraph and table row of a text whether and where it was used."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ TAKEN, UNDERSTOOD, LEFT_OUT, OPEN = "taken", "understood", "left_out", "open"
 
 @dataclass(frozen=True, slots=True)
 class SourceLine:
-    """A paragraph or table row with its ``fate``, the fields that it filled, and the ``values`` they got.
+    """A paragraph or table row with its ``disposition``, the fields it filled, and their ``values``.
 
     ``why`` says what an understood line is, why one is left out, or what is doubtful about an open one.
     Lines count from 1. ``is_text`` is false for a picture and the like, of which ``text`` is a description.
@@ -24,7 +24,7 @@ class SourceLine:
 
     text: str
     fields: tuple[str, ...]
-    fate: str = TAKEN
+    disposition: str = TAKEN
     why: str = ""
     number: int = 0
     values: tuple[tuple[str, str], ...] = field(default=(), repr=False)
@@ -43,7 +43,9 @@ def with_lines(
 ) -> dict[str, str]:
     """Return the fields with the open lines of these ``numbers`` added to the running text."""
     name = text_field_of(item)
-    added = [line.text for line in lines if line.number in numbers and line.fate == OPEN and line.is_text]
+    added = [
+        line.text for line in lines if line.number in numbers and line.disposition == OPEN and line.is_text
+    ]
     if not name or not added:
         return dict(fields)
     return {**fields, name: "\n".join(filter(None, (fields.get(name), *added)))}
@@ -54,7 +56,7 @@ def settled_lines(
 ) -> tuple[SourceLine, ...]:
     """Return the account of a text against the ``fields`` as the clerk has left them.
 
-    An open line is settled once its words stand in a field, or its number is ``left_out``.
+    An open line is settled once its words appear in a field, or its number is ``left_out``.
     """
     held: dict[str, str] = {}
     for name, text in fields.items():
@@ -66,19 +68,21 @@ def settled_lines(
 def _settled(
     item: DisclosureItem, line: SourceLine, held: Mapping[str, str], left_out: Collection[int]
 ) -> SourceLine:
-    if line.fate == OPEN:
+    if line.disposition == OPEN:
         wordings = [normalise_label(text) for text in (line.text, masked_text(line.text)) if line.is_text]
         name = next((name for name, text in held.items() if any(words in text for words in wordings)), "")
         if name:
-            return replace(line, fate=TAKEN, fields=(*line.fields, name), why="")
+            return replace(line, disposition=TAKEN, fields=(*line.fields, name), why="")
         if line.number in left_out:
-            return replace(line, fate=LEFT_OUT, why=_("您选了不收"))
-    elif line.fate == TAKEN and not all(_is_held(item, name, text, held) for name, text in line.values):
+            return replace(line, disposition=LEFT_OUT, why=_("您选了不收"))
+    elif line.disposition == TAKEN and not all(
+        _is_held(item, name, text, held) for name, text in line.values
+    ):
         name = text_field_of(item)
         if any(normalise_label(text) in held.get(name, "") for text in (line.text, masked_text(line.text))):
             # Its words are published, whatever became of its counts.
             return replace(line, fields=(name,))
-        return replace(line, fate=LEFT_OUT, why=_("和填的不一样，以您填的为准"))
+        return replace(line, disposition=LEFT_OUT, why=_("和填的不一样，以您填的为准"))
     return line
 
 

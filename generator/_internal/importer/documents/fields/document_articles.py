@@ -1,4 +1,4 @@
-"""Takes the numbered articles of village rules, each with the lines below it."""
+"""Extracts the numbered articles of village rules, each with its following lines."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def is_article(text: str) -> bool:
 
 
 def take_articles(reading: DocumentReading) -> None:
-    """Take numbered articles into the numbered list; what stands before the first one stays open."""
+    """Take numbered articles into the numbered list; what appears before the first one stays open."""
     parts = reading.item.parts.items()
     found = next(((p, s) for p, s in parts if s.name_of("number") and s.name_of("text")), None)
     if found is None or found[0] in reading.lengths:
@@ -57,24 +57,24 @@ def take_articles(reading: DocumentReading) -> None:
     lines = list(reading.open_lines())
     starts = _with_own_numbers(_starts(lines), lines)
     articles: list[tuple[int, list[tuple[int, str]]]] = []
-    for place, line in lines:
-        if place in starts:
-            articles.append((starts[place][0], [(place, starts[place][1])]))
+    for index, line in lines:
+        if index in starts:
+            articles.append((starts[index][0], [(index, starts[index][1])]))
         elif starts and _CHAPTER.fullmatch(line.text):
-            reading.fates[place] = (UNDERSTOOD, _("章节的标题"))
+            reading.dispositions[index] = (UNDERSTOOD, _("章节的标题"))
         elif articles:
-            articles[-1][1].append((place, line.text))
+            articles[-1][1].append((index, line.text))
     for row, (number, texts) in enumerate(articles):
-        title, text = _split_heading("\n".join(text for _place, text in texts if text))
+        title, text = _split_heading("\n".join(text for _index, text in texts if text))
         for role, cell in {"number": str(number), "lead": title, "text": text}.items():
             if name := schema.name_of(role):
                 reading.fields[field_name(part, row, name)] = cell
         reading.notes += [
             _(note).format(number=number) for words, note in _QUESTIONABLE if words.search(text)
         ]
-        for place, words in texts:
-            reading.went.setdefault(place, []).append(part)
-            reading.note(place, part, _split_heading(words)[1].rstrip("：:"))
+        for index, words in texts:
+            reading.went.setdefault(index, []).append(part)
+            reading.note(index, part, _split_heading(words)[1].rstrip("：:"))
 
 
 def _with_own_numbers(
@@ -82,54 +82,54 @@ def _with_own_numbers(
 ) -> dict[int, tuple[int, str]]:
     """Return the articles under the numbers that the text shows, unless these begin anew in a chapter."""
     shown = {
-        place: _whole(match[1])
-        for place, line in lines
+        index: _whole(match[1])
+        for index, line in lines
         for style in _STYLES
-        if place in starts and (match := style.match(line.text))
+        if index in starts and (match := style.match(line.text))
     }
     if len(shown) < len(starts) or any(before >= after for before, after in pairwise(shown.values())):
         return starts
-    return {place: (shown[place], text) for place, (_number, text) in starts.items()}
+    return {index: (shown[index], text) for index, (_number, text) in starts.items()}
 
 
 def _starts(lines: Sequence[tuple[int, Paragraph]]) -> dict[int, tuple[int, str]]:
     """Return number and first words of each article, by its block."""
-    lines = [(place, line) for place, line in lines if not line.cells]
-    style = next((s for s in _STYLES if any(s.fullmatch(line.text) for _place, line in lines)), None)
-    listed = [(place, line) for place, line in lines if line.is_numbered and line.label != "·"]
-    top = min((line.level for _place, line in listed), default=0)
-    listed = [(place, line) for place, line in listed if line.level == top]
-    matches = [(place, m) for place, line in lines if style and (m := style.fullmatch(line.text))]
+    lines = [(position, line) for position, line in lines if not line.cells]
+    style = next((s for s in _STYLES if any(s.fullmatch(line.text) for _index, line in lines)), None)
+    listed = [(position, line) for position, line in lines if line.is_numbered and line.label != "·"]
+    top = min((line.level for _index, line in listed), default=0)
+    listed = [(position, line) for position, line in listed if line.level == top]
+    matches = [(position, m) for position, line in lines if style and (m := style.fullmatch(line.text))]
     starts: dict[int, tuple[int, str]] = {}
     if style is _STYLES[0]:
         # Articles cite each other by these numbers, so they are never counted anew.
         last = 0
-        for place, match in matches:
+        for position, match in matches:
             if not re.match("规定|所[列称]|[的中]|第.{1,3}[款项]", match[2]) or _whole(match[1]) == last + 1:
                 last = _whole(match[1])
-                starts[place] = (last, match[2])
+                starts[position] = (last, match[2])
         return starts
     if not matches or (listed and listed[0][0] <= matches[0][0]):
-        listed = listed or [(place, line) for place, line in lines if line.is_numbered]
-        typed = [(place, m[2]) for place, m in matches if listed and place > listed[-1][0]]
-        numbers = [_whole(m[1]) for place, m in matches if listed and place > listed[-1][0]]
+        listed = listed or [(position, line) for position, line in lines if line.is_numbered]
+        typed = [(position, m[2]) for position, m in matches if listed and position > listed[-1][0]]
+        numbers = [_whole(m[1]) for position, m in matches if listed and position > listed[-1][0]]
         # The last articles may have been typed on, with their numbers.
         goes_on = numbers == list(range(len(listed) + 1, len(listed) + len(typed) + 1))
-        texts = [(place, line.text.removeprefix(line.label).strip()) for place, line in listed]
-        return {place: (n, text) for n, (place, text) in enumerate(texts + typed * goes_on, 1)}
-    chapters = [place for place, line in lines if _CHAPTER.fullmatch(line.text)]
+        texts = [(position, line.text.removeprefix(line.label).strip()) for position, line in listed]
+        return {position: (n, text) for n, (position, text) in enumerate(texts + typed * goes_on, 1)}
+    chapters = [position for position, line in lines if _CHAPTER.fullmatch(line.text)]
     last, inner, before = 0, 0, -1
-    for index, (place, match) in enumerate(matches):
+    for index, (position, match) in enumerate(matches):
         number = _whole(match[1])
-        is_new_chapter = any(before < chapter < place for chapter in chapters)
+        is_new_chapter = any(before < chapter < position for chapter in chapters)
         comes_again = index + 1 < len(matches) and _whole(matches[index + 1][1][1]) <= number
         is_inner = number == inner + 1 and (number != last + 1 or (inner > 0 and comes_again))
         if is_inner and starts and not is_new_chapter:
             inner = number
         else:
-            starts[place] = (len(starts) + 1, match[2])
+            starts[position] = (len(starts) + 1, match[2])
             last, inner = number, 0
-        before = place
+        before = position
     return starts
 
 

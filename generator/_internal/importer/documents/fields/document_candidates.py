@@ -1,4 +1,4 @@
-"""Takes the candidates of an election, and who of them was elected, from sentences."""
+"""Extracts an election's candidates and winners from running text."""
 
 from __future__ import annotations
 
@@ -38,10 +38,10 @@ def _list_of(reading: DocumentReading) -> tuple[str, TableSchema] | None:
     )
 
 
-def round_at(reading: DocumentReading, place: int, column: Field) -> str:
+def round_at(reading: DocumentReading, index: int, column: Field) -> str:
     """Return the round of voting that a block is about; "" where the text above leaves it in doubt."""
     first, *later = map(str, column.constraints["enum"])
-    above = [(n, line.text) for n, line in reading.paragraphs() if n <= place and not line.cells]
+    above = [(n, line.text) for n, line in reading.paragraphs() if n <= index and not line.cells]
     for _n, text in reversed(above):
         named = [word for word in later if word in text] or re.findall("第[二三2-3][轮次]", text)
         if named:
@@ -51,9 +51,9 @@ def round_at(reading: DocumentReading, place: int, column: Field) -> str:
     return first
 
 
-def post_above(reading: DocumentReading, place: int) -> str:
-    """Return the post that the caption of the table at ``place`` names: 二、委员候选人得票."""
-    caption = reading.blocks[place - 1] if place else None
+def post_above(reading: DocumentReading, index: int) -> str:
+    """Return the post that the caption of the table at ``index`` names: 二、委员候选人得票."""
+    caption = reading.blocks[index - 1] if index else None
     if not isinstance(caption, Paragraph) or caption.cells or len(caption.text) > _CAPTION_LENGTH:
         return ""
     posts = re.findall(f"({POST})(?![会])", caption.text)
@@ -69,15 +69,15 @@ def take_candidates(reading: DocumentReading) -> None:
     rounds, outcome = (schema.field_named(schema.name_of(role) or "") for role in ("round", "outcome"))
     won, lost, *_open = map(str, outcome.constraints["enum"])
     are_elected, caption = False, ""
-    for place, line in list(reading.open_lines()):
+    for index, line in list(reading.open_lines()):
         post, candidates = _candidates_in(line.text)
-        if not candidates or is_of_other_event(words_before(reading, place, 0)):
+        if not candidates or is_of_other_event(words_before(reading, index, 0)):
             are_elected = bool(_WINNERS.search(line.text)) and not re.search(
                 "[未落]当?选(?:人|名单)", line.text
             )
-            caption = post_above(reading, place + 1)
+            caption = post_above(reading, index + 1)
             continue
-        held = round_at(reading, place, rounds)
+        held = round_at(reading, index, rounds)
         listed = {row.get(schema.name_of("candidate") or "") for row in rows_of(reading.fields, part)}
         if not post and all(match["candidate"] in listed for match in candidates):
             # A sentence that repeats the table.
@@ -89,7 +89,7 @@ def take_candidates(reading: DocumentReading) -> None:
             is_elected = match["won"] or are_elected or line.text.startswith(won)
             cells["outcome"] = lost if match["lost"] else won if is_elected else ""
             reading.add_row(
-                place, part, {schema.name_of(role) or "": text for role, text in cells.items() if text}
+                index, part, {schema.name_of(role) or "": text for role, text in cells.items() if text}
             )
 
 
@@ -112,11 +112,11 @@ def doubt_unread_candidates(reading: DocumentReading) -> None:
     if found is None:
         return
     taken = {row.get(found[1].name_of("votes") or "") for row in rows_of(reading.fields, found[0])}
-    for place, line in list(reading.open_lines()):
+    for index, line in list(reading.open_lines()):
         votes = {"".join(counts).replace(",", "") for counts in _VOTES_WON.findall(line.text)}
         if votes - taken and not line.cells:
             why = _("写了得票，但认不准是不是这一次的、是谁的；请写成「委员：张三，得票 560 票，当选」")
-            reading.fates[place] = (OPEN, why)
+            reading.dispositions[index] = (OPEN, why)
 
 
 def take_outcomes(reading: DocumentReading) -> None:
@@ -129,17 +129,17 @@ def take_outcomes(reading: DocumentReading) -> None:
     won, lost, *_open = map(str, schema.field_named(outcome).constraints["enum"])
     rows = rows_of(reading.fields, part)
     winners: dict[str, set[str]] = {}
-    for place, line in reading.paragraphs():
+    for index, line in reading.paragraphs():
         for names, office in re.findall(
             rf"([^，。；：,;]{{1,80}}?)(?<![未不有能])当选为?[^，。；]{{0,16}}?({POST})(?!会)", line.text
         ):
-            if is_of_other_event(words_before(reading, place, line.text.find(names))):
+            if is_of_other_event(words_before(reading, index, line.text.find(names))):
                 continue
             named = {re.sub(r"同志|等.*|\s", "", word) for word in re.split("[、和]", names)}
             if named <= {row.get(name, "").replace(" ", "") for row in rows if row.get(post) == office}:
                 winners.setdefault(office, set()).update(named)
-                reading.note(place, part, won)
-    is_final = not any("另行选举" in line.text for _place, line in reading.paragraphs())
+                reading.note(index, part, won)
+    is_final = not any("另行选举" in line.text for _index, line in reading.paragraphs())
     for number, row in enumerate(rows):
         elected = winners.get(row.get(post, ""))
         is_elected = row.get(name, "").replace(" ", "") in (elected or ())

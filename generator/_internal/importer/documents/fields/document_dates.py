@@ -1,4 +1,4 @@
-"""Takes the signature of a text, and each date into the field that its sentence names."""
+"""Extracts a text's sign-off, and assigns each date to the field that its sentence names."""
 
 from __future__ import annotations
 
@@ -62,28 +62,28 @@ def day_in(text: str, signed: date | None) -> date | None:
 
 def take_signature(reading: DocumentReading) -> tuple[int, date] | None:
     """Understand the signing body and the day below a text; return that day and its block."""
-    lines = [(place, _signature(line.text)) for place, line in reading.paragraphs() if not line.cells][1:]
+    lines = [(index, _signature(line.text)) for index, line in reading.paragraphs() if not line.cells][1:]
     runs: list[list[tuple[int, str, str]]] = [[]]
-    for place, signature in lines:
+    for index, signature in lines:
         if signature is None:
             runs.append([])
         else:
-            runs[-1].append((place, *signature))
+            runs[-1].append((index, *signature))
     # Before the end of the text, as above an attachment, only a body together with a day is a signature.
     whole = [run for run in runs if any(body for _n, body, _d in run) and any(day for _n, _b, day in run)]
     signed, bodies = None, []
-    for place, body, words in whole[-1] if whole else runs[-1]:
+    for index, body, words in whole[-1] if whole else runs[-1]:
         day = day_in(words, None)
         if words and day is None:
             continue
-        signed = (place, day) if day else signed
-        bodies += [(place, body)] if body else []
-        reading.fates[place] = (UNDERSTOOD, _("落款")) if body or day else (LEFT_OUT, _("签名不公开"))
+        signed = (index, day) if day else signed
+        bodies += [(index, body)] if body else []
+        reading.dispositions[index] = (UNDERSTOOD, _("落款")) if body or day else (LEFT_OUT, _("签名不公开"))
     names = [column.name for column in reading.item.schema.fields]
     if "发布" in names and bodies:
-        reading.fields["发布"] = "、".join(body for _place, body in bodies)
-        for place, body in bodies:
-            reading.note(place, "发布", body)
+        reading.fields["发布"] = "、".join(body for _index, body in bodies)
+        for index, body in bodies:
+            reading.note(index, "发布", body)
     # Only a document that is dated by nothing but its issue, like a notice, has the day of its signature.
     if signed and reading.item.schema.name_of("date") == "日期":
         reading.quote(signed[0], "日期", signed[1].isoformat())
@@ -109,11 +109,11 @@ def take_dates(reading: DocumentReading, signed: tuple[int, date] | None) -> Non
     main = reading.item.schema.name_of("date")
     stated: dict[str, dict[date, int]] = {}
     others: list[tuple[int, date | None]] = []
-    for place, line in reading.paragraphs():
+    for index, line in reading.paragraphs():
         is_dated = any(
-            name == column.name for name, _text in reading.gave.get(place, ()) for column in columns
+            name == column.name for name, _text in reading.gave.get(index, ()) for column in columns
         )
-        if line.cells or place in reading.fates or is_dated:
+        if line.cells or index in reading.dispositions or is_dated:
             continue
         for sentence in _SENTENCE.split(line.text):
             for clause in _CLAUSE.split(sentence):
@@ -126,22 +126,22 @@ def take_dates(reading: DocumentReading, signed: tuple[int, date] | None) -> Non
                         main in named and re.search("[将拟]于", clause)
                     ):
                         # It is no candidate, and the day of the signature is then no safe guess either.
-                        others.append((place, None))
+                        others.append((index, None))
                         continue
                     name = named[0] if len(days) == len(named) == 1 else ""
                     day = day_in(words, signed[1] if signed and name == main else None)
                     if name and day:
-                        stated.setdefault(name, {}).setdefault(day, place)
+                        stated.setdefault(name, {}).setdefault(day, index)
                     else:
-                        others.append((place, day))
+                        others.append((index, day))
     for name, found in stated.items():
         if len(found) == 1:
-            ((day, place),) = found.items()
-            reading.quote(place, name, day.isoformat())
+            ((day, index),) = found.items()
+            reading.quote(index, name, day.isoformat())
     candidates = [*others, *([signed] if signed else [])]
-    if main and main not in stated and len({day for _place, day in candidates}) == 1:
-        place, day = candidates[0]
-        if day and reading.quote(place, main, day.isoformat()):
+    if main and main not in stated and len({day for _index, day in candidates}) == 1:
+        index, day = candidates[0]
+        if day and reading.quote(index, main, day.isoformat()):
             message = _("原文没有写明「{field}」，先填了文中的 {day}。请核对")
             reading.notes.append(message.format(field=main, day=day.isoformat()))
 

@@ -1,4 +1,4 @@
-"""Takes values that stand behind their labels: 主持人：村主任, also in a table that is a form."""
+"""Extracts "label: value" pairs such as 主持人：村主任, from text and from form-like tables."""
 
 from __future__ import annotations
 
@@ -44,19 +44,19 @@ def is_form(item: DisclosureItem, rows: Sequence[Sequence[str]]) -> bool:
 def take_labels(reading: DocumentReading, forms: set[int], signed: date | None) -> None:
     """Take labelled values from paragraphs, and from the rows ``forms``."""
     names = _fields_by_label(reading.item)
-    for place, line in list(reading.open_lines()):
-        pairs = _cell_pairs(line, names) if place in forms else _pairs(line)
-        if place in forms and not any(text for _label, text in pairs):
-            reading.fates[place] = (UNDERSTOOD, _("没有填的格子"))
+    for index, line in list(reading.open_lines()):
+        pairs = _cell_pairs(line, names) if index in forms else _pairs(line)
+        if index in forms and not any(text for _label, text in pairs):
+            reading.dispositions[index] = (UNDERSTOOD, _("没有填的格子"))
             continue
-        used = [_take(reading, place, label, text, names, signed) for label, text in pairs]
-        if used and all(used) and place in reading.gave:
-            reading.went[place] = [name for name, _text in reading.gave[place]]
+        used = [_take(reading, index, label, text, names, signed) for label, text in pairs]
+        if used and all(used) and index in reading.gave:
+            reading.went[index] = [name for name, _text in reading.gave[index]]
 
 
 def _take(
     reading: DocumentReading,
-    place: int,
+    index: int,
     label: str,
     text: str,
     names: Mapping[str, Field],
@@ -77,7 +77,7 @@ def _take(
         is_whole = is_whole and (not rest.strip() or (column.role == "date" and bool(_CLOCK.fullmatch(rest))))
     elif column.type == "date" and stem not in names:
         return False
-    return reading.quote(place, column.name, day.isoformat() if day else text) and is_whole
+    return reading.quote(index, column.name, day.isoformat() if day else text) and is_whole
 
 
 def _pairs(line: Paragraph) -> list[tuple[str, str]]:

@@ -1,4 +1,4 @@
-"""The period under which a document is filed."""
+"""Determines the period under which a document is filed."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def filed_period(item: DisclosureItem, fields: Mapping[str, str], stated: Period
     """Return the period of a document, given the one that is ``stated`` for it; None while it is unknown."""
     day = day_of(item, fields)
     if item.period_kind is not None:
-        # The day of a plan or a resolution lies in another year than the one that it is about.
+        # The day of a plan or a resolution is in another year than the one that it is about.
         end = stated.end if stated else day if "截止日" in fields else None
         return Period.holding(end, item.period_kind) if end else None
     if day is None:

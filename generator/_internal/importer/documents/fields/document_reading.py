@@ -1,4 +1,4 @@
-"""The state of a text while its blocks are assigned to fields."""
+"""The parser state while a text's paragraphs and tables are assigned to fields."""
 
 from __future__ import annotations
 
@@ -15,8 +15,8 @@ class DocumentReading:
     """The fields read so far, and what became of each block, by its index.
 
     ``went`` lists the fields that hold all that a block says; ``gave`` has each field with the value that it
-    got from a block, even from a few words of it. ``fates`` has fate and reason of other blocks,
-    ``lengths`` the number of rows added to each list.
+    got from a block, even from a few words of it. ``dispositions`` has disposition and reason of other
+    blocks, ``lengths`` the number of rows added to each list.
     """
 
     item: DisclosureItem
@@ -26,49 +26,49 @@ class DocumentReading:
     rows: dict[tuple[int, int], list[str]] = field(default_factory=dict)
     notes: list[str] = field(default_factory=list)
     gave: dict[int, list[tuple[str, str]]] = field(default_factory=dict)
-    fates: dict[int, tuple[str, str]] = field(default_factory=dict)
+    dispositions: dict[int, tuple[str, str]] = field(default_factory=dict)
     lengths: dict[str, int] = field(default_factory=dict)
 
-    def put(self, place: int, name: str, text: str) -> bool:
-        """Fill a field with all of block ``place`` unless it has a value; return whether it was filled."""
-        if not self.quote(place, name, text):
+    def put(self, index: int, name: str, text: str) -> bool:
+        """Fill a field with all of block ``index`` unless it has a value; return whether it was filled."""
+        if not self.quote(index, name, text):
             return False
-        self.went.setdefault(place, []).append(name)
+        self.went.setdefault(index, []).append(name)
         return True
 
-    def quote(self, place: int, name: str, text: str) -> bool:
+    def quote(self, index: int, name: str, text: str) -> bool:
         """Fill a field with some words of a block, which stays open; return whether it was filled."""
         if not text.strip() or self.fields.get(name):
             return False
         self.fields[name] = text
-        self.note(place, name, text)
+        self.note(index, name, text)
         return True
 
-    def note(self, place: int, name: str, text: str) -> None:
+    def note(self, index: int, name: str, text: str) -> None:
         """Record that a field or a list got ``text`` from a block."""
-        self.gave.setdefault(place, []).append((name, text))
+        self.gave.setdefault(index, []).append((name, text))
 
-    def append(self, place: int, name: str, text: str) -> None:
+    def append(self, index: int, name: str, text: str) -> None:
         """Add a block to a field of several lines."""
         self.fields[name] = "\n".join(filter(None, (self.fields.get(name), text)))
-        self.note(place, name, text)
-        self.went.setdefault(place, []).append(name)
+        self.note(index, name, text)
+        self.went.setdefault(index, []).append(name)
 
-    def add_row(self, place: int, part: str, cells: Mapping[str, str]) -> None:
+    def add_row(self, index: int, part: str, cells: Mapping[str, str]) -> None:
         """Add a row that comes from a block to a list."""
         number = self.lengths.get(part, 0)
         self.lengths[part] = number + 1
         for name, text in cells.items():
             self.fields[field_name(part, number, name)] = text
-            self.note(place, part, text)
-        self.went.setdefault(place, []).append(part)
+            self.note(index, part, text)
+        self.went.setdefault(index, []).append(part)
 
     def paragraphs(self) -> Iterator[tuple[int, Paragraph]]:
         """Yield all lines of text."""
         yield from ((n, block) for n, block in enumerate(self.blocks) if isinstance(block, Paragraph))
 
     def open_lines(self) -> Iterator[tuple[int, Paragraph]]:
-        """Yield the lines that have no fate yet."""
-        for place, line in self.paragraphs():
-            if place not in self.went and place not in self.fates:
-                yield place, line
+        """Yield the lines that have no disposition yet."""
+        for index, line in self.paragraphs():
+            if index not in self.went and index not in self.dispositions:
+                yield index, line

@@ -81,18 +81,18 @@ def take_votes(reading: DocumentReading) -> None:
             cells[name] = hit.count
             reading.note(hit.place, part, hit.count)
             rests[hit.place] = rests.get(hit.place, texts[hit.place]).replace(hit.words, "", 1)
-    for place, rest in rests.items():
+    for index, rest in rests.items():
         if not _FILLING.sub("", rest):
-            reading.went.setdefault(place, []).append(part)
+            reading.went.setdefault(index, []).append(part)
     cells |= {schema.name_of("date") or "": day.isoformat()} if day else {}
     for column in schema.fields:
         choices = [str(word) for word in column.constraints.get("enum", ())]
         if column.role == "round" and column.is_required:
-            held = {round_at(reading, place, column) for place in rests}
+            held = {round_at(reading, index, column) for index in rests}
             cells[column.name] = held.pop() if len(held) == 1 else ""
         elif column.role == "body":
             # The lines of the counts know best who voted, then the title.
-            nearest = ([texts[place] for place in rests], list(texts.values())[:1], texts.values())
+            nearest = ([texts[index] for index in rests], list(texts.values())[:1], texts.values())
             named = next(filter(None, (_named(choices, lines) for lines in nearest)), set())
             cells |= {column.name: named.pop()} if len(named) == 1 else {}
     # Without a cell there would be no row, and no question.
@@ -132,12 +132,12 @@ def _counts(schema: TableSchema, texts: Mapping[int, str]) -> Mentions:
         rf"|(?:(?<![0-9.])(?P<ahead>{_COUNT})\s*[人票]|无人?|没有人?)(?P<behind>{names})(?!的)"
     )
     found: dict[str, list[CountMention]] = {}
-    for place, text in texts.items():
+    for index, text in texts.items():
         for match in mention.finditer(text):
             count = re.sub(r"[,，\s]", "", match["count"] or match["bare"] or match["ahead"] or "0")
             number = count if count.isascii() else read_sum(f"{count}元")
             if number is not None:
-                hit = CountMention(place, match.start(), match[0], str(number).partition(".")[0])
+                hit = CountMention(index, match.start(), match[0], str(number).partition(".")[0])
                 found.setdefault(columns[match["name"] or match["behind"]], []).append(hit)
     return found
 
@@ -164,13 +164,13 @@ def take_seats(reading: DocumentReading) -> None:
     # Longest first: 副主任 ends with 主任.
     words = "|".join(map(re.escape, sorted({post for _round, post in posts}, key=len, reverse=True)))
     stated: dict[str, set[str]] = {}
-    for place, block in enumerate(reading.blocks):
+    for index, block in enumerate(reading.blocks):
         text = block.text if isinstance(block, Paragraph) else ""
         for match in re.finditer(rf"({words})\s*[:：]?\s*([0-9]+)\s*[名人]", text):
-            if is_of_other_event(words_before(reading, place, match.start())):
+            if is_of_other_event(words_before(reading, index, match.start())):
                 continue
             stated.setdefault(match[1], set()).add(match[2])
-            reading.note(place, seats[0], match[2])
+            reading.note(index, seats[0], match[2])
     elected = _elected(candidates[1], rows_of(reading.fields, candidates[0]))
     inferred = [post for _round, post in posts if post not in stated and post in elected]
     if inferred:
@@ -254,12 +254,12 @@ def _vote_doubt(
     )
     motion, voted, outcomes, is_unanimous = 0, set(), [], False
     counted = {hit.place for hit in hits}
-    for place, line in reading.paragraphs():
+    for index, line in reading.paragraphs():
         # What an article says about passing is a rule, not an outcome.
-        if place not in counted and any(name in reading.item.parts for name in reading.went.get(place, ())):
+        if index not in counted and any(name in reading.item.parts for name in reading.went.get(index, ())):
             continue
         motion += bool(_MOTION.match(line.text))
-        voted |= {motion} if place in counted else set()
+        voted |= {motion} if index in counted else set()
         for clause in re.finditer("[^，。；,;]+", line.text):
             if is_of_other_event(line.text[: clause.end()]):
                 continue

@@ -64,31 +64,31 @@ def take_list_table(reading: DocumentReading, table: DocumentTable, first: int) 
     for number, cells in records:
         reading.add_row(first + number, part, cells)
     headings, filled = table.rows[start], {number for number, _cells in records}
-    known = {place for side in sides for place in side.columns}
+    known = {index for side in sides for index in side.columns}
     lost = {
-        place: headings[place] if place < len(headings) and headings[place] else str(place + 1)
+        index: headings[index] if index < len(headings) and headings[index] else str(index + 1)
         for number in filled
-        for place, text in enumerate(table.rows[number])
+        for index, text in enumerate(table.rows[number])
         if text
-        and place not in known
-        and normalise_label("".join(headings[place : place + 1])) not in _SERIAL
+        and index not in known
+        and normalise_label("".join(headings[index : index + 1])) not in _SERIAL
     }
     doubt = _("「{columns}」这几列没有可以填的格子").format(columns="、".join(lost.values()))
-    reading.fates[first + start] = (OPEN, doubt) if lost else (UNDERSTOOD, _("表头"))
+    reading.dispositions[first + start] = (OPEN, doubt) if lost else (UNDERSTOOD, _("表头"))
     for number, row in enumerate(table.rows[start + 1 :], start + 1):
         if row == headings:
-            reading.fates[first + number] = (UNDERSTOOD, _("表头"))
+            reading.dispositions[first + number] = (UNDERSTOOD, _("表头"))
         elif is_total(next(filter(None, row), "")):
             above = [table.rows[before] for before in filled if before < number]
-            reading.fates[first + number] = _total_fate(row, above)
+            reading.dispositions[first + number] = _total_disposition(row, above)
         elif is_signers(row_text(row)):
-            reading.fates[first + number] = (LEFT_OUT, _("签名不公开"))
+            reading.dispositions[first + number] = (LEFT_OUT, _("签名不公开"))
 
 
-def _total_fate(total: Sequence[str], rows: Sequence[Sequence[str]]) -> tuple[str, str]:
-    for place, text in enumerate(total):
+def _total_disposition(total: Sequence[str], rows: Sequence[Sequence[str]]) -> tuple[str, str]:
+    for index, text in enumerate(total):
         stated = read_amount(text)
-        amounts = [read_amount("".join(row[place : place + 1])) for row in rows]
+        amounts = [read_amount("".join(row[index : index + 1])) for row in rows]
         computed = sum((amount.number for amount in amounts if amount), Decimal(0))
         if stated and stated.number != computed:
             doubt = _("「{label}」写的是 {stated}，按各行算是 {computed}")
@@ -118,7 +118,7 @@ def _heading(item: DisclosureItem, table: DocumentTable) -> tuple[str, int, list
 def _sides(schema: TableSchema, headings: Sequence[str]) -> list[_Side]:
     """Return the columns under a heading; a new side begins where the first field comes again."""
     vocabulary, sides, post = Vocabulary(schema), [_Side()], schema.name_of("post")
-    for place, heading in enumerate(headings):
+    for index, heading in enumerate(headings):
         of_post = _OF_POST.fullmatch(normalise_label(heading)) if post else None
         words = of_post[2] if of_post else heading
         column = vocabulary.field_of("", words) if words else None
@@ -128,7 +128,7 @@ def _sides(schema: TableSchema, headings: Sequence[str]) -> list[_Side]:
         if column is next(iter(sides[-1].columns.values()), None):
             sides.append(_Side())
         if column not in sides[-1].columns.values():
-            sides[-1].columns[place] = column
+            sides[-1].columns[index] = column
             sides[-1].given |= {post: of_post[1]} if post and of_post else {}
     return [side for side in sides if len(side.columns) > 1] or sides[:1]
 
@@ -146,9 +146,9 @@ def _records(
             if row == headings or _is_total_or_footer(row, len(side.columns)):
                 continue
             cells = {}
-            for place, column in side.columns.items():
-                if place < len(row) and row[place]:
-                    word = _yes_no_value(headings[place], column, row[place])
+            for index, column in side.columns.items():
+                if index < len(row) and row[index]:
+                    word = _yes_no_value(headings[index], column, row[index])
                     cells[column.name] = spellings.get((column.name, normalise_label(word)), word)
             if cells:
                 yield number, given | cells

@@ -1,4 +1,4 @@
-"""Distinguishes words about another meeting, election or paper from those about the text's own."""
+"""Detects passages that refer to a different meeting, election or document than this one."""
 
 from __future__ import annotations
 
@@ -21,9 +21,9 @@ def is_of_other_event(before: str) -> bool:
     return bool(_OTHER.search(_OWN.split(before)[-1]))
 
 
-def words_before(reading: DocumentReading, place: int, start: int) -> str:
+def words_before(reading: DocumentReading, index: int, start: int) -> str:
     """Return a paragraph up to ``start``, behind the caption that leads to it."""
-    above, line = reading.blocks[place - 1] if place else None, reading.blocks[place]
+    above, line = reading.blocks[index - 1] if index else None, reading.blocks[index]
     is_caption = (
         isinstance(above, Paragraph) and not above.cells and not re.search(r"。|\d[年月]", above.text)
     )

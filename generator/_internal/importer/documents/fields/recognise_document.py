@@ -51,7 +51,7 @@ _PERSONS = lazy_regex("姓名|户主|身份证")
 
 @dataclass(frozen=True, slots=True)
 class RecognisedDocument:
-    """The fields found in a text, the fate of each line, and warnings for the clerk.
+    """The fields found in a text, the disposition of each line, and warnings for the clerk.
 
     ``period`` is the one that a statement names.
     """
@@ -73,12 +73,12 @@ def recognise_document(item: DisclosureItem, blocks: Sequence[Block]) -> Recogni
         else:
             lines.append(block)
     reading = DocumentReading(item, lines)
-    reading.fates |= {place: (UNDERSTOOD, "") for place, line in reading.paragraphs() if not line.text}
+    reading.dispositions |= {index: (UNDERSTOOD, "") for index, line in reading.paragraphs() if not line.text}
     is_statement, period = take_statement(reading, tables)
     if not is_statement:
         _take_text(reading, tables)
-    shown = [place for place, line in enumerate(lines) if not isinstance(line, Paragraph) or line.text]
-    account = tuple(_line(reading, place, number) for number, place in enumerate(shown, 1))
+    shown = [index for index, line in enumerate(lines) if not isinstance(line, Paragraph) or line.text]
+    account = tuple(_line(reading, index, number) for number, index in enumerate(shown, 1))
     return RecognisedDocument(tidy_fields(item, reading.fields), account, tuple(reading.notes), period)
 
 
@@ -87,21 +87,21 @@ def _take_text(reading: DocumentReading, tables: Mapping[int, DocumentTable]) ->
     for first, table in tables.items():
         take_list_table(reading, table, first)
         places = range(first, first + len(table.rows))
-        rest = [place for place, _line in reading.open_lines() if place in places]
+        rest = [index for index, _line in reading.open_lines() if index in places]
         is_of_persons = any(_PERSONS.search(normalise_label(text)) for row in table.rows[:2] for text in row)
         if is_form(reading.item, table.rows):
             forms.update(rest)
-        elif is_of_persons and not any(place in reading.went for place in places):
+        elif is_of_persons and not any(index in reading.went for index in places):
             # Running text is public for good, and a list of persons must not be.
-            reading.fates |= dict.fromkeys(rest, (OPEN, _("像是名单：名单请单独导入，到期才能撤下")))
+            reading.dispositions |= dict.fromkeys(rest, (OPEN, _("像是名单：名单请单独导入，到期才能撤下")))
     take_candidates(reading)
     signed = take_signature(reading)
     take_labels(reading, forms, signed[1] if signed else None)
     _take_title(reading)
     take_dates(reading, signed)
-    for place, line in list(reading.open_lines()):
+    for index, line in list(reading.open_lines()):
         if is_signers(line.text) and not _is_required(reading.item, text_field_of(reading.item)):
-            reading.fates[place] = (LEFT_OUT, _("签名不公开"))
+            reading.dispositions[index] = (LEFT_OUT, _("签名不公开"))
     take_articles(reading)
     _take_enum_values(reading)
     take_votes(reading)
@@ -111,48 +111,48 @@ def _take_text(reading: DocumentReading, tables: Mapping[int, DocumentTable]) ->
     _take_remaining_text(reading)
 
 
-def _line(reading: DocumentReading, place: int, number: int) -> SourceLine:
-    block = reading.blocks[place]
+def _line(reading: DocumentReading, index: int, number: int) -> SourceLine:
+    block = reading.blocks[index]
     if not isinstance(block, Paragraph):
         is_open = isinstance(block, Omission) and block.may_matter
-        fate, why = (OPEN, _("读不出里面的字")) if is_open else (LEFT_OUT, _("不算正文"))
+        disposition, why = (OPEN, _("读不出里面的字")) if is_open else (LEFT_OUT, _("不算正文"))
         text = _("（{basis}）").format(basis=getattr(block, "what", ""))
-        return SourceLine(text, (), fate, why, number, is_text=False)
-    values = tuple(reading.gave.get(place, ()))
-    fields = tuple(dict.fromkeys([*(name for name, _text in values), *reading.went.get(place, ())]))
-    fate, why = reading.fates.get(place, (TAKEN if place in reading.went else OPEN, ""))
-    if fields and place in reading.fates and fate != OPEN:
-        fate, why = TAKEN, ""
-    return SourceLine(block.text, fields, fate, why, number, values, is_row=bool(block.cells))
+        return SourceLine(text, (), disposition, why, number, is_text=False)
+    values = tuple(reading.gave.get(index, ()))
+    fields = tuple(dict.fromkeys([*(name for name, _text in values), *reading.went.get(index, ())]))
+    disposition, why = reading.dispositions.get(index, (TAKEN if index in reading.went else OPEN, ""))
+    if fields and index in reading.dispositions and disposition != OPEN:
+        disposition, why = TAKEN, ""
+    return SourceLine(block.text, fields, disposition, why, number, values, is_row=bool(block.cells))
 
 
 def _take_title(reading: DocumentReading) -> None:
-    lead, lines = reading.item.schema.name_of("lead"), list(reading.open_lines())
-    if not lead or not lines:
+    lead_column, lines = reading.item.schema.name_of("lead"), list(reading.open_lines())
+    if not lead_column or not lines:
         return
-    place, line = lines[0]
+    index, line = lines[0]
     is_short = len(line.text) <= _TITLE_LENGTH and not line.text.endswith(("。", "：", "；"))
     if not is_short or line.is_numbered or line.cells or is_article(line.text):
         return
-    if reading.fields.get(lead):
-        if place == next(reading.paragraphs())[0] and not re.search("[，：:]", line.text):
-            reading.fates[place] = (UNDERSTOOD, _("标题"))
+    if reading.fields.get(lead_column):
+        if index == next(reading.paragraphs())[0] and not re.search("[，：:]", line.text):
+            reading.dispositions[index] = (UNDERSTOOD, _("标题"))
         return
-    reading.put(place, lead, line.text)
+    reading.put(index, lead_column, line.text)
     for after, issue in lines[1:2]:
         # A title may run on in a second line: 某村村民委员会, then 关于停水的通知.
         runs_on = line.text.endswith(("委员会", "合作社")) and re.fullmatch(r"[^，。：]{2,30}", issue.text)
         is_short = len(line.text + issue.text) <= _TITLE_LENGTH and not is_article(issue.text)
         if is_short and not issue.cells and (runs_on or _ISSUE.fullmatch(issue.text)):
-            reading.fields[lead] += issue.text
-            reading.note(after, lead, issue.text)
-            reading.went[after] = [lead]
+            reading.fields[lead_column] += issue.text
+            reading.note(after, lead_column, issue.text)
+            reading.went[after] = [lead_column]
 
 
 def _take_enum_values(reading: DocumentReading) -> None:
     """Take an enum value where the title names exactly one; the kind of an election also from its text."""
     title = reading.fields.get(reading.item.schema.name_of("lead") or "", "")
-    whole = "\n".join(line.text for _place, line in reading.paragraphs())
+    whole = "\n".join(line.text for _index, line in reading.paragraphs())
     for column in reading.item.schema.fields:
         words = [str(word) for word in column.constraints.get("enum", ()) if len(str(word)) > 1]
         named = [word for word in words if word in title]
@@ -165,9 +165,9 @@ def _take_enum_values(reading: DocumentReading) -> None:
 def _take_remaining_text(reading: DocumentReading) -> None:
     """Add the open lines to the running text; rows of tables only where that text is the document's body."""
     name = text_field_of(reading.item)
-    for place, line in list(reading.open_lines()) if name else ():
+    for index, line in list(reading.open_lines()) if name else ():
         if not line.cells or _is_required(reading.item, name):
-            reading.append(place, name, line.text)
+            reading.append(index, name, line.text)
 
 
 def _is_required(item: DisclosureItem, name: str) -> bool:

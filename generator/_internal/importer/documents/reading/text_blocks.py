@@ -1,4 +1,4 @@
-"""What a text consists of: paragraphs, tables, and places that hold nothing to read."""
+"""The block types of a text: paragraphs, tables, and content that cannot be read."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ class Paragraph:
 
 @dataclass(frozen=True, slots=True)
 class DocumentTable:
-    """A table among paragraphs: its cells, row by row; a cell merged downwards stands in each of its rows.
+    """A table among paragraphs: its cells, row by row; a cell merged downwards appears in each of its rows.
 
     ``merges`` are top, left, bottom and right of such blocks in a Word file. In a workbook, ``name`` is the
     sheet's, and ``exact`` has all digits of the numbers that are shown rounded, by row and column.
@@ -49,6 +49,6 @@ Block = Paragraph | DocumentTable | Omission
 
 
 def row_text(cells: Sequence[str]) -> str:
-    """Return a row of a table as one line; an empty cell keeps its place, so that columns stay apart."""
+    """Return a row of a table as one line; an empty cell keeps its location, so that columns stay apart."""
     last = max((number for number, text in enumerate(cells) if text), default=-1)
     return " ｜ ".join(cells[: last + 1]).strip()

@@ -347,10 +347,10 @@ class WordNumbering:
             return "·"
 
         def shown(match: re.Match[str]) -> str:
-            place = int(match[1]) - 1
+            index = int(match[1]) - 1
             is_legal = setting_of(definition, "isLgl") is not None
-            form = "decimal" if is_legal else setting_of(self._level(name, place), ".//numFmt")
-            return _numeral(counts.get(place, 1), form or "decimal")
+            form = "decimal" if is_legal else setting_of(self._level(name, index), ".//numFmt")
+            return _numeral(counts.get(index, 1), form or "decimal")
 
         pattern = setting_of(definition, "lvlText")
         return re.sub("%([1-9])", shown, f"%{level + 1}." if pattern is None else pattern[:40])

@@ -1,4 +1,4 @@
-"""Takes a 资产负债表 into its three lists; each subtotal must equal the rows above it."""
+"""Parses a balance sheet (资产负债表) into three tables, and checks its subtotals."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Takes a 收益及收益分配表; each of its results must follow from the lines above it."""
+"""Parses an income statement (收益及收益分配表), and checks its computed lines."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ def take_income(reading: DocumentReading, rows: Sequence[StatementRow], columns:
     for row in rows:
         if row.place not in reading.went and not any(row.amount(column) for column in proved):
             if any(row.amounts.values()):
-                reading.fates.setdefault(row.place, (LEFT_OUT, _("只有以前的数")))
+                reading.dispositions.setdefault(row.place, (LEFT_OUT, _("只有以前的数")))
             understand(reading, row.place, _("没有数的行"))
 
 
@@ -124,7 +124,7 @@ def _take_year(
     for name, row in _parts(rows, lines):
         if lines.get(name) is row and name in names:
             reading.put(row.place, name, str(row.amount(column)))
-        elif text and row.amount(column) and row.place not in reading.fates:
+        elif text and row.amount(column) and row.place not in reading.dispositions:
             reading.append(row.place, text, f"{name}其中：{row.label} {row.amount(column)} 元")
 
 
@@ -137,7 +137,7 @@ def _take_interim(
     for name, row in _parts(rows, lines):
         is_line = lines.get(name) is row
         cells = {_COLUMNS[column][0]: str(row.amounts[column]) for column in proved if column in row.amounts}
-        if cells and (is_line or row.place not in reading.fates):
+        if cells and (is_line or row.place not in reading.dispositions):
             reading.add_row(row.place, _PART, {"项目": name if is_line else f"其中：{row.label}", **cells})
     for column, amounts in proved.items():
         for total, names in _TOTALS.items():

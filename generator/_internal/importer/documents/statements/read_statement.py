@@ -1,4 +1,4 @@
-"""Finds a statement's heading, period, unit and owner, and has its rows taken."""
+"""Finds a financial statement's heading, period, unit and entity, then parses its rows."""
 
 from __future__ import annotations
 
@@ -87,24 +87,24 @@ def take_statement(
     # Our own blank form has a sheet for each list.
     if not kind or (len(tables) > 1 and any(table.name in item.parts for table in tables.values())):
         return False, None
-    cells = {place: list(line.cells or (line.text,)) for place, line in reading.paragraphs() if line.text}
+    cells = {index: list(line.cells or (line.text,)) for index, line in reading.paragraphs() if line.text}
     headed, sides = _heading(cells)
     if not sides:
         return False, None
-    above = {place: texts for place, texts in cells.items() if place < headed[0]}
+    above = {index: texts for index, texts in cells.items() if index < headed[0]}
     for first, table in tables.items():
         for (row, column), text in table.exact.items():
             cells[first + row][column] = text
     units = {unit for texts in cells.values() for unit in _UNIT.findall(normalise_label("".join(texts)))}
     factor = money_factor(min(units)) if len(units) == 1 else None
-    trial = replace(reading, fates=dict(reading.fates))
-    below = {place: texts for place, texts in cells.items() if place > headed[-1]}
+    trial = replace(reading, dispositions=dict(reading.dispositions))
+    below = {index: texts for index, texts in cells.items() if index > headed[-1]}
     rows = statement_rows(trial, below, sides, factor or Decimal(1))
     if not (is_balance(rows) if kind == BALANCE else is_income(rows)):
         return False, None
-    reading.fates = trial.fates
+    reading.dispositions = trial.dispositions
     take_labels(reading, set(), None)
-    above = {place: texts for place, texts in above.items() if place not in reading.went}
+    above = {index: texts for index, texts in above.items() if index not in reading.went}
     period = _take_titles(reading, above)
     columns = {column for side in sides for column in side.kinds.values()}
     if len(units) > 1 and not all(side.has_units for side in sides):
@@ -121,26 +121,28 @@ def take_statement(
             if item.name != kind:
                 doubt(reading, headed[0], _("「期初」先当作年初数填了；不是年初的，请改成年初的数"))
         take_balance(reading, rows, "年末" if item.name == kind else "期末")
-    for place in headed:
+    for index in headed:
         if EARLIER in columns:
-            reading.fates.setdefault(place, (LEFT_OUT, _("上年（上期）那一列不收，它的合计也没有核对")))
-        understand(reading, place, _("表头"))
+            reading.dispositions.setdefault(
+                index, (LEFT_OUT, _("上年（上期）那一列不收，它的合计也没有核对"))
+            )
+        understand(reading, index, _("表头"))
     _take_notes(reading, {row.place for row in rows})
     return True, period
 
 
 def _heading(cells: Mapping[int, Sequence[str]]) -> tuple[list[int], list[StatementSide]]:
     """Return the rows of the first heading, which may have two, and its sides."""
-    for place, upper in cells.items():
-        lower = cells.get(place + 1, ())
+    for index, upper in cells.items():
+        lower = cells.get(index + 1, ())
         if len(lower) == len(upper) and not any(re.search(r"\d", text) for text in lower):
             joined = sides_of([below or above for above, below in zip(upper, lower, strict=True)])
             if sum(len(side.kinds) for side in joined) > sum(len(s.kinds) for s in sides_of(upper)) and not (
                 sides_of(lower) and lower[0] != upper[0]
             ):
-                return [place, place + 1], joined
+                return [index, index + 1], joined
         if sides := sides_of(upper):
-            return [place], sides
+            return [index], sides
     return [], []
 
 
@@ -162,21 +164,21 @@ def _take_titles(reading: DocumentReading, above: Mapping[int, Sequence[str]]) -
         reading.fields["主体"] = "村委会"
     if period and reading.item.schema.name_of("date") == "截止日":
         reading.fields["截止日"] = period.end.isoformat()
-    for place, cells in above.items():
+    for index, cells in above.items():
         if not re.search(r"[。\d]", _FORM_DIGITS.sub("", normalise_label("|".join(cells)))):
-            understand(reading, place, _("标题"))
+            understand(reading, index, _("标题"))
     return period
 
 
 def _take_notes(reading: DocumentReading, of_rows: set[int]) -> None:
-    """Understand the signatures, and add notes to the running text; a row without a fate stays open."""
+    """Understand the signatures, and add notes to the running text; an unassigned row stays open."""
     take_signature(reading)
     name = text_field_of(reading.item)
-    for place, line in list(reading.open_lines()):
+    for index, line in list(reading.open_lines()):
         filled = [text for text in line.cells or (line.text,) if text]
-        if place in of_rows:
+        if index in of_rows:
             continue
         if is_signers(re.sub(r"(?:填报|报出|制表|编制|打印)?日期[:：][\d\s年月日./-]*", "", line.text)):
-            reading.fates[place] = (LEFT_OUT, _("签名不公开"))
+            reading.dispositions[index] = (LEFT_OUT, _("签名不公开"))
         elif name and len(filled) == 1:
-            reading.append(place, name, filled[0])
+            reading.append(index, name, filled[0])

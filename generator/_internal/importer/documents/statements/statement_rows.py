@@ -1,4 +1,4 @@
-"""Reads the labelled amounts under a statement's heading, one side after the other."""
+"""Reads the labelled amounts of a financial statement, left half first."""
 
 from __future__ import annotations
 
@@ -67,15 +67,15 @@ class StatementSide:
         return all(self.factors[column] for column, kind in self.kinds.items() if kind in _AMOUNTS)
 
 
-def doubt(reading: DocumentReading, place: int, why: str) -> None:
+def doubt(reading: DocumentReading, index: int, why: str) -> None:
     """Leave a line open for a reason; the first reason stays."""
-    if reading.fates.get(place, ("", ""))[0] != OPEN:
-        reading.fates[place] = (OPEN, why)
+    if reading.dispositions.get(index, ("", ""))[0] != OPEN:
+        reading.dispositions[index] = (OPEN, why)
 
 
-def understand(reading: DocumentReading, place: int, what: str) -> None:
-    """Understand a line, unless its other side has a fate already."""
-    reading.fates.setdefault(place, (UNDERSTOOD, what))
+def understand(reading: DocumentReading, index: int, what: str) -> None:
+    """Understand a line, unless its other side has a disposition already."""
+    reading.dispositions.setdefault(index, (UNDERSTOOD, what))
 
 
 def doubt_sum(reading: DocumentReading, row: StatementRow, stated: Decimal, computed: Decimal) -> None:
@@ -87,14 +87,14 @@ def doubt_sum(reading: DocumentReading, row: StatementRow, stated: Decimal, comp
 def sides_of(headings: Sequence[str]) -> list[StatementSide]:
     """Return the sides that a row heads, none where it is no statement's heading."""
     sides: list[StatementSide] = []
-    for place, heading in enumerate(headings):
+    for index, heading in enumerate(headings):
         words = without_brackets(heading)[0]
         kind = next((kind for kind, pattern in _HEADINGS.items() if re.fullmatch(pattern, words)), "")
         if kind == _LABEL or (kind == _SERIAL and not sides):
             sides.append(StatementSide())
         if sides and kind and (kind == _SERIAL or kind not in sides[-1].kinds.values()):
-            sides[-1].kinds[place] = kind
-            sides[-1].factors[place] = money_factor(unit_of_heading(heading))
+            sides[-1].kinds[index] = kind
+            sides[-1].factors[index] = money_factor(unit_of_heading(heading))
     return sides if any(kind in _AMOUNTS for side in sides for kind in side.kinds.values()) else []
 
 
@@ -103,21 +103,21 @@ def statement_rows(
 ) -> list[StatementRow]:
     """Return the rows below a heading; one with a figure that no heading explains is left open."""
     found: list[list[StatementRow]] = [[] for _side in sides]
-    for place, cells in rows.items():
+    for index, cells in rows.items():
         if again := sides_of(cells):
             sides = again
             found += [[] for _side in sides]
-            understand(reading, place, _("表头"))
+            understand(reading, index, _("表头"))
             continue
         if is_signers(row_text(cells)) or _is_note(cells):
             continue
         known = {column for side in sides for column in side.kinds}
         if any(text for column, text in enumerate(cells) if column not in known):
-            doubt(reading, place, _("有的格子上面没有认得的表头"))
+            doubt(reading, index, _("有的格子上面没有认得的表头"))
         for side, listed in zip(sides, found[-len(sides) :], strict=True):
-            listed.extend(filter(None, [_row(reading, place, cells, side, factor)]))
-        if not any(listed and listed[-1].place == place for listed in found):
-            understand(reading, place, _("没有数的行"))
+            listed.extend(filter(None, [_row(reading, index, cells, side, factor)]))
+        if not any(listed and listed[-1].place == index for listed in found):
+            understand(reading, index, _("没有数的行"))
     return [row for listed in found for row in listed]
 
 
@@ -131,7 +131,7 @@ def _is_note(cells: Sequence[str]) -> bool:
 
 
 def _row(
-    reading: DocumentReading, place: int, cells: Sequence[str], side: StatementSide, factor: Decimal
+    reading: DocumentReading, index: int, cells: Sequence[str], side: StatementSide, factor: Decimal
 ) -> StatementRow | None:
     texts = {kind: "".join(cells[column : column + 1]) for column, kind in side.kinds.items()}
     match = _PREFIX.fullmatch(normalise_label(texts.get(_LABEL, "")))
@@ -142,8 +142,8 @@ def _row(
             continue
         amount = read_amount(texts[kind])
         if amount is None or not label:
-            doubt(reading, place, _("有一格读不出是哪一项、多少钱"))
+            doubt(reading, index, _("有一格读不出是哪一项、多少钱"))
             continue
         yuan = amount.number * (1 if amount.has_unit else side.factors[column] or factor)
         amounts[kind] = yuan.quantize(_FEN, ROUND_HALF_UP) + 0
-    return StatementRow(place, label, prefix, amounts, texts.get(_REMARK, "")) if label else None
+    return StatementRow(index, label, prefix, amounts, texts.get(_REMARK, "")) if label else None

@@ -1,1 +1,1 @@
-"""What clerks have answered before: mappings of columns, and the meaning of wordings."""
+"""Clerks' saved answers: column mappings, and the meaning of ambiguous labels."""

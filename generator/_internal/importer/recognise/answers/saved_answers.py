@@ -1,6 +1,6 @@
-"""What clerks answered about the wordings of their sheets, kept in answers.yaml of each village.
+"""Stores clerks' answers about ambiguous labels in each village's answers.yaml.
 
-A wording can hold a name, so the file lies in the private root.
+A wording can hold a name, so the file is in the private content folder.
 """
 
 from __future__ import annotations
@@ -66,7 +66,7 @@ class ItemAnswers:
 
 
 def answers_path(config: CountyConfig, folder: str) -> Path | None:
-    """Return the file of answers of the village in ``folder``; None without a private root."""
+    """Return the file of answers of the village in ``folder``; None without a private content folder."""
     root = config.settings.private_content
     return None if root is None else root / folder / ANSWERS
 

@@ -73,12 +73,12 @@ class SavedMappings:
         }
 
     def files_with_new(self, village: Village, items: Iterable[str]) -> tuple[dict[Path, bytes], bool]:
-        """Return the village's files that change, and whether answers are lost for want of a private root."""
+        """Return the village's files that change, and whether answers are lost for lack of a private root."""
         items = list(items)
         public, private = self.file_with_new(village, items), self.answers.file_with_new(village, items)
         path = answers_path(self._config, village.folder)
         texts = {confirmed_path(self._config.root, village.folder): public, path: private}
-        files = {place: text.encode() for place, text in texts.items() if place and text}
+        files = {folder: text.encode() for folder, text in texts.items() if folder and text}
         return files, path is None and private is not None
 
     def file_with_new(self, village: Village, items: Iterable[str]) -> str | None:

@@ -1,1 +1,1 @@
-"""Proposes the field of each column of a table."""
+"""Maps the columns of a sheet's table to the fields of a schema."""

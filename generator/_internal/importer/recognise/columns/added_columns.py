@@ -1,4 +1,4 @@
-"""Appends the columns that a sheet lacks on its right, so that every cell of a record has an address."""
+"""Appends virtual columns for fields that a sheet lacks, so every value has a cell address."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def widened(grid: Grid, added: Mapping[int, Field]) -> Grid:
     for number, row in enumerate(grid.rows):
         padding = [BLANK] * (width - grid.width)
         rows.append([*row, *padding])
-        if any(place[0] == number for place in grid.beyond):
+        if any(position[0] == number for position in grid.beyond):
             for column in range(grid.width, width):
                 rows[-1][column] = text_cell(grid.beyond.get((number, column), ""))
     return replace(grid, rows=rows)
@@ -43,16 +43,16 @@ def completed(workbook: Workbook, added: Iterable[AddedColumns], records: Iterab
         if lacking.file == workbook.file:
             sheet_texts = texts.setdefault(lacking.sheet, {})
             sheet_texts |= {
-                (lacking.heading, place): column.name for place, column in lacking.columns.items()
+                (lacking.heading, index): column.name for index, column in lacking.columns.items()
             }
-            allowed = {place: column.constraints.get("enum", ()) for place, column in lacking.columns.items()}
+            allowed = {index: column.constraints.get("enum", ()) for index, column in lacking.columns.items()}
             words.setdefault(lacking.sheet, {}).update(
-                {place: tuple(enum) for place, enum in allowed.items()}
+                {index: tuple(enum) for index, enum in allowed.items()}
             )
     for record in records:
         if record.file == workbook.file and record.sheet in texts:
-            for place, name in record.added.items():
-                texts[record.sheet][record.row, place] = record.cells[name]
+            for index, name in record.added.items():
+                texts[record.sheet][record.row, index] = record.cells[name]
     grids = tuple(
         _with_texts(grid, texts[grid.name], words[grid.name]) if grid.name in texts else grid
         for grid in workbook.grids

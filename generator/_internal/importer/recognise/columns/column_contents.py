@@ -38,20 +38,20 @@ class ColumnCells:
         ]
 
     def texts(self, label: HeadingLabel) -> Mapping[int, str]:
-        """Return the normalised text of each filled cell, by row; a merged cell stands in all its rows."""
-        place = label.column
-        if place not in self._texts:
+        """Return the normalised text of each filled cell, by row; a merged cell appears in all its rows."""
+        index = label.column
+        if index not in self._texts:
             tops = {
                 row: merge.top
                 for merge in self._grid.merges
-                if merge.left == place
+                if merge.left == index
                 for row in range(merge.top, merge.bottom + 1)
             }
-            found = ((row, self._grid.rows[tops.get(row, row)][place].text) for row in self.entries)
-            self._texts[place] = {
+            found = ((row, self._grid.rows[tops.get(row, row)][index].text) for row in self.entries)
+            self._texts[index] = {
                 row: normalise_label(text) for row, text in found if text.strip() and not is_nothing(text)
             }
-        return self._texts[place]
+        return self._texts[index]
 
     def figures(self, label: HeadingLabel) -> Figures:
         """Return the figures of a column, money in 元; {} where most of its cells are something else."""

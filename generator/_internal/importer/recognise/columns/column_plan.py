@@ -1,4 +1,4 @@
-"""The plan by which a table's columns are read, and the draft of it while they are being placed."""
+"""The mapping from a table's columns to schema fields, in its draft and final forms."""
 
 from __future__ import annotations
 
@@ -117,8 +117,8 @@ class BlockDraft:
 
     def labels_of(self, name: str | None) -> list[HeadingLabel]:
         """Return the headings of the columns that are mapped to the field ``name``."""
-        places = {column.index for column in self.columns if column.field.name == name}
-        return [label for label in self.labels if label.column in places]
+        indexes = {column.index for column in self.columns if column.field.name == name}
+        return [label for label in self.labels if label.column in indexes]
 
     def in_role(self, role: str) -> HeadingLabel | None:
         """Return the heading of the first column that is mapped to the field with ``role``, or None."""
@@ -148,7 +148,7 @@ class BlockDraft:
         return reporter.heading(label.text, self.vocabulary.schema)
 
     def is_of_other_period(self, label: HeadingLabel) -> bool:
-        """Return whether a heading names a month, quarter or year that lies outside the table's period."""
+        """Return whether a heading names a month, quarter or year that is outside the table's period."""
         if self.setting.span is None:
             return False
         first, last = self.setting.span

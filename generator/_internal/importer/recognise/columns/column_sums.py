@@ -1,4 +1,4 @@
-"""The arithmetic that holds between columns in every row: equality, sums, products and ratios."""
+"""Detects relations between columns that hold in every row: equality, sums, products, ratios."""
 
 from __future__ import annotations
 
@@ -17,9 +17,9 @@ _STEPS = (Decimal(1), Decimal("0.1"))
 _MOST_TERMS = 8
 
 
-def are_equal(one: Figures, other: Figures) -> bool:
+def are_equal(first: Figures, other: Figures) -> bool:
     """Return whether two columns hold figures, and the same in every row."""
-    return bool(one and other) and all(one.get(row, 0) == other.get(row, 0) for row in {*one, *other})
+    return bool(first and other) and all(first.get(row, 0) == other.get(row, 0) for row in {*first, *other})
 
 
 def sums_to(

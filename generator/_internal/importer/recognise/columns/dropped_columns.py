@@ -1,4 +1,4 @@
-"""Checks each column that has no field by what it holds: it is understood, asked about, or harmless."""
+"""Inspects unmapped columns, and decides whether to ignore each or ask the clerk about it."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ _VOUCHER = lazy_regex(r"[^\W\d_]{0,3}[-第]?[0-9]{1,6}号?")
 
 
 def check_dropped_columns(draft: BlockDraft) -> None:
-    """Give every column that is still unplaced its fate."""
+    """Give every column that is still unplaced its disposition."""
     for check in (read_unit_column, _holds_values):
         for label in list(draft.unplaced):
             check(draft, label)
@@ -194,8 +194,8 @@ def _has_other_kinds(draft: BlockDraft, label: HeadingLabel) -> bool:
 def _is_loose_money(draft: BlockDraft, label: HeadingLabel) -> bool:
     """Return whether a register's column holds money that no sum or product ties to the published figures."""
     cells = draft.cells
-    places = {column.index for column in draft.columns if column.field.unit == "元"}
-    money = [heading for heading in draft.labels if heading.column in places]
+    indexes = {column.index for column in draft.columns if column.field.unit == "元"}
+    money = [heading for heading in draft.labels if heading.column in indexes]
     figures = cells.figures(label)
     if not money or not any(figures.values()) or not names_money(label) or _BESIDE.search(label.text):
         return False
@@ -375,7 +375,7 @@ def _may_be_free(
     grid: Grid, label: HeadingLabel, table: SheetTable, vocabulary: Vocabulary, taken: Collection[str]
 ) -> bool:
     free = [c for c in vocabulary.schema.fields if c.name not in taken and not is_serial(c)]
-    cells = [grid.rows[place][label.column] for place in table.rows]
+    cells = [grid.rows[index][label.column] for index in table.rows]
     is_number = any(cell.number is not None or read_amount(cell.text) is not None for cell in cells)
     is_voucher = all(_VOUCHER.fullmatch(normalise_label(cell.text)) for cell in cells if not cell.is_blank)
     return any(

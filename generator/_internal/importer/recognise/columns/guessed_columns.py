@@ -1,4 +1,4 @@
-"""Maps headings that only contain a field's name, as far as no wrong figure can come of it."""
+"""Maps headings that only partly match a field's name, unless a wrong amount could result."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from generator._internal.importer.recognise.columns.heading_hints import DEDUCTE
 from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
 
-# What may stand beside a field's name without making it another figure.
+# What may appear beside a field's name without making it another figure.
 _IDLE = lazy_regex(
     "(?:已|共|总|[合小共]计|金额|[数额款值价的]|工程|项目|资产|资源|合同|本[年季期次]度?|实际|面积|补[贴助]|资金|[年期]末|账面)*"
 )

@@ -83,9 +83,9 @@ class SplitDate:
 class TableBlock:
     """One table side by side with others: ``first`` and ``last`` bound its columns.
 
-    ``serials`` are columns of running numbers, taken or not. Where income and expense stand in one column,
+    ``serials`` are columns of running numbers, taken or not. Where income and expense appear in one column,
     ``sides`` is the column that tells them apart, BY_SIGN where their signs do, BY_CAPTION where 一、收入
-    stands above them. ``captions`` are the rows that only label a section.
+    appears above them. ``captions`` are the rows that only label a section.
     """
 
     first: int
@@ -230,7 +230,7 @@ def _tiers(grid: Grid, row: int, depth: int) -> list[list[str]]:
         # A text file keeps no merges: a text spans the next columns that have only lower texts.
         for column in range(1, grid.width) if not grid.merges else ():
             pair = (column - 1, column)
-            is_above_both = all(any(lower[place] for lower in tiers[down + 1 :]) for place in pair)
+            is_above_both = all(any(lower[index] for lower in tiers[down + 1 :]) for index in pair)
             is_below_same = all(upper[column] == upper[column - 1] for upper in tiers[:down])
             if not texts[column] and is_above_both and is_below_same:
                 texts[column] = texts[column - 1]
@@ -325,7 +325,7 @@ def same_field_twice(columns: Sequence[MappedColumn]) -> Mapping[str, list[Mappe
 def numbers_columns(row: Sequence[Cell], headed: int) -> bool:
     """Return whether a row below ``headed`` headings holds letters, then numbers that count up by one."""
     texts = [normalise_label(cell.text) for cell in row if not cell.is_blank and not is_nothing(cell.text)]
-    letters = next((place for place, text in enumerate(texts) if not _LETTER.fullmatch(text)), len(texts))
+    letters = next((index for index, text in enumerate(texts) if not _LETTER.fullmatch(text)), len(texts))
     matches = [_NUMBER.fullmatch(text) for text in texts[letters:]]
     numbers = [int(match[1]) for match in matches if match]
     if len(numbers) < len(matches) or len(texts) < 2 or 2 * len(texts) < headed:

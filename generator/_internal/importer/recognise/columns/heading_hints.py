@@ -1,4 +1,4 @@
-"""What the words of a heading propose about its figures; the cells decide whether it holds."""
+"""Guesses from a heading what kind of figures its column holds; the cells must confirm it."""
 
 from __future__ import annotations
 

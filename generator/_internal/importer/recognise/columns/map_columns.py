@@ -262,7 +262,7 @@ def _report_unheaded(
 
 def _add_columns(grid: Grid, vocabulary: Vocabulary, confirmed: ColumnMapping, plan: ColumnPlan) -> None:
     """Add each required column that a block lacks on the right of the sheet."""
-    place = grid.width
+    index = grid.width
     labelled = {name for values in plan.label_values.values() for name in values}
     for number, block in enumerate(plan.blocks):
         present = {column.field.name for column in block.columns} | set(plan.stated)
@@ -276,9 +276,9 @@ def _add_columns(grid: Grid, vocabulary: Vocabulary, confirmed: ColumnMapping, p
                 if column.name not in confirmed.constants:
                     plan.numbered = column
                 continue
-            added.append(MappedColumn(place, column.name, column))
-            plan.added[place] = column
-            place += 1
+            added.append(MappedColumn(index, column.name, column))
+            plan.added[index] = column
+            index += 1
         if added:
             plan.blocks[number] = replace(block, columns=(*block.columns, *added))
 

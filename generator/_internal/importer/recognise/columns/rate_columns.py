@@ -1,4 +1,4 @@
-"""Keeps a rate, or a sum for another span of time, from being published as a row's amount."""
+"""Prevents a unit rate, or a sum for another period, from being imported as a row's amount."""
 
 from __future__ import annotations
 
@@ -111,7 +111,7 @@ def doubt_amounts(draft: BlockDraft) -> None:
 
 
 def _doubt_cumulative_rent(draft: BlockDraft) -> None:
-    """Ask whether a mere 应收 or 已收 is this year's, if it exceeds the rent or stands beside a 累计."""
+    """Ask whether a mere 应收 or 已收 is this year's, if it exceeds the rent or appears beside a 累计."""
     money = _money(draft)
     rents = next(
         (draft.cells.figures(label) for label, column in money if column.name.startswith("年租")), {}

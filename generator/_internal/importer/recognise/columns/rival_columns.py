@@ -1,4 +1,4 @@
-"""Decides between columns that may be one field: by the sheet's own arithmetic, or else by asking."""
+"""Chooses among columns that match the same field, by arithmetic or by asking the clerk."""
 
 from __future__ import annotations
 

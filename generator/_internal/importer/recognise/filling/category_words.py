@@ -1,4 +1,4 @@
-"""Which category the words of a summary or of a counter account determine, and which they only suggest."""
+"""Infers a transaction's category from keywords in its description or its counter account."""
 
 from __future__ import annotations
 

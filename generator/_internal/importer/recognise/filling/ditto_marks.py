@@ -12,14 +12,14 @@ _MARKS = frozenset({"〃", "″", '"', "”", "“", "''", "同上", "々"})
 
 def without_ditto_marks(grid: Grid, rows: Sequence[int], blocks: Sequence[TableBlock]) -> Grid:
     """Return ``grid`` with ditto marks resolved, except in columns of money."""
-    places = [c.index for block in blocks for c in block.columns if c.field.unit != "元"]
+    indexes = [c.index for block in blocks for c in block.columns if c.field.unit != "元"]
     changed: dict[tuple[int, int], Cell] = {}
-    for place in places:
+    for index in indexes:
         above: Cell | None = None
         for row in rows:
-            cell = grid.rows[row][place]
+            cell = grid.rows[row][index]
             if above is not None and cell.text.strip() in _MARKS:
-                changed[row, place] = above
+                changed[row, index] = above
             elif not cell.is_blank:
                 above = cell
     return grid.with_cells(changed)

@@ -1,4 +1,4 @@
-"""Gives a ledger's entries their categories: the sheet's word first, then the clerk's, then a guess."""
+"""Assigns categories to transactions: from the sheet, else from saved answers, else by guess."""
 
 from __future__ import annotations
 
@@ -49,13 +49,13 @@ def fill_categories(
     reporter: FindingFactory,
 ) -> None:
     """Fill in each category that the sheet leaves open, and learn those that the clerk typed."""
-    kind, lead = item.schema.name_of("category"), item.schema.name_of("lead")
-    if not item.suggested or kind is None or lead is None:
+    kind, lead_column = item.schema.name_of("category"), item.schema.name_of("lead")
+    if not item.suggested or kind is None or lead_column is None:
         return
-    chooser = _CategoryChooser(item, (kind, lead), blocks, sources, spellings)
+    chooser = _CategoryChooser(item, (kind, lead_column), blocks, sources, spellings)
     unread = {(r.finding.place.line, r.finding.place.column) for r in reading.findings if r.finding.is_error}
     troubled = {line for line, _column in unread}
-    # An amount may stand under a heading that was not understood.
+    # An amount may appear under a heading that was not understood.
     has_heading_error = bool(troubled - {record.row + 1 for record in reading.records}) and not any(
         _side(record, item) for record in reading.records
     )
@@ -88,9 +88,9 @@ def fill_categories(
     if filled:
         is_added = kind in filled[0].added.values()
         code = "sheet-categories" if is_added else "sheet-categories-blank"
-        place = chooser.place(filled[0]) if is_added else None
+        index = chooser.place(filled[0]) if is_added else None
         reading.findings.append(
-            reporter.finding(code, None, place, under=kind, column=kind, count=len(filled))
+            reporter.finding(code, None, index, under=kind, column=kind, count=len(filled))
         )
 
 
@@ -191,8 +191,8 @@ class _CategoryChooser:
     def _account(self, record: Record) -> str:
         """Return a record's counter account with its sub-accounts, without their numbers."""
         block = self._blocks[record.block]
-        places = [place for place, _is_counter in self._accounts if block.first <= place <= block.last]
-        parts = "-".join(self._text(record, place) for place in places)
+        indexes = [index for index, _is_counter in self._accounts if block.first <= index <= block.last]
+        parts = "-".join(self._text(record, index) for index in indexes)
         return "".join(char for char in parts if not char.isdigit()).strip("-")
 
     def _transfer(self, record: Record) -> CategorySpan | None:
@@ -200,14 +200,14 @@ class _CategoryChooser:
         name = self._item.schema.name_of("account") or ""
         check = self._item.check(RunningBalance)
         transfers = check.transfers.get(self._kind, ()) if check else ()
-        for place, is_counter in self._accounts if transfers and record.cells.get(name) else ():
-            text = wording_of(self._text(record, place).partition("-")[0])
+        for index, is_counter in self._accounts if transfers and record.cells.get(name) else ():
+            text = wording_of(self._text(record, index).partition("-")[0])
             other = text if text in ("现金", "银行") else self._spellings.get((name, text))
             if is_counter and other not in (None, record.cells[name]):
                 return CategorySpan((transfers[0],), transfers[0])
         return None
 
-    def _text(self, record: Record, place: int | None) -> str:
-        if self._grid is None or place is None or place >= self._grid.width:
+    def _text(self, record: Record, index: int | None) -> str:
+        if self._grid is None or index is None or index >= self._grid.width:
             return ""
-        return normalise_label(self._grid.rows[record.row][place].text)
+        return normalise_label(self._grid.rows[record.row][index].text)

@@ -82,7 +82,7 @@ def fill_gaps(
     if not reading.records:
         return
     lacking = {column.name: column for column in plan.added.values()}
-    places = {column.name: place for place, column in reversed(plan.added.items())}
+    positions = {column.name: index for index, column in reversed(plan.added.items())}
     records = reading.records
     if item.has_check(RunningBalance):
         put_in_order(reading, plan, item, reporter)
@@ -100,7 +100,7 @@ def fill_gaps(
     fill_categories(reading, plan.blocks, item, around.sources, spellings, reporter)
     on_sheet = {column.field.name for block in plan.blocks for column in block.columns} - set(lacking)
     reading.findings += [
-        reporter.finding("sheet-amount-reckoned", None, places.get(name), under=name, column=name)
+        reporter.finding("sheet-amount-reckoned", None, positions.get(name), under=name, column=name)
         for name in compute_amounts(records, item, on_sheet)
     ]
     computed = item.schema.name_of("balance") if item.has_check(RunningBalance) else None
@@ -111,7 +111,7 @@ def fill_gaps(
         if name not in (computed, *undecided) and not any(record.cells[name] for record in records):
             facts = {"column": name}
             reading.findings.append(
-                reporter.finding("sheet-column-missing", heading, places[name], under=name, **facts)
+                reporter.finding("sheet-column-missing", heading, positions[name], under=name, **facts)
             )
 
 
@@ -251,13 +251,13 @@ def _fill(
         record.cells[name] = word
     facts = {"column": name, "source": source, "value": word}
     reading.findings.append(
-        reporter.finding("sheet-column-filled", None, _added_place(records[0], name), under=name, **facts)
+        reporter.finding("sheet-column-filled", None, _added_index(records[0], name), under=name, **facts)
     )
 
 
-def _added_place(record: Record, name: str) -> int | None:
+def _added_index(record: Record, name: str) -> int | None:
     """Return the index of the added column ``name``, or None if the sheet has that column itself."""
-    return next((place for place, added in record.added.items() if added == name), None)
+    return next((index for index, added in record.added.items() if added == name), None)
 
 
 def _count_openings(records: Sequence[Record], item: DisclosureItem) -> int:
@@ -314,19 +314,19 @@ def accounts_in_rows(
         block = blocks[record.block]
         taken = {column.index: column.field.role for column in block.columns if column.field.role}
         named = set()
-        for place, cell in enumerate(grid.rows[record.row][block.first : block.last + 1], block.first):
+        for index, cell in enumerate(grid.rows[record.row][block.first : block.last + 1], block.first):
             text = normalise_label(cell.text)
-            if place not in taken and text in words and not _is_other_side(grid, records[0].row, place):
+            if index not in taken and text in words and not _is_other_side(grid, records[0].row, index):
                 named.add(words[text])
-            elif taken.get(place, "lead") == "lead" and _CASH in words and _PAID_IN_CASH.search(text):
+            elif taken.get(index, "lead") == "lead" and _CASH in words and _PAID_IN_CASH.search(text):
                 named.add(_CASH)
         found.append(named.pop() if len(named) == 1 else "")
     return found
 
 
-def _is_other_side(grid: Grid, first: int, place: int) -> bool:
+def _is_other_side(grid: Grid, first: int, index: int) -> bool:
     """Return whether a column is headed 对方科目 or the like: it names where the money went."""
-    return any(word in row[place].text for row in grid.rows[:first] for word in ("对方", "对应", "科目"))
+    return any(word in row[index].text for row in grid.rows[:first] for word in ("对方", "对应", "科目"))
 
 
 def accounts_in_titles(texts: Sequence[str], words: Mapping[str, str]) -> set[str]:

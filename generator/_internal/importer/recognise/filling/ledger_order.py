@@ -1,4 +1,4 @@
-"""Puts a ledger's records in order: oldest first, each with its day, the opening before them."""
+"""Sorts a ledger's rows: opening balance first, then transactions by date."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def put_in_order(
     serial = plan.serial
     # Income and expense that are listed apart are each numbered from 1.
     is_apart = len(plan.blocks) > 1 or plan.blocks[0].sides == BY_CAPTION
-    is_moved = any(one is not other for one, other in zip(before, records, strict=True))
+    is_moved = any(first is not other for first, other in zip(before, records, strict=True))
     if serial is not None and (is_apart or is_moved):
         numbers = [record.cells[serial.name] for record in records]
         if not all(map(str.isdecimal, numbers)) or any(int(a) >= int(b) for a, b in pairwise(numbers)):
@@ -59,24 +59,24 @@ def days_turning_back(
     entries = [record for record in records if record.cells.get(day) and not record.is_opening]
     names = series_columns(item)
     turns = sum(
-        bool(one.cells.get(income)) != bool(other.cells.get(income)) for one, other in pairwise(entries)
+        bool(first.cells.get(income)) != bool(other.cells.get(income)) for first, other in pairwise(entries)
     )
-    for one, other in pairwise(entries):
-        if (one.block, [one.cells[name] for name in names]) != (
+    for first, other in pairwise(entries):
+        if (first.block, [first.cells[name] for name in names]) != (
             other.block,
             [other.cells[name] for name in names],
         ):
             continue
-        before, after = (date.fromisoformat(record.cells[day]) for record in (one, other))
-        is_run = other.has_balance or bool(one.cells.get(income)) == bool(other.cells.get(income))
+        before, after = (date.fromisoformat(record.cells[day]) for record in (first, other))
+        is_run = other.has_balance or bool(first.cells.get(income)) == bool(other.cells.get(income))
         split = plan.blocks[other.block].split_date
         lacks_month = split is not None and grid.rows[other.row][split.month].is_blank
         # Where income and expense are listed apart, the days begin anew once.
         if (is_run or turns > 1) and (before - after).days > (_DAYS_LATE if lacks_month else _MONTHS_LATE):
             column = plan.blocks[other.block].column_of(day)
-            place = split.day if split else column.index if column else None
+            index = split.day if split else column.index if column else None
             yield reporter.finding(
-                "sheet-days-turn-back", other.row, place, under=day, before=before, after=after
+                "sheet-days-turn-back", other.row, index, under=day, before=before, after=after
             )
             return
 

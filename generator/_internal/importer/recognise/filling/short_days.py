@@ -23,15 +23,15 @@ def with_whole_days(
     grid: Grid, rows: Sequence[int], blocks: Sequence[TableBlock], span: tuple[date, date]
 ) -> Grid:
     """Return ``grid`` with the short dates completed that are unambiguous within ``span``."""
-    places = [column.index for block in blocks for column in block.columns if column.field.role == "date"]
+    indexes = [column.index for block in blocks for column in block.columns if column.field.role == "date"]
     changed: dict[tuple[int, int], Cell] = {}
-    for place in places:
-        cells = [grid.rows[row][place] for row in rows]
+    for index in indexes:
+        cells = [grid.rows[row][index] for row in rows]
         has_zeros = any(cell.kind is Kind.TEXT and _WHOLE_TEN.fullmatch(cell.text) for cell in cells)
         options = [list(_candidate_days(cell, span, has_zeros=has_zeros)) for cell in cells]
         for row, day in zip(rows, _choose_days(options, span), strict=True):
-            if day is not None and grid.rows[row][place].day is None:
-                changed[row, place] = day_cell(day)
+            if day is not None and grid.rows[row][index].day is None:
+                changed[row, index] = day_cell(day)
     return grid.with_cells(changed)
 
 

@@ -1,1 +1,1 @@
-"""Finds what a table is: its item, village, period and unit."""
+"""Identifies a table's item, village, period and unit."""

@@ -61,7 +61,7 @@ def _accounts(grid: Grid, heading: Heading, vocabulary: Vocabulary) -> dict[str,
         is_money = column.role in _MONEY if column is not None else _has_amounts(grid, heading, label)
         if not is_money or vocabulary.is_left_out(label.upper, label.lower):
             continue
-        # The accounts may stand in a row of their own above the heading.
+        # The accounts may appear in a row of their own above the heading.
         above = grid.rows[heading.row - 1][label.column].text if heading.row else ""
         named = [word for word in words if word in above + label.text]
         if len(named) == 1:

@@ -1,4 +1,4 @@
-"""Distinguishes a cash book or a list from sheets that have its columns and record no payments."""
+"""Rejects sheets that have the columns of a ledger or payment list but record no payments."""
 
 from __future__ import annotations
 

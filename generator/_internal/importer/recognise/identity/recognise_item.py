@@ -74,8 +74,8 @@ def _overlapping(county_index: CountyIndex, texts: Iterable[str], name: str) -> 
         start = text.find(title)
         for other, versions in county_index.items.items() if start >= 0 else ():
             for called in versions[-1].called if other != name else ():
-                place = text.find(called)
-                if 0 <= place < start < place + len(called) or (place == start and title in called):
+                index = text.find(called)
+                if 0 <= index < start < index + len(called) or (index == start and title in called):
                     return other, ""
     return None
 

@@ -120,7 +120,7 @@ def _mentions(grid: Grid, rows: Sequence[int]) -> Iterator[_Mention]:
         label = ""
         for column, cell in enumerate(grid.rows[row]):
             if cell.kind is Kind.TEXT:
-                # 单位： and its unit may stand in two cells.
+                # 单位： and its unit may appear in two cells.
                 text = label + cell.text
                 if "元" in text or "万" in text:
                     yield from (_Mention(row, column, text, factor) for factor in stated_factors(text))

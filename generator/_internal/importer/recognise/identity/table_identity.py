@@ -37,7 +37,7 @@ _POINT_IN_TIME_LAYOUTS = ("register", "project", "statement")
 class GivenIdentity:
     """The identity that the caller gives a sheet; empty values are read from the sheet.
 
-    ``folders`` are the names of those that the file lies in, below its village's: they may say what it holds.
+    ``folders`` are the names of those that the file is in, below its village's: they may say what it holds.
     """
 
     item: str = ""
@@ -106,9 +106,9 @@ class TableFileName:
     slug: str = ""
 
 
-def read_file_name(stem: str, county_index: CountyIndex) -> TableFileName:
-    """Return the parts of ``stem``, all empty for a name that a clerk made up."""
-    match = _EXPORTED.fullmatch(stem)
+def read_file_name(file_stem: str, county_index: CountyIndex) -> TableFileName:
+    """Return the parts of ``file_stem``, all empty for a name that a clerk made up."""
+    match = _EXPORTED.fullmatch(file_stem)
     if match is None:
         return TableFileName()
     try:
@@ -133,8 +133,8 @@ def item_of(county_index: CountyIndex, texts: Iterable[str]) -> tuple[str, str]:
             for slug, scheme in version.schemes.items():
                 named.setdefault(scheme, set()).add((name, slug))
     for text in texts:
-        found = {place for title in longest_names(text, named) for place in named[title]}
-        slugged = {place for place in found if place[1]}
+        found = {key for title in longest_names(text, named) for key in named[title]}
+        slugged = {key for key in found if key[1]}
         if slugged and len({name for name, _slug in found}) == 1:
             found = slugged
         if len(found) == 1:

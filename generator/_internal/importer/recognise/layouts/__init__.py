@@ -1,1 +1,1 @@
-"""Turns the layouts of account books and lists into one plain table."""
+"""Normalises the various layouts of account books and lists into one flat table."""

@@ -20,11 +20,11 @@ def join_category_columns(draft: BlockDraft) -> None:
     """Read as one the columns that the clerk has given to one side, if each entry fills at most one."""
     for side in draft.vocabulary.sides.values():
         labels = draft.labels_of(side.name)
-        places = {label.column for label in labels}
+        indexes = {label.column for label in labels}
         if (
             sum(draft.vocabulary.is_confirmed(label.upper, label.lower) for label in labels) < 2
             or any(_OF_OTHER_MONEY.search(label.text) for label in labels)
-            or any(place in places for _row, place in draft.grid.red)
+            or any(index in indexes for _row, index in draft.grid.red)
             or (cells := _joined_cells(draft, labels)) is None
         ):
             continue

@@ -24,15 +24,15 @@ def with_joined_digits(grid: Grid) -> Grid:
         if found := list(_spans(row)):
             spans = found
             # The heading above the places names the column; 元 keeps the two rows one heading.
-            changed |= {(number, place): BLANK for span in spans for place in span}
+            changed |= {(number, index): BLANK for span in spans for index in span}
             changed |= {(number, span[0]): text_cell("(元)") for span in spans}
             continue
         for span in spans:
-            if (amount := _amount([row[place] for place in span])) is not None:
-                changed |= {(number, place): BLANK for place in span} | {(number, span[0]): amount}
+            if (amount := _amount([row[index] for index in span])) is not None:
+                changed |= {(number, index): BLANK for index in span} | {(number, span[0]): amount}
     if not changed:
         return grid
-    inner = {place for span in spans for place in span[1:]}
+    inner = {index for span in spans for index in span[1:]}
     merges = tuple(m for m in grid.merges if not (m.left + 1 in inner and m.right in inner))
     return replace(grid.with_cells(changed), merges=merges)
 

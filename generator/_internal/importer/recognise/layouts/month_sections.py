@@ -1,4 +1,4 @@
-"""Holds the dates that sort a ledger into months against the months into which the sheet itself sorts it."""
+"""Checks that each transaction's date matches the month section in which the sheet lists it."""
 
 from __future__ import annotations
 

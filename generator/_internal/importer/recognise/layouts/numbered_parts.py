@@ -1,4 +1,4 @@
-"""Decides by their sum whether rows indented or numbered 2.1, (1) or ① are parts of the row above."""
+"""Decides by their sum whether rows indented or numbered 2.1, (1) or ① break down the row above."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Gives rows what the label of their section says of them: 一、库存现金, 二 债务, a village's name."""
+"""Copies the value in a section heading (一、库存现金, a village's name) to the rows below it."""
 
 from __future__ import annotations
 
@@ -88,14 +88,14 @@ def join_sides(draft: BlockDraft) -> None:
         return
     first, second = labels
     for row in draft.table.rows:
-        one, other = (draft.grid.rows[row][label.column] for label in labels)
-        figures = [figure for cell in (one, other) if (figure := figure_in(cell)) is not None]
+        left, other = (draft.grid.rows[row][label.column] for label in labels)
+        figures = [figure for cell in (left, other) if (figure := figure_in(cell)) is not None]
         if len(figures) == 2:
             draft.plan.cells[row, first.column] = text_cell(f"{sum(figures):f}")
-        elif one.is_blank and not other.is_blank:
+        elif left.is_blank and not other.is_blank:
             draft.plan.cells[row, first.column] = other
-        if row in draft.cells.entries and one.is_blank != other.is_blank:
-            draft.plan.label_values.setdefault((row, draft.first), {})[kind] = sides[one.is_blank]
+        if row in draft.cells.entries and left.is_blank != other.is_blank:
+            draft.plan.label_values.setdefault((row, draft.first), {})[kind] = sides[left.is_blank]
     draft.leave(second, _("和 {letters} 列合成一列读了").format(letters=column_name(first.column)))
 
 
@@ -119,11 +119,11 @@ def with_label_values(grid: Grid, plan: ColumnPlan) -> Grid:
 
 def _label_in(draft: BlockDraft, row: int) -> _Label | None:
     cells = draft.grid.rows[row]
-    filled = [place for place in range(draft.first, draft.last + 1) if not cells[place].is_blank]
+    filled = [index for index in range(draft.first, draft.last + 1) if not cells[index].is_blank]
     if not filled or (draft.vocabulary.sides and len(filled) > 2) or cells[filled[0]].number is not None:
         return None
-    figures = {place: figure for place in filled if (figure := figure_in(cells[place])) is not None}
-    texts = [normalise_label(cells[place].text) for place in filled if place not in figures]
+    figures = {index: figure for index in filled if (figure := figure_in(cells[index])) is not None}
+    texts = [normalise_label(cells[index].text) for index in filled if index not in figures]
     outline = match[0] if texts and (match := _OUTLINE.match(texts[0])) else ""
     if filled[0] in figures or len(texts) > 1 + (texts[0] == outline):
         return None
@@ -193,13 +193,13 @@ def _heads(draft: BlockDraft, label: _Label, below: Sequence[int]) -> bool:
     if not below or not label.figures or label.outline:
         return bool(below)
     return all(
-        sum(figure_in(draft.grid.rows[row][place]) or 0 for row in below) == figure
-        for place, figure in label.figures.items()
+        sum(figure_in(draft.grid.rows[row][index]) or 0 for row in below) == figure
+        for index, figure in label.figures.items()
     )
 
 
 def _join_outline(draft: BlockDraft, row: int) -> None:
     """Make one cell of 一 beside 债权, which would else be read as an entry."""
     cells = draft.grid.rows[row]
-    filled = [place for place in range(draft.first, draft.last + 1) if not cells[place].is_blank]
-    draft.plan.cells |= {(row, place): BLANK for place in filled[:-1]}
+    filled = [index for index in range(draft.first, draft.last + 1) if not cells[index].is_blank]
+    draft.plan.cells |= {(row, index): BLANK for index in filled[:-1]}

@@ -28,12 +28,12 @@ def blocks_of(
     if len(blocks) > 2:
         return blocks
     roles = [_role(label, vocabulary) for label in labels]
-    places = [place for place in range(2, len(labels) - 1) if _are_two(labels, roles, place)]
-    if not places or (len(blocks) == 2 and len(blocks[0][2]) == places[-1]):
+    indexes = [index for index in range(2, len(labels) - 1) if _are_two(labels, roles, index)]
+    if not indexes or (len(blocks) == 2 and len(blocks[0][2]) == indexes[-1]):
         return blocks
     # An empty column or a new upper heading parts them; else the first heading that the left one has too.
-    place = max(
-        places,
+    index = max(
+        indexes,
         key=lambda at: (
             labels[at].column > labels[at - 1].column + 1,
             labels[at].upper != labels[at - 1].upper,
@@ -41,7 +41,7 @@ def blocks_of(
             -at,
         ),
     )
-    return [(0, labels[place].column - 1, labels[:place]), (labels[place].column, width - 1, labels[place:])]
+    return [(0, labels[index].column - 1, labels[:index]), (labels[index].column, width - 1, labels[index:])]
 
 
 def _role(label: HeadingLabel, vocabulary: Vocabulary) -> str:
@@ -53,16 +53,16 @@ def _role(label: HeadingLabel, vocabulary: Vocabulary) -> str:
     return column.role or column.name
 
 
-def _are_two(labels: Sequence[HeadingLabel], roles: Sequence[str], place: int) -> bool:
-    """Return whether the headings before ``place`` and those from it on are each a whole table."""
-    left, right = set(roles[:place]), set(roles[place:])
+def _are_two(labels: Sequence[HeadingLabel], roles: Sequence[str], index: int) -> bool:
+    """Return whether the headings before ``index`` and those from it on are each a whole table."""
+    left, right = set(roles[:index]), set(roles[index:])
     if not all(side & _NAMES and side & _MONEY for side in (left, right)):
         return False
-    if roles[place] not in _NAMES | _OPENERS or ("date" in left) != ("date" in right):
+    if roles[index] not in _NAMES | _OPENERS or ("date" in left) != ("date" in right):
         return False
     if "person" not in left:
         return "date" in left and "balance" not in left ^ right and not {"income", "expense"} <= left
     # 姓名, 应发, 领取人, 实发 is one table: a second list has its own numbers, stands apart, or is all alike.
-    if left & right & _OPENERS or labels[place].column > labels[place - 1].column + 1:
+    if left & right & _OPENERS or labels[index].column > labels[index - 1].column + 1:
         return True
     return left == right and not any(_OF_ONE_PAYMENT.search(label.lower) for label in labels)

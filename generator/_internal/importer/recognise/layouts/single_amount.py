@@ -1,4 +1,4 @@
-"""Finds the side of each entry of a ledger that has one column of amounts."""
+"""Decides whether each entry is income or expense in a ledger with a single amount column."""
 
 from __future__ import annotations
 
@@ -91,7 +91,7 @@ def place_amount(draft: BlockDraft) -> int | None:
     if side in sides and all(move * figures[row] * _SIGNS[side] > 0 for row, move in moves.items()):
         draft.take(amount, sides[side])
         return None
-    # A balance that contradicts one sign among many is a slip to report, not a reason to turn it.
+    # A balance that contradicts one sign among many is a typo to report, not a reason to turn it.
     if side == _SIGNED and turns != {False}:
         return BY_SIGN
     if moves:
@@ -246,12 +246,12 @@ def amounts_of_both(
         vocabulary.field_of(label.upper, label.lower) in vocabulary.sides.values() for label in labels
     ):
         return {}
-    places = [
+    indexes = [
         label.column
         for label in labels
         if vocabulary.is_signed_amount(label.text) or (has_sides and vocabulary.is_amount(label.lower))
     ]
-    return {places[0]: "both"} if len(places) == 1 else {}
+    return {indexes[0]: "both"} if len(indexes) == 1 else {}
 
 
 def amount_sides(

@@ -1,4 +1,4 @@
-"""Gives rows what the total that adds them up calls them: 应付款合计, 现金小计, 二组小计, 青石村小计."""
+"""Copies the value in a subtotal's label (现金小计, 二组小计) to the rows that it sums."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.importer.cell_findings import CellFinding, answer_place
+from generator._internal.importer.cell_findings import CellFinding, answer_address
 from generator._internal.importer.recognise.columns.column_plan import TableSetting
 from generator._internal.importer.recognise.filling.group_names import is_place_name
 from generator._internal.importer.recognise.layouts.section_labels import SIDES, VILLAGE, named_by
@@ -36,7 +36,7 @@ class _TotalNames:
     ) -> None:
         self._rows, self._reading, self._item, self._setting = rows, reading, item, setting
         self._records = reading.records
-        self._places = {(record.row, record.block): place for place, record in enumerate(self._records)}
+        self._places = {(record.row, record.block): index for index, record in enumerate(self._records)}
         self._before: dict[str, list[str]] = {}
         self._named: set[tuple[int, str]] = set()
 
@@ -44,26 +44,26 @@ class _TotalNames:
         """Take the smallest totals first: 应收款小计 says more than the 债权合计 around it."""
         ends = []
         for total in sorted(self._reading.subtotals, key=lambda total: len(total.rows)):
-            places, words = self._places_of(total), total.name
-            if not places:
+            indexes, words = self._places_of(total), total.name
+            if not indexes:
                 continue
             name, value = self._meaning(words)
             if name is None:
-                self._reading.findings += self._report_unread(total, places, words)
-            elif not any(self._has_own(place, name) for place in places) or value in SIDES.values():
-                self._name(total, places, name, value)
-                ends.append((total, places[-1], name))
+                self._reading.findings += self._report_unread(total, indexes, words)
+            elif not any(self._has_own(index, name) for index in indexes) or value in SIDES.values():
+                self._name(total, indexes, name, value)
+                ends.append((total, indexes[-1], name))
         for total, last, name in ends:
             if self._runs_on(total, last, name):
                 self._ask(total, _("说这一段完了，下面各行却没有自己的小标题"))
 
     def _places_of(self, total: Subtotal) -> list[int]:
-        """Return the places of a total's records, with the opening that stands just above them."""
-        places = sorted(
+        """Return the positions of a total's records, with the opening that stands just above them."""
+        indexes = sorted(
             self._places[key] for row in total.rows if (key := (row, total.block)) in self._places
         )
-        has_opening = bool(places) and places[0] > 0 and self._records[places[0] - 1].is_opening
-        return [places[0] - 1, *places] if has_opening else places
+        has_opening = bool(indexes) and indexes[0] > 0 and self._records[indexes[0] - 1].is_opening
+        return [indexes[0] - 1, *indexes] if has_opening else indexes
 
     def _meaning(self, words: str) -> tuple[str | None, str]:
         schema, is_ledger = self._item.schema, self._item.has_check(RunningBalance)
@@ -75,9 +75,9 @@ class _TotalNames:
         group = schema.name_of("group") if schema.name_of("person") else None
         return (group, words) if group and is_place_name(words) else (None, "")
 
-    def _has_own(self, place: int, name: str) -> bool:
+    def _has_own(self, index: int, name: str) -> bool:
         """Return whether a row has the value in a cell of its own, which outranks any label."""
-        record = self._records[place]
+        record = self._records[index]
         block = self._rows.plan.blocks[record.block]
         if name == VILLAGE:
             return block.village_column is not None
@@ -96,20 +96,20 @@ class _TotalNames:
             ]
         return self._before[name]
 
-    def _name(self, total: Subtotal, places: Sequence[int], name: str, value: str) -> None:
-        before, first = self._earlier(name), places[0]
+    def _name(self, total: Subtotal, indexes: Sequence[int], name: str, value: str) -> None:
+        before, first = self._earlier(name), indexes[0]
         is_headed = bool(before[first]) and (first == 0 or before[first - 1] != before[first])
         if is_headed and not self._has_own(first, name) and not self._agree(name, before[first], value):
             self._ask(total, _("和上面的标题写的不一样"))
             return
-        for place in places:
-            record = self._records[place]
-            is_kept = (place, name) in self._named or self._has_own(place, name)
-            self._named.add((place, name))
+        for index in indexes:
+            record = self._records[index]
+            is_kept = (index, name) in self._named or self._has_own(index, name)
+            self._named.add((index, name))
             if name == VILLAGE:
-                if not is_kept and not self._agree(name, before[place], value):
+                if not is_kept and not self._agree(name, before[index], value):
                     self._rows.plan.villages[record.row] = value
-                    self._records[place] = replace(record, village=value)
+                    self._records[index] = replace(record, village=value)
                 continue
             # Whether a kind is on the side that its total names is checked against the headings' sides.
             label_values = self._rows.plan.label_values.setdefault(
@@ -119,12 +119,12 @@ class _TotalNames:
             if not is_kept and not self._agree(name, record.cells[name], value):
                 record.cells[name] = value
 
-    def _agree(self, name: str, one: str, other: str) -> bool:
-        if name == VILLAGE and one and (directory := self._setting.directory):
-            return one == other or bool([v for v in directory.villages_called(other) if v.name == one])
-        if {one, other} & set(SIDES.values()):
-            return side_of_debt(one) == side_of_debt(other)
-        return one.removeprefix("第") == other.removeprefix("第")
+    def _agree(self, name: str, first: str, other: str) -> bool:
+        if name == VILLAGE and first and (directory := self._setting.directory):
+            return first == other or bool([v for v in directory.villages_called(other) if v.name == first])
+        if {first, other} & set(SIDES.values()):
+            return side_of_debt(first) == side_of_debt(other)
+        return first.removeprefix("第") == other.removeprefix("第")
 
     def _runs_on(self, total: Subtotal, last: int, name: str) -> bool:
         """Return whether a heading above reaches past the total that ends its section."""
@@ -137,13 +137,13 @@ class _TotalNames:
         has_heading = any(whole_row_text(self._rows.grid, row) for row in range(total.row + 1, record.row))
         return bool(before[below]) and before[below] == before[last] and not has_heading
 
-    def _report_unread(self, total: Subtotal, places: Sequence[int], words: str) -> Iterator[CellFinding]:
+    def _report_unread(self, total: Subtotal, indexes: Sequence[int], words: str) -> Iterator[CellFinding]:
         """Yield a finding where words that are not understood set some rows apart from the others."""
         rest, grid = without_sum_words(words), self._rows.grid
-        first = self._records[places[0]].row
+        first = self._records[indexes[0]].row
         if says_unpaid(self._item, words):
             self._ask(total, _("说的像是没有实际收付的钱"))
-        elif len(places) < len(self._records) and total.row not in self._rows.answered:
+        elif len(indexes) < len(self._records) and total.row not in self._rows.answered:
             texts = (normalise_label(whole_row_text(grid, row)) for row in (first - 1, first))
             if not any(rest in text for text in texts):
                 yield self._rows.reporter.finding("sheet-total-words", total.row, total.column)
@@ -151,7 +151,7 @@ class _TotalNames:
     def _ask(self, total: Subtotal, doubt: str) -> None:
         if total.row not in self._rows.answered:
             reporter = self._rows.reporter
-            cell = answer_place(reporter.sheet, total.row, total.column)
+            cell = answer_address(reporter.sheet, total.row, total.column)
             self._reading.findings.append(
                 reporter.finding("sheet-total-name", total.row, total.column, doubt=doubt, cell=cell)
             )

@@ -1,4 +1,4 @@
-"""Reduces a list of vouchers, which has every entry twice, to the lines of cash and bank."""
+"""Reduces a double-entry voucher list to its cash and bank lines."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ _LINE_WORDS = {"income": "收入", "expense": "支出"}
 
 @dataclass(frozen=True, slots=True)
 class VoucherLines:
-    """The debit and the credit of each line, and the column of marks where both stand in one column."""
+    """The debit and the credit of each line, and the column of marks where both appear in one column."""
 
     debits: Mapping[int, Decimal]
     credits: Mapping[int, Decimal]
@@ -218,12 +218,12 @@ def _keep_money(
     once = [label.column for role in ("date", "voucher", "lead") if (label := draft.in_role(role))]
     once += [label.column for label in draft.labels if label.lower in ("月", "日")]
     for rows in vouchers:
-        for place in once:
+        for index in once:
             above = None
             for row in rows:
-                cell = cells.get((row, place), draft.grid.rows[row][place])
+                cell = cells.get((row, index), draft.grid.rows[row][index])
                 if cell.is_blank and above is not None:
-                    cells[row, place] = above
+                    cells[row, index] = above
                 elif not cell.is_blank:
                     above = cell
         for row in rows:

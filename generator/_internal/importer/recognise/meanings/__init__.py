@@ -1,1 +1,1 @@
-"""Asks about what no total can settle: signs, sides, states of payment and remarks."""
+"""Resolves ambiguities that totals cannot reveal: signs, debit or credit, payment status, notes."""

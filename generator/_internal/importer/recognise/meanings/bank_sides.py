@@ -88,11 +88,11 @@ def settle_sides(
 
 def _by_subjects(context: ReadContext, table: SheetTable, lines: Sequence[FigureLine]) -> int:
     """Return 1 or -1 like ``_by_words`` if every entry's 科目 is one of income or costs, and all agree."""
-    places = [label.column for label in table.heading.labels if "科目" in label.text]
+    indexes = [label.column for label in table.heading.labels if "科目" in label.text]
     votes = set()
     for line in lines:
         if line.flow and line.worded is None:
-            sides = (side_of_account(context.grid.rows[line.row][place].text) for place in places)
+            sides = (side_of_account(context.grid.rows[line.row][index].text) for index in indexes)
             side = next(filter(None, sides), "")
             votes.add(0 if not side else 1 if (line.flow > 0) == (side == "income") else -1)
     return votes.pop() if len(votes) == 1 else 0

@@ -1,4 +1,4 @@
-"""Keeps a claim of the village from being published as its debt, and a debt as a claim."""
+"""Prevents a receivable from being imported as a payable, and the reverse."""
 
 from __future__ import annotations
 
@@ -114,5 +114,5 @@ def _sides(rows: ListRows, record: Record, section: str, titles: Sequence[str]) 
     elif len(named) == 1:
         yield _("标题"), _DIRECTIONS[named[0]]
     elif record.block and _KIND in record.added.values():
-        # One answer for the whole sheet cannot say what stands on either side of it.
+        # One answer for the whole sheet cannot say what appears on either side of it.
         yield from ((_("左右两栏若一边是债权、一边是债务，这一栏"), is_claim) for is_claim in (True, False))

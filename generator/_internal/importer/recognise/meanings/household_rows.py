@@ -1,4 +1,4 @@
-"""Asks about the rows of a list that are not one household each: the pages count rows as households."""
+"""Flags list rows that are not exactly one household, since pages count rows as households."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.importer.cell_findings import CellFinding, FindingFactory, answer_place
+from generator._internal.importer.cell_findings import CellFinding, FindingFactory, answer_address
 from generator._internal.importer.recognise.columns.column_plan import ColumnPlan
 from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
 from generator._internal.importer.recognise.rows.row_records import Record
@@ -66,9 +66,9 @@ class ListRows:
         """Return a question at a record's cell in the column ``name``, or at its first if that was added."""
         block = self.plan.blocks[record.block]
         column = block.column_of(name)
-        place = column.index if column is not None and column.index <= block.last else block.first
-        cell = answer_place(self.reporter.sheet, record.row, place)
-        return self.reporter.finding(code, record.row, place, under=None, cell=cell, **facts)
+        index = column.index if column is not None and column.index <= block.last else block.first
+        cell = answer_address(self.reporter.sheet, record.row, index)
+        return self.reporter.finding(code, record.row, index, under=None, cell=cell, **facts)
 
 
 def ask_about_households(rows: ListRows, schema: TableSchema, scheme: str) -> list[CellFinding]:
@@ -116,7 +116,7 @@ def _place(record: Record) -> tuple[int, int]:
 
 def _has_number(rows: ListRows, record: Record) -> bool:
     cells = rows.grid.rows[record.row]
-    return any(not cells[place].is_blank for place in rows.plan.blocks[record.block].serials)
+    return any(not cells[index].is_blank for index in rows.plan.blocks[record.block].serials)
 
 
 def _is_no_person(name: str, *, lacks_number: bool) -> bool:
@@ -179,6 +179,6 @@ def _of_one_household(rows: ListRows, schema: TableSchema) -> Iterator[tuple[tup
                 yield _place(record), _("这一行和第 {line} 行是同一个户号").format(line=earlier.row + 1)
 
 
-def _differ(one: Mapping[HeadingLabel, str], other: Mapping[HeadingLabel, str]) -> bool:
-    pairs = [pair for pair in zip(one.values(), other.values(), strict=False) if all(pair)]
+def _differ(first: Mapping[HeadingLabel, str], other: Mapping[HeadingLabel, str]) -> bool:
+    pairs = [pair for pair in zip(first.values(), other.values(), strict=False) if all(pair)]
     return bool(pairs) and all(left != right for left, right in pairs)

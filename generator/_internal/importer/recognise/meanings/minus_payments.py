@@ -1,4 +1,4 @@
-"""Reads signs that are only a way of writing: a minus before every payment, 贷 beside an overdraft."""
+"""Normalises sign conventions: a minus before every payment, or 贷 beside an overdraft."""
 
 from __future__ import annotations
 
@@ -92,7 +92,7 @@ def _reading(
 
 
 def _paying(grid: Grid, rows: Sequence[int], block: TableBlock) -> Iterator[int]:
-    """Yield the rows whose figure stands on the side of payments."""
+    """Yield the rows whose figure appears on the side of payments."""
     side = "expense" if block.sides is None else ""
     for row in rows:
         if block.sides == BY_CAPTION:
@@ -123,18 +123,18 @@ def deficits(grid: Grid, rows: Sequence[int], block: TableBlock, texts: Sequence
 
     A column of 借 and 贷 may also give each entry's side. Then the balances hold better as they stand.
     """
-    places = {column.field.role: column.index for column in block.columns}
-    if not {"income", "expense", "balance"} <= places.keys():
+    positions = {column.field.role: column.index for column in block.columns}
+    if not {"income", "expense", "balance"} <= positions.keys():
         return []
-    figures = ((row, figure_of(grid.rows[row][places["balance"]])) for row in rows)
+    figures = ((row, figure_of(grid.rows[row][positions["balance"]])) for row in rows)
     balances = {row: figure for row, figure in figures if figure is not None}
-    for place in range(block.first, block.last + 1):
-        marks = {row: normalise_label(grid.rows[row][place].text).removesuffix("方") for row in balances}
+    for index in range(block.first, block.last + 1):
+        marks = {row: normalise_label(grid.rows[row][index].text).removesuffix("方") for row in balances}
         if _CREDIT not in marks.values() or not _MARKS.issuperset(marks.values()):
             continue
         flows = {
-            row: (figure_of(cells[places["income"]]) or Decimal(0))
-            - (figure_of(cells[places["expense"]]) or 0)
+            row: (figure_of(cells[positions["income"]]) or Decimal(0))
+            - (figure_of(cells[positions["expense"]]) or 0)
             for row in rows
             if not total_word((cells := grid.rows[row])[block.first : block.last + 1])
         }

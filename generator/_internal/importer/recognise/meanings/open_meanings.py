@@ -1,11 +1,11 @@
-"""Asks about what no total can settle: an opening that may be a deficit or old, and what notes say."""
+"""Asks the clerk about ambiguous opening balances (negative or outdated) and about notes."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.importer.cell_findings import answer_place
+from generator._internal.importer.cell_findings import answer_address
 from generator._internal.importer.prove.find_structure import Structure
 from generator._internal.importer.recognise.rows.figure_line import TableFacts
 from generator._internal.importer.recognise.rows.loose_figures import LooseFigures
@@ -90,7 +90,7 @@ def ask_about_openings(
             finding = context.reporter.finding("sheet-opening-sign", row, column, amount=abs(amount))
             context.reading.findings.append(finding)
         elif not is_answered and _is_earlier(label, first_day, has_gap=has_gap):
-            cell = answer_place(context.reporter.sheet, row, column)
+            cell = answer_address(context.reporter.sheet, row, column)
             finding = context.reporter.finding("sheet-opening-earlier", row, column, amount=amount, cell=cell)
             context.reading.findings.append(finding)
 
@@ -121,9 +121,9 @@ def ask_about_units(
             words = normalise_label(cell.text)
             is_stated = _COUNTED_IN.search(words) or (row in free and _names_row(words, labels))
             if is_stated and loose.answers.of_cell(row, column) is not Role.OTHER:
-                place = answer_place(context.reporter.sheet, row, column)
+                location = answer_address(context.reporter.sheet, row, column)
                 context.reading.findings.append(
-                    context.reporter.finding("sheet-note-meaning", row, column, cell=place)
+                    context.reporter.finding("sheet-note-meaning", row, column, cell=location)
                 )
 
 
@@ -158,7 +158,7 @@ def ask_below_notes(
             if note is not None and ends_page and any(note < row < line.row for row in table.repeated):
                 note = None
             if note is not None and not is_settled:
-                cell = answer_place(context.reporter.sheet, line.row, line.column)
+                cell = answer_address(context.reporter.sheet, line.row, line.column)
                 context.reading.findings.append(
                     context.reporter.finding(
                         "sheet-below-note", line.row, line.column, above=note + 1, cell=cell

@@ -1,4 +1,4 @@
-"""Reports the rows of which a state, a remark or the summary says that the money was not paid."""
+"""Reports rows whose status, note or description says that the money was not paid."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from decimal import Decimal
 
 from generator._internal.formats.cells.amounts import is_nothing
 from generator._internal.formats.cells.quoting import quoted_heading, typed
-from generator._internal.importer.cell_findings import answer_place
+from generator._internal.importer.cell_findings import answer_address
 from generator._internal.importer.recognise.columns.column_plan import BlockDraft
 from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
 from generator._internal.importer.recognise.meanings.red_figures import says_reversal
@@ -118,7 +118,7 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
         if row in draft.setting.answered:
             continue
         facts = {"heading": heading, "typed": typed(heading), "state": _quoted(draft, found[row])}
-        facts["cell"] = answer_place(draft.reporter.sheet, row, label.column)
+        facts["cell"] = answer_address(draft.reporter.sheet, row, label.column)
         own_code = "sheet-paid-differs" if row in differing else code
         draft.plan.findings.append(draft.reporter.finding(own_code, row, label.column, under=None, **facts))
     return bool(rows)
@@ -160,7 +160,7 @@ def report_summary_states(draft: BlockDraft) -> None:
             continue
         figures = [draft.cells.figures(heading).get(row, 0) for heading in money]
         if any(figures) and not (min(figures) < 0 and says_reversal(text)):
-            cell = answer_place(draft.reporter.sheet, row, label.column)
+            cell = answer_address(draft.reporter.sheet, row, label.column)
             draft.plan.findings.append(
                 draft.reporter.finding("sheet-summary-state", row, label.column, state=match[0], cell=cell)
             )

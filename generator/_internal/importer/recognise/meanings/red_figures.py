@@ -1,4 +1,4 @@
-"""Reads red ink as account books mean it: a reversal, which counts against its own column."""
+"""Treats figures in red as reversals, that is as negative amounts, as Chinese ledgers do."""
 
 from __future__ import annotations
 

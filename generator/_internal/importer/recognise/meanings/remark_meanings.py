@@ -1,11 +1,11 @@
-"""Asks about rows whose remark says that they are gone, or that their figure means something else."""
+"""Asks about rows whose note (备注) says that they are void or changes what their amount means."""
 
 from __future__ import annotations
 
 from decimal import Decimal
 
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.importer.cell_findings import answer_place
+from generator._internal.importer.cell_findings import answer_address
 from generator._internal.importer.recognise.columns.column_plan import BlockDraft
 from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
 from generator._internal.importer.recognise.meanings.payment_states import DISPOSED
@@ -105,5 +105,5 @@ def _other_meaning(draft: BlockDraft, text: str) -> str:
 
 
 def _ask(draft: BlockDraft, code: str, row: int, label: HeadingLabel, state: str) -> None:
-    cell = answer_place(draft.reporter.sheet, row, label.column)
+    cell = answer_address(draft.reporter.sheet, row, label.column)
     draft.plan.findings.append(draft.reporter.finding(code, row, label.column, state=state, cell=cell))

@@ -1,4 +1,4 @@
-"""Reminds the clerk that a row's remark is published and not understood: no list of words holds them all."""
+"""Warns the clerk about notes (备注) that will be published but were not interpreted."""
 
 from __future__ import annotations
 
@@ -27,5 +27,5 @@ def unread_remarks(
     ]
     if remarked:
         column = rows.plan.blocks[remarked[0].block].column_of(name)
-        place = column.index if column is not None else None
-        yield rows.reporter.finding("sheet-remarks-unread", remarked[0].row, place, count=len(remarked))
+        index = column.index if column is not None else None
+        yield rows.reporter.finding("sheet-remarks-unread", remarked[0].row, index, count=len(remarked))

@@ -1,1 +1,1 @@
-"""Proposes the kind of each row, and turns the entries into records."""
+"""Classifies the rows of a table, and converts the data rows into records."""

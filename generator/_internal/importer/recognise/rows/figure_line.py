@@ -1,4 +1,4 @@
-"""A row of a table as arithmetic sees it: its figures, and the signs of what it is."""
+"""A row reduced to what reconciliation needs: its amounts, and hints about its role."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ class TableFacts:
     """What is known of a table besides its lines.
 
     ``names`` are the columns that add up, ``money`` those that a proof must cover, ``sides`` a ledger's
-    income and expense. ``opening`` and ``stated_closings`` stand outside the lines, ``closings`` are the
+    income and expense. ``opening`` and ``stated_closings`` appear outside the lines, ``closings`` are the
     last period's.
     Without ``is_searched`` only words make a total: a statement keeps its sums as records.
     """

@@ -1,4 +1,4 @@
-"""Collects the figures that stand in titles, notes and summary rows, so that each is checked."""
+"""Collects the figures in titles, notes and summary rows, so that each can be checked."""
 
 from __future__ import annotations
 
@@ -90,7 +90,7 @@ class LooseFigures:
             self._note_unread(found.row)
 
     def read_statement(self, found: SheetRow, block: TableBlock) -> bool:
-        """Take a row whose figures stand beside labels and not in their columns; False for any other."""
+        """Take a row whose figures appear beside labels and not in their columns; False for any other."""
         line = found.line
         assert line is not None
         numeric = (
@@ -135,7 +135,7 @@ class LooseFigures:
         rows = self._context.grid.rows
         cells, above = rows[row], rows[row - 1] if row and block is None else ()
         if block is not None:
-            numbered = (place for place in block.serials if cells[place].text.isdigit())
+            numbered = (index for index in block.serials if cells[index].text.isdigit())
             columns = set(range(block.first, block.last + 1)) - {block.sides, *numbered}
             cells = [cell if column in columns else BLANK for column, cell in enumerate(cells)]
         return list(stated_figures(cells, above, self._context.options.factor, self._month))

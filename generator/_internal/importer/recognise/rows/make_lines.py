@@ -1,4 +1,4 @@
-"""Describes the rows of a block for arithmetic: their figures, and what makes them look like entries."""
+"""Builds a ``FigureLine`` for each row: its amounts, and the evidence that it is a data row."""
 
 from __future__ import annotations
 
@@ -153,9 +153,9 @@ class LineMaker:
         amounts = amounts or self._unplaced_amount(record.row)
         main = next((name for name, amount in amounts.items() if amount), next(iter(amounts), ""))
         balance = cells.get(self._role["balance"], "") if self._sides else ""
-        places = self._places
-        column = places.get(
-            main or self._role["balance"], places.get(self._names[0], 0) if self._names else 0
+        positions = self._places
+        column = positions.get(
+            main or self._role["balance"], positions.get(self._names[0], 0) if self._names else 0
         )
         is_part = any(proposed_role(normalise_label(cells[name])) is Role.PART for name in self._details)
         hint = Role.PART if is_part and not self._sides else self._hint(label)
@@ -183,7 +183,7 @@ class LineMaker:
             hint=hint,
             likeness=self._likeness(cells, label, is_worded=hint is None and has_lead),
             slack=_HALF_FEN if row[column].is_rounded else _ZERO,
-            voucher=cells.get(self._role["voucher"], "") if self._role["voucher"] in places else "",
+            voucher=cells.get(self._role["voucher"], "") if self._role["voucher"] in positions else "",
         )
         is_place = bool(self._role["person"]) and is_place_name(label)
         line.is_summary = not has_lead or is_place or self._sums_its_column(record.row, column)
@@ -225,7 +225,7 @@ class LineMaker:
     def _marks_of(self, record: Record) -> dict[str, bool]:
         cells, row = record.cells, self._context.grid.rows[record.row]
         return {
-            "serial": any(_has_digit(row[place].text) for place in self._block.serials),
+            "serial": any(_has_digit(row[index].text) for index in self._block.serials),
             "date": bool(self._sides and cells.get(self._role["date"]) and self._has_days),
             "voucher": _has_digit(cells.get(self._role["voucher"], "")),
             "group": bool(cells.get(self._role["group"])),

@@ -1,4 +1,4 @@
-"""Reports on the figures of a table that are no entries: totals that hold or not, balances, and doubts."""
+"""Reports findings on summary rows: totals, balances and rows whose role is unclear."""
 
 from __future__ import annotations
 
@@ -7,10 +7,10 @@ from decimal import Decimal
 from typing import Any
 
 from generator._internal.formats.cells.grid import Kind, column_name, parse_cell_name
-from generator._internal.importer.cell_findings import CellFinding, answer_place
+from generator._internal.importer.cell_findings import CellFinding, answer_address
 from generator._internal.importer.prove.claim import Claim
 from generator._internal.importer.prove.find_structure import Structure
-from generator._internal.importer.prove.likely_slip import with_likely_row
+from generator._internal.importer.prove.likely_typo import with_likely_row
 from generator._internal.importer.prove.run_sums import Run
 from generator._internal.importer.recognise.columns.header_rows import TableBlock
 from generator._internal.importer.recognise.rows.figure_line import FigureLine, TableFacts
@@ -56,8 +56,8 @@ def pass_summary(
     balance = line.sole_figure if role is Role.CLOSING else line.balance
     if balance is not None and not is_dropped:
         column = block.column_of(context.item.schema.name_of("balance") or "")
-        place = column.index if column is not None and balance == line.balance else line.column
-        _claim(context, line.row, place, Role.CLOSING, balance, line.label, word, is_last=is_last)
+        index = column.index if column is not None and balance == line.balance else line.column
+        _claim(context, line.row, index, Role.CLOSING, balance, line.label, word, is_last=is_last)
     if line in structure.totals.fitting:
         _check_other_columns(context, line, block, structure.totals.fitting[line], word)
     if facts.sides and not is_dropped:
@@ -90,15 +90,15 @@ def _check_other_columns(
     rows, mapped = context.grid.rows, {column.index for column in block.columns}
     if block.split_date is not None:
         mapped |= {block.split_date.month, block.split_date.day}
-    for place in range(block.first, block.last + 1):
-        stated = rows[line.row][place].number
-        if stated and place not in mapped and place not in block.serials and run.size > 1:
-            counted = sum((rows[entry.row][place].number or Decimal(0) for entry in run.lines), Decimal(0))
+    for index in range(block.first, block.last + 1):
+        stated = rows[line.row][index].number
+        if stated and index not in mapped and index not in block.serials and run.size > 1:
+            counted = sum((rows[entry.row][index].number or Decimal(0) for entry in run.lines), Decimal(0))
             if _ROUNDING * run.size < abs(stated - counted) < abs(counted) / 5:
                 facts: dict[str, Any] = {"stated": f"{stated:f}", "counted": f"{counted:f}"}
-                column = _("{column} 列").format(column=column_name(place))
+                column = _("{column} 列").format(column=column_name(index))
                 finding = context.reporter.finding(
-                    "sheet-total", line.row, place, word=word, column=column, **facts
+                    "sheet-total", line.row, index, word=word, column=column, **facts
                 )
                 context.reading.findings.append(finding)
 
@@ -118,16 +118,16 @@ def _report_unread(context: ReadContext, found: SheetRow, facts: TableFacts) -> 
     assert found.line is not None
     numeric = {*facts.names, context.item.schema.name_of("balance")}
     for problem in found.problems:
-        name, place = problem.finding.place.column, parse_cell_name(problem.cell)
-        if name not in numeric or place is None or problem.finding.code in ("cell-required", "cell-enum"):
+        name, position = problem.finding.place.column, parse_cell_name(problem.cell)
+        if name not in numeric or position is None or problem.finding.code in ("cell-required", "cell-enum"):
             continue
-        cell = context.grid.rows[place[0]][place[1]]
+        cell = context.grid.rows[position[0]][position[1]]
         if cell.kind is not Kind.TEXT and not cell.is_blank:
             context.reading.findings.append(problem)
         elif not cell.is_blank and not (
             total_word([cell]) or closing_word([cell]) or amount_in_words([cell])
         ):
-            finding = context.reporter.finding("sheet-total-unread", *place, under=name, column=name)
+            finding = context.reporter.finding("sheet-total-unread", *position, under=name, column=name)
             context.reading.findings.append(finding)
 
 
@@ -143,20 +143,20 @@ def _report_total(
     run = structure.totals.missed[line]
     for name in run.differing():
         column = block.column_of(name) if block is not None and len(line.amounts) > 1 else None
-        place = column.index if column is not None else line.column
+        index = column.index if column is not None else line.column
         is_own = block is not None and block.column_of(name) is not None
         if facts.sides and not is_own and not run.counted[name]:
             # The other side of the account may be another table of this import.
-            _claim(context, line.row, place, Role.TOTAL, run.stated[name], line.label, word, field=name)
+            _claim(context, line.row, index, Role.TOTAL, run.stated[name], line.label, word, field=name)
         elif not structure.doubts and not context.has_open_columns:
-            context.reading.findings.append(_wrong_total(context, line, place, name, run, word))
+            context.reading.findings.append(_wrong_total(context, line, index, name, run, word))
     return (
         _("{word}：与上面各行不符") if any(map(run.counted.get, run.differing())) else _("{word}：用来核对")
     )
 
 
 def _wrong_total(
-    context: ReadContext, line: FigureLine, place: int, name: str, run: Run, word: str
+    context: ReadContext, line: FigureLine, index: int, name: str, run: Run, word: str
 ) -> CellFinding:
     facts: dict[str, Any] = {
         "word": word,
@@ -164,7 +164,7 @@ def _wrong_total(
         "counted": f"{run.counted[name]:f}",
         "column": name,
     }
-    finding = context.reporter.finding("sheet-total", line.row, place, under=name, **facts)
+    finding = context.reporter.finding("sheet-total", line.row, index, under=name, **facts)
     amounts = ((entry.row, entry.amounts.get(name, Decimal(0))) for entry in run.lines)
     return with_likely_row(finding, run.stated[name] - run.counted[name], amounts)
 
@@ -220,7 +220,7 @@ def ask_about(context: ReadContext, structure: Structure) -> None:
         facts: dict[str, Any] = {
             "amount": line.sole_figure or line.figure or 0,
             "what": _(_MAY_BE[role]),
-            "cell": answer_place(context.reporter.sheet, line.row, line.column),
+            "cell": answer_address(context.reporter.sheet, line.row, line.column),
             "answer": answer_word(role),
         }
         context.reading.findings.append(

@@ -1,4 +1,4 @@
-"""What the clerk has answered about a sheet's rows and sides, now or in an earlier month."""
+"""Looks up the clerk's answers about ambiguous rows, from this import or an earlier one."""
 
 from __future__ import annotations
 
@@ -76,8 +76,8 @@ def answers_for(
         if file != workbook.file:
             continue
         grid = filled.get(sheet or (next(iter(filled)) if len(filled) == 1 else ""))
-        place = parse_cell_name(f"A{cell}" if cell.isdigit() else cell)
-        if grid is None or place is None or place[0] >= len(grid.rows) or place[1] >= grid.width:
+        position = parse_cell_name(f"A{cell}" if cell.isdigit() else cell)
+        if grid is None or position is None or position[0] >= len(grid.rows) or position[1] >= grid.width:
             name = f"{sheet}:{cell}".lstrip(":")
             unplaced.append(CellFinding(Finding.of("sheet-row-answer", Place(file), cell=name)))
         else:

@@ -154,8 +154,8 @@ def parse_record(
     _compare_measure(context, block, cells, row)
     village = ""
     if block.village_column is not None:
-        place = context.filled.get((row, block.village_column), (row, block.village_column))
-        village = context.grid.rows[place[0]][place[1]].text
+        position = context.filled.get((row, block.village_column), (row, block.village_column))
+        village = context.grid.rows[position[0]][position[1]].text
     added = {c.index: c.field.name for c in block.columns if c.index in context.added}
     return Record(cells, row, number, village, context.reporter.file, context.reporter.sheet, added), month
 
@@ -222,7 +222,9 @@ def opening_record(
     Clerks write only 上月结转 and an amount, each in whatever column has room.
     """
     schema, cells = context.item.schema, dict(record.cells)
-    lead, kind, day, balance = (schema.name_of(role) for role in ("lead", "category", "date", "balance"))
+    lead_column, kind, day, balance = (
+        schema.name_of(role) for role in ("lead", "category", "date", "balance")
+    )
     flows = [name for role in ("income", "expense") if (name := schema.name_of(role))]
     problems = tuple(
         problem for problem in problems if not _is_beside_the_point(context, problem, label, kind)
@@ -232,8 +234,8 @@ def opening_record(
         cells[balance] = cells[balance] if cells[balance] and Decimal(cells[balance]) == amount else ""
         cells[balance] = cells[balance] or written(amount, schema.field_named(balance)) or ""
         cells |= {name: "" for name in flows if cells[name] and Decimal(cells[name])}
-    if lead is not None and lead not in record.added.values():
-        cells[lead] = cells[lead] or label
+    if lead_column is not None and lead_column not in record.added.values():
+        cells[lead_column] = cells[lead_column] or label
     filled = []
     if kind is not None and cells[kind] not in opening_words(context.item):
         usual = categories_of(context.item, "carried") or opening_words(context.item)
@@ -253,8 +255,8 @@ def opening_record(
 
 def _is_beside_the_point(context: ReadContext, problem: CellFinding, label: str, kind: str | None) -> bool:
     """Return whether a problem of an opening is only that of its label, its category or its missing side."""
-    place = parse_cell_name(problem.cell)
-    text = normalise_label(context.grid.rows[place[0]][place[1]].text) if place else ""
+    position = parse_cell_name(problem.cell)
+    text = normalise_label(context.grid.rows[position[0]][position[1]].text) if position else ""
     is_side = problem.finding.code in ("cell-required", "cell-enum") and problem.finding.place.column in (
         context.item.schema.name_of("income"),
         context.item.schema.name_of("expense"),
@@ -300,7 +302,7 @@ def problem_finding(
     problem: CellProblem,
     field_: Field,
     row: int | None = None,
-    place: int | None = None,
+    index: int | None = None,
 ) -> CellFinding:
     """Return the finding for a cell that could not be read."""
     example = field_.example
@@ -310,7 +312,7 @@ def problem_finding(
         "example": _("，例如 {example}").format(example=example) if example else "",
         **problem.facts,
     }
-    return reporter.finding(problem.code, row, place, under=field_.name, **facts)
+    return reporter.finding(problem.code, row, index, under=field_.name, **facts)
 
 
 def _date_of(context: ReadContext, block: TableBlock, row: int, month: str) -> tuple[str, str]:

@@ -1,4 +1,4 @@
-"""What the words of a row propose it to be. No list of words is complete, so arithmetic has the last say."""
+"""Guesses a row's kind from keywords; arithmetic can overrule the guess."""
 
 from __future__ import annotations
 

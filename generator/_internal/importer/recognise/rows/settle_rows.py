@@ -1,4 +1,4 @@
-"""Acts on a table's structure: entries become records, and every other row is checked, asked or skipped."""
+"""Converts classified data rows into records, and checks, queries or skips the other rows."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ def settle_rows(
         groups = GroupNames(context.item.schema, context.reporter)
         entries = [row for row in block_rows if row.line is not None and row.line not in structure.roles]
         first, last = (entries[0].row, entries[-1].row) if entries else (0, -1)
-        # Groups' sums stand above their households if one stands above the first.
+        # Groups' sums appear above their households if one appears above the first.
         heads_groups = any(
             row.line and row.row < first and groups.is_name(row.line.label) for row in block_rows
         )

@@ -228,7 +228,7 @@ def _row_kinds(
 
 def _besides_serials(context: ReadContext, block: TableBlock, row: int) -> list[Cell]:
     cells = context.grid.rows[row]
-    return [cells[place] for place in range(block.first, block.last + 1) if place not in block.serials]
+    return [cells[index] for index in range(block.first, block.last + 1) if index not in block.serials]
 
 
 def check_counts(

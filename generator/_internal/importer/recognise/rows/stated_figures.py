@@ -1,4 +1,4 @@
-"""Finds the figures that stand with a label outside the entries: 上月结余：43,210.80 in a title or a note."""
+"""Finds labelled figures outside the data rows, such as 上月结余：43,210.80 in a title."""
 
 from __future__ import annotations
 

@@ -1,1 +1,1 @@
-"""The page of one record."""
+"""The page of one data file: one disclosure item in one period."""

@@ -1,4 +1,4 @@
-"""Links everyday words to the articles of a rule book that deal with them."""
+"""Links everyday keywords to the articles of the village rules that cover them."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def articles_of(table: Table) -> tuple[Article, ...]:
 
 
 def jumps_to(articles: Sequence[Article], config: CountyConfig) -> tuple[tuple[int, str, str], ...]:
-    """Return number and title of each article, and the everyday words for what stands in it."""
+    """Return number and title of each article, and the everyday words for what appears in it."""
     return tuple(_jumps(articles, config)) if len(articles) > _MAX_WITHOUT_JUMPS else ()
 
 

@@ -109,7 +109,7 @@ def _races(
         if winners:
             result = _("{title}当选：{names}").format(title=title, names="、".join(winners))
         missing = max(0, (number or 0) - len(winners))
-        races.append(_Race(result, bar_chart(title, entries, places=0), post, missing))
+        races.append(_Race(result, bar_chart(title, entries, decimals=0), post, missing))
     return tuple(races)
 
 

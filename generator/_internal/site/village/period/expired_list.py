@@ -1,4 +1,4 @@
-"""The sentences that replace a list of persons while its names may not be shown."""
+"""The text shown instead of a list of persons outside its display period."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The bar charts on the page of one resource."""
+"""The bar charts on the page of one item and period."""
 
 from __future__ import annotations
 
@@ -80,13 +80,15 @@ def _plan_charts(resource: Resource, table: Table) -> Iterator[BarChart]:
     named = dict.fromkeys(name for rule in rules for name in (rule.plan, rule.actual))
     in_money = {f.name for f in table.schema.fields if f.unit == "元"}
     compared = [name for name in named if name in in_money]
-    lead = table.schema.name_of("lead")
-    if len(compared) < 2 or lead is None:
+    lead_column = table.schema.name_of("lead")
+    if len(compared) < 2 or lead_column is None:
         return
     plan, actual = compared[0], compared[-1]
     entries: list[tuple[str, Decimal]] = []
     rows = list(
-        zip(_chart_labels(resource, table, lead), table.column(plan), table.column(actual), strict=True)
+        zip(
+            _chart_labels(resource, table, lead_column), table.column(plan), table.column(actual), strict=True
+        )
     )
     for row, planned, outcome in rows if sum(row[0] != "" for row in rows) <= _COMPARED_ROWS else ():
         # One bar compares nothing.

@@ -1,4 +1,4 @@
-"""Builds the view for the page of one resource."""
+"""Builds the view model for the page of one item and period."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from generator._internal.checks.arithmetic.totals import total_row
 from generator._internal.checks.calendar.obligations import Obligation, legal_basis_of
 from generator._internal.checks.elections.ballots import Ballots
 from generator._internal.messages import _, translate_term
-from generator._internal.messages.translate import cached_per_language, spoken_language
+from generator._internal.messages.translate import cached_per_language, current_language
 from generator._internal.model.finding import Finding
 from generator._internal.model.item import TableSchema
 from generator._internal.model.receipt import ROLE
@@ -229,7 +229,7 @@ def period_view(village_data: VillageData, resource: Resource, published: Resour
 
 def _layout(schema: TableSchema, hidden: tuple[str, ...] = (), *, folded: bool = False) -> TableLayout:
     # Keyed by identity, with the schema kept alive beside it: schemas live as long as the process.
-    language = spoken_language()
+    language = current_language()
     key = (id(schema), hidden, language.code if language is not None else "", folded)
     cached = _LAYOUTS.get(key)
     if cached is None or cached[0] is not schema:
@@ -433,20 +433,24 @@ def named_openings(table: Table, drawn: Mapping[str, Sequence[str]]) -> Mapping[
 
     A ledger of several accounts begins with 上月结转 for each of them.
     """
-    lead, category = map(table.schema.name_of, ("lead", "category"))
-    if lead is None or category is None:
+    lead_column, category = map(table.schema.name_of, ("lead", "category"))
+    if lead_column is None or category is None:
         return {}
-    names, kinds = table.column(lead), table.column(category)
+    names, kinds = table.column(lead_column), table.column(category)
     openings = [row for row, (name, kind) in enumerate(zip(names, kinds, strict=True)) if name == kind]
     accounts = [table.column(name) for role in ("entity", "account") if (name := table.schema.name_of(role))]
     differing = [column for column in accounts if len({column[row] for row in openings}) > 1]
     if not differing:
         return {}
-    cells = list(drawn[lead]) if lead in drawn else format_column(table.schema.field_named(lead), names)
+    cells = (
+        list(drawn[lead_column])
+        if lead_column in drawn
+        else format_column(table.schema.field_named(lead_column), names)
+    )
     for row in openings:
         owner = " ".join(escape_html(translate_term(column[row])) for column in differing if column[row])
         cells[row] = _("{name}（{unit}）").format(name=cells[row], unit=owner) if owner else cells[row]
-    return {lead: cells}
+    return {lead_column: cells}
 
 
 def statement_html(resource: Resource, table: Table) -> Markup | None:

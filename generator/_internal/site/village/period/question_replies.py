@@ -56,7 +56,7 @@ def _asked_about(reference: str, path_by_reference: Mapping[str, str]) -> tuple[
 
 def _replies(resource: Resource, table: Table) -> Iterator[tuple[str, Reply]]:
     schema = table.schema
-    asked, lead, answer, stage = (schema.name_of(role) for role in (ASKED, "lead", "answer", "stage"))
+    asked, lead_column, answer, stage = (schema.name_of(role) for role in (ASKED, "lead", "answer", "stage"))
     answered = schema.name_of(ANSWERED)
     if asked is None or asked not in table.values or answered is None:
         return
@@ -65,7 +65,7 @@ def _replies(resource: Resource, table: Table) -> Iterator[tuple[str, Reply]]:
         if record[asked] and record[answered]:
             cells = (str(record[name] or "") if name else "" for name in (answer, stage))
             words = [next(filter(None, cells), ""), day(record[answered])]
-            title = str(record[lead] or "") if lead else ""
+            title = str(record[lead_column] or "") if lead_column else ""
             note = _("，").join(filter(None, words))
             yield str(record[asked]), Reply("", title, note, resource, row_anchor(key))
 

@@ -1,4 +1,4 @@
-"""The account of a sheet's cells as the page shows it: counted, listed, and marked in the grid."""
+"""Shows which cells of a sheet were imported or ignored: as counts, lists and grid marks."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from generator._internal.desk.web.views.sheet_view import SheetView
 from generator._internal.desk.web.views.upload_view import UNSURE_CATEGORY, Tab
 from generator._internal.formats.cells.grid import Grid, cell_name, column_name
-from generator._internal.importer.account.cell_fates import FATE_WORDS, CellSpan, Fate
+from generator._internal.importer.account.cell_dispositions import DISPOSITION_WORDS, CellSpan, Disposition
 from generator._internal.importer.cell_findings import SkippedCells
 from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.messages import _
@@ -18,10 +18,10 @@ _LONGEST_TAG = 4
 
 
 @dataclass(frozen=True, slots=True)
-class FateView:
-    """The ``count`` cells that met one fate; ``reasons`` are (field or reason, cells)."""
+class DispositionView:
+    """The ``count`` cells that met one disposition; ``reasons`` are (field or reason, cells)."""
 
-    fate: str
+    disposition: str
     title: str
     count: int
     reasons: tuple[tuple[str, str], ...]
@@ -48,19 +48,19 @@ class GridMarks:
     pinned: Mapping[str, str]
 
 
-def fates_of(report: ImportReport, tab: Tab) -> list[FateView]:
-    """Return how many cells of a sheet met each fate, and which."""
+def dispositions_of(report: ImportReport, tab: Tab) -> list[DispositionView]:
+    """Return how many cells of a sheet met each disposition, and which."""
     spans = _spans(report, tab)
     views = []
-    for fate, title in FATE_WORDS.items():
+    for disposition, title in DISPOSITION_WORDS.items():
         by_reason: dict[str, list[CellSpan]] = {}
         for span in spans:
-            if span.fate is fate:
+            if span.disposition is disposition:
                 by_reason.setdefault(span.why, []).append(span)
         if by_reason:
             count = sum(span.count for group in by_reason.values() for span in group)
             reasons = tuple((why, _listed(group)) for why, group in by_reason.items())
-            views.append(FateView(fate.value, _(title), count, reasons))
+            views.append(DispositionView(disposition.value, _(title), count, reasons))
     return views
 
 
@@ -82,35 +82,39 @@ def marks_of(
 ) -> GridMarks:
     """Return the marks for the rows that ``view`` shows."""
     assert tab.grid is not None
-    fates = _fates_by_row(tab.grid, _spans(report, tab), {row.number - 1 for row in view.rows})
+    dispositions = _dispositions_by_row(tab.grid, _spans(report, tab), {row.number - 1 for row in view.rows})
     skipped: dict[int | None, list[SkippedCells]] = {}
     for file, entry in report.skipped:
         if (file, entry.sheet) == (tab.file, tab.sheet):
             skipped.setdefault(entry.row, []).append(entry)
     cells = {
-        cell_name(row, column): "unplaced" if fate is Fate.OPEN else "aside"
-        for row, by_column in fates.items()
-        for column, fate in by_column.items()
-        if fate in (Fate.OPEN, Fate.LEFT_OUT)
+        cell_name(row, column): "unplaced" if disposition is Disposition.OPEN else "aside"
+        for row, by_column in dispositions.items()
+        for column, disposition in by_column.items()
+        if disposition in (Disposition.OPEN, Disposition.LEFT_OUT)
     }
     cells |= {finding.cell: "unsure" for finding in tab.read_back if finding.finding.code == UNSURE_CATEGORY}
-    cells |= {cell_name(*place): "withheld" for place in withheld}
+    cells |= {cell_name(*position): "withheld" for position in withheld}
     checked = _checked_rows(tab, tables, skipped)
     tags = {
-        row.number: _tag(fates.get(row.number - 1, {}), skipped[row.number], is_checked=row.number in checked)
+        row.number: _tag(
+            dispositions.get(row.number - 1, {}), skipped[row.number], is_checked=row.number in checked
+        )
         for row in view.rows
         if row.number in skipped and row.state != "error"
     }
     return GridMarks(cells, {number: tag for number, tag in tags.items() if tag}, _pinned(tables))
 
 
-def _fates_by_row(grid: Grid, spans: Iterable[CellSpan], rows: Collection[int]) -> dict[int, dict[int, Fate]]:
-    fates: dict[int, dict[int, Fate]] = {}
+def _dispositions_by_row(
+    grid: Grid, spans: Iterable[CellSpan], rows: Collection[int]
+) -> dict[int, dict[int, Disposition]]:
+    dispositions: dict[int, dict[int, Disposition]] = {}
     for span in spans:
         for row in range(span.first, span.last + 1):
             if row in rows and span.column < grid.width and not grid.rows[row][span.column].is_blank:
-                fates.setdefault(row, {})[span.column] = span.fate
-    return fates
+                dispositions.setdefault(row, {})[span.column] = span.disposition
+    return dispositions
 
 
 def _checked_rows(
@@ -126,9 +130,11 @@ def _checked_rows(
     }
 
 
-def _tag(fates: Mapping[int, Fate], entries: Sequence[SkippedCells], *, is_checked: bool) -> RowTag | None:
+def _tag(
+    dispositions: Mapping[int, Disposition], entries: Sequence[SkippedCells], *, is_checked: bool
+) -> RowTag | None:
     """Return the tag of a row that is no record; a table beside it may have one in the same row."""
-    if {Fate.TAKEN, Fate.OPEN} & set(fates.values()):
+    if {Disposition.TAKEN, Disposition.OPEN} & set(dispositions.values()):
         return None
     why = _("；").join(dict.fromkeys(entry.why for entry in entries))
     if not any(entry.is_understood for entry in entries):
@@ -144,7 +150,7 @@ def _pinned(tables: Iterable[ImportedTable]) -> dict[str, str]:
         name = draft.item.schema.name_of("category") or ""
         columns |= {block[name] for block in draft.columns if name in block}
         columns |= {
-            place for added in draft.added for place, field in added.columns.items() if field.name == name
+            index for added in draft.added for index, field in added.columns.items() if field.name == name
         }
     # Income and expense side by side have one each.
     letters = map(column_name, sorted(columns, reverse=True))

@@ -1,4 +1,4 @@
-"""Digests of a county's theme, words and rules, by which a change of its pages' look is noticed."""
+"""Hashes a county's theme, translations and rules, to detect changes to how pages look."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from generator._internal.config.translations import COUNTY as WORDS
 from generator._internal.model.shown_records import aspect_digest
 from generator._internal.site.mkdocs.theme_folder import PACKAGE_THEME
 from generator._internal.site.renderer import package_template
-from generator._internal.site.village.shown_aspects import CountyLook
+from generator._internal.site.village.shown_aspects import CountyAppearance
 
 THEME = "site_config/theme"
 _RULES = ("schemas", "site_config/profiles", "site_config/privacy_allow.yaml")
@@ -26,7 +26,7 @@ _COMMENTS = {
 }
 
 
-def read_county_look(root: Path) -> CountyLook:
+def read_county_appearance(root: Path) -> CountyAppearance:
     """Return the digests of the county at ``root``; raises SetupError."""
     section = load_section(root / "mkdocs.yml", root)
     values = {name: section.plain(name) for name in sorted(section.names()) if name not in _UNUSED}
@@ -44,12 +44,14 @@ def read_county_look(root: Path) -> CountyLook:
     of_pages = [entry for entry in overrides if not entry[0].startswith(("items/", "layouts/"))]
     frame = aspect_digest(values, of_pages, words)
     rules = [
-        (path.relative_to(root).as_posix(), _digest(path)) for top in _RULES for path in _files(root / top)
+        (path.relative_to(root).as_posix(), _digest(path))
+        for top_folder in _RULES
+        for path in _files(root / top_folder)
     ]
     # Unlike ``overrides``, this stays the same when a new program makes the copy of an old template differ.
     theme_files = [(name, _digest(path)) for name, path in files]
     templates = tuple(entry for entry in overrides if entry[0].endswith(".j2"))
-    return CountyLook(aspect_digest(values, words, rules, theme_files), frame, templates)
+    return CountyAppearance(aspect_digest(values, words, rules, theme_files), frame, templates)
 
 
 def _reaches_pages(name: str, path: Path, named: str) -> bool:
@@ -68,8 +70,8 @@ def _texts(value: object) -> Iterator[str]:
         yield str(value)
 
 
-def _files(top: Path) -> list[Path]:
-    paths = sorted(top.rglob("*"), key=Path.as_posix) if top.is_dir() else [top]
+def _files(top_folder: Path) -> list[Path]:
+    paths = sorted(top_folder.rglob("*"), key=Path.as_posix) if top_folder.is_dir() else [top_folder]
     return [path for path in paths if path.is_file() and not path.is_symlink()]
 
 

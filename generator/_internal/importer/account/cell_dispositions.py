@@ -1,4 +1,4 @@
-"""The account of a sheet: the one fate of each filled cell."""
+"""Records the disposition of each non-empty cell: imported, interpreted or ignored, and why."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from generator._internal.importer.cell_findings import CellFinding, FindingFacto
 from generator._internal.messages import N_, _
 
 
-class Fate(StrEnum):
+class Disposition(StrEnum):
     """What became of a cell. An open cell waits for the answer to a finding, and stops the import."""
 
     TAKEN = "taken"
@@ -21,18 +21,18 @@ class Fate(StrEnum):
     OPEN = "open"
 
 
-FATE_WORDS = {
-    Fate.TAKEN: N_("收进记录"),
-    Fate.UNDERSTOOD: N_("看懂了，不是记录"),
-    Fate.LEFT_OUT: N_("没有收"),
-    Fate.OPEN: N_("还不知道是什么"),
+DISPOSITION_WORDS = {
+    Disposition.TAKEN: N_("收进记录"),
+    Disposition.UNDERSTOOD: N_("看懂了，不是记录"),
+    Disposition.LEFT_OUT: N_("没有收"),
+    Disposition.OPEN: N_("还不知道是什么"),
 }
-_Reason = tuple[Fate, str]
+_Reason = tuple[Disposition, str]
 
 
 @dataclass(frozen=True, slots=True)
 class CellSpan:
-    """The ``count`` filled cells of one column from row ``first`` to ``last``, which share a fate.
+    """The ``count`` filled cells of one column from row ``first`` to ``last``, which share a disposition.
 
     ``why`` is the field that took them, or the reason. Rows and the column count from 0.
     """
@@ -42,7 +42,7 @@ class CellSpan:
     first: int
     last: int
     count: int
-    fate: Fate
+    disposition: Disposition
     why: str
 
     @property
@@ -58,7 +58,7 @@ def account_for(
     taken: Mapping[int, Sequence[Mapping[int, str]]],
     skipped: Sequence[SkippedCells],
 ) -> list[CellSpan]:
-    """Return the fates of the cells in ``rows``; ``taken`` has each record's fields by row and column."""
+    """Return the uses of the cells in ``rows``; ``taken`` has each record's fields by row and column."""
     by_row: dict[int, list[SkippedCells]] = {}
     for entry in skipped:
         if entry.row is not None:
@@ -66,16 +66,16 @@ def account_for(
     by_column = {entry.column: _reason(entry) for entry in skipped if entry.row is None and entry.column}
     columns = [by_column.get(column_name(column)) for column in range(grid.width)]
 
-    def fate_of(row: int, column: int) -> _Reason:
+    def disposition_of(row: int, column: int) -> _Reason:
         for fields in taken.get(row, ()):
             if column in fields:
-                return Fate.TAKEN, fields[column]
+                return Disposition.TAKEN, fields[column]
         for entry in by_row.get(row, ()):
             if entry.bounds is None or entry.bounds[0] <= column <= entry.bounds[1]:
                 return _reason(entry)
         if is_nothing(grid.rows[row][column].text):
-            return Fate.UNDERSTOOD, _("表示没有")
-        return columns[column] or (Fate.OPEN, "")
+            return Disposition.UNDERSTOOD, _("表示没有")
+        return columns[column] or (Disposition.OPEN, "")
 
     ordered = sorted(rows)
     return [
@@ -84,18 +84,21 @@ def account_for(
         for span in _spans(
             grid.name,
             column,
-            ((row, fate_of(row, column)) for row in ordered if not grid.rows[row][column].is_blank),
+            ((row, disposition_of(row, column)) for row in ordered if not grid.rows[row][column].is_blank),
         )
     ]
 
 
-def whole_sheet(grid: Grid, fate: Fate, why: str = "") -> list[CellSpan]:
-    """Return the account of a sheet whose cells all share one fate."""
-    return [replace(span, fate=fate, why=why) for span in account_for(grid, range(len(grid.rows)), {}, ())]
+def whole_sheet(grid: Grid, disposition: Disposition, why: str = "") -> list[CellSpan]:
+    """Return the account of a sheet whose cells all share one disposition."""
+    return [
+        replace(span, disposition=disposition, why=why)
+        for span in account_for(grid, range(len(grid.rows)), {}, ())
+    ]
 
 
 def _reason(entry: SkippedCells) -> _Reason:
-    return Fate.UNDERSTOOD if entry.is_understood else Fate.LEFT_OUT, entry.why
+    return Disposition.UNDERSTOOD if entry.is_understood else Disposition.LEFT_OUT, entry.why
 
 
 def _spans(sheet: str, column: int, cells: Iterable[tuple[int, _Reason]]) -> Iterator[CellSpan]:
@@ -111,7 +114,7 @@ def _spans(sheet: str, column: int, cells: Iterable[tuple[int, _Reason]]) -> Ite
         yield CellSpan(sheet, column, first, last, count, *current)
 
 
-def without_fate(
+def without_disposition(
     account: Iterable[CellSpan], findings: Iterable[CellFinding], reporter: FindingFactory
 ) -> list[CellFinding]:
     """Return a finding for the open cells of a table, unless another error stops it and may explain them."""
@@ -120,5 +123,5 @@ def without_fate(
     return [
         reporter.finding("sheet-cell-unplaced", span.first, span.column, cells=span.cells)
         for span in account
-        if span.fate is Fate.OPEN
+        if span.disposition is Disposition.OPEN
     ]

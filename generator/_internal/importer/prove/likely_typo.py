@@ -1,4 +1,4 @@
-"""Finds the one entry that would explain a difference between a stated figure and the rows."""
+"""Finds the single mistyped row that would explain a mismatch with a stated total."""
 
 from __future__ import annotations
 
@@ -24,14 +24,14 @@ def with_likely_row(
     they count towards it.
     """
     entries = [(row, amount) for row, amount in amounts if amount]
-    slips = (
+    typos = (
         (_LEFT_OUT, lambda amount: amount == -difference),
         (_OTHER_SIDE, lambda amount: 2 * amount == -difference),
         (_TWICE, lambda amount: amount == difference),
         (_MISTYPED, lambda amount: _is_mistyped(amount, amount + difference)),
     )
     words = _("相差 {difference}").format(difference=abs(difference))
-    for wording, explains in slips:
+    for wording, explains in typos:
         found = [entry for entry in entries if explains(entry[1])]
         if len(found) == 1:
             row, amount = found[0]
@@ -50,6 +50,6 @@ def _is_mistyped(amount: Decimal, fits: Decimal) -> bool:
         return False
     if amount.normalize().as_tuple().digits == fits.normalize().as_tuple().digits:
         return True
-    one, other = f"{amount:.2f}", f"{fits:.2f}"
-    places = [place for place, pair in enumerate(zip(one, other, strict=False)) if pair[0] != pair[1]]
-    return sorted(one) == sorted(other) and len(places) == 2 and places[1] - places[0] == 1
+    first, other = f"{amount:.2f}", f"{fits:.2f}"
+    indexes = [index for index, pair in enumerate(zip(first, other, strict=False)) if pair[0] != pair[1]]
+    return sorted(first) == sorted(other) and len(indexes) == 2 and indexes[1] - indexes[0] == 1
