@@ -91,6 +91,15 @@ def test_the_sums_of_a_sheet_name_the_total_that_differs():
     assert sums.compare("合计", {"金额": Decimal(40)})[0] == [Mismatch("金额", 40, Decimal("42.5"), False)]
 
 
+def test_a_summary_gives_its_category_or_the_one_without_keywords():
+    from generator.importer.fill_gaps import category_for
+
+    suggested = {"办公费": ["打印纸"], "其他支出": []}
+
+    assert category_for("购打印纸", suggested) == ("办公费", True)
+    assert category_for("送水", suggested) == ("其他支出", False)
+
+
 def test_a_report_is_put_together_from_elements():
     from generator.reports.report_html import begin_page, page_text, say
 

@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from generator._internal.diff.compare_snapshots import FileDiff, LargestChange, SnapshotDiff
 from generator._internal.diff.diff_phrases import refusal_text, row_label
 from generator._internal.diff.file_diff import TableChange
 from generator._internal.diff.table_diff import RowAt
 
 
-def diff_as_dict(comparison: SnapshotDiff) -> dict[str, Any]:
+def diff_as_dict(comparison: SnapshotDiff) -> dict[str, object]:
     """Return a diff as JSON values; amounts are strings, so that none becomes a float."""
     added, removed, changed = comparison.rows
     return {
@@ -34,8 +32,8 @@ def diff_as_dict(comparison: SnapshotDiff) -> dict[str, Any]:
     }
 
 
-def _file(file: FileDiff) -> dict[str, Any]:
-    facts: dict[str, Any] = {"path": file.subject.path, "title": file.title, "kind": file.kind}
+def _file(file: FileDiff) -> dict[str, object]:
+    facts: dict[str, object] = {"path": file.subject.path, "title": file.title, "kind": file.kind}
     if file.former:
         facts["former"] = file.former
     if file.changes.refusal is not None:
@@ -50,7 +48,7 @@ def _file(file: FileDiff) -> dict[str, Any]:
     return facts
 
 
-def _table(table: TableChange) -> dict[str, Any]:
+def _table(table: TableChange) -> dict[str, object]:
     difference, entered = table.difference, table.entered
     return {
         "part": table.part,
@@ -81,7 +79,7 @@ def _table(table: TableChange) -> dict[str, Any]:
     }
 
 
-def _row(row: RowAt, table: TableChange) -> dict[str, Any]:
+def _row(row: RowAt, table: TableChange) -> dict[str, object]:
     names = table.difference.columns.names
     return {
         "line": row.line,
@@ -89,7 +87,7 @@ def _row(row: RowAt, table: TableChange) -> dict[str, Any]:
     }
 
 
-def _largest(change: LargestChange) -> dict[str, Any]:
+def _largest(change: LargestChange) -> dict[str, object]:
     table = change.table
     return {
         "path": change.compared.subject.path,

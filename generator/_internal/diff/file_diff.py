@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
-from typing import Any
 
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.diff.balance_changes import BalanceChange
@@ -185,7 +184,7 @@ def _document(text: str) -> dict[str, TextTable] | CompareProblem:
     if document.problems:
         problem = document.problems[0]
         return CompareProblem(_(WORDING[problem.code].message).format_map(problem.facts), problem.line)
-    value: Any = document.value
+    value: object = document.value
     if not isinstance(value, dict):
         return CompareProblem(_("这份文件不是一份填好的记录"), 1)
     facts: list[Row] = []
@@ -201,12 +200,12 @@ def _document(text: str) -> dict[str, TextTable] | CompareProblem:
     return {"": _facts_table(facts), **tables}
 
 
-def _text(value: Any) -> str:
+def _text(value: object) -> str:
     """Return a document's value as one text, with nested values flattened in order."""
     return "；".join(_leaves(value))
 
 
-def _leaves(value: Any) -> Iterator[str]:
+def _leaves(value: object) -> Iterator[str]:
     if isinstance(value, dict):
         for key, content in value.items():
             yield f"{key}：{_text(content)}"

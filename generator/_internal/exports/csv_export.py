@@ -68,7 +68,7 @@ class PackageWriter(CsvWriter):
         text = json.dumps(self._head | {"resources": resources}, ensure_ascii=False, indent=1) + "\n"
         (self._folder / "datapackage.json").write_text(text, encoding="utf-8", newline="\n")
 
-    def _resource(self, table: ExportTable) -> dict[str, Any]:
+    def _resource(self, table: ExportTable) -> dict[str, object]:
         path = self._path(table.name)
         with path.open("rb") as file:
             digest = hashlib.file_digest(file, "sha256")

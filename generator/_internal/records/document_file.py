@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import Any
 
 from generator._internal.config.catalogue.describe_field import is_form_comment
 from generator._internal.config.yaml_causes import CHINESE_COLON
@@ -73,7 +72,7 @@ def _at_key(finding: Finding, lines: Mapping[str, int]) -> Finding:
 
 
 def _unknown_keys(
-    record: Mapping[str, Any],
+    record: Mapping[str, object],
     keys: Sequence[str],
     path: tuple[str | int, ...],
     document: YamlText,
@@ -100,7 +99,9 @@ def _colon_of(text: str, keys: Sequence[str], place: Place) -> Finding | None:
     return Finding.of("yaml-colon", place, key=name.strip(), what=_(CHINESE_COLON))
 
 
-def _colons_of(rows: Any, part: str, keys: Sequence[str], document: YamlText, file: str) -> Iterator[Finding]:
+def _colons_of(
+    rows: object, part: str, keys: Sequence[str], document: YamlText, file: str
+) -> Iterator[Finding]:
     """Yield a finding for each entry of a part whose key has a Chinese colon."""
     for index, row in enumerate(rows if isinstance(rows, list) else ()):
         if isinstance(row, str):
@@ -109,13 +110,13 @@ def _colons_of(rows: Any, part: str, keys: Sequence[str], document: YamlText, fi
                 yield cause
 
 
-def _shape_findings(record: Mapping[str, Any], lines: Mapping[str, int], file: str) -> Iterator[Finding]:
+def _shape_findings(record: Mapping[str, object], lines: Mapping[str, int], file: str) -> Iterator[Finding]:
     for name, line in lines.items():
         if not isinstance(record.get(name, ""), str):
             yield Finding.of("value-shape", Place(file, line, name))
 
 
-def _scalar(value: Any) -> str:
+def _scalar(value: object) -> str:
     return value if isinstance(value, str) else ""
 
 
@@ -126,7 +127,7 @@ def _unreported(found: Sequence[Finding], reported: Sequence[Finding]) -> list[F
 
 
 def _read_part(
-    value: Any, name: str, document: YamlText, file: str, reader: TableReader, findings: list[Finding]
+    value: object, name: str, document: YamlText, file: str, reader: TableReader, findings: list[Finding]
 ) -> Table:
     if value in (None, "", []):
         return Table.empty(reader.schema)

@@ -5,7 +5,6 @@ from __future__ import annotations
 import copy
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
 import jinja2
 from markupsafe import Markup
@@ -88,7 +87,7 @@ class Renderer:
         other._prefix = prefix
         return other
 
-    def content(self, template: str, url: str, **context: Any) -> str:
+    def content(self, template: str, url: str, **context: object) -> str:
         """Return ``template`` filled for the page at ``url``; ``link`` in it makes addresses relative.
 
         ``data`` is the relative path to the page's folder in the main language, which holds the files; in the

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from typing import Any
 
 from generator._internal.importer.documents.document_yaml import given_name, rows_of
 from generator._internal.importer.documents.fields.document_account import LEFT_OUT, OPEN, TAKEN, UNDERSTOOD
@@ -22,7 +21,7 @@ _DRY_STATES = _STATES | {"new": N_("将新写 {path}"), "replaced": N_("将换�
 _SHOWN_LENGTH, _SHOWN_MISSING = 30, 8
 
 
-def document_facts(document: ImportedDocument) -> dict[str, Any]:
+def document_facts(document: ImportedDocument) -> dict[str, object]:
     """Return what ``--format json`` says of a document; the lines of its text are never quoted."""
     table, draft = document.table, document.table.draft
     return {

@@ -37,7 +37,7 @@ _DRY_STATES = {
 }
 
 
-def report_facts(report: ImportReport) -> dict[str, Any]:
+def report_facts(report: ImportReport) -> dict[str, object]:
     """Return what ``--format json`` prints."""
     return {
         "rows": [row for imported in report.placed for row in imported.rows()],
@@ -76,7 +76,7 @@ def report_facts(report: ImportReport) -> dict[str, Any]:
     }
 
 
-def _finding_facts(file: str, finding: CellFinding) -> dict[str, Any]:
+def _finding_facts(file: str, finding: CellFinding) -> dict[str, object]:
     return {
         "file": file,
         "sheet": finding.sheet,
@@ -85,7 +85,7 @@ def _finding_facts(file: str, finding: CellFinding) -> dict[str, Any]:
     }
 
 
-def _table_facts(imported: ImportedTable) -> dict[str, Any]:
+def _table_facts(imported: ImportedTable) -> dict[str, object]:
     draft = imported.draft
     changes = imported.target.difference
     return {
@@ -263,12 +263,12 @@ def _difference_lines(imported: ImportedTable) -> Iterator[str]:
         yield "  " + _("各行相同，先后不同")
 
 
-def following_facts(report: ImportReport) -> dict[str, Any]:
+def following_facts(report: ImportReport) -> dict[str, object]:
     """Return what ``--format json`` says of the tables that follow; nothing when there are none."""
     return {"following": list(map(_facts, report.following))} if report.following else {}
 
 
-def _facts(table: ImportedTable) -> dict[str, Any]:
+def _facts(table: ImportedTable) -> dict[str, object]:
     draft = table.draft
     return {
         "village": draft.village.slug,
@@ -308,17 +308,17 @@ def _moved_rows(table: ImportedTable) -> int:
     return len(changes.added) + len(changes.changed) + len(changes.followed)
 
 
-def account_facts(report: ImportReport) -> list[dict[str, Any]]:
+def account_facts(report: ImportReport) -> list[dict[str, object]]:
     """Return the disposition of every filled cell, in spans of one column."""
     return [_span_facts(file, span) for file, span in report.account]
 
 
-def _span_facts(file: str, span: CellSpan) -> dict[str, Any]:
+def _span_facts(file: str, span: CellSpan) -> dict[str, object]:
     place = {"file": file, "sheet": span.sheet, "cells": span.cells}
     return place | {"count": span.count, "fate": span.disposition.value, "why": span.why}
 
 
-def verdict_facts(table: ImportedTable) -> dict[str, Any]:
+def verdict_facts(table: ImportedTable) -> dict[str, object]:
     """Return whether a table is proved, by what, and its sums."""
     return {
         "proved": table.is_proved,
@@ -328,8 +328,8 @@ def verdict_facts(table: ImportedTable) -> dict[str, Any]:
     }
 
 
-def _tally_facts(sums: TableSums) -> dict[str, Any]:
-    facts: dict[str, Any] = {"names": list(sums.names), "rows": sums.incomes + sums.expenses}
+def _tally_facts(sums: TableSums) -> dict[str, object]:
+    facts: dict[str, object] = {"names": list(sums.names), "rows": sums.incomes + sums.expenses}
     if sums.opening is None:
         facts["total"] = _plain(sums.result)
     else:

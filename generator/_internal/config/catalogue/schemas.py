@@ -313,7 +313,7 @@ def _bound(section: Section, key: str, kind: str) -> Decimal | int | date:
     return int(bound)
 
 
-def _descriptor(name: str, kind: str, constraints: Mapping[str, Any], section: Section) -> dict[str, Any]:
+def _descriptor(name: str, kind: str, constraints: Mapping[str, Any], section: Section) -> dict[str, object]:
     descriptor: dict[str, Any] = {"name": name, "type": kind}
     for key in ("title", "description", "example", "role", "unit", "step"):
         if section.text(key, ""):

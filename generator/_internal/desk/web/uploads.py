@@ -238,7 +238,7 @@ def _unused_name(name: str, taken: Mapping[str, str]) -> str:
     return free
 
 
-def _to_json(upload: Upload) -> dict[str, Any]:
+def _to_json(upload: Upload) -> dict[str, object]:
     return {
         "version": upload.version,
         "begun": upload.begun.isoformat(),
@@ -270,7 +270,7 @@ def _hint_values(hints: TableHints) -> list[str]:
     return [hints.village, hints.item, hints.period, hints.slug]
 
 
-def _receipt_facts(change: ReceiptChange) -> list[Any]:
+def _receipt_facts(change: ReceiptChange) -> list[object]:
     receipt = change.receipt
     return [
         change.shown,

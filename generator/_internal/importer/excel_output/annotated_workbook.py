@@ -10,10 +10,12 @@ from generator._internal.importer.cell_findings import TO_CORRECT, CellFinding
 from generator._internal.importer.excel_output.workbook import (
     LIST_LIMIT,
     Alignment,
+    Cell,
     DataValidation,
     Font,
     PatternFill,
     Workbook,
+    Worksheet,
     link,
     note,
     open_workbook,
@@ -162,7 +164,7 @@ def _rebuilt(grids: Sequence[grid.Grid]) -> tuple[Workbook, dict[str, str]]:
     return workbook, names
 
 
-def _write_added(sheet: Any, source: grid.Grid) -> None:
+def _write_added(sheet: Worksheet, source: grid.Grid) -> None:
     """Write the columns that a sheet lacks beside it, each with a list to choose from where it has one."""
     for column, words in source.added.items():
         rows = [row for row, cells in enumerate(source.rows) if not cells[column].is_blank]
@@ -177,23 +179,23 @@ def _write_added(sheet: Any, source: grid.Grid) -> None:
         sheet.column_dimensions[letters].width = 14
 
 
-def _write_cell(place: Any, cell: grid.Cell) -> None:
+def _write_cell(target: Cell, cell: grid.Cell) -> None:
     if cell.day is not None:
-        place.value = cell.day
-        place.number_format = "yyyy-mm-dd"
+        target.value = cell.day
+        target.number_format = "yyyy-mm-dd"
     elif cell.number is not None or (cell.stored is not None and not cell.exact):
-        place.value = cell.number if cell.stored is None else cell.stored
+        target.value = cell.number if cell.stored is None else cell.stored
         if cell.text.isdigit() and cell.text.startswith("0"):
-            place.number_format = "0" * len(cell.text)
+            target.number_format = "0" * len(cell.text)
     elif cell.exact:
-        write_text(place, cell.exact)
-        place.number_format = "@"
+        write_text(target, cell.exact)
+        target.number_format = "@"
     else:
-        write_text(place, cell.text)
-        place.number_format = "@"
+        write_text(target, cell.text)
+        target.number_format = "@"
 
 
-def _unmark(sheet: Any) -> None:
+def _unmark(sheet: Worksheet) -> None:
     """Remove the annotations of an earlier copy, so that corrected cells look correct."""
     colours = {fill.fgColor.rgb for fill in _FILLS.values()}
     for row in sheet.iter_rows():
@@ -223,11 +225,11 @@ def _mark(sheet: Any, cell_finding: CellFinding) -> str:
     return str(cells[0].coordinate)
 
 
-def _is_marked(cell: Any) -> bool:
+def _is_marked(cell: Cell) -> bool:
     return bool(cell.fill.fill_type == "solid" and cell.fill.fgColor.rgb == _FILLS[True].fgColor.rgb)
 
 
-def _cells(sheet: Any, letters: str, row: int) -> list[Any]:
+def _cells(sheet: Worksheet, letters: str, row: int) -> list[Cell]:
     """Return the cells to colour: the cell, the filled cells of the row, or the top of the column."""
     if letters and row:
         found = [sheet[f"{letters}{row}"]]
@@ -239,7 +241,7 @@ def _cells(sheet: Any, letters: str, row: int) -> list[Any]:
     return [_top_left(sheet, cell) for cell in found]
 
 
-def _top_left(sheet: Any, cell: Any) -> Any:
+def _top_left(sheet: Any, cell: Cell) -> Any:
     """Return the top left cell of a merged range: only that cell can carry a note."""
     for merged in sheet.merged_cells.ranges:
         if cell.coordinate in merged:

@@ -7,6 +7,7 @@ from typing import Any
 from generator._internal.config.catalogue.describe_field import kind_of, rules_of
 from generator._internal.importer.excel_output.workbook import (
     Alignment,
+    Cell,
     Font,
     PatternFill,
     Workbook,
@@ -46,7 +47,7 @@ def document_template_bytes(item: DisclosureItem, village: str) -> bytes:
     return to_reproducible_bytes(workbook)
 
 
-def _name(cell: Any, field: Field) -> None:
+def _name(cell: Cell, field: Field) -> None:
     write_text(cell, field.name)
     cell.font = Font(bold=True)
     cell.fill = _REQUIRED if field.is_required else _PLAIN

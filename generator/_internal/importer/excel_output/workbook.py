@@ -8,19 +8,20 @@ import warnings
 import zipfile
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Any
 
 from openpyxl import Workbook, load_workbook
-from openpyxl.cell.cell import ILLEGAL_CHARACTERS_RE, MergedCell
+from openpyxl.cell.cell import ILLEGAL_CHARACTERS_RE, Cell, MergedCell
 from openpyxl.comments import Comment
 from openpyxl.styles import Alignment, Border, Font, PatternFill, Protection, Side
 from openpyxl.worksheet.datavalidation import DataValidation
 from openpyxl.worksheet.hyperlink import Hyperlink
+from openpyxl.worksheet.worksheet import Worksheet
 
 __all__ = [
     "LIST_LIMIT",
     "Alignment",
     "Border",
+    "Cell",
     "DataValidation",
     "Font",
     "MergedCell",
@@ -28,6 +29,7 @@ __all__ = [
     "Protection",
     "Side",
     "Workbook",
+    "Worksheet",
     "link",
     "note",
     "open_workbook",
@@ -73,13 +75,13 @@ def to_reproducible_bytes(workbook: Workbook) -> bytes:
     return packed.getvalue()
 
 
-def write_text(cell: Any, text: str) -> None:
+def write_text(cell: Cell | MergedCell, text: str) -> None:
     """Put ``text`` into a cell as text, whatever it begins with: never a formula, never a date."""
     cell.value = ILLEGAL_CHARACTERS_RE.sub("", text)
     cell.data_type = "s"
 
 
-def note(cell: Any, lines: Sequence[str], author: str = _AUTHOR) -> None:
+def note(cell: Cell, lines: Sequence[str], author: str = _AUTHOR) -> None:
     """Put a note on a cell, below what the clerk may have noted there."""
     text = "\n".join(ILLEGAL_CHARACTERS_RE.sub("", line) for line in lines)
     if cell.comment is not None:
@@ -89,7 +91,7 @@ def note(cell: Any, lines: Sequence[str], author: str = _AUTHOR) -> None:
     cell.comment = Comment(text, author, height=24 + 22 * rows, width=width)
 
 
-def link(cell: Any, sheet: str, target: str) -> None:
+def link(cell: Cell, sheet: str, target: str) -> None:
     """Make a cell lead to the cell ``target`` of another sheet of its workbook."""
     quoted = sheet.replace("'", "''")
     cell.hyperlink = Hyperlink(ref=cell.coordinate, location=f"'{quoted}'!{target}")

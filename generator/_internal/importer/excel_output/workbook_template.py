@@ -12,12 +12,14 @@ from generator._internal.importer.excel_output.workbook import (
     LIST_LIMIT,
     Alignment,
     Border,
+    Cell,
     DataValidation,
     Font,
     PatternFill,
     Protection,
     Side,
     Workbook,
+    Worksheet,
     note,
     sheet_name,
     to_reproducible_bytes,
@@ -67,7 +69,7 @@ def template_bytes(item: DisclosureItem, *, village: str, period: str) -> bytes:
     return to_reproducible_bytes(workbook)
 
 
-def _title_rows(sheet: Any, title: str, last: str) -> None:
+def _title_rows(sheet: Worksheet, title: str, last: str) -> None:
     guide = _("从示例行的下一行填起，一行一笔；鼠标停在列名上有说明，黄色的列必填；示例行导入时不收。")
     rows = ((TITLE_ROW, title, 16, True), (GUIDE_ROW, guide, 10, False))
     for row, text, size, is_bold in rows:
@@ -85,7 +87,7 @@ def _title_rows(sheet: Any, title: str, last: str) -> None:
     sheet.row_dimensions[GUIDE_ROW].height = 34
 
 
-def _heading(cell: Any, column: Field, schema: TableSchema) -> None:
+def _heading(cell: Cell, column: Field, schema: TableSchema) -> None:
     write_text(cell, column.name)
     cell.font = Font(bold=True)
     cell.fill = _REQUIRED_FILL if column.is_required else _HEADING_FILL
@@ -107,7 +109,7 @@ def note_lines(column: Field, schema: TableSchema) -> Iterator[str]:
         yield _("例如：{example}").format(example=column.example)
 
 
-def _example(cell: Any, text: str, *, is_first: bool) -> None:
+def _example(cell: Cell, text: str, *, is_first: bool) -> None:
     """Write an example cell as text; the prefix on the first cell makes the importer skip the row."""
     if is_first or text:
         write_text(cell, f"{EXAMPLE_MARK}{text}" if is_first else text)
@@ -117,7 +119,7 @@ def _example(cell: Any, text: str, *, is_first: bool) -> None:
     cell.protection = Protection(locked=True)
 
 
-def _column(sheet: Any, letters: str, column: Field, example: str) -> None:
+def _column(sheet: Worksheet, letters: str, column: Field, example: str) -> None:
     """Set the width and the default cell format of a column."""
     dimension = sheet.column_dimensions[letters]
     dimension.width = _width(column, example, is_first=letters == "A")

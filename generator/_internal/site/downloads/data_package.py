@@ -6,7 +6,6 @@ import hashlib
 import json
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
-from typing import Any
 
 from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem, TableSchema
@@ -39,7 +38,7 @@ class PackageEntry:
     ``schema_name`` is the same for all resources with that schema.
     """
 
-    described: Mapping[str, Any]
+    described: Mapping[str, object]
     schema: str
     schema_name: str
 
@@ -149,7 +148,7 @@ def _entry(
     return PackageEntry(_described(name, file, title), schema, _schema_name(item, table, number))
 
 
-def _described(name: str, file: File, title: str) -> dict[str, Any]:
+def _described(name: str, file: File, title: str) -> dict[str, object]:
     return {
         "name": name,
         "title": title,
@@ -163,18 +162,18 @@ def _described(name: str, file: File, title: str) -> dict[str, Any]:
     }
 
 
-def entry_line(described: Mapping[str, Any], schema: str) -> str:
+def entry_line(described: Mapping[str, object], schema: str) -> str:
     """Return a resource of a package as its line of JSON: its properties, then its ``schema`` (JSON)."""
     return f'{_JSON.encode(described)[:-1]}, "schema": {schema}}}'
 
 
-def package_text(described: Mapping[str, Any], lines: Iterable[str]) -> str:
+def package_text(described: Mapping[str, object], lines: Iterable[str]) -> str:
     """Return a package as JSON, one resource a line: two versions of it can be compared line by line."""
     joined = ",\n".join(lines)
     return f'{_JSON.encode(described)[:-1]}, "resources": [\n{joined}\n]}}\n'
 
 
-def schema_text(schema: Any) -> str:
+def schema_text(schema: object) -> str:
     """Return a Table Schema as compact JSON."""
     return json.dumps(schema, ensure_ascii=False, separators=(",", ":"))
 
@@ -189,9 +188,9 @@ def _schema_of(schema: TableSchema, header: tuple[str, ...]) -> str:
     return cached[1]
 
 
-def item_descriptor(item: DisclosureItem) -> dict[str, Any]:
+def item_descriptor(item: DisclosureItem) -> dict[str, object]:
     """Return the schema of a whole item, its parts included, for the data dictionary."""
-    descriptor: dict[str, Any] = {
+    descriptor: dict[str, object] = {
         "name": item.name,
         "title": item.title,
         **table_schema_descriptor(item.schema),

@@ -32,7 +32,7 @@ def pdf_of(html: str) -> Pdf:
     weasyprint = _weasyprint()
     absent: set[int] = set()
 
-    def note_absent(document: Any, pdf: Any) -> None:
+    def note_absent(document: Any, pdf: object) -> None:
         for font in document.fonts.values():
             absent.update(font.missing)
 

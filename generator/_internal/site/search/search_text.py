@@ -6,7 +6,6 @@ import re
 from collections.abc import Iterator, Sequence
 from datetime import date
 from html import unescape
-from typing import Any
 
 from generator._internal.messages import _
 from generator._internal.model.item import Field, TableSchema
@@ -175,5 +174,5 @@ def _head_lines(table: Table) -> Iterator[str]:
             yield f"{field.name} {_value(field, value)}"
 
 
-def _value(field: Field, value: Any) -> str:
+def _value(field: Field, value: object) -> str:
     return one_line(day(value) if isinstance(value, date) else format_cell(field, value))

@@ -6,7 +6,6 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby
-from typing import Any
 
 from generator._internal.messages import _
 from generator._internal.model.site import File, Page
@@ -96,7 +95,7 @@ def names_files(townships: Sequence[Township], summaries: Sequence[VillageSummar
     )
 
 
-def names_index(townships: Sequence[Township], summaries: Sequence[VillageSummary]) -> dict[str, Any]:
+def names_index(townships: Sequence[Township], summaries: Sequence[VillageSummary]) -> dict[str, object]:
     """Return what the script must know beforehand: letters, how characters are spelled, the common ones."""
     titles = township_titles(townships)
     common = frozenset(common_characters(summaries))

@@ -186,7 +186,7 @@ def posted_on(village_data: VillageData, resource: Resource) -> str:
     return posted.isoformat() if posted is not None else ""
 
 
-def compact(value: Any) -> bytes:
+def compact(value: object) -> bytes:
     """Return ``value`` as JSON without blanks."""
     return json.dumps(value, ensure_ascii=False, separators=(",", ":")).encode("utf-8")
 

@@ -109,7 +109,7 @@ class SandboxedTemplates(ImmutableSandboxedEnvironment):
         # lipsum generates text of any length.
         del self.globals["lipsum"]
 
-    def call(self, context: jinja2.runtime.Context, obj: Any, *args: Any, **kwargs: Any) -> Any:
+    def call(self, context: jinja2.runtime.Context, obj: object, *args: Any, **kwargs: Any) -> Any:
         """Return the result of calling ``obj``; a recursive loop is timed like any other loop."""
         self.time_limit.check()
         if isinstance(obj, LoopContext) and args:
@@ -125,13 +125,13 @@ class SandboxedTemplates(ImmutableSandboxedEnvironment):
     ) -> str:
         return super()._generate(with_loop_checks(source), name, filename, defer_init)
 
-    def is_safe_attribute(self, obj: Any, attr: str, value: Any) -> bool:
+    def is_safe_attribute(self, obj: object, attr: str, value: object) -> bool:
         """Return whether a template may have ``obj.attr``."""
         if callable(value) and type(obj) not in _TYPES_WITH_METHODS:
             return False
         return super().is_safe_attribute(obj, attr, value)
 
-    def is_safe_callable(self, obj: Any) -> bool:
+    def is_safe_callable(self, obj: object) -> bool:
         """Return whether a template may call ``obj``: no class but those that Jinja itself offers."""
         return super().is_safe_callable(obj) and (not isinstance(obj, type) or obj in _CALLABLE_CLASSES)
 
@@ -247,7 +247,7 @@ def result_of(operator: str, left: Any, right: Any) -> Any:
     return left * right
 
 
-def _batch(value: Any, linecount: int, fill_with: Any = None) -> Iterator[Any]:
+def _batch(value: Any, linecount: int, fill_with: object = None) -> Iterator[Any]:
     _require(linecount, MAX_RANGE)
     return filters.do_batch(value, linecount, fill_with)
 
@@ -257,7 +257,7 @@ def _round(value: Any, precision: int = 0, method: Any = "common") -> Any:
     return filters.do_round(value, precision, method)
 
 
-def _slice(value: Any, slices: int, fill_with: Any = None) -> Iterator[Any]:
+def _slice(value: Any, slices: int, fill_with: object = None) -> Iterator[Any]:
     _require(slices, MAX_RANGE)
     return filters.sync_do_slice(value, slices, fill_with)
 

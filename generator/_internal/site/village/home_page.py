@@ -6,7 +6,6 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
-from typing import Any
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.calendar.obligations import Obligation, ObligationStatus
@@ -363,7 +362,7 @@ def _days(village_data: VillageData) -> Iterator[tuple[date, ListLink]]:
 
 def _reminder_days(
     village_data: VillageData, resource: Resource, reminder: Reminder
-) -> Iterator[tuple[date, Table, Mapping[str, Any]]]:
+) -> Iterator[tuple[date, Table, Mapping[str, object]]]:
     """Yield each day of a reminder with its row; without a column it is the last day of display."""
     if not reminder.column:
         obligation = village_data.obligations.get(resource.path)
@@ -377,7 +376,7 @@ def _reminder_days(
             yield day, table, record
 
 
-def _text(resource: Resource, reminder: Reminder, table: Table, record: Mapping[str, Any]) -> str:
+def _text(resource: Resource, reminder: Reminder, table: Table, record: Mapping[str, object]) -> str:
     cells = {name: format_cell(table.schema.field_named(name), value) for name, value in record.items()}
     title = resource.scheme or translate_term(resource.item.title)
     return translate_term(reminder.text).format_map({**cells, TITLE: title})

@@ -73,7 +73,7 @@ def take_articles(reading: DocumentReading) -> None:
             _(note).format(number=number) for words, note in _QUESTIONABLE if words.search(text)
         ]
         for index, words in texts:
-            reading.went.setdefault(index, []).append(part)
+            reading.consumed_by.setdefault(index, []).append(part)
             reading.note(index, part, _split_heading(words)[1].rstrip("：:"))
 
 

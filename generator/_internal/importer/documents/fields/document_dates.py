@@ -111,7 +111,9 @@ def take_dates(reading: DocumentReading, signed: tuple[int, date] | None) -> Non
     others: list[tuple[int, date | None]] = []
     for index, line in reading.paragraphs():
         is_dated = any(
-            name == column.name for name, _text in reading.gave.get(index, ()) for column in columns
+            name == column.name
+            for name, _text in reading.values_by_block.get(index, ())
+            for column in columns
         )
         if line.cells or index in reading.dispositions or is_dated:
             continue

@@ -50,8 +50,8 @@ def take_labels(reading: DocumentReading, forms: set[int], signed: date | None) 
             reading.dispositions[index] = (UNDERSTOOD, _("没有填的格子"))
             continue
         used = [_take(reading, index, label, text, names, signed) for label, text in pairs]
-        if used and all(used) and index in reading.gave:
-            reading.went[index] = [name for name, _text in reading.gave[index]]
+        if used and all(used) and index in reading.values_by_block:
+            reading.consumed_by[index] = [name for name, _text in reading.values_by_block[index]]
 
 
 def _take(

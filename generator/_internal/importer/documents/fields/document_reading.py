@@ -14,18 +14,18 @@ from generator._internal.model.item import DisclosureItem
 class DocumentReading:
     """The fields read so far, and what became of each block, by its index.
 
-    ``went`` lists the fields that hold all that a block says; ``gave`` has each field with the value that it
-    got from a block, even from a few words of it. ``dispositions`` has disposition and reason of other
-    blocks, ``lengths`` the number of rows added to each list.
+    ``consumed_by`` lists the fields that hold all that a block says; ``values_by_block`` has each field with
+    the value that it got from a block, even from a few words of it. ``dispositions`` has disposition and
+    reason of other blocks, ``lengths`` the number of rows added to each list.
     """
 
     item: DisclosureItem
     blocks: Sequence[Block]
     fields: dict[str, str] = field(default_factory=dict)
-    went: dict[int, list[str]] = field(default_factory=dict)
+    consumed_by: dict[int, list[str]] = field(default_factory=dict)
     rows: dict[tuple[int, int], list[str]] = field(default_factory=dict)
     notes: list[str] = field(default_factory=list)
-    gave: dict[int, list[tuple[str, str]]] = field(default_factory=dict)
+    values_by_block: dict[int, list[tuple[str, str]]] = field(default_factory=dict)
     dispositions: dict[int, tuple[str, str]] = field(default_factory=dict)
     lengths: dict[str, int] = field(default_factory=dict)
 
@@ -33,7 +33,7 @@ class DocumentReading:
         """Fill a field with all of block ``index`` unless it has a value; return whether it was filled."""
         if not self.quote(index, name, text):
             return False
-        self.went.setdefault(index, []).append(name)
+        self.consumed_by.setdefault(index, []).append(name)
         return True
 
     def quote(self, index: int, name: str, text: str) -> bool:
@@ -46,13 +46,13 @@ class DocumentReading:
 
     def note(self, index: int, name: str, text: str) -> None:
         """Record that a field or a list got ``text`` from a block."""
-        self.gave.setdefault(index, []).append((name, text))
+        self.values_by_block.setdefault(index, []).append((name, text))
 
     def append(self, index: int, name: str, text: str) -> None:
         """Add a block to a field of several lines."""
         self.fields[name] = "\n".join(filter(None, (self.fields.get(name), text)))
         self.note(index, name, text)
-        self.went.setdefault(index, []).append(name)
+        self.consumed_by.setdefault(index, []).append(name)
 
     def add_row(self, index: int, part: str, cells: Mapping[str, str]) -> None:
         """Add a row that comes from a block to a list."""
@@ -61,7 +61,7 @@ class DocumentReading:
         for name, text in cells.items():
             self.fields[field_name(part, number, name)] = text
             self.note(index, part, text)
-        self.went.setdefault(index, []).append(part)
+        self.consumed_by.setdefault(index, []).append(part)
 
     def paragraphs(self) -> Iterator[tuple[int, Paragraph]]:
         """Yield all lines of text."""
@@ -70,5 +70,5 @@ class DocumentReading:
     def open_lines(self) -> Iterator[tuple[int, Paragraph]]:
         """Yield the lines that have no disposition yet."""
         for index, line in self.paragraphs():
-            if index not in self.went and index not in self.dispositions:
+            if index not in self.consumed_by and index not in self.dispositions:
                 yield index, line

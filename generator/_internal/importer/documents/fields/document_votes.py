@@ -52,7 +52,9 @@ def take_votes(reading: DocumentReading) -> None:
     A count that would be a guess stays empty, so that the check asks for it; a note quotes the candidates.
     """
     # A row that has filled a field or a list is spent; a sentence may still hold counts.
-    texts = {n: line.text for n, line in reading.paragraphs() if not (line.cells and n in reading.went)}
+    texts = {
+        n: line.text for n, line in reading.paragraphs() if not (line.cells and n in reading.consumed_by)
+    }
     # A list of one row for each person or group has no counts of the whole.
     counted = {
         part: _counts(schema, texts)
@@ -83,7 +85,7 @@ def take_votes(reading: DocumentReading) -> None:
             rests[hit.place] = rests.get(hit.place, texts[hit.place]).replace(hit.words, "", 1)
     for index, rest in rests.items():
         if not _FILLING.sub("", rest):
-            reading.went.setdefault(index, []).append(part)
+            reading.consumed_by.setdefault(index, []).append(part)
     cells |= {schema.name_of("date") or "": day.isoformat()} if day else {}
     for column in schema.fields:
         choices = [str(word) for word in column.constraints.get("enum", ())]
@@ -256,7 +258,9 @@ def _vote_doubt(
     counted = {hit.place for hit in hits}
     for index, line in reading.paragraphs():
         # What an article says about passing is a rule, not an outcome.
-        if index not in counted and any(name in reading.item.parts for name in reading.went.get(index, ())):
+        if index not in counted and any(
+            name in reading.item.parts for name in reading.consumed_by.get(index, ())
+        ):
             continue
         motion += bool(_MOTION.match(line.text))
         voted |= {motion} if index in counted else set()

@@ -91,7 +91,7 @@ def _take_text(reading: DocumentReading, tables: Mapping[int, DocumentTable]) ->
         is_of_persons = any(_PERSONS.search(normalise_label(text)) for row in table.rows[:2] for text in row)
         if is_form(reading.item, table.rows):
             forms.update(rest)
-        elif is_of_persons and not any(index in reading.went for index in places):
+        elif is_of_persons and not any(index in reading.consumed_by for index in places):
             # Running text is public for good, and a list of persons must not be.
             reading.dispositions |= dict.fromkeys(rest, (OPEN, _("像是名单：名单请单独导入，到期才能撤下")))
     take_candidates(reading)
@@ -118,9 +118,9 @@ def _line(reading: DocumentReading, index: int, number: int) -> SourceLine:
         disposition, why = (OPEN, _("读不出里面的字")) if is_open else (LEFT_OUT, _("不算正文"))
         text = _("（{basis}）").format(basis=getattr(block, "what", ""))
         return SourceLine(text, (), disposition, why, number, is_text=False)
-    values = tuple(reading.gave.get(index, ()))
-    fields = tuple(dict.fromkeys([*(name for name, _text in values), *reading.went.get(index, ())]))
-    disposition, why = reading.dispositions.get(index, (TAKEN if index in reading.went else OPEN, ""))
+    values = tuple(reading.values_by_block.get(index, ()))
+    fields = tuple(dict.fromkeys([*(name for name, _text in values), *reading.consumed_by.get(index, ())]))
+    disposition, why = reading.dispositions.get(index, (TAKEN if index in reading.consumed_by else OPEN, ""))
     if fields and index in reading.dispositions and disposition != OPEN:
         disposition, why = TAKEN, ""
     return SourceLine(block.text, fields, disposition, why, number, values, is_row=bool(block.cells))
@@ -146,7 +146,7 @@ def _take_title(reading: DocumentReading) -> None:
         if is_short and not issue.cells and (runs_on or _ISSUE.fullmatch(issue.text)):
             reading.fields[lead_column] += issue.text
             reading.note(after, lead_column, issue.text)
-            reading.went[after] = [lead_column]
+            reading.consumed_by[after] = [lead_column]
 
 
 def _take_enum_values(reading: DocumentReading) -> None:

@@ -57,7 +57,7 @@ def take_income(reading: DocumentReading, rows: Sequence[StatementRow], columns:
     elif proved:
         _take_year(reading, rows, lines, YEAR if YEAR in proved else PERIOD, proved)
     for row in rows:
-        if row.place not in reading.went and not any(row.amount(column) for column in proved):
+        if row.place not in reading.consumed_by and not any(row.amount(column) for column in proved):
             if any(row.amounts.values()):
                 reading.dispositions.setdefault(row.place, (LEFT_OUT, _("只有以前的数")))
             understand(reading, row.place, _("没有数的行"))

@@ -104,7 +104,7 @@ def take_statement(
         return False, None
     reading.dispositions = trial.dispositions
     take_labels(reading, set(), None)
-    above = {index: texts for index, texts in above.items() if index not in reading.went}
+    above = {index: texts for index, texts in above.items() if index not in reading.consumed_by}
     period = _take_titles(reading, above)
     columns = {column for side in sides for column in side.kinds.values()}
     if len(units) > 1 and not all(side.has_units for side in sides):

@@ -8,7 +8,6 @@ from functools import cached_property
 
 from generator._internal.formats.cells.amounts import is_nothing, is_plain_decimal, read_amount
 from generator._internal.formats.cells.grid import Cell, Grid, text_cell
-from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.units import measure_in, money_factor, unit_of_heading
 from generator._internal.importer.recognise.columns.header_rows import HeadingLabel, MappedColumn
@@ -81,18 +80,6 @@ def figure_in(cell: Cell, factor: Decimal = Decimal(1)) -> Decimal | None:
     if amount is None:
         return None
     return amount.number if amount.has_unit else amount.number * factor
-
-
-def has_both_signs(
-    grid: Grid, rows: Sequence[int], labels: Sequence[HeadingLabel], vocabulary: Vocabulary
-) -> bool:
-    """Return whether the column headed 金额 holds both positive and negative amounts."""
-    for label in labels:
-        if vocabulary.is_amount(label.lower):
-            amounts = [read_amount(grid.rows[row][label.column].text) for row in rows]
-            numbers = [amount.number for amount in amounts if amount is not None]
-            return any(number < 0 for number in numbers) and any(number > 0 for number in numbers)
-    return False
 
 
 def take_turns(grid: Grid, rows: Sequence[int], columns: Sequence[MappedColumn]) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 
@@ -312,14 +312,6 @@ def is_serial_heading(label: HeadingLabel) -> bool:
 def is_village(label: HeadingLabel) -> bool:
     """Return whether the cells below a heading are names of villages."""
     return normalise_label(label.lower) in VILLAGE
-
-
-def same_field_twice(columns: Sequence[MappedColumn]) -> Mapping[str, list[MappedColumn]]:
-    """Return the fields that more than one column claims, with those columns."""
-    by_name: dict[str, list[MappedColumn]] = {}
-    for column in columns:
-        by_name.setdefault(column.field.name, []).append(column)
-    return {name: found for name, found in by_name.items() if len(found) > 1}
 
 
 def numbers_columns(row: Sequence[Cell], headed: int) -> bool:

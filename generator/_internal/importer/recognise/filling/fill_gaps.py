@@ -13,10 +13,6 @@ from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.importer.cell_findings import FindingFactory
 from generator._internal.importer.recognise.columns.header_rows import TableBlock
 from generator._internal.importer.recognise.columns.map_columns import ColumnPlan
-from generator._internal.importer.recognise.filling.category_words import (
-    category_of_the_rest,
-    recognise_category,
-)
 from generator._internal.importer.recognise.filling.compute_amounts import compute_amounts
 from generator._internal.importer.recognise.filling.fill_categories import CategorySources, fill_categories
 from generator._internal.importer.recognise.filling.group_names import OF_A_GROUP
@@ -283,12 +279,6 @@ def _opening_amount(records: Sequence[Record], item: DisclosureItem) -> Decimal 
 
 def _amount(record: Record, name: str) -> Decimal:
     return Decimal(record.cells[name] or 0)
-
-
-def category_for(summary: str, suggested: Mapping[str, Sequence[str]]) -> tuple[str, bool]:
-    """Return the category that ``summary`` names and True, or the category without keywords and False."""
-    recognised = recognise_category(summary, suggested)
-    return recognised or category_of_the_rest(suggested), bool(recognised)
 
 
 def account_words(column: Field, spellings: Mapping[tuple[str, str], str]) -> dict[str, str]:

@@ -235,25 +235,6 @@ def _side_of_debit(
     return str(answer.role)
 
 
-def amounts_of_both(
-    labels: Sequence[HeadingLabel], vocabulary: Vocabulary, *, has_sides: bool
-) -> dict[int, str]:
-    """Return {index: "both"} for the one column that holds both income and expense.
-
-    A column of sides tells the two apart, or the sign does where the heading is 收支金额.
-    """
-    if not vocabulary.sides or any(
-        vocabulary.field_of(label.upper, label.lower) in vocabulary.sides.values() for label in labels
-    ):
-        return {}
-    indexes = [
-        label.column
-        for label in labels
-        if vocabulary.is_signed_amount(label.text) or (has_sides and vocabulary.is_amount(label.lower))
-    ]
-    return {indexes[0]: "both"} if len(indexes) == 1 else {}
-
-
 def amount_sides(
     labels: Sequence[HeadingLabel], vocabulary: Vocabulary, around: Iterable[str]
 ) -> dict[int, str]:
