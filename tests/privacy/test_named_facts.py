@@ -86,3 +86,8 @@ def test_the_detector_finds_95_percent_of_made_up_summaries_with_2_percent_false
     for sort, results in judged("report").items():
         right = sum(is_right for _text, is_right in results)
         assert (len(results), right >= (196 if sort == HARMLESS else 190)) == (200, True), sort
+
+
+def test_a_person_for_whom_money_is_collected_is_masked_and_a_donor_is_not():
+    assert masked_text("关于为孙茂才捐款的通知，他患白血病") == "关于为某某捐款的通知，他患白血病"
+    assert masked_text("孙茂才捐款500元给低保户") == "孙茂才捐款500元给低保户"

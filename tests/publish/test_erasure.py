@@ -65,6 +65,7 @@ def test_the_corrections_tell_of_the_erasure_and_keep_what_else_was_corrected(er
             text
         )
         assert "找不到" not in text
+    assert "金额不明" in next(line for line in report.splitlines() if "（清除了个人信息）" in line)
 
 
 def test_a_site_from_before_an_erasure_does_not_verify(erased: Server):

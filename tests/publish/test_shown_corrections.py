@@ -219,6 +219,32 @@ def test_a_name_that_a_clerk_has_masked_stands_in_no_correction(county: ShownCou
     assert "建国" not in json.dumps(county.corrections(), ensure_ascii=False) + county.audit()
 
 
+def test_a_correction_puts_no_name_beside_an_illness_of_another_version_or_of_its_reason(county: ShownCounty):
+    county.edit(AUGUST, "维修水渠", "慰问赵德柱")
+    county.append(REGISTER, LINE.replace("1,公开", "2,更正").replace("\n", "此人患尿毒症\n"))
+    county.publish()
+    assert "尿毒症" not in county.served("finance/2026-08/index.html") + county.served(
+        "corrections/index.html"
+    )
+
+    county.edit(AUGUST, "慰问赵德柱", "慰问癌症病人")
+    county.publish()
+
+    pages = county.served("finance/2026-08/index.html") + county.served("corrections/index.html")
+    assert "赵德柱" not in pages + county.audit() + str(county.corrections())
+
+
+def test_a_renaming_that_is_rolled_back_is_by_no_commit(county: ShownCounty):
+    county.git("mv", AUGUST, AUGUST.replace("-08", "-08--bank"))
+    county.publish()
+
+    county.run("rollback", county.www)
+
+    back = [one for one in county.corrections() if one["kind"] == "退回到以前公开的"]
+    assert [one["commit"] for one in back if one["title"].startswith("2026年8月")][:1] == [""]
+    assert [one["kind"] for one in county.corrections() if one["is_published"]].count("换了期次或名称") == 1
+
+
 def test_a_schema_that_drops_a_month_does_not_drop_its_corrections(county: ShownCounty):
     county.edit(AUGUST, "1000.00", "9000.00")
     county.publish()

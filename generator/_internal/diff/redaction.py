@@ -15,7 +15,7 @@ from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.privacy.detectors.named_facts import revealing_cells
 
 NO_OFFICES: frozenset[str] = frozenset()
-_HIDDEN = N_("（像是个人信息，不显示）")
+HIDDEN = N_("（像是个人信息，不显示）")
 _Rows = TypeVar("_Rows", TableDiff, ManualChanges)
 
 
@@ -24,7 +24,7 @@ def redact_text(text: str, heading: str = "", offices: frozenset[str] = NO_OFFIC
 
     ``offices`` are telephones that are published anyway.
     """
-    return _(_HIDDEN) if text and detect(text, heading, offices=offices) else text
+    return _(HIDDEN) if text and detect(text, heading, offices=offices) else text
 
 
 def without_names(changes: FileChanges) -> FileChanges:
@@ -44,7 +44,7 @@ def without_words(changes: FileChanges, words: Collection[str]) -> FileChanges:
     """Return changes without the cells, old or new, that hold one of ``words``."""
 
     def cell(text: str) -> str:
-        return _(_HIDDEN) if any(word in text for word in words) else text
+        return _(HIDDEN) if any(word in text for word in words) else text
 
     def row(old: RowAt) -> RowAt:
         return RowAt(old.line, tuple(map(cell, old.cells)))
@@ -81,7 +81,7 @@ def _change_without_names(change: RowChange, names: Sequence[str]) -> RowChange:
         return change
     columns = {names[index] for index in telling}
     cells = tuple(
-        CellChange(c.column, c.before and _(_HIDDEN), c.after and _(_HIDDEN)) if c.column in columns else c
+        CellChange(c.column, c.before and _(HIDDEN), c.after and _(HIDDEN)) if c.column in columns else c
         for c in change.cells
     )
     return RowChange(_hide(change.before, telling), _hide(change.after, telling), cells)
@@ -92,7 +92,7 @@ def _telling(names: Sequence[str], cells: Row) -> set[int]:
 
 
 def _hide(row: RowAt, indexes: set[int]) -> RowAt:
-    cells = tuple(_(_HIDDEN) if cell and n in indexes else cell for n, cell in enumerate(row.cells))
+    cells = tuple(_(HIDDEN) if cell and n in indexes else cell for n, cell in enumerate(row.cells))
     return RowAt(row.line, cells) if indexes else row
 
 

@@ -11,6 +11,7 @@ from generator._internal.checks.check_village import CheckedVillage, check_villa
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.redaction import without_names
 from generator._internal.git.queries import LastCommits
+from generator._internal.history.corrections.masked_corrections import without_named_facts
 from generator._internal.history.corrections.published_corrections import read_corrections, read_histories
 from generator._internal.history.corrections.record_corrections import (
     NO_CORRECTIONS,
@@ -162,7 +163,8 @@ def village_data(
 def _for_readers(corrections: CorrectionHistory, package: Package, config: CountyConfig) -> CorrectionHistory:
     """Return the corrections with their names masked, and with those of the masked ``package``'s register."""
     masked = replace(corrections, entries=tuple(map(_without_names, corrections.entries)))
-    return with_register(masked, corrected_lines(package, config))
+    whole = with_register(masked, corrected_lines(package, config))
+    return replace(whole, entries=without_named_facts(whole.entries))
 
 
 def _without_names(correction: Correction) -> Correction:

@@ -10,7 +10,7 @@ from enum import StrEnum
 
 from generator._internal.diff.file_diff import FileChanges
 from generator._internal.diff.text_table import ZERO, CompareProblem
-from generator._internal.history.public_versions import PublicVersion
+from generator._internal.history.public_versions import PublicVersion, record_of
 from generator._internal.messages import N_, _
 from generator._internal.records.record_path import RecordPath
 
@@ -106,6 +106,13 @@ class Correction:
     def is_waiting(self) -> bool:
         """Return whether the next publication would be the first to show it."""
         return self.after is not None and not self.after.line
+
+    @property
+    def is_renamed(self) -> bool:
+        """Return whether the record got another period or name, also by a rollback."""
+        if self.kind != CorrectionKind.PUT_BACK or self.before is None or self.after is None:
+            return self.kind == CorrectionKind.MOVED
+        return record_of(self.before.path) != record_of(self.after.path)
 
     @property
     def lost(self) -> PublicVersion | None:

@@ -71,7 +71,7 @@ def _plain_text(name: str, change: ShownChange) -> str:
         return _("名单又写了承诺，和去掉以前的不同；其间换没换姓名，程序看不出")
     return {
         "village": _("村名、代码、网址、电话、户数或存续的情况改了"),
-        "settings": _("网站的名称、电话、菜单或语言改了"),
+        "settings": _("网站的名称、电话、菜单、语言，或者是不是演示，改了"),
         "look": _("本县给这一份用的模板改了"),
         "rules": _("规则改了：这一份的名称、列、单位、算法或依据和原来不同"),
         "cells": _("规则改了：格子里显示的字、需要说明的地方或是否按时和原来不同"),
@@ -108,7 +108,7 @@ def _register_lines(change: ShownChange) -> Iterator[str]:
     elif "register" not in change.after:
         yield _("登记簿里删去了审核和张贴")
     else:
-        yield _("登记簿里的编制、审核、张贴或票据改了")
+        yield _("登记簿里的编制、审核、张贴日期、地点或票据改了")
     old, new = (aspects.get("posted", _("没有")) for aspects in (change.before, change.after))
     if old != new:
         yield _("张贴日：{old} → {new}").format(old=old, new=new)

@@ -41,7 +41,9 @@ def may_hide_money(correction: Correction) -> bool:
         # Of a record that comes back the other aspects name all that differs from what was last shown.
         names = set(shown.names) - ({"state"} if correction.kind == CorrectionKind.RESTORED else set())
         return correction.kind == CorrectionKind.LOOK or not _WITHOUT_FIGURES.issuperset(names)
-    if item is None or correction.kind == CorrectionKind.REGISTERED or correction.gone.refusal is not None:
+    # Nobody knows what a purge erased, nor what a line of the register alone speaks of.
+    is_unseen = correction.kind in (CorrectionKind.REGISTERED, CorrectionKind.ERASED)
+    if item is None or is_unseen or correction.gone.refusal is not None:
         return True
     tables = (*correction.changes.tables, *correction.gone.tables)
     # Amounts may have moved between the rows of a list.

@@ -3,17 +3,13 @@
 from __future__ import annotations
 
 import hashlib
-import re
-from collections.abc import Collection, Container, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
-from difflib import SequenceMatcher
 from functools import cache
 
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.diff.file_diff import FileChanges
-from generator._internal.diff.redaction import without_words
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.queries import (
     NO_VERSIONS,
@@ -22,13 +18,13 @@ from generator._internal.git.queries import (
     read_head_state,
     short_length,
 )
-from generator._internal.history.corrections.correction_kinds import Correction
 from generator._internal.history.corrections.erasures import (
     erased_versions,
     erasure_corrections,
     read_erasures,
     with_erasure,
 )
+from generator._internal.history.corrections.masked_corrections import without_masked
 from generator._internal.history.corrections.record_corrections import (
     CorrectionHistory,
     PublishedFile,
@@ -59,8 +55,6 @@ from generator._internal.records.source_file import COMMITMENT_SUFFIX
 
 # By record ("finance/2026-03.csv") the versions that publications showed.
 _Public = dict[str, tuple[PublicVersion, ...]]
-_MASK = re.compile("(?:[某*＊×Xx○〇□■]|不公开)+")
-_WORDS = re.compile("[\u3400-\u9fff·]+")
 
 
 def read_histories(config: CountyConfig, folders: Sequence[str]) -> dict[str, VillageHistory]:
@@ -331,32 +325,3 @@ def _posted(checked_village: CheckedVillage) -> dict[tuple[str, str], date]:
             first = posted.get((line.item, line.stem), day)
             posted[line.item, line.stem] = min(first, day)
     return posted
-
-
-def without_masked(corrections: Sequence[Correction]) -> tuple[Correction, ...]:
-    """Return ``corrections`` without the cells that hold what one of them replaced by a mask (张某, 张**)."""
-    words = {word for correction in corrections for word in _masked_words(correction.changes)}
-    return tuple(_without(correction, words) for correction in corrections) if words else tuple(corrections)
-
-
-def _masked_words(changes: FileChanges) -> Iterator[str]:
-    """Yield each piece of Chinese text that gave way to a mask; a single character with its surname."""
-    for table in changes.tables:
-        for cell in (cell for row in table.difference.changed for cell in row.cells):
-            if not _MASK.search(cell.after):
-                continue
-            matcher = SequenceMatcher(None, cell.before, cell.after, autojunk=False)
-            for kind, start, end, new_start, new_end in matcher.get_opcodes():
-                is_masked = kind == "replace" and _MASK.search(cell.after, new_start, new_end)
-                if is_masked and _WORDS.search(cell.before, start, end):
-                    yield cell.before[max(0, min(start, end - 2)) : end]
-
-
-def _without(correction: Correction, words: Collection[str]) -> Correction:
-    changes, gone = (without_words(changes, words) for changes in (correction.changes, correction.gone))
-    reason = re.sub(
-        "|".join(map(re.escape, sorted(words, key=lambda word: (-len(word), word)))),
-        "某某",
-        correction.reason,
-    )
-    return replace(correction, changes=changes, gone=gone, reason=reason)

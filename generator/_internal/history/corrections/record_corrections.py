@@ -240,14 +240,14 @@ def _by_log(
             kind = CorrectionKind.RESTORED
         if changes or kind != CorrectionKind.CHANGED:
             versions: Sequence[FileVersion] = () if after.is_back else file.versions[place + 1 : made + 1]
-            if kind == CorrectionKind.MOVED and not versions:
+            if kind == CorrectionKind.MOVED and not versions and not after.is_back:
                 name = record_of(after.path)
                 versions = [version for version in file.versions if record_of(version.path) == name][:1]
             day = max(after.day if after.line else after.as_of, before.day)
             bare = Correction(file.path, file.subject, day, "", "", "", "", kind, changes, max(day, since))
             correction = with_commits(replace(bare, before=before, after=after), versions, contents)
             since = correction.since
-            is_back = after.is_back and kind == CorrectionKind.CHANGED
+            is_back = after.is_back and kind in (CorrectionKind.CHANGED, CorrectionKind.MOVED)
             gone = _gone(sound, file.subject) if kind == CorrectionKind.REMOVED else FileChanges()
             yield replace(correction, kind=CorrectionKind.PUT_BACK if is_back else kind, gone=gone)
         place = made

@@ -257,7 +257,7 @@ class _VillageCorrections:
     def _count_list(self, place: int, last: Aspects, after: Aspects, line: LoggedLine) -> None:
         """Give the correction of a commitment its amount: that file has no rows to count it by."""
         entry = self.entries[place]
-        if entry.kind == CorrectionKind.MOVED and entry.after is not None:
+        if entry.is_renamed and entry.after is not None:
             after = read_aspects(line.shown.get(record_of(entry.after.path), ""))
         money = totals_difference(last, after)
         self.entries[place] = replace(entry, list_money=money)

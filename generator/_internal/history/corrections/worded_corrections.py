@@ -11,7 +11,7 @@ from generator._internal.diff.diff_phrases import effect_text, refusal_text
 from generator._internal.diff.diff_text import diff_row_lines, table_summary
 from generator._internal.diff.file_diff import effects_in
 from generator._internal.diff.redaction import redact_text
-from generator._internal.history.corrections.correction_kinds import CorrectionKind
+from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind
 from generator._internal.history.corrections.correction_phrases import (
     author_text,
     no_reason_text,
@@ -19,6 +19,7 @@ from generator._internal.history.corrections.correction_phrases import (
     shown_lines,
 )
 from generator._internal.history.corrections.county_corrections import CountyCorrection, CountyCorrections
+from generator._internal.history.corrections.masked_corrections import without_named_facts
 from generator._internal.history.corrections.moved_money import has_uncounted, may_hide_money
 from generator._internal.history.corrections.record_corrections import kind_titles
 from generator._internal.messages import _
@@ -82,8 +83,9 @@ def joined_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
 def worded_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
     """Yield each correction in words."""
     kinds = kind_titles()
-    for located in found.corrections:
-        correction = located.correction
+    # Amounts are computed from the true cells, and words taken from the masked ones.
+    masked = without_named_facts([located.correction for located in found.corrections])
+    for located, correction in zip(found.corrections, masked, strict=True):
         offices = office_lines([contact.phone for contact in located.village.contacts])
         role, reviewed, reason = (
             redact_text(text, "", offices)
@@ -102,7 +104,7 @@ def worded_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
             commit=correction.commit,
             published=located.published.isoformat() if located.published is not None else "",
             is_new=found.is_new(located),
-            rows=tuple(_rows(located)),
+            rows=tuple(_rows(correction, has_more=has_more_money(located))),
             path=correction.path,
             author=author_text(correction),
             claimed=correction.claimed.isoformat() if correction.claimed is not None else "",
@@ -130,15 +132,15 @@ def _title_of(located: CountyCorrection) -> str:
     return record_title(located.correction) if is_of_village else f"{subject.village} {subject.title}"
 
 
-def _rows(located: CountyCorrection) -> Iterator[str]:
+def _rows(correction: Correction, *, has_more: bool) -> Iterator[str]:
     """Yield a sentence for each changed row, or the totals of a deleted file."""
-    if has_more_money(located):
+    if has_more:
         yield _("金额栏以外也有数变了，是不是钱程序说不出，没有算在里面")
-    yield from shown_lines(located.correction.shown)
-    for table in redacted(located.correction.gone).tables:
+    yield from shown_lines(correction.shown)
+    for table in redacted(correction.gone).tables:
         yield from table_summary(table, 0)
-    changes = redacted(located.correction.changes)
-    for unread in (changes, redacted(located.correction.gone)):
+    changes = redacted(correction.changes)
+    for unread in (changes, redacted(correction.gone)):
         if unread.refusal is not None:
             yield _("没有比较：{reason}").format(reason=refusal_text(unread.refusal, unread.unread))
     rows = [line for table in changes.tables for line in diff_row_lines(table)]

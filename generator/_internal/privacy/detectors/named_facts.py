@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 
@@ -144,6 +144,14 @@ def revealing_cells(cells: Cells) -> set[int]:
     }
 
 
+def names_and_facts(cells: Collection[tuple[str, str]]) -> set[str]:
+    """Return the free texts among ``cells`` that hold a name or a fact; none unless both occur."""
+    free = {text for heading, text in cells if not text.isascii() and not _is_fixed(heading)}
+    facts = {text for text in free if may_state_facts(text) and _read(text).facts}
+    names = facts and {text for text in free if _read(text).names}
+    return names and names | facts
+
+
 def plain_text(text: str) -> str:
     """Return a text as the words and names are searched in it, with its length unchanged."""
     return normalise(text).translate(_SIMPLIFIED)
@@ -202,7 +210,8 @@ def _read(original: str) -> _Statement:
     for group in _groups(text, spans):
         start, end = group[0][0], group[-1][1]
         near = facts[bisect_left(starts, start - 2 * _BESIDE) : bisect_left(starts, end + _BESIDE)]
-        if _OFFICE_BEFORE.search(text, max(0, start - 8), start) or _OFFICE_AFTER.match(text, end):
+        acts = _OFFICE_AFTER.match(text, end) and not _is_helped(text, start, end)
+        if acts or _OFFICE_BEFORE.search(text, max(0, start - 8), start):
             near = tuple(fact for fact in near if _is_about_official(text, start, end, fact))
             if not near:
                 continue
@@ -223,6 +232,11 @@ def _groups(text: str, spans: Sequence[Span]) -> Iterator[list[Span]]:
         group.append(span)
     if group:
         yield group
+
+
+def _is_helped(text: str, start: int, end: int) -> bool:
+    """Return whether money is given to the person named, as in 为张三捐款, and not by them."""
+    return text.endswith(("为", "给", "向", "替"), 0, start) and text.startswith(("捐", "垫付"), end)
 
 
 def _is_about_official(text: str, start: int, end: int, fact: Match) -> bool:

@@ -18,7 +18,6 @@ from generator._internal.diff.diff_phrases import (
 from generator._internal.diff.file_diff import TableChange
 from generator._internal.diff.redaction import redact_text
 from generator._internal.diff.table_diff import CellChange, RowAt, RowChange
-from generator._internal.history.corrections.correction_kinds import CorrectionKind
 from generator._internal.history.corrections.correction_phrases import (
     author_text,
     no_reason_text,
@@ -191,7 +190,7 @@ def _source(correction: Correction) -> str:
 def _log_evidence(village_data: VillageData, correction: Correction) -> Iterator[str]:
     """Yield what the publication log alone proves: another name, and the hash of a version that is lost."""
     before, lost = correction.before, correction.lost
-    if before is not None and correction.kind == CorrectionKind.MOVED:
+    if before is not None and correction.is_renamed:
         yield _("原来公开在「{title}」").format(
             title=parse_record_path(before.path, village_data.config).title
         )

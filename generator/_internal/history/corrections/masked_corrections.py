@@ -1,0 +1,77 @@
+"""Hides in corrections what somebody has masked, and what would tie a name to an illness or to welfare."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+from difflib import SequenceMatcher
+
+from generator._internal.diff.file_diff import FileChanges
+from generator._internal.diff.redaction import HIDDEN, without_words
+from generator._internal.history.corrections.correction_kinds import Correction
+from generator._internal.messages import _
+from generator._internal.privacy.detectors.named_facts import names_and_facts
+
+_MASK = re.compile("(?:[某*＊×Xx○〇□■]|不公开)+")
+_WORDS = re.compile("[\u3400-\u9fff·]+")
+
+
+def without_named_facts(corrections: Sequence[Correction]) -> tuple[Correction, ...]:
+    """Return ``corrections`` without names and sensitive facts, where those of one record hold both.
+
+    Each version may be harmless, as 慰问张三 and 慰问癌症病人 are. A correction prints them side by side.
+    """
+    texts: dict[str, set[tuple[str, str]]] = {}
+    for correction in corrections:
+        texts.setdefault(correction.path, set()).update(_printed_texts(correction))
+    hidden = {path: found for path, cells in texts.items() if (found := names_and_facts(cells))}
+    return tuple(
+        replace(
+            correction,
+            changes=without_words(correction.changes, hidden[correction.path]),
+            reason=_(HIDDEN) if correction.reason in hidden[correction.path] else correction.reason,
+        )
+        if correction.path in hidden
+        else correction
+        for correction in corrections
+    )
+
+
+def _printed_texts(correction: Correction) -> Iterator[tuple[str, str]]:
+    """Yield heading and text of the reason and of each cell in the rows that a correction lists."""
+    yield "", correction.reason
+    for table in correction.changes.tables:
+        entered = table.entered
+        changed = (row for change in entered.changed for row in (change.before, change.after))
+        for row in (*entered.added, *entered.removed, *changed):
+            yield from zip(table.difference.columns.names, row.cells, strict=True)
+
+
+def without_masked(corrections: Sequence[Correction]) -> tuple[Correction, ...]:
+    """Return ``corrections`` without the cells that hold what one of them replaced by a mask (张某, 张**)."""
+    words = {word for correction in corrections for word in _masked_words(correction.changes)}
+    return tuple(_without(correction, words) for correction in corrections) if words else tuple(corrections)
+
+
+def _masked_words(changes: FileChanges) -> Iterator[str]:
+    """Yield each piece of Chinese text that gave way to a mask; a single character with its surname."""
+    for table in changes.tables:
+        for cell in (cell for row in table.difference.changed for cell in row.cells):
+            if not _MASK.search(cell.after):
+                continue
+            matcher = SequenceMatcher(None, cell.before, cell.after, autojunk=False)
+            for kind, start, end, new_start, new_end in matcher.get_opcodes():
+                is_masked = kind == "replace" and _MASK.search(cell.after, new_start, new_end)
+                if is_masked and _WORDS.search(cell.before, start, end):
+                    yield cell.before[max(0, min(start, end - 2)) : end]
+
+
+def _without(correction: Correction, words: Collection[str]) -> Correction:
+    changes, gone = (without_words(changes, words) for changes in (correction.changes, correction.gone))
+    reason = re.sub(
+        "|".join(map(re.escape, sorted(words, key=lambda word: (-len(word), word)))),
+        "某某",
+        correction.reason,
+    )
+    return replace(correction, changes=changes, gone=gone, reason=reason)
