@@ -231,6 +231,7 @@ def go_on(machine: Machine) -> None:
 def by_pipeline(machine: Machine) -> None:
     """Push twice to a code host before any job runs, and publish each push in a fresh clone."""
     machine.run(f"{HOST}\n{RECORDS}\n{RENAME}\ngit push origin main\n{JOBS}", "admin")
+    machine.run("grep -q hash=sha256: site_config/engine.lock", "admin", "~/own/county")
     for job in (1, 0):
         site = f"~/job{job}/www/current/qingshi"
         machine.run(f"grep -q 青石板村 index.html; grep -q 向某甲 {LIST}/index.html", "admin", site)

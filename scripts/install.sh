@@ -23,7 +23,12 @@ except (KeyError, zipfile.BadZipFile):
 
 [ -x "$folder/bin/pip" ] || python3 -m venv "$folder"
 "$folder/bin/pip" install --quiet --require-hashes --no-deps -r "$lock"
+# pip notes a hash that stands in the address: a county's pipeline needs it, also once the wheel is gone.
+address=$(python3 -c '
+import hashlib, pathlib, sys
+wheel = pathlib.Path(sys.argv[1]).absolute()
+print(f"{wheel.as_uri()}#sha256={hashlib.sha256(wheel.read_bytes()).hexdigest()}")' "$wheel")
 # Wheels of 0.1.0 all bear one version; this also repairs a damaged installation.
-"$folder/bin/pip" install --quiet --no-deps --force-reinstall "$wheel"
+"$folder/bin/pip" install --quiet --no-deps --force-reinstall "$address"
 [ $# -gt 1 ] || ln -sf "$folder/bin/cunwu" /usr/local/bin/cunwu
 "$folder/bin/cunwu" --version

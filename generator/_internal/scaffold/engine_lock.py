@@ -87,7 +87,7 @@ def _installed_digest() -> str:
         wheel = Path(urllib.request.url2pathname(urllib.parse.urlsplit(facts["url"]).path))
     except (ValueError, KeyError, TypeError, AttributeError):
         return ""
-    # The pip of Debian 12 notes no hash of a file; the file may still lie there.
+    # The pip of Debian 12 notes only a hash that it was given; without one the file may still lie there.
     return digest if _DIGEST.fullmatch(digest) else _digest_of(wheel, package.read_text("RECORD") or "")
 
 
