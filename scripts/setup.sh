@@ -60,7 +60,7 @@ lock_is_installed() {
 }
 
 # The system's own comes first if it can make a venv: distributions build theirs with profile-guided optimisation,
-# and it needs a quarter less time than one from pyenv. Then the first for which the locks name ready packages; a
+# and it runs faster than one from pyenv. Then the first for which the locks name ready packages; a
 # newer one, which must compile them, comes last.
 find_python() {
     names=${PYTHON:-python3 python3.14 python3.13 python3.12 python3.11}
