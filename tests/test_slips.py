@@ -67,7 +67,7 @@ class ReaderOfChanges(PackageReader):
         self._sound: dict[tuple[str, bytes], Resource] = {}
 
     def _read_resource(self, village: Village, file: SourceFile) -> Resource | Finding:
-        key = file.shown, Path(file.path).read_bytes()
+        key = file.display_path, Path(file.path).read_bytes()
         resource = self._sound.get(key) or super()._read_resource(village, file)
         if isinstance(resource, Resource) and not resource.findings:
             self._sound[key] = resource

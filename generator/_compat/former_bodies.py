@@ -17,16 +17,8 @@ from generator._internal.model.publication_log import (
 from generator._internal.model.site import Page, Site
 from generator._internal.reports.report_html import printable_text
 from generator._internal.site.mkdocs.mkdocs_config import short_name, with_names
-from generator._internal.site.mkdocs.page_renderer import (
-    PageRenderer,
-    feed_addresses,
-    main_language_url,
-)
-from generator._internal.site.mkdocs.site_menu import (
-    Menu,
-    feeds_of,
-    frame_key,
-)
+from generator._internal.site.mkdocs.page_renderer import PageRenderer, feed_addresses, main_language_url
+from generator._internal.site.mkdocs.site_menu import Menu, feeds_of, frame_key
 from generator._internal.site.mkdocs.theme_template import base_of, context_of, home_of
 from generator._internal.system.file_stats import RACY_NS
 

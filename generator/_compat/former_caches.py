@@ -119,7 +119,7 @@ class Past:
     def read(self, folders: Iterable[str]) -> Parts:
         histories = read_histories(self._config, list(folders))
         parts = Parts(None, {}, {folder: history[0].changed for folder, history in histories.items()})
-        days, base = logged_days(self._config), self._config.shown(self._config.settings.content)
+        days, base = logged_days(self._config), self._config.display_path(self._config.settings.content)
         for folder, (commits, timeline) in histories.items():
             parts[folder] = commits, with_days(timeline, days, f"{base}/{folder}/")
         return parts
@@ -178,7 +178,7 @@ def read_versions(folder: Path, shown: str) -> LastCommits:
     if state is None:
         return NO_VERSIONS
     index = HistoryIndex(
-        stream_commits(folder), (), prefix=state.prefix, shown=shown, length=short_length(folder)
+        stream_commits(folder), (), prefix=state.prefix, display_path=shown, length=short_length(folder)
     )
     commits = {path: commit for name in index.folders for path, commit in index.of(name)[0].items()}
     return LastCommits(state.head, commits, list_uncommitted(folder, shown, state.prefix, ["."]))

@@ -82,7 +82,7 @@ def read_tables(count: int, root: Path) -> Counter[str]:
         report = import_tables([("a.jpg", picture)], config, ImportOptions(writes=False), DAY)
         findings = [finding for _file, finding in report.all_findings() if finding.finding.is_error]
         told = {finding.cell: finding.finding.message for finding in findings}
-        read = [[cell.text for cell in row] for row in report.books["a.jpg"].grids[0].rows]
+        read = [[cell.text for cell in row] for row in report.workbooks["a.jpg"].grids[0].rows]
         start = next((place for place, row in enumerate(read) if row[0] == HEADING[0]), 1)
         found += Counter(tables=1, accepted_unasked=not findings)
         for line, row in enumerate([list(HEADING), *rows], start=start):

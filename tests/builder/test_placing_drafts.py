@@ -60,7 +60,7 @@ def test_a_table_is_new_then_the_same_then_another(config: CountyConfig):
     draft = draft_of(config, {"编号": "001", "摘要": "水费"})
     target = target_of(draft, config)
     assert target is not None
-    assert (target.shown, target.state) == ("content/dong/xi/finance/2026-08.csv", ImportState.NEW)
+    assert (target.display_path, target.state) == ("content/dong/xi/finance/2026-08.csv", ImportState.NEW)
 
     target.path.write_bytes(target.content)
     again = target_of(draft, config)

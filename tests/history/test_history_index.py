@@ -261,7 +261,9 @@ def test_a_file_costs_a_hundred_bytes_until_its_village_is_asked_for():
     def kept(villages: int) -> int:
         tracemalloc.start()
         folders = [f"t{n // 17:03}/v{n:04}" for n in range(villages)]
-        found = HistoryIndex(history_of(villages, 40), folders, prefix="content/", shown="content", length=7)
+        found = HistoryIndex(
+            history_of(villages, 40), folders, prefix="content/", display_path="content", length=7
+        )
         held = tracemalloc.get_traced_memory()[0]
         tracemalloc.stop()
         assert len(found.of("t000/v0007")[1]) == 40

@@ -195,7 +195,7 @@ def test_a_sheet_that_says_that_there_was_nothing_becomes_a_line_of_the_register
 
 def test_a_category_is_chosen_row_by_row_beside_the_sheet():
     content = xlsx([TITLE, HEADING, *ROWS])
-    added = put(("账.xlsx", content)).books["账.xlsx"].grids[0]
+    added = put(("账.xlsx", content)).workbooks["账.xlsx"].grids[0]
     place = [cell.text for cell in added.rows[1]].index("类别")
     cell = f"{chr(ord('A') + place)}5"
 

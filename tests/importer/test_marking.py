@@ -218,7 +218,7 @@ def test_a_marked_copy_has_the_columns_that_the_sheet_lacks_with_their_words_to_
     report = import_tables([("账.xlsx", content)], config, ImportOptions(writes=False), date(2026, 12, 18))
     findings = [finding for _file, finding in report.all_findings()]
 
-    book = opened(marked_copy(content, report.books["账.xlsx"], findings))
+    book = opened(marked_copy(content, report.workbooks["账.xlsx"], findings))
 
     sheet = book["10月"]
     assert [sheet.cell(2, column).value for column in (6, 7, 8)] == ["主体", "账户", "类别"]
@@ -239,7 +239,7 @@ def test_a_marked_copy_speaks_of_the_sheet_and_of_no_command():
     report = import_tables([("账.xlsx", content)], config, ImportOptions(writes=False), date(2026, 12, 18))
     findings = [finding for _file, finding in report.all_findings()]
 
-    book = opened(marked_copy(content, report.books["账.xlsx"], findings))
+    book = opened(marked_copy(content, report.workbooks["账.xlsx"], findings))
 
     texts = [str(cell.value) for row in book["要改的地方"].iter_rows(min_row=4) for cell in row]
     assert len(texts) > 6

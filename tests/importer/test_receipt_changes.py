@@ -105,7 +105,7 @@ def test_a_row_that_is_gone_takes_its_receipt_along_and_that_is_reported_once(ro
 
 def test_a_row_that_says_something_else_now_is_pointed_out(root: Path):
     was = change(root, 4)
-    other = ReceiptChange(was.shown, was.key, (*was.words[:1], "另一笔", *was.words[2:]), NEW)
+    other = ReceiptChange(was.display_path, was.key, (*was.words[:1], "另一笔", *was.words[2:]), NEW)
 
     _imported, report = imported(root, other)
 

@@ -12,7 +12,7 @@ from generator._internal.model.finding import SetupError
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.publish.mirrors.bucket_client import Bucket
 from generator._internal.publish.mirrors.bucket_objects import BOOKKEEPING
-from generator._internal.publish.mirrors.sync_bucket import INDEX, SyncResult, mirror, place_of_part
+from generator._internal.publish.mirrors.sync_bucket import INDEX, SyncResult, index_key_of, mirror
 from generator._internal.publish.releases.precompress import without_copies
 from generator._internal.publish.releases.release_folders import files_below
 from tests.support.publish.buckets import Store
@@ -65,7 +65,7 @@ def test_the_root_of_the_index_names_no_object_of_a_village(county: County, stor
     root = json.loads(store.contents()[INDEX])
     assert sorted(root["objects"]) == ["assets/a.0123abcd.css", "index.html", MANIFEST]
     assert sorted(root["parts"]) == [f"{slug}/{MANIFEST}" for slug in VILLAGES]
-    part = json.loads(store.contents()[place_of_part(f"hekou/{MANIFEST}")])
+    part = json.loads(store.contents()[index_key_of(f"hekou/{MANIFEST}")])
     assert sorted(part["objects"]) == [
         f"hekou/{name}" for name in ("data/finance.csv", "index.html", MANIFEST)
     ]
@@ -76,7 +76,7 @@ def in_one_index(store: Store) -> dict[str, str]:
     contents = store.contents()
     marks: dict[str, str] = dict(json.loads(contents[INDEX])["objects"])
     for slug in VILLAGES:
-        place_of = place_of_part(f"{slug}/{MANIFEST}")
+        place_of = index_key_of(f"{slug}/{MANIFEST}")
         marks |= json.loads(contents[place_of])["objects"]
         store.client.delete_object(Bucket=store.name, Key=place_of)
     content = json.dumps({"form": 2, "objects": marks}).encode()
@@ -164,7 +164,7 @@ def test_a_village_whose_part_of_the_index_is_lost_is_made_right_again(
     county: County, store: Store, content: bytes | None
 ):
     brought(county.release(), store)
-    place_of = place_of_part(f"qingshi/{MANIFEST}")
+    place_of = index_key_of(f"qingshi/{MANIFEST}")
     if content is None:
         store.client.delete_object(Bucket=store.name, Key=place_of)
     else:

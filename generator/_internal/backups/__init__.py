@@ -1,1 +1,1 @@
-"""Copies what a server cannot rebuild to another place, and brings it back."""
+"""Backs up and restores the data that a server cannot rebuild."""

@@ -1,4 +1,4 @@
-"""The doctor's check of a server's backups."""
+"""The backup checks of ``cunwu doctor``."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from datetime import datetime
 from generator._internal.backups.backup_state import (
     RESTORING,
     BackupOutcome,
-    backup_place,
+    backup_destination,
     continues,
     erasure_tag,
     read_outcome,
@@ -29,33 +29,37 @@ def backup_reading(state: ServerState, now: datetime) -> HealthReading:
 
 def _last_backup_reading(state: ServerState, now: datetime) -> tuple[Health, str, str]:
     repository = state.repository
-    place, outcome = backup_place(repository), read_outcome(repository)
+    destination, outcome = backup_destination(repository), read_outcome(repository)
     again = _("运行 cunwu backup {repository}，照提示办").format(repository=repository)
     if (repository / RESTORING).exists():
         return Health.BAD, _("恢复还没有做完，不发布，也不备份"), _("运行 cunwu restore，照提示办")
-    if not place:
+    if not destination:
         advice = _("运行 cunwu backup {repository} --to 另一块磁盘上的文件夹").format(repository=repository)
         return Health.DOUBTFUL, _("没有备份：这块磁盘坏了，名单和票据就可能找不回来"), advice
     if outcome.problem:
         return Health.BAD, _("最近一次备份没有成：{problem}").format(problem=outcome.problem), again
     try:
-        restic = open_backups(repository, place)
+        restic = open_backups(repository, destination)
         snapshots = restic.snapshots()
         restic.check_structure()
     except SetupError as problem:
         return Health.BAD, str(problem), again
-    if outcome.place != place:
+    if outcome.place != destination:
         # A restored server has made no backup itself.
         if not snapshots or not continues(stored_log(repository), snapshots[-1]):
             return Health.DOUBTFUL, _("还没有备份过"), again if tip_of(repository) else ""
-        outcome = BackupOutcome(snapshots[-1].moment.isoformat(), place, snapshots[-1].tags["erasures"])
-    moment, folder = datetime.fromisoformat(outcome.moment), local_folder(place)
+        outcome = BackupOutcome(snapshots[-1].moment.isoformat(), destination, snapshots[-1].tags["erasures"])
+    moment, folder = datetime.fromisoformat(outcome.moment), local_folder(destination)
     message = _("最近一次备份：{moment}，在 {place}").format(
-        moment=moment.astimezone().strftime("%Y-%m-%d %H:%M"), place=without_password(place)
+        moment=moment.astimezone().strftime("%Y-%m-%d %H:%M"), place=without_password(destination)
     )
     message += _("。{read}；现在只查了文件齐全，没有再读内容").format(read=read_back_text(outcome.parts))
     if not snapshots or snapshots[-1].moment < moment:
-        return Health.BAD, _("{place} 里找不到最近一次备份").format(place=without_password(place)), again
+        return (
+            Health.BAD,
+            _("{place} 里找不到最近一次备份").format(place=without_password(destination)),
+            again,
+        )
     if now - moment > ONE_NIGHT:
         return Health.BAD, message, again
     if outcome.erasures != erasure_tag(state):

@@ -1,4 +1,4 @@
-"""What backup, restore and doctor know of a server: its backup's place, key and last outcome."""
+"""A server's backup settings and status: destination, encryption key and last result."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ def write_outcome(repository: Path, outcome: BackupOutcome) -> None:
     write_atomic(repository / _OUTCOME, json.dumps(asdict(outcome), ensure_ascii=False).encode(), mode=0o600)
 
 
-def backup_place(repository: Path) -> str:
+def backup_destination(repository: Path) -> str:
     """Return where the server at ``repository`` is backed up, "" if nowhere."""
     return git_output(repository, "config", "cunwu.backup") or ""
 
@@ -129,10 +129,10 @@ def stored_log(repository: Path) -> bytes:
     return stored_file(repository, LOG)
 
 
-def single_files(state: ServerState, home: Path | None) -> dict[str, Path]:
+def single_files(state: ServerState, home_folder: Path | None) -> dict[str, Path]:
     """Return the server's small files that cannot be rebuilt, by their names in a backup.
 
-    ``home`` is that of the user who receives pushes, None where that is somebody's personal account.
+    ``home_folder`` is that of the user who receives pushes, None where that is somebody's personal account.
     """
     key = server_key(state.repository)
     return {
@@ -140,7 +140,7 @@ def single_files(state: ServerState, home: Path | None) -> dict[str, Path]:
         f"{key.name}.pub": key.with_suffix(".pub"),
         "pushes": state.repository / "cunwu-pushes",
         "mirrors": state.target / MIRRORS,
-        **({"authorized_keys": home / ".ssh/authorized_keys"} if home else {}),
+        **({"authorized_keys": home_folder / ".ssh/authorized_keys"} if home_folder else {}),
     }
 
 

@@ -1,4 +1,4 @@
-"""Lets a new server go on with the public log only from its newest line."""
+"""Ensures that a restored server appends to the newest version of the publication log."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Remembers where a server was backed up before: no erasure and no expiry reaches those places."""
+"""Tracks earlier backup destinations, which purges and expiry no longer clean up."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import json
 from collections.abc import Iterator
 from pathlib import Path
 
-from generator._internal.backups.backup_state import backup_place, erasure_tag
+from generator._internal.backups.backup_state import backup_destination, erasure_tag
 from generator._internal.git.run_git import git_output, run_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -18,26 +18,26 @@ from generator._internal.publish.server.server_state import ServerState
 SETTING = "formerbackups"
 
 
-def remember_place(repository: Path, place: str, erasures: str) -> None:
-    """Note that backups with the tag ``erasures`` stay behind at ``place``."""
-    _write(repository, _read(repository) | {without_password(place): erasures})
+def remember_destination(repository: Path, destination: str, erasures: str) -> None:
+    """Note that backups with the tag ``erasures`` stay behind at ``destination``."""
+    _write(repository, _read(repository) | {without_password(destination): erasures})
 
 
-def forget_place(repository: Path, place: str) -> None:
-    """Stop naming ``place``; raises SetupError if it is no former place."""
-    places = _read(repository)
-    if places.pop(without_password(place), None) is None:
-        raise SetupError(_("{place} 不是以前备份的地方").format(place=without_password(place)))
-    _write(repository, places)
+def forget_destination(repository: Path, destination: str) -> None:
+    """Stop naming ``destination``; raises SetupError if it is no former place."""
+    destinations = _read(repository)
+    if destinations.pop(without_password(destination), None) is None:
+        raise SetupError(_("{place} 不是以前备份的地方").format(place=without_password(destination)))
+    _write(repository, destinations)
 
 
 def former_readings(state: ServerState) -> Iterator[HealthReading]:
     """Yield a reading for each former place that is not seen to be empty."""
-    for place, erasures in _read(state.repository).items():
-        folder = local_folder(place)
+    for destination, erasures in _read(state.repository).items():
+        folder = local_folder(destination)
         # A folder that is not there may be on a disk that is not mounted.
         is_empty = folder and (folder / "snapshots").is_dir() and not any(folder.glob("snapshots/*"))
-        if is_empty or place == without_password(backup_place(state.repository)):
+        if is_empty or destination == without_password(backup_destination(state.repository)):
             continue
         if erasures and erasures != erasure_tag(state):
             level, message = Health.BAD, _("以前备份的地方 {place} 里还有后来清除的个人信息")
@@ -47,13 +47,13 @@ def former_readings(state: ServerState) -> Iterator[HealthReading]:
                 _("以前备份的地方 {place} 不再清理：期满的名单、清除的内容会留在里面"),
             )
         advice = _("删去那里的备份，再运行 cunwu backup {repository} --forget {place}")
-        advice = advice.format(repository=state.repository, place=place)
-        yield HealthReading("former-backup", level, message.format(place=place), advice)
+        advice = advice.format(repository=state.repository, place=destination)
+        yield HealthReading("former-backup", level, message.format(place=destination), advice)
 
 
 def _read(repository: Path) -> dict[str, str]:
     return dict(json.loads(git_output(repository, "config", f"cunwu.{SETTING}") or "{}"))
 
 
-def _write(repository: Path, places: dict[str, str]) -> None:
-    run_git(repository, "config", f"cunwu.{SETTING}", json.dumps(places))
+def _write(repository: Path, destinations: dict[str, str]) -> None:
+    run_git(repository, "config", f"cunwu.{SETTING}", json.dumps(destinations))

@@ -1,4 +1,4 @@
-"""Asks the public log which files, settings and lists were last shown: a backup may hold older ones."""
+"""Reads from the publication log what was last published, to detect a stale backup."""
 
 from __future__ import annotations
 

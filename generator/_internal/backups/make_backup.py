@@ -1,4 +1,4 @@
-"""Backs up what a server cannot rebuild, and deletes the backups that are old or hold what was erased."""
+"""Backs up a server, and deletes backups that are too old or still contain purged data."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from pathlib import Path
 from generator._internal.backups import backup_state as parts
 from generator._internal.backups.backup_state import BackupOutcome, read_outcome, tip_of, write_outcome
 from generator._internal.backups.former_places import SETTING as FORMER_PLACES
-from generator._internal.backups.former_places import remember_place
+from generator._internal.backups.former_places import remember_destination
 from generator._internal.config.county_config import load_config
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.remote.receipt_refs import RECEIPTS
@@ -56,80 +56,84 @@ def read_back_text(count: int) -> str:
     return _("备份时全部读回核对过") if count else _("不知道备份时读回核对了多少")
 
 
-def open_backups(repository: Path, place: str) -> Restic:
-    """Return the backups at ``place`` with the server's own key; raises SetupError where that is gone."""
+def open_backups(repository: Path, destination: str) -> Restic:
+    """Return the backups at ``destination`` with the server's key; raises SetupError without it."""
     key = parts.backup_key(repository)
     if not key.is_file():
         raise SetupError(_("找不到备份的密钥 {file}。请把抄走的那一份放回去").format(file=key))
-    return Restic(place, key.read_text("utf-8").strip())
+    return Restic(destination, key.read_text("utf-8").strip())
 
 
-def choose_place(repository: Path, place: str) -> bool:
-    """Make ``place`` the server's place for backups; return False where it holds some already.
+def choose_destination(repository: Path, destination: str) -> bool:
+    """Make ``destination`` the server's place for backups; return False where it holds some already.
 
     The key is made the first time. Raises SetupError.
     """
     key = parts.backup_key(repository)
     if not key.is_file():
         parts.write_secret(key, f"{secrets.token_hex(20)}\n".encode())
-    restic = open_backups(repository, place)
+    restic = open_backups(repository, destination)
     is_new = restic.create()
     if not is_new and tip_of(repository):
         restic.snapshots()  # a place that our key does not open must not replace one that works
     marker = repository / parts.RESTORING
-    if not is_new and not tip_of(repository) and place != parts.backup_place(repository):
+    if not is_new and not tip_of(repository) and destination != parts.backup_destination(repository):
         # A new server at an old backup must not begin a log of its own.
         marker.write_bytes(_NOT_BEGUN)
     elif is_new and marker.is_file() and marker.read_bytes() == _NOT_BEGUN:
         marker.unlink()
-    former, outcome = parts.backup_place(repository), read_outcome(repository)
-    if former not in ("", place):
-        remember_place(repository, former, outcome.erasures if outcome.place == former else "")
-    run_git(repository, "config", "cunwu.backup", place)
+    former, outcome = parts.backup_destination(repository), read_outcome(repository)
+    if former not in ("", destination):
+        remember_destination(repository, former, outcome.erasures if outcome.place == former else "")
+    run_git(repository, "config", "cunwu.backup", destination)
     return is_new
 
 
 def make_backup(
-    state: ServerState, home: Path | None, now: datetime, read_bytes: int = READ_BYTES
+    state: ServerState, home_folder: Path | None, now: datetime, read_bytes: int = READ_BYTES
 ) -> BackupSummary:
     """Back up the server and note the outcome for the doctor; raises SetupError."""
     with parts.staging_folder(state.repository) as stage:
         before = read_outcome(state.repository)
         # Noted first, so that a killed backup is seen too.
         write_outcome(state.repository, replace(before, problem=_("备份没有做完")))
-        place, erasures = parts.backup_place(state.repository), parts.erasure_tag(state)
+        destination, erasures = parts.backup_destination(state.repository), parts.erasure_tag(state)
         # Damage that one night found must not pass the next, which would read another part.
-        is_proved = before.place == place and not before.problem
+        is_proved = before.place == destination and not before.problem
         try:
-            summary = _back_up(state, home, now, stage, place, erasures, read_bytes if is_proved else None)
+            summary = _back_up(
+                state, home_folder, now, stage, destination, erasures, read_bytes if is_proved else None
+            )
         except SetupError as problem:
             write_outcome(state.repository, replace(before, problem=str(problem)))
             raise
-        write_outcome(state.repository, BackupOutcome(now.isoformat(), place, erasures, parts=summary.parts))
+        write_outcome(
+            state.repository, BackupOutcome(now.isoformat(), destination, erasures, parts=summary.parts)
+        )
         return summary
 
 
 def _back_up(
     state: ServerState,
-    home: Path | None,
+    home_folder: Path | None,
     now: datetime,
     stage: Path,
-    place: str,
+    destination: str,
     erasures: str,
     read_bytes: int | None,
 ) -> BackupSummary:
     if (state.repository / parts.RESTORING).exists():
         raise SetupError(_("恢复还没有做完，先不备份。请再运行一次 cunwu restore"))
-    restic, log = open_backups(state.repository, place), parts.stored_log(state.repository)
+    restic, log = open_backups(state.repository, destination), parts.stored_log(state.repository)
     earlier = restic.snapshots()
     if earlier and not parts.continues(log, earlier[-1]):
         raise SetupError(
             _(
                 "{place} 里的备份比这台服务器新，或是别的县的，没有改动它。"
                 "要取回来，用 cunwu restore；不是的话，用 cunwu backup --to 换一个地方"
-            ).format(place=without_password(place))
+            ).format(place=without_password(destination))
         )
-    lists, expired, receipts = _gather(state, home, now, stage)
+    lists, expired, receipts = _gather(state, home_folder, now, stage)
     size = sum(path.stat().st_size for path in stage.rglob("*"))
     count = min(math.ceil(size / read_bytes), _MOST_PARTS) if read_bytes else 1
     known = restic.packs() if count > 1 else set()
@@ -148,32 +152,32 @@ def _back_up(
     return BackupSummary(log.count(b"\n"), lists, expired, receipts, len(stale), count)
 
 
-def _gather(state: ServerState, home: Path | None, now: datetime, stage: Path) -> tuple[int, int, int]:
+def _gather(state: ServerState, home_folder: Path | None, now: datetime, stage: Path) -> tuple[int, int, int]:
     """Put the parts of a backup into ``stage``; return the numbers of lists, expired lists and receipts."""
     run_git(state.repository, "bundle", "create", "--quiet", str(stage / parts.BUNDLE), "--all")
     config = load_config(state.work, needs_private=False)
     private, tip = config.settings.private_content, tip_of(state.lists)
     # The files without their history, which keeps every name that has ever been on display.
     if tip:
-        top, folder = state.lists_work, stage / parts.LISTS
+        top_folder, folder = state.lists_work, stage / parts.LISTS
         folder.mkdir()
         checkout = ("-c", "core.symlinks=false", "--work-tree", str(folder), "read-tree", "--reset", "-u")
         run_git(state.lists, *checkout, tip, extra={"GIT_INDEX_FILE": str(stage / "index")})
         (stage / "index").unlink()
-    if not tip or top is None:
-        top, folder = private and private.resolve(), stage / parts.LOOSE_LISTS
-        if top is not None:
-            shutil.copytree(top, folder, ignore=shutil.ignore_patterns(".git"))
+    if not tip or top_folder is None:
+        top_folder, folder = private and private.resolve(), stage / parts.LOOSE_LISTS
+        if top_folder is not None:
+            shutil.copytree(top_folder, folder, ignore=shutil.ignore_patterns(".git"))
     last_days = {
-        (folder / path.resolve().relative_to(top)).relative_to(stage).as_posix(): day.isoformat()
+        (folder / path.resolve().relative_to(top_folder)).relative_to(stage).as_posix(): day.isoformat()
         for path, day in last_days_of_files(config, walk_county(config))
-        if top is not None
+        if top_folder is not None
     }
     pinned = config.settings.as_of
     facts = {
         "purges": sorted(parts.purges_in(state.repository)),
         "lists_tip": tip,
-        "place": without_password(parts.backup_place(state.repository)),
+        "place": without_password(parts.backup_destination(state.repository)),
         "last_days": last_days,
         "pinned_day": pinned and pinned.isoformat(),
         "settings": {name: git_output(state.repository, "config", f"cunwu.{name}") for name in _SETTINGS},
@@ -181,7 +185,7 @@ def _gather(state: ServerState, home: Path | None, now: datetime, stage: Path) -
     (stage / parts.FACTS).write_text(json.dumps(facts), "utf-8")
     expired = drop_expired(stage, last_days, pinned or now.astimezone(CHINA).date())
     given = {parts.GIVEN_KEY: state.key} if git_output(state.repository, "config", "cunwu.key") else {}
-    for name, path in (parts.single_files(state, home) | given).items():
+    for name, path in (parts.single_files(state, home_folder) | given).items():
         if path.is_file():
             write_atomic(stage / parts.FILES / name, path.read_bytes())
     return len(list(folder.rglob("*.csv"))), expired, _gather_receipts(state, stage / parts.RECEIPTS)

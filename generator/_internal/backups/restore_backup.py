@@ -1,4 +1,4 @@
-"""Brings a backup onto a new server; what that server was sent meanwhile stays if it is newer."""
+"""Restores a backup onto a new server, keeping any newer data that was pushed to it meanwhile."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from typing import Any
 from generator._internal.backups import backup_state as parts
 from generator._internal.backups.backup_state import purges_in, tip_of
 from generator._internal.backups.continue_log import commit_folder, open_work
-from generator._internal.backups.former_places import remember_place
+from generator._internal.backups.former_places import remember_destination
 from generator._internal.backups.make_backup import drop_expired, open_backups
 from generator._internal.git.purge.erased_history import prune
 from generator._internal.git.queries import reaches
@@ -49,7 +49,7 @@ def choose_snapshot(restic: Restic, name: str) -> tuple[ResticSnapshot, ResticSn
 
 
 def restore_backup(
-    state: ServerState, restic: Restic, snapshot: ResticSnapshot, home: Path | None, today: date
+    state: ServerState, restic: Restic, snapshot: ResticSnapshot, home_folder: Path | None, today: date
 ) -> Iterator[str]:
     """Restore ``snapshot`` and yield what the operator must know; raises SetupError.
 
@@ -70,7 +70,7 @@ def restore_backup(
         if private is not None and (stage / parts.LOOSE_LISTS).is_dir():
             shutil.copytree(stage / parts.LOOSE_LISTS, private, dirs_exist_ok=True)
         _restore_receipts(state, stage / parts.RECEIPTS, erased | parts.erased_digests(state))
-        yield from _restore_files(state, stage / parts.FILES, home)
+        yield from _restore_files(state, stage / parts.FILES, home_folder)
         _take_over_backups(state.repository, restic)
         settings = facts["settings"]
         if (given := stage / parts.FILES / parts.GIVEN_KEY).is_file():
@@ -80,20 +80,20 @@ def restore_backup(
             if value and git_output(state.repository, "config", f"cunwu.{name}") is None:
                 run_git(state.repository, "config", f"cunwu.{name}", value)
         # What was restored from may be a copy of the place that the old server wrote to.
-        place = without_password(parts.backup_place(state.repository))
-        for former in sorted({without_password(restic.place), facts.get("place", "")} - {place, ""}):
-            remember_place(state.repository, former, snapshot.tags["erasures"])
-            yield _("以后备份到 {place}；{former} 里的不再清理").format(place=place, former=former)
+        destination = without_password(parts.backup_destination(state.repository))
+        for former in sorted({without_password(restic.place), facts.get("place", "")} - {destination, ""}):
+            remember_destination(state.repository, former, snapshot.tags["erasures"])
+            yield _("以后备份到 {place}；{former} 里的不再清理").format(place=destination, former=former)
 
 
 def _take_over_backups(repository: Path, restic: Restic) -> None:
     """Go on with the backups that were restored from, unless the server has working ones of its own."""
-    if place := parts.backup_place(repository):
+    if destination := parts.backup_destination(repository):
         with suppress(SetupError):
-            open_backups(repository, place).snapshots()
+            open_backups(repository, destination).snapshots()
             return
     parts.write_secret(parts.backup_key(repository), f"{restic.key}\n".encode())
-    run_git(repository, "config", "cunwu.backup", place or restic.place)
+    run_git(repository, "config", "cunwu.backup", destination or restic.place)
 
 
 def _restore_records(repository: Path, bundle: Path, facts: dict[str, Any]) -> Iterator[str]:
@@ -146,9 +146,9 @@ def _restore_receipts(state: ServerState, folder: Path, erased: set[str]) -> Non
             ReceiptFolder(state.receipts).put(name, (folder / name).read_bytes())
 
 
-def _restore_files(state: ServerState, folder: Path, home: Path | None) -> Iterator[str]:
+def _restore_files(state: ServerState, folder: Path, home_folder: Path | None) -> Iterator[str]:
     open_target(state.target)
-    for name, path in parts.single_files(state, home).items():
+    for name, path in parts.single_files(state, home_folder).items():
         if not (folder / name).is_file():
             continue
         saved, existing = (folder / name).read_bytes(), path.read_bytes() if path.is_file() else b""

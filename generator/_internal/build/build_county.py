@@ -15,11 +15,7 @@ from generator._internal.build.built_sites import AUDIT, NEVER_BUILT, PORTAL, Bu
 from generator._internal.build.config_cache import LoadedConfig, cached_config, cached_villages, layout_digest
 from generator._internal.build.find_changes import find_changed_villages, open_roots
 from generator._internal.build.forget_purged import PurgedListsError, forget_purged, predates_erasure
-from generator._internal.build.jobs import (
-    BuildContext,
-    BuildResult,
-    VillageJob,
-)
+from generator._internal.build.jobs import BuildContext, BuildResult, VillageJob
 from generator._internal.build.portal.build_portal import PortalVillage, write_portal
 from generator._internal.build.portal.portal_context import PortalContext
 from generator._internal.build.scan_other_files import has_stray_folders, other_file_leaks

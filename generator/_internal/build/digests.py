@@ -80,7 +80,7 @@ def village_digest(
     public: list[tuple[str, str]] = []
     is_whole = True
     for file in listing.all_files:
-        digest.update(f"{file.shown}\0{versions.of(file.shown)!r}\0".encode())
+        digest.update(f"{file.display_path}\0{versions.of(file.display_path)!r}\0".encode())
         content = file.read()
         if not isinstance(content, bytes):
             digest.update(repr(content).encode())
@@ -89,7 +89,7 @@ def village_digest(
         hashed = hashlib.sha256(content)
         digest.update(hashed.digest())
         if not file.is_private:
-            public.append((file.shown, hashed.hexdigest()))
+            public.append((file.display_path, hashed.hexdigest()))
         if store is not None and _RECEIPT in content:
             for sha256 in _DIGEST.findall(content):
                 receipts[sha256.decode()] = stat = receipt_stat(store, sha256.decode())

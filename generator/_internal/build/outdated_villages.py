@@ -41,7 +41,7 @@ def _outdated(paths: BuildPaths, change: SiteChange) -> list[str] | None:
             if root_hash is not None and (site.root != root_hash or not site.records):
                 return None
             files = (file for file in list_files(village, change.config).all_files if not file.is_private)
-            digests = [(file.shown, change.records.get(file.shown, "")) for file in files]
+            digests = [(file.display_path, change.records.get(file.display_path, "")) for file in files]
             if root_hash is None or site.records != records_digest(digests):
                 outdated.append(village.folder)
     return outdated

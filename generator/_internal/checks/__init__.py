@@ -1,1 +1,1 @@
-"""Checks records: arithmetic, statutes, elections, and what is due when."""
+"""Validates village data: arithmetic, legal requirements, elections and deadlines."""

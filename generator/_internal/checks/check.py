@@ -1,4 +1,4 @@
-"""What every check is: a frozen dataclass whose fields are the options that a schema gives it."""
+"""The base classes of checks: frozen dataclasses whose fields are the options set in a schema."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a check is given: its rows, and what it may consult besides them."""
+"""The inputs of a check: the rows to validate, and access to statutes and other tables."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ class Rows:
         return zip(indexes, *[map(column.__getitem__, indexes) for column in columns], strict=True)
 
     def place(self, index: int, name: str) -> Place:
-        """Return the place of a row's cell in the column ``name``."""
+        """Return the position of a row's cell in the column ``name``."""
         return Place(self.resource.path, self.table.line_of(index, name), name)
 
     def articles(self, by_kind: Mapping[str, Sequence[str]], day: date | None = None) -> Sequence[Article]:

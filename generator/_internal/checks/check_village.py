@@ -1,4 +1,4 @@
-"""Runs all checks on a village's package and works out its obligations."""
+"""Runs all checks on a village's data, and computes which disclosures are due."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""How findings write amounts, and the series that they are about."""
+"""Formats amounts and account names for the messages of findings."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The kinds of option that a check can have; reads and validates options by their annotations."""
+"""The option types of checks; parses and validates options from their type annotations."""
 
 from __future__ import annotations
 

@@ -47,7 +47,7 @@ def form_findings(resource: Resource) -> Iterator[Finding]:
 
 
 def line_findings(package: Package, config: CountyConfig) -> Iterator[Finding]:
-    """Yield findings about the receipts of whole periods, which stand in the register."""
+    """Yield findings about the receipts of whole periods, which appear in the register."""
     schema = config.catalogue.register.schema
     for line in package.publications:
         if not line.receipts:

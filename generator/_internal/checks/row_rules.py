@@ -179,7 +179,7 @@ class Continuous(Rule):
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield a warning where numbers that should follow each other (weeks, vouchers) skip some.
 
-        A voucher is numbered by its trailing digits, each series by what stands before them and by ``by``.
+        A voucher is numbered by its trailing digits, each series by what appears before them and by ``by``.
         """
         series: dict[Series, dict[int, int]] = {}
         by, column = rows.table.keys(self.by), rows.table.column(self.column)
@@ -205,14 +205,14 @@ class Continuous(Rule):
 # Vouchers are numbered alike in every village.
 @lru_cache(maxsize=4_096)
 def _numbered(cell: str) -> tuple[str, int] | None:
-    """Return what stands before the trailing number of a cell, and the number."""
+    """Return what appears before the trailing number of a cell, and the number."""
     match = _NUMBER.fullmatch(cell)
     return None if match is None else (match["head"], int(match["number"]))
 
 
 @dataclass(frozen=True)
 class Ascending(Rule):
-    """Rows stand in order.
+    """Rows appear in order.
 
     Example: {column: 日期, by: [账户]}
     """

@@ -1,4 +1,4 @@
-"""Checks that merged or split villages hand all their money on to their successors."""
+"""Checks that the closing balances of merged or split villages reach their successors."""
 
 from __future__ import annotations
 

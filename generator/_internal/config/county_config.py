@@ -97,7 +97,7 @@ class CountyConfig:
             groups.append((title, [i for i in listed if i.category == category and i.name not in chosen]))
         return [(title, members) for title, members in groups if members]
 
-    def shown(self, path: Path) -> str:
+    def display_path(self, path: Path) -> str:
         """Return the display path that findings use: relative to the root or a content root's parent."""
         for base in (
             self.root,

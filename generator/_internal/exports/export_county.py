@@ -182,7 +182,7 @@ def _fill(
     result = ExportResult()
     county = walk_county(config)
     content = config.settings.content
-    display_path = config.shown(content)
+    display_path = config.display_path(content)
     folders = [village.folder for village in county.villages]
     timelines = with_log(read_timeline(content, display_path).split_by_folder(folders, display_path), config)
     privacy_gate, package_reader = PrivacyGate(config, county.townships, as_of), PackageReader(config)

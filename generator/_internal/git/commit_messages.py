@@ -26,10 +26,10 @@ class CommitMessage:
     ref: str = ""
 
 
-def list_notes(top: Path, *arguments: str) -> Iterator[CommitMessage]:
+def list_notes(repo_root: Path, *arguments: str) -> Iterator[CommitMessage]:
     """Yield the commits that ``git log`` lists with these arguments, newest first."""
     form = "--format=%H%x00%P%x00%cI%x00%e%x00%an%x00%ae%x00%B%x00%x00%x00"
-    output = run_git(top, "log", "--encoding=UTF-8", form, *arguments)
+    output = run_git(repo_root, "log", "--encoding=UTF-8", form, *arguments)
     for fields in _entries(output):
         if len(fields) >= 7:
             commit, parents, moment, encoding, *texts = fields[:7]
@@ -39,13 +39,13 @@ def list_notes(top: Path, *arguments: str) -> Iterator[CommitMessage]:
             )
 
 
-def list_ref_commits(top: Path, *arguments: str) -> Iterator[CommitMessage]:
+def list_ref_commits(repo_root: Path, *arguments: str) -> Iterator[CommitMessage]:
     """Yield the commits that refs point to, as ``git for-each-ref`` lists them."""
     form = (
         "--format=%(objectname)%00%(parent)%00%(committerdate:iso-strict)%00%(authorname)%00"
         "%(authoremail:trim)%00%(refname)%00%(contents)%00%00%00"
     )
-    output = run_git(top, "for-each-ref", form, *arguments)
+    output = run_git(repo_root, "for-each-ref", form, *arguments)
     for fields in _entries(output):
         if len(fields) >= 7 and fields[2]:
             commit, parents, moment, author, email, ref, text = fields[:7]

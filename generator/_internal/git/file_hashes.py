@@ -12,15 +12,15 @@ from generator._internal.git.run_git import git_output
 
 
 def contents_by_path(
-    folder: Path, shown: str, only: Container[str] | None = None
+    folder: Path, display_path: str, only: Container[str] | None = None
 ) -> dict[str, frozenset[str]]:
     """Return by path the hashes of all versions that the history of HEAD holds; {} where there is none.
 
-    ``shown`` is the display path of ``folder``; ``only`` restricts the paths that are read. Blobs that the
-    clone lacks, or that exceed 32 MB, are left out.
+    ``display_path`` is the display path of ``folder``; ``only`` restricts the paths that are read. Blobs that
+    the clone lacks, or that exceed 32 MB, are left out.
     """
     digests: dict[str, set[str]] = {}
-    for path, digest in _versions(folder, shown, only):
+    for path, digest in _versions(folder, display_path, only):
         digests.setdefault(path, set()).add(digest)
     return {path: frozenset(versions) for path, versions in digests.items()}
 
@@ -33,10 +33,10 @@ class CommittedVersions:
     """
 
     def __init__(self, root: Path, content: Path, logged: Iterable[str]) -> None:
-        shown = content.relative_to(root).as_posix()
-        moved = {f"/{path}" for path in logged if not path.startswith(f"{shown}/")}
+        display_path = content.relative_to(root).as_posix()
+        moved = {f"/{path}" for path in logged if not path.startswith(f"{display_path}/")}
         self._buckets: dict[int, bytearray] = {}
-        for path, digest in _versions(content, shown, None):
+        for path, digest in _versions(content, display_path, None):
             self._add(path, digest)
         for path, digest in _versions(root, "", moved) if moved else ():
             self._add(path[1:], digest)
@@ -59,7 +59,7 @@ def _key(path: str, digest: str) -> tuple[int, bytes]:
     return hashed[-1], hashed[:16]
 
 
-def _versions(folder: Path, shown: str, only: Container[str] | None) -> Iterator[tuple[str, str]]:
+def _versions(folder: Path, display_path: str, only: Container[str] | None) -> Iterator[tuple[str, str]]:
     """Yield path and SHA-256 of each version that ``contents_by_path`` returns, some of them repeatedly."""
     if not has_commits(folder):
         return
@@ -68,6 +68,6 @@ def _versions(folder: Path, shown: str, only: Container[str] | None) -> Iterator
         for change in stream_commits(folder):
             if not isinstance(change, FileChange) or not change.blob or not change.path.startswith(prefix):
                 continue
-            path = f"{shown}/{change.path.removeprefix(prefix)}"
+            path = f"{display_path}/{change.path.removeprefix(prefix)}"
             if (only is None or path in only) and (content := reader.read(change.blob)) is not None:
                 yield path, hashlib.sha256(content).hexdigest()

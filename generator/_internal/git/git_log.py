@@ -1,4 +1,4 @@
-"""Every commit that a revision reaches and its changed files, from one ``git log``."""
+"""Streams all commits reachable from a revision, with their changed files, from one ``git log``."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ GitLogItem = Commit | FileChange
 
 
 def has_commits(folder: Path) -> bool:
-    """Return whether ``folder`` lies in a repository in which something was committed; raises SetupError."""
+    """Return whether ``folder`` is in a repository in which something was committed; raises SetupError."""
     return bool(head_commit(folder))
 
 
@@ -65,7 +65,7 @@ def is_shallow(folder: Path) -> bool:
 def list_commits(folder: Path, revision: str = "HEAD", *, since: str = "") -> list[Commit]:
     """Return the commits that ``revision`` reaches (less those that ``since`` does), newest first.
 
-    Children stand before their parents, whatever their clocks said. Raises SetupError where git fails.
+    Children appear before their parents, whatever their clocks said. Raises SetupError where git fails.
     """
     return list(whole_commits(stream_commits(folder, revision, since=since)))
 

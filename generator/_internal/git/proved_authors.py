@@ -1,4 +1,4 @@
-"""Who pushed or signed the commits of a range; the name in a commit is only what it claims."""
+"""Finds who pushed or signed each commit, since a commit's author name can be forged."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Questions to git: HEAD, uncommitted files, and the blobs that commits added."""
+"""Read-only git queries: HEAD, uncommitted files, and the blobs that commits added."""
 
 from __future__ import annotations
 
@@ -39,20 +39,20 @@ class LastCommits:
     changed: frozenset[str]
 
     def of(self, path: str) -> LastCommit | None:
-        """Return the version that ``path`` stands at, or None when its bytes are not committed."""
+        """Return the version that ``path`` is at, or None when its bytes are not committed."""
         return None if path in self.changed else self.by_path.get(path)
 
-    def split_by_folder(self, folders: Iterable[str], shown: str) -> dict[str, LastCommits]:
-        """Return the part of each of ``folders``, which lie below what findings name as ``shown``."""
+    def split_by_folder(self, folders: Iterable[str], display_path: str) -> dict[str, LastCommits]:
+        """Return the part of each of ``folders``, which lie below what findings name as ``display_path``."""
         known = set(folders)
         parts: dict[str, dict[str, LastCommit]] = {folder: {} for folder in known}
         changed: dict[str, set[str]] = {folder: set() for folder in known}
         for path, version in self.by_path.items():
-            folder = known_folder_of(path, shown, known)
+            folder = known_folder_of(path, display_path, known)
             if folder is not None:
                 parts[folder][path] = version
         for path in self.changed:
-            folder = known_folder_of(path, shown, known)
+            folder = known_folder_of(path, display_path, known)
             if folder is not None:
                 changed[folder].add(path)
         return {f: LastCommits(self.head, found, frozenset(changed[f])) for f, found in parts.items()}
@@ -61,9 +61,9 @@ class LastCommits:
 NO_VERSIONS = LastCommits("", {}, frozenset())
 
 
-def known_folder_of(path: str, shown: str, known: Container[str]) -> str | None:
-    """Return the folder among ``known`` ("dong/xi", "_county") that holds ``path``, named below ``shown``."""
-    names = (path.removeprefix(f"{shown}/") if shown else path).split("/")
+def known_folder_of(path: str, display_path: str, known: Container[str]) -> str | None:
+    """Return the ``known`` folder ("dong/xi", "_county") below ``display_path`` that holds ``path``."""
+    names = (path.removeprefix(f"{display_path}/") if display_path else path).split("/")
     return next((f for f in ("/".join(names[:2]), names[0]) if f in known), None)
 
 
@@ -72,7 +72,7 @@ def short_length(folder: Path) -> int:
     return len(run_git(folder, "rev-parse", "--short", "HEAD").strip())
 
 
-def uncommitted_paths(folder: Path, shown: str) -> list[str]:
+def uncommitted_paths(folder: Path, display_path: str) -> list[str]:
     """Return the files below ``folder``, named as findings do, that are not as they were committed.
 
     Where nothing was ever committed there are none. Raises SetupError where the history cannot be read.
@@ -81,12 +81,12 @@ def uncommitted_paths(folder: Path, shown: str) -> list[str]:
     if not head_commit(folder):
         return []
     prefix = git_output(folder, "rev-parse", "--show-prefix") or ""
-    return sorted(list_uncommitted(folder, shown, prefix, ["."]))
+    return sorted(list_uncommitted(folder, display_path, prefix, ["."]))
 
 
 @dataclass(frozen=True, slots=True)
 class HeadState:
-    """Where a repository stands: ``head`` is the commit checked out, ``prefix`` where the folder lies in it.
+    """Where a repository stands: ``head`` is the commit checked out, ``prefix`` where the folder is in it.
 
     ``index`` changes whenever the staging area or the repository's settings do.
     """
@@ -123,13 +123,13 @@ def read_head_state(folder: Path) -> HeadState | None:
     return HeadState(head, prefix, repr(stats), shallow == "true")
 
 
-def list_uncommitted(folder: Path, shown: str, prefix: str, below: Iterable[str]) -> frozenset[str]:
+def list_uncommitted(folder: Path, display_path: str, prefix: str, below: Iterable[str]) -> frozenset[str]:
     """Return the files at ``below`` ("dong/xi"), as findings name them, whose bytes are not committed."""
     arguments = ("status", "--porcelain", "-z", "--no-renames", "--untracked-files=all", "--", *below)
     # Where git cannot tell, nothing may pass for committed.
     status = run_git(folder, "--literal-pathspecs", *arguments).decode("utf-8", "surrogateescape")
     return frozenset(
-        f"{shown}/{entry[3:].removeprefix(prefix)}" for entry in status.split("\0") if len(entry) > 3
+        f"{display_path}/{entry[3:].removeprefix(prefix)}" for entry in status.split("\0") if len(entry) > 3
     )
 
 
@@ -161,8 +161,10 @@ def find_top(folder: Path) -> Path | None:
 
     A repository without files of its own, as servers keep them, is its own top.
     """
-    top = _ask(folder, "rev-parse", "--show-toplevel") or _ask(folder, "rev-parse", "--absolute-git-dir")
-    return Path(top.removesuffix("\n")) if top else None
+    repo_root = _ask(folder, "rev-parse", "--show-toplevel") or _ask(
+        folder, "rev-parse", "--absolute-git-dir"
+    )
+    return Path(repo_root.removesuffix("\n")) if repo_root else None
 
 
 def resolve_commit(root: Path, name: str) -> str | None:
@@ -176,7 +178,7 @@ def resolve_commit(root: Path, name: str) -> str | None:
 
 
 def blob_at(root: Path, commit: str, path: str) -> str | None:
-    """Return the blob that stands at ``path`` in ``commit``, or None."""
+    """Return the blob that appears at ``path`` in ``commit``, or None."""
     return _ask(root, "rev-parse", "--verify", "--quiet", "--end-of-options", f"{commit}:{path}")
 
 
@@ -270,6 +272,6 @@ def _written(commit: str, listed: Iterable[RawChange]) -> Iterator[AddedBlob]:
             yield AddedBlob(commit, change.blob, change.path, change.mode == LINK)
 
 
-def reaches(top: Path, tip: str, commit: str) -> bool:
+def reaches(repo_root: Path, tip: str, commit: str) -> bool:
     """Return whether ``commit`` is in the history of ``tip``."""
-    return git_output(top, "merge-base", "--is-ancestor", commit, tip) is not None
+    return git_output(repo_root, "merge-base", "--is-ancestor", commit, tip) is not None

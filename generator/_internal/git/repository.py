@@ -11,14 +11,7 @@ from pathlib import Path
 
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.parse_raw_log import read_changes
-from generator._internal.git.run_git import (
-    git_error_message,
-    git_output,
-    git_text,
-    has_git,
-    run_git,
-    try_git,
-)
+from generator._internal.git.run_git import git_error_message, git_output, git_text, has_git, run_git, try_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.locked_keys import UnlockedKey, WrongPassphraseError
@@ -75,13 +68,13 @@ Files = Mapping[str, bytes | Blob | None]
 
 
 class Repository:
-    """A repository with a working tree: ``top`` is its folder, ``store`` where git keeps its own files."""
+    """A repository with a working tree: ``repo_root`` is its folder, ``store`` its git directory."""
 
-    def __init__(self, top: Path) -> None:
+    def __init__(self, repo_root: Path) -> None:
         if not has_git():
             raise GitRefusedError(_("没有安装 git，不能提交。请安装 git 后再试。"))
-        self.top = top
-        self.store = Path(git_text(top, "rev-parse", "--absolute-git-dir"))
+        self.repo_root = repo_root
+        self.store = Path(git_text(repo_root, "rev-parse", "--absolute-git-dir"))
 
     def branch(self) -> str:
         """Return the ref of the checked-out branch; raises GitRefusedError if it cannot take commits."""
@@ -89,14 +82,14 @@ class Repository:
         if busy:
             raise GitRefusedError(
                 _("{folder} 里有没做完的 git 操作（合并或变基），请管理员先完成或取消，再来提交。").format(
-                    folder=self.top.name
+                    folder=self.repo_root.name
                 )
             )
-        branch = git_output(self.top, "symbolic-ref", "--quiet", "HEAD")
+        branch = git_output(self.repo_root, "symbolic-ref", "--quiet", "HEAD")
         if branch is None:
             raise GitRefusedError(
                 _("{folder} 现在不在任何分支上（游离的 HEAD），请管理员先用 git switch 回到主分支。").format(
-                    folder=self.top.name
+                    folder=self.repo_root.name
                 )
             )
         if self.find(branch) is None:
@@ -104,14 +97,14 @@ class Repository:
                 _(
                     "{folder} 还没有一次提交。请管理员先把现有内容提交一次"
                     "（git add . 和 git commit），再来用。"
-                ).format(folder=self.top.name)
+                ).format(folder=self.repo_root.name)
             )
         return branch
 
     def find(self, name: str) -> str | None:
         """Return the full id of the commit called ``name``, or None."""
         return git_output(
-            self.top, "rev-parse", "--verify", "--quiet", "--end-of-options", f"{name}^{{commit}}"
+            self.repo_root, "rev-parse", "--verify", "--quiet", "--end-of-options", f"{name}^{{commit}}"
         )
 
     def tip(self, name: str) -> str:
@@ -123,7 +116,7 @@ class Repository:
 
     def read(self, names: Sequence[str]) -> list[bytes | None]:
         """Return the bytes of blobs, each named by id or as commit:path; None for what is not there."""
-        with BlobReader(self.top, most=None) as reader:
+        with BlobReader(self.repo_root, most=None) as reader:
             return list(reader.read_all(names))
 
     def blobs(self, names: Sequence[str]) -> list[str]:
@@ -131,14 +124,14 @@ class Repository:
         if not names:
             return []
         answer = try_git(
-            self.top, "cat-file", "--batch-check", content="".join(f"{n}\n" for n in names).encode()
+            self.repo_root, "cat-file", "--batch-check", content="".join(f"{n}\n" for n in names).encode()
         )
         lines = answer.stdout.decode("utf-8", "replace").split("\n")
         return [line.split()[0] if line.endswith(tuple("0123456789")) else "" for line in lines[: len(names)]]
 
     def changes(self, old: str, new: str) -> dict[str, Blob | None]:
         """Return the files in which the commit ``new`` differs from ``old``; None for those that are gone."""
-        output = run_git(self.top, "diff-tree", "-r", "-z", "--no-renames", "--no-abbrev", old, new)
+        output = run_git(self.repo_root, "diff-tree", "-r", "-z", "--no-renames", "--no-abbrev", old, new)
         return {c.path: None if c.is_gone else Blob(c.blob, c.mode) for c in read_changes(output)}
 
     def commit(
@@ -157,16 +150,16 @@ class Repository:
         """
         with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
             extra = {"GIT_INDEX_FILE": str(Path(folder) / "index")}
-            base_tree = git_text(self.top, "rev-parse", "--verify", f"{base}^{{tree}}")
-            git_text(self.top, "read-tree", base_tree, extra=extra)
+            base_tree = git_text(self.repo_root, "rev-parse", "--verify", f"{base}^{{tree}}")
+            git_text(self.repo_root, "read-tree", base_tree, extra=extra)
             lines = []
             for path, content in files.items():
                 blob = Blob(self._store(content)) if isinstance(content, bytes) else content
                 # Mode 0 deletes a path. Git ignores the id then, but it must have this repository's length.
                 lines.append(f"{blob.mode} {blob.oid}\t{path}" if blob else f"0 {base_tree}\t{path}")
             index_info = "".join(f"{line}\0" for line in lines).encode("utf-8", "surrogateescape")
-            git_text(self.top, "update-index", "-z", "--index-info", content=index_info, extra=extra)
-            tree = git_text(self.top, "write-tree", extra=extra)
+            git_text(self.repo_root, "update-index", "-z", "--index-info", content=index_info, extra=extra)
+            tree = git_text(self.repo_root, "write-tree", extra=extra)
         commits = [word for parent in parents for word in ("-p", parent)]
         options = [*_UTF8]
         extra = author.environment()
@@ -175,7 +168,7 @@ class Repository:
             options += ["-c", "gpg.ssh.program=ssh-keygen"]
             extra |= key.variables
         result = try_git(
-            self.top,
+            self.repo_root,
             *(*options, "commit-tree", tree, *commits, *(["-S"] if key else []), "-F", "-"),
             content=message.encode(),
             extra=extra,
@@ -201,7 +194,7 @@ class Repository:
         content = "\n".join([*lines, "prepare", "commit", ""]).encode()
         # The reflog needs a committer, and this machine may have none configured.
         extra = {"GIT_COMMITTER_NAME": "desk", "GIT_COMMITTER_EMAIL": "role@desk.invalid"}
-        result = try_git(self.top, "update-ref", "-m", reason, "--stdin", content=content, extra=extra)
+        result = try_git(self.repo_root, "update-ref", "-m", reason, "--stdin", content=content, extra=extra)
         return result.returncode == 0
 
     def dirty_paths(self, paths: Sequence[str]) -> list[str]:
@@ -212,7 +205,7 @@ class Repository:
         if not paths:
             return []
         output = run_git(
-            self.top,
+            self.repo_root,
             *("--literal-pathspecs", "-c", "core.autocrlf=input"),
             *("status", "--porcelain", "-z", "--no-renames", "--untracked-files=all", "--ignored=matching"),
             *("--", *paths),
@@ -239,7 +232,7 @@ class Repository:
             pathspecs = "".join(f"{name}\0" for name in names).encode("utf-8", "surrogateescape")
             options = ("--pathspec-from-file=-", "--pathspec-file-nul")
             for _try in range(_TRIES):
-                result = try_git(self.top, "--literal-pathspecs", *command, *options, content=pathspecs)
+                result = try_git(self.repo_root, "--literal-pathspecs", *command, *options, content=pathspecs)
                 if result.returncode == 0:
                     break
                 time.sleep(_PAUSE)
@@ -267,7 +260,7 @@ class Repository:
             path = Path(folder) / "allowed_signers"
             path.write_bytes(allowed)
             options = ("-c", f"gpg.ssh.allowedSignersFile={path}", "-c", "gpg.ssh.program=ssh-keygen")
-            result = try_git(self.top, *options, "verify-commit", "--raw", commit)
+            result = try_git(self.repo_root, *options, "verify-commit", "--raw", commit)
         output = (result.stderr + result.stdout).decode("utf-8", "replace")
         verdict = next((line for line in output.split("\n") if line.startswith(_GOOD)), "")
         if result.returncode or not verdict:
@@ -276,4 +269,4 @@ class Repository:
 
     def _store(self, content: bytes) -> str:
         # Store the exact bytes: a Windows clone must not convert line ends here.
-        return git_text(self.top, "hash-object", "-w", "--stdin", "--no-filters", content=content)
+        return git_text(self.repo_root, "hash-object", "-w", "--stdin", "--no-filters", content=content)

@@ -65,7 +65,7 @@ def require_readable_head(folder: Path) -> None:
 
 
 def _require_none(folder: Path) -> None:
-    """Raise SetupError where ``folder`` lies in a repository that had commits once."""
+    """Raise SetupError where ``folder`` is in a repository that had commits once."""
     done = try_git(folder, "rev-parse", "--git-path", "logs/HEAD", "--git-path", "objects/pack")
     if done.returncode:
         if not _lies_in_a_repository(folder):
@@ -88,5 +88,5 @@ def _require_none(folder: Path) -> None:
 
 def _lies_in_a_repository(folder: Path) -> bool:
     resolved = folder.resolve()
-    places = [parent / ".git" for parent in (resolved, *resolved.parents)]
-    return any(place.is_file() or (place / "objects").is_dir() for place in places)
+    paths = [parent / ".git" for parent in (resolved, *resolved.parents)]
+    return any(path.is_file() or (path / "objects").is_dir() for path in paths)

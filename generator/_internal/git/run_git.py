@@ -1,4 +1,4 @@
-"""Runs git in a folder, independent of the user's settings, and puts its errors into words.
+"""Runs git independently of the user's configuration, and turns its errors into messages.
 
 ``try_git`` runs git to its end. ``run_git`` and ``git_text`` raise where it fails; ``git_output`` and
 ``git_lines`` take a failure for the answer no. ``start_git`` leaves git running, for ``streaming_git``.

@@ -1,4 +1,4 @@
-"""Everything that a county has erased, of records, lists and receipts, as the public log names it."""
+"""Collects all purges of a county's data, lists and receipts from the publication log."""
 
 from __future__ import annotations
 
@@ -45,12 +45,12 @@ def purged_lists(root: Path, private: Path | None) -> Path | None:
     return None
 
 
-def _purges(kind: LogKind, top: Path | None) -> Iterator[ErasureNote]:
-    if top is not None and (top / PURGES).is_dir():
+def _purges(kind: LogKind, repo_root: Path | None) -> Iterator[ErasureNote]:
+    if repo_root is not None and (repo_root / PURGES).is_dir():
         # Most counties have no purge, and every push waits for this import.
         from generator._internal.git.purge.purge_record import record_digests
 
-        yield from (ErasureNote(kind, digest, path) for digest, path in record_digests(top).items())
+        yield from (ErasureNote(kind, digest, path) for digest, path in record_digests(repo_root).items())
 
 
 def stale_lists_problem(entries: Iterable[LogEntry], held: Container[str], redone: bytes) -> str:

@@ -1,4 +1,4 @@
-"""Detects when a village's first line in the publication log leaves its pages as they are."""
+"""Detects when a village's first publication leaves its pages unchanged, to skip a rebuild."""
 
 from __future__ import annotations
 

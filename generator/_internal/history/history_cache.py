@@ -60,27 +60,32 @@ class PackedHistory:
 
 
 class HistoryCache:
-    """The history of the records in ``content``, which findings name as ``shown``, at ``state``.
+    """The history of the records in ``content``, which findings name as ``display_path``, at ``state``.
 
-    ``digests`` has one for each folder ("dong/xi"). Entries of another configuration than ``setup`` are not
-    used. Raises SetupError where git fails.
+    ``digests`` has one for each folder ("dong/xi"). Entries of another configuration than ``setup_digest``
+    are not used. Raises SetupError where git fails.
     """
 
     def __init__(
-        self, content: Path, shown: str, state: HeadState | None, cache: CacheDatabase, setup: str
+        self,
+        content: Path,
+        display_path: str,
+        state: HeadState | None,
+        cache: CacheDatabase,
+        setup_digest: str,
     ) -> None:
-        self._content, self._shown, self._cache = content, shown, cache
+        self._content, self._shown, self._cache = content, display_path, cache
         self.digests: dict[str, str] = {}
         if state is not None:
-            self._update(state, setup)
+            self._update(state, setup_digest)
 
     def packed(self, folder: str) -> bytes:
         """Return the ``facts`` of a folder's PackedHistory."""
         return self._cache.require(_FOLDERS, folder) if folder in self.digests else b""
 
-    def _update(self, state: HeadState, setup: str) -> None:
+    def _update(self, state: HeadState, setup_digest: str) -> None:
         length = short_length(self._content)
-        key = digest_of(setup, repr((state.prefix, state.is_shallow, length)))
+        key = digest_of(setup_digest, repr((state.prefix, state.is_shallow, length)))
         # Fetching changes a shallow history without moving HEAD.
         cached = None if state.is_shallow else self._cache.get_json(_SUMMARY, key)
         index = None
@@ -113,7 +118,7 @@ class HistoryCache:
             stream_commits(self._content, state.head, since=since),
             [COUNTY],
             prefix=state.prefix,
-            shown=self._shown,
+            display_path=self._shown,
             length=length,
             earlier=self._cached if since else None,
             first_day=day,

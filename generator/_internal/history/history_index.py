@@ -1,4 +1,4 @@
-"""Sorts one pass over git's log by village, and assembles a village's file versions on demand."""
+"""Groups one pass over ``git log`` by village, and assembles file versions on demand."""
 
 from __future__ import annotations
 
@@ -44,8 +44,9 @@ class HistoryIndex:
 
     Changes stay packed, since only one of thousands of villages is needed at a time. Folders between which
     files were moved are assembled together. A folder is two levels deep unless ``folders`` names a shorter
-    one. Paths are returned below ``shown``, commit ids with ``length`` digits. Where the log holds only new
-    commits, ``earlier`` returns a folder's versions before them and ``first_day`` is their ``last_day``.
+    one. Paths are returned below ``display_path``, commit ids with ``length`` digits. Where the log holds
+    only new commits, ``earlier`` returns a folder's versions before them and ``first_day`` is their
+    ``last_day``.
     """
 
     def __init__(
@@ -54,14 +55,14 @@ class HistoryIndex:
         folders: Iterable[str],
         *,
         prefix: str,
-        shown: str,
+        display_path: str,
         length: int,
         earlier: Callable[[str], Gathered] | None = None,
         first_day: date = date.min,
     ) -> None:
         self._earlier, self._first_day = earlier, first_day
         self._folders, self._prefix, self._length = frozenset(folders), prefix, length
-        self._base = f"{shown}/" if shown else ""
+        self._base = f"{display_path}/" if display_path else ""
         self._commits: list[Commit] = []
         self._entries: dict[str, bytearray] = {}
         self._joined: dict[str, frozenset[str]] = {}
@@ -114,8 +115,8 @@ class HistoryIndex:
                 self._join(folder, self._folder(entry.former))
             path, former = self._short(entry.path), self._short(entry.former)
             blob = bytes.fromhex(entry.blob)
-            place = len(self._commits) - 1
-            head = _HEAD.pack(number, place, entry.similarity, len(blob), len(path), len(former))
+            index = len(self._commits) - 1
+            head = _HEAD.pack(number, index, entry.similarity, len(blob), len(path), len(former))
             self._entries.setdefault(folder, bytearray()).extend(head + blob + path + former)
 
     def _folder(self, path: str) -> str:
@@ -145,13 +146,13 @@ class HistoryIndex:
 
     def _line(self) -> tuple[dict[int, date], dict[int, int]]:
         """Return, by position, each main-line commit's day and the merge that brought each other commit."""
-        places = {commit.id: place for place, commit in enumerate(self._commits)}
+        positions = {commit.id: index for index, commit in enumerate(self._commits)}
         since: dict[int, date] = {}
         merge: dict[int, int] = {}
         latest = self._first_day
         for commit, brought in main_line(self._commits):
-            latest = since[places[commit.id]] = max(latest, commit.day)
-            merge |= {places[merged.id]: places[commit.id] for merged in brought}
+            latest = since[positions[commit.id]] = max(latest, commit.day)
+            merge |= {positions[merged.id]: positions[commit.id] for merged in brought}
         return since, merge
 
     def _unpacked(self, folder: str) -> Iterator[Entry]:
@@ -159,11 +160,11 @@ class HistoryIndex:
         while start < len(entries):
             number, place, similarity, *lengths = _HEAD.unpack_from(entries, start)
             start += _HEAD.size
-            parts = []
+            chunks = []
             for length in lengths:
-                parts.append(entries[start : start + length])
+                chunks.append(entries[start : start + length])
                 start += length
-            blob, path, former = parts
+            blob, path, former = chunks
             change = FileChange(self._long(path), blob.hex(), self._long(former), similarity)
             yield number, place, change
 
@@ -191,8 +192,8 @@ class HistoryIndex:
     def _latest(self, entries: Iterable[Entry]) -> dict[str, LastCommit]:
         """Return the last commit to touch each file; a merge touches what its commits did."""
         versions: dict[str, LastCommit] = {}
-        for _number, place, change in entries:
-            commit = self._commits[place]
+        for _number, index, change in entries:
+            commit = self._commits[index]
             if len(commit.parents) > 1:
                 continue
             for path in (change.path, change.former):
@@ -204,20 +205,20 @@ class HistoryIndex:
         """Append each file's versions on the main line to its chain, oldest first."""
         sources: dict[tuple[int, str], list[tuple[str, Commit]]] = {}
         passed: dict[int, dict[str, dict[str, None]]] = {}
-        for _number, place, change in entries:
-            if place in self._merged_by:
-                merge = self._merged_by[place]
-                sources.setdefault((merge, change.path), []).append((change.blob, self._commits[place]))
+        for _number, index, change in entries:
+            if index in self._merged_by:
+                merge = self._merged_by[index]
+                sources.setdefault((merge, change.path), []).append((change.blob, self._commits[index]))
                 if change.blob:
                     passed.setdefault(merge, {}).setdefault(change.path, {})[change.blob] = None
         on_line = sorted((entry for entry in entries if entry[1] in self._since), key=lambda entry: -entry[1])
-        for place, same in groupby(on_line, itemgetter(1)):
-            commit, since = self._commits[place], self._since[place]
-            changes = [change for _number, _place, change in same]
+        for index, same in groupby(on_line, itemgetter(1)):
+            commit, since = self._commits[index], self._since[index]
+            changes = [change for _number, _index, change in same]
             for change in changes:
-                brought = sources.get((place, change.path)) or sources.get((place, change.former), [])
+                brought = sources.get((index, change.path)) or sources.get((index, change.former), [])
                 source = brought[0][1] if brought else None
-                blobs = passed_by(change, passed.get(place, {}))
+                blobs = passed_by(change, passed.get(index, {}))
                 version = FileVersion(
                     change.path, change.blob, commit, source, since, blobs, tuple(brought) if blobs else ()
                 )
@@ -228,8 +229,8 @@ class HistoryIndex:
                     move_village(chains, old, new, commit)
 
 
-def read_timeline(folder: Path, shown: str, revision: str = "HEAD") -> Timeline:
-    """Return the versions of the files below ``folder``, which findings name as ``shown``.
+def read_timeline(folder: Path, display_path: str, revision: str = "HEAD") -> Timeline:
+    """Return the versions of the files below ``folder``, which findings name as ``display_path``.
 
     Where there is no git, or nothing was committed, there are none. Raises SetupError where git fails.
     """
@@ -237,19 +238,19 @@ def read_timeline(folder: Path, shown: str, revision: str = "HEAD") -> Timeline:
         return NO_TIMELINE
     commits = list_commits(folder, revision)
     prefix = git_output(folder, "rev-parse", "--show-prefix") or ""
-    by_path = follow_files(commits, prefix, shown)
+    by_path = follow_files(commits, prefix, display_path)
     return Timeline(commits[0].id if commits else "", is_shallow(folder), by_path)
 
 
 def follow_files(
-    commits: Iterable[Commit], prefix: str = "", shown: str = ""
+    commits: Iterable[Commit], prefix: str = "", display_path: str = ""
 ) -> dict[str, tuple[FileVersion, ...]]:
-    """Return the versions of each file below ``prefix``, named below ``shown``; ``commits`` newest first."""
+    """Return each file's versions, ``prefix`` replaced by ``display_path``; ``commits`` newest first."""
     log: list[Commit | FileChange] = []
     for commit in commits:
         log.append(commit)
         log += commit.changes
-    return HistoryIndex(log, (), prefix=prefix, shown=shown, length=0).all_versions()
+    return HistoryIndex(log, (), prefix=prefix, display_path=display_path, length=0).all_versions()
 
 
 def _interned(commit: Commit, shared: dict[Any, Any]) -> Commit:

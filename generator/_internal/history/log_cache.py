@@ -1,4 +1,4 @@
-"""Each village's part of the publication log in the build's cache; only appended lines are parsed."""
+"""Caches each village's entries of the publication log; only appended lines are parsed."""
 
 from __future__ import annotations
 
@@ -30,25 +30,25 @@ class LogCache:
     """What the log says of each of the villages' ``folders``, as ``with_log`` would return it."""
 
     def __init__(
-        self, config: CountyConfig, folders: Iterable[str], cache: CacheDatabase, setup: str
+        self, config: CountyConfig, folders: Iterable[str], cache: CacheDatabase, setup_digest: str
     ) -> None:
-        self._cache, self._base = cache, f"{config.shown(config.settings.content)}/"
+        self._cache, self._base = cache, f"{config.display_path(config.settings.content)}/"
         self._digests: dict[str, str] = {}
         self._first_lines: dict[str, str] = {}
         self._inherited: dict[str, bytes] = {}
         try:
             with (config.root / LOG).open("rb") as log:
-                self._update(log, setup)
+                self._update(log, setup_digest)
         except OSError:
             return
-        places = {f"{self._base}{folder}" for folder in folders}
-        if _vanished(self._digests.keys() - places, config):
-            texts = {place: unpack_text(self._stored(place)) for place in self._digests}
-            for place, text in with_vanished_folders(texts, places, config).items():
-                if text != texts.get(place):
-                    self._inherited[place] = pack_text(text)
-                    self._digests[place] = digest_of(text)
-                    self._first_lines.pop(place, None)
+        village_paths = {f"{self._base}{folder}" for folder in folders}
+        if _vanished(self._digests.keys() - village_paths, config):
+            texts = {village_path: unpack_text(self._stored(village_path)) for village_path in self._digests}
+            for village_path, text in with_vanished_folders(texts, village_paths, config).items():
+                if text != texts.get(village_path):
+                    self._inherited[village_path] = pack_text(text)
+                    self._digests[village_path] = digest_of(text)
+                    self._first_lines.pop(village_path, None)
 
     def digest(self, folder: str) -> str:
         """Return a digest of the log's lines about one village."""
@@ -60,14 +60,14 @@ class LogCache:
 
     def packed(self, folder: str) -> bytes:
         """Return the ``logged`` text of a village's PackedHistory."""
-        place = f"{self._base}{folder}"
-        return self._inherited.get(place) or self._stored(place)
+        village_path = f"{self._base}{folder}"
+        return self._inherited.get(village_path) or self._stored(village_path)
 
-    def _stored(self, place: str) -> bytes:
-        return self._cache.require(_FOLDERS, place) if place in self._digests else b""
+    def _stored(self, village_path: str) -> bytes:
+        return self._cache.require(_FOLDERS, village_path) if village_path in self._digests else b""
 
-    def _update(self, log: BinaryIO, setup: str) -> None:
-        cached: list[Any] = self._cache.get_json(_SUMMARY, setup) or [0, "", "", {}, {}]
+    def _update(self, log: BinaryIO, setup_digest: str) -> None:
+        cached: list[Any] = self._cache.get_json(_SUMMARY, setup_digest) or [0, "", "", {}, {}]
         size, sha256, moment, self._digests, self._first_lines = cached
         hashed = hashlib.sha256()
         while piece := log.read(min(_PIECE, size - log.tell())):
@@ -77,47 +77,54 @@ class LogCache:
         if size and (hashed.hexdigest() != sha256 or _redates_earlier_lines(moment, entries)):
             self._cache.delete(_SUMMARY)
             log.seek(0)
-            self._update(log, setup)
+            self._update(log, setup_digest)
             return
         if not size:
             self._cache.delete(_FOLDERS)
         if not entries:
             return
-        for place, lines in log_by_folder(entries).items():
-            earlier = self._stored(place)
+        for village_path, lines in log_by_folder(entries).items():
+            earlier = self._stored(village_path)
             text = unpack_text(earlier) + lines if earlier else lines
-            self._cache.put(_FOLDERS, place, pack_text(text))
-            self._digests[place] = digest_of(text)
-            self._first_lines[place] = first_line_digest(text)
+            self._cache.put(_FOLDERS, village_path, pack_text(text))
+            self._digests[village_path] = digest_of(text)
+            self._first_lines[village_path] = first_line_digest(text)
         hashed.update(appended)
         summary = [size + len(appended), hashed.hexdigest(), entries[-1].moment.isoformat()]
-        self._cache.replace_json(_SUMMARY, setup, [*summary, self._digests, self._first_lines])
+        self._cache.replace_json(_SUMMARY, setup_digest, [*summary, self._digests, self._first_lines])
 
 
 def with_vanished_folders(
-    texts: Mapping[str, str], places: Collection[str], config: CountyConfig
+    texts: Mapping[str, str], village_paths: Collection[str], config: CountyConfig
 ) -> Mapping[str, str]:
     """Return the log's ``texts`` by folder, those of a vanished folder handed on to where its records went.
 
-    Where they went nowhere the township's office inherits them. ``places`` are today's villages.
+    Where they went nowhere the township's office inherits them. ``village_paths`` are today's villages.
     """
     vanished = _vanished(texts, config)
     if not vanished:
         return texts
     content = config.settings.content
-    base = f"{config.shown(content)}/"
+    base = f"{config.display_path(content)}/"
     folders = (path.parent.relative_to(content).as_posix() for path in content.glob("*/*/village.yaml"))
-    present = sorted({*places, *(f"{base}{folder}" for folder in folders)})
+    present = sorted({*village_paths, *(f"{base}{folder}" for folder in folders)})
     moved = with_moved_folders(
-        texts, vanished, present, lambda place: _record_hashes(content / place.removeprefix(base))
+        texts,
+        vanished,
+        present,
+        lambda village_path: _record_hashes(content / village_path.removeprefix(base)),
     )
     return with_gone_villages(moved, vanished)
 
 
-def _vanished(places: Iterable[str], config: CountyConfig) -> list[str]:
+def _vanished(village_paths: Iterable[str], config: CountyConfig) -> list[str]:
     content = config.settings.content
-    base = f"{config.shown(content)}/"
-    return [place for place in places if not (content / place.removeprefix(base)).is_dir()]
+    base = f"{config.display_path(content)}/"
+    return [
+        village_path
+        for village_path in village_paths
+        if not (content / village_path.removeprefix(base)).is_dir()
+    ]
 
 
 def _record_hashes(folder: Path) -> dict[str, str]:

@@ -1,4 +1,4 @@
-"""Reads one village's part of the publication log line by line: what was shown, and by whom."""
+"""Parses one village's entries of the publication log: what was published, and by whom."""
 
 from __future__ import annotations
 

@@ -56,7 +56,7 @@ class PublicContents:
         """Return whether one of the file's blobs has the bytes with this SHA-256."""
         return self.of(digest) is not None and self.of(digest) == self._read(blob)
 
-    def first_place_of(self, digest: str) -> int:
+    def first_index_of(self, digest: str) -> int:
         """Return the first version of the file that had this SHA-256, -1 where none had."""
         return min(self._positions().get(digest, ()), default=-1)
 
@@ -67,7 +67,7 @@ class PublicContents:
         that were shown after it.
         """
         known = self._positions()
-        places: list[int | None] = []
+        indexes: list[int | None] = []
         limit = len(self._versions)
         following: str | None = None
         for shown in reversed(public):
@@ -75,26 +75,26 @@ class PublicContents:
             found, digest = known.get(shown.digest, ()), self._erased.get(shown.digest, shown.digest)
             # A site that was put back shows what the history had already left behind.
             free = len(self._versions) if shown.is_back else limit + (digest == following)
-            left = [place for place in found if place < free]
-            in_time = [place for place in left if self._versions[place].since <= shown.day]
-            place = next(reversed(in_time or left), None)
+            left = [index for index in found if index < free]
+            in_time = [index for index in left if self._versions[index].since <= shown.day]
+            index = next(reversed(in_time or left), None)
             # A commit that only moved the file did not make it what it is.
-            while place is not None and place - 1 in found:
-                place -= 1
-            places.append(place)
-            if place is not None and not shown.is_back:
-                limit, following = place, digest
-        return places[::-1]
+            while index is not None and index - 1 in found:
+                index -= 1
+            indexes.append(index)
+            if index is not None and not shown.is_back:
+                limit, following = index, digest
+        return indexes[::-1]
 
     def _positions(self) -> dict[str, list[int]]:
         if self._places is None:
             self._places = {}
             digests = {"": ""}
-            for place, version in enumerate(self._versions):
+            for index, version in enumerate(self._versions):
                 for blob in (*version.passed, version.blob):
                     if blob not in digests:
                         digests[blob] = self._keep(self._read(blob))
-                self._places.setdefault(digests[version.blob], []).append(place)
+                self._places.setdefault(digests[version.blob], []).append(index)
             self._keep(self._content)
             for old, new in self._erased.items():
                 if old not in self._known and new in self._known:
@@ -161,8 +161,8 @@ def log_by_folder(entries: Sequence[LogEntry]) -> dict[str, str]:
         for path, authors in entry.by.items():
             match = _RECORD.fullmatch(path)
             folder, name = (match["folder"], match["record"]) if match else path.rpartition("/")[::2]
-            for place in lines if path == SET_UP else lines.keys() & {folder}:
-                lines[place].append(f"{BY_PREFIX}{authors} {name}\n")
+            for village_path in lines if path == SET_UP else lines.keys() & {folder}:
+                lines[village_path].append(f"{BY_PREFIX}{authors} {name}\n")
         for folder, folder_lines in lines.items():
             head = f"{HEAD_PREFIX}{entry.number} {day} {entry.as_of} {kind} {folder}\n"
             texts.setdefault(folder, bytearray()).extend("".join((head, *folder_lines)).encode())

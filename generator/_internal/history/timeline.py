@@ -1,4 +1,4 @@
-"""All versions of every file on the main line, followed through renames."""
+"""The versions of every file on the main branch, followed through renames."""
 
 from __future__ import annotations
 
@@ -82,12 +82,12 @@ class Timeline:
                 digest.update(f"{path}{ids}\n".encode("utf-8", "surrogateescape"))
         return digest.hexdigest()
 
-    def split_by_folder(self, folders: Iterable[str], shown: str) -> dict[str, Timeline]:
-        """Return the part of each of ``folders`` ("dong/xi") below what findings name as ``shown``."""
+    def split_by_folder(self, folders: Iterable[str], display_path: str) -> dict[str, Timeline]:
+        """Return the part of each of ``folders`` ("dong/xi") below what findings name as ``display_path``."""
         known = set(folders)
         parts: dict[str, dict[str, tuple[FileVersion, ...]]] = {folder: {} for folder in known}
         for path, versions in self.by_path.items():
-            folder = known_folder_of(path, shown, known)
+            folder = known_folder_of(path, display_path, known)
             if folder is not None:
                 parts[folder][path] = versions
         return {f: Timeline(self.head, self.is_shallow, found) for f, found in parts.items()}

@@ -91,17 +91,17 @@ class ImportReport:
     """The imported tables, and the findings on files and sheets.
 
     ``nothing`` lists the periods that a sheet declares 本期无. ``forms`` gives each file's format: xlsx, xls
-    or the encoding of a text. ``books`` are the uploaded sheets without the clerk's edits, plus the columns
-    that they lack; ``confirmed`` are the mapping files that change. ``following`` are existing tables whose
-    balances follow from the imported ones; their drafts have no records. ``account`` has the disposition of
-    every filled cell.
+    or the encoding of a text. ``workbooks`` are the uploaded sheets without the clerk's edits, plus the
+    columns that they lack; ``confirmed`` are the mapping files that change. ``following`` are existing tables
+    whose balances follow from the imported ones; their drafts have no records. ``account`` has the
+    disposition of every filled cell.
     """
 
     placed: list[ImportedTable] = field(default_factory=list)
     findings: list[tuple[str, CellFinding]] = field(default_factory=list)
     skipped: list[tuple[str, SkippedCells]] = field(default_factory=list)
     forms: dict[str, str] = field(default_factory=dict)
-    books: dict[str, Workbook] = field(default_factory=dict)
+    workbooks: dict[str, Workbook] = field(default_factory=dict)
     confirmed: dict[Path, bytes] = field(default_factory=dict)
     nothing: list[EmptyPeriod] = field(default_factory=list)
     following: list[ImportedTable] = field(default_factory=list)
@@ -126,7 +126,7 @@ class ImportReport:
             for index, name in record.added.items()
             if name == table.draft.item.schema.name_of("balance")
         }
-        workbook = self.books[file]
+        workbook = self.workbooks[file]
         grids = (
             grid.with_cells({p[1:]: BLANK for p in ours if p[0] == grid.name}) for grid in workbook.grids
         )

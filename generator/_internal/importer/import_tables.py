@@ -1,4 +1,4 @@
-"""Reads clerks' sheets, checks them and writes them as record files; overwrites only on request."""
+"""Runs an import: reads spreadsheets, validates them and writes CSV files."""
 
 from __future__ import annotations
 
@@ -127,11 +127,11 @@ def import_tables(
         workbook, file_findings = open_workbook(content, file)
         if workbook.form:
             report.forms[file] = workbook.form
-        report.books[file] = workbook
+        report.workbooks[file] = workbook
         report.findings += [(file, finding) for finding in file_findings]
         rows, unplaced = answers_for(workbook, options.rows)
         report.findings += [(file, finding) for finding in unplaced]
-        for part, given in _edited_books(workbook, options):
+        for part, given in _edited_workbooks(workbook, options):
             if not options.has_compared:
                 pictures |= {(file, grid.name): grid for grid in part.grids if grid.seen}
             # The next page of a print-out begins where the one before it ended.
@@ -158,7 +158,9 @@ def import_tables(
     drafts = [imported.draft for imported in report.placed]
     added = [columns for draft in drafts for columns in draft.added]
     records = [record for draft in drafts for record in draft.records]
-    report.books = {file: completed(workbook, added, records) for file, workbook in report.books.items()}
+    report.workbooks = {
+        file: completed(workbook, added, records) for file, workbook in report.workbooks.items()
+    }
     check_tables(report, county, config, as_of, hides, read_package)
     hold_borrowed_openings(report)
     follow_corrections(report, read_package, config, as_of, replaces=options.replaces)
@@ -178,7 +180,7 @@ def _with_checked_identity(
     return replace(draft, findings=(*draft.findings, *(CellFinding(error, draft.sheet) for error in errors)))
 
 
-def _edited_books(workbook: Workbook, options: ImportOptions) -> Iterator[tuple[Workbook, GivenIdentity]]:
+def _edited_workbooks(workbook: Workbook, options: ImportOptions) -> Iterator[tuple[Workbook, GivenIdentity]]:
     """Yield the edited workbook, or each sheet separately when single sheets have a given identity."""
     edits = {
         (sheet, cell): text
@@ -237,7 +239,7 @@ def _add_table(
             ImportState.HELD
         )  # nothing says which is meant, nor that July and August are one payment
     elif base is not None and is_outside(target.path, base):
-        _hold(table, Finding.of("file-link", Place(target.shown)))
+        _hold(table, Finding.of("file-link", Place(target.display_path)))
     elif not draft.is_sound or any(cell_finding.finding.is_error for cell_finding in kept_findings):
         table.state = ImportState.HELD
     elif clash := clash_with_records(table, config):
@@ -251,7 +253,7 @@ def _add_table(
             "removed": len(changes.removed),
             "changed": len(changes.changed),
         }
-        finding = Finding.of("sheet-differs", Place(target.shown), path=target.shown, **counts)
+        finding = Finding.of("sheet-differs", Place(target.display_path), path=target.display_path, **counts)
         table.findings.append(CellFinding(finding, draft.sheet))
 
 
@@ -264,7 +266,7 @@ def _add_empty_period(
     report.findings.append((file, CellFinding(notice, draft.sheet)))
     target = target_of(draft, config)
     if target is not None and target.state != ImportState.NEW:
-        finding = Finding.of("register-contradiction", Place(file), file=target.shown)
+        finding = Finding.of("register-contradiction", Place(file), file=target.display_path)
         report.findings.append((file, CellFinding(finding, draft.sheet)))
         return
     lines = PackageReader(config).read_publications(draft.village)
@@ -274,8 +276,8 @@ def _add_empty_period(
     empty = EmptyPeriod(file, draft, entry, entry.is_complete)
     report.nothing.append(empty)
     if not entry.is_complete:
-        shown = config.shown(register_path(draft, config))
-        report.findings.append((file, CellFinding(open_finding(entry, shown), draft.sheet)))
+        display_path = config.display_path(register_path(draft, config))
+        report.findings.append((file, CellFinding(open_finding(entry, display_path), draft.sheet)))
 
 
 def _hold_unfinished(report: ImportReport) -> None:

@@ -1,4 +1,4 @@
-"""What a village's site shows of each record, in the few words that the publication log keeps of it.
+"""A compact fingerprint of what each published page shows, stored in the publication log.
 
 A record is described by its aspects, "money=0/1000.00/0,rules=kcbhpaadmmfe". They are taken from the values
 that the page is drawn from and not from its HTML, so that neither a new day nor a new version of the
@@ -22,7 +22,7 @@ NIL = "nil"
 UNSEALED = "unsealed"
 # The aspect of a table from whose balances the empty cells of later tables are computed.
 CARRIES = "carries"
-# The aspect of a table of balances: all the money that stands in it, where its totals say less.
+# The aspect of a table of balances: all the money that appears in it, where its totals say less.
 WHOLE = "whole"
 # Digests are written in letters: a run of digits could look like somebody's number.
 _LETTERS = str.maketrans("0123456789", "ghijklmnop")

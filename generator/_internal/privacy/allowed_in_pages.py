@@ -45,7 +45,9 @@ def page_allowances(
 ) -> PageAllowances:
     """Return what ``allowlist`` lets the pages of ``villages`` hold on ``day``."""
     settings = config.settings
-    roots = [config.shown(root) for root in (settings.content, settings.private_content) if root is not None]
+    roots = [
+        config.display_path(root) for root in (settings.content, settings.private_content) if root is not None
+    ]
     entries = [
         entry
         for entry in allowlist.entries

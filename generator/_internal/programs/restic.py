@@ -1,4 +1,4 @@
-"""Runs restic, which encrypts, stores and checks backups, and puts its errors into words."""
+"""Wraps restic, which encrypts, stores and checks backups, and translates its errors."""
 
 from __future__ import annotations
 
@@ -31,9 +31,9 @@ class ResticSnapshot:
     tags: dict[str, str]
 
 
-def local_folder(place: str) -> Path | None:
-    """Return the folder that ``place`` names; None for an address such as sftp:user@host:/folder."""
-    return None if re.match("[a-z0-9]{2,}:", place) else Path(place)
+def local_folder(destination: str) -> Path | None:
+    """Return the folder that ``destination`` names; None for an address such as sftp:user@host:/folder."""
+    return None if re.match("[a-z0-9]{2,}:", destination) else Path(destination)
 
 
 def without_password(text: str) -> str:
@@ -86,7 +86,7 @@ class Restic:
         return sorted(found, key=lambda snapshot: snapshot.moment)
 
     def save(self, folder: Path, tags: dict[str, str]) -> None:
-        """Store what lies in ``folder`` as a new backup."""
+        """Store what is in ``folder`` as a new backup."""
         self._unlock()
         labels = ",".join((_TAG, *(f"{name}={value}" for name, value in tags.items())))
         self._run("backup", "--quiet", "--ignore-inode", "--tag", labels, ".", folder=folder)

@@ -1,4 +1,4 @@
-"""Which lists of persons a published village shows, and the last day of each."""
+"""Finds the lists of persons on a village's published site, and the expiry date of each."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ class PublicationRegisters:
         return self._digests.get(slug, "")
 
     def spans(self, slug: str, as_of: date) -> dict[tuple[str, str], tuple[date, date]]:
-        """Return, by item and stem, the first and last day of each display that began by ``as_of``."""
+        """Return, by item and file stem, the first and last day of each display that began by ``as_of``."""
         village = self._villages.get(slug)
         latest: dict[tuple[str, str], tuple[int, date, date]] = {}
         # A newest posting without a last day displays nothing.
@@ -78,22 +78,22 @@ class PublicationRegisters:
         """Return the village at ``slug``, None where the county has none there any more."""
         return self._villages.get(slug)
 
-    def hides_more(self, item: str, stem: str, *, is_displayed: bool) -> bool:
+    def hides_more(self, item: str, file_stem: str, *, is_displayed: bool) -> bool:
         """Return whether a list shows less of its persons once its display is over."""
-        schema = self.config.catalogue.governing(item, read_stem(stem)[0])
+        schema = self.config.catalogue.governing(item, read_stem(file_stem)[0])
         if schema is None or schema.names_after != "mask":
             return True
         return is_displayed and schema.names_during != schema.names_after
 
-    def private_list(self, slug: str, item: str, stem: str) -> Resource | None:
-        """Return a list as the private root holds it today, None where it is missing or unreadable."""
+    def private_list(self, slug: str, item: str, file_stem: str) -> Resource | None:
+        """Return a list as the private folder holds it today, None where it is missing or unreadable."""
         village = self._villages.get(slug)
         for resource in self._reader.read_lists(village) if village else ():
-            if (resource.item.name, resource.stem) == (item, stem):
+            if (resource.item.name, resource.stem) == (item, file_stem):
                 return None if resource.is_forgotten or resource.is_held_back else resource
         return None
 
-    def commitment(self, slug: str, item: str, stem: str) -> ListCommitment | None:
+    def commitment(self, slug: str, item: str, file_stem: str) -> ListCommitment | None:
         """Return a list's current commitment, None where it is missing or not in the log."""
         from generator._internal.model.list_commitment import ListCommitment
         from generator._internal.records.commitment_file import commitment_bytes, read_commitment
@@ -101,10 +101,12 @@ class PublicationRegisters:
 
         village = self._villages.get(slug)
         for file in list_files(village, self.config).commitments if village else ():
-            if (file.item, file.stem, file.is_private) != (item, stem, False):
+            if (file.item, file.stem, file.is_private) != (item, file_stem, False):
                 continue
-            content = read_bytes(file.path, file.shown)
-            commitment = read_commitment(content, file.shown) if isinstance(content, bytes) else content
+            content = read_bytes(file.path, file.display_path)
+            commitment = (
+                read_commitment(content, file.display_path) if isinstance(content, bytes) else content
+            )
             if isinstance(commitment, ListCommitment):
                 digest = hashlib.sha256(commitment_bytes(commitment)).hexdigest()
                 return commitment if digest in self._logged else None
@@ -129,14 +131,14 @@ def lists_on_display(
             pages.setdefault((names[-3], names[-2]), []).append(path)
     spans = registers.spans(tree.metadata.part.rpartition("/")[0], as_of) if pages else {}
     displayed = []
-    for (item, stem), page_paths in sorted(pages.items()):
-        if not registers.hides_more(item, stem, is_displayed=(item, stem) in spans):
+    for (item, file_stem), page_paths in sorted(pages.items()):
+        if not registers.hides_more(item, file_stem, is_displayed=(item, file_stem) in spans):
             continue
-        _first, end = spans.get((item, stem), (as_of, as_of))
+        _first, end = spans.get((item, file_stem), (as_of, as_of))
         # After its display a page shows what may stay, and has no last day.
         if end >= as_of and _UNTIL in (tree.files / page_paths[0]).read_bytes():
-            data_name = re.compile(rf"{re.escape(file_name(item, stem))}(-[0-9]+)?\.(csv|yaml)")
+            data_name = re.compile(rf"{re.escape(file_name(item, file_stem))}(-[0-9]+)?\.(csv|yaml)")
             files = [path for path in list_paths if data_name.fullmatch(path.rpartition("/")[2])]
             files = [path for path in files if not (tree.files / path).read_bytes().startswith(TOTALS_HEADER)]
-            displayed.append(DisplayedList(item, stem, end.isoformat(), (*page_paths, *files)))
+            displayed.append(DisplayedList(item, file_stem, end.isoformat(), (*page_paths, *files)))
     return tuple(displayed)

@@ -100,7 +100,7 @@ def closed_page(page: str, closed: ExpiredList, language: Language | None) -> by
 
 
 def _with_masks(body: str, closed: ExpiredList) -> str | None:
-    """Return the page with masks in the place of names; None where they may not stay, or names are left."""
+    """Return the page with masks in place of names; None where they may not stay, or names are left."""
     resource, table = closed.resource, closed.masked
     if resource is None or table is None:
         return None
@@ -191,7 +191,7 @@ def close_list(
     """Return what may be shown of a village's published list from ``day`` on.
 
     ``span`` is its display in today's register. Today's schemas decide what stays. Earlier releases published
-    the rows; otherwise the private root's rows count if they add up to the published totals.
+    the rows; otherwise the private content folder's rows count if they add up to the published totals.
     """
     (start, last), end = span, date.fromisoformat(displayed.end)
     is_early = day <= end or (last is not None and last < end)

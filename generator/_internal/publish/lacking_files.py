@@ -1,4 +1,4 @@
-"""Finds the lists and receipts that a county's pages name and this machine lacks."""
+"""Finds the private lists and receipts that pages refer to but that are missing on this machine."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Marker files by which a web server stops serving a list after its last day, by the server's own clock."""
+"""Writes marker files with which the web server itself stops serving expired lists of persons."""
 
 from __future__ import annotations
 

@@ -46,8 +46,12 @@ def files_with_persons(site: Path, lists: Sequence[str]) -> Iterator[Path]:
             on_display |= {path, f"{folders[-4]}/data/{file_name(folders[-3], folders[-2])}"}
     for path in paths:
         original = original_of(path, all_paths) or path
-        stem = original.rpartition(".")[0]
-        if {original, stem, re.sub("-[0-9]+$", "", stem)} & on_display:  # a document's parts are numbered
+        file_stem = original.rpartition(".")[0]
+        if {
+            original,
+            file_stem,
+            re.sub("-[0-9]+$", "", file_stem),
+        } & on_display:  # a document's parts are numbered
             yield site / path
 
 

@@ -74,9 +74,9 @@ def remove_expired_lists(
                 displayed: close_list(displayed, tree.files, slug, _span(displayed, spans), day, registers)
                 for displayed in expired
             }
-            new_tree, root = _tree_without(target, trees_below(target), tree, closed, registers.config)
+            new_tree, root_hash = _tree_without(target, trees_below(target), tree, closed, registers.config)
             link_tree(release, new_tree)
-            parts[part] = root
+            parts[part] = root_hash
             count += len(expired)
             villages.append(slug)
     if not count:
@@ -200,8 +200,8 @@ def _rewritten_files(
     content = _updated_package((files / package).read_bytes(), expired)
     yield package, content
     old_digest, new_digest = before[package], hashlib.sha256(content).hexdigest()
-    for top in (slug, *(f"{language.code}/{slug}" for language in config.languages[1:])):
-        home = f"{top}/{_HOME}"
+    for top_folder in (slug, *(f"{language.code}/{slug}" for language in config.languages[1:])):
+        home = f"{top_folder}/{_HOME}"
         if home in before:
             text = (files / home).read_bytes().replace(old_digest.encode(), new_digest.encode())
             yield home, text.replace(f'"{old_digest[:8]}"'.encode(), f'"{new_digest[:8]}"'.encode())
@@ -239,7 +239,7 @@ def _updated_package(before: bytes, expired: Mapping[DisplayedList, ExpiredList]
 
 
 def language_of(path: str, config: CountyConfig) -> Language | None:
-    """Return the language of a page by the folder that it stands in."""
+    """Return the language of a page by the folder that it appears in."""
     from generator._internal.site.localised_sites import language_argument
 
     prefix = path.partition("/")[0]

@@ -139,11 +139,13 @@ def _walk_township(
     if isinstance(township, Finding):
         findings.append(township)
         township = last_readable(path / "township.yaml", partial(read_township, path, config))
-        stand_ins += [config.shown(path / "township.yaml")] if township else []
+        stand_ins += [config.display_path(path / "township.yaml")] if township else []
     if township is None:
         return
     if not _FOLDER.fullmatch(path.name) or _is_taken(path.name, config):
-        findings.append(Finding.of("folder-name", Place(config.shown(path)), name=mask_digits(path.name)))
+        findings.append(
+            Finding.of("folder-name", Place(config.display_path(path)), name=mask_digits(path.name))
+        )
         return
     townships.append(township)
     office = Village(
@@ -167,7 +169,7 @@ def _walk_township(
         if isinstance(village, Finding):
             findings.append(village)
             village = last_readable(Path(entry.path, "village.yaml"), read)
-            stand_ins += [config.shown(Path(entry.path, "village.yaml"))] if village else []
+            stand_ins += [config.display_path(Path(entry.path, "village.yaml"))] if village else []
         if village is not None:
             villages.append(village)
 
@@ -181,7 +183,7 @@ def _read_village(
     ):
         return village
     return Finding.of(
-        "folder-name", Place(config.shown(folder / "village.yaml"), 1, "slug"), name=village.slug
+        "folder-name", Place(config.display_path(folder / "village.yaml"), 1, "slug"), name=village.slug
     )
 
 
@@ -202,9 +204,13 @@ def list_files(village: Village, config: CountyConfig) -> VillageFiles:
             if entry.is_dir(follow_symlinks=False):
                 files.extend(_item_files(Path(entry.path), config, is_private, findings, folders))
             elif entry.name == "publications.csv" and not is_private:
-                publications = SourceFile(entry.path, config.shown(Path(entry.path)), "", entry.name, False)
+                publications = SourceFile(
+                    entry.path, config.display_path(Path(entry.path)), "", entry.name, False
+                )
             elif entry.name == "village.yaml" and not is_private:
-                village_file = SourceFile(entry.path, config.shown(Path(entry.path)), "", entry.name, False)
+                village_file = SourceFile(
+                    entry.path, config.display_path(Path(entry.path)), "", entry.name, False
+                )
             elif entry.name != ANSWERS or not is_private:
                 findings.append(_unexpected(entry.path, config))
     commitments = tuple(file for file in files if file.is_commitment)
@@ -218,9 +224,9 @@ def _item_files(
     item = folder.name
     versions = config.catalogue.versions.get(item)
     if versions is None:
-        findings.append(Finding.of("item-unknown", Place(config.shown(folder)), item=item))
+        findings.append(Finding.of("item-unknown", Place(config.display_path(folder)), item=item))
         return
-    display_path = config.shown(folder)
+    display_path = config.display_path(folder)
     entries = _entries(folder, config, findings, folders)
     if versions[-1].is_private != is_private:
         if versions[-1].is_private:
@@ -255,7 +261,7 @@ def _entries(
     try:
         entries = sorted_entries(folder)
     except OSError:
-        findings.append(Finding.of("file-unreadable", Place(config.shown(folder))))
+        findings.append(Finding.of("file-unreadable", Place(config.display_path(folder))))
         return []
     if folders is not None:
         folders[os.fspath(folder)] = entries
@@ -264,12 +270,12 @@ def _entries(
         if entry.name.startswith("."):
             continue
         if entry.is_symlink():
-            findings.append(Finding.of("file-link", Place(config.shown(Path(entry.path)))))
+            findings.append(Finding.of("file-link", Place(config.display_path(Path(entry.path)))))
         elif entry.is_dir(follow_symlinks=False) or entry.is_file(follow_symlinks=False):
             kept.append(entry)
         else:
             # A pipe or a device: reading it might never end.
-            findings.append(Finding.of("file-unreadable", Place(config.shown(Path(entry.path)))))
+            findings.append(Finding.of("file-unreadable", Place(config.display_path(Path(entry.path)))))
     return kept
 
 
@@ -299,10 +305,10 @@ def _unique_slugs(
         folder = config.settings.content / village.folder
         if village.slug in seen:
             is_office = village.kind in ("township", "county")
-            place = Place(config.shown(folder if is_office else folder / "village.yaml"))
+            place = Place(config.display_path(folder if is_office else folder / "village.yaml"))
             findings.append(Finding.of("slug-duplicate", place, slug=village.slug, other=seen[village.slug]))
             continue
-        seen[village.slug] = config.shown(folder)
+        seen[village.slug] = config.display_path(folder)
         yield village
 
 
@@ -312,4 +318,4 @@ def _is_taken(name: str, config: CountyConfig) -> bool:
 
 
 def _unexpected(path: str, config: CountyConfig) -> Finding:
-    return Finding.of("file-unexpected", Place(config.shown(Path(path))))
+    return Finding.of("file-unexpected", Place(config.display_path(Path(path))))

@@ -51,9 +51,9 @@ class PackageReader:
         seen: dict[tuple[str, str], str] = {}
         # Of two files for one period, the one with the right ending is read.
         for file in sorted(listing.files, key=self._has_other_ending):
-            other = seen.setdefault((file.item, file.stem), file.shown)
-            if other != file.shown:
-                findings.append(Finding.of("period-duplicate", Place(file.shown), other=other))
+            other = seen.setdefault((file.item, file.stem), file.display_path)
+            if other != file.display_path:
+                findings.append(Finding.of("period-duplicate", Place(file.display_path), other=other))
                 continue
             resource = self._read_resource(village, file)
             if isinstance(resource, Finding):
@@ -64,7 +64,7 @@ class PackageReader:
         publications, wrong, register = self._read_register(listing)
         findings.extend(wrong)
         resources.sort(key=lambda r: (r.item.name, r.period, r.slug))
-        path = listing.publications.shown if listing.publications else ""
+        path = listing.publications.display_path if listing.publications else ""
         return Package(village, tuple(resources), publications, tuple(findings), path, register)
 
     def read_publications(self, village: Village) -> tuple[Publication, ...]:
@@ -84,7 +84,7 @@ class PackageReader:
         content = listing.publications.read()
         if isinstance(content, Finding):
             return (), [content], b""
-        display_path = listing.publications.shown
+        display_path = listing.publications.display_path
         return *read_register(content, display_path, self._register, self._config.catalogue), content
 
     def _with_commitments(
@@ -112,10 +112,10 @@ class PackageReader:
         if isinstance(content, Finding):
             return content
         if file.is_private:
-            salt = read_salt(content, file.shown)
+            salt = read_salt(content, file.display_path)
             # The salt of a deleted list is ignored; expiry removes both files.
             return salt if isinstance(salt, Finding) else resource and replace(resource, salt=salt)
-        commitment = read_commitment(content, file.shown, file.parse_yaml)
+        commitment = read_commitment(content, file.display_path, file.parse_yaml)
         if isinstance(commitment, Finding):
             return commitment
         return (
@@ -138,7 +138,7 @@ class PackageReader:
 
     def _empty_resource(self, village: Village, file: SourceFile, suffix: str) -> Resource | Finding:
         """Return an empty resource for a file, or the finding that its path fits no item or period."""
-        place = Place(file.shown)
+        place = Place(file.display_path)
         try:
             period, slug = read_stem(file.stem)
         except ValueError:
@@ -148,7 +148,7 @@ class PackageReader:
             title = self._config.catalogue.versions[file.item][-1].title
             return Finding.of("schema-not-valid", place, item=title, period=period.title)
         wrong = next(_path_findings(item, village, period, file, suffix), None)
-        return wrong or Resource(village, item, period, slug, file.shown, "", Table.empty(item.schema))
+        return wrong or Resource(village, item, period, slug, file.display_path, "", Table.empty(item.schema))
 
     def _read_resource(self, village: Village, file: SourceFile) -> Resource | Finding:
         found = self._empty_resource(village, file, file.suffix)
@@ -192,7 +192,7 @@ class PackageReader:
         saved = read_saved_again(content, item.schema)
         if saved is None:
             return table, findings
-        recovered, remaining = read_csv(saved.content, file.shown, self._readers_of(item)[0])
+        recovered, remaining = read_csv(saved.content, file.display_path, self._readers_of(item)[0])
         errors_before = sum(finding.is_error for finding in findings)
         explained = errors_before - sum(finding.is_error for finding in remaining)
         if findings[0].code != "file-encoding" and explained < _MIN_EXPLAINED_ERRORS:
@@ -200,13 +200,13 @@ class PackageReader:
         line, column = saved.changed[0] if saved.changed else (1, None)
         resaved_finding = Finding.of(
             "file-saved-again",
-            Place(file.shown, line, column),
+            Place(file.display_path, line, column),
             count=len(saved.changed),
             encoding=saved.encoding.upper(),
             village=village.slug,
             item=item.name,
             stem=file.stem,
-            file=file.shown,
+            file=file.display_path,
         )
         return recovered, [resaved_finding, *remaining]
 
@@ -221,8 +221,8 @@ class PackageReader:
             return Table.empty(item.schema), {}, []
         head, parts = self._readers_of(item)
         if item.is_document:
-            return read_document(content, file.shown, head, parts, file.parse_yaml)
-        table, findings = read_csv(content, file.shown, head)
+            return read_document(content, file.display_path, head, parts, file.parse_yaml)
+        table, findings = read_csv(content, file.display_path, head)
         return table, {}, findings
 
     def _readers_of(self, item: DisclosureItem) -> tuple[TableReader, dict[str, TableReader]]:
@@ -245,7 +245,7 @@ def suffix_of(item: DisclosureItem) -> str:
 def _path_findings(
     item: DisclosureItem, village: Village, period: Period, file: SourceFile, ending: str
 ) -> Iterator[Finding]:
-    place = Place(file.shown)
+    place = Place(file.display_path)
     suffix = suffix_of(item)
     if ending != suffix and ending.lower().replace("yml", "yaml") == suffix:
         name = f"{mask_digits(file.name).rpartition('.')[0]}.{suffix}"

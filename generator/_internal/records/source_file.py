@@ -21,7 +21,7 @@ class SourceFile:
     """One content file: where it is, how findings name it, what its path says, and its bytes once read."""
 
     path: str
-    shown: str
+    display_path: str
     item: str
     name: str
     is_private: bool
@@ -54,7 +54,7 @@ class SourceFile:
         """
         if self._content is not None:
             return self._content
-        content = read_bytes(self.path, self.shown)
+        content = read_bytes(self.path, self.display_path)
         if isinstance(content, bytes) and self.name.endswith(_RECORD_SUFFIXES):
             self._content = content
         return content

@@ -28,9 +28,9 @@ def read_village(
     """
     path = folder / "village.yaml"
     if content is None and path.is_symlink():
-        return Finding.of("file-link", Place(config.shown(path)))
+        return Finding.of("file-link", Place(config.display_path(path)))
     if content is None and not path.is_file():
-        return Finding.of("folder-not-village", Place(config.shown(folder)))
+        return Finding.of("folder-not-village", Place(config.display_path(folder)))
     try:
         section = _section(path, config, content)
         village = Village(
@@ -58,9 +58,9 @@ def read_township(folder: Path, config: CountyConfig, content: bytes | None = No
     """Return the township of ``folder``, or the finding that says why it is none; ``content`` as above."""
     path = folder / "township.yaml"
     if content is None and path.is_symlink():
-        return Finding.of("file-link", Place(config.shown(path)))
+        return Finding.of("file-link", Place(config.display_path(path)))
     if content is None and not path.is_file():
-        return Finding.of("folder-not-township", Place(config.shown(folder)))
+        return Finding.of("folder-not-township", Place(config.display_path(folder)))
     try:
         section = _section(path, config, content)
         township = Township(folder.name, _name(section), _code(section, "code"), contacts_of(section))
@@ -91,7 +91,7 @@ def last_readable(path: Path, read: Callable[[bytes], _Place | Finding]) -> _Pla
 def _section(path: Path, config: CountyConfig, content: bytes | None) -> Section:
     if content is None:
         return load_section(path, config.root)
-    return section_of(*decode_text(config.shown(path), content))
+    return section_of(*decode_text(config.display_path(path), content))
 
 
 def _parted(section: Section, key: str) -> tuple[str, ...]:
@@ -145,4 +145,4 @@ def _side_by_side(first: Village, second: Village) -> bool:
 
 def _place(village: Village, config: CountyConfig, key: str) -> Place:
     path = config.settings.content / village.folder / "village.yaml"
-    return Place(config.shown(path), None, key)
+    return Place(config.display_path(path), None, key)

@@ -96,7 +96,7 @@ def plan_villages(
 
 
 def _parent(code: str) -> str:
-    """Return the code of the division that ``code`` lies in."""
+    """Return the code of the division that ``code`` is in."""
     digits = next((level for level in _LEVELS if code[level:].strip("0")), _LEVELS[-1])
     return code[:digits].ljust(len(code), "0")
 

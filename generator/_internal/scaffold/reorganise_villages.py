@@ -179,7 +179,7 @@ def _verified_bytes(config: CountyConfig, path: Path, text: str, wanted: Village
     if isinstance(parsed, Finding):
         raise ChangeError(f"{parsed.message}。{parsed.hint}")
     if parsed != wanted:
-        raise ChangeError(_("{path} 的写法特别，不能自动改，请手工改").format(path=config.shown(path)))
+        raise ChangeError(_("{path} 的写法特别，不能自动改，请手工改").format(path=config.display_path(path)))
     return content
 
 

@@ -179,7 +179,7 @@ def _columns(texts: Sequence[Sequence[str]], first: int, sheet: str, problems: l
                 text = _("和 {column} 列是同一种内容，不知道用哪一列。请排成一栏，一个村一行")
                 problems.append(_at(sheet, max(first, 1), other, text.format(column=column_name(leftmost))))
                 return {}
-    return {role: places[0] for role, places in found.items()}
+    return {role: indexes[0] for role, indexes in found.items()}
 
 
 def _heading(row: Sequence[str]) -> str:
@@ -191,7 +191,7 @@ def _heading(row: Sequence[str]) -> str:
 
 
 def _stray_code(row: Sequence[str], columns: Mapping[str, int]) -> int | None:
-    """Return the column in which a row has a village's code though the codes stand in another, or None."""
+    """Return the column in which a row has a village's code though the codes appear in another, or None."""
     codes = (column for column, text in enumerate(row) if CODE.fullmatch(text))
     has_village = any(VILLAGE_NAME.fullmatch(text) for text in row)
     return next((c for c in codes if has_village and c != columns.get("township_code")), None)
@@ -216,11 +216,11 @@ def _row_problem(
         return columns["code"], _("请写 12 位数字的区划代码")
     if not re.fullmatch(r"[^\W\d][\w·()-]{0,39}", name) or re.search(r"[0-9]{5}", name):
         return columns["name"], _("请写村名，最多 40 个字，不带别的内容")
-    places = {(index, columns["name"]), (index, columns["code"])}
-    if index in grid.hidden_rows or places & (grid.struck | grid.unseen):
+    positions = {(index, columns["name"]), (index, columns["code"])}
+    if index in grid.hidden_rows or positions & (grid.struck | grid.unseen):
         return columns["name"], _("这一行隐藏或划掉了：还有这个村的，请恢复；没有了的，请删去这一行")
     for column, text in enumerate(row):
-        # 「由某村并入」 stands beside the village that goes on.
+        # 「由某村并入」 appears beside the village that goes on.
         if _ENDED.search(text) and not text.startswith(("由", "原")):
             return column, _("写着撤销或合并：没有了的村，请删去这一行；还在的，请删去这句话")
     return None

@@ -8,9 +8,7 @@ from functools import partial
 from typing import Any, TypeAlias
 
 from generator._internal.model.site import File, Page
-from generator._internal.reports.village_summaries import (
-    VillageSummary,
-)
+from generator._internal.reports.village_summaries import VillageSummary
 
 # A page that is not rendered yet: its address, and the function that renders it.
 LazyPage: TypeAlias = tuple[str, Callable[[], Page]]

@@ -1,1 +1,1 @@
-"""Checks that figures add up, and computes those that a file may leave empty."""
+"""Checks that amounts add up, and computes the derived cells that a file may leave empty."""

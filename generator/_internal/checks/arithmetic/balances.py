@@ -1,4 +1,4 @@
-"""Checks the balances of a money table, and computes the flow of each of its series (accounts)."""
+"""Checks the balances of a ledger, and computes income and expense per account."""
 
 from __future__ import annotations
 
@@ -182,7 +182,7 @@ class PeriodBalance(Check):
     closing: Text = ""
 
     def require_columns(self, item: DisclosureItem) -> None:
-        """Require a number column for each of the four figures, unless they stand in rows."""
+        """Require a number column for each of the four figures, unless they appear in rows."""
         for role in () if self.kind else _SIDES:
             column_with_role(item.schema, role, is_number=True)
 

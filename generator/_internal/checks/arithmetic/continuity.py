@@ -18,11 +18,7 @@ from generator._internal.checks.arithmetic.sides import carried_lines
 from generator._internal.checks.check import Check
 from generator._internal.checks.check_context import Rows
 from generator._internal.checks.figures import Series, money, series_prefix
-from generator._internal.checks.options import (
-    Columns,
-    NumberColumn,
-    OptionError,
-)
+from generator._internal.checks.options import Columns, NumberColumn, OptionError
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem

@@ -41,7 +41,7 @@ def derive_amounts(resource: Resource, opened: Mapping[Key, Decimal], others: Ot
 
 
 def statement_by_rows(item: DisclosureItem) -> PeriodBalance | None:
-    """Return the item's period balance if its opening, income, expense and closing stand in rows."""
+    """Return the item's period balance if its opening, income, expense and closing appear in rows."""
     check = item.check(PeriodBalance)
     return check if check and check.kind else None
 

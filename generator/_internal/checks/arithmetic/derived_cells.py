@@ -125,7 +125,7 @@ def _complete_item(
         opened = balances if is_known else {}
         amounts = derive_amounts(resource, opened, others)
         derived = {field.name for field in _derived(resource.item)}
-        amounts = {place: amount for place, amount in amounts.items() if place[0] in derived}
+        amounts = {cell_key: amount for cell_key, amount in amounts.items() if cell_key[0] in derived}
         completed = _completed(resource, amounts)
         is_held = resource.is_held_back or resource.path in held
         is_sound = _is_countable(resource) and not (is_held and _is_contradicted(resource, amounts))

@@ -49,8 +49,8 @@ class Ratios(Rule):
         for index, stated, part, base in rows.filled(self.is_, self.of, self.base):
             if not base:
                 continue
-            places = max(0, -int(Decimal(stated).as_tuple().exponent))
-            computed = rounded((part, Decimal(self.times)), base, places)
+            decimals = max(0, -int(Decimal(stated).as_tuple().exponent))
+            computed = rounded((part, Decimal(self.times)), base, decimals)
             if computed != stated:
                 facts = {"target": self.is_, "of_name": self.of, "base_name": self.base}
                 facts |= {
@@ -61,19 +61,19 @@ class Ratios(Rule):
                 yield Finding.of("ratio", rows.place(index, self.is_), stated=stated, **facts)
 
 
-def rounded(factors: Iterable[Decimal | int], divisor: Decimal | int, places: int) -> Decimal:
-    """Return the product of ``factors`` ÷ ``divisor``, rounded half up (away from 0) to ``places``.
+def rounded(factors: Iterable[Decimal | int], divisor: Decimal | int, decimals: int) -> Decimal:
+    """Return the product of ``factors`` ÷ ``divisor``, rounded half up (away from 0) to ``decimals``.
 
     Computed with integers, so that no size of the cells makes it inexact.
     """
     bottom, top = Decimal(divisor).as_integer_ratio()
-    top *= 10**places
+    top *= 10**decimals
     for factor in factors:
         numerator, denominator = Decimal(factor).as_integer_ratio()
         top, bottom = top * numerator, bottom * denominator
     sign = "-" if (top < 0) != (bottom < 0) else ""
     whole = (2 * abs(top) + abs(bottom)) // (2 * abs(bottom))
-    return Decimal(f"{sign}{whole}E-{places}")
+    return Decimal(f"{sign}{whole}E-{decimals}")
 
 
 @dataclass(frozen=True)

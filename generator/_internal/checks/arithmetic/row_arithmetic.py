@@ -1,4 +1,4 @@
-"""Checks relations between the cells of one row, or between a document's head and its lists."""
+"""Checks arithmetic within one row, and between a document's fields and its tables."""
 
 from __future__ import annotations
 

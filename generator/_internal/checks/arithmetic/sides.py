@@ -1,4 +1,4 @@
-"""Checks that a ledger's amounts are on their category's side, and that negative ones are explained."""
+"""Checks that income and expense match their category, and that negatives are explained."""
 
 from __future__ import annotations
 
@@ -10,12 +10,7 @@ from generator._internal.checks.arithmetic.balances import RunningBalance, flows
 from generator._internal.checks.check import Rule
 from generator._internal.checks.check_context import Rows, rows_where
 from generator._internal.checks.figures import money
-from generator._internal.checks.options import (
-    Columns,
-    NumberColumn,
-    Texts,
-    Where,
-)
+from generator._internal.checks.options import Columns, NumberColumn, Texts, Where
 from generator._internal.messages import N_
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
@@ -24,7 +19,7 @@ from generator._internal.model.resource import Resource
 
 @dataclass(frozen=True)
 class Sides(Rule):
-    """The listed categories stand on their own side, those of an opening in an account's first row.
+    """The listed categories appear on their own side, those of an opening in an account's first row.
 
     Example: {carried: {类别: [上月结转]}, income: {类别: [利息]}, expense: {类别: [办公费]}}
     """
@@ -112,7 +107,7 @@ def carried_lines(resource: Resource) -> frozenset[int]:
 
 @dataclass(frozen=True)
 class Reversals(Rule):
-    """A negative amount says what it reverses: one of ``words`` stands in a column of ``told_in``.
+    """A negative amount says what it reverses: one of ``words`` appears in a column of ``told_in``.
 
     Example: {column: 支出, told_in: [摘要], words: [冲, 退]}
     """

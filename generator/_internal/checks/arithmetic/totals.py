@@ -12,13 +12,7 @@ from typing import Any
 from generator._internal.checks.check import Check
 from generator._internal.checks.check_context import Rows
 from generator._internal.checks.figures import Series, money, series_prefix
-from generator._internal.checks.options import (
-    Column,
-    Columns,
-    NumberColumn,
-    NumberColumns,
-    Text,
-)
+from generator._internal.checks.options import Column, Columns, NumberColumn, NumberColumns, Text
 from generator._internal.messages import N_
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem

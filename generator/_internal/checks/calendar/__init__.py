@@ -1,1 +1,1 @@
-"""Checks dates, and computes what is due when."""
+"""Checks dates, and computes disclosure deadlines."""

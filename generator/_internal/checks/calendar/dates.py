@@ -168,7 +168,7 @@ class InPeriod(Rule):
     dates: DateColumns
 
     def check(self, rows: Rows) -> Iterator[Finding]:
-        """Yield a warning where a date lies outside the period of the table."""
+        """Yield a warning where a date is outside the period of the table."""
         period = rows.resource.period
         start, end = period.start, period.end
         for name in self.dates:

@@ -276,7 +276,7 @@ def _unjudged_workdays(obligation: Obligation, package: Package, config: CountyC
 def _folder_of(package: Package, item: DisclosureItem, config: CountyConfig) -> str:
     settings = config.settings
     base = settings.private_content if item.is_private and settings.private_content else settings.content
-    return config.shown(base / package.village.folder / item.name)
+    return config.display_path(base / package.village.folder / item.name)
 
 
 def _is_announced(obligation: Obligation) -> bool:

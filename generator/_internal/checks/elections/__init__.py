@@ -1,1 +1,1 @@
-"""Checks elections, votes and the bodies that they make against the statutes."""
+"""Checks elections, votes and elected bodies against the statutes."""

@@ -9,12 +9,7 @@ from typing import Any, ClassVar
 from generator._internal.checks.check import Check
 from generator._internal.checks.check_context import Rows
 from generator._internal.checks.elections.quorum import BODIES, EVERYBODY
-from generator._internal.checks.options import (
-    OptionError,
-    Part,
-    Text,
-    column_with_role,
-)
+from generator._internal.checks.options import OptionError, Part, Text, column_with_role
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem, Field

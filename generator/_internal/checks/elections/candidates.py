@@ -26,11 +26,7 @@ from generator._internal.checks.elections.election_articles import (
 )
 from generator._internal.checks.elections.members import asked_number
 from generator._internal.checks.elections.quorum import ADDED_BY_VOTERS, RESIDENTS_REPRESENTATIVES
-from generator._internal.checks.options import (
-    Part,
-    Text,
-    Texts,
-)
+from generator._internal.checks.options import Part, Text, Texts
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
@@ -258,11 +254,11 @@ def _exits(
     rows, day = found
     if not check.committee:
         return
-    part = resource.parts[check.committee]
-    names = role_names(part)
+    part_table = resource.parts[check.committee]
+    names = role_names(part_table)
     running = {row["candidate"] for row, _line in rows if row.get("nominated") != ADDED_BY_VOTERS}
     listed = head_of(resource).get("listed")
-    for row, line in by_role(part):
+    for row, line in by_role(part_table):
         concerned = row["member"] in running or row.get("relative") == check.relative
         if not concerned or (row.get("left") is not None and (listed is None or row["left"] <= listed)):
             continue

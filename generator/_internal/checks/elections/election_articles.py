@@ -1,4 +1,4 @@
-"""The articles that govern each aspect of an election, by kind of village."""
+"""Looks up the statute articles that govern an election, by kind of village."""
 
 from __future__ import annotations
 
@@ -44,5 +44,5 @@ def basis_of(context: CheckContext, question: str, resource: Resource, day: date
 
 
 def result_place(resource: Resource, results: str, line: int, role: str) -> Place:
-    """Return the place of the cell that plays ``role`` on a line of the part ``results``."""
+    """Return the position of the cell that plays ``role`` on a line of the part ``results``."""
     return Place(resource.path, line, role_names(resource.parts[results])[role])

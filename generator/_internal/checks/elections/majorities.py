@@ -10,12 +10,7 @@ from generator._internal.checks.check_context import CheckContext, Rows, cited
 from generator._internal.checks.elections.ballots import Ballots, Row, VoteCheck, by_role, head_of, role_names
 from generator._internal.checks.elections.members import asked_number
 from generator._internal.checks.elections.quorum import BODIES, MODES, Body, mode_of, reaches, share_words
-from generator._internal.checks.options import (
-    Column,
-    Part,
-    Text,
-    column_with_role,
-)
+from generator._internal.checks.options import Column, Part, Text, column_with_role
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem

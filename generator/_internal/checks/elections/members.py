@@ -7,14 +7,7 @@ from dataclasses import dataclass, field, replace
 
 from generator._internal.checks.check import Rule
 from generator._internal.checks.check_context import Rows, cited
-from generator._internal.checks.options import (
-    Articles,
-    Column,
-    NumberColumn,
-    Share,
-    Text,
-    Texts,
-)
+from generator._internal.checks.options import Articles, Column, NumberColumn, Share, Text, Texts
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
 
@@ -42,7 +35,7 @@ class Shares(Rule):
         """Yield a warning where the record does not show the share of votes that is asked for.
 
         ``at_least`` p/q holds when q × votes ≥ p × of, ``more_than`` when it is greater: integers only. The
-        share stands in the rule itself with its ``basis`` (a body's own charter), or in its articles.
+        share appears in the rule itself with its ``basis`` (a body's own charter), or in its articles.
         """
         asked = [(a.share, bool(a.number("strict")), a.citation) for a in rows.articles(self.articles)]
         for share, is_strict, basis in (

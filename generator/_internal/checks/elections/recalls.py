@@ -9,10 +9,7 @@ from typing import ClassVar
 from generator._internal.checks.check_context import Rows, cited
 from generator._internal.checks.elections.ballots import VoteCheck, by_role, role_names
 from generator._internal.checks.elections.quorum import reaches, share_words
-from generator._internal.checks.options import (
-    Part,
-    Text,
-)
+from generator._internal.checks.options import Part, Text
 from generator._internal.messages import N_
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem

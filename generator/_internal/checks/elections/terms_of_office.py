@@ -11,12 +11,7 @@ from itertools import accumulate
 from generator._internal.checks.check import CrossRule, Rule
 from generator._internal.checks.check_context import Rows, cited
 from generator._internal.checks.cross_table import nearest
-from generator._internal.checks.options import (
-    Articles,
-    DateColumn,
-    NumberColumn,
-    OtherDateColumn,
-)
+from generator._internal.checks.options import Articles, DateColumn, NumberColumn, OtherDateColumn
 from generator._internal.messages import N_
 from generator._internal.model.finding import Finding
 
@@ -52,7 +47,7 @@ class SameTerm(CrossRule):
             for other in self.others(rows)
             for _index, start, end in other.filled(self.other_from, self.other_to)
         )
-        # A day lies in the last term begun by then or, if that term has ended, in the longest-lasting one.
+        # A day is in the last term begun by then or, if that term has ended, in the longest-lasting one.
         longest = list(accumulate(terms, _longer))
         for index, start, end in rows.filled(self.from_, self.to):
             held = _term_of(start, terms, longest)

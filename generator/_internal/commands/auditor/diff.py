@@ -192,7 +192,7 @@ def _renamed(config: CountyConfig, before: Snapshot, after: Snapshot) -> dict[st
     if not (before.commit and after.commit):
         return {}
     content = config.settings.content
-    return renamed_between(content, config.shown(content), before.commit, after.commit)
+    return renamed_between(content, config.display_path(content), before.commit, after.commit)
 
 
 def _set_driver(root: Path, action: str) -> None:
@@ -221,7 +221,7 @@ class SnapshotResolver:
     def __init__(self, config: CountyConfig, reader: BlobReader) -> None:
         self._config, self._reader = config, reader
         self._content = config.settings.content
-        self._shown = config.shown(self._content)
+        self._shown = config.display_path(self._content)
 
     def asked(self, names: Sequence[str], most: int) -> DiffArguments:
         """Read ``names`` as up to ``most`` snapshots followed by paths; raises UsageError.

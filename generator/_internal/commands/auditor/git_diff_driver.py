@@ -67,7 +67,7 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
 def _shown(path: str, config: CountyConfig) -> str:
     """Return the display path for a path that git gives relative to the repository's top."""
     repo_root = git_output(config.settings.content, "rev-parse", "--show-toplevel")
-    return config.shown(Path(repo_root) / path) if repo_root else path
+    return config.display_path(Path(repo_root) / path) if repo_root else path
 
 
 def print_rows(file: Path) -> None:

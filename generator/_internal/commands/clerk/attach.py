@@ -195,7 +195,7 @@ def _write(config: CountyConfig, outcome: AttachResult, *, is_detached: bool) ->
         raise SystemExit(1)
     if outcome.content != outcome.before:
         if is_outside(outcome.path, config.settings.content):
-            raise click.UsageError(_("{path} 是一个链接，没有写").format(path=outcome.shown))
+            raise click.UsageError(_("{path} 是一个链接，没有写").format(path=outcome.display_path))
         write_atomic(outcome.path, outcome.content)
     for receipt in outcome.added:
         sign = "-" if is_detached else "+"
@@ -207,7 +207,7 @@ def _write(config: CountyConfig, outcome: AttachResult, *, is_detached: bool) ->
         click.echo(_("这些票据已经附过，没有变化"))
     else:
         text = _("{path} 已写好，这里现在有票据 {count} 张；请运行 cunwu check，再提交")
-        click.echo(text.format(path=outcome.shown, count=len(outcome.receipts)))
+        click.echo(text.format(path=outcome.display_path, count=len(outcome.receipts)))
 
 
 def _print_receipts(

@@ -31,7 +31,7 @@ def document_facts(document: ImportedDocument) -> dict[str, object]:
         "item": draft.item.name,
         "period": draft.period.text,
         "slug": draft.slug,
-        "path": table.target.shown,
+        "path": table.target.display_path,
         "state": table.state,
         "register": table.register,
         "fields": _shown_fields(document),
@@ -53,7 +53,7 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> It
     """Yield the outcome of each document, what was read, and what became of the lines of its text."""
     for document in documents:
         table, draft = document.table, document.table.draft
-        text = _((_DRY_STATES if is_dry else _STATES)[table.state]).format(path=table.target.shown)
+        text = _((_DRY_STATES if is_dry else _STATES)[table.state]).format(path=table.target.display_path)
         title = f"{draft.village.name} {draft.item.title} {draft.period.title}"
         yield _("{title}：{text}").format(title=title, text=text)
         for name, text in _shown_fields(document).items():

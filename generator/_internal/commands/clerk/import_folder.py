@@ -1,4 +1,4 @@
-"""cunwu import FOLDER: years of old files, a village at a time, and one report of what needs a person."""
+"""cunwu import FOLDER: bulk-imports old files by village, and reports what needs attention."""
 
 from __future__ import annotations
 
@@ -77,18 +77,18 @@ class FolderReport:
             "errors" if finding.finding.is_error else "warnings" for _file, finding in findings
         )
         tables = [*report.placed, *(document.table for document in report.documents)]
-        sound = [table for table in tables if table.is_sound]
-        unproved = [table for table in sound if table.verdict.tallies and not table.is_proved]
+        valid = [table for table in tables if table.is_sound]
+        unproved = [table for table in valid if table.verdict.tallies and not table.is_proved]
         self.counts.update(_outcome(table) for table in (*tables, *report.following))
         self.counts["unproved"] += len(unproved)
         self.sections["unproved"] += _period_lines(unproved)
         self.sections["gaps"] += _gap_lines(report)
-        self.sections["villages"] += _period_lines(sound)
+        self.sections["villages"] += _period_lines(valid)
         self.sections["villages"] += _period_lines(
             [t for t in report.following if t.is_sound], is_following=True
         )
         for entry, draft, is_registered in (
-            *((table.entry, table.draft, table.is_registered) for table in (*sound, *report.following)),
+            *((table.entry, table.draft, table.is_registered) for table in (*valid, *report.following)),
             *((empty.entry, empty.draft, empty.is_registered) for empty in report.nothing),
         ):
             if entry is not None and is_registered:

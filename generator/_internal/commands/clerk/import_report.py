@@ -95,7 +95,7 @@ def _table_facts(imported: ImportedTable) -> dict[str, object]:
         "item": draft.item.name,
         "period": draft.period.text,
         "slug": draft.slug,
-        "path": imported.target.shown,
+        "path": imported.target.display_path,
         "state": imported.state,
         "rows": len(draft.records),
         "added": len(changes.added),
@@ -125,7 +125,7 @@ def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
         words = _DRY_STATES if is_dry and imported.state in _DRY_STATES else _STATES
         draft = imported.draft
         title = f"{draft.village.name} {draft.item.title} {draft.period.title}"
-        text = words[imported.state].format(path=imported.target.shown, rows=len(draft.records))
+        text = words[imported.state].format(path=imported.target.display_path, rows=len(draft.records))
         yield _("{title}：{text}").format(title=title, text=text)
         if imported.state in ("different", "replaced"):
             yield from _difference_lines(imported)
@@ -275,7 +275,7 @@ def _facts(table: ImportedTable) -> dict[str, object]:
         "item": draft.item.name,
         "period": draft.period.text,
         "slug": draft.slug,
-        "path": table.target.shown,
+        "path": table.target.display_path,
         "state": table.state,
         "rows": _moved_rows(table),
         "register": table.register,
@@ -294,7 +294,7 @@ def following_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
             text = _("跟着改了 {path}，{rows} 行的结余或合计")
         draft = table.draft
         title = f"{draft.village.name} {draft.item.title} {draft.period.title}"
-        text = text.format(path=table.target.shown, rows=_moved_rows(table))
+        text = text.format(path=table.target.display_path, rows=_moved_rows(table))
         yield _("{title}：{text}").format(title=title, text=text)
         if table.is_registered:
             yield "  " + _("公开登记簿：{line}").format(line=table.register)
@@ -351,7 +351,7 @@ def account_lines(report: ImportReport, file: str) -> Iterator[str]:
             counts.setdefault(span.sheet, Counter())[span.disposition] += span.count
     for sheet, by_disposition in counts.items():
         parts = (
-            _("{count} 格{fate}").format(count=by_disposition[disposition], fate=_(words))
+            _("{count} 格{use}").format(count=by_disposition[disposition], use=_(words))
             for disposition, words in DISPOSITION_WORDS.items()
             if by_disposition[disposition]
         )

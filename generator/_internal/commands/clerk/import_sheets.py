@@ -321,7 +321,7 @@ def require_outside(folder: Path, config: CountyConfig) -> None:
     for base in (settings.content, settings.private_content):
         if base is not None and folder.resolve().is_relative_to(base.resolve()):
             raise click.UsageError(
-                _("标出错误的表不能放进 {path}，请换一个文件夹").format(path=config.shown(base))
+                _("标出错误的表不能放进 {path}，请换一个文件夹").format(path=config.display_path(base))
             )
 
 
@@ -341,7 +341,7 @@ def _annotated(names: Mapping[Path, str], report: ImportReport, folder: Path) ->
         content = read_bytes(str(path), path.name)
         if not file_findings or isinstance(content, Finding):
             continue
-        workbook = report.books.get(name)
+        workbook = report.workbooks.get(name)
         if workbook is None or not workbook.grids:
             continue
         copy = marked_copy(content, report.workbook_to_mark(name), file_findings)

@@ -1,4 +1,4 @@
-"""cunwu sync: takes in what is new, and sends the records with their lists and receipts."""
+"""cunwu sync: pulls new commits, then pushes local ones with their private lists and receipts."""
 
 from __future__ import annotations
 
@@ -59,36 +59,36 @@ def sync_county(address: str, root: Path, before_push: bool, receipts: bool) -> 
 def _sync(root: Path, address: str) -> bool:
     """Return whether everything has arrived, and no publication is known to have failed."""
     require_owner(root)
-    top = repository_root(root)
-    if top is None:
+    repo_root = repository_root(root)
+    if repo_root is None:
         raise outside_git(root)
-    branch = git_output(top, "symbolic-ref", "HEAD")
+    branch = git_output(repo_root, "symbolic-ref", "HEAD")
     if branch is None:
-        raise HaltError(off_main(top, MAIN))
-    remote, upstream = _connect(top, branch, address), upstream_branch(top, branch)
+        raise HaltError(off_main(repo_root, MAIN))
+    remote, upstream = _connect(repo_root, branch, address), upstream_branch(repo_root, branch)
     tracked = f"refs/remotes/{remote}/{upstream.removeprefix('refs/heads/')}"
-    if git_output(top, "config", "core.hooksPath") is None:
-        install_hooks(top, is_server=False, force=False)
-    _pull(top, remote, tracked)
-    has_news = commit_of(top, "HEAD") != commit_of(top, tracked)
+    if git_output(repo_root, "config", "core.hooksPath") is None:
+        install_hooks(repo_root, is_server=False, force=False)
+    _pull(repo_root, remote, tracked)
+    has_news = commit_of(repo_root, "HEAD") != commit_of(repo_root, tracked)
     settings = load_settings(root, needs_private=False)
-    address = push_address(top)
-    along = CarryAlong(root, settings, lists_address(top, address))
+    address = push_address(repo_root)
+    along = CarryAlong(root, settings, lists_address(repo_root, address))
     _carry(along, publishes=not has_news)
     output = "\n".join(along.server_output)
     if has_news:
         words = ("push", "--quiet", "--set-upstream", "--", remote, f"{branch}:{upstream}")
-        done = try_git(top, *words, extra=CARRIED)
+        done = try_git(repo_root, *words, extra=CARRIED)
         output = done.stderr.decode("utf-8", "replace")
         click.echo(output, nl=False, err=True)
         if done.returncode:
             return False
     # The server has committed the log meanwhile.
-    _pull(top, remote, tracked)
+    _pull(repo_root, remote, tracked)
     left = list(left_behind(root, settings, remote))
-    main = main_branch(_ask(top, "ls-remote", "--symref", "--", remote, "HEAD"))
+    main = main_branch(_ask(repo_root, "ls-remote", "--symref", "--", remote, "HEAD"))
     if upstream != main:
-        left.append(off_main(top, main))
+        left.append(off_main(repo_root, main))
     if PUBLISHING_HOOK in "\n".join((output, *along.server_output)):
         left.append(_("送到了，但服务器的钩子没有运行，没有发布：请管理员运行 cunwu doctor"))
     for line in left:
@@ -103,30 +103,30 @@ def _sync(root: Path, address: str) -> bool:
     return not proof.has_failed
 
 
-def _connect(top: Path, branch: str, address: str) -> str:
+def _connect(repo_root: Path, branch: str, address: str) -> str:
     """Return the remote of ``branch``, which is at ``address`` from now on if one is given."""
-    remote = remote_of(top, branch)
+    remote = remote_of(repo_root, branch)
     if address:
         remote = remote or "origin"
-        place = str(Path(address).resolve()) if os.path.isdir(address) else address  # noqa: PTH112
-        settings = remote_settings(remote, place)
+        location = str(Path(address).resolve()) if os.path.isdir(address) else address  # noqa: PTH112
+        settings = remote_settings(remote, location)
         options = [word for key, value in settings.items() for word in ("-c", f"{key}={value}")]
         # A mistyped address must not replace the one that works.
         probe = [option.replace(f"remote.{remote}.", "remote.cunwu-new.", 1) for option in options]
-        _ask(top, *probe, "ls-remote", "--", "cunwu-new", "HEAD")
-        set_remote(top, remote, place)
+        _ask(repo_root, *probe, "ls-remote", "--", "cunwu-new", "HEAD")
+        set_remote(repo_root, remote, location)
     if remote is None:
         raise SetupError(_("还没有远端。第一次请写上地址：cunwu sync ssh://git@服务器/srv/git/county.git"))
     return remote
 
 
-def _pull(top: Path, remote: str, tracked: str) -> None:
-    _ask(top, "fetch", "--quiet", "--prune", "--", remote)
-    catch_up(top, tracked)
+def _pull(repo_root: Path, remote: str, tracked: str) -> None:
+    _ask(repo_root, "fetch", "--quiet", "--prune", "--", remote)
+    catch_up(repo_root, tracked)
 
 
-def _ask(top: Path, *words: str) -> bytes:
-    done = try_git(top, *words)
+def _ask(repo_root: Path, *words: str) -> bytes:
+    done = try_git(repo_root, *words)
     if done.returncode:
         raise HaltError(_("连不上远端，或没有权限：{problem}").format(problem=last_line(done.stderr)))
     return done.stdout

@@ -119,7 +119,7 @@ def _replace_villages(
         message = _("{old}（{slug}/）自 {day} 起由{names}接续：记录、网址和二维码都保留，到期的公开不再催")
         click.echo(message.format(old=village.name, slug=village.slug, day=first, names=names))
     for new in new_villages:
-        path = config.shown(config.settings.content / new.township / new.slug)
+        path = config.display_path(config.settings.content / new.township / new.slug)
         click.echo(_("已新建{name}：{path}，网址 {slug}/").format(name=new.name, path=path, slug=new.slug))
     click.echo(_("新的村第一期账的上期结余，照抄旧村最后一期的本期结余，备注写明是哪个村哪一期"))
     _print_next_steps()
@@ -132,7 +132,7 @@ def _write(config: CountyConfig, files: Mapping[Path, bytes]) -> None:
             _("没有改，改了会有错：{problem}").format(problem=f"{errors[0].message}。{errors[0].hint}")
         )
     for path in files:
-        click.echo(_("已写 {path}").format(path=config.shown(path)))
+        click.echo(_("已写 {path}").format(path=config.display_path(path)))
 
 
 def _print_next_steps() -> None:

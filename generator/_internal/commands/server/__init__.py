@@ -1,1 +1,1 @@
-"""The verbs of a server: publish, roll back, back up, restore."""
+"""Subcommands for the server: publish, roll back, back up and restore."""

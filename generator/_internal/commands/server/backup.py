@@ -10,14 +10,14 @@ from pathlib import Path
 import click
 
 from generator._internal.backups.backup_state import (
+    backup_destination,
     backup_key,
-    backup_place,
     erasure_tag,
     read_outcome,
     tip_of,
 )
-from generator._internal.backups.former_places import forget_place, former_readings
-from generator._internal.backups.make_backup import KEPT_DAYS, choose_place, make_backup, read_back_text
+from generator._internal.backups.former_places import forget_destination, former_readings
+from generator._internal.backups.make_backup import KEPT_DAYS, choose_destination, make_backup, read_back_text
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import HaltError, SetupError
 from generator._internal.programs.restic import local_folder, without_password
@@ -44,21 +44,21 @@ repository_argument = click.argument(
 def backup(repository: Path, place: str, if_erased: bool, forget: str = "") -> None:
     """Back up the server at REPOSITORY; any failure is exit code 3."""
     state = read_state(repository)
-    place, forget = full_place(place), full_place(forget)
+    place, forget = full_destination(place), full_destination(forget)
     if place:
-        prepare_place(repository, place)
-    home = become_owner(repository)
+        prepare_destination(repository, place)
+    home_folder = become_owner(repository)
     if forget:
-        forget_place(repository, forget)
+        forget_destination(repository, forget)
     try:
         if place:
             had_backups = read_outcome(repository).place == place and read_outcome(repository).erasures
-            is_new = choose_place(repository, place)
+            is_new = choose_destination(repository, place)
             if is_new and had_backups:
                 lost = _("{place} 里原来的备份不在了，现在另起一份。要是磁盘没有挂上：删去这一份，挂上再备份")
                 click.echo(lost.format(place=without_password(place)), err=True)
-            _print_place(repository, place, is_new=is_new)
-        if not backup_place(repository):
+            _print_destination(repository, place, is_new=is_new)
+        if not backup_destination(repository):
             raise SetupError(_("还没有说备份到哪里。请加 --to 和另一块磁盘上的文件夹"))
         if not tip_of(repository):
             if (state.target / CURRENT).is_symlink():
@@ -67,7 +67,7 @@ def backup(repository: Path, place: str, if_erased: bool, forget: str = "") -> N
             return
         if if_erased and read_outcome(repository).erasures == erasure_tag(state):
             return
-        done = make_backup(state, home, datetime.now(UTC))
+        done = make_backup(state, home_folder, datetime.now(UTC))
     except SetupError as problem:
         raise HaltError(_("没有备份好：{problem}").format(problem=problem)) from None
     click.echo(
@@ -75,44 +75,44 @@ def backup(repository: Path, place: str, if_erased: bool, forget: str = "") -> N
             "已备份到 {place}：公开日志 {done.log_lines} 条，名单 {done.lists} 份"
             "（期满的 {done.expired} 份不备份），票据 {done.receipts} 张。"
             "删去了 {done.removed} 份超过 {days} 天或清除以前的备份"
-        ).format(place=without_password(backup_place(repository)), done=done, days=KEPT_DAYS)
+        ).format(place=without_password(backup_destination(repository)), done=done, days=KEPT_DAYS)
     )
     click.echo(read_back_text(done.parts))
     for reading in former_readings(state):
         click.echo(f"{reading.message}。{reading.advice}", err=True)
 
 
-def back_up_as_owner(repository: Path, place: str) -> None:
+def back_up_as_owner(repository: Path, destination: str) -> None:
     """Run ``cunwu backup --to``, in a process of its own where that would give up root's rights."""
     if not would_leave_root_files(repository):
-        click.get_current_context().invoke(backup, repository=repository, place=place)
+        click.get_current_context().invoke(backup, repository=repository, place=destination)
         return
-    place, owner = full_place(place), owner_of(repository)
+    destination, owner = full_destination(destination), owner_of(repository)
     assert owner is not None
-    prepare_place(repository, place)
+    prepare_destination(repository, destination)
     if code := run_as(
-        owner, [sys.executable, "-P", "-m", "generator.cli", "backup", str(repository), "--to", place]
+        owner, [sys.executable, "-P", "-m", "generator.cli", "backup", str(repository), "--to", destination]
     ):
         raise SystemExit(code)
 
 
-def _print_place(repository: Path, place: str, *, is_new: bool) -> None:
+def _print_destination(repository: Path, destination: str, *, is_new: bool) -> None:
     if is_new:
         text = _("每夜备份到 {place}。请现在把密钥 {file} 抄到这台机器以外：没有它，备份打不开")
     else:
         text = _("每夜备份到 {place}，那里已经有备份。这是新换的服务器的话，请先运行 cunwu restore")
-    click.echo(text.format(place=without_password(place), file=backup_key(repository)))
+    click.echo(text.format(place=without_password(destination), file=backup_key(repository)))
 
 
-def full_place(place: str) -> str:
-    """Return ``place`` so that it means the same from any folder."""
-    folder = local_folder(place)
-    return str(folder.resolve()) if place and folder else place
+def full_destination(destination: str) -> str:
+    """Return ``destination`` so that it means the same from any folder."""
+    folder = local_folder(destination)
+    return str(folder.resolve()) if destination and folder else destination
 
 
-def prepare_place(repository: Path, place: str) -> None:
+def prepare_destination(repository: Path, destination: str) -> None:
     """Give the server's user a folder for backups and one for their key; a foreign folder is refused."""
-    folder, owner = local_folder(place), owner_of(repository)
+    folder, owner = local_folder(destination), owner_of(repository)
     if folder is not None and folder.exists():
         is_empty = folder.is_dir() and all(path.name == "lost+found" for path in folder.iterdir())
         if not is_empty and not all((folder / name).is_dir() for name in ("keys", "snapshots")):

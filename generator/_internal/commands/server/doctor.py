@@ -19,7 +19,7 @@ from generator._internal.messages import N_, _
 from generator._internal.model.publication_log import CHINA
 from generator._internal.programs.server_user import owner_of, run_as
 from generator._internal.publish.server.outcome_health import examine_named_files, examine_outcomes
-from generator._internal.publish.server.server_health import Health, ServerPlaces, examine
+from generator._internal.publish.server.server_health import Health, ServerPaths, examine
 from generator._internal.publish.server.server_state import read_state, stored_setting
 from generator._internal.publish.server.store_health import examine_store
 from generator._internal.scaffold.template_files import PUBLISH_SCRIPT
@@ -49,14 +49,16 @@ def doctor(folder: Path, certificates: tuple[Path, ...], form: str, named_files:
         options += ["--named-files"] * named_files
         arguments = ["-P", "-m", "generator.cli", "doctor", str(folder), *options, "--format", form]
         raise SystemExit(run_as(owner, [sys.executable, *arguments]))
-    places, now = _places(folder, certificates), datetime.now(UTC)
+    server_paths, now = _places(folder, certificates), datetime.now(UTC)
     today = now.astimezone(CHINA).date()
     if named_files:
-        readings = list(examine_named_files(places, load_config(places.root, needs_private=False), today))
+        readings = list(
+            examine_named_files(server_paths, load_config(server_paths.root, needs_private=False), today)
+        )
     else:
-        readings = [*examine(places, now, engine_version()), *examine_outcomes(places, today)]
-    if places.store is not None and places.target is not None and not named_files:
-        state = read_state(places.store)
+        readings = [*examine(server_paths, now, engine_version()), *examine_outcomes(server_paths, today)]
+    if server_paths.store is not None and server_paths.target is not None and not named_files:
+        state = read_state(server_paths.store)
         readings += examine_store(state, PUBLISH_SCRIPT)
         readings += (backup_reading(state, now), *former_readings(state))
     is_good = all(reading.state != Health.BAD for reading in readings)
@@ -82,9 +84,9 @@ def doctor(folder: Path, certificates: tuple[Path, ...], form: str, named_files:
         raise SystemExit(1)
 
 
-def _places(folder: Path, certificates: tuple[Path, ...]) -> ServerPlaces:
+def _places(folder: Path, certificates: tuple[Path, ...]) -> ServerPaths:
     # From the file: a repository that git cannot open any more is a server's all the same.
     work, target = (stored_setting(folder, name) for name in ("work", "target"))
     if not target and git_output(folder, "rev-parse", "--is-bare-repository") != "true":
-        return ServerPlaces(folder, certificates=certificates)
-    return ServerPlaces(Path(work or folder), folder, Path(target) if target else None, certificates)
+        return ServerPaths(folder, certificates=certificates)
+    return ServerPaths(Path(work or folder), folder, Path(target) if target else None, certificates)

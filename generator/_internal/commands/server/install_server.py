@@ -1,4 +1,4 @@
-"""cunwu install-server: all that a server needs to take pushes, check them, publish them and serve them."""
+"""cunwu install-server: sets up a server to accept pushes, then check, publish and serve them."""
 
 from __future__ import annotations
 
@@ -107,8 +107,8 @@ def install_server(
     own_log: bool | None = None,
 ) -> None:
     """Make REPOSITORY (bare, new or there already) take pushes, and publish its main branch into TARGET."""
-    stem = repository.name.removesuffix(".git")
-    usual = repository.with_name(f"{stem}-work") / stem
+    file_stem = repository.name.removesuffix(".git")
+    usual = repository.with_name(f"{file_stem}-work") / file_stem
     workplace = work or Path(stored_setting(repository, "work") or usual)
     # What is not given again stays as it is.
     given = {"alarm": alarm, "key": key, "timestamp": timestamp}

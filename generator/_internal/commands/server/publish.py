@@ -220,7 +220,7 @@ def put_on_branch(
     The git tree id of each village's folder is saved beside the village tree, so git need not hash it again.
     """
     trees = trees_of(release).values()
-    tree_ids = {top: name for tree in trees for top, name in tree.git_tree_ids().items()}
+    tree_ids = {top_folder: name for tree in trees for top_folder, name in tree.git_tree_ids().items()}
     list_files = partial(files_below, release)
     copy = copy_to_branch(root, release, list_files, branch, remote, message, known=tree_ids, forgets=forgets)
     for tree in trees:

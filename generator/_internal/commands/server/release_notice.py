@@ -1,4 +1,4 @@
-"""Says which pages a publication kept, withdrew or could not keep, and what became of a rollback."""
+"""Prints which pages a publication kept or withdrew, and the status of a rollback."""
 
 from __future__ import annotations
 

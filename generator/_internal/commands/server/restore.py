@@ -33,8 +33,8 @@ from generator._internal.backups.restore_backup import choose_snapshot, restore_
 from generator._internal.commands.common_options import day_of_lists
 from generator._internal.commands.server.backup import (
     become_owner,
-    full_place,
-    prepare_place,
+    full_destination,
+    prepare_destination,
     repository_argument,
 )
 from generator._internal.config.county_config import load_config
@@ -86,14 +86,14 @@ def restore(
             _("{folder} 正在公开网站，没有改动它。恢复要在新装的服务器上做").format(folder=state.target)
         )
     # Read while still root: these files are the operator's.
-    restic = Restic(full_place(place), key.read_text("utf-8", "replace").strip()) if key else None
+    restic = Restic(full_destination(place), key.read_text("utf-8", "replace").strip()) if key else None
     given_log = _read_kept(kept) if kept else None
     if restic is not None and (folder := local_folder(restic.place)) and (folder / "config").is_file():
-        prepare_place(repository, restic.place)
-    home = become_owner(repository)
+        prepare_destination(repository, restic.place)
+    home_folder = become_owner(repository)
     try:
         with file_lock(repository / "cunwu.lock", lambda process: None):
-            newest = _restore(state, restic, snapshot, home, given_log) if restic else None
+            newest = _restore(state, restic, snapshot, home_folder, given_log) if restic else None
             _require_log_end(state, given_log, newest, is_vouched=no_newer_log)
             if not lists_synced:
                 _require_proved_lists(repository, given_log)
@@ -116,7 +116,7 @@ def _read_kept(kept: Path) -> LogFile:
 
 
 def _restore(
-    state: ServerState, restic: Restic, name: str, home: Path | None, given_log: LogFile | None
+    state: ServerState, restic: Restic, name: str, home_folder: Path | None, given_log: LogFile | None
 ) -> ResticSnapshot:
     """Restore a backup and return the newest; nothing is written if ``given_log`` names a later purge."""
     chosen, newest = choose_snapshot(restic, name)
@@ -124,7 +124,9 @@ def _restore(
         size = int(chosen.tags["log"].partition("-")[0])
         if lacks_purge(state.repository, given_log.log, after=given_log.log[:size].count(b"\n")):
             _stop_for_purge()
-    for notice in restore_backup(state, restic, chosen, home, datetime.now(UTC).astimezone(CHINA).date()):
+    for notice in restore_backup(
+        state, restic, chosen, home_folder, datetime.now(UTC).astimezone(CHINA).date()
+    ):
         click.echo(notice)
     click.echo(
         _("已取回北京时间 {moment} 的备份。这以后推送的记录、名单和票据不在里面，请各人再送一次").format(

@@ -1,4 +1,4 @@
-"""cunwu server-config: what nginx or Caddy needs to serve the published folder and the audit site."""
+"""cunwu server-config: generates the nginx or Caddy configuration for the published sites."""
 
 from __future__ import annotations
 

@@ -98,7 +98,7 @@ class Approval:
             for record_root in self._record_roots.all()
             if record_root.repository is not None
         ]
-        return {repository.top: repository.tip(repository.branch()) for repository in repositories}
+        return {repository.repo_root: repository.tip(repository.branch()) for repository in repositories}
 
     def waiting_tables(self, record: SubmissionRecord) -> list[SubmittedVersions]:
         """Return a waiting submission's tables; raises GitRefusedError if it is finished or incomplete."""
@@ -163,7 +163,7 @@ class Approval:
                 plans[record_root.folder] = self._plan(record_root, record, tips)
             plans[record_root.folder].files[record_root.name(path)] = content
         to_scan = {table.sheet.path: table.ours for table in tables}
-        to_scan |= {self._record_roots.shown(path): content for path, content in generated.items()}
+        to_scan |= {self._record_roots.display_path(path): content for path, content in generated.items()}
         reject_personal_data(
             self._record_roots, to_scan, self._commit_message(record, tables, signature.person), day
         )
@@ -180,7 +180,7 @@ class Approval:
         except GitRefusedError:
             # A record root that receives only a register or a list commitment has no submission branch.
             theirs = ""
-        plan = MergePlan(record_root, tips[repository.top], theirs)
+        plan = MergePlan(record_root, tips[repository.repo_root], theirs)
         if theirs:
             plan.files |= dict(self._submitted_files(repository, theirs, plan.base, record.message))
         return plan
@@ -191,8 +191,8 @@ class Approval:
         """Yield the files of a submission's commit; raises GitRefusedError for one that it may not change."""
         base = f"{theirs}^1"
         for name, blob in repository.changes(base, theirs).items():
-            path = repository.top / name
-            display_path = self._record_roots.shown(path)
+            path = repository.repo_root / name
+            display_path = self._record_roots.display_path(path)
             is_mapping = self._record_roots.is_mapping(path)
             if blob is None or not blob.is_plain or not (is_mapping or display_path in message.paths):
                 raise GitRefusedError(
@@ -227,7 +227,7 @@ class Approval:
                 time.sleep(_PAUSE)
             if dirty_paths:
                 raise uncommitted_changes_error(
-                    self._record_roots.shown(repository.top / name) for name in dirty_paths
+                    self._record_roots.display_path(repository.repo_root / name) for name in dirty_paths
                 )
 
     def _commit(
@@ -316,7 +316,7 @@ def _endangered_files(plan: MergePlan, repository: Repository) -> list[str]:
 
 def _is_same(repository: Repository, name: str, content: bytes | Blob | None) -> bool:
     """Return whether the working tree's file already has the planned content."""
-    path = repository.top / name
+    path = repository.repo_root / name
     if isinstance(content, Blob):
         content = repository.read([content.oid])[0]
     return content is not None and path.is_file() and path.read_bytes() == content

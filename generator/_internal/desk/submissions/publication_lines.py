@@ -49,7 +49,9 @@ def with_publication_lines(
         before = None if before is None else kept_register(before, catalogue)
         cells = dict(zip(names, csv_cells(table.sheet.register), strict=False))
         if len(cells) != len(names):
-            raise GitRefusedError(_("{path} 这一行不完整，没有收下").format(path=record_roots.shown(path)))
+            raise GitRefusedError(
+                _("{path} 这一行不完整，没有收下").format(path=record_roots.display_path(path))
+            )
         item_names = (table.location.item.title, table.location.item.name)
         attempts = [
             int(line["次"])
@@ -67,7 +69,7 @@ def with_publication_lines(
             cells["说明"] = record.message.get(REASON)
         content = with_line(before, csv_line([cells[name] for name in names]), schema)
         if content is None:
-            display_path = record_roots.shown(path)
+            display_path = record_roots.display_path(path)
             raise GitRefusedError(
                 _("{path} 的表头和规定的不一样，加不上这一行，请管理员先改正").format(path=display_path)
             )

@@ -106,7 +106,7 @@ class RecordRoots:
         self.open()
         return self._bases
 
-    def shown(self, path: Path) -> str:
+    def display_path(self, path: Path) -> str:
         """Return the display path of ``path``, the form that findings use."""
         for base in (self.root, *(base.parent for base in self.bases())):
             if path.is_relative_to(base):
@@ -124,7 +124,7 @@ class RecordRoots:
                 (p for p in (self.root / display_path, base.parent / display_path) if p.is_relative_to(base)),
                 None,
             )
-            if path is None or ".." in path.parts or self.shown(path) != display_path:
+            if path is None or ".." in path.parts or self.display_path(path) != display_path:
                 continue
             record = parse_record_path(path.relative_to(base.parent).as_posix(), config)
             if record.item is None or not record.has_village or path.suffix not in _SUFFIXES:

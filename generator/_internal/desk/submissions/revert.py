@@ -119,7 +119,7 @@ class Revert:
             if repository is None or tip is None:
                 continue
             archived = tip
-            if record_root.folder == self._record_roots.main_repository.top:
+            if record_root.folder == self._record_roots.main_repository.repo_root:
                 archived = repository.commit(tip, {}, text, author, parents=(tip,), key=key)
             refs = [(done_ref(kind, number), archived, ""), (f"{WAITING}{number}", "", tip)]
             if not repository.move(refs, number):
@@ -184,7 +184,7 @@ class Revert:
             )
             require_saved(record_root.repository, files)
         for record_root, tip, files in plans:
-            is_main_repository = record_root.folder == self._record_roots.main_repository.top
+            is_main_repository = record_root.folder == self._record_roots.main_repository.repo_root
             if not files and not is_main_repository:
                 continue
             repository = record_root.repository
@@ -203,14 +203,14 @@ class Revert:
         repository = record_root.repository
         assert repository is not None
         tip = repository.tip(repository.branch())
-        is_main_repository = record_root.folder == self._record_roots.main_repository.top
+        is_main_repository = record_root.folder == self._record_roots.main_repository.repo_root
         merge = record.commit if is_main_repository else merge_commit_of(record_root, number)
         if merge is None:
             return tip, {}
         names = [
             name
             for name in repository.changes(f"{merge}^1", merge)
-            if not self._record_roots.is_mapping(repository.top / name)
+            if not self._record_roots.is_mapping(repository.repo_root / name)
         ]
         blob_names = [f"{commit}:{name}" for name in names for commit in (f"{merge}^1", merge, tip)]
         contents = repository.read(blob_names)
@@ -218,7 +218,7 @@ class Revert:
         for name, before, after, now in zip(
             names, contents[::3], contents[1::3], contents[2::3], strict=True
         ):
-            display_path = self._record_roots.shown(repository.top / name)
+            display_path = self._record_roots.display_path(repository.repo_root / name)
             if name.endswith("/publications.csv") and now is not None and after is not None:
                 header = after.splitlines(keepends=True)[0]
                 files[name] = without_lines(now, before if before is not None else header, after)

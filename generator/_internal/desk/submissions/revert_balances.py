@@ -58,7 +58,7 @@ def following_files(
             StagedTable(
                 location.item,
                 *read_stem(location.stem),
-                record_roots.shown(location.path),
+                record_roots.display_path(location.path),
                 restored[location.path] or b"",
             )
             for location in in_village
@@ -120,5 +120,5 @@ def _with_cells(record_roots: RecordRoots, path: Path, register: bytes, cells: M
     content = with_line(kept_register(register, catalogue), line, schema)
     if content is None:
         text = _("{path} 的表头和规定的不一样，加不上这一行，请管理员先改正")
-        raise GitRefusedError(text.format(path=record_roots.shown(path)))
+        raise GitRefusedError(text.format(path=record_roots.display_path(path)))
     return content

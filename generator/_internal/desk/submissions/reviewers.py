@@ -177,7 +177,11 @@ class Reviewers:
         return self._keys / name
 
     def _repository_path(self, file: str) -> str:
-        return (self._record_roots.root / file).relative_to(self._record_roots.main_repository.top).as_posix()
+        return (
+            (self._record_roots.root / file)
+            .relative_to(self._record_roots.main_repository.repo_root)
+            .as_posix()
+        )
 
 
 def require_saved(repository: Repository, files: Iterable[str], shown: Callable[[str], str] = str) -> None:

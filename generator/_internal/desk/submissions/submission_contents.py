@@ -116,7 +116,7 @@ class SubmissionContents:
         """
         if (
             record_root.repository is None
-            or record_root.repository.top == self._record_roots.main_repository.top
+            or record_root.repository.repo_root == self._record_roots.main_repository.repo_root
         ):
             return commit
         for ref in (f"{WAITING}{number}", *(done_ref(kind, number) for kind in ("returned", "withdrawn"))):
@@ -184,7 +184,7 @@ def merge_commit_of(record_root: RecordRoot, number: str) -> str | None:
     """Return the merge commit that approved a submission in ``record_root``, or None."""
     assert record_root.repository is not None
     grep = f"--grep=提交编号: {number}"
-    for logged in list_notes(record_root.repository.top, "-F", "--merges", grep, "-n", "5", "HEAD"):
+    for logged in list_notes(record_root.repository.repo_root, "-F", "--merges", grep, "-n", "5", "HEAD"):
         if f"提交编号: {number}" in logged.text.split("\n"):
             return logged.commit
     return None

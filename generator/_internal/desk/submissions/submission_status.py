@@ -45,7 +45,7 @@ def list_waiting(repository: Repository, contents_store: SubmissionContents) -> 
     """Return the submissions that await review, newest first; conflicting or replaced ones are STALE."""
     refs = (f"--no-merged={repository.branch()}", "--sort=-committerdate", f"{WAITING}{BRANCH}")
     commits = [
-        (logged.ref.removeprefix(WAITING), logged) for logged in list_ref_commits(repository.top, *refs)
+        (logged.ref.removeprefix(WAITING), logged) for logged in list_ref_commits(repository.repo_root, *refs)
     ]
     messages = {number: parse_message(logged.text) for number, logged in commits}
     replaced = {name for message in messages.values() for name in message.instead}
@@ -64,11 +64,11 @@ def list_waiting(repository: Repository, contents_store: SubmissionContents) -> 
 def list_finished(repository: Repository) -> Iterator[SubmissionRecord]:
     """Yield the latest approved, reverted, rejected and withdrawn submissions, newest first."""
     grep = f"--grep={NUMBER}: {BRANCH}"
-    commits = list_notes(repository.top, "-F", grep, "-n", str(3 * _SHOWN), "HEAD")
+    commits = list_notes(repository.repo_root, "-F", grep, "-n", str(3 * _SHOWN), "HEAD")
     records = list(_approved(commits))
     for kind, reason_trailer in (("returned", RETURNED), ("withdrawn", WITHDRAWN)):
         refs = (f"--count={_SHOWN}", "--sort=-committerdate", f"{DONE}{kind}/")
-        for logged in list_ref_commits(repository.top, *refs):
+        for logged in list_ref_commits(repository.repo_root, *refs):
             message = parse_message(logged.text)
             number = BRANCH + logged.ref.removeprefix(f"{DONE}{kind}/")
             if message.sheets and logged.parents:
@@ -93,7 +93,7 @@ def find_submission(
         if record.number == number:
             return record
     grep = f"--grep={NUMBER}: {number}"
-    commits = list_notes(repository.top, "-F", grep, "-n", "9", "HEAD")
+    commits = list_notes(repository.repo_root, "-F", grep, "-n", "9", "HEAD")
     for record in _approved(logged for logged in commits if number in parse_message(logged.text).get(NUMBER)):
         if record.number == number:
             return record

@@ -156,7 +156,7 @@ def _submit(
     text = format_message(message_subject(_("待审核"), entries), entries, trailers, replaced)
     mappings = _mapping_files(record_roots, new_submission.beside)
     files = {new.entry.path: new.table.content for new in incoming}
-    files |= {record_roots.shown(path): content for path, content in mappings.items()}
+    files |= {record_roots.display_path(path): content for path, content in mappings.items()}
     reject_personal_data(record_roots, files, text, author.moment.date())
     for village in {new.location.folder: new.table.village for new in incoming}.values():
         commit_new_village(record_roots, village)
@@ -170,26 +170,28 @@ def _incoming_tables(
     main_repository = record_roots.main_repository
     for table, role in tables:
         path = record_roots.real(table.path)
-        location = record_roots.locate(record_roots.shown(path))
+        location = record_roots.locate(record_roots.display_path(path))
         if (location.folder, location.item.name, location.stem) != (
             table.village.folder,
             table.item,
             table.stem,
         ):
             raise GitRefusedError(
-                _("「{path}」不是这个村这一项这一期的位置").format(path=record_roots.shown(path))
+                _("「{path}」不是这个村这一项这一期的位置").format(path=record_roots.display_path(path))
             )
         if any(new.location.path == location.path for new in incoming):
-            raise GitRefusedError(_("同一期的表有两份：{path}").format(path=record_roots.shown(path)))
+            raise GitRefusedError(_("同一期的表有两份：{path}").format(path=record_roots.display_path(path)))
         record_root = record_roots.of(path)
-        is_apart = record_root.repository is None or record_root.repository.top != main_repository.top
+        is_apart = (
+            record_root.repository is None or record_root.repository.repo_root != main_repository.repo_root
+        )
         period, slug = read_stem(location.stem)
         title = f"{table.village.name} {location.item.schemes.get(slug, location.item.title)} {period.text}"
         line = _register_line(record_roots, table, location, role) if table.register else ""
         notes = tuple(
             (kind, validate_line(text, f"「{kind}」", longest=_LONGEST_NOTE)) for kind, text in table.notes
         )
-        entry = SubmittedTableEntry(record_roots.shown(path), title, line, is_apart, notes)
+        entry = SubmittedTableEntry(record_roots.display_path(path), title, line, is_apart, notes)
         on_disk = path.read_bytes() if path.is_file() else None
         if entry.is_nil and on_disk is not None:
             raise GitRefusedError(_("{title}已经公开了内容，不能登记为「本期无」").format(title=title))
@@ -258,7 +260,9 @@ def last_role(record_root: RecordRoot, name: str) -> str:
     """Return the role that last changed a file; "" outside the web app, where authors are real names."""
     if record_root.repository is None:
         return ""
-    for logged in list_notes(record_root.repository.top, "-n", "1", "HEAD", "--", f":(top,literal){name}"):
+    for logged in list_notes(
+        record_root.repository.repo_root, "-n", "1", "HEAD", "--", f":(top,literal){name}"
+    ):
         return logged.author if logged.email.endswith("@desk.invalid") else ""
     return ""
 
@@ -294,11 +298,11 @@ def _create_branches(
     for path, content in mappings.items():
         record_root = record_roots.of(path)
         files.setdefault(record_root.folder, {})[record_root.name(path)] = content
-    commit = _commit(main_repository, files.get(main_repository.top, {}), text, author)
+    commit = _commit(main_repository, files.get(main_repository.repo_root, {}), text, author)
     first = incoming[0].table
     number = f"{BRANCH}{first.village.slug}-{first.item}-{author.moment:%Y-%m-%d}-{commit[:7]}"
     for record_root in record_roots.all():
-        if record_root.folder == main_repository.top or record_root.folder not in files:
+        if record_root.folder == main_repository.repo_root or record_root.folder not in files:
             continue
         if record_root.repository is None:
             for new in incoming:
@@ -337,11 +341,11 @@ def commit_new_village(record_roots: RecordRoots, village: Village) -> None:
     paths = [folder.parent / "township.yaml", folder / "village.yaml"]
     if register.is_file() and len(register.read_bytes().strip().splitlines()) == 1:
         paths.append(register)
-    paths = [path for path in paths if path.is_file() and path.is_relative_to(repository.top)]
-    blobs = repository.blobs([f"HEAD:{path.relative_to(repository.top).as_posix()}" for path in paths])
+    paths = [path for path in paths if path.is_file() and path.is_relative_to(repository.repo_root)]
+    blobs = repository.blobs([f"HEAD:{path.relative_to(repository.repo_root).as_posix()}" for path in paths])
     if new := [path for path, blob in zip(paths, blobs, strict=True) if not blob]:
         try:
-            commit_new_files(repository.top, new, _("新建{villages}").format(villages=village.name))
+            commit_new_files(repository.repo_root, new, _("新建{villages}").format(villages=village.name))
         except SetupError as error:
             text = _("{village}还没有提交过，这次也没有提交成，请管理员查看：{problem}")
             raise GitRefusedError(text.format(village=village.name, problem=error.problem)) from None

@@ -1,4 +1,4 @@
-"""Sends and fetches what the public repository names and does not hold: lists of persons, and receipts."""
+"""Syncs the files that are kept out of the public repository: lists of persons and receipts."""
 
 from __future__ import annotations
 
@@ -71,15 +71,15 @@ class CarryAlong:
         if private is None or private.resolve().is_relative_to(self._root.resolve()):
             return ""
         private = private.resolve()
-        top = self._lists()
-        if top is not None and git_output(top, "remote"):
-            return self._follow(top)
+        repo_root = self._lists()
+        if repo_root is not None and git_output(repo_root, "remote"):
+            return self._follow(repo_root)
         has_lists = any(private.rglob("*.csv"))
         is_missing = not private.parent.exists()
-        if top is None and not is_missing:
+        if repo_root is None and not is_missing:
             why = _("{folder} 不是 git 仓库").format(folder=private.parent)
         elif not (why := self._obstacle()):
-            self._add_remote(top or private.parent)
+            self._add_remote(repo_root or private.parent)
         if why and (has_lists or is_missing):
             self.notes.append(_("名单没有传送：{why}").format(why=why))
         return ""
@@ -128,29 +128,29 @@ class CarryAlong:
         carrier = self._lists_carrier()
         if carrier is None:
             return
-        top = carrier.top
-        require_known_hosts(top, self._settings.private_hosts)
-        branch = git_output(top, "symbolic-ref", "HEAD")
-        upstream = upstream_branch(top, branch) if branch else ""
+        repo_root = carrier.repo_root
+        require_known_hosts(repo_root, self._settings.private_hosts)
+        branch = git_output(repo_root, "symbolic-ref", "HEAD")
+        upstream = upstream_branch(repo_root, branch) if branch else ""
         if upstream != MAIN:
             main = main_branch(carrier.git("ls-remote", "--symref", "--", carrier.remote, "HEAD").stdout)
             if upstream != main:
-                self.notes.append(off_main(top, main))
+                self.notes.append(off_main(repo_root, main))
         if not upstream:
             return
         tracked = f"refs/remotes/{carrier.remote}/{upstream.removeprefix(_HEADS)}"
         if carrier.git("fetch", "--quiet", "--prune", "--no-tags", "--", carrier.remote).returncode == 0:
-            catch_up(top, tracked)
+            catch_up(repo_root, tracked)
         else:
             self.notes.append(_("名单没有传送：{why}").format(why=_("连不上名单的仓库，或没有权限")))
-        if commit_of(top, "HEAD") not in (None, commit_of(top, tracked)):
+        if commit_of(repo_root, "HEAD") not in (None, commit_of(repo_root, tracked)):
             self.server_output += carrier.push([f"HEAD:{upstream}"], publishes=publishes)
             self.has_sent = True
         assert self._settings.private_content is not None  # the clone was found by it
         self._settings.private_content.mkdir(exist_ok=True)
-        if unsaved_files(top, [self._settings.private_content, top / PURGES]):
+        if unsaved_files(repo_root, [self._settings.private_content, repo_root / PURGES]):
             message = _("{folder} 里有名单的改动还没有提交，没有送出：请在那里提交，再运行 cunwu sync")
-            self.notes.append(message.format(folder=top))
+            self.notes.append(message.format(folder=repo_root))
 
     def exchange_receipts(
         self, *, publishes: bool = False, is_publisher: bool = False, repairs: bool = False
@@ -194,7 +194,7 @@ class CarryAlong:
         """Note for later pushes to the address ``public`` that all has arrived, if it has."""
         carrier = self._lists_carrier()
         if not self.notes and (carrier is not None or self._settings.private_content is None):
-            note_carried(self._root, public, carrier.top if carrier else None)
+            note_carried(self._root, public, carrier.repo_root if carrier else None)
 
     def _send(
         self,
@@ -209,11 +209,11 @@ class CarryAlong:
         for names in in_batches(_among(there, erased)):
             carrier.push([f":{RECEIPTS}{name}" for name in names], publishes=False)
         unsent = [name for name in _among(store.names(), named) if name not in there]
-        sound = [name for name in unsent if look_up(store, digest_of(name)).is_sound]
-        if len(sound) < len(unsent):
+        valid = [name for name in unsent if look_up(store, digest_of(name)).is_sound]
+        if len(valid) < len(unsent):
             message = _("有 {count} 张票据图像损坏了，没有送出：请重新附上，cunwu check 列出是哪几张")
-            self.notes.append(message.format(count=len(unsent) - len(sound)))
-        for names in in_batches(sound):
+            self.notes.append(message.format(count=len(unsent) - len(valid)))
+        for names in in_batches(valid):
             self.server_output += carrier.send(
                 {name: store.get(name) or b"" for name in names}, publishes=publishes
             )
@@ -226,13 +226,15 @@ class CarryAlong:
             return None
         # Git keeps no empty folder, so that of the lists may be gone.
         folder = private if private.is_dir() else private.resolve().parent
-        top = repository_root(folder) if folder.is_dir() else None
-        return None if top is None or self._root.resolve().is_relative_to(top) else top
+        repo_root = repository_root(folder) if folder.is_dir() else None
+        return None if repo_root is None or self._root.resolve().is_relative_to(repo_root) else repo_root
 
     def _lists_carrier(self) -> Carrier | None:
-        top = self._lists()
-        remote = remote_of(top, git_output(top, "symbolic-ref", "HEAD") or "") if top else None
-        return Carrier(top, remote, extra=self._extra) if top and remote else None
+        repo_root = self._lists()
+        remote = (
+            remote_of(repo_root, git_output(repo_root, "symbolic-ref", "HEAD") or "") if repo_root else None
+        )
+        return Carrier(repo_root, remote, extra=self._extra) if repo_root and remote else None
 
     def _passing(self) -> Carrier:
         """Return the lists' repository as reached from the public clone, which keeps nothing of it."""
@@ -240,13 +242,13 @@ class CarryAlong:
         options = tuple(word for key, value in settings.items() for word in ("-c", f"{key}={value}"))
         return Carrier(self._root, _PASSING, options, self._extra)
 
-    def _add_remote(self, top: Path) -> None:
-        top.mkdir(mode=0o700, parents=True, exist_ok=True)
-        init_repository(top)
-        branch = git_text(top, "symbolic-ref", "--short", "HEAD")
+    def _add_remote(self, repo_root: Path) -> None:
+        repo_root.mkdir(mode=0o700, parents=True, exist_ok=True)
+        init_repository(repo_root)
+        branch = git_text(repo_root, "symbolic-ref", "--short", "HEAD")
         upstream = {f"branch.{branch}.remote": _ORIGIN, f"branch.{branch}.merge": f"{_HEADS}main"}
         for key, value in (remote_settings(_ORIGIN, self._address) | upstream).items():
-            run_git(top, "config", key, value)
+            run_git(repo_root, "config", key, value)
 
 
 def lists_address(root: Path, public: str) -> str:

@@ -40,23 +40,25 @@ class RemoteMerge:
         for _try in range(_TRIES):
             branch = repository.branch()
             ours = repository.tip(branch)
-            base = merge_base(repository.top, ours, theirs)
+            base = merge_base(repository.repo_root, ours, theirs)
             if base is None:
                 raise GitRefusedError(_("带来的内容和本县的不是同一个仓库，没有收下"))
             if base == theirs:
                 return 0
-            commits = list(list_notes(repository.top, theirs, f"^{ours}"))
+            commits = list(list_notes(repository.repo_root, theirs, f"^{ours}"))
             changed = repository.changes(base, theirs)
             self._require_signed(repository, theirs, ours)
             self._require_signed_off(record_root, theirs, ours)
             if not is_trusted:
                 self._require_only_records(record_root, changed, ours, theirs)
             files = dict(changed) if base == ours else self._merged(record_root, base, ours, theirs)
-            require_saved(repository, files, lambda name: self._record_roots.shown(repository.top / name))
+            require_saved(
+                repository, files, lambda name: self._record_roots.display_path(repository.repo_root / name)
+            )
             commit = theirs
             if base != ours:
                 moment = max(
-                    logged.moment for logged in list_notes(repository.top, "--no-walk", ours, theirs)
+                    logged.moment for logged in list_notes(repository.repo_root, "--no-walk", ours, theirs)
                 )
                 text = f"{_('合并')}：{_('两台电脑上的公开内容')}\n"
                 author = CommitAuthor(_("合并"), moment)
@@ -68,8 +70,8 @@ class RemoteMerge:
 
     def _require_signed(self, repository: Repository, theirs: str, ours: str) -> None:
         """Raise GitRefusedError if a new approval is not signed by the reviewer that it names."""
-        is_main_repository = repository.top == self._record_roots.main_repository.top
-        for logged in list_notes(repository.top, "--merges", theirs, f"^{ours}"):
+        is_main_repository = repository.repo_root == self._record_roots.main_repository.repo_root
+        for logged in list_notes(repository.repo_root, "--merges", theirs, f"^{ours}"):
             message = parse_message(logged.text)
             if not message.get(NUMBER) or message.get(WITHDRAWN):
                 continue
@@ -85,13 +87,13 @@ class RemoteMerge:
     def _require_signed_off(self, record_root: RecordRoot, theirs: str, ours: str) -> None:
         """Raise GitRefusedError if the county requires a sign-off and a new commit lacks one."""
         repository = record_root.repository
-        if repository is None or repository.top != self._record_roots.main_repository.top:
+        if repository is None or repository.repo_root != self._record_roots.main_repository.repo_root:
             return
-        repo_root = self._record_roots.root.relative_to(repository.top).as_posix()
+        repo_root = self._record_roots.root.relative_to(repository.repo_root).as_posix()
         permissions = load_rules(self._record_roots.root, "" if repo_root == "." else f"{repo_root}/")
         if not permissions.needs_sign_off:
             return
-        commits = list_commits(repository.top, theirs, since=ours)
+        commits = list_commits(repository.repo_root, theirs, since=ours)
         for finding in unsigned_changes(repository, commits, permissions):
             raise GitRefusedError(
                 _("{file}：{message}，没有收下。{hint}").format(
@@ -108,7 +110,7 @@ class RemoteMerge:
         bases = self._record_roots.bases()
         reviewer_files = {self._record_roots.root / name for name in (PEOPLE, SIGNERS)}
         for name, blob in changed.items():
-            path = repository.top / name
+            path = repository.repo_root / name
             is_record = any(path.is_relative_to(base) for base in bases) or self._record_roots.is_mapping(
                 path
             )
@@ -117,17 +119,17 @@ class RemoteMerge:
                     _(
                         "带来的主线改动了公开内容以外的文件（{path}），没有并入，等待审核的照收。"
                         "请管理员用 git 核对后处理。"
-                    ).format(path=self._record_roots.shown(path))
+                    ).format(path=self._record_roots.display_path(path))
                 )
         self.require_clean(repository, ours, theirs)
 
     def require_clean(self, repository: Repository, known: str, new: str) -> None:
         """Raise GitRefusedError, naming only the location, if ``known``..``new`` adds personal data."""
-        day = max(logged.moment for logged in list_notes(repository.top, "-n", "1", new)).date()
+        day = max(logged.moment for logged in list_notes(repository.repo_root, "-n", "1", new)).date()
         leaks = load_allowances(self._record_roots.root).keep(
-            scan_range(repository.top, f"{known}..{new}"),
+            scan_range(repository.repo_root, f"{known}..{new}"),
             day,
-            named=lambda name: self._record_roots.shown(repository.top / name),
+            named=lambda name: self._record_roots.display_path(repository.repo_root / name),
         )
         for leak in leaks:
             if leak.is_error:
@@ -158,7 +160,7 @@ class RemoteMerge:
         for name, old, our_text, their_text in zip(
             touched, contents[::3], contents[1::3], contents[2::3], strict=True
         ):
-            path = repository.top / name
+            path = repository.repo_root / name
             is_list = name.endswith(("/publications.csv", PEOPLE, SIGNERS))
             if self._record_roots.is_mapping(path):
                 continue
@@ -168,7 +170,7 @@ class RemoteMerge:
                     # Parse the result: two valid lists of people may be invalid once joined.
                     people_in(both)
             else:
-                conflicts.append(self._record_roots.shown(path))
+                conflicts.append(self._record_roots.display_path(path))
         if conflicts:
             raise GitRefusedError(
                 _(

@@ -61,7 +61,7 @@ def check_push(
         return [Finding.of("user-unknown", Place(PEOPLE), user=user)]
     purges = _new_purges(repository, before, tip, prefix)
     base = before
-    if not reaches(repository.top, tip, before) and old.strip("0"):
+    if not reaches(repository.repo_root, tip, before) and old.strip("0"):
         rewritten, problem = _after_purge(repository, before, tip, prefix, purges)
         if not rewritten:
             code = "push-unproved" if purges else "push-rewrites"
@@ -104,7 +104,7 @@ def _branch_point(repository: Repository, tip: str | None) -> str | None:
     head = repository.find("HEAD")
     if head is None or tip is None:
         return head
-    merge_base = git_output(repository.top, "merge-base", head, tip)
+    merge_base = git_output(repository.repo_root, "merge-base", head, tip)
     return merge_base.split("\n")[0] if merge_base else head
 
 
@@ -155,7 +155,7 @@ def _touched(
     for commit in reversed(commits):
         if len(commit.parents) > 1:
             options = ("diff-tree", "-r", "-c", "--no-commit-id", "--name-only", "-z", commit.id)
-            listed = git_output(repository.top, *options) or ""
+            listed = git_output(repository.repo_root, *options) or ""
             yield commit.id, sorted(path for path in listed.split("\0") if path)
         else:
             paths = {path for change in commit.changes for path in (change.path, change.former) if path}
@@ -176,7 +176,11 @@ def _unsigned(repository: Repository, commits: Sequence[Commit], prefix: str) ->
 def _new_purges(repository: Repository, before: str, tip: str, prefix: str) -> list[str]:
     """Return the paths of the purge records that ``tip`` holds and ``before`` does not."""
     old_records, new_records = (
-        set(git_lines(repository.top, "ls-tree", "-r", "--name-only", commit, "--", f"{prefix}{PURGES}/"))
+        set(
+            git_lines(
+                repository.repo_root, "ls-tree", "-r", "--name-only", commit, "--", f"{prefix}{PURGES}/"
+            )
+        )
         for commit in (before, tip)
     )
     return sorted(path for path in new_records - old_records if path.endswith(".json"))
@@ -196,7 +200,7 @@ def _after_purge(
         after = record.commits.get(before, "")
         if not verdict.holds:
             problem = verdict.problem
-        elif not after or not reaches(repository.top, tip, after):
+        elif not after or not reaches(repository.repo_root, tip, after):
             problem = _("记录里没有写这次改写前的提交")
         else:
             named = {*record.paths, *record.removed}
@@ -283,9 +287,11 @@ def foreign_log_lines(repository: Repository, before: str, tip: str, prefix: str
     names = [f"{commit}:{prefix}{LOG}" for commit in (before, tip)]
     if len(set(repository.blobs(names))) == 1:
         return []
-    if git_output(repository.top, "config", "--type=bool", "cunwu.ownlog") != "true":
+    if git_output(repository.repo_root, "config", "--type=bool", "cunwu.ownlog") != "true":
         return []
-    target, work = (git_output(repository.top, "config", f"cunwu.{name}") for name in ("target", "work"))
+    target, work = (
+        git_output(repository.repo_root, "config", f"cunwu.{name}") for name in ("target", "work")
+    )
     served = _lines_at(Path(target, "current", LOG)) if target and work else []
     if not served:
         return []

@@ -110,7 +110,7 @@ def _merged_ids(repository: Repository, commit: Commit) -> set[str]:
     """Return the commits that a merge adds to its first parent."""
     if len(commit.parents) < 2:
         return set()
-    listed = git_output(repository.top, "rev-list", *commit.parents[1:], f"^{commit.parents[0]}")
+    listed = git_output(repository.repo_root, "rev-list", *commit.parents[1:], f"^{commit.parents[0]}")
     return set((listed or "").split())
 
 
@@ -119,7 +119,7 @@ def _added_by_merge(repository: Repository, commit: Commit) -> list[str]:
     if len(commit.parents) != 2:
         return sorted(repository.changes(commit.parents[0], commit.id))
     ours, theirs = commit.parents
-    base = (git_output(repository.top, "merge-base", ours, theirs) or "").split("\n")[0]
+    base = (git_output(repository.repo_root, "merge-base", ours, theirs) or "").split("\n")[0]
     if not base:
         return sorted(repository.changes(ours, commit.id))
     our_changes, their_changes = repository.changes(base, ours), repository.changes(base, theirs)
@@ -159,7 +159,7 @@ def _only_restores(repository: Repository, commit: Commit, changed: Mapping[str,
 
 def _is_earlier_version(repository: Repository, commit: Commit, path: str, blob: Blob) -> bool:
     listed = git_output(
-        repository.top,
+        repository.repo_root,
         *("log", "--format=", "--raw", "--no-abbrev", "--no-renames", "-m", commit.parents[0]),
         *("--", f":(top,literal){path}"),
     )

@@ -48,8 +48,8 @@ _DONE_NAME = re.compile(r"(?:returned|withdrawn)/[a-z0-9][a-z0-9_-]{0,150}")
 class Sync:
     """Sends and receives the commits of a county's repositories."""
 
-    def __init__(self, record_roots: RecordRoots, reviewers: Reviewers, home: Path) -> None:
-        self._record_roots, self._home = record_roots, home
+    def __init__(self, record_roots: RecordRoots, reviewers: Reviewers, home_folder: Path) -> None:
+        self._record_roots, self._home = record_roots, home_folder
         self._server_output: list[str] = []
         self._remote_merge = RemoteMerge(record_roots, reviewers)
 
@@ -76,7 +76,7 @@ class Sync:
                 raise GitRefusedError(str(problem)) from None
             self._server_output += along.server_output
             if all(self._send(record_root, remote) for record_root, remote in reversed(remotes)):
-                waiting = len(refs_below(self._record_roots.main_repository.top, f"{WAITING}{BRANCH}"))
+                waiting = len(refs_below(self._record_roots.main_repository.repo_root, f"{WAITING}{BRANCH}"))
                 report.append(_("已送到县里"))
                 if waiting:
                     report.append(_("另有 {count} 份等待审核").format(count=waiting))
@@ -115,12 +115,14 @@ class Sync:
         """Return the commits of the main branch that were not sent yet; None without a remote."""
         repository = self._record_roots.main_repository
         branch = repository.branch()
-        remote = remote_of(repository.top, branch)
+        remote = remote_of(repository.repo_root, branch)
         if remote is None:
             return None
-        upstream = upstream_branch(repository.top, branch).removeprefix(_HEADS)
+        upstream = upstream_branch(repository.repo_root, branch).removeprefix(_HEADS)
         tracked = repository.find(f"refs/remotes/{remote}/{upstream}")
-        return frozenset(git_lines(repository.top, "rev-list", "HEAD", *([f"^{tracked}"] if tracked else [])))
+        return frozenset(
+            git_lines(repository.repo_root, "rev-list", "HEAD", *([f"^{tracked}"] if tracked else []))
+        )
 
     def bundle(self, folder: Path, today: date) -> tuple[Path, ...]:
         """Write the commits that the remote lacks as git bundles, and return their paths."""
@@ -132,13 +134,13 @@ class Sync:
             if repository is None:
                 continue
             branch = repository.branch()
-            remote = remote_of(repository.top, branch)
-            remote_refs = refs_below(repository.top, f"refs/remotes/{remote}/") if remote else {}
-            refs = [branch, *refs_below(repository.top, f"{WAITING}{BRANCH}", DONE)]
-            is_private = record_root.folder != self._record_roots.main_repository.top
-            stem = f"{county}-{_('个人名单-不公开-') if is_private else ''}{today.isoformat()}"
-            path = _unused_path(folder, stem)
-            if create_bundle(repository.top, path.resolve(), refs, set(remote_refs.values())):
+            remote = remote_of(repository.repo_root, branch)
+            remote_refs = refs_below(repository.repo_root, f"refs/remotes/{remote}/") if remote else {}
+            refs = [branch, *refs_below(repository.repo_root, f"{WAITING}{BRANCH}", DONE)]
+            is_private = record_root.folder != self._record_roots.main_repository.repo_root
+            file_stem = f"{county}-{_('个人名单-不公开-') if is_private else ''}{today.isoformat()}"
+            path = _unused_path(folder, file_stem)
+            if create_bundle(repository.repo_root, path.resolve(), refs, set(remote_refs.values())):
                 written.append(path)
         if not written:
             raise GitRefusedError(_("没有要带走的新内容，远端都有了"))
@@ -157,8 +159,8 @@ class Sync:
             DONE: f"refs/remotes/cunwu-{_CARRIED}/",
         }
         refspecs = [
-            f"+{prefix}*:{place}*"
-            for prefix, place in wanted.items()
+            f"+{prefix}*:{location}*"
+            for prefix, location in wanted.items()
             if any(ref.startswith(prefix) for ref in heads)
         ]
         tracked = f"refs/remotes/{_CARRIED}/{branch.removeprefix(_HEADS)}"
@@ -166,7 +168,7 @@ class Sync:
             refspecs.append(f"+{main}:{tracked}")
         if not refspecs:
             raise GitRefusedError(_("这个包里没有能收的内容"))
-        if not fetch(repository.top, str(bundle.resolve()), refspecs, is_trusted=False):
+        if not fetch(repository.repo_root, str(bundle.resolve()), refspecs, is_trusted=False):
             raise GitRefusedError(_("这个包坏了，或检查没有通过，没有收下。请重新做一个再带来。"))
         report = [self._adopt_submissions(repository, _CARRIED, is_trusted=False)]
         theirs = repository.find(tracked) if main else None
@@ -184,10 +186,10 @@ class Sync:
         for record_root in self._record_roots.all():
             if record_root.repository is None:
                 continue
-            remote = remote_of(record_root.repository.top, record_root.repository.branch())
+            remote = remote_of(record_root.repository.repo_root, record_root.repository.branch())
             if remote is not None:
                 remotes.append((record_root, remote))
-            elif record_root.folder == self._record_roots.main_repository.top:
+            elif record_root.folder == self._record_roots.main_repository.repo_root:
                 raise GitRefusedError(_("这个仓库没有设置远端，推送不了。可以做成一个包，用优盘带到乡镇。"))
         return remotes
 
@@ -196,15 +198,19 @@ class Sync:
         repository = record_root.repository
         assert repository is not None
         refspecs = (f"+{_HEADS}*:refs/remotes/{remote}/*", f"+{DONE}*:refs/remotes/cunwu-{remote}/*")
-        if not fetch(repository.top, remote, refspecs, is_trusted=True):
+        if not fetch(repository.repo_root, remote, refspecs, is_trusted=True):
             raise GitRefusedError(
                 _("连不上远端，或没有权限，什么也没有送出。请检查网络；也可以做成一个包，用优盘带到乡镇。")
             )
-        upstream = upstream_branch(repository.top, repository.branch()).removeprefix(_HEADS)
+        upstream = upstream_branch(repository.repo_root, repository.branch()).removeprefix(_HEADS)
         theirs = repository.find(f"refs/remotes/{remote}/{upstream}")
         count = 0 if theirs is None else self._remote_merge.take(record_root, theirs, is_trusted=True)
         adopted = self._adopt_submissions(repository, remote, is_trusted=True)
-        report = [adopted] if adopted and record_root.folder == self._record_roots.main_repository.top else []
+        report = (
+            [adopted]
+            if adopted and record_root.folder == self._record_roots.main_repository.repo_root
+            else []
+        )
         return [*report, _("主线新增 {count} 次提交").format(count=count)] if count else report
 
     def _send(self, record_root: RecordRoot, remote: str) -> bool:
@@ -212,14 +218,16 @@ class Sync:
         repository = record_root.repository
         assert repository is not None
         branch = repository.branch()
-        upstream = upstream_branch(repository.top, branch)
-        waiting = refs_below(repository.top, f"{WAITING}{BRANCH}")
-        archived = refs_below(repository.top, DONE)
-        remote_refs = refs_below(repository.top, f"refs/remotes/{remote}/{BRANCH}")
+        upstream = upstream_branch(repository.repo_root, branch)
+        waiting = refs_below(repository.repo_root, f"{WAITING}{BRANCH}")
+        archived = refs_below(repository.repo_root, DONE)
+        remote_refs = refs_below(repository.repo_root, f"refs/remotes/{remote}/{BRANCH}")
         names = {_HEADS + ref.removeprefix(f"refs/remotes/{remote}/") for ref in remote_refs}
         # Delete finished branches on the remote too; their commits are in main or below refs/cunwu.
         deletions = [f":{ref}" for ref in sorted(names - set(waiting))]
-        result = push(repository.top, remote, [f"{branch}:{upstream}", *(f"{ref}:{ref}" for ref in waiting)])
+        result = push(
+            repository.repo_root, remote, [f"{branch}:{upstream}", *(f"{ref}:{ref}" for ref in waiting)]
+        )
         if result.is_behind:
             return False
         self._server_output += result.output_lines
@@ -232,14 +240,14 @@ class Sync:
             )
         if archived or deletions:
             # This push may fail: a host that accepts only branches already has what matters.
-            push(repository.top, remote, [*(f"{ref}:{ref}" for ref in archived), *deletions])
+            push(repository.repo_root, remote, [*(f"{ref}:{ref}" for ref in archived), *deletions])
         return True
 
     def _adopt_submissions(self, repository: Repository, source: str, *, is_trusted: bool) -> str:
         """Create branches for the new submissions of ``source``, and return a message with their count."""
-        waiting = refs_below(repository.top, f"{WAITING}{BRANCH}")
-        archived = refs_below(repository.top, DONE)
-        for ref, commit in refs_below(repository.top, f"refs/remotes/cunwu-{source}/").items():
+        waiting = refs_below(repository.repo_root, f"{WAITING}{BRANCH}")
+        archived = refs_below(repository.repo_root, DONE)
+        for ref, commit in refs_below(repository.repo_root, f"refs/remotes/cunwu-{source}/").items():
             name = ref.removeprefix(f"refs/remotes/cunwu-{source}/")
             local_ref = f"{WAITING}{BRANCH}{name.partition('/')[2]}"
             if _DONE_NAME.fullmatch(name) and f"{DONE}{name}" not in archived:
@@ -249,10 +257,10 @@ class Sync:
                 repository.move(moves, source)
                 archived[f"{DONE}{name}"] = commit
         settled = {f"{WAITING}{BRANCH}{ref.removeprefix(DONE).partition('/')[2]}" for ref in archived}
-        merged = refs_holding(repository.top, repository.tip("HEAD"), f"refs/remotes/{source}/{BRANCH}")
+        merged = refs_holding(repository.repo_root, repository.tip("HEAD"), f"refs/remotes/{source}/{BRANCH}")
         report: list[str] = []
         count = 0
-        for ref, commit in refs_below(repository.top, f"refs/remotes/{source}/{BRANCH}").items():
+        for ref, commit in refs_below(repository.repo_root, f"refs/remotes/{source}/{BRANCH}").items():
             name = ref.removeprefix(f"refs/remotes/{source}/")
             local_ref = _HEADS + name
             if local_ref in waiting or local_ref in settled or ref in merged or not _NAME.fullmatch(name):
@@ -273,7 +281,7 @@ class Sync:
 
     def _delete_merged(self, repository: Repository, waiting: Mapping[str, str]) -> None:
         """Delete the branches of submissions that are merged into the main branch."""
-        for ref in refs_holding(repository.top, repository.tip("HEAD"), f"{WAITING}{BRANCH}"):
+        for ref in refs_holding(repository.repo_root, repository.tip("HEAD"), f"{WAITING}{BRANCH}"):
             repository.move([(ref, "", waiting.get(ref) or repository.tip(ref))], "landed")
 
     def _open_bundle(self, path: Path) -> tuple[RecordRoot, Mapping[str, str]]:
@@ -289,7 +297,7 @@ class Sync:
         for record_root in self._record_roots.all():
             repository = record_root.repository
             if repository is not None and holds_bundle(
-                repository.top, path.resolve(), bundle, quarantine=self._home
+                repository.repo_root, path.resolve(), bundle, quarantine=self._home
             ):
                 return record_root, bundle.heads
         raise GitRefusedError(
@@ -297,21 +305,21 @@ class Sync:
         )
 
     def _delete_refs(self, repository: Repository, *prefixes: str) -> None:
-        moves = [(ref, "", commit) for ref, commit in refs_below(repository.top, *prefixes).items()]
+        moves = [(ref, "", commit) for ref, commit in refs_below(repository.repo_root, *prefixes).items()]
         if moves:
             repository.move(moves, _CARRIED)
 
 
 def _is_submission(repository: Repository, commit: str) -> bool:
     """Return whether a commit is a submission: it has one parent, and its message lists tables."""
-    for logged in list_notes(repository.top, "-n", "1", commit):
+    for logged in list_notes(repository.repo_root, "-n", "1", commit):
         return len(logged.parents) == 1 and bool(parse_message(logged.text).sheets)
     return False
 
 
-def _unused_path(folder: Path, stem: str) -> Path:
-    path, number = folder / f"{stem}.bundle", 1
+def _unused_path(folder: Path, file_stem: str) -> Path:
+    path, number = folder / f"{file_stem}.bundle", 1
     while path.exists():
         number += 1
-        path = folder / f"{stem}-{number}.bundle"
+        path = folder / f"{file_stem}-{number}.bundle"
     return path

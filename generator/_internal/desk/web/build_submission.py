@@ -96,7 +96,7 @@ def build_submission(imported: ImportedUpload, form: Mapping[str, str]) -> NewSu
             stem=imported_table.draft.stem,
             path=imported_table.target.path,
             content=imported_table.target.content,
-            seen=imported.upload.seen.get(imported_table.target.shown, ""),
+            seen=imported.upload.seen.get(imported_table.target.display_path, ""),
             register=register_of(imported_table, form),
             notes=tuple(notes_on(imported_table, imported.upload)) if id(imported_table) in uploaded else (),
         )
@@ -113,7 +113,7 @@ def changes_of(imported: ImportedUpload, form: Mapping[str, str]) -> tuple[Draft
     for imported_table in (*imported.tables, *imported.following):
         draft, target = imported_table.draft, imported_table.target
         _village, tables, lines = grouped.setdefault(draft.village.slug, (draft.village, [], []))
-        tables.append(StagedTable(draft.item, draft.period, draft.slug, target.shown, target.content))
+        tables.append(StagedTable(draft.item, draft.period, draft.slug, target.display_path, target.content))
         cells = register_of(imported_table, form)
         if cells:
             lines.append(open_line(draft.item.name, draft.stem, cells))

@@ -84,7 +84,9 @@ class ImportedUpload:
         return [
             table
             for table in self.report.placed
-            if table.is_sound and table.state != ImportState.SAME and table.target.shown not in given_up
+            if table.is_sound
+            and table.state != ImportState.SAME
+            and table.target.display_path not in given_up
         ]
 
     @property
@@ -94,7 +96,7 @@ class ImportedUpload:
         return [
             table
             for table in self.report.following
-            if table.target.shown not in self.upload.given_up
+            if table.target.display_path not in self.upload.given_up
             and any((table.draft.village, sheet) in causes for sheet in table.sheets)
         ]
 
@@ -199,7 +201,7 @@ class ImportCache:
 
     def _with_seen(self, upload: Upload, report: ImportReport) -> Upload:
         """Return the upload with the digest that each target file had when it was first seen."""
-        digests = {table.target.shown: _digest(table) for table in (*report.placed, *report.following)}
+        digests = {table.target.display_path: _digest(table) for table in (*report.placed, *report.following)}
         new = {
             display_path: digest
             for display_path, digest in digests.items()

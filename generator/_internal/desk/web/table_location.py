@@ -31,9 +31,9 @@ class PublishedDocument:
 
 @dataclass(frozen=True, slots=True)
 class TablePath:
-    """The village, item and period of the record file at the path ``shown``."""
+    """The village, item and period of the record file at the path ``display_path``."""
 
-    shown: str
+    display_path: str
     village: Village
     item: DisclosureItem
     period: Period
@@ -69,7 +69,7 @@ def parse_table_path(display_path: str, snapshot: CountySnapshot) -> TablePath |
         return None
     bases = (config.settings.content, config.settings.private_content or config.settings.content)
     if display_path.rpartition("/")[0] not in [
-        config.shown(base / village.folder / record.name) for base in bases
+        config.display_path(base / village.folder / record.name) for base in bases
     ]:
         return None
     return TablePath(display_path, village, record.item, record.period, record.slug)
@@ -100,7 +100,10 @@ def location_for(
         return replace(hints, period=period.text) if period else hints
     if item.cadence == "standing":
         return replace(hints, period=str(day.year))
-    if upload.seen.get(snapshot.config.shown(file_of(hints, snapshot))) or hints.period == day.isoformat():
+    if (
+        upload.seen.get(snapshot.config.display_path(file_of(hints, snapshot)))
+        or hints.period == day.isoformat()
+    ):
         return hints
     for number in range(1, _MAX_PER_DAY):
         found = replace(hints, period=day.isoformat(), slug=str(number) if number > 1 else "")

@@ -164,11 +164,13 @@ class UploadStore:
 
         The version stays the same, so that no open page becomes stale.
         """
-        replaced = {(change.shown, change.key, change.receipt.sha256) for change in changes}
+        replaced = {(change.display_path, change.key, change.receipt.sha256) for change in changes}
         with self._lock:
             current = self.load(key)
             others = [
-                old for old in current.receipts if (old.shown, old.key, old.receipt.sha256) not in replaced
+                old
+                for old in current.receipts
+                if (old.display_path, old.key, old.receipt.sha256) not in replaced
             ]
             changed = replace(current, receipts=(*others, *changes))
             self._write(changed)
@@ -273,7 +275,7 @@ def _hint_values(hints: TableHints) -> list[str]:
 def _receipt_facts(change: ReceiptChange) -> list[object]:
     receipt = change.receipt
     return [
-        change.shown,
+        change.display_path,
         list(change.key),
         list(change.words),
         receipt.caption,

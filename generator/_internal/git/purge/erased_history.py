@@ -1,4 +1,4 @@
-"""Recognises what a purge took out of a history: in a push, and among a repository's refs and objects."""
+"""Detects purged commits and objects that reappear in a push or remain in a repository."""
 
 from __future__ import annotations
 
@@ -27,13 +27,13 @@ _BOOKMARKS = ("ORIG_HEAD", "FETCH_HEAD", "AUTO_MERGE", "description.old")
 _SHORT = 7
 
 
-def proved_records(top: Path, commit: str, trusted: str) -> list[PurgeRecord]:
+def proved_records(repo_root: Path, commit: str, trusted: str) -> list[PurgeRecord]:
     """Return the purge records in ``commit`` that a key which is allowed in ``trusted`` has signed."""
-    paths = git_lines(top, "ls-tree", "--name-only", commit, "--", f"{PURGES}/")
+    paths = git_lines(repo_root, "ls-tree", "--name-only", commit, "--", f"{PURGES}/")
     if not paths:
         return []
     records = []
-    with tempfile.TemporaryDirectory(prefix="cunwu-") as folder, BlobReader(top, most=None) as reader:
+    with tempfile.TemporaryDirectory(prefix="cunwu-") as folder, BlobReader(repo_root, most=None) as reader:
         allowed = Path(folder) / "allowed"
         allowed.write_bytes(reader.read(f"{trusted}:{ALLOWED}") or b"")
         copies = [Path(folder) / Path(path).name for path in paths if path.endswith((".json", ".json.sig"))]
@@ -51,7 +51,7 @@ def proved_records(top: Path, commit: str, trusted: str) -> list[PurgeRecord]:
     return records
 
 
-def check_push(top: Path, pushed: str) -> tuple[str, list[Finding]]:
+def check_push(repo_root: Path, pushed: str) -> tuple[str, list[Finding]]:
     """Return the part of the range ``pushed`` that is new, and where it brings back what was erased.
 
     The commits that a purge rewrote are not new: another leak in them must not keep the purge out.
@@ -59,30 +59,30 @@ def check_push(top: Path, pushed: str) -> tuple[str, list[Finding]]:
     old, _dots, new = pushed.rpartition("..")
     new = new or "HEAD"
     # A server's hook names its repository in the environment.
-    top = Path(git_output(top, "rev-parse", "--absolute-git-dir", in_hook=True) or top)
+    repo_root = Path(git_output(repo_root, "rev-parse", "--absolute-git-dir", in_hook=True) or repo_root)
     if not new.strip("0") or new.startswith("-") or old.startswith("-"):
         return pushed, []
-    has_base = bool(old.strip("0.")) and _is_stored(top, old)
-    if has_base and not reaches(top, new, old):
-        for record in proved_records(top, new, old):
+    has_base = bool(old.strip("0.")) and _is_stored(repo_root, old)
+    if has_base and not reaches(repo_root, new, old):
+        for record in proved_records(repo_root, new, old):
             after = record.commits.get(old, "")
-            if after and reaches(top, new, after):
+            if after and reaches(repo_root, new, after):
                 old, pushed = after, f"{after}..{new}"
                 break
-    records = proved_records(top, "HEAD", "HEAD")
-    if not records or not _is_stored(top, new):
+    records = proved_records(repo_root, "HEAD", "HEAD")
+    if not records or not _is_stored(repo_root, new):
         return pushed, []
-    return pushed, list(_brought_back(top, records, [new, f"^{old if has_base else 'HEAD'}"]))
+    return pushed, list(_brought_back(repo_root, records, [new, f"^{old if has_base else 'HEAD'}"]))
 
 
-def _brought_back(top: Path, records: Sequence[PurgeRecord], revisions: list[str]) -> Iterator[Finding]:
-    commits = git_lines(top, "rev-list", *revisions, "--")
+def _brought_back(repo_root: Path, records: Sequence[PurgeRecord], revisions: list[str]) -> Iterator[Finding]:
+    commits = git_lines(repo_root, "rev-list", *revisions, "--")
     for record in records:
         if stale := next((commit for commit in commits if commit in record.commits), None):
             yield Finding.of("push-erased", Place(PURGES), commit=stale[:_SHORT], day=record.day.isoformat())
             return
-    with BlobReader(top) as reader:
-        for change in list_changes(top, revisions):
+    with BlobReader(repo_root) as reader:
+        for change in list_changes(repo_root, revisions):
             for record in (record for record in records if record.names(change.path)):
                 digests = line_digests(reader.read(change.blob) or b"")
                 line = next((n for n, digest in enumerate(digests, 1) if digest in record.lines), None)
@@ -92,10 +92,10 @@ def _brought_back(top: Path, records: Sequence[PurgeRecord], revisions: list[str
                     break
 
 
-def site_refs(top: Path) -> list[str]:
+def site_refs(repo_root: Path) -> list[str]:
     """Return the branches that hold a built site and no records; they are replaced, never rewritten."""
-    refs = refs_below(top, "refs/heads/", "refs/remotes/")
-    with BlobReader(top) as reader:
+    refs = refs_below(repo_root, "refs/heads/", "refs/remotes/")
+    with BlobReader(repo_root) as reader:
         return [
             ref
             for ref, commit in refs.items()
@@ -105,39 +105,39 @@ def site_refs(top: Path) -> list[str]:
         ]
 
 
-def stored_remains(top: Path, records: Sequence[PurgeRecord]) -> set[str]:
-    """Return the ids of the erased commits, files and tags that the repository at ``top`` still stores."""
+def stored_remains(repo_root: Path, records: Sequence[PurgeRecord]) -> set[str]:
+    """Return the ids of the erased commits, files and tags that ``repo_root`` still stores."""
     ids = {name for record in records for name in (*record.commits, *record.objects)}
     queries = "".join(f"{name}\n" for name in sorted(ids) if name.isalnum()).encode()
-    answers = git_text(top, "cat-file", "--batch-check=%(objectname)", content=queries).split("\n")
+    answers = git_text(repo_root, "cat-file", "--batch-check=%(objectname)", content=queries).split("\n")
     return ids.intersection(answers)
 
 
-def stale_refs(top: Path, remains: set[str]) -> list[str]:
+def stale_refs(repo_root: Path, remains: set[str]) -> list[str]:
     """Return the refs that still lead to one of the objects ``remains``."""
     return [
         ref
-        for ref, name in refs_below(top).items()
-        if name in remains or not remains.isdisjoint(git_lines(top, "rev-list", name, "--"))
+        for ref, name in refs_below(repo_root).items()
+        if name in remains or not remains.isdisjoint(git_lines(repo_root, "rev-list", name, "--"))
     ]
 
 
-def prune(top: Path) -> None:
+def prune(repo_root: Path) -> None:
     """Delete the remains of an old history: reflogs, message drafts and unreachable objects.
 
     Where git fails they stay, so the caller checks again.
     """
-    folder = git_folder(top)
+    folder = git_folder(repo_root)
     for name in (*_DRAFTS, *_BOOKMARKS):
         (folder / name).unlink(missing_ok=True)
-    git_output(top, "reflog", "expire", "--expire=now", "--expire-unreachable=now", "--all")
-    git_output(top, "-c", "gc.bigPackThreshold=0", "gc", "--quiet", "--prune=now")
+    git_output(repo_root, "reflog", "expire", "--expire=now", "--expire-unreachable=now", "--all")
+    git_output(repo_root, "-c", "gc.bigPackThreshold=0", "gc", "--quiet", "--prune=now")
 
 
-def git_folder(top: Path) -> Path:
-    """Return the folder in which git keeps the repository around ``top``."""
-    return Path(git_output(top, "rev-parse", "--absolute-git-dir") or top)
+def git_folder(repo_root: Path) -> Path:
+    """Return the folder in which git keeps the repository around ``repo_root``."""
+    return Path(git_output(repo_root, "rev-parse", "--absolute-git-dir") or repo_root)
 
 
-def _is_stored(top: Path, commit: str) -> bool:
-    return git_output(top, "rev-parse", "--verify", "--quiet", f"{commit}^{{commit}}") is not None
+def _is_stored(repo_root: Path, commit: str) -> bool:
+    return git_output(repo_root, "rev-parse", "--verify", "--quiet", f"{commit}^{{commit}}") is not None

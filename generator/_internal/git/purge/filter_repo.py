@@ -55,7 +55,7 @@ def _remove(folder: Path) -> None:
 
 
 def is_below(path: str, files: tuple[str, ...]) -> bool:
-    """Return whether ``path`` is one of ``files`` or lies in one of them."""
+    """Return whether ``path`` is one of ``files`` or is in one of them."""
     return any(path == file or path.startswith(f"{file}/") for file in files)
 
 

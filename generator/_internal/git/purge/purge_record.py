@@ -64,7 +64,7 @@ class PurgeRecord:
 
 
 def is_named(path: str, name: str) -> bool:
-    """Return whether ``path`` is, or lies below, what a record calls ``name``."""
+    """Return whether ``path`` is, or is below, what a record calls ``name``."""
     pattern = ".+".join(map(re.escape, name.rstrip("/").split(REMOVED)))
     return re.fullmatch(f"{pattern}(/.+)?", path) is not None
 

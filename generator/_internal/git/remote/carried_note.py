@@ -1,4 +1,4 @@
-"""Notes what a clone has carried to the server, so that a push of records alone need not start Python."""
+"""Caches which private files a clone has uploaded, so the push hook can skip starting Python."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Carries receipts through a git remote, each as a ref to a blob: they have no history, so one can go."""
+"""Transfers receipts as git refs to blobs; without history, each can be deleted on its own."""
 
 from __future__ import annotations
 
@@ -33,9 +33,9 @@ _AT_ONCE = 200
 
 @dataclass(frozen=True, slots=True)
 class Carrier:
-    """The lists' repository: ``remote`` of the clone at ``top``, given git's ``options`` and ``extra``."""
+    """The lists' repository: ``remote`` of ``repo_root``, with git's ``options`` and ``extra``."""
 
-    top: Path
+    repo_root: Path
     remote: str
     options: tuple[str, ...] = ()
     extra: Mapping[str, str] = field(default_factory=dict)
@@ -44,7 +44,7 @@ class Carrier:
         self, *words: str, objects: Mapping[str, str] | None = None
     ) -> subprocess.CompletedProcess[bytes]:
         """Return how a git that talks to the remote ended."""
-        return try_git(self.top, *self.options, *words, extra={**self.extra, **(objects or {})})
+        return try_git(self.repo_root, *self.options, *words, extra={**self.extra, **(objects or {})})
 
     def push(
         self, refspecs: Sequence[str], *, publishes: bool, objects: Mapping[str, str] | None = None
@@ -72,7 +72,7 @@ class Carrier:
         """Send receipts, given by name, and return the remote's output."""
         with self._temporary_objects() as objects:
             blobs = {
-                name: git_text(self.top, "hash-object", "-w", "--stdin", content=content, extra=objects)
+                name: git_text(self.repo_root, "hash-object", "-w", "--stdin", content=content, extra=objects)
                 for name, content in files.items()
             }
             refspecs = [f"+{blob}:{RECEIPTS}{name}" for name, blob in blobs.items()]
@@ -86,12 +86,14 @@ class Carrier:
                 refs = (RECEIPTS + name for name in names)
                 if self.git("fetch", *quiet, "--", self.remote, *refs, objects=objects).returncode == 0:
                     for name in names:
-                        yield name, run_git(self.top, "cat-file", "blob", blobs[name], extra=objects)
+                        yield name, run_git(self.repo_root, "cat-file", "blob", blobs[name], extra=objects)
 
     @contextmanager
     def _temporary_objects(self) -> Iterator[dict[str, str]]:
         """Yield variables with which git writes objects elsewhere, so that no receipt stays in a clone."""
-        objects_folder = git_text(self.top, "rev-parse", "--path-format=absolute", "--git-path", "objects")
+        objects_folder = git_text(
+            self.repo_root, "rev-parse", "--path-format=absolute", "--git-path", "objects"
+        )
         with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
             (Path(folder) / "info").mkdir()
             (Path(folder) / "info/alternates").write_bytes(os.fsencode(objects_folder) + b"\n")

@@ -41,12 +41,12 @@ class Bundle:
     needs: tuple[str, ...]
 
 
-def remote_of(top: Path, branch: str) -> str | None:
+def remote_of(repo_root: Path, branch: str) -> str | None:
     """Return the remote to which ``branch`` (its full name) belongs, or the only one there is, or None."""
     name = branch.removeprefix("refs/heads/")
-    chosen = git_output(top, "config", "--get", f"branch.{name}.remote")
-    configured = tuple(dict.fromkeys(remote.name for remote in list_remotes(top)))
-    remotes = [remote for remote in git_lines(top, "remote") if remote in configured]
+    chosen = git_output(repo_root, "config", "--get", f"branch.{name}.remote")
+    configured = tuple(dict.fromkeys(remote.name for remote in list_remotes(repo_root)))
+    remotes = [remote for remote in git_lines(repo_root, "remote") if remote in configured]
     if chosen in remotes:
         return chosen
     return remotes[0] if len(remotes) == 1 else None
@@ -58,10 +58,10 @@ def push_address(top: Path) -> str:
     return (remote and git_output(top, "remote", "get-url", "--push", "--", remote)) or ""
 
 
-def upstream_branch(top: Path, branch: str) -> str:
+def upstream_branch(repo_root: Path, branch: str) -> str:
     """Return the full name that ``branch`` has on its remote."""
     name = branch.removeprefix("refs/heads/")
-    return git_output(top, "config", "--get", f"branch.{name}.merge") or branch
+    return git_output(repo_root, "config", "--get", f"branch.{name}.merge") or branch
 
 
 def main_branch(listing: bytes) -> str:
@@ -70,14 +70,14 @@ def main_branch(listing: bytes) -> str:
     return named[1] if named else MAIN
 
 
-def fetch(top: Path, source: str, refspecs: Sequence[str], *, is_trusted: bool) -> bool:
+def fetch(repo_root: Path, source: str, refspecs: Sequence[str], *, is_trusted: bool) -> bool:
     """Return whether the refs could be fetched; from a source that is not trusted every object is checked."""
     strict = () if is_trusted else ("-c", "fetch.fsckObjects=true", "-c", "transfer.fsckObjects=true")
     prune = ("--prune",) if is_trusted else ()
     options = ("--quiet", "--no-tags", "--no-write-fetch-head", "--no-recurse-submodules", *prune)
     try:
         result = try_git(
-            top,
+            repo_root,
             *(*strict, "-c", "gc.auto=0", "fetch", *options, "--", source, *refspecs),
             extra=no_prompts(),
             seconds=_TIMEOUT_SECONDS,
@@ -87,11 +87,11 @@ def fetch(top: Path, source: str, refspecs: Sequence[str], *, is_trusted: bool) 
     return result.returncode == 0
 
 
-def push(top: Path, remote: str, refspecs: Sequence[str]) -> PushResult:
+def push(repo_root: Path, remote: str, refspecs: Sequence[str]) -> PushResult:
     """Push the refs and return the result."""
     try:
         result = try_git(
-            top,
+            repo_root,
             *("push", "--porcelain", "--no-follow-tags", "--", remote, *refspecs),
             extra=no_prompts() | CARRIED,
             seconds=_TIMEOUT_SECONDS,
@@ -109,28 +109,28 @@ def push(top: Path, remote: str, refspecs: Sequence[str]) -> PushResult:
     return PushResult(result.returncode == 0 or bool(statuses), is_behind, refused, messages)
 
 
-def refs_below(top: Path, *prefixes: str) -> dict[str, str]:
+def refs_below(repo_root: Path, *prefixes: str) -> dict[str, str]:
     """Return the commit of each ref below ``prefixes``, by full ref name."""
-    output = git_lines(top, "for-each-ref", "--format=%(objectname) %(refname)", "--", *prefixes)
+    output = git_lines(repo_root, "for-each-ref", "--format=%(objectname) %(refname)", "--", *prefixes)
     return {ref: commit for commit, _space, ref in (line.partition(" ") for line in output)}
 
 
-def refs_holding(top: Path, commit: str, prefix: str) -> set[str]:
+def refs_holding(repo_root: Path, commit: str, prefix: str) -> set[str]:
     """Return the refs below ``prefix`` that are merged into ``commit``."""
-    output = git_lines(top, "for-each-ref", f"--merged={commit}", "--format=%(refname)", prefix)
+    output = git_lines(repo_root, "for-each-ref", f"--merged={commit}", "--format=%(refname)", prefix)
     return set(output)
 
 
-def merge_base(top: Path, ours: str, theirs: str) -> str | None:
+def merge_base(repo_root: Path, ours: str, theirs: str) -> str | None:
     """Return the last commit that both histories hold, or None where they have nothing in common."""
-    return git_output(top, "merge-base", ours, theirs)
+    return git_output(repo_root, "merge-base", ours, theirs)
 
 
-def create_bundle(top: Path, path: Path, refs: Iterable[str], known: Iterable[str]) -> bool:
+def create_bundle(repo_root: Path, path: Path, refs: Iterable[str], known: Iterable[str]) -> bool:
     """Bundle ``refs`` without the history of the commits ``known``; return False if nothing is left."""
     lines = [*refs, *(f"^{commit}" for commit in known)]
     content = "".join(f"{line}\n" for line in lines).encode()
-    result = try_git(top, "bundle", "create", "--quiet", str(path), "--stdin", content=content)
+    result = try_git(repo_root, "bundle", "create", "--quiet", str(path), "--stdin", content=content)
     return result.returncode == 0
 
 
@@ -155,21 +155,23 @@ def read_bundle(path: Path) -> Bundle | None:
     return Bundle(heads, tuple(needs))
 
 
-def holds_bundle(top: Path, path: Path, bundle: Bundle, *, quarantine: Path) -> bool:
-    """Return whether the repository at ``top`` has the commits that a bundle builds on.
+def holds_bundle(repo_root: Path, path: Path, bundle: Bundle, *, quarantine: Path) -> bool:
+    """Return whether the repository at ``repo_root`` has the commits that a bundle builds on.
 
     A bundle without prerequisites is unpacked in ``quarantine`` first, to keep foreign objects out.
     """
     if bundle.needs:
-        return try_git(top, "bundle", "verify", "--quiet", str(path)).returncode == 0
-    form = git_output(top, "rev-parse", "--show-object-format")
+        return try_git(repo_root, "bundle", "verify", "--quiet", str(path)).returncode == 0
+    form = git_output(repo_root, "rev-parse", "--show-object-format")
     with tempfile.TemporaryDirectory(dir=quarantine) as folder:
         if try_git(Path(folder), "init", "--quiet", "--bare", f"--object-format={form}").returncode:
             return False
         if not fetch(Path(folder), str(path), ("+refs/*:refs/carried/*",), is_trusted=False):
             return False
         first = git_lines(Path(folder), "rev-list", "--max-parents=0", "--all")
-    return any(git_output(top, "cat-file", "-e", f"{commit}^{{commit}}") is not None for commit in first)
+    return any(
+        git_output(repo_root, "cat-file", "-e", f"{commit}^{{commit}}") is not None for commit in first
+    )
 
 
 def no_prompts() -> dict[str, str]:

@@ -27,39 +27,39 @@ class Remote:
 
 
 def repository_root(folder: Path) -> Path | None:
-    """Return the top folder of the repository in which ``folder`` lies, None where it lies in none.
+    """Return the top folder of the repository in which ``folder`` lies, None where it is in none.
 
     Raises SetupError where there is one that git does not open, such as another user's.
     """
-    top = git_output(folder, "rev-parse", "--show-toplevel")
-    if top:
-        return Path(os.path.realpath(top))
-    if has_git() and any((place / ".git").exists() for place in (folder, *folder.parents)):
+    repo_root = git_output(folder, "rev-parse", "--show-toplevel")
+    if repo_root:
+        return Path(os.path.realpath(repo_root))
+    if has_git() and any((path / ".git").exists() for path in (folder, *folder.parents)):
         run_git(folder, "rev-parse", "--show-toplevel")
     return None
 
 
-def count_tracked(top: Path, folder: Path) -> int:
-    """Return how many files below ``folder`` the repository at ``top`` tracks, not counting submodules."""
-    output = git_output(top, "ls-files", "--stage", "-z", "--", f":(literal){folder}") or ""
+def count_tracked(repo_root: Path, folder: Path) -> int:
+    """Return how many files below ``folder`` git tracks in ``repo_root``, not counting submodules."""
+    output = git_output(repo_root, "ls-files", "--stage", "-z", "--", f":(literal){folder}") or ""
     return sum(1 for entry in output.split("\0") if entry and not entry.startswith(_SUBMODULE))
 
 
-def is_ignored(top: Path, folder: Path) -> bool:
-    """Return whether the repository at ``top`` ignores everything in ``folder``."""
-    return git_output(top, "check-ignore", "--quiet", "--no-index", "--", str(folder / "_")) is not None
+def is_ignored(repo_root: Path, folder: Path) -> bool:
+    """Return whether the repository at ``repo_root`` ignores everything in ``folder``."""
+    return git_output(repo_root, "check-ignore", "--quiet", "--no-index", "--", str(folder / "_")) is not None
 
 
-def list_remotes(top: Path) -> Iterator[Remote]:
-    """Yield where the repository at ``top`` fetches from and pushes to, as its configuration rewrites it."""
-    for name in git_lines(top, "remote"):
+def list_remotes(repo_root: Path) -> Iterator[Remote]:
+    """Yield where ``repo_root`` fetches from and pushes to, as its configuration rewrites it."""
+    for name in git_lines(repo_root, "remote"):
         urls = [
-            *git_lines(top, "remote", "get-url", "--all", "--", name),
-            *git_lines(top, "remote", "get-url", "--push", "--all", "--", name),
+            *git_lines(repo_root, "remote", "get-url", "--all", "--", name),
+            *git_lines(repo_root, "remote", "get-url", "--push", "--all", "--", name),
         ]
         for url in dict.fromkeys(urls):
             yield Remote(name, host_of(url))
-    for line in git_lines(top, "config", "--get-regexp", _PUSHING):
+    for line in git_lines(repo_root, "config", "--get-regexp", _PUSHING):
         key, _space, value = line.partition(" ")
         # Git also accepts a URL in place of a remote's name.
         if ":" in value or "/" in value:

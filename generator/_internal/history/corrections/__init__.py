@@ -1,1 +1,1 @@
-"""Finds what changed after it was published, and puts it into words."""
+"""Finds and describes corrections: changes to data after its first publication."""

@@ -1,4 +1,4 @@
-"""Compares two states of a record's page by their aspects: which changed, and by how much money."""
+"""Compares the logged properties (aspects) of two versions of a page, and sums the change."""
 
 from __future__ import annotations
 
@@ -83,7 +83,7 @@ def moved_totals(before: Aspects, after: Aspects, names: Sequence[str]) -> Decim
 
 
 def whole_amount(aspects: Aspects) -> Decimal:
-    """Return how many 元 stand in a table of balances; 0 of any other."""
+    """Return how many 元 appear in a table of balances; 0 of any other."""
     return _amount(aspects.get(WHOLE, ""))
 
 

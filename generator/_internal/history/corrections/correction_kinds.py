@@ -1,4 +1,4 @@
-"""A correction, its kinds, and all corrections of a village."""
+"""The data classes for a correction, its kinds, and all corrections of a village."""
 
 from __future__ import annotations
 
@@ -71,7 +71,7 @@ class Correction:
 
     ``since`` is ``day``, but never before an earlier one's.
     ``followed_by`` counts the later periods that only carry on its balance. ``before`` is the version that
-    was public until then and ``after`` the one that took its place, where the publication log names them.
+    was public until then and ``after`` the one that took its location, where the publication log names them.
     Of a file that was taken away ``gone`` is what had stood in it.
 
     ``author`` is who pushed or signed it, as the log says; ``role`` and the day ``claimed`` are only what its

@@ -1,4 +1,4 @@
-"""Words for who made a correction, and for what it changed on a page beside the record's file."""
+"""Messages that say who made a correction, and what changed apart from the data file."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def author_text(correction: Correction) -> str:
 
 
 def no_reason_text(correction: Correction) -> str:
-    """Return what stands in the place of a reason; commits are read only for the files of records."""
+    """Return what appears in place of a reason; commits are read only for the files of records."""
     if len(correction.commits) > 1:
         return _("几次提交一起发布，至少有一次未说明原因")
     if correction.kind == CorrectionKind.CHANGED and not (

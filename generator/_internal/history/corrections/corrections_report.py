@@ -27,7 +27,7 @@ def corrections_text(found: CountyCorrections) -> str:
         lines += [f"   {line}" for line in (_made(entry), _reason(entry), *_new(entry), *entry.rows)]
     if found.new:
         lines += ["", _new_heading(found)]
-        lines += [f"   {one.day}  {one.village.name} {one.title}" for one in found.new]
+        lines += [f"   {record.day}  {record.village.name} {record.title}" for record in found.new]
     return "".join(f"{line}\n" for line in lines)
 
 
@@ -66,20 +66,20 @@ def corrections_csv(found: CountyCorrections) -> str:
                 *map(spreadsheet_text, (*cells, *more)),
             ]
         )
-    for one in found.new:
+    for record in found.new:
         new_record = (
-            one.village.name,
-            one.title,
+            record.village.name,
+            record.title,
             "",
             "",
             "",
             "",
             "",
             "",
-            one.day.isoformat(),
+            record.day.isoformat(),
             "",
             "",
-            one.path,
+            record.path,
             "",
         )
         writer.writerow([_("新公布"), "", *map(spreadsheet_text, new_record)])
@@ -102,8 +102,13 @@ def corrections_json(found: CountyCorrections) -> str:
         for entry in worded_entries(found)
     ]
     new = [
-        {"village": one.village.name, "title": one.title, "file": one.path, "published": one.day.isoformat()}
-        for one in found.new
+        {
+            "village": record.village.name,
+            "title": record.title,
+            "file": record.path,
+            "published": record.day.isoformat(),
+        }
+        for record in found.new
     ]
     span = {"first": found.first.isoformat(), "last": found.last.isoformat()}
     report = {**span, "money": f"{found.money:.2f}", "corrections": corrections, "new": new}
@@ -140,7 +145,9 @@ def _summary(found: CountyCorrections) -> Iterator[str]:
         unknown = sum(map(is_money_unknown, published))
         if unknown:
             yield _("其中 {count} 处金额不明，没有算在里面").format(count=unknown)
-        silent = sum(not (one.correction.reason or one.correction.shown) for one in published)
+        silent = sum(
+            not (correction.correction.reason or correction.correction.shown) for correction in published
+        )
         if silent:
             yield _("其中 {count} 处没有说明原因").format(count=silent)
     else:

@@ -91,10 +91,10 @@ def read_county_corrections(
     """
     first, last = span
     content = config.settings.content
-    shown = config.shown(content)
+    display_path = config.display_path(content)
     villages = walk_county(config).villages
-    timeline = read_timeline(content, shown)
-    parts = with_log(timeline.split_by_folder([village.folder for village in villages], shown), config)
+    timeline = read_timeline(content, display_path)
+    parts = with_log(timeline.split_by_folder([village.folder for village in villages], display_path), config)
     reader = PackageReader(config, reads_tables=False)
     corrections: list[CountyCorrection] = []
     new: list[NewRecord] = []
@@ -107,7 +107,9 @@ def read_county_corrections(
         published = _first_days(package, village_timeline, found, as_of, is_logged=has_log(config))
         entries = with_register(found, corrected_lines(package, config)).entries
         for correction in _without_taken_back(entries):
-            if first <= correction.since <= last and _is_below(_place_of(correction, village, shown), below):
+            if first <= correction.since <= last and _is_below(
+                _place_of(correction, village, display_path), below
+            ):
                 day = published.get(_key(correction.path, village))
                 corrections.append(CountyCorrection(village, correction, money_of(correction), day))
         # What was published and has gone since was new all the same.
@@ -150,9 +152,9 @@ def _with_gone(timeline: Timeline, whole: Timeline) -> Timeline:
     return replace(timeline, by_path={**timeline.by_path, **inherited})
 
 
-def _place_of(correction: Correction, village: Village, shown: str) -> str:
+def _place_of(correction: Correction, village: Village, display_path: str) -> str:
     """Return the path under which a correction is asked for; one of the set-up counts for each village."""
-    return f"{shown}/{village.folder}" if correction.path == SET_UP else correction.path
+    return f"{display_path}/{village.folder}" if correction.path == SET_UP else correction.path
 
 
 def _is_below(path: str, folders: Collection[str]) -> bool:

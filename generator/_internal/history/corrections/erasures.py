@@ -1,4 +1,4 @@
-"""What the county's purges erased from published records: the fact stays on record, the value does not."""
+"""Lists the purges that affected published data; the purge is reported, never the value."""
 
 from __future__ import annotations
 

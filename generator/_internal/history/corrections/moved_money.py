@@ -1,4 +1,4 @@
-"""Computes how much money a correction moved, and says where that cannot be known."""
+"""Computes by how much a correction changed amounts, or that this cannot be determined."""
 
 from __future__ import annotations
 

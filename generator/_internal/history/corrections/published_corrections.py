@@ -68,13 +68,17 @@ def read_histories(config: CountyConfig, folders: Sequence[str]) -> dict[str, Vi
     state = read_head_state(content)
     if state is None:
         return {folder: (NO_VERSIONS, timeline) for folder, timeline in timelines.items()}
-    shown, length = config.shown(content), short_length(content)
+    display_path, length = config.display_path(content), short_length(content)
     index = HistoryIndex(
-        stream_commits(content, state.head), folders, prefix=state.prefix, shown=shown, length=length
+        stream_commits(content, state.head),
+        folders,
+        prefix=state.prefix,
+        display_path=display_path,
+        length=length,
     )
-    changed = list_uncommitted(content, shown, state.prefix, ["."])
+    changed = list_uncommitted(content, display_path, state.prefix, ["."])
     histories = {}
-    for folder, last in LastCommits(state.head, {}, changed).split_by_folder(folders, shown).items():
+    for folder, last in LastCommits(state.head, {}, changed).split_by_folder(folders, display_path).items():
         commits, chains = index.of(folder)
         timeline = Timeline(state.head, state.is_shallow, chains, timelines[folder].logged)
         histories[folder] = replace(last, by_path=commits), timeline
@@ -90,17 +94,18 @@ def with_log(parts: Mapping[str, Timeline], config: CountyConfig) -> dict[str, T
         content = (config.root / LOG).read_bytes()
     except OSError:
         return dict(parts)
-    base = config.shown(config.settings.content)
-    places = {f"{base}/{folder}": folder for folder in parts}
-    by_folder = with_vanished_folders(log_by_folder(read_log(content)[0]), places, config)
+    base = config.display_path(config.settings.content)
+    village_paths = {f"{base}/{folder}": folder for folder in parts}
+    by_folder = with_vanished_folders(log_by_folder(read_log(content)[0]), village_paths, config)
     return {
-        folder: replace(parts[folder], logged=by_folder.get(place, "")) for place, folder in places.items()
+        folder: replace(parts[folder], logged=by_folder.get(village_path, ""))
+        for village_path, folder in village_paths.items()
     }
 
 
 @dataclass(frozen=True, slots=True)
 class _Present:
-    """A record that is there now: ``path`` is where the public root keeps it, ``digest`` its SHA-256."""
+    """A record that is there now: ``path`` is where the public folder keeps it, ``digest`` its SHA-256."""
 
     resource: Resource
     path: str
@@ -124,7 +129,7 @@ def read_corrections(
     ]
     erasures = read_erasures(config.root)
     erased, package = erased_versions(erasures), checked_village.package
-    path = f"{config.shown(config.settings.content)}/{package.village.folder}/{REGISTER_FILE}"
+    path = f"{config.display_path(config.settings.content)}/{package.village.folder}/{REGISTER_FILE}"
     with BlobReader(config.settings.content) as reader:
         purges = [erasure.line for erasure in erasures]
         amounts = ShownAmounts(package, timeline, config, reader.read, erased)
@@ -166,7 +171,7 @@ def harmless_first_line(
     a record with several versions, a correction in the register, or an erasure.
     """
     package = checked_village.package
-    folder = f"{config.shown(config.settings.content)}/{package.village.folder}"
+    folder = f"{config.display_path(config.settings.content)}/{package.village.folder}"
     changed = (path for path, versions in timeline.by_path.items() if len(versions) > 1)
     if (
         shown is None
@@ -184,15 +189,15 @@ def harmless_first_line(
 def _present(
     checked_village: CheckedVillage, config: CountyConfig, logged: Container[str]
 ) -> Iterator[_Present]:
-    """Yield the records that are there; of a list of persons the public root keeps only the commitment."""
+    """Yield the records that are there; of a list of persons the public folder keeps only the commitment."""
     content = config.settings.content
-    shown = config.shown(content)
+    display_path = config.display_path(content)
     for resource in checked_village.package.resources:
         if not resource.item.is_private or resource.is_forgotten:
             yield _Present(resource, resource.path, resource.sha256, resource.committed)
             continue
         below = f"{resource.village.folder}/{resource.item.name}/{resource.stem}{COMMITMENT_SUFFIX}"
-        path = f"{shown}/{below}"
+        path = f"{display_path}/{below}"
         commitment_path = content / below
         # Only a published list commitment needs to be compared.
         found = (
@@ -251,7 +256,7 @@ def _gone(
     """Yield the records that were published and have been deleted."""
     posted = _posted(checked_village)
     last = _last_day(checked_village, timeline, config)
-    folder = f"{config.shown(config.settings.content)}/{checked_village.package.village.folder}"
+    folder = f"{config.display_path(config.settings.content)}/{checked_village.package.village.folder}"
     had_pages = cache(lambda: {record for line in logged_lines(timeline.logged) for record in line.shown})
     for record, shown in public.items():
         # A township's office lists a deleted village's record under its former path.
@@ -284,7 +289,7 @@ def _gone(
 def _before_renaming(timeline: Timeline, record: str) -> tuple[FileVersion, ...]:
     """Return the versions that a record had until its file got a name which is no record's."""
     for versions in timeline.by_path.values():
-        positions = [place for place, version in enumerate(versions) if record_of(version.path) == record]
+        positions = [index for index, version in enumerate(versions) if record_of(version.path) == record]
         if positions:
             return versions[: positions[-1] + 1]
     return ()
@@ -317,7 +322,7 @@ def _replaced(logged: _Public, present: Mapping[str, _Present]) -> Iterator[Publ
 
 
 def _posted(checked_village: CheckedVillage) -> dict[tuple[str, str], date]:
-    """Return, by item and stem, the first day of posting in the register."""
+    """Return, by item and file stem, the first day of posting in the register."""
     posted: dict[tuple[str, str], date] = {}
     for line in checked_village.package.publications:
         day = line.posted_from

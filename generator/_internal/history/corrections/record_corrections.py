@@ -164,7 +164,7 @@ def _of_file(
     contents = PublicContents(file.versions, file.content, read, erased)
     if file.posted is not None and any(file.posted < version.since <= file.last for version in file.versions):
         # The file was posted before the log began: its corrections until then still count.
-        yield from _by_days(file, file.versions[: contents.first_place_of(file.public[0].digest) + 1], read)
+        yield from _by_days(file, file.versions[: contents.first_index_of(file.public[0].digest) + 1], read)
     yield from _by_log(file, contents, erased or {}, purges)
 
 
@@ -210,15 +210,15 @@ def _by_log(
     if len({(shown.digest, record_of(shown.path)) for shown in file.public}) == 1:
         return
     first = file.public[0]
-    places = contents.places_of(file.public)
-    place, since = next((position for position in places[:1] if position is not None), -1), first.day
-    sound, last = _public_tables(first, file, contents), first
-    for (before, after), exact_place in zip(pairwise(file.public), places[1:], strict=True):
-        made = place if exact_place is None else exact_place
+    indexes = contents.places_of(file.public)
+    index, since = next((position for position in indexes[:1] if position is not None), -1), first.day
+    valid, last = _public_tables(first, file, contents), first
+    for (before, after), exact_place in zip(pairwise(file.public), indexes[1:], strict=True):
+        made = index if exact_place is None else exact_place
         if (before.digest, record_of(before.path)) == (after.digest, record_of(after.path)):
-            place = made
+            index = made
             continue
-        found = _public_tables(after, file, contents, sound)
+        found = _public_tables(after, file, contents, valid)
         kind = (
             CorrectionKind.CHANGED
             if record_of(before.path) == record_of(after.path)
@@ -226,20 +226,20 @@ def _by_log(
         )
         if not after.digest:
             kind, changes = CorrectionKind.REMOVED, FileChanges()
-        elif found is None or sound is None:
-            unread = "before" if sound is None else "after"
+        elif found is None or valid is None:
+            unread = "before" if valid is None else "after"
             changes = MISSING if file.is_shallow else FileChanges(refusal=LOST, unread=unread)
         else:
-            if file.amounts is None or isinstance(sound, CompareProblem) or isinstance(found, CompareProblem):
-                changes = compare_read(sound, found, file.subject)
+            if file.amounts is None or isinstance(valid, CompareProblem) or isinstance(found, CompareProblem):
+                changes = compare_read(valid, found, file.subject)
             else:
-                changes = file.amounts.compare((sound, last), (found, after), file.subject)
+                changes = file.amounts.compare((valid, last), (found, after), file.subject)
             if not changes and _is_erased_change(before, after, erased, purges):
                 changes = ERASED_CHANGE
         if not before.digest:
             kind = CorrectionKind.RESTORED
         if changes or kind != CorrectionKind.CHANGED:
-            versions: Sequence[FileVersion] = () if after.is_back else file.versions[place + 1 : made + 1]
+            versions: Sequence[FileVersion] = () if after.is_back else file.versions[index + 1 : made + 1]
             if kind == CorrectionKind.MOVED and not versions and not after.is_back:
                 name = record_of(after.path)
                 versions = [version for version in file.versions if record_of(version.path) == name][:1]
@@ -248,12 +248,12 @@ def _by_log(
             correction = with_commits(replace(bare, before=before, after=after), versions, contents)
             since = correction.since
             is_back = after.is_back and kind in (CorrectionKind.CHANGED, CorrectionKind.MOVED)
-            gone = _gone(sound, file.subject) if kind == CorrectionKind.REMOVED else FileChanges()
+            gone = _gone(valid, file.subject) if kind == CorrectionKind.REMOVED else FileChanges()
             yield replace(correction, kind=CorrectionKind.PUT_BACK if is_back else kind, gone=gone)
-        place = made
+        index = made
         # A version that cannot be read is skipped; a lost one cannot be compared with the next.
         if after.digest and (found is None or changes.unread != "after"):
-            sound, last = found, after
+            valid, last = found, after
 
 
 def _is_erased_change(
@@ -266,7 +266,7 @@ def _is_erased_change(
 
 
 def _gone(last: Tables | CompareProblem | None, subject: RecordPath) -> FileChanges:
-    """Return what stood in the ``last`` sound version of a file that was taken away."""
+    """Return what stood in the ``last`` valid version of a file that was taken away."""
     return GONE_UNREAD if last is None else compare_read(last, {}, subject)
 
 

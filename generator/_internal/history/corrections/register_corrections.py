@@ -1,4 +1,4 @@
-"""Joins the corrections in a village's register to those that git or the log proves."""
+"""Matches corrections declared in publications.csv to those found in git or the log."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ class RegisterLine:
 def corrected_lines(package: Package, config: CountyConfig) -> Iterator[RegisterLine]:
     """Yield the lines of a village's register that declare a correction."""
     paths = {(resource.item.name, resource.stem): resource.path for resource in package.resources}
-    folder = f"{config.shown(config.settings.content)}/{package.village.folder}"
+    folder = f"{config.display_path(config.settings.content)}/{package.village.folder}"
     for line in package.publications:
         if line.kind == RegisterKind.CORRECTED:
             path = paths.get((line.item, line.stem), f"{folder}/{line.item}/{line.stem}.csv")
@@ -67,12 +67,12 @@ def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -
     entries = list(corrected.entries)
     lines = sorted(lines, key=lambda declared: (declared.path, declared.line.attempt))
     arrivals = [corrected.arrivals.get(declared.line.line, Arrival()) for declared in lines]
-    places = [
+    indexes = [
         _proved(entries, declared.path, arrival) for declared, arrival in zip(lines, arrivals, strict=True)
     ]
-    for declared, arrival, place in zip(lines, arrivals, places, strict=True):
-        if place is not None and places.count(place) == 1:
-            entries[place] = _explained(entries[place], declared.line)
+    for declared, arrival, index in zip(lines, arrivals, indexes, strict=True):
+        if index is not None and indexes.count(index) == 1:
+            entries[index] = _explained(entries[index], declared.line)
         elif (shown := arrival.shown) is not None:
             # The register can state any day.
             entries.append(replace(declared.correction(), day=shown.day, since=shown.day, after=shown))
@@ -86,15 +86,15 @@ def _proved(entries: Sequence[Correction], path: str, arrival: Arrival) -> int |
     """Return the place of the one change of the record at ``path`` that came with a line of the register."""
     line = arrival.shown.line if arrival.shown is not None and arrival.is_proved else None
     together = [
-        place
-        for place, entry in enumerate(entries)
+        index
+        for index, entry in enumerate(entries)
         if entry.path == path
         and entry.kind
         in (CorrectionKind.CHANGED, CorrectionKind.MOVED, CorrectionKind.REMOVED, CorrectionKind.RESTORED)
         and ((entry.after is not None and entry.after.line == line) or arrival.commit in entry.commits)
     ]
     # What the page shows otherwise because its file changed is no second change.
-    together = [place for place in together if entries[place].shown is None] or together
+    together = [index for index in together if entries[index].shown is None] or together
     if line is not None:
         # After a rollback the same commit is published a second time.
         together = [n for n in together if (after := entries[n].after) and after.line == line] or together

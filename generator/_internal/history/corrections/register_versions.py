@@ -1,4 +1,4 @@
-"""Reads the earlier versions of a village's register: with what each of its corrections arrived."""
+"""Reads the history of publications.csv, to find the commit that declared each correction."""
 
 from __future__ import annotations
 
@@ -129,9 +129,9 @@ def _first(versions: Sequence[_Rows], wanted: _Row) -> tuple[int | None, bool]:
     """
     is_new = True
     identity = [wanted.get(name) for name in IDENTITY]
-    for place, rows in enumerate(versions):
+    for index, rows in enumerate(versions):
         same = [row for row in (rows or {}).values() if list(map(row.get, IDENTITY)) == identity]
         if any(row.get(NOTE) == wanted.get(NOTE) for row in same):
-            return place, is_new and (not place or versions[place - 1] is not None)
+            return index, is_new and (not index or versions[index - 1] is not None)
         is_new = is_new and not same
     return None, False

@@ -101,10 +101,10 @@ class ShownAmounts:
         derived = {field.name for field in item.schema.fields if field.is_derived}
         rows = [
             tuple(
-                text or (completed.texts[name][place] if name in derived else "")
+                text or (completed.texts[name][index] if name in derived else "")
                 for name, text in zip(table.columns, row, strict=True)
             )
-            for place, row in enumerate(table.rows())
+            for index, row in enumerate(table.rows())
         ]
         return TextTable(table.columns, rows, table.lines)
 
@@ -168,7 +168,7 @@ def _at(versions: tuple[PublicVersion, ...], line: int) -> str:
 
 def _typed(table: TextTable, derived: set[str]) -> tuple[list[tuple[int, int, str]], bool]:
     """Return row, column and text of each derived cell that is filled in, and whether any is empty."""
-    places = [place for place, name in enumerate(table.columns) if name in derived]
-    cells = [(number, place, row[place]) for number, row in enumerate(table.rows()) for place in places]
+    indexes = [index for index, name in enumerate(table.columns) if name in derived]
+    cells = [(number, index, row[index]) for number, row in enumerate(table.rows()) for index in indexes]
     typed = [cell for cell in cells if cell[2]]
     return typed, len(typed) < len(cells)

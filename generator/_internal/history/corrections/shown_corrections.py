@@ -1,4 +1,4 @@
-"""Finds what changed on the pages of published records although their files did not."""
+"""Finds changes to published pages whose own data files did not change."""
 
 from __future__ import annotations
 
@@ -121,20 +121,20 @@ class _VillageCorrections:
         self._unshown: dict[str, list[str]] = {}
         # By record, its aspects when later tables were last computed from it.
         self._carried: dict[str, Aspects] = {}
-        self._folder = f"{config.shown(config.settings.content)}/{package.village.folder}"
+        self._folder = f"{config.display_path(config.settings.content)}/{package.village.folder}"
         # By line and record, where the correction of the record's own file stands.
         self._of_files: dict[int, dict[str, int]] = {}
-        for place, entry in enumerate(self.entries):
+        for index, entry in enumerate(self.entries):
             if entry.before is not None and entry.after is not None:
                 positions = self._of_files.setdefault(entry.after.line, {})
-                positions |= {record_of(version.path): place for version in (entry.before, entry.after)}
+                positions |= {record_of(version.path): index for version in (entry.before, entry.after)}
 
     def name_authors(self, line: LoggedLine) -> None:
         """Give the corrections of files in ``line`` the authors that it names."""
-        for record, place in self._of_files.get(line.number, {}).items():
+        for record, index in self._of_files.get(line.number, {}).items():
             authors = [line.by.get(record, "")] if record in {*line.by, *line.files} else []
             if author := _joined((*authors, *self._unshown.get(record, ()))):
-                self.entries[place] = replace(self.entries[place], author=author)
+                self.entries[index] = replace(self.entries[index], author=author)
         for record, aspects in line.shown.items():
             if not is_held(aspects):
                 self._unshown.pop(record, None)
@@ -175,7 +175,7 @@ class _VillageCorrections:
     def _add_record(
         self, record: str, before: Aspects, after: Aspects, line: LoggedLine, village: tuple[Aspects, Aspects]
     ) -> None:
-        place = self._of_files.get(line.number, {}).get(record_of(record))
+        index = self._of_files.get(line.number, {}).get(record_of(record))
         has_new_rules, last = has_other_rules(*village), before
         names = list(changed_aspects(before, after, has_new_rules=has_new_rules))
         if is_away(after) and not is_away(before):
@@ -185,20 +185,20 @@ class _VillageCorrections:
             shown, then = self._last_shown.pop(record)
             last, is_other = {**before, **content_of(shown)}, has_other_rules(then, village[1])
             names += changed_aspects(content_of(shown), content_of(after), has_new_rules=is_other)
-        stem = record.rpartition("/")[2].partition(".")[0]
-        if stem not in self._purged.get(line.number, (stem,)):
+        file_stem = record.rpartition("/")[2].partition(".")[0]
+        if file_stem not in self._purged.get(line.number, (file_stem,)):
             # A purge changed the digests of the register's lines, and nobody corrected them.
             names = [name for name in names if name not in OF_REGISTER]
         if not line.number and after.get("state") == ShownState.MISSING:
             # An auditor's clone has no lists: that one is missing is reported once a publication has lacked
             # it.
             names = [name for name in names if name != "state"]
-        if place is not None:
+        if index is not None:
             if record.endswith(COMMITMENT_SUFFIX):
-                self._count_list(place, last, after, line)
+                self._count_list(index, last, after, line)
             elif not after and (whole := whole_amount(last)):
                 # The file may leave its balances empty.
-                self.entries[place] = replace(self.entries[place], list_money=whole)
+                self.entries[index] = replace(self.entries[index], list_money=whole)
             # The file's correction covers all that, but not that the rows are no longer to be seen.
             covered = (
                 "money",
@@ -254,17 +254,17 @@ class _VillageCorrections:
             change = ShownChange((CARRIES,), last, after, abs(carried_amount(after) - carried_amount(last)))
             self._add(*self._subject(record), CorrectionKind.CHANGED, change, line, line.by.get(record, ""))
 
-    def _count_list(self, place: int, last: Aspects, after: Aspects, line: LoggedLine) -> None:
+    def _count_list(self, index: int, last: Aspects, after: Aspects, line: LoggedLine) -> None:
         """Give the correction of a commitment its amount: that file has no rows to count it by."""
-        entry = self.entries[place]
+        entry = self.entries[index]
         if entry.is_renamed and entry.after is not None:
             after = read_aspects(line.shown.get(record_of(entry.after.path), ""))
         money = totals_difference(last, after)
-        self.entries[place] = replace(entry, list_money=money)
+        self.entries[index] = replace(entry, list_money=money)
         if UNSEALED in last and entry.kind in (CorrectionKind.CHANGED, CorrectionKind.PUT_BACK):
             # What differs between the two commitments was reported while the list had none.
             change = ShownChange((UNSEALED, "money"), last, after, money)
-            self.entries[place] = replace(entry, changes=FileChanges(), shown=change)
+            self.entries[index] = replace(entry, changes=FileChanges(), shown=change)
 
     def _add_after_nil(self, state: Mapping[str, str], line: LoggedLine) -> set[str]:
         """Add a correction for each new record of a period that was shown as 本期无; return those 本期无."""
@@ -272,8 +272,12 @@ class _VillageCorrections:
         for record, aspects in line.shown.items():
             if record in self.seen or not aspects or is_held(aspects) or record.endswith(f".{NIL}"):
                 continue
-            stem = record.partition(".")[0]
-            nil = f"{stem}.{NIL}" if f"{stem}.{NIL}" in self.seen else f"{stem.partition('--')[0]}.{NIL}"
+            file_stem = record.partition(".")[0]
+            nil = (
+                f"{file_stem}.{NIL}"
+                if f"{file_stem}.{NIL}" in self.seen
+                else f"{file_stem.partition('--')[0]}.{NIL}"
+            )
             if nil in self.seen:
                 before, after = read_aspects(state[nil]), read_aspects(aspects)
                 change = ShownChange((NIL, "money"), before, after, totals_difference(before, after))

@@ -1,4 +1,4 @@
-"""Puts a county's corrections into words, for every format of the report."""
+"""Turns a county's corrections into the text that all report formats share."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ def joined_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
     Those that moved money stay apart.
     """
     groups: dict[object, list[WordedCorrection]] = {}
-    for place, (located, entry) in enumerate(zip(found.corrections, worded_entries(found), strict=True)):
+    for index, (located, entry) in enumerate(zip(found.corrections, worded_entries(found), strict=True)):
         correction = located.correction
         is_shared = (
             correction.kind in (CorrectionKind.RULES, CorrectionKind.LOOK)
@@ -69,7 +69,7 @@ def joined_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
             and (correction.subject.name or correction.path == SET_UP)
         )
         key = (correction.subject.name, entry.day, entry.kind, entry.author, entry.reason, entry.rows)
-        groups.setdefault(key if is_shared else place, []).append(entry)
+        groups.setdefault(key if is_shared else index, []).append(entry)
     for first, *others in groups.values():
         if not others:
             yield first

@@ -86,7 +86,7 @@ def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, coun
 def masked_draft(draft: DocumentDraft, config: CountyConfig, day: date) -> DocumentDraft:
     """Return a draft in its masked wording, but for what the county allows in its file."""
     table = ParsedTable("", draft.item, draft.village, draft.period, draft.slug, (), ())
-    is_allowed = load_allowances(config.root).of_file(config.shown(_path(table, config)), day)
+    is_allowed = load_allowances(config.root).of_file(config.display_path(_path(table, config)), day)
     return replace(draft, fields=masked_fields(draft.fields, is_allowed))
 
 
@@ -102,12 +102,16 @@ def _line_findings(
             continue
         if line.why and line.is_text:
             why = _(HIDDEN) if detect(line.why, offices=offices) else line.why
-            finding = Finding.of("document-line-doubt", Place(target.shown), number=line.number, why=why)
+            finding = Finding.of(
+                "document-line-doubt", Place(target.display_path), number=line.number, why=why
+            )
         else:
             # A row of a table that we do not know may be a person's.
             is_hidden = line.is_row or detect(line.text, offices=offices)
             text = (_("表格的一行") if line.is_row else _(HIDDEN)) if is_hidden else quoted(line.text)
-            finding = Finding.of("document-line-open", Place(target.shown), number=line.number, text=text)
+            finding = Finding.of(
+                "document-line-open", Place(target.display_path), number=line.number, text=text
+            )
         yield CellFinding(finding)
 
 
@@ -117,7 +121,7 @@ def _target(table: ParsedTable, document: DocumentText, config: CountyConfig) ->
     state = ImportState.NEW if existing is None else ImportState.DIFFERENT
     if existing is not None and fields_of(table.item, existing) == fields_of(table.item, document.content):
         state = ImportState.SAME
-    return TargetFile(path, config.shown(path), document.content, state)
+    return TargetFile(path, config.display_path(path), document.content, state)
 
 
 def _leak_findings(
@@ -128,22 +132,22 @@ def _leak_findings(
     config: CountyConfig,
     day: date,
 ) -> Iterator[CellFinding]:
-    pieces = read_file(target.shown, document.content)
+    pieces = read_file(target.display_path, document.content)
     leaks = LeakScanner(offices).scan(
-        target.shown, pieces, is_content=True, is_new=new_against_file(target.path)
+        target.display_path, pieces, is_content=True, is_new=new_against_file(target.path)
     )
     for leak in load_allowances(config.root).keep(leaks, day):
-        finding = leak_finding(leak, Place(target.shown, leak.line, leak.column))
+        finding = leak_finding(leak, Place(target.display_path, leak.line, leak.column))
         yield CellFinding(finding, cell=document.field_at(leak.line, leak.column, item))
 
 
 def _check_findings(
     table: ParsedTable, document: DocumentText, target: TargetFile, config: CountyConfig, as_of: date
 ) -> Iterator[CellFinding]:
-    staged = StagedTable(table.item, table.period, table.slug, target.shown, document.content)
+    staged = StagedTable(table.item, table.period, table.slug, target.display_path, document.content)
     package = package_with(table.village, (staged,), (), config)
     for resource in check_village(package, config, as_of).package.resources:
-        if resource.path == target.shown:
+        if resource.path == target.display_path:
             for finding in sorted(resource.findings, key=lambda finding: finding.place.sort_key):
                 place = finding.place
                 yield CellFinding(finding, cell=document.field_at(place.line, place.column, table.item))

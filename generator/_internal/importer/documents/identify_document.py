@@ -95,14 +95,14 @@ def title_texts(blocks: Sequence[Block]) -> tuple[str, ...]:
 
 
 def _titles(blocks: Sequence[Block]) -> list[str]:
-    """Return the first paragraphs, and the cells that stand above a statement's heading."""
+    """Return the first paragraphs, and the cells that appear above a statement's heading."""
     texts = [block.text for block in blocks if isinstance(block, Paragraph)][:_FIRST_LINES]
-    for place, block in enumerate(blocks[:_FIRST_LINES]):
+    for index, block in enumerate(blocks[:_FIRST_LINES]):
         rows = block.rows[:_FIRST_LINES] if isinstance(block, DocumentTable) else ()
         heading = next((number for number, row in enumerate(rows) if sides_of(row)), None)
         if heading is not None:
             above = [text for row in rows[:heading] for text in row if text]
-            return [*(block.text for block in blocks[:place] if isinstance(block, Paragraph)), *above]
+            return [*(block.text for block in blocks[:index] if isinstance(block, Paragraph)), *above]
     return texts
 
 

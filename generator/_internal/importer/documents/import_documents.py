@@ -98,7 +98,7 @@ def import_documents(sources: Iterable[tuple[str, bytes | Finding]], run: Docume
 
 def _document_sheets(file: str, run: DocumentImport) -> list[str]:
     """Return the sheets of a workbook that are documents, "" for all as one, and withdraw their findings."""
-    report, workbook = run.report, run.report.books.get(file)
+    report, workbook = run.report, run.report.workbooks.get(file)
     taken = {sheet for table in report.placed for source, sheet in table.sheets if source == file}
     sheets = [
         s for s in (statement_sheets(workbook) if workbook else ()) if run.options.asked.sheet in ("", s)
@@ -221,7 +221,7 @@ def _row_prefix(item: DisclosureItem, key: str) -> str:
 def _with_absent_lists(
     item: DisclosureItem, fields: Mapping[str, str], findings: Sequence[CellFinding]
 ) -> Iterator[CellFinding]:
-    """Yield the findings; where a total fails for want of its list, say how to supply that."""
+    """Yield the findings; where a total fails for lack of its list, say how to supply that."""
     absent = {part: schema for part, schema in item.parts.items() if not rows_of(fields, part)}
     reported = set()
     for cell_finding in findings:
@@ -254,7 +254,7 @@ def _choice_findings(file: str, lines: Sequence[SourceLine], choices: LineChoice
 
 def _settle(table: ImportedTable, run: DocumentImport) -> None:
     """Decide what becomes of a checked document, and write it."""
-    target, place = table.target, Place(table.target.shown)
+    target, place = table.target, Place(table.target.display_path)
     earlier = next((d.table for d in run.report.documents if d.table.target.path == target.path), None)
     if earlier is not None and earlier.is_sound:
         facts = {"period": table.draft.period.title, "other": earlier.file}
@@ -265,12 +265,12 @@ def _settle(table: ImportedTable, run: DocumentImport) -> None:
         table.state = ImportState.HELD
     elif table.state == ImportState.REPLACED and not run.options.replaces:
         table.state = ImportState.DIFFERENT
-        table.findings.append(CellFinding(Finding.of("document-differs", place, path=target.shown)))
+        table.findings.append(CellFinding(Finding.of("document-differs", place, path=target.display_path)))
     if not table.is_sound:
         return
     if table.entry is not None:
         table.register = register_line_text(table.entry)
-        shown = run.config.shown(register_path(table.draft, run.config))
-        table.findings.append(CellFinding(open_finding(table.entry, shown)))
+        display_path = run.config.display_path(register_path(table.draft, run.config))
+        table.findings.append(CellFinding(open_finding(table.entry, display_path)))
     if run.options.writes and table.state != ImportState.SAME:
         write_atomic(target.path, target.content)

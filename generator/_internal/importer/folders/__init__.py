@@ -1,1 +1,1 @@
-"""Imports a folder of old files: sorts them by village and period, and takes one village at a time."""
+"""Bulk import of a folder of old files, grouped by village and period."""

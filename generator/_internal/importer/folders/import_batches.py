@@ -1,4 +1,4 @@
-"""Imports sorted files a village at a time, and registers old tables with no more than their sheets say."""
+"""Imports sorted files by village, registering only publication details that they state."""
 
 from __future__ import annotations
 

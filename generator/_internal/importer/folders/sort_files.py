@@ -1,4 +1,4 @@
-"""Sorts a folder's files before any is imported: whose they are, of what time, and which are copies."""
+"""Classifies a folder's files before the import: by village and period, and as duplicates."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ _UNDATED = frozenset({"sheet-period-absent", "sheet-date-year"})
 
 @dataclass(frozen=True, slots=True)
 class FolderFile:
-    """A file to import: ``name`` is what the report calls it, ``folders`` are those it lies in."""
+    """A file to import: ``name`` is what the report calls it, ``folders`` are those it is in."""
 
     path: Path
     name: str

@@ -53,7 +53,7 @@ def check_tables(
         for table, cell_findings in zip(group, findings, strict=True):
             table.findings += cell_findings
             if not any(finding.finding.is_error for finding in table.findings):
-                cells = redundant.get(table.target.shown, ())
+                cells = redundant.get(table.target.display_path, ())
                 content = shorten_table(table.target.content, table.draft.item.schema, cells)
                 table.target = replace(table.target, content=content)
             if table.state != ImportState.SAME and any(map(_stops, cell_findings)):
@@ -84,5 +84,5 @@ def _register(table: ImportedTable, entry: DraftRegisterLine, config: CountyConf
     table.register = register_line_text(entry)
     table.is_registered = entry.is_complete
     if not entry.is_complete:
-        display_path = config.shown(register_path(table.draft, config))
+        display_path = config.display_path(register_path(table.draft, config))
         table.findings.append(CellFinding(open_finding(entry, display_path), table.draft.sheet))

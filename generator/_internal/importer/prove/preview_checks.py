@@ -43,7 +43,7 @@ class StagedTable:
     item: DisclosureItem
     period: Period
     slug: str
-    shown: str
+    display_path: str
     content: bytes
 
 
@@ -68,7 +68,7 @@ def privacy_findings(
         reported: set[Leak] = set()
         for position, hit in detect_row(cells, offices=offices):
             severity = Severity.ERROR if hit.mask and is_new(cells[position][1]) else hit.severity
-            leak = Leak(target.shown, hit.kind, severity, index + 2, names[position])
+            leak = Leak(target.display_path, hit.kind, severity, index + 2, names[position])
             if (hit.mask and leak in reported) or not list(allowlist.keep([leak], day)):
                 continue
             reported.add(leak)
@@ -96,10 +96,10 @@ def check_drafts(
     ``package`` is the village's package when the caller has read it already.
     """
     package = package or PackageReader(config).read_package(village)
-    paths = {target.shown for _draft, target in drafts}
+    paths = {target.display_path for _draft, target in drafts}
     untouched = [resource for resource in package.resources if resource.path not in paths]
     old = {resource.path: resource for resource in package.resources}
-    new = [_draft_resource(draft, target, old.get(target.shown)) for draft, target in drafts]
+    new = [_draft_resource(draft, target, old.get(target.display_path)) for draft, target in drafts]
     resources = sorted(
         [*untouched, *new], key=lambda resource: (resource.item.name, resource.period, resource.slug)
     )
@@ -107,13 +107,17 @@ def check_drafts(
     checked = {r.path: r for r in check_village(with_drafts, config, as_of).package.resources}
     found = []
     for draft, target in drafts:
-        findings = sorted(map(_strict, checked[target.shown].findings), key=lambda f: f.place.sort_key)
+        findings = sorted(map(_strict, checked[target.display_path].findings), key=lambda f: f.place.sort_key)
         lines = {line: index for index, line in enumerate(_lines(draft))}
         found.append([_locate(finding, draft, lines) for finding in findings])
     # A new table follows the existing tables of its item: with or without the redundant cells.
     shortened = shortened_items(package)
     cells = redundant_cells(with_drafts) if shortened else {}
-    return package, found, {t.shown: cells[t.shown] for d, t in drafts if d.item.name in shortened}
+    return (
+        package,
+        found,
+        {t.display_path: cells[t.display_path] for d, t in drafts if d.item.name in shortened},
+    )
 
 
 def _strict(finding: Finding) -> Finding:
@@ -130,7 +134,7 @@ def package_with(
     package = PackageReader(config).read_package(village)
     resources = {resource.path: resource for resource in package.resources}
     for table in tables:
-        resources[table.shown] = _staged_resource(village, table, resources.get(table.shown))
+        resources[table.display_path] = _staged_resource(village, table, resources.get(table.display_path))
     ordered = sorted(resources.values(), key=lambda r: (r.item.name, r.period, r.slug))
     return replace(package, resources=tuple(ordered), publications=(*package.publications, *lines))
 
@@ -141,15 +145,15 @@ def _staged_resource(village: Village, staged: StagedTable, old: Resource | None
     parts: dict[str, Table] = {}
     if item.is_document:
         readers = {name: TableReader(part_schema) for name, part_schema in item.parts.items()}
-        table, parts, findings = read_document(staged.content, staged.shown, reader, readers)
+        table, parts, findings = read_document(staged.content, staged.display_path, reader, readers)
     else:
-        table, findings = read_csv(staged.content, staged.shown, reader)
+        table, findings = read_csv(staged.content, staged.display_path, reader)
     resource = Resource(
         village=village,
         item=item,
         period=staged.period,
         slug=staged.slug,
-        path=staged.shown,
+        path=staged.display_path,
         sha256=hashlib.sha256(staged.content).hexdigest(),
         table=table,
         parts=parts,
@@ -167,13 +171,13 @@ def _draft_resource(draft: ParsedTable, target: TargetFile, old: Resource | None
     lines = _lines(draft)
     width = len(draft.item.schema.fields)
     columns = list(zip(*draft.rows, strict=True)) if draft.rows else [()] * width
-    table, findings = reader.read(columns, lines, target.shown)
+    table, findings = reader.read(columns, lines, target.display_path)
     return Resource(
         village=draft.village,
         item=draft.item,
         period=draft.period,
         slug=draft.slug,
-        path=target.shown,
+        path=target.display_path,
         sha256=hashlib.sha256(target.content).hexdigest(),
         table=table,
         findings=tuple(findings),

@@ -83,7 +83,7 @@ class AttachResult:
     """
 
     path: Path
-    shown: str
+    display_path: str
     before: bytes
     content: bytes
     receipts: tuple[Receipt, ...] = ()
@@ -141,7 +141,7 @@ def attach_files(
     outcome, cell = _find_cell(config, location, before)
     if cell is None:
         return outcome
-    place = Place(outcome.shown, cell.index + 2, cell.rows.column)
+    place = Place(outcome.display_path, cell.index + 2, cell.rows.column)
     findings: list[Finding] = [] if has_looked else [Finding.of("attach-unlooked", place)]
     county = walk_county(config) if county is None else county
     offices = public_phone_numbers(location.village, county.townships, config)
@@ -154,7 +154,7 @@ def attach_files(
         name = mask_digits(printable(upload.name.replace("\\", "/").rpartition("/")[2]))
         findings += _caption_findings(upload.caption, place)
         caption = [Piece(upload.caption, place.line, place.column)]
-        leaks = scanner.scan(outcome.shown, caption, is_content=True, is_new=always_new)
+        leaks = scanner.scan(outcome.display_path, caption, is_content=True, is_new=always_new)
         try:
             kind, content = _cleaned(upload)
             if covers:
@@ -196,7 +196,7 @@ def detach_receipt(
         return outcome
     removed = [receipt for receipt in cell.receipts if receipt.sha256.startswith(digest)]
     if len(removed) != 1 or len(digest) < _DIGEST_PREFIX:
-        place = Place(outcome.shown, cell.index + 2, cell.rows.column)
+        place = Place(outcome.display_path, cell.index + 2, cell.rows.column)
         finding = Finding.of("attach-detached", place, digest=digest[:_DIGEST_PREFIX])
         return replace(outcome, findings=(finding,))
     remaining = tuple(receipt for receipt in cell.receipts if receipt not in removed)
@@ -208,7 +208,7 @@ def _find_cell(
 ) -> tuple[AttachResult, _Cell | None]:
     """Return the unchanged result and the receipts cell; without a cell the result has a finding."""
     path = table_path(location, config)
-    display_path = config.shown(path)
+    display_path = config.display_path(path)
     outcome = AttachResult(path, display_path, before or b"", before or b"")
 
     def refused(code: str, **facts: object) -> tuple[AttachResult, None]:

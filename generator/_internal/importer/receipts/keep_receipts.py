@@ -87,5 +87,5 @@ def _is_same(text: str, other: str) -> bool:
 
 def _finding(draft: ParsedTable, config: CountyConfig, code: str, **facts: object) -> CellFinding:
     path = path_of(draft, config)
-    display_path = config.shown(path) if path is not None else ""
+    display_path = config.display_path(path) if path is not None else ""
     return CellFinding(Finding.of(code, Place(display_path), **facts), draft.sheet)

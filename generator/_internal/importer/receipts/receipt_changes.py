@@ -22,13 +22,13 @@ _IDENTIFYING_ROLES = ("date", "lead", "income", "expense", "amount")
 
 @dataclass(frozen=True, slots=True)
 class ReceiptChange:
-    """One receipt attached to, or removed from (``is_taken``), the row with ``key`` in the file ``shown``.
+    """A receipt attached to, or removed from (``is_taken``), the row ``key`` of ``display_path``.
 
     ``words`` are the row's identifying cells at that time; if they differ now, the row may
     be another payment.
     """
 
-    shown: str
+    display_path: str
     key: tuple[str, ...]
     words: tuple[str, ...]
     receipt: Receipt
@@ -61,10 +61,10 @@ def with_new_receipts(
     column = schema.name_of(ROLE)
     if not changes or path is None or column is None:
         return draft, []
-    display_path = config.shown(path)
+    display_path = config.display_path(path)
     by_key: dict[tuple[str, ...], list[ReceiptChange]] = {}
     for change in changes:
-        if change.shown == display_path:
+        if change.display_path == display_path:
             by_key.setdefault(change.key, []).append(change)
     if not by_key:
         return draft, []

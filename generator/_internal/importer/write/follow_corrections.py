@@ -81,7 +81,7 @@ def _all_changes(tables: Sequence[CarriedTable]) -> str:
 
 def _staged(table: ImportedTable) -> StagedTable:
     draft = table.draft
-    return StagedTable(draft.item, draft.period, draft.slug, table.target.shown, table.target.content)
+    return StagedTable(draft.item, draft.period, draft.slug, table.target.display_path, table.target.content)
 
 
 def _causes(resource: Resource, changed: Sequence[ImportedTable]) -> list[ImportedTable]:
@@ -98,7 +98,7 @@ def _report(causes: Sequence[ImportedTable], code: str, **facts: object) -> None
 def _hold_causes(found: Consequences, changed: Sequence[ImportedTable], *, replaces: bool) -> bool:
     """Hold back one table that cannot go in as things stand, and return whether there was one."""
     for broken in found.broken:
-        same_file = [table for table in changed if table.target.shown == broken.resource.path]
+        same_file = [table for table in changed if table.target.display_path == broken.resource.path]
         if same_file:
             same_file[0].findings.append(CellFinding(broken.finding, same_file[0].draft.sheet))
             return _hold(same_file[0])

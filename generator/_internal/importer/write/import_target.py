@@ -32,10 +32,10 @@ class ImportState(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class TargetFile:
-    """The file of a draft: absolute ``path``, ``shown`` as findings name it, its new ``content``."""
+    """The file of a draft: absolute ``path``, ``display_path`` as findings name it, its new ``content``."""
 
     path: Path
-    shown: str
+    display_path: str
     content: bytes
     state: ImportState
     difference: RowsDiff = NO_DIFFERENCE
@@ -56,7 +56,7 @@ def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:
     existing = path.read_bytes() if path.is_file() else None
     header = {name for positions in draft.columns for name in positions} | set(header_of(existing or b""))
     content = csv_content(draft.item.schema, draft.rows, header)
-    display_path = config.shown(path)
+    display_path = config.display_path(path)
     if existing is None:
         return TargetFile(path, display_path, content, ImportState.NEW)
     before = parse_table_rows(existing, draft.item.schema)

@@ -50,7 +50,7 @@ def consequences_of(
 ) -> Consequences:
     """Return what follows when ``changes`` are put into ``package``; a change without bytes is a removal."""
     changes = [change for change in changes if _is_table(change.item)]
-    paths = {change.shown for change in changes}
+    paths = {change.display_path for change in changes}
     if not any(r.path not in paths and rests_on(r, changes) for r in package.resources):
         return Consequences()
     before = _related(package, changes)
@@ -87,7 +87,7 @@ def broken_by(
     """Return the tables that ``changes`` alone, with nothing following, would cut off from their sources."""
     changes = [change for change in changes if _is_table(change.item)]
     before = _related(package, changes)
-    paths, items = {change.shown for change in changes}, {change.item.name for change in changes}
+    paths, items = {change.display_path for change in changes}, {change.item.name for change in changes}
     wrong = _errors(before, config, as_of)
     return [
         BrokenTable(resource, finding, resource.item.name in items)
@@ -100,7 +100,7 @@ def rests_on(table: Resource, changes: Iterable[StagedTable]) -> bool:
     """Return whether a table takes a figure from one of ``changes``, be it through other periods."""
     return any(
         change.item.name in _sources(table.item)
-        and change.shown != table.path
+        and change.display_path != table.path
         and change.period.start <= table.period.end
         for change in changes
     )
@@ -133,15 +133,15 @@ def _related(package: Package, changes: Sequence[StagedTable]) -> Package:
 def _with_changes(package: Package, changes: Iterable[StagedTable]) -> Package:
     resources = {resource.path: resource for resource in package.resources}
     for change in changes:
-        resources.pop(change.shown, None)
+        resources.pop(change.display_path, None)
         if change.content:
-            table, findings = read_csv(change.content, change.shown, TableReader(change.item.schema))
-            resources[change.shown] = Resource(
+            table, findings = read_csv(change.content, change.display_path, TableReader(change.item.schema))
+            resources[change.display_path] = Resource(
                 village=package.village,
                 item=change.item,
                 period=change.period,
                 slug=change.slug,
-                path=change.shown,
+                path=change.display_path,
                 sha256=hashlib.sha256(change.content).hexdigest(),
                 table=table,
                 findings=tuple(findings),

@@ -23,7 +23,7 @@ from generator._internal.privacy.detectors.named_facts import IsAllowed, masked_
 def with_masked_names(draft: ParsedTable, config: CountyConfig, day: date) -> ParsedTable:
     """Return a table in its masked wording, with a finding at each cell that says how it now reads."""
     path = path_of(draft, config)
-    is_allowed = load_allowances(config.root).of_file(config.shown(path) if path else "", day)
+    is_allowed = load_allowances(config.root).of_file(config.display_path(path) if path else "", day)
     records, findings = [], list(draft.findings)
     for record in draft.records:
         cells = dict(zip(record.cells, masked_cells(list(record.cells.items()), is_allowed), strict=True))

@@ -69,7 +69,7 @@ def clash_with_records(table: ImportedTable, config: CountyConfig) -> Finding | 
         for other in sorted(path.parent.glob("*.csv")):
             is_of_period = other.stem.partition("--")[0] == draft.period.text
             if is_of_period and _shared(draft, rows := _stored(other, draft.item)):
-                return _twice(table, rows, config.shown(other))
+                return _twice(table, rows, config.display_path(other))
     elif table.target.state == ImportState.DIFFERENT and (lost := _lost(draft, _stored(path, draft.item))):
         part = "、".join(dict.fromkeys(" ".join((*move.series, move.side)) for move in lost))
         facts = {"period": draft.period.title, "part": part, "count": len(lost)}

@@ -1,4 +1,4 @@
-"""Wordings of findings about clerks' sheets and documents: what they are, their proof, and how they fit."""
+"""Messages of findings about clerks' sheets and documents: what they are, their proof, and how they fit."""
 
 from __future__ import annotations
 

@@ -72,7 +72,7 @@ def _write_commitment(
     )
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_bytes(commitment_text(commitment).encode())
-    return CommittedList(f"{village.name} {resource.title}", config.shown(path), commitment.rows)
+    return CommittedList(f"{village.name} {resource.title}", config.display_path(path), commitment.rows)
 
 
 def expire_lists(

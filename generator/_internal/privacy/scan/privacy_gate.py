@@ -103,7 +103,7 @@ class PrivacyGate:
         pictures = [Picture(str(path), is_content=True, sha256=path.stem) for path in paths]
         seen = scan_pictures(pictures, offices, progress)
         return self._not_allowed(
-            replace(leak, file=self._config.shown(Path(path)))
+            replace(leak, file=self._config.display_path(Path(path)))
             for path, leaks in seen.items()
             for leak in leaks
         )
@@ -134,7 +134,7 @@ class PrivacyGate:
     def _scan_paths(
         self, paths: Iterable[Path], offices: frozenset[str], listing: VillageFiles | None = None
     ) -> list[Leak]:
-        named = [(path, self._config.shown(path)) for path in paths]
+        named = [(path, self._config.display_path(path)) for path in paths]
         return self._not_allowed(scan_entries(named, offices=offices, listing=listing))
 
     def _not_allowed(self, leaks: Iterable[Leak]) -> list[Leak]:

@@ -26,7 +26,7 @@ from generator._internal.records.find_files import FolderEntries, VillageFiles, 
 from generator._internal.records.source_file import SourceFile
 
 # The history scan reads .git object by object. Nothing else is skipped by default: a file that git ignores is
-# still published when it lies in the wrong folder.
+# still published when it is in the wrong folder.
 _GIT_FOLDER = ".git"
 _PICTURES = (".jpg", ".jpeg", ".png", ".webp", ".tif", ".tiff", ".gif", ".bmp", ".avif", ".pdf")
 SETTINGS = "site_config/county.yaml"
@@ -68,7 +68,7 @@ class Tally:
 @dataclass(frozen=True, slots=True)
 class _Entry:
     path: str
-    shown: str
+    display_path: str
     problem: str = ""
     content: bytes | None = None
 
@@ -88,7 +88,7 @@ def scan_path(
     """
     entries = list(_entries(path, exclude))
     context = read_county_context(
-        (entry.shown, Path(entry.path).read_bytes())
+        (entry.display_path, Path(entry.path).read_bytes())
         for entry in entries
         if not entry.problem and _name(entry.path) in NAMES and os.access(entry.path, os.R_OK)
     )
@@ -108,7 +108,7 @@ def _scanned_pictures(
     # The picture reader is slow to import.
     from generator._internal.privacy.scan.scan_pictures import Picture, scan_pictures
 
-    to_scan = [Picture(entry.path, context.holds(entry.shown)) for entry in pictures]
+    to_scan = [Picture(entry.path, context.holds(entry.display_path)) for entry in pictures]
     return scan_pictures(to_scan, context.offices, progress, limits)
 
 
@@ -125,11 +125,11 @@ def scan_entries(
     not opened a second time; any other file among them is read from the disk.
     """
     entries: list[_Entry] = []
-    for path, shown in named:
+    for path, display_path in named:
         if path.is_dir() and not path.is_symlink():
-            entries += _below(os.fspath(path), f"{shown}/", (), listing.folders if listing else {})
+            entries += _below(os.fspath(path), f"{display_path}/", (), listing.folders if listing else {})
         else:
-            entries.append(replace(_entry(path), shown=shown))
+            entries.append(replace(_entry(path), display_path=display_path))
     sources = {file.path: file for file in listing.all_files} if listing else {}
     return list(_scan(entries, CountyContext(offices, ("",)), tally or Tally(), Limits(), sources=sources))
 
@@ -148,11 +148,14 @@ def scan_output(
     is an error. Mask styles of names are compared in the records, since pages mask all names alike.
     """
     context = CountyContext(offices, ("",))
-    entries = [entry for entry in _entries(folder, ()) if only is None or entry.shown in only]
+    entries = [entry for entry in _entries(folder, ()) if only is None or entry.display_path in only]
     if isinstance(only, Mapping):
-        entries = [_Entry(entry.path, entry.shown, entry.problem, only[entry.shown]) for entry in entries]
-    downloads = [entry for entry in entries if entry.shown in _DOWNLOADS]
-    others, tally = [entry for entry in entries if entry.shown not in _DOWNLOADS], tally or Tally()
+        entries = [
+            _Entry(entry.path, entry.display_path, entry.problem, only[entry.display_path])
+            for entry in entries
+        ]
+    downloads = [entry for entry in entries if entry.display_path in _DOWNLOADS]
+    others, tally = [entry for entry in entries if entry.display_path not in _DOWNLOADS], tally or Tally()
     leaks = list(_scan(others, context, tally, Limits(), is_site=True))
     return [*leaks, *_scan(downloads, context, tally, _DOWNLOAD_LIMITS)] if downloads else leaks
 
@@ -176,12 +179,12 @@ def _scan(
     scanner = LeakScanner(context.offices, _clean_output(context.offices) if is_site else None)
     clean_cache = CleanTextCache(may_hold_personal_data, scanner.is_clean) if is_site else None
     for entry in entries:
-        leaks = [*scanner.scan_name(entry.shown)]
+        leaks = [*scanner.scan_name(entry.display_path)]
         if entry.path in seen:
-            leaks += (replace(leak, file=scanner.shown(entry.shown)) for leak in seen[entry.path])
+            leaks += (replace(leak, file=scanner.shown(entry.display_path)) for leak in seen[entry.path])
         else:
             pieces = _extract(entry, sources.get(entry.path), limits, clean_cache)
-            leaks += scanner.scan(entry.shown, pieces, is_content=context.holds(entry.shown))
+            leaks += scanner.scan(entry.display_path, pieces, is_content=context.holds(entry.display_path))
         tally.count(leaks)
         if clean_cache is not None:
             clean_cache.settle(is_clean=not leaks)
@@ -224,14 +227,14 @@ def _below(folder: str, prefix: str, exclude: Sequence[str], listed: FolderEntri
         yield _Entry(folder, prefix.rstrip("/"), DAMAGED)
         return
     for entry in entries:
-        shown = prefix + printable(entry.name)
+        display_path = prefix + printable(entry.name)
         if entry.is_dir(follow_symlinks=False):
             if entry.name != _GIT_FOLDER and not any(fnmatchcase(entry.name, name) for name in exclude):
-                yield from _below(entry.path, f"{shown}/", exclude, listed)
+                yield from _below(entry.path, f"{display_path}/", exclude, listed)
         elif entry.is_file(follow_symlinks=False):
-            yield _Entry(entry.path, shown)
+            yield _Entry(entry.path, display_path)
         else:
-            yield _Entry(entry.path, shown, LINK if entry.is_symlink() else FORMAT)
+            yield _Entry(entry.path, display_path, LINK if entry.is_symlink() else FORMAT)
 
 
 def _entry(path: Path) -> _Entry:
@@ -270,8 +273,8 @@ def _phones(value: Mapping[str, object]) -> Iterator[str]:
             yield from (entry[key] for key in _PHONES if isinstance(entry.get(key), str))
 
 
-def _roots(top: str, value: Mapping[str, object]) -> Iterator[str]:
+def _roots(top_folder: str, value: Mapping[str, object]) -> Iterator[str]:
     for key, usual in _ROOTS.items():
         folder = value.get(key) or usual
         if isinstance(folder, str) and folder:
-            yield posixpath.normpath(f"{top}{folder}") + "/"
+            yield posixpath.normpath(f"{top_folder}{folder}") + "/"

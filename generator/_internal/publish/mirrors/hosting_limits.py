@@ -1,4 +1,4 @@
-"""Says where a site is larger than the code hosts' pages take."""
+"""Warns when a site exceeds the size limits of static hosts such as GitHub Pages."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Notes where copies of the site were put, so that a purge can reach every one of them."""
+"""Records where the site was mirrored, so that a purge can reach every copy."""
 
 from __future__ import annotations
 

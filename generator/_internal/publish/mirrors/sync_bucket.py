@@ -1,4 +1,4 @@
-"""Makes a bucket hold a release, reading only the villages that changed."""
+"""Uploads a release to a bucket, reading only the villages that changed."""
 
 from __future__ import annotations
 
@@ -56,43 +56,47 @@ def mirror(folder: Path, bucket: Bucket, list_pattern: str) -> SyncResult:
     """
     bucket.require_no_versions()
     manifest, headers = manifest_in(folder), Headers.of(list_pattern)
-    root, is_current = _read_index(bucket, folder, manifest)
+    bucket_index, is_current = _read_index(bucket, folder, manifest)
     portal = objects_of(folder, own_files_below(folder), manifest.files, headers)
     village_digests = {part: _village_digest(digest, headers) for part, digest in manifest.parts.items()}
     changed = [
         part
         for part, village_digest in village_digests.items()
-        if root.parts.get(part, IndexedVillage("", 0)).digest != village_digest
+        if bucket_index.parts.get(part, IndexedVillage("", 0)).digest != village_digest
     ]
-    vanished = [part for part in root.parts if part not in village_digests]
-    todo = plan(portal, root.objects)
+    vanished = [part for part in bucket_index.parts if part not in village_digests]
+    todo = plan(portal, bucket_index.objects)
     waiting = frozenset(bucket.keys(STAGED))
     with _uploader_for(bucket, waiting) as uploader:
         if is_current and not (changed or vanished or todo.gone or any(todo.steps)):
             bucket.remove(sorted(waiting))
-            return SyncResult(0, 0, todo.same + sum(indexed.count for indexed in root.parts.values()), 0, 0)
+            return SyncResult(
+                0, 0, todo.same + sum(indexed.count for indexed in bucket_index.parts.values()), 0, 0
+            )
         unsure = {
-            part: IndexedVillage("", root.parts[part].count if part in root.parts else 0) for part in changed
+            part: IndexedVillage("", bucket_index.parts[part].count if part in bucket_index.parts else 0)
+            for part in changed
         }
-        unsure |= {part: IndexedVillage("", root.parts[part].count) for part in vanished}
-        key_digests = {**root.objects, **{entry.key: "" for step in todo.steps for entry in step}}
-        _put_index(bucket, INDEX, BucketIndex(key_digests, {**root.parts, **unsure}).content())
+        unsure |= {part: IndexedVillage("", bucket_index.parts[part].count) for part in vanished}
+        key_digests = {**bucket_index.objects, **{entry.key: "" for step in todo.steps for entry in step}}
+        _put_index(bucket, INDEX, BucketIndex(key_digests, {**bucket_index.parts, **unsure}).content())
         uploader.put(todo.steps[0])
         stray, villages = set(todo.gone), []
         for part in changed:
-            village = _mirror_village(uploader, root, folder, part, manifest.parts[part], headers)
+            village = _mirror_village(uploader, bucket_index, folder, part, manifest.parts[part], headers)
             villages.append(village.without_digests())
             # A key of the portal may belong to a village now.
             stray -= village.key_digests.keys()
         for step in todo.steps[1:]:
             uploader.put(step)
         left = [
-            _BucketVillage(part, {}, 0, tuple(_indexed_digests(bucket, root, part)), 0) for part in vanished
+            _BucketVillage(part, {}, 0, tuple(_indexed_digests(bucket, bucket_index, part)), 0)
+            for part in vanished
         ]
         gone = _delete_stale(bucket, [*villages, *left], portal, stray)
-    bucket.remove([place_of_part(part) for part in vanished])
+    bucket.remove([index_key_of(part) for part in vanished])
     counts = {entry.part: IndexedVillage(village_digests[entry.part], entry.count) for entry in villages}
-    indexed = {part: counts.get(part) or root.parts[part] for part in village_digests}
+    indexed = {part: counts.get(part) or bucket_index.parts[part] for part in village_digests}
     _put_index(
         bucket,
         INDEX,
@@ -160,16 +164,16 @@ def _read_index(bucket: Bucket, folder: Path, manifest: Manifest) -> tuple[Bucke
     An index of format 2, or the listing of a bucket that lost its index, is split by village once.
     """
     content = bucket.read(INDEX)
-    root = read_root(content) if content is not None else None
-    if root is not None:
-        return root, True
+    bucket_index = read_root(content) if content is not None else None
+    if bucket_index is not None:
+        return bucket_index, True
     indexed = read_index_v2(content) if content is not None else None
     if indexed is None:
         indexed = dict.fromkeys(bucket.keys(), "")
     portal, villages = by_parts(indexed, {part: [part, *names_in(folder / part)] for part in manifest.parts})
     for part, key_digests in villages.items():
         if key_digests:
-            _put_index(bucket, place_of_part(part), index_of_part(key_digests))
+            _put_index(bucket, index_key_of(part), index_of_part(key_digests))
     return BucketIndex(
         portal,
         {part: IndexedVillage("", len(key_digests)) for part, key_digests in villages.items() if key_digests},
@@ -177,7 +181,7 @@ def _read_index(bucket: Bucket, folder: Path, manifest: Manifest) -> tuple[Bucke
 
 
 def _mirror_village(
-    uploader: _Uploader, root: BucketIndex, folder: Path, part: str, digest: str, headers: Headers
+    uploader: _Uploader, bucket_index: BucketIndex, folder: Path, part: str, digest: str, headers: Headers
 ) -> _BucketVillage:
     """Upload the new files of the village whose manifest ``part`` has the root ``digest``.
 
@@ -188,35 +192,35 @@ def _mirror_village(
         raise SetupError(_("文件和清单里写的不一样，没有放进存储桶：请重新生成、发布"), file=part)
     digests = {**manifest.files, part: hashlib.sha256((folder / part).read_bytes()).hexdigest()}
     wanted = objects_of(folder, digests, digests, headers)
-    indexed = _indexed_digests(bucket, root, part)
+    indexed = _indexed_digests(bucket, bucket_index, part)
     todo = plan(wanted, indexed)
     changing = [upload for step in todo.steps for upload in step]
     key_digests = {key: upload.upload_digest for key, upload in wanted.items()}
     if changing:
         unsure = dict.fromkeys((upload.key for upload in changing), "")
-        _put_index(bucket, place_of_part(part), index_of_part(indexed | unsure))
+        _put_index(bucket, index_key_of(part), index_of_part(indexed | unsure))
         for step in todo.steps:
             uploader.put(step)
-        _put_index(bucket, place_of_part(part), index_of_part(key_digests | dict.fromkeys(todo.gone, "")))
+        _put_index(bucket, index_key_of(part), index_of_part(key_digests | dict.fromkeys(todo.gone, "")))
     return _BucketVillage(part, key_digests, len(key_digests), todo.gone, todo.same)
 
 
-def _indexed_digests(bucket: Bucket, root: BucketIndex, part: str) -> dict[str, str]:
+def _indexed_digests(bucket: Bucket, bucket_index: BucketIndex, part: str) -> dict[str, str]:
     """Return the indexed digests of a village's objects; list the bucket where that index is lost."""
-    content = bucket.read(place_of_part(part))
+    content = bucket.read(index_key_of(part))
     indexed = read_part(content) if content is not None else None
-    was_there = part in root.parts and root.parts[part].count > 0
+    was_there = part in bucket_index.parts and bucket_index.parts[part].count > 0
     if indexed is not None or (content is None and not was_there):
         return indexed or {}
     slug, keys = part.rpartition("/")[0], bucket.keys()
-    return {key: "" for key in keys if _is_below(slug, key.split("/"), root)}
+    return {key: "" for key in keys if _is_below(slug, key.split("/"), bucket_index)}
 
 
-def _is_below(slug: str, names: Sequence[str], root: BucketIndex) -> bool:
-    """Return whether a key lies in a village's folder, directly or below a language's folder."""
+def _is_below(slug: str, names: Sequence[str], bucket_index: BucketIndex) -> bool:
+    """Return whether a key is in a village's folder, directly or below a language's folder."""
     if names[0] == slug:
         return True
-    return names[1:2] == [slug] and f"{names[0]}/{MANIFEST}" not in root.parts
+    return names[1:2] == [slug] and f"{names[0]}/{MANIFEST}" not in bucket_index.parts
 
 
 def _delete_stale(
@@ -230,7 +234,7 @@ def _delete_stale(
     bucket.remove(sorted(stale))
     for village in villages:
         if village.gone and village.key_digests:
-            _put_index(bucket, place_of_part(village.part), index_of_part(village.key_digests))
+            _put_index(bucket, index_key_of(village.part), index_of_part(village.key_digests))
     return len(stale)
 
 
@@ -297,7 +301,7 @@ def read_part(content: bytes) -> dict[str, str] | None:
     return _read(content, _FORM)
 
 
-def place_of_part(part: str) -> str:
+def index_key_of(part: str) -> str:
     """Return the key of the index part for the village whose manifest is ``part``."""
     return f"{_PARTS}{part.removesuffix(f'/{MANIFEST}')}.json"
 

@@ -1,1 +1,1 @@
-"""Plans, stages and serves a release, and takes one back."""
+"""Plans, stages, activates and rolls back releases of the site."""

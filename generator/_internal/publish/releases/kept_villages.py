@@ -1,4 +1,4 @@
-"""Decides which villages keep the pages that are served, because the built site would lose something."""
+"""Decides which villages keep their live pages, because the new build would lose content."""
 
 from __future__ import annotations
 
@@ -93,9 +93,9 @@ class SiteChange:
         folders = {slug: folder for folder, slug in self.slugs.items()}
         unbuilt = self.built.named(UNBUILT)
         yield from (KeptVillage(slug, folders.get(slug, ""), KeepReason.UNBUILT) for slug in unbuilt)
-        for part, root in self.former.parts.items():
-            slug = part.rpartition("/")[0]
-            if self.served is None or self.built.parts.get(part) == root or slug in unbuilt:
+        for manifest_name, root_hash in self.former.parts.items():
+            slug = manifest_name.rpartition("/")[0]
+            if self.served is None or self.built.parts.get(manifest_name) == root_hash or slug in unbuilt:
                 continue
             folder = self._served_folder(slug, folders.get(slug, ""))
             if (heir := folders.get(slug, folder)) != folder and not self._has_moved(folder, heir):
@@ -105,16 +105,16 @@ class SiteChange:
             if not lost:
                 continue
             records = tuple(path for path in self._logged_by_folder.get(folder, ()) if _page_of(path) in lost)
-            if part not in self.built.parts:
+            if manifest_name not in self.built.parts:
                 yield KeptVillage(slug, folder, KeepReason.GONE)
             elif unintended := tuple(path for path in records if not self._is_withdrawn(path)):
                 yield KeptVillage(slug, folder, KeepReason.RECORDS, unintended)
 
     def newly_held(self, parts: Iterable[str]) -> Iterator[str]:
         """Yield the records that are served whole and that an error holds back in the built ``parts``."""
-        for part in parts:
-            slug = part.rpartition("/")[0]
-            if self.former.parts.get(part) in (None, self.built.parts[part]):
+        for manifest_name in parts:
+            slug = manifest_name.rpartition("/")[0]
+            if self.former.parts.get(manifest_name) in (None, self.built.parts[manifest_name]):
                 continue
             now = _shown_in(self.site, slug) or ShownVillage("")
             held = [record for record, aspects in now.records.items() if _is_held(aspects)]
@@ -147,7 +147,7 @@ class SiteChange:
 
     @cached_property
     def _base(self) -> str:
-        return f"{self.config.shown(self.config.settings.content)}/"
+        return f"{self.config.display_path(self.config.settings.content)}/"
 
     @cached_property
     def _logged_by_folder(self) -> dict[str, list[str]]:
@@ -185,7 +185,7 @@ class SiteChange:
         return today if today in self._logged_by_folder else next(named, today)
 
     def _has_moved(self, folder: str, heir: str) -> bool:
-        """Return whether the village of ``folder`` now lies in ``heir``, which is new to the log."""
+        """Return whether the village of ``folder`` now is in ``heir``, which is new to the log."""
         return f"{self._base}{folder}/village.yaml" not in self.records and heir not in self._logged_by_folder
 
     def _is_withdrawn(self, path: str) -> bool:
@@ -215,7 +215,7 @@ def _is_held(aspects: str) -> bool:
 def _page_of(path: str) -> str:
     """Return the address of a record's page below its village's home."""
     item, name = f"/{path}".split("/")[-2:]
-    stem = (
+    file_stem = (
         name.removesuffix(COMMITMENT_SUFFIX) if name.endswith(COMMITMENT_SUFFIX) else name.rpartition(".")[0]
     )
-    return f"{item}/{stem}"
+    return f"{item}/{file_stem}"

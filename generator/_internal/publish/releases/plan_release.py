@@ -93,7 +93,7 @@ def plan_release(
     parts = dict(change.built.parts)
     for village in left_out:
         parts.pop(village.part, None)
-        # A village stands at one address only: its new slug waits.
+        # A village appears at one address only: its new slug waits.
         parts.pop(f"{change.slugs.get(village.folder)}/{MANIFEST}", None)
     # Pages that a rollback put back remain so, for whatever reason they stay.
     back = [village.folder for village in kept if is_back or village.folder in was_held]
@@ -139,8 +139,8 @@ def _kept_parts(
     trees = [tree for village in kept if served is not None and (tree := tree_in(served, village.part))]
     if not trees:
         return {}
-    for place in (RELEASES, TREES):
-        remove_unfinished(target / place)
+    for location in (RELEASES, TREES):
+        remove_unfinished(target / location)
     draft = begin_release(target, "kept")
     try:
         for tree in trees:

@@ -30,11 +30,7 @@ from generator._internal.model.village import Village
 from generator._internal.publish.display_periods import PublicationRegisters
 from generator._internal.publish.last_days import link_last_days
 from generator._internal.publish.log_file import LogFile, open_log, purge_lines
-from generator._internal.publish.releases.check_release import (
-    ReleaseProblems,
-    Scan,
-    precompress_portal,
-)
+from generator._internal.publish.releases.check_release import ReleaseProblems, Scan, precompress_portal
 from generator._internal.publish.releases.fill_release import ReleaseRules, fill_release
 from generator._internal.publish.releases.kept_villages import SiteChange
 from generator._internal.publish.releases.plan_release import NO_NOTICE, ReleaseNotice, plan_release
@@ -329,7 +325,7 @@ def built_manifest(site: Path) -> Manifest:
 def uncommitted_records(config: CountyConfig) -> ReleaseProblems:
     """Return a finding for each uncommitted record: the history could not prove it later."""
     content = config.settings.content
-    paths = uncommitted_paths(content, config.shown(content))
+    paths = uncommitted_paths(content, config.display_path(content))
     return ReleaseProblems(tuple(Finding.of("record-loose", Place(path)) for path in paths))
 
 
@@ -339,8 +335,8 @@ def require_due_lists(
     """Raise SetupError where a site that was built for another day lacks a list that is on display today."""
     config = registers.config
     for village in villages if built_for != today and not config.settings.is_demo else ():
-        for (name, stem), (first, last) in registers.spans(village.slug, today).items():
-            item = config.catalogue.governing(name, read_stem(stem)[0])
+        for (name, file_stem), (first, last) in registers.spans(village.slug, today).items():
+            item = config.catalogue.governing(name, read_stem(file_stem)[0])
             if item is not None and item.is_private and today <= last and not first <= built_for <= last:
                 message = _(
                     "没有发布：网站是按 {day} 生成的，缺少{village}今天正在公示的名单。"
@@ -360,9 +356,11 @@ def outdated_site(change: SiteChange, folders: Sequence[str] | None) -> ReleaseP
         is_outdated = bool(commit) and source_at(config, commit) != source_at(config)
     else:
         is_outdated = bool(commit) and has_other_config(config, commit)
-    shown = config.shown(config.settings.content)
-    places = [f"{shown}/{folder}" for folder in folders or ()] or [MANIFEST] * is_outdated
-    return ReleaseProblems(tuple(Finding.of("site-outdated", Place(place)) for place in places))
+    display_path = config.display_path(config.settings.content)
+    village_paths = [f"{display_path}/{folder}" for folder in folders or ()] or [MANIFEST] * is_outdated
+    return ReleaseProblems(
+        tuple(Finding.of("site-outdated", Place(village_path)) for village_path in village_paths)
+    )
 
 
 def with_erasures(
@@ -383,8 +381,12 @@ def _require_purged_lists(config: CountyConfig, log: LogFile) -> None:
     private = config.settings.lists_folder
     if private is None or not log.last_purge:
         return
-    top = purged_lists(config.root, private)
-    redone = (top / REDONE).read_bytes() if top is not None and (top / REDONE).is_file() else b""
+    top_folder = purged_lists(config.root, private)
+    redone = (
+        (top_folder / REDONE).read_bytes()
+        if top_folder is not None and (top_folder / REDONE).is_file()
+        else b""
+    )
     held = {note.digest for note in county_erasures(config.root, private)}
     if (problem := stale_lists_problem(log.entries, held, redone)) and any(private.rglob("*.csv")):
         raise SetupError(_("没有发布：{problem}").format(problem=problem))

@@ -1,4 +1,4 @@
-"""The SHA-256 of every public record file: from the log where git says that the file has not changed."""
+"""Computes the SHA-256 of every public data file, reusing the log's for unchanged files."""
 
 from __future__ import annotations
 
@@ -25,12 +25,12 @@ def record_hashes(config: CountyConfig, moment: datetime | None = None) -> dict[
 
     ``moment`` has no effect; existing programs pass it.
     """
-    return hashes_below(config.settings.content, config.shown(config.settings.content))
+    return hashes_below(config.settings.content, config.display_path(config.settings.content))
 
 
-def hashes_below(content: Path, shown: str) -> dict[str, str]:
-    """Return the SHA-256 of every record file in the folder ``content``, which the log calls ``shown``."""
-    return {f"{shown}/{path}": _sha256(content / path) for path in sorted(_files(str(content), ""))}
+def hashes_below(content: Path, display_path: str) -> dict[str, str]:
+    """Return the SHA-256 of every data file in ``content``, which the log calls ``display_path``."""
+    return {f"{display_path}/{path}": _sha256(content / path) for path in sorted(_files(str(content), ""))}
 
 
 def committed_tree(content: Path) -> str:
@@ -70,12 +70,12 @@ def hashes_from_log(
     )
     if diff.returncode:
         return None
-    shown, hashes = config.shown(content), state_after(log.entries[:number])
+    display_path, hashes = config.display_path(content), state_after(log.entries[:number])
     for path in os.fsdecode(diff.stdout).split("\0")[:-1]:
         if "/." not in f"/{path}" and (content / path).is_file():
-            hashes[f"{shown}/{path}"] = _sha256(content / path)
+            hashes[f"{display_path}/{path}"] = _sha256(content / path)
         else:
-            hashes.pop(f"{shown}/{path}", None)
+            hashes.pop(f"{display_path}/{path}", None)
     return hashes
 
 
@@ -101,14 +101,14 @@ def _sha256(path: Path) -> str:
     return hashlib.sha256(path.read_bytes()).hexdigest()
 
 
-def _files(top: str, below: str) -> Iterator[str]:
-    """Yield the files below ``top`` that are not hidden."""
-    with os.scandir(f"{top}/{below}") as inside:
+def _files(repo_root: str, below: str) -> Iterator[str]:
+    """Yield the files below ``repo_root`` that are not hidden."""
+    with os.scandir(f"{repo_root}/{below}") as inside:
         for entry in inside:
             if entry.name.startswith("."):
                 continue
             path = f"{below}{entry.name}"
             if entry.is_dir(follow_symlinks=False):
-                yield from _files(top, f"{path}/")
+                yield from _files(repo_root, f"{path}/")
             elif entry.is_file():
                 yield path

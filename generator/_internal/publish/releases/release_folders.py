@@ -1,4 +1,4 @@
-"""The folders below a target: each release is written whole, then served by switching one link."""
+"""The directory layout of releases: each is written in full, then activated by a symlink."""
 
 from __future__ import annotations
 
@@ -155,8 +155,8 @@ def files_below(folder: Path, without: Container[str] = ()) -> list[str]:
 
     What is below those links whose paths are in ``without`` is left out.
     """
-    top = os.path.join(folder, "")  # noqa: PTH118 (paths stay text: there are tens of thousands)
-    return sorted(_files(top, "", without))
+    top_folder = os.path.join(folder, "")  # noqa: PTH118 (paths stay text: there are tens of thousands)
+    return sorted(_files(top_folder, "", without))
 
 
 def walk_files(folder: Path) -> Iterator[str]:
@@ -169,9 +169,9 @@ def own_files_below(folder: Path) -> list[str]:
     return sorted(_files(os.path.join(folder, ""), "", None))  # noqa: PTH118 (as above)
 
 
-def _files(top: str, inner: str, without: Container[str] | None) -> Iterator[str]:
-    for place, folders, names in os.walk(f"{top}{inner}"):
-        below = place.removeprefix(top).replace(os.sep, "/").strip("/")
+def _files(top_folder: str, inner: str, without: Container[str] | None) -> Iterator[str]:
+    for location, folders, names in os.walk(f"{top_folder}{inner}"):
+        below = location.removeprefix(top_folder).replace(os.sep, "/").strip("/")
         if not below and LAST_DAYS in folders:
             folders.remove(LAST_DAYS)
         start = f"{below}/" if below else ""
@@ -179,5 +179,5 @@ def _files(top: str, inner: str, without: Container[str] | None) -> Iterator[str
         if without is not None:
             # One link deep, and no further: a link that leads up again would have no end.
             for path in (f"{start}{name}" for name in folders):
-                if path not in without and os.path.islink(f"{top}{path}"):  # noqa: PTH114
-                    yield from _files(top, path, None)
+                if path not in without and os.path.islink(f"{top_folder}{path}"):  # noqa: PTH114
+                    yield from _files(top_folder, path, None)

@@ -1,4 +1,4 @@
-"""Which records and settings a release was built from, and whether their history was complete."""
+"""Records which data and settings a release was built from, and if the clone was shallow."""
 
 from __future__ import annotations
 
@@ -128,7 +128,7 @@ def require_replaced_versions(
         return
     from generator._internal.git.file_hashes import contents_by_path
 
-    versions = contents_by_path(content, config.shown(content), {path for path, _digest in replaced})
+    versions = contents_by_path(content, config.display_path(content), {path for path, _digest in replaced})
     if any(digest not in versions.get(path, ()) for path, digest in replaced):
         raise SetupError(
             _(

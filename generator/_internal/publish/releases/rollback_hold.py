@@ -1,4 +1,4 @@
-"""Which villages a rollback was made for, and which of them have not changed since."""
+"""Keeps rolled-back villages at their old version until their data changes again."""
 
 from __future__ import annotations
 
@@ -71,7 +71,7 @@ def _changed_since(config: CountyConfig, commit: str) -> _Difference | None:
 
 def folder_of(path: str) -> str:
     """Return the folder of the village or office that owns ``path``, which is below the content root."""
-    top, _slash, rest = path.partition("/")
-    if top == COUNTY:
-        return top
-    return f"{top}/{rest.partition('/')[0] if '/' in rest else TOWNSHIP}"
+    top_folder, _slash, rest = path.partition("/")
+    if top_folder == COUNTY:
+        return top_folder
+    return f"{top_folder}/{rest.partition('/')[0] if '/' in rest else TOWNSHIP}"

@@ -131,8 +131,8 @@ def _serve_again(
             raise SetupError(_("{folder} 里还没有发布过网站").format(folder=target))
         log = open_log(config.root, served)
         chosen = choose(served, log)
-        for place in (RELEASES, TREES):
-            remove_unfinished(target / place)
+        for location in (RELEASES, TREES):
+            remove_unfinished(target / location)
         number = len(log.entries) + 1
         draft = begin_release(target, "draft")
         copy_release(chosen, draft)
@@ -215,7 +215,7 @@ def with_rollback_notices(
     config: CountyConfig, county: County, release: Path, manifest: Manifest, skipped: SkippedLines
 ) -> Manifest:
     """Put a notice on the corrections page of each village that ``skipped`` changed; return the manifest."""
-    target, base, trees = release.parents[1], config.shown(config.settings.content), cache(list_trees)
+    target, base, trees = release.parents[1], config.display_path(config.settings.content), cache(list_trees)
     slugs = {f"{base}/{village.folder}": village.slug for village in county.villages}
     changed, parts = _changed_records(skipped.lines), {}
     for folder in [folder for folder in changed if folder in slugs][:_MOST_VILLAGES]:
@@ -245,7 +245,7 @@ def _pages(
     """Yield the village's corrections page in each language, with the notice below its heading."""
     from generator._internal.site.parts.number_text import day as in_words
 
-    for path in (f"{top}/{_PAGE}" for top in tree.metadata.tops):
+    for path in (f"{top_folder}/{_PAGE}" for top_folder in tree.metadata.tops):
         if not (tree.files / path).is_file():
             continue
         with use_language(language_of(path, config)):

@@ -1,4 +1,4 @@
-"""Completes a line of the log with what its release shows differently, and with who changed it."""
+"""Adds to a log entry which pages the release changes, and who changed them."""
 
 from __future__ import annotations
 
@@ -30,9 +30,9 @@ _SET_UP_PATHS = ("site_config/", "schemas/", "mkdocs.yml")
 _NOT_DRAWN = ("site_config/people.yaml", "site_config/allowed_signers", "site_config/engine.lock")
 
 
-def shown_path(part: str) -> str:
-    """Return the path of the file that says what the village with the manifest ``part`` shows."""
-    return f"{part.rpartition('/')[0]}/{NAME}"
+def shown_path(manifest_name: str) -> str:
+    """Return the path of the file that says what the village with the manifest ``manifest_name`` shows."""
+    return f"{manifest_name.rpartition('/')[0]}/{NAME}"
 
 
 def with_shown_changes(
@@ -119,11 +119,19 @@ def _changes(staged: StagedRelease, served: Path | None, entries: Sequence[LogEn
         and any(earlier.shown for earlier in entries)
     ):
         # The log has what the served release shows, so only the villages that differ are read.
-        former = [_read(served, part) for part, root in old.parts.items() if new.parts.get(part) != root]
-        now = [_read(trees[part], part) for part, root in new.parts.items() if old.parts.get(part) != root]
+        former = [
+            _read(served, manifest_name)
+            for manifest_name, root_hash in old.parts.items()
+            if new.parts.get(manifest_name) != root_hash
+        ]
+        now = [
+            _read(trees[manifest_name], manifest_name)
+            for manifest_name, root_hash in new.parts.items()
+            if old.parts.get(manifest_name) != root_hash
+        ]
         if all(former) and all(now):
             return _between(_by_folder(former), _by_folder(now))
-    now = [_read(trees[part], part) for part in new.parts]
+    now = [_read(trees[manifest_name], manifest_name) for manifest_name in new.parts]
     before, after = shown_after(earlier.shown for earlier in entries), _by_folder(now)
     # The site of an older program does not say what it shows, so nothing is known to be gone from it.
     return _between(before if all(now) else {folder: before.get(folder, {}) for folder in after}, after)
@@ -141,8 +149,8 @@ def _by_folder(villages: Iterable[ShownVillage | None]) -> dict[str, Mapping[str
     return {village.folder: village.records for village in villages if village is not None}
 
 
-def _read(site: Path, part: str) -> ShownVillage | None:
+def _read(site: Path, manifest_name: str) -> ShownVillage | None:
     try:
-        return read_shown((site / shown_path(part)).read_bytes())
+        return read_shown((site / shown_path(manifest_name)).read_bytes())
     except OSError:
         return None

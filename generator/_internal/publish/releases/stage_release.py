@@ -100,8 +100,8 @@ def stage(
     copied anew. The files and village manifests ``carried`` come from the served release. Without
     ``fills`` the new trees stay empty, for ``fill_tree``. Raises SetupError, OSError.
     """
-    for place in (RELEASES, TREES):
-        remove_unfinished(target / place)
+    for location in (RELEASES, TREES):
+        remove_unfinished(target / location)
     former = current_release(target)
     old = manifest_in(former)
     folder = begin_release(target, name)
@@ -109,20 +109,22 @@ def stage(
     before: dict[str, VillageTree] = {}
     fresh: list[VillageTree] = []
     reused: list[VillageTree] = []
-    for part, root in manifest.parts.items():
-        tree = None if is_whole and part not in carried else trees.find(part, root)
+    for manifest_name, root_hash in manifest.parts.items():
+        tree = None if is_whole and manifest_name not in carried else trees.find(manifest_name, root_hash)
         if tree is not None:
             reused.append(tree)
         else:
-            paths = (part_at(site / part) or Manifest({})).files
-            tree = begin_tree(target, part, root, paths, trees.next_turn(part, root))
-            if former is not None and not is_whole and (replaced := tree_in(former, part)):
-                before[part] = replaced
+            paths = (part_at(site / manifest_name) or Manifest({})).files
+            tree = begin_tree(
+                target, manifest_name, root_hash, paths, trees.next_turn(manifest_name, root_hash)
+            )
+            if former is not None and not is_whole and (replaced := tree_in(former, manifest_name)):
+                before[manifest_name] = replaced
             fresh.append(tree)
         link_tree(folder, tree)
     for tree in fresh if fills else ():
         fill_tree(site, tree, before.get(tree.metadata.part))
-    tops = {top for tree in (*fresh, *reused) for top in tree.metadata.tops}
+    tops = {top_folder for tree in (*fresh, *reused) for top_folder in tree.metadata.tops}
     copied, linked = {MANIFEST}, set()
     (folder / MANIFEST).write_bytes(manifest.content())
     for path, digest in manifest.files.items():
@@ -165,16 +167,16 @@ def change_between(former: Path | None, site: Path, trees: Iterable[VillageTree]
     file_counts = {tree.metadata.part: tree.metadata.file_count for tree in trees}
     same, villages = 0, []
     before, after = dict(old.files), dict(new.files)
-    for part, root in new.parts.items():
-        if old.parts.get(part) == root:
-            same += file_counts.get(part) or len(names_in(site / part))
+    for manifest_name, root_hash in new.parts.items():
+        if old.parts.get(manifest_name) == root_hash:
+            same += file_counts.get(manifest_name) or len(names_in(site / manifest_name))
         else:
-            after |= names_in(site / part)
-            villages.append(part.rpartition("/")[0])
-    for part, root in old.parts.items():
-        if former is not None and new.parts.get(part) != root:
-            before |= names_in(former / part)
-            villages += [] if part in new.parts else [part.rpartition("/")[0]]
+            after |= names_in(site / manifest_name)
+            villages.append(manifest_name.rpartition("/")[0])
+    for manifest_name, root_hash in old.parts.items():
+        if former is not None and new.parts.get(manifest_name) != root_hash:
+            before |= names_in(former / manifest_name)
+            villages += [] if manifest_name in new.parts else [manifest_name.rpartition("/")[0]]
     common = before.keys() & after.keys()
     equal = sum(before[path] == after[path] for path in common)
     return ReleaseDiff(

@@ -94,29 +94,37 @@ class VillageTree:
         """Return the git tree id of each top folder, as saved by the last copy to a branch."""
         try:
             tree_ids = json.loads((self.folder / _GIT).read_bytes())
-            return {top: str(tree_ids[top]) for top in self.metadata.tops}
+            return {top_folder: str(tree_ids[top_folder]) for top_folder in self.metadata.tops}
         except (OSError, ValueError, KeyError, TypeError):
             return {}
 
     def save_git_tree_ids(self, names: Mapping[str, str]) -> None:
         """Save the git tree id of each top folder; the files of a placed tree never change."""
-        tree_ids = {top: names[top] for top in self.metadata.tops if top in names}
+        tree_ids = {top_folder: names[top_folder] for top_folder in self.metadata.tops if top_folder in names}
         if tree_ids != self.git_tree_ids():
             write_atomic(self.folder / _GIT, json.dumps(tree_ids, ensure_ascii=False).encode())
 
 
-def begin_tree(target: Path, part: str, root: str, paths: Iterable[str], turn: int = 0) -> VillageTree:
-    """Return an empty tree for the village whose manifest is ``part`` with ``root``; ``paths`` are its files.
+def begin_tree(
+    target: Path, manifest_name: str, root_hash: str, paths: Iterable[str], turn: int = 0
+) -> VillageTree:
+    """Return an empty tree for the village manifest ``manifest_name``, its ``root_hash`` and ``paths``.
 
     ``turn`` numbers the trees that have the same village and root.
     """
-    name = f"{_stem(part, root)}.{turn}" if turn else _stem(part, root)
+    name = f"{_stem(manifest_name, root_hash)}.{turn}" if turn else _stem(manifest_name, root_hash)
     folder = target / TREES / f"{PART}{name}"
     (folder / _FILES).mkdir(parents=True)
-    slug = part.rpartition("/")[0]
+    slug = manifest_name.rpartition("/")[0]
     files = list(paths)
-    tops = sorted({top for path in (part, *files) if (top := _village_folder(path, slug)) is not None})
-    return VillageTree(folder, TreeMetadata(part, tuple(tops), file_count=len(files)))
+    tops = sorted(
+        {
+            top_folder
+            for path in (manifest_name, *files)
+            if (top_folder := _village_folder(path, slug)) is not None
+        }
+    )
+    return VillageTree(folder, TreeMetadata(manifest_name, tuple(tops), file_count=len(files)))
 
 
 def place_tree(tree: VillageTree) -> VillageTree:
@@ -132,14 +140,14 @@ class VillageTrees:
 
     known: Mapping[str, tuple[int, Path]]
 
-    def find(self, part: str, root: str) -> VillageTree | None:
-        """Return the tree of the village whose manifest is ``part`` with ``root``, or None."""
-        newest = self.known.get(_stem(part, root))
+    def find(self, manifest_name: str, root_hash: str) -> VillageTree | None:
+        """Return the tree of the village whose manifest is ``manifest_name`` with ``root_hash``, or None."""
+        newest = self.known.get(_stem(manifest_name, root_hash))
         return read_tree(newest[1]) if newest is not None else None
 
-    def next_turn(self, part: str, root: str) -> int:
+    def next_turn(self, manifest_name: str, root_hash: str) -> int:
         """Return the turn of the next tree of that name."""
-        newest = self.known.get(_stem(part, root))
+        newest = self.known.get(_stem(manifest_name, root_hash))
         return newest[0] + 1 if newest is not None else 0
 
 
@@ -192,12 +200,12 @@ def tree_reader(trees: Iterable[VillageTree] = ()) -> Callable[[Path], VillageTr
 
 def link_tree(release: Path, tree: VillageTree) -> None:
     """Link ``release`` to ``tree``, replacing its link to another tree of the village."""
-    for top in tree.metadata.tops:
-        destination = f"{'../' * (top.count('/') + 2)}{TREES}/{tree.name}/{_FILES}/{top}"
+    for top_folder in tree.metadata.tops:
+        destination = f"{'../' * (top_folder.count('/') + 2)}{TREES}/{tree.name}/{_FILES}/{top_folder}"
         try:
-            os.symlink(destination, f"{release}/{top}", target_is_directory=True)  # noqa: PTH211 (as above)
+            os.symlink(destination, f"{release}/{top_folder}", target_is_directory=True)  # noqa: PTH211 (as above)
         except (FileExistsError, FileNotFoundError):
-            link = release / top
+            link = release / top_folder
             link.parent.mkdir(parents=True, exist_ok=True)
             draft = link.with_name(f"{PART}{link.name}")
             draft.unlink(missing_ok=True)
@@ -205,9 +213,9 @@ def link_tree(release: Path, tree: VillageTree) -> None:
             draft.replace(link)
 
 
-def tree_in(release: Path, part: str) -> VillageTree | None:
-    """Return the tree that ``release`` links to for the village whose manifest is ``part``, or None."""
-    link = (release / part).parent
+def tree_in(release: Path, manifest_name: str) -> VillageTree | None:
+    """Return the tree that ``release`` links to for the village manifest ``manifest_name``, or None."""
+    link = (release / manifest_name).parent
     match = _LINK.match(link.readlink().as_posix()) if link.is_symlink() else None
     return read_tree(release.parents[1] / TREES / match["tree"]) if match else None
 
@@ -251,8 +259,8 @@ def _linked_tree_names(release: Path) -> set[str]:
     return names
 
 
-def _stem(part: str, root: str) -> str:
-    return f"{part.rpartition('/')[0].replace('/', '_')}-{root[:_DIGITS]}"
+def _stem(manifest_name: str, root_hash: str) -> str:
+    return f"{manifest_name.rpartition('/')[0].replace('/', '_')}-{root_hash[:_DIGITS]}"
 
 
 def _village_folder(path: str, slug: str) -> str | None:

@@ -1,1 +1,1 @@
-"""A county's own server: its repositories, its night, its web server and its health."""
+"""Sets up a county's server: repositories, nightly job, web server and health checks."""

@@ -13,10 +13,10 @@ from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
 from generator._internal.publish.mirrors.known_mirrors import is_before, known_mirrors, known_targets
 from generator._internal.publish.releases.release_folders import current_release
-from generator._internal.publish.server.server_health import Health, HealthReading, ServerPlaces
+from generator._internal.publish.server.server_health import Health, HealthReading, ServerPaths
 
 
-def examine_erasures(places: ServerPlaces) -> Iterator[HealthReading]:
+def examine_erasures(places: ServerPaths) -> Iterator[HealthReading]:
     """Yield a reading if a place that the county was published to still holds what was erased."""
     root = places.root
     try:

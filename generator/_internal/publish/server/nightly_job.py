@@ -32,9 +32,9 @@ class NightlyJob:
     @property
     def name(self) -> str:
         """Return what the job is called on this machine."""
-        stem = self.repository.name.removesuffix(".git")
+        file_stem = self.repository.name.removesuffix(".git")
         # systemd takes no other characters in a name, and cron none of its escapes.
-        return "cunwu-" + re.sub(r"[^A-Za-z0-9_.-]", lambda match: f"_{ord(match[0]):x}", stem)
+        return "cunwu-" + re.sub(r"[^A-Za-z0-9_.-]", lambda match: f"_{ord(match[0]):x}", file_stem)
 
     def units(self) -> dict[str, str]:
         """Return the files by which systemd runs the job, by their names."""

@@ -1,4 +1,4 @@
-"""The doctor's checks of outcomes: what is served, what its pages lack, and the table of holidays."""
+"""Checks of ``cunwu doctor`` on results: the live site, missing files, the holiday calendar."""
 
 from __future__ import annotations
 
@@ -17,12 +17,7 @@ from generator._internal.publish.lacking_files import lacking_files
 from generator._internal.publish.releases.release_folders import CURRENT, current_release, walk_files
 from generator._internal.publish.releases.stage_release import manifest_in
 from generator._internal.publish.server.erasure_health import examine_erasures
-from generator._internal.publish.server.server_health import (
-    Health,
-    HealthReading,
-    ServerPlaces,
-    is_publishing,
-)
+from generator._internal.publish.server.server_health import Health, HealthReading, ServerPaths, is_publishing
 from generator._internal.publish.verify.verify_folder import FolderVerifier, reader_of, verify_cache_of
 from generator._internal.publish.verify.verify_site import manifest_of_site, verify_log, verify_site
 from generator._internal.records.receipt_store import erased_receipts
@@ -35,23 +30,25 @@ _YEAR_NEEDED = timedelta(days=14)
 _NAMED = 5
 
 
-def examine_outcomes(places: ServerPlaces, today: date) -> Iterator[HealthReading]:
+def examine_outcomes(server_paths: ServerPaths, today: date) -> Iterator[HealthReading]:
     """Yield the readings that need the county's records; none before the first push."""
-    if places.store is not None and git_output(places.store, "rev-parse", "--verify", "--quiet", "HEAD"):
-        yield _served(places)
-    if not (places.root / "site_config/county.yaml").is_file():
+    if server_paths.store is not None and git_output(
+        server_paths.store, "rev-parse", "--verify", "--quiet", "HEAD"
+    ):
+        yield _served(server_paths)
+    if not (server_paths.root / "site_config/county.yaml").is_file():
         return
     try:
-        config = load_config(places.root, needs_private=False)
-        yield from examine_named_files(places, config, today)
+        config = load_config(server_paths.root, needs_private=False)
+        yield from examine_named_files(server_paths, config, today)
     except SetupError as problem:
         yield HealthReading("settings", Health.BAD, _("设置有误：{problem}").format(problem=problem))
         return
-    yield from examine_erasures(places)
+    yield from examine_erasures(server_paths)
     yield holidays_reading(config, today)
 
 
-def examine_named_files(places: ServerPlaces, config: CountyConfig, today: date) -> Iterator[HealthReading]:
+def examine_named_files(places: ServerPaths, config: CountyConfig, today: date) -> Iterator[HealthReading]:
     """Yield whether the lists and receipts that the pages name are here; raises SetupError."""
     lacking = lacking_files(config, config.settings.as_of or today)
     # A clone need not hold what others handed in.
@@ -83,42 +80,44 @@ def _some(paths: Sequence[str]) -> dict[str, object]:
     return {"count": len(paths), "paths": "、".join(paths[:_NAMED]) + "……" * (len(paths) > _NAMED)}
 
 
-def _served(places: ServerPlaces) -> HealthReading:
-    assert places.store is not None
-    release = current_release(places.target) if places.target else None
+def _served(server_paths: ServerPaths) -> HealthReading:
+    assert server_paths.store is not None
+    release = current_release(server_paths.target) if server_paths.target else None
     advice = _("用接收推送的用户运行 sh {script}，看它说的原因").format(
-        script=places.store / "hooks/cunwu-night"
+        script=server_paths.store / "hooks/cunwu-night"
     )
-    if release is None and places.target and (places.target / CURRENT).is_symlink():
-        message = _("网站打不开：{link} 指向的文件夹不在了").format(link=places.target / CURRENT)
+    if release is None and server_paths.target and (server_paths.target / CURRENT).is_symlink():
+        message = _("网站打不开：{link} 指向的文件夹不在了").format(link=server_paths.target / CURRENT)
         return HealthReading("served", Health.BAD, message, advice)
     if release is None:
         return HealthReading("served", Health.BAD, _("推送过了，但还没有发布成"), advice)
-    if damaged := _damaged_files(places, release):
+    if damaged := _damaged_files(server_paths, release):
         message = _("正在公开的网站有 {count} 个文件缺了、多了或被改动了：{paths}").format(**_some(damaged))
         again = _("在 {folder} 里用接收推送的用户运行 cunwu publish {target} --whole --push")
         return HealthReading(
-            "served", Health.BAD, message, again.format(folder=places.root, target=places.target)
+            "served", Health.BAD, message, again.format(folder=server_paths.root, target=server_paths.target)
         )
     manifest = manifest_in(release)
     if manifest.named(KEPT):
         return HealthReading("served", Health.BAD, _("有的村没有生成，网页还是以前的样子"), advice)
-    if manifest.named(HELD) or _is_behind(places.store, places.root, manifest.facts.get("commit", "")):
+    if manifest.named(HELD) or _is_behind(
+        server_paths.store, server_paths.root, manifest.facts.get("commit", "")
+    ):
         last = read_log((release / LOG).read_bytes())[0][-1:] if (release / LOG).is_file() else []
         is_meant = manifest.named(HELD) or any(entry.kind == LogKind.ROLLBACK for entry in last)
-        state = Health.DOUBTFUL if is_meant or is_publishing(places.store) else Health.BAD
+        state = Health.DOUBTFUL if is_meant or is_publishing(server_paths.store) else Health.BAD
         return HealthReading(
             "served", state, _("网站上的不是最新推送的记录或设置：没有发布成，或退回过"), advice
         )
     return HealthReading("served", Health.GOOD, _("正在公开 {release}").format(release=release.name))
 
 
-def _damaged_files(places: ServerPlaces, release: Path) -> list[str]:
+def _damaged_files(server_paths: ServerPaths, release: Path) -> list[str]:
     """Return the served files that differ from the manifests; those that passed are not read again."""
-    assert places.target is not None
+    assert server_paths.target is not None
     read = reader_of(release)
     verifier = FolderVerifier(
-        release, verify_cache_of(places.root, str(places.target / CURRENT), reads_all=False)
+        release, verify_cache_of(server_paths.root, str(server_paths.target / CURRENT), reads_all=False)
     )
     findings = list(verify_site(read, PackedPaths(walk_files(release)), verifier))
     if manifest := manifest_of_site(read):

@@ -55,7 +55,7 @@ class HealthReading:
 
 
 @dataclass(frozen=True, slots=True)
-class ServerPlaces:
+class ServerPaths:
     """What is checked: the county's ``root``, and the bare repository, target and certificates, if any."""
 
     root: Path
@@ -64,19 +64,19 @@ class ServerPlaces:
     certificates: tuple[Path, ...] = ()
 
 
-def examine(places: ServerPlaces, now: datetime, engine: str) -> Iterator[HealthReading]:
+def examine(server_paths: ServerPaths, now: datetime, engine: str) -> Iterator[HealthReading]:
     """Yield every reading of a server at the moment ``now``, whose program is version ``engine``."""
     yield _programs()
-    yield _clock(places, now)
-    yield _owner(places)
-    yield from _disks(places)
-    yield _identity(places)
-    if (places.root / "site_config").is_dir():
-        yield _versions(places, engine)
-    yield _private_root(places)
-    yield from _certificates(places, now)
-    if places.store is not None:
-        yield _last_night(places.store, now)
+    yield _clock(server_paths, now)
+    yield _owner(server_paths)
+    yield from _disks(server_paths)
+    yield _identity(server_paths)
+    if (server_paths.root / "site_config").is_dir():
+        yield _versions(server_paths, engine)
+    yield _private_root(server_paths)
+    yield from _certificates(server_paths, now)
+    if server_paths.store is not None:
+        yield _last_night(server_paths.store, now)
 
 
 def _programs() -> HealthReading:
@@ -91,10 +91,12 @@ def _programs() -> HealthReading:
     )
 
 
-def _clock(places: ServerPlaces, now: datetime) -> HealthReading:
-    log = places.root / LOG
+def _clock(server_paths: ServerPaths, now: datetime) -> HealthReading:
+    log = server_paths.root / LOG
     moments = [entry.moment for entry in read_log(log.read_bytes() if log.is_file() else b"")[0]]
-    committed = git_output(places.root, "log", "-1", "--format=%ct") if places.root.is_dir() else None
+    committed = (
+        git_output(server_paths.root, "log", "-1", "--format=%ct") if server_paths.root.is_dir() else None
+    )
     moments += [datetime.fromtimestamp(int(committed), UTC)] if committed else []
     shown = now.astimezone().strftime("%Y-%m-%d %H:%M %z")
     if moments and max(moments) > now + _MINUTES:
@@ -107,22 +109,22 @@ def _clock(places: ServerPlaces, now: datetime) -> HealthReading:
     return HealthReading("clock", Health.GOOD, _("时钟是 {now}").format(now=shown))
 
 
-def _owner(places: ServerPlaces) -> HealthReading:
+def _owner(server_paths: ServerPaths) -> HealthReading:
     folders = [
         folder
-        for folder in (places.store, places.root, places.target)
+        for folder in (server_paths.store, server_paths.root, server_paths.target)
         if folder is not None and folder.exists()
     ]
     foreign = [folder for folder in folders if folder.stat().st_uid != os.geteuid()]
-    if places.store is not None and not foreign:
+    if server_paths.store is not None and not foreign:
         # One folder that root left in a repository is enough to refuse a push.
         tops = (
-            places.store,
-            lists_beside(places.store),
-            server_key(places.store).parent,
-            places.root / ".git",
+            server_paths.store,
+            lists_beside(server_paths.store),
+            server_key(server_paths.store).parent,
+            server_paths.root / ".git",
         )
-        foreign = [folder for top in tops for folder in islice(_foreign_folders(top), 1)]
+        foreign = [folder for top_folder in tops for folder in islice(_foreign_folders(top_folder), 1)]
     if not foreign:
         return HealthReading("owner", Health.GOOD, _("文件夹都属于现在这个用户"))
     return HealthReading(
@@ -133,16 +135,20 @@ def _owner(places: ServerPlaces) -> HealthReading:
     )
 
 
-def _foreign_folders(top: Path) -> Iterator[Path]:
-    inner = (Path(place, name) for place, folders, _files in os.walk(top) for name in folders)
-    for folder in chain([top], inner):
+def _foreign_folders(top_folder: Path) -> Iterator[Path]:
+    inner = (Path(location, name) for location, folders, _files in os.walk(top_folder) for name in folders)
+    for folder in chain([top_folder], inner):
         with suppress(OSError):  # git makes and removes folders during a push
             if folder.lstat().st_uid != os.geteuid():
                 yield folder
 
 
-def _disks(places: ServerPlaces) -> Iterator[HealthReading]:
-    folders = [folder for folder in (places.store, places.root, places.target) if folder and folder.exists()]
+def _disks(server_paths: ServerPaths) -> Iterator[HealthReading]:
+    folders = [
+        folder
+        for folder in (server_paths.store, server_paths.root, server_paths.target)
+        if folder and folder.exists()
+    ]
     for folder in reversed({folder.stat().st_dev: folder for folder in folders or [Path("/")]}.values()):
         yield from _disk(folder)
 
@@ -166,8 +172,8 @@ def _disk(folder: Path) -> Iterator[HealthReading]:
     )
 
 
-def _identity(places: ServerPlaces) -> HealthReading:
-    mail = git_output(places.root, "config", "user.email") if places.root.is_dir() else None
+def _identity(server_paths: ServerPaths) -> HealthReading:
+    mail = git_output(server_paths.root, "config", "user.email") if server_paths.root.is_dir() else None
     if mail:
         return HealthReading("identity", Health.GOOD, _("git 知道提交人是谁"))
     return HealthReading(
@@ -175,13 +181,13 @@ def _identity(places: ServerPlaces) -> HealthReading:
         Health.DOUBTFUL,
         _("git 没有提交人的名称"),
         _("在 {folder} 里运行 git config user.name 发布 和 git config user.email role@desk.invalid").format(
-            folder=places.root
+            folder=server_paths.root
         ),
     )
 
 
-def _versions(places: ServerPlaces, engine: str) -> HealthReading:
-    required = engine_of(places.root)
+def _versions(server_paths: ServerPaths, engine: str) -> HealthReading:
+    required = engine_of(server_paths.root)
     if is_older(engine, required):
         return HealthReading(
             "versions",
@@ -200,15 +206,17 @@ def _versions(places: ServerPlaces, engine: str) -> HealthReading:
     return HealthReading("versions", Health.GOOD, _("程序和仓库都是 {engine}").format(engine=shared))
 
 
-def _private_root(places: ServerPlaces) -> HealthReading:
-    if not (places.root / "site_config/county.yaml").is_file():
+def _private_root(server_paths: ServerPaths) -> HealthReading:
+    if not (server_paths.root / "site_config/county.yaml").is_file():
         return HealthReading(
             "private", Health.DOUBTFUL, _("还没有县的仓库"), _("从自己的电脑推送一次，再运行 cunwu doctor")
         )
-    setting = load_section(places.root / "site_config/county.yaml", places.root).text("private_content", "")
+    setting = load_section(server_paths.root / "site_config/county.yaml", server_paths.root).text(
+        "private_content", ""
+    )
     if not setting:
         return HealthReading("private", Health.GOOD, _("本县没有不公开的名单"))
-    folder = places.root / setting
+    folder = server_paths.root / setting
     if folder.is_dir() and any(folder.iterdir()):
         return HealthReading("private", Health.GOOD, _("名单在 {folder}").format(folder=folder.resolve()))
     return HealthReading(
@@ -219,8 +227,8 @@ def _private_root(places: ServerPlaces) -> HealthReading:
     )
 
 
-def _certificates(places: ServerPlaces, now: datetime) -> Iterator[HealthReading]:
-    for path in dict.fromkeys((*places.certificates, *_nginx_certificates(places.target))):
+def _certificates(server_paths: ServerPaths, now: datetime) -> Iterator[HealthReading]:
+    for path in dict.fromkeys((*server_paths.certificates, *_nginx_certificates(server_paths.target))):
         end = certificate_end(path)
         if end is None:
             yield HealthReading(
@@ -242,8 +250,10 @@ def _certificates(places: ServerPlaces, now: datetime) -> Iterator[HealthReading
 
 def _nginx_certificates(target: Path | None) -> Iterator[Path]:
     """Yield the certificates that nginx shows for what is served from ``target``."""
-    places = ("nginx.conf", "conf.d/*", "sites-enabled/*")
-    for path in (config_file for place in places for config_file in sorted(Path("/etc/nginx").glob(place))):
+    locations = ("nginx.conf", "conf.d/*", "sites-enabled/*")
+    for path in (
+        config_file for location in locations for config_file in sorted(Path("/etc/nginx").glob(location))
+    ):
         try:
             text = path.read_text("utf-8")
         except (OSError, UnicodeDecodeError):

@@ -1,4 +1,4 @@
-"""Makes the repositories and the key of a server, and has nginx take its configuration."""
+"""Creates a server's repositories and signing key, and installs its nginx configuration."""
 
 from __future__ import annotations
 

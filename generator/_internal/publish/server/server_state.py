@@ -1,4 +1,4 @@
-"""Names every place in which a server keeps something of a county."""
+"""Lists every path at which a server stores a county's data."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ def stored_setting(repository: Path, name: str) -> str:
 
 
 def read_state(repository: Path) -> ServerState:
-    """Return the places of the server whose bare repository is ``repository``; raises SetupError."""
+    """Return the positions of the server whose bare repository is ``repository``; raises SetupError."""
     setting = partial(stored_setting, repository)
     if not setting("work") or not setting("target"):
         raise SetupError(_("{folder} 不是 cunwu install-server 装好的仓库").format(folder=repository))

@@ -1,4 +1,4 @@
-"""The doctor's checks of what ``cunwu install-server`` made: repositories, hooks, key and nightly job."""
+"""Checks of ``cunwu doctor`` on the installation: repositories, hooks, key and nightly job."""
 
 from __future__ import annotations
 

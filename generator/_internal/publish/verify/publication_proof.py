@@ -1,4 +1,4 @@
-"""Reports whether the site shows what a clone has sent: by the public log, and the server."""
+"""Reports whether pushed commits are live, according to the publication log and the server."""
 
 from __future__ import annotations
 
@@ -96,10 +96,12 @@ def _is_server(root: Path, address: str) -> bool:
 def _unlogged(root: Path, settings: Settings, entries: Sequence[LogEntry]) -> list[str]:
     """Return the public files that are not what the log says is published."""
     content = settings.content.resolve()
-    shown = content.relative_to(root).as_posix() if content.is_relative_to(root) else content.name
+    display_path = content.relative_to(root).as_posix() if content.is_relative_to(root) else content.name
     logged, found = state_after(entries), []
     with BlobReader(root, most=None) as reader:
-        for path in sorted(record_changes(logged, hashes_below(content, shown) if content.is_dir() else {})):
+        for path in sorted(
+            record_changes(logged, hashes_below(content, display_path) if content.is_dir() else {})
+        ):
             # This checkout may have other line endings than the commit.
             blob = reader.read(f"HEAD:./{path}")
             if (None if blob is None else hashlib.sha256(blob).hexdigest()) != logged.get(path):

@@ -1,4 +1,4 @@
-"""Sorts a site's files by the manifests that name them, holding one village at a time."""
+"""Groups a site's files by manifest, keeping only one village in memory at a time."""
 
 from __future__ import annotations
 
@@ -27,41 +27,45 @@ class SitePart:
 
 
 class SiteParts:
-    """The parts of the site with the manifest ``top`` and the files ``names``; its own part comes last.
+    """The files ``names`` of a site, grouped by manifest; those of ``site_manifest`` come last.
 
-    Once they are gone through, ``changed`` are the villages' manifests that are not what ``top`` says, and
-    ``extra`` the files that no manifest names.
+    Once they are gone through, ``changed`` are the villages' manifests that are not what ``site_manifest``
+    says, and ``extra`` the files that no manifest names.
     """
 
-    def __init__(self, read: Callable[[str], bytes | None], top: Manifest, names: Iterable[str]) -> None:
-        self._read, self._top = read, top
+    def __init__(
+        self, read: Callable[[str], bytes | None], site_manifest: Manifest, names: Iterable[str]
+    ) -> None:
+        self._read, self._top = read, site_manifest
         self.changed: list[str] = []
         self.extra: list[str] = []
         self._names: dict[str, PackedPaths] = defaultdict(PackedPaths)
-        self._homes = {part.rpartition("/")[0]: part for part in top.parts}
+        self._homes = {
+            manifest_name.rpartition("/")[0]: manifest_name for manifest_name in site_manifest.parts
+        }
         for owner, paths in groupby(names, self._owner):
             self._names[owner].extend(paths)
 
     def __iter__(self) -> Iterator[SitePart]:
-        top = self._top
+        site_manifest = self._top
         # The files that the top manifest names, or a village's outside its own folders.
-        common = {MANIFEST, *top.parts, *top.files}
+        common = {MANIFEST, *site_manifest.parts, *site_manifest.files}
         left = set(self._names.pop("", ()))
-        for part, root in sorted(top.parts.items()):
-            manifest = sound_manifest(self._read(part))
+        for manifest_name, root_hash in sorted(site_manifest.parts.items()):
+            manifest = sound_manifest(self._read(manifest_name))
             files = manifest.files if manifest is not None else {}
-            common.update(path for path in files if self._owner(path) != part)
-            village_files = {part, *files}
-            copies, others = _copies(set(self._names.pop(part, ())) - village_files, village_files)
+            common.update(path for path in files if self._owner(path) != manifest_name)
+            village_files = {manifest_name, *files}
+            copies, others = _copies(set(self._names.pop(manifest_name, ())) - village_files, village_files)
             left.update(others)
-            if manifest is not None and manifest.root == root:
-                yield SitePart(part, files, copies)
+            if manifest is not None and manifest.root == root_hash:
+                yield SitePart(manifest_name, files, copies)
             else:
-                self.changed.append(part)
-                yield SitePart(part, {}, copies)
+                self.changed.append(manifest_name)
+                yield SitePart(manifest_name, {}, copies)
         copies, others = _copies(left - common, common)
         self.extra = [path for path in others if not is_log_file(path)]
-        yield SitePart(MANIFEST, top.files, copies)
+        yield SitePart(MANIFEST, site_manifest.files, copies)
 
     def _owner(self, path: str) -> str:
         """Return the manifest of the village in whose folder ``path`` lies, in any language; else ""."""

@@ -83,8 +83,8 @@ def _pages(paths: Iterable[str], commitments: Container[str]) -> dict[str, str]:
     for path in paths:
         parts = path.split("/")
         if path.endswith(_PAGE) and len(parts) == 4:
-            slug, item, stem, _page = parts
-            if (commitment := f"{slug}/data/{file_name(item, stem)}{COMMITMENT_SUFFIX}") in commitments:
+            slug, item, file_stem, _page = parts
+            if (commitment := f"{slug}/data/{file_name(item, file_stem)}{COMMITMENT_SUFFIX}") in commitments:
                 pages[commitment] = max(path, pages.get(commitment, path))
     return pages
 

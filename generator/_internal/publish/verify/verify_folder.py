@@ -101,8 +101,8 @@ def verify_cache_of(root: Path, site: str, reads_all: bool) -> VerifyCache:
     """
     may_cache = (root / "site_config" / "county.yaml").is_file() and not would_leave_root_files(root)
     path = root / "build" / "state" / "verified" / ("site" if site else "lists") if may_cache else None
-    place = str(Path(site).absolute()) if site else ""
-    return VerifyCache(path, place, racy_threshold(), forgets=reads_all)
+    location = str(Path(site).absolute()) if site else ""
+    return VerifyCache(path, location, racy_threshold(), forgets=reads_all)
 
 
 @dataclass(frozen=True, slots=True)
@@ -182,7 +182,7 @@ def _stats_digest(folder: Path, part: SitePart, before: int) -> str:
 
 @dataclass(frozen=True, slots=True)
 class ListReport:
-    """How many lists the private root holds, how many of them were skipped, and the findings."""
+    """How many lists the private content folder holds, how many of them were skipped, and the findings."""
 
     count: int
     unread: int
@@ -190,7 +190,7 @@ class ListReport:
 
 
 def verify_private_lists(config: CountyConfig, cache: VerifyCache) -> ListReport:
-    """Compare the lists in the private root with their list commitments."""
+    """Compare the lists in the private content folder with their list commitments."""
     cached, passed = cache.known(), {}
     count = unread = 0
     findings: list[Finding] = []
@@ -238,24 +238,24 @@ def reader_of(folder: Path) -> Callable[[str], bytes | None]:
     Links may lead only into the release or to the village trees. They are resolved once per folder: there are
     hundreds of thousands of files.
     """
-    top = os.path.realpath(folder)
-    trees = os.path.join(os.path.dirname(os.path.dirname(top)), TREES)  # noqa: PTH118, PTH120 (see above)
+    top_folder = os.path.realpath(folder)
+    trees = os.path.join(os.path.dirname(os.path.dirname(top_folder)), TREES)  # noqa: PTH118, PTH120 (see above)
 
-    def is_inside(place: str) -> bool:
-        return any(f"{place}/".startswith(f"{root}/") for root in (top, trees))
+    def is_inside(location: str) -> bool:
+        return any(f"{location}/".startswith(f"{root}/") for root in (top_folder, trees))
 
     @lru_cache(maxsize=1024)
     def resolve(below: str) -> str | None:
-        resolved = os.path.realpath(f"{top}/{below}")
+        resolved = os.path.realpath(f"{top_folder}/{below}")
         return resolved if is_inside(resolved) else None
 
     def read(path: str) -> bytes | None:
         if ".." in path.split("/"):
             return None
         below, _slash, name = path.rpartition("/")
-        place = resolve(below)
-        file = f"{place}/{name}"
-        if place is None or (os.path.islink(file) and not is_inside(os.path.realpath(file))):  # noqa: PTH114
+        location = resolve(below)
+        file = f"{location}/{name}"
+        if location is None or (os.path.islink(file) and not is_inside(os.path.realpath(file))):  # noqa: PTH114
             return None
         try:
             with open(file, "rb") as content:  # noqa: PTH123

@@ -78,11 +78,11 @@ def _signature_finding(entry: LogEntry, signature: LogSignature, allowed: Path) 
     return Finding.of("log-signature-broken", place, problem=verdict.problem, **facts)
 
 
-def unsigned_newest(entries: Sequence[LogEntry], content: bytes, shown: str) -> Iterator[Finding]:
+def unsigned_newest(entries: Sequence[LogEntry], content: bytes, display_path: str) -> Iterator[Finding]:
     """Yield a finding where the newest line of a log is unsigned."""
     signed = {(signature.number, signature.digest) for signature in read_signatures(content)[0]}
     if entries and (entries[-1].number, entries[-1].digest) not in signed:
-        yield Finding.of("log-unsigned", Place(shown, entries[-1].number))
+        yield Finding.of("log-unsigned", Place(display_path, entries[-1].number))
 
 
 def verify_timestamps(

@@ -55,11 +55,11 @@ def verify_site(
     ``names`` are all files of the site, where they can be listed. Every file is read, unless ``verify_parts``
     verifies the parts in its own way.
     """
-    top = sound_manifest(read(MANIFEST))
-    if top is None:
+    site_manifest = sound_manifest(read(MANIFEST))
+    if site_manifest is None:
         yield Finding.of("site-no-manifest", Place(MANIFEST))
         return
-    parts = SiteParts(read, top, names or ())
+    parts = SiteParts(read, site_manifest, names or ())
     waiting = iter(parts)
     of_top: list[Finding] = []
     of_villages: list[Finding] = []
@@ -113,7 +113,7 @@ def _digest(content: bytes | None) -> str | None:
 def _is_copy(read: Read, path: str, original: str, expected: Mapping[str, str]) -> bool:
     """Return whether the file at ``path`` decompresses to the manifest's digest of ``original``.
 
-    A copy is served in the place of the file that the manifest names.
+    A copy is served in place of the file that the manifest names.
     """
     content = read(original) or b""
     digest = expected.get(original) or hashlib.sha256(content).hexdigest()
@@ -122,17 +122,23 @@ def _is_copy(read: Read, path: str, original: str, expected: Mapping[str, str]) 
 
 def paths_of_site(read: Read) -> list[str]:
     """Return the files that the site's manifests name, in order."""
-    top = sound_manifest(read(MANIFEST))
-    if top is None:
+    site_manifest = sound_manifest(read(MANIFEST))
+    if site_manifest is None:
         return []
-    parts = (sound_manifest(read(part)) for part in top.parts)
-    return sorted({*top.files, *(path for part in parts if part is not None for path in part.files)})
+    parts = (sound_manifest(read(part)) for part in site_manifest.parts)
+    return sorted(
+        {*site_manifest.files, *(path for part in parts if part is not None for path in part.files)}
+    )
 
 
 def closed_afterwards(read: Read) -> dict[str, str]:
     """Return the pages of lists that were closed in a release that is served again, with the day (ISO)."""
-    top = sound_manifest(read(MANIFEST))
-    parts = (sound_manifest(read(part)) for part in sorted(top.parts)) if top is not None else ()
+    site_manifest = sound_manifest(read(MANIFEST))
+    parts = (
+        (sound_manifest(read(part)) for part in sorted(site_manifest.parts))
+        if site_manifest is not None
+        else ()
+    )
     return {page: day for part in parts if part is not None for page, day in part.facts.items()}
 
 
@@ -142,48 +148,48 @@ def manifest_of_site(read: Read) -> Manifest | None:
 
 
 def verify_log(
-    content: bytes | None, site: str | None, shown: str = LOG, facts: Mapping[str, str] | None = None
+    content: bytes | None, site: str | None, display_path: str = LOG, facts: Mapping[str, str] | None = None
 ) -> Iterator[Finding]:
     """Yield what is wrong with a log, and whether its last line is that of the site with root ``site``.
 
     ``facts`` are those of that site's manifest: the line must say the same of it.
     """
     if content is None:
-        yield Finding.of("log-missing", Place(shown))
+        yield Finding.of("log-missing", Place(display_path))
         return
     entries, faults = read_log(content, read_long_line)
     for fault in faults:
-        yield Finding.of(fault.code, Place(shown, fault.line))
+        yield Finding.of(fault.code, Place(display_path, fault.line))
     earlier = turned_back(entries)
     if earlier:
-        yield Finding.of("log-time", Place(shown, earlier[0]), count=len(earlier))
+        yield Finding.of("log-time", Place(display_path, earlier[0]), count=len(earlier))
     if site is not None and (not entries or entries[-1].site != site):
-        yield Finding.of("site-not-logged", Place(shown, len(entries) or None))
+        yield Finding.of("site-not-logged", Place(display_path, len(entries) or None))
     elif entries and facts:
         logged = {"as_of": entries[-1].as_of.isoformat(), "engine": entries[-1].engine}
         for name in (name for name, value in logged.items() if facts.get(name, value) != value):
-            yield Finding.of("log-facts", Place(shown, entries[-1].number, name))
+            yield Finding.of("log-facts", Place(display_path, entries[-1].number, name))
 
 
-def verify_growth(older: bytes, newer: bytes, shown: str = LOG) -> Iterator[Finding]:
+def verify_growth(older: bytes, newer: bytes, display_path: str = LOG) -> Iterator[Finding]:
     """Yield a finding at the first line of ``newer`` that is not that of an older copy."""
     if is_append_only(older, newer):
         return
     pairs = zip(older.split(b"\n"), newer.split(b"\n"), strict=False)
     line = next((n for n, (old, new) in enumerate(pairs, start=1) if old != new), newer.count(b"\n") + 1)
-    yield Finding.of("log-not-grown", Place(shown, line))
+    yield Finding.of("log-not-grown", Place(display_path, line))
 
 
-def verify_clone(local: bytes, published: bytes, shown: str = LOG) -> Iterator[Finding]:
+def verify_clone(local: bytes, published: bytes, display_path: str = LOG) -> Iterator[Finding]:
     """Yield what is wrong between a repository's ``local`` log and the ``published`` one.
 
     One must continue the other. A repository that has not heard of the newest publication yet gets a warning.
     """
     if local != published and is_append_only(local, published):
         missing = published.count(b"\n") - local.count(b"\n")
-        yield Finding.of("log-behind", Place(shown), count=missing)
+        yield Finding.of("log-behind", Place(display_path), count=missing)
     else:
-        yield from verify_growth(published, local, shown)
+        yield from verify_growth(published, local, display_path)
 
 
 def verify_local_log(root: Path, published: bytes) -> Iterator[Finding]:
@@ -197,41 +203,43 @@ def verify_local_log(root: Path, published: bytes) -> Iterator[Finding]:
         return
 
 
-def verify_head(entries: Sequence[LogEntry], head: str, shown: str = LOG) -> Iterator[Finding]:
+def verify_head(entries: Sequence[LogEntry], head: str, display_path: str = LOG) -> Iterator[Finding]:
     """Yield a finding when no line of the log has a hash that begins with ``head`` (8 digits or more).
 
     Posters print it in groups of four.
     """
     digits = head.lower().replace("-", "").replace(" ", "")
     if len(digits) < 8 or not any(entry.digest.startswith(digits) for entry in entries):
-        yield Finding.of("log-head-unknown", Place(shown))
+        yield Finding.of("log-head-unknown", Place(display_path))
 
 
 def verify_history(
     entries: Sequence[LogEntry],
     versions: Mapping[str, frozenset[str]],
     purged: Mapping[str, frozenset[str] | None],
-    shown: str = LOG,
+    display_path: str = LOG,
 ) -> Iterator[Finding]:
     """Yield the logged versions of records that the repository's history does not hold.
 
     ``versions`` are the SHA-256 of every version that each path ever had; ``purged`` the paths that each
     purge record (by its own SHA-256) says it touched, None where the record's signature does not hold.
     """
-    return verify_versions(entries, lambda path, digest: digest in versions.get(path, ()), purged, shown)
+    return verify_versions(
+        entries, lambda path, digest: digest in versions.get(path, ()), purged, display_path
+    )
 
 
 def verify_versions(
     entries: Sequence[LogEntry],
     is_committed: Callable[[str, str], bool],
     purged: Mapping[str, frozenset[str] | None],
-    shown: str = LOG,
+    display_path: str = LOG,
 ) -> Iterator[Finding]:
     """Yield what ``verify_history`` does; ``is_committed`` says whether a path ever had a SHA-256."""
     lines = {entry.record: entry.number for entry in entries if entry.kind == LogKind.PURGE}
     for record, number in lines.items():
         if purged.get(record) is None:
-            yield Finding.of("purge-unproved", Place(shown, number), number=number)
+            yield Finding.of("purge-unproved", Place(display_path, number), number=number)
     for entry in entries:
         lost = (path for path, digest in entry.changes.items() if digest and not is_committed(path, digest))
         for path in sorted(lost):
@@ -241,7 +249,7 @@ def verify_versions(
                 yield Finding.of("history-rewritten", Place(path), number=entry.number)
 
 
-def verify_corrections(read: Read, entries: Sequence[LogEntry], shown: str = LOG) -> Iterator[Finding]:
+def verify_corrections(read: Read, entries: Sequence[LogEntry], display_path: str = LOG) -> Iterator[Finding]:
     """Yield a finding for each replaced public version that the site does not list as corrected.
 
     ``read`` returns the site's files; ``entries`` are its log.
@@ -261,7 +269,7 @@ def verify_corrections(read: Read, entries: Sequence[LogEntry], shown: str = LOG
     lists = [content for home in homes if (content := read(f"{home}/{REPLACED}")) is not None]
     if not lists:
         if not any(_COMMIT.search(read(f"{home}/{_PAGE}") or b"") for home in homes):
-            yield Finding.of("corrections-denied", Place(shown), count=len(replaced))
+            yield Finding.of("corrections-denied", Place(display_path), count=len(replaced))
         return
     disclosed = {
         (version["record"], version["sha256"])

@@ -8,10 +8,7 @@ from datetime import date
 
 from generator._internal.messages import _
 from generator._internal.model.site import Page
-from generator._internal.reports.village_summaries import (
-    LateRecord,
-    VillageSummary,
-)
+from generator._internal.reports.village_summaries import LateRecord, VillageSummary
 from generator._internal.site.parts.status_badges import state_titles
 from generator._internal.site.renderer import Renderer
 

@@ -12,9 +12,7 @@ from typing import TypedDict
 from generator._internal.messages import _
 from generator._internal.model.site import Page
 from generator._internal.model.village import Township
-from generator._internal.reports.village_summaries import (
-    VillageSummary,
-)
+from generator._internal.reports.village_summaries import VillageSummary
 from generator._internal.site.audit.audit_boards import BOARD, AuditScope, items_board, timeliness_board
 from generator._internal.site.audit.correction_flags import (
     CORRECTIONS,

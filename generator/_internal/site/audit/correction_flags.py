@@ -11,10 +11,7 @@ from generator._internal.history.corrections.correction_kinds import CorrectionK
 from generator._internal.history.corrections.record_corrections import Correction
 from generator._internal.messages import _
 from generator._internal.model.site import Page
-from generator._internal.reports.village_summaries import (
-    FlaggedCorrection,
-    VillageSummary,
-)
+from generator._internal.reports.village_summaries import FlaggedCorrection, VillageSummary
 from generator._internal.site.audit.audit_boards import AuditScope
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.correction_pages import correction_view

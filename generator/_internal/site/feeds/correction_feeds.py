@@ -11,10 +11,7 @@ from generator._internal.history.corrections.correction_kinds import Correction
 from generator._internal.messages import _
 from generator._internal.model.shown_records import aspect_digest
 from generator._internal.model.site import File
-from generator._internal.reports.village_summaries import (
-    CorrectionNews,
-    VillageSummary,
-)
+from generator._internal.reports.village_summaries import CorrectionNews, VillageSummary
 from generator._internal.site.feeds.atom_feeds import (
     NEWEST,
     NEWEST_OF_COUNTY,

@@ -11,10 +11,7 @@ from generator._internal.messages import _
 from generator._internal.model.list_commitment import totals_of
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
-from generator._internal.reports.village_summaries import (
-    HouseholdFigure,
-    VillageSummary,
-)
+from generator._internal.reports.village_summaries import HouseholdFigure, VillageSummary
 from generator._internal.site.ledger_summary import LedgerSummary, sum_periods
 from generator._internal.site.village.home_page import main_ledger_item
 from generator._internal.site.village_data import VillageData

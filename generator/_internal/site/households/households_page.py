@@ -11,10 +11,7 @@ from markupsafe import Markup
 
 from generator._internal.messages import N_, _
 from generator._internal.model.site import Page
-from generator._internal.reports.village_summaries import (
-    HouseholdFigure,
-    VillageSummary,
-)
+from generator._internal.reports.village_summaries import HouseholdFigure, VillageSummary
 from generator._internal.site.households.household_comparison import (
     LEAST,
     ComparisonGroup,

@@ -6,9 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import TypeVar
 
 from generator._internal.model.village import Township
-from generator._internal.reports.village_summaries import (
-    VillageSummary,
-)
+from generator._internal.reports.village_summaries import VillageSummary
 
 # A longer list is too long to scroll through on a phone.
 MAX_VILLAGES_ON_ONE_PAGE = 100

@@ -18,9 +18,7 @@ from generator._internal.messages.languages import SOURCE, Language
 from generator._internal.messages.translate import current_language
 from generator._internal.model.site import File, NavEntry, Page, Site
 from generator._internal.model.village import Township
-from generator._internal.reports.village_summaries import (
-    VillageSummary,
-)
+from generator._internal.reports.village_summaries import VillageSummary
 from generator._internal.site.cached_parts import (
     CachedPageGroup,
     LazyPage,

@@ -11,20 +11,13 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import _
 from generator._internal.model.site import File, Page
 from generator._internal.model.village import Township
-from generator._internal.reports.village_summaries import (
-    VillageSummary,
-)
+from generator._internal.reports.village_summaries import VillageSummary
 from generator._internal.site.cached_parts import CachedPageGroup, Remember, by_township, without_cache
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.pagination import is_paged, township_titles
 from generator._internal.site.parts.pinyin import order_of, spelling
 from generator._internal.site.renderer import Renderer
-from generator._internal.site.search.village_names import (
-    NamesPart,
-    names_digest,
-    names_files,
-    names_index,
-)
+from generator._internal.site.search.village_names import NamesPart, names_digest, names_files, names_index
 from generator._internal.site.search.village_search import by_letter, compact, search_url, search_words
 
 # Returns the list of titles that the site at an address holds (``titles_file``); None where it has none.

@@ -10,9 +10,7 @@ from itertools import groupby
 from generator._internal.messages import _
 from generator._internal.model.site import File, Page
 from generator._internal.model.village import Township
-from generator._internal.reports.village_summaries import (
-    VillageSummary,
-)
+from generator._internal.reports.village_summaries import VillageSummary
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.pagination import part_url, parts_of, township_titles
 from generator._internal.site.parts.pinyin import letter_of, order_of, spelling

@@ -1,4 +1,4 @@
-"""Describes what a village's pages show of each record, for the publication log."""
+"""Computes the fingerprint of what each page of a village shows, for the publication log."""
 
 from __future__ import annotations
 
@@ -71,16 +71,15 @@ class ShownAspects:
             )
             for resource in village_data.checked_village.package.resources
         }
-        for (item, stem), period_lines in lines.items():
+        for (item, file_stem), period_lines in lines.items():
             if nil := [
                 _sign_off(line) + line.note
                 for line in period_lines
                 if line.kind == RegisterKind.NOTHING_TO_REPORT
             ]:
-                records[f"{item}/{stem}.{NIL}"] = aspects_text(nil="yes", register=aspect_digest(*nil))
-        folder = (
-            f"{village_data.config.shown(village_data.config.settings.content)}/{village_data.village.folder}"
-        )
+                records[f"{item}/{file_stem}.{NIL}"] = aspects_text(nil="yes", register=aspect_digest(*nil))
+        content = village_data.config.display_path(village_data.config.settings.content)
+        folder = f"{content}/{village_data.village.folder}"
         return ShownVillage(folder, {VILLAGE: self._village(village_data), **records})
 
     def _village(self, village_data: VillageData) -> str:
@@ -146,7 +145,7 @@ class ShownAspects:
                 for article in legal_basis_of(item, kind, village_data.config, resource.period.end)
             ]
             titles = (item.title, item.schemes.get(resource.slug, ""), item.layout, item.category)
-            # A ledger's page states its numbers of entries in the place of the question.
+            # A ledger's page states its numbers of entries in place of the question.
             question = "" if resource.path in village_data.summaries else item.question
             names = (item.names_during, item.names_after) if item.is_private else ()
             # As written in YAML: the publication log holds this digest, whatever becomes of the classes.

@@ -23,21 +23,14 @@ from generator._internal.site.search.village_search import (
     titles_file,
     translated_file,
 )
-from generator._internal.site.village.calendar_page import (
-    calendar_file,
-    calendar_page,
-    calendar_url,
-)
+from generator._internal.site.village.calendar_page import calendar_file, calendar_page, calendar_url
 from generator._internal.site.village.correction_pages import (
     corrections_entry,
     corrections_page,
     replaced_file,
 )
 from generator._internal.site.village.home_page import home_page, home_view, site_name
-from generator._internal.site.village.item_page import (
-    category_pages,
-    item_pages,
-)
+from generator._internal.site.village.item_page import category_pages, item_pages
 from generator._internal.site.village.period.period_page import period_page
 from generator._internal.site.village.thing_page import thing_pages
 from generator._internal.site.village_data import VillageData

@@ -39,7 +39,7 @@ def row(key: str) -> Response:
         rows.pop((file, sheet, cell), None)
         if not word:
             return replace(upload, rows=rows)
-        workbook = context.read(upload).report.books.get(file)
+        workbook = context.read(upload).report.workbooks.get(file)
         grid = next((grid for grid in workbook.grids if grid.name == sheet), None) if workbook else None
         number, column = row_of(cell), (parse_cell_name(cell) or (0, 0))[1]
         if grid is None or word not in ANSWERS or not 0 < number <= len(grid.rows) or column >= grid.width:

@@ -241,7 +241,7 @@ def _is_taken_test(context: AppContext) -> Callable[[Path], bool]:
         if submission.state in states
         for path in submission.paths
     }
-    shown = context.snapshot().config.shown
+    shown = context.snapshot().config.display_path
     return lambda file: file.exists() or shown(file) in waiting
 
 

@@ -120,7 +120,7 @@ def _begin_sheets(context: AppContext, files: Sequence[tuple[str, bytes]], hints
     taken = {key for table in report.placed for key in table.sheets}
     documents, rest = [], []
     for name, content in contents:
-        workbook = report.books.get(name)
+        workbook = report.workbooks.get(name)
         sheets = [
             sheet for sheet in (statement_sheets(workbook) if workbook else ()) if (name, sheet) not in taken
         ]

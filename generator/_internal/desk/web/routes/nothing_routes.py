@@ -70,7 +70,7 @@ def _open_periods(context: AppContext, village: Village) -> list[Obligation]:
     snapshot = context.snapshot()
     package = PackageReader(snapshot.config).read_package(village)
     waiting = {path for entry in context.handed_in()[0] if not entry.commit for path in entry.paths}
-    shown = snapshot.config.shown
+    shown = snapshot.config.display_path
     today = context.day(snapshot)
     for day in (today, Period.holding(today, "month").end + timedelta(days=1)):
         obligations = obligations_of(package, snapshot.config, day)

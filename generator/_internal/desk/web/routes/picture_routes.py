@@ -61,7 +61,7 @@ def piece(key: str) -> Response:
     context = current_context()
     upload = context.uploads.load(key)
     file, sheet = request.args.get("file", ""), request.args.get("sheet", "")
-    workbook = context.read(upload).report.books.get(file)
+    workbook = context.read(upload).report.workbooks.get(file)
     for number, grid in enumerate(workbook.grids if workbook else ()):
         cell = grid.seen.get(parse_cell_name(request.args.get("cell", "")) or (-1, -1))
         if grid.name == sheet and cell is not None:

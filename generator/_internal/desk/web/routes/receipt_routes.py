@@ -49,7 +49,7 @@ AT_ONCE = 4
 def _requested_table(imported: ImportedUpload, display_path: str) -> ImportedTable:
     """Return the upload's table at the path ``display_path``, or its first table for ""."""
     tables = tables_with(imported)
-    found = [table for table in tables if table.target.shown == display_path] or (
+    found = [table for table in tables if table.target.display_path == display_path] or (
         tables if not display_path else []
     )
     if not found:
@@ -58,7 +58,7 @@ def _requested_table(imported: ImportedUpload, display_path: str) -> ImportedTab
 
 
 def _address(key: str, imported: ImportedTable, row: Sequence[str] = (), anchor: str | None = None) -> str:
-    table = imported.target.shown
+    table = imported.target.display_path
     return url_for("receipts.show", key=key, table=table, key_=list(row) or None, _anchor=anchor)
 
 
@@ -86,21 +86,21 @@ def _page(
     config = imported.snapshot.config
     store = store_of(config.settings)
     titles = {
-        entry.target.shown: view.title
+        entry.target.display_path: view.title
         for entry, view in zip(imported.report.placed, recognised_tables(imported), strict=True)
     }
     words, first = text_field(request.args, "words", 60), request.args.get("first", "")
     # This page shows no picture, so it asks nobody to have looked.
     found = outcome.findings if outcome else ()
     findings = [(entry, hint_of(entry)) for entry in found if entry.code != "attach-unlooked"]
-    display_path = table.target.shown
+    display_path = table.target.display_path
     return render_template(
         "receipts.html.j2",
         work=imported.upload,
         shown=display_path,
         title=titles[display_path],
         tables=[
-            (titles[entry.target.shown], _address(imported.upload.key, entry), entry is table)
+            (titles[entry.target.display_path], _address(imported.upload.key, entry), entry is table)
             for entry in tables_with(imported)
         ],
         row=row_of(table, store, row) if row else None,
@@ -115,7 +115,7 @@ def _page(
         can_read=not ocr_problem(),
         limit=FILE_LIMIT // 1_000_000,
         caption_limit=CAPTION_LIMIT,
-        ready=any(entry.target.shown == display_path for entry in imported.tables),
+        ready=any(entry.target.display_path == display_path for entry in imported.tables),
     )
 
 
@@ -237,7 +237,7 @@ def _receipt_target(table: ImportedTable, row: ReceiptRow) -> ReceiptTarget:
 
 
 def _change(table: ImportedTable, row: ReceiptRow, receipt: Receipt, is_taken: bool) -> ReceiptChange:
-    return ReceiptChange(table.target.shown, row.key, row.words, receipt, is_taken)
+    return ReceiptChange(table.target.display_path, row.key, row.words, receipt, is_taken)
 
 
 @receipts.post("/works/<key>/receipts/remove")
@@ -278,7 +278,7 @@ def begin() -> AnyResponse:
     chosen = context.snapshot().county.village_named(text_field(request.form, "village", 60))
     wanted = request.form.get("table", "")
     tables = published_tables(context, chosen.folder) if chosen is not None else []
-    location = next((entry.location for entry in tables if entry.location.shown == wanted), None)
+    location = next((entry.location for entry in tables if entry.location.display_path == wanted), None)
     if location is None:
         raise BadFormError(_("没有这张表。请回到上一页，从单子里选。"))
     settings = context.snapshot().config.settings

@@ -130,7 +130,7 @@ def edit_cells(key: str) -> AnyResponse:
 
 def _grid(upload: Upload, file: str, name: str) -> Grid:
     context = current_context()
-    workbook = context.read(upload).report.books.get(file)
+    workbook = context.read(upload).report.workbooks.get(file)
     edits = {(sheet, cell): text for (edited, sheet, cell), text in upload.edits.items() if edited == file}
     workbook = with_following(workbook, edits) if workbook else None
     grid = next((entry for entry in workbook.grids if entry.name == name), None) if workbook else None
@@ -224,7 +224,7 @@ def annotated_copy(key: str, number: int) -> Response:
         raise BadFormError(_("没有这个文件。"))
     name, content = contents[number]
     imported = context.read(upload)
-    workbook = imported.report.books.get(name)
+    workbook = imported.report.workbooks.get(name)
     if workbook is None or not workbook.grids:
         raise BadFormError(_("这个文件读不出来，没有可以标的。"))
     findings = [finding for file, finding in imported.findings if file == name]

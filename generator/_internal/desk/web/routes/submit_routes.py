@@ -41,8 +41,8 @@ def _form(
     form = dict(imported.upload.form) if posted is None else dict(posted)
     if not form.get("role"):
         form["role"] = next((entry.role for entry in context.handed_in()[0]), "")
-    paths = {table.target.shown: None for table in imported.tables}
-    following = [table.target.shown for table in imported.following]
+    paths = {table.target.display_path: None for table in imported.tables}
+    following = [table.target.display_path for table in imported.following]
     return render_template(
         "submit.html.j2",
         work=imported.upload,
@@ -50,7 +50,7 @@ def _form(
         tables=[
             view
             for view, table in zip(recognised_tables(imported), imported.report.placed, strict=True)
-            if table.target.shown in paths
+            if table.target.display_path in paths
         ],
         pages=previewed_pages(context, [*paths, *following]),
         following=[title for title, _address in previewed_pages(context, following)[: len(following)]],

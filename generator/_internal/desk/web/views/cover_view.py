@@ -147,7 +147,7 @@ def cover_page(
     outcome: AttachResult | None = None,
 ) -> str:
     """Return the page that shows pictures with their bars, and the findings of ``outcome``."""
-    key, display_path = imported.upload.key, imported_table.target.shown
+    key, display_path = imported.upload.key, imported_table.target.display_path
     return render_template(
         "cover.html.j2",
         work=imported.upload,

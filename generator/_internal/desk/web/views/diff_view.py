@@ -42,7 +42,7 @@ class TableChanges:
     """
 
     title: str
-    shown: str
+    display_path: str
     summary: str
     rows: tuple[RowChangeView, ...]
     left: int
@@ -71,7 +71,7 @@ def table_changes(location: TablePath, before: bytes | None, after: bytes) -> Ta
         columns, listed = _filled(location.item, new)
         return TableChanges(
             location.title,
-            location.shown,
+            location.display_path,
             summary.format(count=len(new)),
             (),
             0 if location.item.is_private else max(0, len(new) - SHOWN),
@@ -81,7 +81,7 @@ def table_changes(location: TablePath, before: bytes | None, after: bytes) -> Ta
             listed,
         )
     found = describe_diff(
-        location.title, location.shown, location.item, difference(schema, old, new, location.item)
+        location.title, location.display_path, location.item, difference(schema, old, new, location.item)
     )
     return replace(found, totals=totals)
 
@@ -143,7 +143,7 @@ def _document_changes(location: TablePath, before: bytes | None, after: bytes) -
             replace(row, kind=kind or row.kind, label=f"{schema.title or part} {row.label}") for row in listed
         ]
     summary = _("新的一份，全文如下") if is_new else _("改了 {count} 处").format(count=len(rows))
-    return TableChanges(location.title, location.shown, summary, tuple(rows), 0, False)
+    return TableChanges(location.title, location.display_path, summary, tuple(rows), 0, False)
 
 
 def describe_diff(title: str, display_path: str, item: DisclosureItem, found: RowsDiff) -> TableChanges:

@@ -89,7 +89,9 @@ def figure_key(names: Iterable[str]) -> str:
 
 
 def _is_asked(table: ImportedTable, sums: TableSums, upload: Upload) -> bool:
-    is_to_hand_in = table.target.state != ImportState.SAME and table.target.shown not in upload.given_up
+    is_to_hand_in = (
+        table.target.state != ImportState.SAME and table.target.display_path not in upload.given_up
+    )
     is_open = not sums.witnesses and names_of(table, sums) not in upload.figures
     return table.verdict.wants_figure and is_to_hand_in and is_open
 

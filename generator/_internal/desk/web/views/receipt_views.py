@@ -97,7 +97,7 @@ def tables_with(imported: ImportedUpload) -> list[ImportedTable]:
     return [
         table
         for table in imported.report.placed
-        if may_have_receipts(table) and table.target.shown not in given_up
+        if may_have_receipts(table) and table.target.display_path not in given_up
     ]
 
 
@@ -153,11 +153,13 @@ def published_tables(context: AppContext, folder: str) -> list[PublishedTable]:
     content = config.settings.content
     found = []
     for path in sorted((content / folder).glob("*/*.csv")):
-        location = parse_table_path(config.shown(path), context.snapshot())
+        location = parse_table_path(config.display_path(path), context.snapshot())
         if location is None or location.item.is_private or location.item.schema.name_of(ROLE) is None:
             continue
         found.append(PublishedTable(location, path.read_bytes().count(b" sha256:")))
-    return sorted(found, key=lambda table: (table.location.period.text, table.location.shown), reverse=True)
+    return sorted(
+        found, key=lambda table: (table.location.period.text, table.location.display_path), reverse=True
+    )
 
 
 def new_receipts(

@@ -79,7 +79,7 @@ def tabs_of(imported: ImportedUpload) -> list[Tab]:
     read_back = imported.report.read_back()
     for number, file in enumerate(imported.upload.files):
         cell_findings = [finding for name, finding in imported.findings if name == file]
-        workbook = imported.report.books.get(file)
+        workbook = imported.report.workbooks.get(file)
         grids = [grid for grid in workbook.grids if grid.name != TO_CORRECT] if workbook else []
         of_file = tuple(finding for finding in cell_findings if not finding.sheet)
         if not grids:
@@ -124,7 +124,7 @@ def _table(table: ImportedTable, upload: Upload) -> TableView:
     draft = table.draft
     title, kind = _STATES[table.state]
     state = _(title)
-    if table.target.shown in upload.given_up:
+    if table.target.display_path in upload.given_up:
         state, kind = _("已经交了，或不交了"), "same"
     detail = "，".join(change_counts(table.target.difference)) if table.state == ImportState.REPLACED else ""
     title = " ".join(
