@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import json
 import shutil
+import subprocess
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import UTC, datetime
@@ -212,6 +214,21 @@ def test_the_night_fails_for_a_missing_receipt_and_for_an_emptied_repository():
     server.git(f"--git-dir={server.store}", "update-ref", "-d", "refs/heads/main")
     assert server.night().returncode == 1 and "空了，或有损坏" in alarm.read_text("utf-8")
     assert cunwu("backup", server.store, "--to", server.disk).returncode == 3
+
+
+def test_sync_fills_a_new_lists_repository_and_does_not_pass_a_site_that_is_gone():
+    server, _lists = server_with_lists()
+    carrier = server.folder / "srv/county-private.git"
+    shutil.rmtree(carrier)
+    server.install()
+
+    # It once waited for its own lock, so it runs in a process that can time out.
+    words = ("timeout", "120", sys.executable, "-m", "generator.cli", "sync")
+    assert subprocess.run(words, cwd=server.root, check=False).returncode == 0
+    assert server.git(f"--git-dir={carrier}", "for-each-ref", "refs/receipts")
+    with without(server.www):
+        done = cunwu("sync", cwd=server.root)
+    assert done.returncode == 1 and "里没有网站" in done.stderr
 
 
 def damage(pack: Path) -> None:

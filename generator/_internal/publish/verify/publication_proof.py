@@ -11,6 +11,7 @@ from generator._internal.config.settings import Settings
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.run_git import git_output, git_text, run_git, try_git
 from generator._internal.messages import _
+from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import (
     SET_UP_PATHS,
@@ -23,6 +24,7 @@ from generator._internal.model.publication_log import (
 from generator._internal.model.shown_records import ShownState, read_aspects, shown_after
 from generator._internal.programs.restic import without_password
 from generator._internal.publish.releases.record_hashes import hashes_below
+from generator._internal.publish.releases.release_folders import CURRENT
 from generator._internal.publish.server.server_state import stored_setting
 
 # The publishing script names its steps, and comes to the last only once it has published.
@@ -64,6 +66,10 @@ def publication_proof(
         if is_server
         else _("代码托管平台请等流水线做完，再运行一次 cunwu sync；自己的服务器请运行 cunwu doctor")
     )
+    target = _local_target(address)
+    if target and entries and _lacks_site(Path(target)):
+        message = _("已送到，但 {folder} 里没有网站。{advice}")
+        return PublicationProof(message.format(folder=target, advice=advice), has_failed=True)
     unlogged = _unlogged(root, settings, entries)
     is_waiting = git_output(root, "config", _WAITING) == str(len(entries))
     if not is_waiting and _is_rolled_back(entries, unlogged):
@@ -89,8 +95,21 @@ def _some(paths: Sequence[str]) -> dict[str, object]:
 
 def _is_server(root: Path, address: str) -> bool:
     """Return whether the remote is known to be a county's own server."""
-    is_local = Path(address).is_absolute() and stored_setting(Path(address), "target")
-    return bool(is_local) or git_output(root, "config", _SERVER) == without_password(address)
+    return bool(_local_target(address)) or git_output(root, "config", _SERVER) == without_password(address)
+
+
+def _local_target(address: str) -> str:
+    """Return the folder that a server on this machine publishes to; "" of any other remote."""
+    return stored_setting(Path(address), "target") if Path(address).is_absolute() else ""
+
+
+def _lacks_site(target: Path) -> bool:
+    """Return whether ``target`` surely holds no site; this user may not be allowed to look."""
+    try:
+        (target / CURRENT / MANIFEST).stat()
+    except OSError as error:
+        return isinstance(error, FileNotFoundError)
+    return False
 
 
 def _unlogged(root: Path, settings: Settings, entries: Sequence[LogEntry]) -> list[str]:
