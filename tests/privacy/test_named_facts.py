@@ -88,6 +88,11 @@ def test_the_detector_finds_95_percent_of_made_up_summaries_with_2_percent_false
         assert (len(results), right >= (196 if sort == HARMLESS else 190)) == (200, True), sort
 
 
+def test_a_pronoun_ties_an_illness_to_a_helper_unless_it_may_mean_the_person_helped():
+    assert masked_text("请孙小梅带队清淤，她患尿毒症") == "请某某带队清淤，她患尿毒症"
+    assert masked_text("孙小梅看望王某，她患尿毒症") == "孙小梅看望王某，她患尿毒症"
+
+
 def test_a_person_for_whom_money_is_collected_is_masked_and_a_donor_is_not():
     assert masked_text("关于为孙茂才捐款的通知，他患白血病") == "关于为某某捐款的通知，他患白血病"
     assert masked_text("孙茂才捐款500元给低保户") == "孙茂才捐款500元给低保户"

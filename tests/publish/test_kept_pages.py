@@ -107,11 +107,20 @@ def test_a_list_that_leaves_the_register_of_a_kept_village_is_reported_and_not_c
     publish(county)
 
     page = county.page("qingshi/subsidy/2026Q2--elderly/index.html")
-    assert LISTED[0] not in page and "提前结束或删去" in page and "公示期已满" not in page
+    assert LISTED[0] not in page and "按现在读到的登记簿" in page and "公示期已满" not in page
     assert [(kind, money) for title, kind, money in county.told() if "津贴" in title] == [
         ("整份撤下", "250.00")
     ]
     county.verify()
+
+
+def test_villages_that_exchange_their_addresses_keep_their_lists(county: HookedServer):
+    MISTAKES["slug of the neighbour"](county)
+    county.edit(f"{NEIGHBOUR}/village.yaml", "slug: zhuyuan", "slug: qingshi")
+
+    publish(county)
+
+    assert LISTED[0] in county.page("qingshi/subsidy/2026Q2--elderly/index.html")
 
 
 def test_a_deleted_record_and_one_that_an_error_holds_back_are_named(county: HookedServer):
@@ -122,6 +131,7 @@ def test_a_deleted_record_and_one_that_an_error_holds_back_are_named(county: Hoo
 
     assert f"撤下了 1 份公开过的记录，写进更正记录：{AUGUST}" in said
     assert "公开过的 zhuyuan/finance/2026-08.csv 现在有错误" in said
+    assert "金额共 1,000.00 元" in county.page("qingshi/corrections/index.html")
 
 
 def test_a_village_that_was_not_built_stays_in_the_log_as_it_is_served(county: HookedServer):
@@ -213,7 +223,10 @@ def test_a_proposal_is_judged_again_when_the_main_branch_moves_onto_it(server: H
 @pytest.mark.soak
 def test_push_and_night_tell_of_kept_pages_and_the_night_fails_until_they_are_renewed(server: HookedServer):
     server.append(OWN, 'household: "386"\n')
-    said, night = server.push(), server.night()
+    server.commit()
+    synced, night = cunwu("sync", cwd=server.root), server.night()
+    said = synced.stderr
+    assert synced.returncode == 1 and "已同步" not in synced.stdout
     server.edit(OWN, "household:", "households:")
 
     assert f"{OWN} 有错" in said and f"{OWN} 有错" in night.stdout and night.returncode == 1

@@ -87,6 +87,9 @@ def _single_table_findings(resource: Resource, context: CheckContext) -> Iterato
     if resource.is_forgotten:
         return
     is_wrong = resource.is_held_back
+    for field in () if resource.item.is_private else resource.item.all_fields:
+        if field.privacy in ("surname", "hidden"):
+            yield Finding.of("privacy-unused", Place(resource.path, None, field.name))
     for finding in (*form_findings(resource), *check_resource(resource, context, across=False)):
         is_wrong |= finding.is_error
         yield finding

@@ -78,6 +78,11 @@ class PublicationRegisters:
         """Return the village at ``slug``, None where the county has none there any more."""
         return self._villages.get(slug)
 
+    def slug_at(self, folder: str) -> str:
+        """Return the slug of the village in ``folder``, a path from the county's root; "" if it has none."""
+        villages = self._villages.values()
+        return next((village.slug for village in villages if folder.endswith(f"/{village.folder}")), "")
+
     def hides_more(self, item: str, file_stem: str, *, is_displayed: bool) -> bool:
         """Return whether a list shows less of its persons once its display is over."""
         schema = self.config.catalogue.governing(item, read_stem(file_stem)[0])

@@ -69,7 +69,7 @@ def remove_expired_lists(
             from generator._internal.publish.expired_pages import close_list
 
             slug = part.rpartition("/")[0]
-            spans = registers.spans(slug, day)
+            spans = registers.spans(_present_slug(tree, registers), day)
             closed = {
                 displayed: close_list(displayed, tree.files, slug, _span(displayed, spans), day, registers)
                 for displayed in expired
@@ -100,11 +100,21 @@ def expired_lists(tree: VillageTree, day: date, registers: PublicationRegisters)
     if not tree.metadata.lists:
         return []
     slug = tree.metadata.part.rpartition("/")[0]
+    if registers.digest(slug) != tree.metadata.register:
+        slug = _present_slug(tree, registers)
     if registers.digest(slug) == tree.metadata.register or registers.village(slug) is None:
         return [displayed for displayed in tree.metadata.lists if displayed.is_over(day, None)]
     spans = registers.spans(slug, day)
     ends = {displayed: _span(displayed, spans)[1] for displayed in tree.metadata.lists}
     return [displayed for displayed, end in ends.items() if end is None or displayed.is_over(day, end)]
+
+
+def _present_slug(tree: VillageTree, registers: PublicationRegisters) -> str:
+    """Return today's slug of the village that ``tree`` was built from; another may have taken its address."""
+    slug = tree.metadata.part.rpartition("/")[0]
+    path = tree.files / slug / SHOWN
+    shown = read_shown(path.read_bytes()) if path.is_file() else None
+    return (shown is not None and registers.slug_at(shown.folder)) or slug
 
 
 def _span(

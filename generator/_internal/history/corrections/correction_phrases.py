@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from decimal import Decimal
 
 from generator._internal.history.corrections.aspect_changes import is_taken_off, totals_in
 from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind, ShownChange
@@ -57,7 +58,12 @@ def shown_lines(change: ShownChange | None) -> Iterator[str]:
         else:
             yield _plain_text(name, change)
     if change.money and "state" in change.names and is_taken_off(change.before, change.after):
-        yield _("这一份里的金额共 {amount} 元").format(amount=f"{change.money:,.2f}")
+        yield withdrawn_text(change.money)
+
+
+def withdrawn_text(money: Decimal) -> str:
+    """Return how much money stood in a record that is no longer shown."""
+    return _("这一份里的金额共 {amount} 元").format(amount=f"{money:,.2f}")
 
 
 def _plain_text(name: str, change: ShownChange) -> str:
@@ -90,7 +96,7 @@ def _state_text(change: ShownChange) -> str:
         ShownState.HELD: _("这一份没有通过检查，内容不再显示"),
         ShownState.CUT: _("本县的模板没有照原样显示这一份的内容"),
         ShownState.MISSING: _("名单还在公示期，发布的机器上却没有，姓名不再显示"),
-        ShownState.ENDED: _("登记簿提前结束或删去了这一次公示，姓名不再显示"),
+        ShownState.ENDED: _("按现在读到的登记簿，这份名单已经不在公示期，姓名不再显示"),
     }
     return texts.get(change.after.get("state", ""), _("内容又照原样显示了") if was_cut else _("内容又显示了"))
 

@@ -137,7 +137,9 @@ def _rows(correction: Correction, *, has_more: bool) -> Iterator[str]:
     if has_more:
         yield _("金额栏以外也有数变了，是不是钱程序说不出，没有算在里面")
     yield from shown_lines(correction.shown)
-    for table in redacted(correction.gone).tables:
+    # Of a list the public root has only the commitment, whose facts are no rows.
+    is_list = correction.subject.item is not None and correction.subject.item.is_private
+    for table in () if is_list else redacted(correction.gone).tables:
         yield from table_summary(table, 0)
     changes = redacted(correction.changes)
     for unread in (changes, redacted(correction.gone)):

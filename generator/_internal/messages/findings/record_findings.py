@@ -397,6 +397,14 @@ RECORDS: dict[str, Wording] = {
         example="village.yaml「successors」 | slug=nowhere",
     ),
     # Lists of persons
+    "privacy-unused": Wording(
+        N_("表格规定写了要遮住这一列，但它不是名单，网页和下载的表照原样显示"),
+        N_(
+            '要遮住的，请县里在 schemas 里给这一项写 private: "true"，把表移到名单的文件夹；不用遮的，删去 privacy 里的这一列'
+        ),
+        "warning",
+        example="well/2026.csv「编号」",
+    ),
     "seal-missing": Wording(
         N_("名单还没有写承诺：公示期满、名单删除以后，就无从证明合计和户数"),
         N_("请运行 cunwu privacy seal"),

@@ -50,6 +50,10 @@ _OFFICE_AFTER = lazy_regex(
 # 付张三修五保户房屋, 张三为困难户捐款: the fact is of those whom the named person serves.
 _SERVES = lazy_regex("维?修|[运拉]送?|接送|护送")
 _SERVICE = lazy_regex(".{1,2}(?:修|捐|送|买|建房|理发|服务)")
+# 张三带队清淤，她患……: a pronoun that can mean nobody else.
+_OF_SAME_PERSON = lazy_regex(
+    "(?:(?!走访|[看探]望|慰问|资助|帮扶|照[顾料护]|某)[^。;]){0,20},(?:[他她]|本人)身?患?有?"
+)
 _JOINER = lazy_regex(r"(?:\([^()]{0,12}\))?[、,和与及 \n]{1,3}")
 _AFTER_NAME = lazy_regex("[(、,/0-9]")
 _LONG_NAME = lazy_regex("[\u3400-\u9fff]{4,6}(?<![村组社会户民司厂场店站所心校院])")
@@ -244,6 +248,8 @@ def _is_about_official(text: str, start: int, end: int, fact: Match) -> bool:
     if fact.end <= start:
         return start - fact.end <= _ATTACHED and not _OFFICE_BEFORE.search(text, max(0, start - 8), start)
     between = text[end : fact.start]
+    if _OF_SAME_PERSON.fullmatch(between):
+        return True
     return (len(between) <= _ATTACHED + 2 and not _OFFICE_AFTER.match(text, end)) or between[-1:] == "因"
 
 

@@ -32,6 +32,8 @@ _STEP, _LAST_STEP = "== 生成", "== 登记"
 # In the clone's configuration: the address that has run that script during a push, the commit that it last
 # confirmed, and the length of the log when something was sent that it did not confirm.
 _SERVER, _CONFIRMED, _WAITING = "cunwu.server", "cunwu.confirmed", "cunwu.waiting"
+# There too: the length of the log when the script last said that it keeps old pages, in these words.
+_KEPT, _KEPT_NOTICE = "cunwu.kept", "有的网页还是以前的样子"
 _NAMED = 3
 
 
@@ -54,6 +56,7 @@ def publication_proof(
     entries = read_log((root / LOG).read_bytes() if (root / LOG).is_file() else b"")[0]
     is_confirmed = _LAST_STEP in server_output
     if is_confirmed:
+        run_git(root, "config", _KEPT, str(len(entries)) if _KEPT_NOTICE in server_output else "")
         run_git(root, "config", _CONFIRMED, git_text(root, "rev-parse", "HEAD"))
         git_output(root, "config", "--unset", _WAITING)
     elif has_sent:
@@ -80,6 +83,9 @@ def publication_proof(
     if is_waiting:
         message = _("已送到，但不知道发布了没有：远端没有说已发布，公开日志也没有新的一条。{advice}")
         return PublicationProof(message.format(advice=advice), is_server)
+    if git_output(root, "config", _KEPT) == str(len(entries)):
+        message = _("已送到，但服务器上一次说，有的网页因为出错还是以前的样子。{advice}")
+        return PublicationProof(message.format(advice=advice), has_failed=True)
     if not _is_set_up_logged(root):
         message = _("已送到，记录都已发布；那以后改的设置，不知道网站用上没有。{advice}")
         return PublicationProof(message.format(advice=advice))

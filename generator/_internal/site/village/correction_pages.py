@@ -18,12 +18,15 @@ from generator._internal.diff.diff_phrases import (
 from generator._internal.diff.file_diff import TableChange
 from generator._internal.diff.redaction import redact_text
 from generator._internal.diff.table_diff import CellChange, RowAt, RowChange
+from generator._internal.history.corrections.correction_kinds import CorrectionKind
 from generator._internal.history.corrections.correction_phrases import (
     author_text,
     no_reason_text,
     record_title,
     shown_lines,
+    withdrawn_text,
 )
+from generator._internal.history.corrections.moved_money import moved_money
 from generator._internal.history.corrections.record_corrections import Correction, kind_titles
 from generator._internal.messages import _, translate_term
 from generator._internal.model.site import File, NavEntry, Page
@@ -154,6 +157,7 @@ def correction_view(village_data: VillageData, correction: Correction, most: int
         sums=(
             *_log_evidence(village_data, correction),
             *shown_lines(correction.shown),
+            *_withdrawn(correction),
             *(() if is_closed else _sums(correction, offices)),
         ),
         rows=tuple(rows),
@@ -200,6 +204,13 @@ def _log_evidence(village_data: VillageData, correction: Correction) -> Iterator
         )
         proof = _("公开日志证明：{day}公开，校验值 {digest}")
         yield notice + proof.format(day=day(lost.day), digest=lost.digest[:_DIGITS])
+
+
+def _withdrawn(correction: Correction) -> Iterator[str]:
+    """Yield how much money stood in a file that was deleted."""
+    is_deleted = correction.kind == CorrectionKind.REMOVED and correction.shown is None
+    if is_deleted and (money := moved_money(correction)):
+        yield withdrawn_text(money)
 
 
 def _sums(correction: Correction, offices: frozenset[str]) -> Iterator[str]:
