@@ -280,6 +280,8 @@ def test_the_unit_is_read_from_a_heading(heading, unit):
             Footer(prepared_by="青石村报账员", reviewed_by="镇农经站"),
         ),
         (["制表人："], Footer()),
+        (["审核：村务监督委员会", "2023年5月5日"], Footer(reviewed_by="村务监督委员会")),
+        (["制表：", "报账员（签字） 2023.5.5", "审核：", "2023年5月5日"], Footer(prepared_by="报账员")),
         (["监督电话：000-12345678"], Footer()),
     ],
 )

@@ -44,7 +44,7 @@ def import_batch(batch: Sequence[SortedFile], run: DocumentImport) -> ImportRepo
         ),
         files={entry.file.name: entry.given for entry in batch},
         sheets={
-            (entry.file.name, sheet): replace(entry.given, period=period)
+            (entry.file.name, sheet): replace(entry.given, period=period, is_proposed=True)
             for entry in batch
             for sheet, period in entry.periods.items()
         },

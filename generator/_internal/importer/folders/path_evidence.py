@@ -11,9 +11,14 @@ from collections.abc import Iterator, Sequence
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.importer.folders.path_parts import NUMERALS, PathPart, with_full_years
 from generator._internal.importer.recognise.filling.group_names import OF_A_GROUP
 from generator._internal.importer.recognise.identity.own_words import OwnWords
+from generator._internal.importer.recognise.identity.path_parts import (
+    GROUP,
+    NUMERALS,
+    PathPart,
+    with_full_years,
+)
 from generator._internal.importer.recognise.identity.table_identity import (
     CountyIndex,
     GivenIdentity,
@@ -23,14 +28,13 @@ from generator._internal.importer.recognise.identity.table_identity import (
     villages_in,
     years_in,
 )
-from generator._internal.importer.recognise.identity.title_dates import find_dates
+from generator._internal.importer.recognise.identity.title_dates import find_dates, written_time
 from generator._internal.importer.recognise.parsed_table import ParsedTable, date_field
 from generator._internal.model.finding import Finding, Place
 
 _LIKE_A_PLACE = re.compile(r"[\u4e00-\u9fff](?:村|社区|嘎查|镇|乡|街道|苏木)(?: |$)")
 _LIKE_A_TIME = re.compile("[0-9年月季]")
 _YEAR_IN_WORDS = re.compile(f"(?<![{NUMERALS}])年度?[{NUMERALS}第]")
-_GROUP = re.compile(f"第?[{NUMERALS}]{{1,3}}(?:村民)?小?组")
 
 
 def path_findings(
@@ -45,16 +49,20 @@ def path_findings(
     words = _words_of(draft)
     unknown = [_unknown_in(part, words, draft) for part in parts]
     place, village, period = Place(file), draft.village, draft.period
+    codes = {found.finding.code for found in draft.findings}
     if other := _other_place(parts, draft, own, asked, index):
         yield Finding.of("sheet-path-conflict", place, name=other, read=village.name)
     elif not asked.village and (name := _unclear_place(parts, unknown, draft, own, index)):
         yield Finding.of("sheet-path-village", place, name=name, village=village.name)
-    if other := _other_time(parts, draft, own):
-        yield Finding.of("sheet-path-conflict", place, name=other, read=period.title)
-    elif not asked.period and (name := _unclear_time(parts, unknown, draft, own)):
+    is_reported = "sheet-period-conflict" in codes
+    if not is_reported and (other := _other_time(parts, draft, own)):
+        stated = (text for text in own.titles if (period.start, period.end) in find_dates(text).spans)
+        read = next(map(written_time, stated), period.title)
+        yield Finding.of("sheet-path-conflict", place, name=other, read=read)
+    elif not (is_reported or asked.period) and (name := _unclear_time(parts, unknown, draft, own)):
         yield Finding.of("sheet-path-period", place, name=name, period=period.title)
     for part, left in zip(parts, unknown, strict=True):
-        if _is_other_item(part, left, draft, asked, index):
+        if "sheet-scheme-conflict" not in codes and _is_other_item(part, left, draft, asked, index):
             title = draft.item.schemes.get(draft.slug, draft.item.title)
             yield Finding.of("sheet-path-conflict", place, name=part.name, read=title)
 
@@ -76,7 +84,7 @@ def _unknown_in(part: PathPart, words: set[str], draft: ParsedTable) -> str:
     left = part.unknown(words)
     is_group_s = any(OF_A_GROUP in record.cells.values() for record in draft.records)
     if is_group_s or not draft.item.has_check(RunningBalance):
-        left = _GROUP.sub("", left)
+        left = GROUP.sub("", left)
     is_month = left.isdecimal() and draft.period.kind == "month" and int(left) == draft.period.start.month
     return "" if is_month else left.strip()
 
@@ -90,10 +98,13 @@ def _other_place(
             return part.name
         if part.townships and draft.village.township not in part.townships:
             return part.name
+    titles = " ".join(own.titles)
     try:
         if not (asked.village or draft.item.is_document or own.has_villages):
-            village_of(index, GivenIdentity(), [" ".join(own.titles)])
+            village_of(index, GivenIdentity(), [titles])
     except UnidentifiedTableError as error:
+        if error.code == "sheet-village-several" and len({v.name for v in villages_in(index, titles)}) > 1:
+            return "、".join(dict.fromkeys(str(error.facts["names"]).split("、")))
         return str(error.facts["name"]) if error.code == "sheet-village-unknown" else ""
     return ""
 

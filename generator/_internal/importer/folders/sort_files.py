@@ -12,15 +12,15 @@ from generator._internal.formats.cells.grid import Grid, Workbook
 from generator._internal.importer.documents.identify_document import identify_document, is_document_text
 from generator._internal.importer.documents.reading.text_blocks import Paragraph
 from generator._internal.importer.documents.reading.text_source import SourceError, read_source
-from generator._internal.importer.folders.path_parts import PathPart, read_part
 from generator._internal.importer.read.open_file import open_workbook
+from generator._internal.importer.recognise.identity.path_parts import PathPart, read_part
 from generator._internal.importer.recognise.identity.table_identity import (
     CountyIndex,
     GivenIdentity,
     UnidentifiedTableError,
     village_of,
 )
-from generator._internal.importer.recognise.identity.title_dates import find_dates, times_of
+from generator._internal.importer.recognise.identity.title_dates import find_dates, period_of, times_of
 from generator._internal.importer.recognise.import_context import ImportContext
 from generator._internal.importer.recognise.recognise_tables import recognise_tables
 from generator._internal.importer.recognise.skipped_sheets import row_of_nothing
@@ -145,7 +145,13 @@ def _period_of(parts: Sequence[PathPart], grid: Grid) -> Period | None:
     dates += (find_dates(f"{part.name}月") for part in parts[1:] if part.name.isdecimal() and not part.spans)
     # Other years are left out here, so that the import names them as the cause.
     fitting = times_of([replace(found, years=(year,)) for found in dates], None).fitting
-    return fitting[0] if len(fitting) == 1 and fitting[0].start.year == year else None
+    if len(fitting) != 1 or fitting[0].start.year != year:
+        return None
+    months = next((part.months for part in reversed(parts) if part.months), None)
+    if months and fitting[0].kind == "year":  # 2021/1-6月.xlsx
+        first, last = (Period.parse(f"{year}-{month:02d}") for month in (min(months), max(months)))
+        return period_of((first.start, last.end)) or fitting[0]
+    return fitting[0]
 
 
 def _cells(workbook: Workbook) -> object:

@@ -141,7 +141,7 @@ def draft_table(
     if village is not None and village.kind not in item.applies_to and not has_villages:
         raise UnidentifiedTableError("item-not-applicable", village=village.name, item=item.title)
     unit = settle_unit(
-        grid, [other for other in tables if other.heading != table.heading], table, plan, reporter
+        grid, [other for other in tables if other.heading != table.heading], table, plan, reporter, labels
     )
     options = ParseOptions(
         factor=unit.factor,

@@ -35,6 +35,8 @@ _OFFICE = lazy_regex(
     r"|(?:村务|居务)?监督委员会|监委会|监督小组|(?:村民|居民)委员会|村委会|居委会|(?:党)?支部|党总支|党委"
     r"|(?:民主)?理财小组|民主监督小组|(?:股份)?经济合作社|监事会|理事会)(?:主任|组长|书记)?"
 )
+_CELL_END = "\t"
+_SIGNED_ON = lazy_regex(r"[,;]?(?:\((?:[盖公签]章|签[字名])\))?(?:[0-9]{1,4}[年月./-][0-9年月日./-]+)?$")
 _TO = lazy_regex(r"[-—–~至到]+")
 
 
@@ -68,23 +70,26 @@ def is_footer(text: str) -> bool:
 
 def read_footer(texts: Sequence[str], year: int | None) -> Footer:
     """Return the footer in the cells of one row; ``year`` completes dates without a year."""
-    words = normalise_label(" ".join(texts))
+    words = _CELL_END.join(map(normalise_label, texts)).replace(f"{_CELL_END}:", ":")
     matches = list(_LABELLED.finditer(words))
     footer = Footer()
     for number, match in enumerate(matches):
         end = matches[number + 1].start() if number + 1 < len(matches) else len(words)
-        footer = _with_value(footer, match, words[match.end() : end].strip(",，;；。"), year)
+        footer = _with_value(footer, match, words[match.end() : end].strip(f",，;；。{_CELL_END}"), year)
     return footer
 
 
 def _with_value(footer: Footer, match: re.Match[str], value: str, year: int | None) -> Footer:
     label = re.split(r"[(:]", match[0])[0]
+    # Who signs is named in one cell; the day or the seal beside it is no part of the name.
+    signer = _SIGNED_ON.sub("", value.partition(_CELL_END)[0])
+    value = value.replace(_CELL_END, "")
     if match["prepared"]:
-        return replace(footer, prepared_by=footer.prepared_by or _office(label, value))
+        return replace(footer, prepared_by=footer.prepared_by or _office(label, signer))
     if match["reviewed"]:
         if label.startswith(("村务监督委员会", "监委会")):
             return replace(footer, reviewed_by=footer.reviewed_by or "村务监督委员会")
-        return replace(footer, reviewed_by=footer.reviewed_by or _office(label, value))
+        return replace(footer, reviewed_by=footer.reviewed_by or _office(label, signer))
     if match["reviewed_on"]:
         return replace(footer, reviewed_on=_day(value, year))
     if match["place"]:

@@ -19,6 +19,7 @@ from generator._internal.importer.recognise.identity.recognise_item import (
     likely_items,
     recognise_item,
 )
+from generator._internal.importer.recognise.identity.sheet_evidence import with_checked_evidence
 from generator._internal.importer.recognise.identity.table_identity import (
     CountyIndex,
     GivenIdentity,
@@ -94,7 +95,8 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
         return
     if not headings and (row := row_of_nothing(grid)) is not None:
         try:
-            result.drafts.append(_empty_period(grid, row, (name, slug), village, sheet))
+            empty = _empty_period(grid, row, (name, slug), village, sheet)
+            result.drafts += with_checked_evidence([empty], grid, (), sheet)
             result.account += account_for(grid, range(len(grid.rows)), {}, result.drafts[-1].skipped)
         except UnidentifiedTableError as error:
             missing: dict[str, Any] = error.facts
@@ -109,6 +111,7 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
     tables = cut_tables(grid, headings, lambda before, now: _starts_table(county_index, before, now))
     if any(row in grid.noted_rows for table in tables for row in table.rows):
         result.findings.append(sheet.reporter.finding("sheet-notes"))
+    before = len(result.drafts)
     for table in tables:
         try:
             draft_table(grid, table, tables, (name, slug), sheet, result)
@@ -117,6 +120,7 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
             unplaced: dict[str, Any] = error.facts
             result.findings.append(sheet.reporter.finding(error.code, row, **unplaced))
             result.account += account_for(grid, rows_of(table), {}, ())
+    result.drafts[before:] = with_checked_evidence(result.drafts[before:], grid, tables, sheet)
 
 
 def _empty_period(

@@ -534,6 +534,21 @@ SHEETS: dict[str, Wording] = {
         N_("请核对标题、工作表名和文件名，把写错的一处改正"),
         example="表.xlsx | one=2026年3月 | other=2026年4月",
     ),
+    "sheet-period-several": Wording(
+        N_("{stated}不止一期"),
+        N_("请一期交一张表；写错了的，请改正"),
+        example="表.xlsx | stated=「2026年第三、四季度」",
+    ),
+    "sheet-scheme-conflict": Wording(
+        N_("这份名单要收作「{scheme}」，却有一处写的是「{other}」"),
+        N_("是{scheme}的，请把这一处改成这个名字；是另一种的，请单独导入，用 --slug 另起一个名字"),
+        example="高龄津贴/第一季度.xlsx | other=残疾人两项补贴 | scheme=高龄津贴",
+    ),
+    "sheet-not-final": Wording(
+        N_("这张表上写着「{word}」"),
+        N_("请交定稿；这就是定稿的，请删去这几个字"),
+        example="表.xlsx | word=草稿",
+    ),
     "sheet-period-row": Wording(
         N_("没有日期，分不出是哪一期的"), N_("请补上日期"), example="表.xlsx 第 4 行「日期」"
     ),

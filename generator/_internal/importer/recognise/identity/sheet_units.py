@@ -46,10 +46,12 @@ def settle_unit(
     table: SheetTable,
     plan: ColumnPlan,
     reporter: FindingFactory,
+    names: Sequence[str] = (),
 ) -> SheetUnit:
     """Return the unit of ``table``, beside its ``neighbours``; report units that contradict each other.
 
     A text that names a column gives that column its unit. A table that states none takes the sheet's.
+    The ``names`` of sheet, file and folders must agree with it.
     """
     money = [
         c
@@ -67,9 +69,7 @@ def settle_unit(
     general = (
         general or [mention for mention in _mentions(grid, others) if not _is_entry(grid, mention.row)][:1]
     )
-    general = general or [
-        _Mention(None, None, text, found) for text in plan.around for found in stated_factors(text)
-    ]
+    general += [_Mention(None, None, text, found) for text in names for found in stated_factors(text)]
     factor = general[0].factor if general else Decimal(1)
     unbound = [c for block in plan.blocks for c in block.columns if c in money and c.factor is None]
     factors = {column.factor or factor for column in money}

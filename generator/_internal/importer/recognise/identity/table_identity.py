@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
 
@@ -12,9 +12,11 @@ from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.importer.recognise.identity.title_dates import (
     DateMentions,
+    as_quoted,
     find_dates,
     longest_names,
     times_of,
+    written_time,
 )
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
@@ -38,6 +40,7 @@ class GivenIdentity:
     """The identity that the caller gives a sheet; empty values are read from the sheet.
 
     ``folders`` are the names of those that the file is in, below its village's: they may say what it holds.
+    A period that ``is_proposed`` was read from the file's path, and nobody asked for it.
     """
 
     item: str = ""
@@ -46,6 +49,7 @@ class GivenIdentity:
     slug: str = ""
     sheet: str = ""
     folders: tuple[str, ...] = ()
+    is_proposed: bool = False
 
 
 @dataclass(frozen=True)
@@ -226,9 +230,20 @@ def time_of(
     ``titles`` come from above the table, ``around`` from the names of sheet and file.
     """
     kind = item.period_kind
+    if given.is_proposed and given.period is not None and kind not in (None, given.period.kind):
+        # The path tells the year; the rest is for the titles and the dates of the rows to tell.
+        year = DateMentions(years=(given.period.start.year,))
+        return replace(time_of(item, replace(given, period=None), titles, [*around, year]), other=None)
     in_titles = times_of(titles, kind)
     in_all = times_of([*titles, *around], kind)
     fitting = in_titles.fitting or in_all.fitting
+    is_year_only = not any(mention.spans or mention.parts for mention in titles)
+    if kind is None and is_year_only and any(part[0] in "QH" for name in around for part in name.parts):
+        fitting = in_all.fitting or fitting  # 2022年 above the list in 第三季度.xlsx
+
+    def conflict(one: Period, other: Period) -> UnidentifiedTableError:
+        return _period_conflict(one, other, [*titles, *around], kind)
+
     if kind is not None and item.layout in _POINT_IN_TIME_LAYOUTS:
         spans = [span for mention in titles for span in mention.spans]
         # A later day may be that on which the sheet was made; an earlier one is that of its figures.
@@ -237,19 +252,17 @@ def time_of(
     if given.period is not None:
         others = [period for period in fitting if kind is not None and period != given.period]
         if others:
-            raise UnidentifiedTableError(
-                "sheet-period-conflict", one=given.period.title, other=others[0].title
-            )
+            raise conflict(given.period, others[0])
         return TableTime(given.period, None, given.period.start.year)
     # A month or quarter without a year (4月) takes the year that the other texts name.
     named = times_of(around, kind, year=in_all.year).fitting
     stated = [*in_titles.fitting, *(period for period in named if kind is not None)]
     if kind is not None and len(set(stated)) > 1:
-        raise UnidentifiedTableError("sheet-period-conflict", one=stated[0].title, other=stated[-1].title)
+        raise conflict(*list(dict.fromkeys(stated))[:2])
     if len(fitting) == 1:
         return TableTime(fitting[0], None, fitting[0].start.year)
     if len(fitting) > 1:
-        raise UnidentifiedTableError("sheet-period-conflict", one=fitting[0].title, other=fitting[1].title)
+        raise conflict(fitting[0], fitting[1])
     wider = in_titles.wider or in_all.wider
     spans = [span for mention in titles for span in mention.spans if span[0].month != span[1].month]
     if spans and item.has_check(RunningBalance) and not set(spans) & set(wider):
@@ -257,6 +270,20 @@ def time_of(
         raise UnidentifiedTableError("sheet-part-months", first=first, last=last)
     other = next(iter(times_of([*titles, *around], None).fitting), None)
     return TableTime(None, wider[0] if wider else None, in_all.year, other)
+
+
+def _period_conflict(
+    one: Period, other: Period, mentions: Sequence[DateMentions], kind: str | None
+) -> UnidentifiedTableError:
+    """Return the error that quotes two periods as the texts write them."""
+
+    def written(period: Period) -> str:
+        texts = (m.text for m in mentions if period in times_of([m], kind, period.start.year).fitting)
+        return next((as_quoted(words) for words in map(written_time, texts) if words), period.title)
+
+    if written(one) == written(other):
+        return UnidentifiedTableError("sheet-period-several", stated=written(one))
+    return UnidentifiedTableError("sheet-period-conflict", one=written(one), other=written(other))
 
 
 def date_mentions_in(text: str, name: TableFileName | None = None) -> DateMentions:

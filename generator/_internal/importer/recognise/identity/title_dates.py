@@ -5,11 +5,12 @@ from __future__ import annotations
 import calendar
 import re
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from functools import partial
 
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.quoting import quoted
 from generator._internal.model.period import Period
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -44,6 +45,10 @@ _BARE_HALF = lazy_regex(r"([上下])半年")
 _OTHER_DATES = lazy_regex(r"(?:公示|公开|张贴|填报|填表|制表|编制|审核|报出|打印|监督|举报)[^:]{0,6}:")
 # 9月结余：5000 above October's table dates a figure, not the table.
 _DATED_BALANCE = lazy_regex(r"(?<![0-9年])[0-9]{1,2}月份?[底末]?(?:结余|余额|结转|结存)(?=[:为¥0-9]|$)")
+_TIME_WORDS = lazy_regex(
+    r"(?:[0-9〇○零一二三四五六七八九十第上下半全前两个、,和及至到~—–./-]+(?:年度?|月份?|季度?|[日号]))+(?:[QqHh][1-4])?"
+    r"|(?<![0-9])[12][0-9]{3}(?:[./-]?[0-9]{1,2}){0,2}(?:[QqHh][1-4])?(?![0-9])"
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,6 +58,17 @@ class DateMentions:
     spans: tuple[tuple[date, date], ...] = ()
     years: tuple[int, ...] = ()
     parts: tuple[str, ...] = ()
+    text: str = field(default="", compare=False)
+
+
+def written_time(text: str) -> str:
+    """Return the words of a text that state its time, and none of the others, which may be personal."""
+    return quoted(max(_TIME_WORDS.findall(normalise_label(text)), key=len, default="").strip("、,和及.-"))
+
+
+def as_quoted(words: str) -> str:
+    """Return words of a sheet as a message sets them off."""
+    return f"「{words}」"
 
 
 def find_dates(text: str) -> DateMentions:
@@ -74,7 +90,7 @@ def find_dates(text: str) -> DateMentions:
     parts = [f"-{int(match[1]):02d}" for match in _BARE_MONTH.finditer(words) if 1 <= int(match[1]) <= 12]
     parts += [f"Q{_quarter(match[1])}" for match in _BARE_QUARTER.finditer(words)]
     parts += [f"H{1 if match[1] == '上' else 2}" for match in _BARE_HALF.finditer(words)]
-    return DateMentions(tuple(spans), tuple(years), tuple(parts))
+    return DateMentions(tuple(spans), tuple(years), tuple(parts), text)
 
 
 def _run_of_months(match: re.Match[str]) -> str:

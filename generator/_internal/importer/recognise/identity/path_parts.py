@@ -1,4 +1,4 @@
-"""Reads one name on a file's path: the places and times that it states, and the words that are left."""
+"""Reads a name on a path or a text of a sheet: the places and times that it states, and what is left."""
 
 from __future__ import annotations
 
@@ -14,6 +14,7 @@ from generator._internal.model.period import Period
 from generator._internal.model.village import Village
 
 NUMERALS = "0-9〇○零一二三四五六七八九十"
+GROUP = re.compile(f"第?[{NUMERALS}]{{1,3}}(?:村民)?小?组")
 _YEAR = "(?:19|20)[0-9]{2}"
 _TO = "[-—–~至到]"
 _YEARS = re.compile(rf"(?<![0-9])({_YEAR})(?:年度?)?{_TO}({_YEAR})(?![0-9]|[年./-][0-9])(?:年度?)?")
@@ -33,7 +34,7 @@ _FILING = re.compile(
     r"[已未待]?(?:公开|公示|公布|归档|存档|审核|上报|打印|修?改)[版稿]?|村务|财务|会计|资料|材料|档案|文件夹?|数据"
     r"|备份|副本|最终版?|[定终]稿|电子版|(?:工作|报)?表格?|工作簿|[旧老台]?[账帐][本目簿]?|明细|名单|发放|[历往]年"
     r"|[月季年][度报]|[各全](?:县|乡镇|[乡镇村])|村集体|[村居]民?委员?会|(?:股份)?经济合作社|[的和及至]"
-    r"|\([0-9]{1,2}\)|(?:book|sheet)[0-9]*|copy",
+    r"|\([0-9]{1,2}\)|(?:book|sheet)[0-9]*|copy|(?:单位:?)?[百千万亿]+元|单位:?元",
     re.IGNORECASE,
 )
 
@@ -59,6 +60,26 @@ class PathPart:
         meets = not self.spans or any(a <= period.end and period.start <= b for a, b in self.spans)
         return meets and (not self.months or not self.months.isdisjoint(months))
 
+    def months_in(self, year: int) -> set[int]:
+        """Return the months stated other than by a bare year; of a longer span, those in ``year``."""
+        months = set(self.months)
+        for first, last in self.dates.spans:
+            is_cut = first.year < last.year
+            start, end = (1 if is_cut and first.year < year else first.month), last.month
+            months.update(range(start, (12 if is_cut and last.year > year else end) + 1))
+        return months
+
+    @property
+    def crosses_years(self) -> bool:
+        """Return whether a span of months begins and ends in different years."""
+        return any(first.year != last.year for first, last in self.dates.spans)
+
+    @property
+    def is_a_day(self) -> bool:
+        """Return whether only single days are stated, which may be those of writing or posting."""
+        spans = self.dates.spans
+        return bool(spans) and not self.months and all(first == last for first, last in spans)
+
     def unknown(self, words: Collection[str]) -> str:
         """Return what is neither a place, a time, a word of filing nor a piece of one of ``words``."""
         known = {place for match in _FILING.finditer(self.rest) for place in range(*match.span())}
@@ -83,7 +104,7 @@ def read_part(name: str, index: CountyIndex) -> PathPart:
     bare = with_full_years(_YEARS.sub(" ", text))
     short = re.sub(r"[\W\d_]", "", _FILING.sub("", _TIME.sub("", bare)))
     named = addressed or index.villages_called(text) or villages_in(index, text)
-    named = named or index.villages_called(short)
+    named = named or index.villages_called(short) or _by_short_name(bare, index)
     villages = tuple(village for village in named if village.kind in ("village", "community"))
     offices = [
         office
@@ -100,6 +121,8 @@ def read_part(name: str, index: CountyIndex) -> PathPart:
     text = with_full_years(_YEARS.sub(" ", text))
     months = {month for first, last in _MONTHS.findall(text) for month in range(int(first), int(last) + 1)}
     dates = find_dates(text)
+    if "全年" in text:
+        months.update(range(1, 13))
     for part in dates.parts:
         period = Period.parse(f"2000{part}")
         months.update(range(period.start.month, period.end.month + 1))
@@ -113,6 +136,23 @@ def read_part(name: str, index: CountyIndex) -> PathPart:
         frozenset(months),
         _TIME.sub(" ", _MONTHS.sub(" ", text)),
     )
+
+
+def _by_short_name(text: str, index: CountyIndex) -> list[Village]:
+    """Return the villages named without 村 among known words: 竹园高龄津贴, but not 竹园组 or 竹园路."""
+    found = []
+    for village in index.villages:
+        short = village.name.removesuffix("村").removesuffix("社区")
+        if len(short) > 1 and short != village.name and short in text:
+            before, _short, after = _TIME.sub(" ", text).partition(short)
+            items = (versions[-1] for versions in index.items.values())
+            words = [word for item in items for word in (item.title, *item.called, *item.schemes.values())]
+            words += [other.name for other in index.villages if other.kind not in ("village", "community")]
+            is_start = not before[-1:].isalpha() or before.endswith(tuple(words))
+            is_end = not after[:1].isalpha() or _FILING.match(after) or GROUP.match(after)
+            if is_start and (is_end or any(word[:2] == after[:2] for word in words)):
+                found.append(village)
+    return found
 
 
 def _without(text: str, names: Iterable[str]) -> str:

@@ -1,0 +1,194 @@
+"""Compares a table's village, period and scheme with every text around it; what disagrees is held back."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from generator._internal.checks.arithmetic.balances import RunningBalance
+from generator._internal.formats.cells.grid import Grid
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.quoting import quoted
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.recognise.filling.group_names import OF_A_GROUP
+from generator._internal.importer.recognise.identity.other_books import VOID, other_body
+from generator._internal.importer.recognise.identity.path_parts import GROUP, PathPart, read_part
+from generator._internal.importer.recognise.identity.sheet_texts import SheetText, Where, texts_around
+from generator._internal.importer.recognise.identity.table_identity import foreign_namesake, villages_in
+from generator._internal.importer.recognise.identity.title_dates import as_quoted, longest_names, written_time
+from generator._internal.importer.recognise.import_context import SheetContext
+from generator._internal.importer.recognise.parsed_table import ParsedTable, date_field
+from generator._internal.importer.recognise.split_tables import SheetTable
+from generator._internal.model.village import Village
+from generator._internal.system.lazy_regex import lazy_regex
+
+_SIGNER = lazy_regex(
+    r"([\u4e00-\u9fff]{2,9}?(?:村|社区))(?:[村居]?民?委员?会|(?:股份)?经济合作社)?(?:\(.*\))?"
+)
+_SEALED = lazy_regex("民委员会|村村委会|合作社|章")
+_NOT_FINAL = lazy_regex(rf"(?:^|[(,:]|[本此该]表)已?({VOID}|草稿|样表|征求意见稿)(?:$|[),。!0-9])")
+_PAYMENT = "补贴|津贴|补助|补偿|救助|奖补|直补|奖励|(?<![资现])金(?!额)"
+_SCHEME = lazy_regex(rf"[\u4e00-\u9fff]*?(?:{_PAYMENT})")
+_SUBJECT = lazy_regex(rf"[\u4e00-\u9fff]*?(?:{_PAYMENT}|(?=发放|名单|花?名册|清册|公示))")
+_PLACES = lazy_regex("^.*(?:县|镇|乡|街道|(?<!农)村|社区|组)")
+_OF_ANY_LIST = ("补贴津贴补助救助", "资金", "人员", "对象", "农户", "关于", "领取", "享受")
+
+
+@dataclass(frozen=True, slots=True)
+class _Sheet:
+    """A sheet with all its drafts."""
+
+    grid: Grid
+    drafts: Sequence[ParsedTable]
+    context: SheetContext
+
+    def read(self, text: SheetText) -> PathPart:
+        return read_part(text.value, self.context.context.directory)
+
+    def finding(self, code: str, text: SheetText, **facts: object) -> CellFinding:
+        return self.context.reporter.finding(code, text.row, text.column, under=None, **facts)
+
+
+def with_checked_evidence(
+    drafts: Sequence[ParsedTable], grid: Grid, tables: Sequence[SheetTable], context: SheetContext
+) -> list[ParsedTable]:
+    """Return the drafts of one sheet, each with an error for what the sheet's texts contradict."""
+    sheet, checked = _Sheet(grid, drafts, context), []
+    for draft, texts in zip(drafts, texts_around(drafts, grid, tables, context), strict=True):
+        checks = (_other_village, _other_owner, _other_time, _other_scheme, _not_final)
+        firsts = (next(check(draft, texts, sheet), None) for check in checks)
+        checked.append(replace(draft, findings=(*draft.findings, *filter(None, firsts))))
+    return checked
+
+
+def _other_village(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> Iterator[CellFinding]:
+    index, village = sheet.context.context.directory, draft.village
+    if village.kind not in ("village", "community"):
+        return
+    titles = " ".join(text.text for text in texts if text.where is Where.TITLE)
+    is_titled = village in villages_in(index, titles)
+    # A sheet of several villages may be named after, or signed by, any of them.
+    known = {other.village for other in sheet.drafts}
+    is_own = is_titled or len(known) > 1 or any(record.village for record in draft.records)
+    asked = {found.finding.place.line for found in draft.findings if found.finding.is_error}
+    for text in texts:
+        if text.where in (Where.FOLDER, Where.COLUMN) or (is_own and text.is_note):
+            continue  # folders have their own check, and a note may mention a neighbour
+        if text.row is not None and text.row + 1 in asked:
+            continue
+        part = sheet.read(text)
+        # Behind 制表： the short name of a village is a person's.
+        may_be_short = text.is_of_owner or not text.label
+        named = [v for v in part.villages if may_be_short or v.name in text.value]
+        other = ""
+        if named and known.isdisjoint(named):
+            other = foreign_namesake(index, text.value, [v for v in known if v.name == named[0].name])
+            other = other or _as_written(named[0], text.value)
+        elif part.townships and part.townships.isdisjoint(v.township for v in known):
+            offices = (o for o in index.villages if o.kind == "township" and o.township in part.townships)
+            other = next(offices).name
+        elif text.where is not Where.TITLE and not text.is_name and not text.is_note:
+            other = foreign_namesake(index, text.value, named) or ("" if named else _signer(text))
+            other = "" if other in normalise_label(titles) else other
+        if other:
+            yield sheet.finding("sheet-village-conflict", text, one=village.name, other=as_quoted(other))
+
+
+def _as_written(village: Village, text: str) -> str:
+    return village.name if village.name in text else village.name.removesuffix("村").removesuffix("社区")
+
+
+def _signer(text: SheetText) -> str:
+    """Return the village that signs a sheet or names its tab, whether or not the county has it, or ""."""
+    is_signed = text.is_of_owner or text.where is Where.TAB or (not text.label and _SEALED.search(text.value))
+    match = _SIGNER.fullmatch(text.value) if is_signed else None
+    return match[1] if match and not re.search("[各全本分到按政]村$|[镇乡]村$", match[1]) else ""
+
+
+def _other_owner(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> Iterator[CellFinding]:
+    """Yield an error where a ledger is signed by a group or a body that is not the village."""
+    if not draft.item.has_check(RunningBalance) or draft.item.schema.name_of("entity") is None:
+        return
+    is_group_s = any(
+        OF_A_GROUP in record.cells.values() for other in sheet.drafts for record in other.records
+    )
+    for text in texts:
+        if text.is_of_owner or (text.where is Where.LINE and not text.label and text.value.endswith("章)")):
+            group = None if is_group_s else GROUP.search(text.value)
+            if body := other_body(draft.item, [text.value]) or (group and group[0]):
+                yield sheet.finding("sheet-other-body", text, body=body)
+
+
+def _other_time(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> Iterator[CellFinding]:
+    item, period, given = draft.item, draft.period, sheet.context.asked
+    column = date_field(item) if item.period_kind else None
+    is_dated = column is not None and all(
+        block.get(column.name, 0) < sheet.grid.width for block in draft.columns
+    )
+    is_list = item.schema.name_of("person") is not None and item.schema.name_of("amount") is not None
+    if not is_list and not item.has_check(RunningBalance):
+        # The year of a contract or a road is not that of its table.
+        texts = [text for text in texts if sheet.read(text).months_in(period.start.year)]
+    # Only the dates of its rows can show that a part of a longer time is meant.
+    is_exact = is_list and not is_dated and period.kind != "day"
+    is_asked = given.period is not None and not given.is_proposed
+    own, stated = set(range(period.start.month, period.end.month + 1)), [(t, sheet.read(t)) for t in texts]
+    stated = [(text, part) for text, part in stated if text.is_of_time and not part.is_a_day]
+    one = next((t for t, part in stated if part.months_in(period.start.year) == own), None)
+    is_settled = False
+    for text, part in stated:
+        months, is_outer = part.months_in(period.start.year), text.is_name or text.where is Where.TAB
+        if text.where is Where.FOLDER and not (is_exact and months and part.admits(period)):
+            continue
+        if is_outer and is_settled and not is_exact:
+            fits = text.is_name or any(part.admits(other.period) for other in sheet.drafts)
+        elif is_outer and is_settled and len({other.period for other in sheet.drafts}) > 1:
+            fits = True
+        elif not part.admits(period):
+            fits = text.is_name and not months  # 2024年重打
+        elif not is_exact or not months:
+            fits = True
+        else:
+            may_be_longer = is_asked or (is_outer and is_settled and item.period_kind is not None)
+            is_within = months <= own and not part.crosses_years
+            fits = (is_within and (months == own or may_be_longer)) or (
+                is_outer and is_settled and months > own
+            )
+        is_settled = is_settled or bool(months)
+        if not fits:
+            written = as_quoted(written_time(one.value)) if one and one is not text else period.title
+            other = as_quoted(written_time(text.value))
+            yield sheet.finding("sheet-period-conflict", text, one=written, other=other)
+
+
+def _other_scheme(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> Iterator[CellFinding]:
+    scheme, index = draft.item.schemes.get(draft.slug), sheet.context.context.directory
+    if scheme is None:
+        return
+    schemes = {name for versions in index.items.values() for name in versions[-1].schemes.values()}
+    is_confirmed = False
+    for text in texts:
+        if text.is_name and is_confirmed:
+            return  # 惠农补贴.xlsx may hold several lists
+        if text.is_note or (text.label and not text.is_of_scheme):
+            continue
+        value = text.value.replace(draft.item.title, " ") if scheme in draft.item.title else text.value
+        named = longest_names(value, schemes)
+        is_confirmed = is_confirmed or scheme in named
+        rest = _PLACES.sub("", sheet.read(text).rest).replace(draft.item.title, "补贴发放")
+        # Beside the scheme's own name, only what is joined to it is another one.
+        pieces = re.split("[和及与、+]", rest) if scheme in named else [rest]
+        pattern = _SUBJECT if text.where is Where.TITLE else _SCHEME
+        found = (match[0] for piece in pieces if scheme not in piece and (match := pattern.search(piece)))
+        words = (scheme, draft.item.title, *_OF_ANY_LIST)
+        unknown = (name for name in found if len(read_part(name, index).unknown(words)) > 1)
+        if other := next((name for name in named if name != scheme), "") or next(unknown, ""):
+            yield sheet.finding("sheet-scheme-conflict", text, scheme=scheme, other=quoted(other))
+
+
+def _not_final(_draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> Iterator[CellFinding]:
+    for text in texts:
+        is_chosen = text.is_name or (text.where is Where.TAB and sheet.context.asked.sheet)
+        if not is_chosen and (match := _NOT_FINAL.search(text.text)):
+            yield sheet.finding("sheet-not-final", text, word=match[1])

@@ -1,0 +1,167 @@
+"""cunwu import: a sheet is filed only where every text around its entries agrees."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+import openpyxl
+import pytest
+
+from tests.support.cli import cunwu
+
+VILLAGES = (
+    "乡镇,村名,代码\n清溪镇,青石村,999901201001\n清溪镇,竹园村,999901201002\n白云乡,王村,999901202001\n"
+)
+VILLAGE, PERIOD, SCHEME = "sheet-village-conflict", "sheet-period-conflict", "sheet-scheme-conflict"
+SEVERAL = "sheet-period-several"
+Sheet = tuple[str, list[list[Any]]]
+
+
+def book(*below: str, title: str = "", tab: str = "Sheet1", above: str = "", month: int = 3) -> Sheet:
+    heading = ["日期", "摘要", "收入", "支出", "余额"]
+    entries = [[f"{month}月1日", "上月结转", None, None, 1000], [f"{month}月3日", "付电费", None, 100, 900]]
+    return tab, [[f"{title}村委会银行存款日记账"], [above or None], heading, *entries, [], list(below)]
+
+
+def paid(title: str = "高龄津贴发放名单", *below: str, tab: str = "Sheet1", above: str = "") -> Sheet:
+    rows = [["序号", "姓名", "组", "金额"], [1, "冉某戊", "一组", 300], ["合计", None, None, 300]]
+    return tab, [[title], [above or None], *rows, list(below)]
+
+
+MARCH, THIRD = "3月", "高龄津贴/第三季度"
+# The path below 青石村/YEAR, the sheet, and the end of its period, or the error and what that quotes.
+CASES: list[tuple[str, Sheet, str]] = [
+    (MARCH, book(tab="竹园"), f"{VILLAGE} 「竹园」"),
+    (MARCH, book(tab="竹园3月"), VILLAGE),
+    (MARCH, book(tab="竹园", title="青石村"), VILLAGE),
+    (MARCH, book(tab="河西村", title="青石村"), VILLAGE),
+    (MARCH, book(title="竹园"), VILLAGE),
+    (MARCH, book(title="青石村、竹园村"), "sheet-path-conflict"),
+    (MARCH, book(above="单位：竹园"), VILLAGE),
+    (MARCH, book("填报单位：竹园村村民委员会"), f"{VILLAGE} 「竹园村」"),
+    (MARCH, book("竹园村村民委员会（盖章）", title="青石村"), VILLAGE),
+    (MARCH, book("制表：报账员  填报单位：竹园"), VILLAGE),
+    (MARCH, book("制表：竹园村报账员"), VILLAGE),
+    (MARCH, book("河西村村民委员会（盖章）"), f"{VILLAGE} 「河西村」"),
+    (MARCH, book("大青石村村民委员会"), VILLAGE),
+    (MARCH, book("审核：白云乡农经站"), f"{VILLAGE} 「白云乡」"),
+    (MARCH, book("注：本表为竹园村的账", title="青石村"), VILLAGE),
+    (MARCH, book("填报单位：青石村老年协会"), "sheet-other-body"),
+    (MARCH, book(above="单位：老年协会"), "sheet-other-body"),
+    (MARCH, book("核算单位：青石村第三村民小组"), "sheet-other-body"),
+    (MARCH, book("所属期：YEAR年4月"), PERIOD),
+    (MARCH, book("会计期间：1999年3月"), PERIOD),
+    (MARCH, book(title="4-6月"), PERIOD),
+    (MARCH, book(title="（草稿）"), "sheet-not-final"),
+    (MARCH, book("注：此表作废"), "sheet-not-final"),
+    (MARCH, book(tab="草稿"), "sheet-not-final"),
+    ("3月（万元）", book(above="单位：元"), "sheet-units-differ"),
+    ("万元/3月", book(above="单位：元"), "sheet-units-differ"),
+    (MARCH, book("单位：元", tab="万元"), "sheet-units-differ"),
+    ("竹园3月", book(title="青石村"), VILLAGE),
+    ("1-6月", book(month=8), PERIOD),
+    (THIRD, paid(tab="竹园"), VILLAGE),
+    (THIRD, paid(tab="竹园高龄津贴"), VILLAGE),
+    (THIRD, paid("残疾人两项补贴发放名单"), f"{SCHEME} 「残疾人两项补贴」"),
+    (THIRD, paid("养老金发放名单"), SCHEME),
+    (THIRD, paid("护林员工资发放名单"), SCHEME),
+    (THIRD, paid("高龄津贴和残疾人补贴发放名单"), SCHEME),
+    (THIRD, paid(tab="残疾人补贴"), SCHEME),
+    (THIRD, paid(tab="低保"), SCHEME),
+    (THIRD, paid("补贴发放名单", above="补贴项目：农机购置补贴"), SCHEME),
+    ("高龄津贴/第三季度残疾人补贴", paid("青石村补贴发放名单"), SCHEME),
+    (THIRD, paid("YEAR年7-12月高龄津贴发放名单"), PERIOD),
+    (THIRD, paid("YEAR年5-9月高龄津贴发放名单"), f"{PERIOD} 年5-9月」"),
+    (THIRD, paid("7-12月高龄津贴发放名单"), f"{PERIOD} 「7-12月」"),
+    (THIRD, paid("YEAR年7-8月高龄津贴发放名单"), PERIOD),
+    (THIRD, paid("YEAR年全年高龄津贴发放名单"), PERIOD),
+    (THIRD, paid("YEAR年第三、四季度高龄津贴发放名单"), f"{SEVERAL} 第三、四季度」"),
+    (THIRD, paid(above="所属期：YEAR年10-12月"), f"{PERIOD} 年10-12月」"),
+    (THIRD, paid("高龄津贴发放名单", "所属期：YEAR年10-12月"), f"{PERIOD} 年10-12月」"),
+    (THIRD, paid(tab="7-12月"), PERIOD),
+    ("高龄津贴/第三季度/7-12月", paid(), PERIOD),
+    (MARCH, book("青石村村民委员会（盖章）", tab="青石"), "-03"),
+    (MARCH, book("制表：竹园", "审核：清溪镇农经站", "YEAR年4月5日"), "-03"),
+    (MARCH, book("注：电费与竹园村分摊", title="青石村"), "-03"),
+    (MARCH, book("如有疑问请到村委会查询", above="单位：元"), "-03"),
+    ("3月（万元）", book(), "-03"),
+    ("1-6月", book(), "-03"),
+    ("财务收支", book(), "-03"),
+    (THIRD, paid("示范县清溪镇青石村高龄补贴发放花名册", "公示期：10月8日至10月15日"), "Q3"),
+    (THIRD, paid("YEAR年7-9月高龄津贴发放名单", tab="竹园组"), "Q3"),
+    (THIRD, paid("YEAR年高龄津贴发放名单"), "Q3"),
+    ("下半年/惠农补贴", paid("青石村YEAR年第三季度高龄津贴发放名单"), "Q3"),
+    ("高龄津贴/1-6月", paid(), "sheet-period-absent"),
+]
+FIRST_YEAR = 1960
+
+
+def save(path: Path, sheet: Sheet, year: int) -> None:
+    workbook = openpyxl.Workbook()
+    workbook.worksheets[0].title = sheet[0]
+    for row in sheet[1]:
+        workbook.worksheets[0].append(
+            [c.replace("YEAR", str(year)) if isinstance(c, str) else c for c in row]
+        )
+    path.parent.mkdir(parents=True, exist_ok=True)
+    workbook.save(path)
+
+
+def tried(source: Path, county: Path, *words: str) -> Any:
+    options = ("--root", county, "--as-of", "2026-10-20", "--dry-run", "--format", "json")
+    return json.loads(cunwu("import", source, *options, *words).stdout)
+
+
+@pytest.fixture(scope="module")
+def county(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    place = tmp_path_factory.mktemp("evidence")
+    (place / "名单.csv").write_text(VILLAGES, "utf-8")
+    assert (
+        cunwu("init", place / "county", "--name", "示范县", "--villages", place / "名单.csv").returncode == 0
+    )
+    return place / "county"
+
+
+def test_a_sheet_in_a_folder_is_filed_only_where_all_its_texts_agree(county: Path, tmp_path: Path):
+    for year, (name, sheet, _fate) in enumerate(CASES, FIRST_YEAR):
+        save(tmp_path / f"青石村/{year}/{name}.xlsx", sheet, year)
+
+    told = tried(tmp_path, county)
+
+    wrong = []
+    for year, (name, sheet, fate) in enumerate(CASES, FIRST_YEAR):
+        file, (code, _space, words) = f"青石村/{year}/{name}.xlsx", fate.partition(" ")
+        filed = [
+            table["period"] for table in told["tables"] if (table["file"], table["state"]) == (file, "new")
+        ]
+        said = [(f["code"], f["message"]) for f in told["findings"] if f["file"] == file]
+        is_held = not filed and any(found == code and words in message for found, message in said)
+        if not is_held and filed != [f"{year}{fate}"]:
+            wrong.append(f"{file} {sheet[0]} {sheet[1][0]} {fate}: {filed} {said}")
+    assert not wrong, "\n".join(wrong)
+
+
+@pytest.mark.parametrize(
+    ("sheet", "options", "code"),
+    [
+        (book(tab="竹园"), "--period 2023-03", VILLAGE),
+        (book("竹园村村民委员会（盖章）"), "--period 2023-03", VILLAGE),
+        (book(title="2022年"), "--period 2023-03", PERIOD),
+        (paid("2023年7-12月高龄津贴发放名单"), "--period 2023Q3", PERIOD),
+        (paid("2023年第四季度高龄津贴发放名单"), "--period 2023Q3", PERIOD),
+        (paid("残疾人两项补贴发放名单"), "--period 2023Q3 --slug elderly", SCHEME),
+        (paid("耕地地力保护补贴发放名单"), "--period 2023Q3 --slug elderly", SCHEME),
+        (paid("2023年7-8月残疾人两项补贴发放名单"), "--period 2023Q3 --slug canji", ""),
+    ],
+)
+def test_an_option_does_not_overrule_the_sheet(
+    county: Path, tmp_path: Path, sheet: Sheet, options: str, code: str
+):
+    save(tmp_path / "表.xlsx", sheet, 2023)
+
+    told = tried(tmp_path / "表.xlsx", county, "--village", "青石村", *options.split())
+
+    assert any(table["state"] == "new" for table in told["tables"]) == (not code)
+    assert not code or code in {finding["code"] for finding in told["findings"]}
