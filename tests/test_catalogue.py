@@ -53,7 +53,17 @@ _DATA_MODULES = {
     "model/site.py",
     "site/downloads/list_totals.py",
 }
-_DATA = {"元", "一二三四", "其中", "其中：", "原表未注明", "张贴止", "== 生成", "== 登记"}
+_DATA = {
+    "元",
+    "一二三四",
+    "其中",
+    "其中：",
+    "原表未注明",
+    "张贴止",
+    "== 生成",
+    "== 登记",
+    "有的网页还是以前的样子",
+}
 # Folders that know the words of forms and of privacy as data; what they say stands in messages/.
 _DATA_FOLDERS = ("privacy/", "importer/", "formats/")
 
