@@ -13,7 +13,7 @@ What stands in ``__all__`` keeps its names and its meaning from one version to t
 from __future__ import annotations
 
 import warnings
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
@@ -22,24 +22,49 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from generator._compat.former_members import add_former_members
-from generator._internal.checks.arithmetic.derived_cells import complete_package
-from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.checks.arithmetic.totals import total_row
+from generator._internal.checks.registry import require_valid_checks
+from generator._internal.config.county_config import CountyConfig, load_config, mask_digits
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, SetupError
-from generator._internal.model.resource import Package, Resource
+from generator._internal.model.period import Period
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import OF_WHICH
 from generator._internal.model.village import Village
-from generator._internal.records.find_files import walk_county
-from generator._internal.records.package_reader import PackageReader
+from generator._internal.records.find_files import County, walk_county
+from generator._internal.reports.county_check import (
+    CheckJob,
+    CheckResult,
+    CheckWorker,
+    VillageRecords,
+    check_county,
+    checked_records,
+)
+from generator._internal.reports.finding_store import FindingDicts
 
 if TYPE_CHECKING:
     from generator._internal.build.build_report import BuildReportOfDicts
-    from generator._internal.reports.county_check import CheckResult
-    from generator._internal.reports.finding_store import FindingDicts
 
-__all__ = ["CountyRecords", "RecordTable", "SetupError", "Village", "open_county"]
+__all__ = [
+    "CountyRecords",
+    "PeriodError",
+    "RecordTable",
+    "RecordsWarning",
+    "SetupError",
+    "Village",
+    "open_county",
+]
 
 # What these classes return has the members that it had in released versions, too.
 add_former_members()
+
+
+class RecordsWarning(UserWarning):
+    """Rows that were handed out are wrong or incomplete, so a sum over them may be wrong."""
+
+
+class PeriodError(ValueError, LookupError):
+    """A period is malformed, or of a kind in which the item is never disclosed."""
 
 
 def open_county(root: str | Path) -> CountyRecords:
@@ -51,12 +76,11 @@ def open_county(root: str | Path) -> CountyRecords:
 
 
 class CountyRecords:
-    """A county's records. Each village's files are read when they are first asked for, and kept."""
+    """A county's records. Each village's files are read and checked when first asked for, and kept."""
 
     def __init__(self, config: CountyConfig) -> None:
         self._config = config
-        self._reader = PackageReader(config)
-        self._packages: dict[str, Package] = {}
+        self._records: dict[str, VillageRecords] = {}
 
     @property
     def items(self) -> dict[str, str]:
@@ -66,43 +90,32 @@ class CountyRecords:
     @cached_property
     def villages(self) -> Mapping[str, Village]:
         """Every village and office, by its slug."""
-        return {village.slug: village for village in walk_county(self._config).villages}
+        return {village.slug: village for village in self._county.villages}
 
     def tables(self, item: str = "", *, village: str = "", period: str = "") -> Iterator[RecordTable]:
         """Yield the tables of an item (``finance`` or ``财务收支``), of one village, of one period.
 
-        What is left out means all. Raises KeyError for an item or a village that there is not.
+        What is left out means all. Raises KeyError for an unknown item or village, and PeriodError. Gives a
+        RecordsWarning for each table that is held back or lacks its rows, and for files that were not read.
         """
-        named = {word: name for name, title in self.items.items() for word in (name, title)}
-        name = named[item] if item else ""
-        if (
-            name
-            and self._config.settings.lacks_lists
-            and self._config.catalogue.versions[name][-1].is_private
-        ):
-            # No table must not be read as no payment.
-            warnings.warn(_("这里没有名单的仓库，读不到{item}").format(item=self.items[name]), stacklevel=2)
-        for slug in [self.villages[village].slug] if village else self.villages:
-            for resource in self._package(slug).resources:
-                if name in ("", resource.item.name) and period in ("", resource.period.text):
-                    yield RecordTable(resource)
+        for table in self._select(item, village, period):
+            table._warn_if_unreliable()
+            yield table
 
     def table(self, item: str, *, village: str, period: str) -> RecordTable:
-        """Return one table; raises LookupError when it is not there, or is several."""
-        found = list(self.tables(item, village=village, period=period))
+        """Return one table, held back or not; raises LookupError when it is not there, or is several."""
+        found = list(self._select(item, village, period))
         if len(found) != 1:
             raise LookupError(
                 _("{village} {period} 的 {item} 有 {count} 张表").format(
                     village=village, period=period, item=item, count=len(found)
                 )
             )
+        found[0]._warn_if_rows_missing(stacklevel=3)
         return found[0]
 
     def check(self, as_of: date, *, workers: int = 1) -> CheckResult[FindingDicts]:
         """Return all that ``cunwu check`` finds in the records as on ``as_of``."""
-        from generator._internal.reports.county_check import CheckResult, check_county
-        from generator._internal.reports.finding_store import FindingDicts
-
         result = check_county(self._config.root, as_of=as_of, workers=workers)
         return CheckResult(FindingDicts(result.findings), result.villages, result.rows)
 
@@ -115,10 +128,68 @@ class CountyRecords:
         root = self._config.root
         return BuildReportOfDicts.of(run_build(root, BuildPaths.below(root), as_of=as_of, workers=workers))
 
-    def _package(self, slug: str) -> Package:
-        if slug not in self._packages:
-            self._packages[slug] = complete_package(self._reader.read_package(self.villages[slug]))
-        return self._packages[slug]
+    @cached_property
+    def _county(self) -> County:
+        return walk_county(self._config)
+
+    @cached_property
+    def _checker(self) -> tuple[CheckJob, CheckWorker]:
+        from generator._internal.commands.common_options import effective_date
+
+        require_valid_checks(self._config.catalogue)
+        as_of = effective_date(None, self._config.settings.check_as_of)
+        job = CheckJob(self._config, self._county.townships, as_of)
+        return job, CheckWorker(job)
+
+    def _select(self, item: str, village: str, period: str) -> Iterator[RecordTable]:
+        """Yield the matching tables, and warn of what may match but cannot be read."""
+        named = {word: name for name, title in self.items.items() for word in (name, title)}
+        name = named[item] if item else ""
+        if period:
+            self._require_period(name, period)
+        if (
+            name
+            and self._config.settings.lacks_lists
+            and self._config.catalogue.versions[name][-1].is_private
+        ):
+            # No table must not be read as no payment.
+            _warn(_("这里没有名单的仓库，读不到{item}").format(item=self.items[name]), stacklevel=3)
+        if not village:
+            self._warn_of_unread((finding for finding in self._county.findings if finding.is_error), name)
+        for slug in [self.villages[village].slug] if village else self.villages:
+            if slug not in self._records:
+                self._records[slug] = checked_records(self._county, self.villages[slug], *self._checker)
+            self._warn_of_unread(self._records[slug].unread, name)
+            for resource in self._records[slug].resources:
+                if name in ("", resource.item.name) and period in ("", resource.period.text):
+                    yield RecordTable(resource)
+
+    def _require_period(self, name: str, period: str) -> None:
+        try:
+            parsed = Period.parse(period)
+        except ValueError:
+            message = _("看不懂期间「{period}」，请写成 2026-09、2026Q3、2026H1、2026 或 2026-09-15")
+            raise PeriodError(message.format(period=period)) from None
+        kinds = [version.period_kind for version in self._config.catalogue.versions.get(name, ())]
+        if kinds and kinds[-1] and not {None, parsed.kind}.intersection(kinds):
+            example = Period.holding(parsed.start, kinds[-1]).text
+            message = _("{item}的期间要写成 {example} 这样")
+            raise PeriodError(message.format(item=self.items[name], example=example))
+
+    def _warn_of_unread(self, findings: Iterable[Finding], name: str) -> None:
+        """Warn of each file that was not read, unless it lies in the folder of another item than ``name``."""
+        for finding in findings:
+            folder = Path(finding.place.file).parent.name
+            if name in ("", folder) or folder not in self._config.catalogue.versions:
+                message = _("没有读 {file}：{problem}")
+                _warn(
+                    message.format(file=mask_digits(finding.place.file), problem=finding.message),
+                    stacklevel=4,
+                )
+
+
+def _warn(message: str, *, stacklevel: int) -> None:
+    warnings.warn(message, RecordsWarning, stacklevel=stacklevel + 1)
 
 
 @dataclass(frozen=True, slots=True)
@@ -158,8 +229,13 @@ class RecordTable:
 
     @property
     def findings(self) -> tuple[Finding, ...]:
-        """What is wrong in it."""
+        """The errors and warnings that ``cunwu check`` reports for its file."""
         return self.resource.findings
+
+    @property
+    def is_held_back(self) -> bool:
+        """Whether an error keeps it off the site; its rows are then as written, mistakes included."""
+        return self.resource.is_held_back
 
     @property
     def parts(self) -> Mapping[str, list[dict[str, Any]]]:
@@ -174,11 +250,32 @@ class RecordTable:
         """Return how many rows there are."""
         return len(self.resource.table)
 
+    def entries(self) -> Iterator[dict[str, Any]]:
+        """Yield the rows that may be added up: without the item's 合计 rows and their 其中 rows."""
+        label, total = total_row(self.resource.item)
+        for row in self:
+            if not label or not (row[label] == total or str(row[label]).startswith(OF_WHICH)):
+                yield row
+
     def to_pandas(self) -> Any:
         """Return the rows as a pandas DataFrame; money stays ``Decimal``, so that sums are exact."""
+        self._warn_if_unreliable()
         return import_module("pandas").DataFrame(dict(self.resource.table.values))
 
     def to_polars(self) -> Any:
         """Return the rows as a polars DataFrame."""
+        self._warn_if_unreliable()
         columns = {name: list(cells) for name, cells in self.resource.table.values.items()}
         return import_module("polars").DataFrame(columns, strict=False)
+
+    def _warn_if_unreliable(self) -> None:
+        if self.is_held_back:
+            _warn(_("{file} 有错，网站不公布这张表，原因见 findings").format(file=self.path), stacklevel=3)
+        self._warn_if_rows_missing(stacklevel=4)
+
+    def _warn_if_rows_missing(self, *, stacklevel: int) -> None:
+        if self.resource.is_forgotten:
+            _warn(
+                _("{file}：名单已删除或不在这台机器上，读不到各行").format(file=self.path),
+                stacklevel=stacklevel,
+            )

@@ -8,7 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.api import CountyRecords, SetupError, open_county
+from generator.api import CountyRecords, RecordsWarning, SetupError, open_county
+from tests.support import counties
 from tests.support.sample import AS_OF, ROOT, lean_sample
 
 LEDGER = "content/qingxi/qingshi/finance/2026-09.csv"
@@ -91,3 +92,34 @@ def test_a_program_checks_and_builds_a_county(tmp_path: Path):
     assert report.built > 1
     assert finding in report.errors
     assert (root / "site/qingshi/index.html").is_file()
+
+
+def test_a_table_has_the_findings_of_check_and_warns_where_rows_go_out_in_bulk(tmp_path: Path):
+    root = counties.lean(counties.county_at(tmp_path))
+    path = root / "content/dong/xi/finance/2026-02.csv"
+    *rows, last = path.read_text(encoding="utf-8").splitlines()
+    cells = last.split(",")
+    cells[rows[0].split(",").index("结余")] = "7.77"
+    path.write_text("\n".join((*rows, ",".join(cells), "")), encoding="utf-8")
+    county = open_county(root)
+
+    table = county.table("finance", village="xi", period="2026-02")
+
+    reported = [one["code"] for one in county.check(counties.AS_OF).findings if one["file"] == table.path]
+    assert "running-balance" in reported
+    assert sorted(finding.code for finding in table.findings) == sorted(reported)
+    assert table.is_held_back
+    with pytest.warns(RecordsWarning, match="2026-02.csv 有错") as caught:
+        list(county.tables("finance", village="xi"))
+    assert caught[0].filename == __file__
+    with pytest.warns(RecordsWarning, match="2026-02.csv 有错"):
+        table.to_polars()
+    path.rename(path.with_name("2026-2.csv"))
+    with pytest.warns(RecordsWarning, match="没有读 .*2026-2.csv"):
+        list(open_county(root).tables("finance", village="xi"))
+
+
+@pytest.mark.parametrize("period", ["2026-9", "2026"])
+def test_a_period_that_no_table_can_have_is_an_error(county: CountyRecords, period: str):
+    with pytest.raises(ValueError, match="2026-0"):
+        list(county.tables("finance", period=period))

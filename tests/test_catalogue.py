@@ -18,7 +18,9 @@ _PATTERN = re.compile(r"[\[|\\]|\(\?")
 _CRASH_REPORT = "system/crash.py"  # it may have to report that the catalogue failed to load
 # These compare with words of statutes, forms and columns. Such words are data; a sentence is not.
 _DATA_MODULES = {
+    "checks/arithmetic/stray_totals.py",
     "checks/elections/quorum.py",
+    "model/item.py",
     "checks/calendar/obligations.py",
     "model/resource.py",
     "desk/submissions/submit.py",

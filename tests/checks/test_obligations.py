@@ -12,6 +12,7 @@ from generator._internal.checks.calendar.obligations import Obligation
 from generator._internal.checks.check_village import check_village
 from generator._internal.model.resource import Package, Resource
 from generator._internal.model.table import Table
+from generator._internal.site.parts.status_badges import note_of
 from tests.support.counties import changed, county_at, sample_packages, verdict_on, written
 
 REGISTER = "content/dong/xi/publications.csv"
@@ -309,3 +310,17 @@ def test_until_the_next_change_every_day_is_judged_alike(slug: str, valid_to: da
         if change is not None:
             assert announced is not None, (package.village.slug, days[number], change)
             assert days[number] < announced <= change, (package.village.slug, days[number])
+
+
+@pytest.mark.parametrize(
+    ("register", "state", "note"),
+    [("", "overdue", "应在 2026 年 2 月 15 日前公开"), (f"{LEDGER}\n", "held", "更正前不在网上公布")],
+)
+def test_a_held_back_table_never_counts_as_published(tmp_path: Path, register: str, state: str, note: str):
+    root = changed(county_at(tmp_path), REGISTER, (f"{LEDGER}\n", register))
+    changed(root, "content/dong/xi/finance/2026-01.csv", ("2026-01-01", "2026-13-01"))
+
+    obligation = duty_of(root, "finance", "2026-01", on="2026-03-10")
+
+    assert obligation is not None
+    assert (obligation.state, note_of(obligation)) == (state, note)

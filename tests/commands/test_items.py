@@ -32,4 +32,4 @@ def test_an_item_tells_its_due_rule_its_privacy_and_its_laws():
 def test_items_prints_how_many_there_are():
     lines = cunwu("items").stdout.splitlines()
 
-    assert lines[-1] == f"共 {len(lines) - 1} 项"
+    assert lines[-1] == f"共 {len(lines) - 2} 项"

@@ -23,7 +23,6 @@ SPEAKERS = {
     "qingshi/manifest.json",
     "qingshi/corrections/index.html",
     "qingshi/contracts/no-2022-01/index.html",
-    "qingshi/feed.xml",
     "qingshi/finance/feed.xml",
     "qingshi/search/0.json",
     "qingshi/search/1.json",
@@ -147,7 +146,7 @@ def test_the_lists_and_the_audit_board_say_that_it_awaits_correction(planted: Pl
     lines = [text for text in planted.page("qingshi/finance/index.html").texts("li") if "2026年3月" in text]
     board = {row[0]: row for row in Parsed(planted.audit["index.html"].decode("utf-8")).rows()[:4]}
 
-    assert lines == ["2026年3月 财务收支2026 年 4 月 13 日张贴 · 更正 1 次待更正"]
+    assert lines == ["2026年3月 财务收支更正前不在网上公布 · 更正 1 次待更正"]
     assert (board["青石村"][-2], board["石桥村"][-2]) == ("1", "0")
 
 

@@ -7,6 +7,7 @@ from decimal import Decimal
 import pytest
 
 from generator._internal.formats.cells.grid import Grid, text_cell
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.account.cell_dispositions import (
     Disposition,
     account_for,
@@ -14,7 +15,6 @@ from generator._internal.importer.account.cell_dispositions import (
 )
 from generator._internal.importer.cell_findings import FindingFactory
 from generator._internal.importer.prove.verdict import GivenFigure, Witness
-from generator._internal.importer.recognise.rows.row_words import Role
 from tests.support.importer.making import xlsx
 from tests.support.importer.outcomes import errors, put
 from tests.support.importer.sheets import LEDGER, LIST, PLAIN, cell, column, hint, sheet

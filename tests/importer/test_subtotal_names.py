@@ -8,8 +8,8 @@ import openpyxl
 import pytest
 from openpyxl.styles import Alignment
 
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.import_results import ImportReport
-from generator._internal.importer.recognise.rows.row_words import Role
 from tests.support.importer.codes import codes
 from tests.support.importer.debts import DEBTS
 from tests.support.importer.outcomes import errors, put

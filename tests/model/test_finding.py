@@ -69,6 +69,7 @@ def test_every_wording_speaks_chinese_says_what_to_do_and_never_accuses():
 # display that ends before it begins. A new code of a law belongs here only if that is so.
 ARITHMETIC = {
     *("running-balance", "period-balance", "continuity", "product", "total", "total-missing"),
+    "total-stray",
     *("ballots-exceed", "ballots-split", "ballots-votes", "ballots-ceiling", "ballots-seats"),
     *("ballots-reference", "ballots-answers", "ballots-channels", "ballots-proxies", "ballots-roll"),
     *("votes-split", "votes-exceed", "sums", "limits", "counts", "part-totals", "ratio", "of-which"),
@@ -94,4 +95,5 @@ def test_an_unreadable_table_is_held_back_and_a_merely_odd_one_is_not():
     assert warnings == {
         *("cell-characters-lost", "cell-formula-error", "cell-narrow", "cell-number-cut", "cell-turned-date"),
         *("file-unexpected", "list-missing", "register-stray", "seal-missing", "yaml-comment", "yaml-folded"),
+        "privacy-unused",
     }

@@ -30,7 +30,7 @@ DUE = "应在 2026 年 10 月 15 日前公开"
         ("", NIL, "2026-11-09", "本期无", "nil", "村里登记：本期没有这一项"),
         ("", "", "2026-10-15", "还没公开", "due", DUE),
         ("", "", "2026-10-16", "逾期", "late", DUE),
-        (MONTH.replace("1000", "一千"), "", "2026-11-09", "待更正", "held", UNSIGNED),
+        (MONTH.replace("1000", "一千"), "", "2026-11-09", "待更正", "held", DUE),
     ],
 )
 def test_a_period_says_how_it_stands(county: SmallCounty, content, register, today, text, tone, note):

@@ -8,6 +8,7 @@ from datetime import date, timedelta
 from itertools import groupby
 
 from generator._internal.checks.arithmetic.derived_cells import complete_package
+from generator._internal.checks.arithmetic.stray_totals import stray_total_findings
 from generator._internal.checks.calendar.dates import ageing_days
 from generator._internal.checks.calendar.obligations import (
     Obligation,
@@ -90,7 +91,8 @@ def _single_table_findings(resource: Resource, context: CheckContext) -> Iterato
     for field in () if resource.item.is_private else resource.item.all_fields:
         if field.privacy in ("surname", "hidden"):
             yield Finding.of("privacy-unused", Place(resource.path, None, field.name))
-    for finding in (*form_findings(resource), *check_resource(resource, context, across=False)):
+    totals = () if is_wrong else stray_total_findings(resource)
+    for finding in (*form_findings(resource), *totals, *check_resource(resource, context, across=False)):
         is_wrong |= finding.is_error
         yield finding
     # For a list that is already held back, a stale commitment would only repeat the error.
@@ -155,7 +157,7 @@ def _next_change(
     """Return the first day after ``as_of`` on which the same records give a different result."""
     days: set[date] = set()
     for obligation in obligations:
-        if obligation.due is not None and obligation.resource is None:
+        if obligation.due is not None and (obligation.resource is None or obligation.is_open):
             days.add(obligation.due.day + _ONE_DAY)
     for line in package.publications:
         days |= {day for day in (line.posted_from, _day_after(line.posted_to)) if day is not None}

@@ -12,6 +12,7 @@ from generator._internal.checks.arithmetic.derived_cells import complete_package
 from generator._internal.config.county_config import CountyConfig, printable
 from generator._internal.formats.cells.grid import Grid, Workbook
 from generator._internal.formats.cells.header_names import ColumnMapping
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.formats.ocr.reader import use_models
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
@@ -41,7 +42,6 @@ from generator._internal.importer.recognise.last_balances import (
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.recognise_tables import recognise_tables
 from generator._internal.importer.recognise.rows.row_answers import answers_for
-from generator._internal.importer.recognise.rows.row_words import Role
 from generator._internal.importer.write.borrowed_openings import hold_borrowed_openings
 from generator._internal.importer.write.follow_corrections import follow_corrections
 from generator._internal.importer.write.import_target import ImportState, is_outside, target_of

@@ -22,6 +22,9 @@ LAYOUTS = (
     "document",
     "election",
 )
+# What a cell of a boolean column may hold: the defaults of Table Schema, and the words that a clerk writes.
+TRUE_TEXTS = ("是", "true", "True", "TRUE", "1")
+FALSE_TEXTS = ("否", "false", "False", "FALSE", "0")
 CADENCES = ("monthly", "quarterly", "half_yearly", "yearly", "event", "standing")
 CADENCE_KINDS = {"monthly": "month", "quarterly": "quarter", "half_yearly": "half", "yearly": "year"}
 

@@ -13,7 +13,7 @@ from generator._internal.formats.cells.date_parser import read_day
 from generator._internal.formats.cells.quoting import is_heading, is_long_number, quoted, quoted_heading
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.item import TRUE_TEXTS, Field, TableSchema
 from generator._internal.model.table import ERASED, Table
 from generator._internal.records.column_parsers import CELL_LIMIT, ColumnParser, number_form
 from generator._internal.records.frictionless_adapter import FrictionlessValidator
@@ -29,7 +29,7 @@ _CONSTRAINT_CODES = {
     "pattern": "cell-pattern",
     "type": "cell-type",
 }
-_EXAMPLES = {"number": "1234.50", "integer": "12", "date": "2026-03-05", "boolean": "true"}
+_EXAMPLES = {"number": "1234.50", "integer": "12", "date": "2026-03-05", "boolean": TRUE_TEXTS[0]}
 # An amount whose only fault can be its number of places.
 _PLAIN = re.compile(r"-?(?:0|[1-9][0-9]{0,14})(?:\.[0-9]{1,8})?")
 _STOPS = "。.．，,；; "

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
 from pathlib import Path
@@ -19,7 +19,7 @@ from generator._internal.messages import use_language
 from generator._internal.messages.languages import Language
 from generator._internal.messages.translate import current_language
 from generator._internal.model.finding import Finding
-from generator._internal.model.resource import Package
+from generator._internal.model.resource import Package, Resource
 from generator._internal.model.village import Township, Village
 from generator._internal.privacy.leaks import Leak
 from generator._internal.privacy.scan.privacy_gate import PrivacyGate, finding_of
@@ -129,6 +129,31 @@ def _succession_findings(county: County, asked: Sequence[Village], job: CheckJob
 def _package(village: Village, worker: CheckWorker) -> Package:
     package, _stored = read_with_receipts(worker.package_reader, village, worker.config)
     return check_village(package, worker.config, worker.as_of).package
+
+
+@dataclass(frozen=True, slots=True)
+class VillageRecords:
+    """A village's resources with all that ``check`` finds in each, and the findings on files not read."""
+
+    resources: tuple[Resource, ...]
+    unread: tuple[Finding, ...]
+
+
+def checked_records(county: County, village: Village, job: CheckJob, worker: CheckWorker) -> VillageRecords:
+    """Return the records of one village, checked as ``check_county`` checks them."""
+    listing = list_files(village, job.config)
+    package, _stored = read_with_receipts(worker.package_reader, village, job.config, listing)
+    checked = check_village(package, job.config, job.as_of).package
+    clear_balance_cache()
+    leaks = map(finding_of, worker.gate.leaks_of_records(village, listing))
+    by_path: dict[str, list[Finding]] = {}
+    for finding in (*_succession_findings(county, [village], job), *checked.findings, *leaks):
+        by_path.setdefault(finding.place.file, []).append(finding)
+    read = {package.publications_path, *(resource.path for resource in package.resources)}
+    return VillageRecords(
+        tuple(replace(r, findings=(*r.findings, *by_path.get(r.path, ()))) for r in checked.resources),
+        tuple(finding for finding in package.findings if finding.place.file not in read),
+    )
 
 
 def _village_findings(worker: CheckWorker, village: Village) -> tuple[FindingStore, int]:

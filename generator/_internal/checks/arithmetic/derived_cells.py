@@ -18,6 +18,7 @@ from generator._internal.checks.arithmetic.derived_amounts import (
     derive_amounts,
     series_columns,
 )
+from generator._internal.checks.arithmetic.stray_totals import stray_total_findings
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.cross_table import CrossTotal
 from generator._internal.messages import _
@@ -139,7 +140,9 @@ def _complete_item(
 
 
 def _is_contradicted(resource: Resource, amounts: Amounts) -> bool:
-    """Return whether a table states another amount than follows; nobody knows which of the two is right."""
+    """Return whether a table states another amount than follows, or a total that would count as an entry."""
+    if any(finding.is_error for finding in stray_total_findings(resource)):
+        return True
     columns = resource.table.values
     return any(
         amount is not None and columns[name][row] not in (None, amount)

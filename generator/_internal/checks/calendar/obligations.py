@@ -19,7 +19,10 @@ from generator._internal.model.village import Village
 
 
 class ObligationStatus(StrEnum):
-    """The status of an obligation. Only a binding due date can make it LATE or OVERDUE."""
+    """The status of an obligation. Only a binding due date can make it LATE or OVERDUE.
+
+    A record that is held back is never published: it is still owed if nobody has posted it, else HELD.
+    """
 
     ON_TIME = "on-time"
     LATE = "late"
@@ -29,6 +32,7 @@ class ObligationStatus(StrEnum):
     OVERDUE = "overdue"
     DUE = "due"
     SUGGESTED = "suggested"
+    HELD = "held"
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,7 +60,8 @@ class DisplayPeriod:
 class Obligation:
     """One item in one period: its due date, its resource and publication, and its status.
 
-    ``days_late`` is 0 unless the state is LATE or OVERDUE. ``basis`` cites the rule behind a due date.
+    ``days_late`` is 0 unless it is overdue or was posted late. ``basis`` cites the rule behind a due date.
+    ``is_posted`` means that the register names a day of posting that has come.
     """
 
     item: DisclosureItem
@@ -69,6 +74,7 @@ class Obligation:
     corrections: tuple[Publication, ...] = ()
     display: DisplayPeriod | None = None
     days_late: int = 0
+    is_posted: bool = False
 
     @property
     def is_open(self) -> bool:
@@ -146,7 +152,12 @@ def _published(
         corrections=corrections,
     )
     if first is None or first.posted_from is None or first.posted_from > as_of:
-        return obligation(ObligationStatus.UNPOSTED)
+        if not resource.is_held_back:
+            return obligation(ObligationStatus.UNPOSTED)
+        if due is None or item.period_kind is None or period.start < config.settings.disclosure_start:
+            return obligation(ObligationStatus.HELD)
+        state, days = _open_status(due, as_of)
+        return obligation(state, days_late=days)
     posted = [
         line
         for line in lines
@@ -155,10 +166,13 @@ def _published(
     latest = max(posted, key=lambda line: line.attempt)
     display = _display(item, latest, resource.village.kind, config, as_of)
     if due is None or not due.is_binding:
-        return obligation(ObligationStatus.POSTED, display=display)
-    days = max(0, (first.posted_from - due.day).days)
-    state = ObligationStatus.LATE if days else ObligationStatus.ON_TIME
-    return obligation(state, display=display, days_late=days)
+        state, days = ObligationStatus.POSTED, 0
+    else:
+        days = max(0, (first.posted_from - due.day).days)
+        state = ObligationStatus.LATE if days else ObligationStatus.ON_TIME
+    if resource.is_held_back:
+        state = ObligationStatus.HELD
+    return obligation(state, display=display, days_late=days, is_posted=True)
 
 
 def _unanswered(
@@ -173,11 +187,17 @@ def _unanswered(
     if nil is not None:
         return Obligation(item, period, ObligationStatus.NIL, due, basis, publication=nil)
     assert due is not None  # periodic items always have at least a suggested day
+    state, days = _open_status(due, as_of)
+    return Obligation(item, period, state, due, basis, days_late=days)
+
+
+def _open_status(due: DueDate, as_of: date) -> tuple[ObligationStatus, int]:
+    """Return the status of what is not published on ``as_of``, and by how many days it is overdue."""
     if as_of <= due.day:
-        return Obligation(item, period, ObligationStatus.DUE, due, basis)
+        return ObligationStatus.DUE, 0
     if not due.is_binding:
-        return Obligation(item, period, ObligationStatus.SUGGESTED, due, basis)
-    return Obligation(item, period, ObligationStatus.OVERDUE, due, basis, days_late=(as_of - due.day).days)
+        return ObligationStatus.SUGGESTED, 0
+    return ObligationStatus.OVERDUE, (as_of - due.day).days
 
 
 def due_of(
@@ -241,17 +261,18 @@ def calendar_findings(
         facts = {"item": obligation.item.title, "period": obligation.period.title, "basis": obligation.basis}
         if obligation.due is not None:
             facts["due"] = obligation.due.day.isoformat()
-        if obligation.state in (ObligationStatus.OVERDUE, ObligationStatus.SUGGESTED):
+        is_past = obligation.state in (ObligationStatus.OVERDUE, ObligationStatus.SUGGESTED)
+        if is_past and obligation.resource is None:
             code = "period-overdue" if obligation.state is ObligationStatus.OVERDUE else "period-suggested"
             yield Finding.of(code, Place(_folder_of(package, obligation.item, config)), **facts)
         elif (
-            obligation.state is ObligationStatus.UNPOSTED
+            not obligation.is_posted
             and obligation.resource is not None
             and not _is_announced(obligation)
             and not _is_archived(obligation, config)
         ):
             yield Finding.of("publication-missing", Place(obligation.resource.path), **facts)
-        elif obligation.state is ObligationStatus.LATE and obligation.publication is not None:
+        elif obligation.is_posted and obligation.days_late and obligation.publication is not None:
             place = Place(register, obligation.publication.line, "张贴起")
             posted = obligation.publication.posted_from
             yield Finding.of("publication-late", place, posted=posted, days=obligation.days_late, **facts)

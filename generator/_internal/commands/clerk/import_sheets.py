@@ -31,6 +31,7 @@ from generator._internal.commands.common_options import (
 from generator._internal.config.county_config import CountyConfig, printable
 from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.formats.cells.header_names import ColumnMapping
+from generator._internal.formats.cells.row_words import ANSWERS, Role
 from generator._internal.importer.documents.import_documents import (
     DocumentImport,
     LineChoices,
@@ -40,7 +41,6 @@ from generator._internal.importer.import_results import ImportReport
 from generator._internal.importer.import_tables import ImportOptions
 from generator._internal.importer.prove.verdict import GivenFigure
 from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
-from generator._internal.importer.recognise.rows.row_words import ANSWERS, Role
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding
 from generator._internal.model.period import read_stem

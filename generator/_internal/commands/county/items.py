@@ -28,8 +28,10 @@ def items(root: Path, form: str) -> None:
     for fact in facts:
         rows = "、".join(map(str, fact["institutions"]))
         served = _("，服务第 {rows} 项制度").format(rows=rows) if rows else ""
+        if fact["name"] == config.catalogue.register.name:
+            served += _("；登记簿，不计入项数")
         click.echo(f"{fact['name']}  {fact['title']}（{fact['category']}，{fact['cadence']}{served}）")
-    click.echo(_("共 {count} 项").format(count=len(facts)))
+    click.echo(_("共 {count} 项").format(count=len(config.catalogue.latest())))
 
 
 # This module kept its 0.1 name, so no former name is mapped for it: programs pass the config as ``promises``.

@@ -35,7 +35,7 @@ def kind_of(field: Field) -> str:
         "number": _("数字"),
         "integer": _("整数"),
         "date": _("日期（2026-03-05）"),
-        "boolean": _("是或否（true 或 false）"),
+        "boolean": _("是或否"),
     }
     return kinds[field.type] + (
         _("，单位{unit}").format(unit=translate_term(field.unit)) if field.unit else ""

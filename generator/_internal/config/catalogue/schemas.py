@@ -21,7 +21,16 @@ from generator._internal.config.catalogue.reminders import load_reminders
 from generator._internal.config.config_reader import Section, read_config_text, section_of
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.item import CADENCES, LAYOUTS, DisclosureItem, Field, TableSchema, ThingRule
+from generator._internal.model.item import (
+    CADENCES,
+    FALSE_TEXTS,
+    LAYOUTS,
+    TRUE_TEXTS,
+    DisclosureItem,
+    Field,
+    TableSchema,
+    ThingRule,
+)
 from generator._internal.model.period import Period
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.village import KINDS
@@ -315,6 +324,8 @@ def _bound(section: Section, key: str, kind: str) -> Decimal | int | date:
 
 def _descriptor(name: str, kind: str, constraints: Mapping[str, Any], section: Section) -> dict[str, object]:
     descriptor: dict[str, Any] = {"name": name, "type": kind}
+    if kind == "boolean":
+        descriptor |= {"trueValues": list(TRUE_TEXTS), "falseValues": list(FALSE_TEXTS)}
     for key in ("title", "description", "example", "role", "unit", "step"):
         if section.text(key, ""):
             descriptor[key] = section.text(key)

@@ -20,11 +20,11 @@ from generator._internal.desk.web.preview_site import DraftChange
 from generator._internal.desk.web.uploads import Upload
 from generator._internal.desk.web.views.proof_view import status_of
 from generator._internal.desk.web.views.row_choices import answer_titles, choices_made
+from generator._internal.formats.cells.row_words import ANSWERS, Role
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.prove.preview_checks import StagedTable
 from generator._internal.importer.recognise.answers.mapping_file import confirmed_path
 from generator._internal.importer.recognise.answers.saved_answers import answers_path
-from generator._internal.importer.recognise.rows.row_words import ANSWERS, Role
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.messages import _
 from generator._internal.model.resource import Publication, RegisterKind

@@ -12,6 +12,7 @@ from generator._internal.desk.web.county_cache import CountySnapshot, FileStats,
 from generator._internal.desk.web.uploads import TableHints, Upload, UploadStore
 from generator._internal.desk.web.views.source_account import account_of
 from generator._internal.formats.cells.header_names import ColumnMapping
+from generator._internal.formats.cells.row_words import ANSWERS
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.documents.check_document import DocumentDraft, check_document
 from generator._internal.importer.import_results import ImportedTable, ImportReport
@@ -20,7 +21,6 @@ from generator._internal.importer.prove.given_figures import names_of
 from generator._internal.importer.prove.verdict import GivenFigure, Witness
 from generator._internal.importer.receipts.receipt_changes import ReceiptChange
 from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
-from generator._internal.importer.recognise.rows.row_words import ANSWERS
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.model.period import read_stem
 from generator._internal.model.village import Village

@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 from itertools import pairwise
 
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.recognise.rows.figure_line import FigureLine, TableFacts
-from generator._internal.importer.recognise.rows.row_words import Role
 
 _ZERO = Decimal(0)
 

@@ -6,9 +6,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.prove.run_sums import Run, RunSums
 from generator._internal.importer.recognise.rows.figure_line import NET, FigureLine, TableFacts
-from generator._internal.importer.recognise.rows.row_words import Role
 
 
 @dataclass(slots=True)

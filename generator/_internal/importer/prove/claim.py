@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from decimal import Decimal
 
-from generator._internal.importer.recognise.rows.row_words import Role
+from generator._internal.formats.cells.row_words import Role
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from itertools import islice
 
+from generator._internal.formats.cells.row_words import Role, speaks_of_all
 from generator._internal.importer.prove.balance_chain import BalanceChain, follow_balances
 from generator._internal.importer.prove.check_totals import CheckedTotals, check_totals
 from generator._internal.importer.prove.line_search import LineSearch
@@ -15,7 +16,6 @@ from generator._internal.importer.prove.run_sums import Run, RunSums
 from generator._internal.importer.prove.search_balances import find_closings, find_opening, is_about
 from generator._internal.importer.prove.worded_roles import Roles
 from generator._internal.importer.recognise.rows.figure_line import FigureLine, Likeness, TableFacts
-from generator._internal.importer.recognise.rows.row_words import Role, speaks_of_all
 
 _ZERO = Decimal(0)
 # Between these shares of the sum, a dated line may be its total with a typo.

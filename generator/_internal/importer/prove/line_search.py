@@ -6,11 +6,11 @@ from collections.abc import Sequence
 from decimal import Decimal
 from itertools import islice
 
+from generator._internal.formats.cells.row_words import Role, side_by_verb
 from generator._internal.importer.prove.balance_chain import BalanceChain
 from generator._internal.importer.prove.check_totals import in_blocks
 from generator._internal.importer.prove.worded_roles import roles_by_words
 from generator._internal.importer.recognise.rows.figure_line import FigureLine, Likeness, TableFacts
-from generator._internal.importer.recognise.rows.row_words import Role, side_by_verb
 
 _ZERO = Decimal(0)
 # A table has no more kinds of summary than these, and no more of them at one end.

@@ -10,6 +10,7 @@ from typing import Any
 
 from generator._internal.checks.arithmetic.balances import PeriodBalance, RunningBalance
 from generator._internal.checks.arithmetic.totals import Total
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.cell_findings import CellFinding, FindingFactory, answer_address
 from generator._internal.importer.prove.claim import Claim
 from generator._internal.importer.prove.likely_typo import with_likely_row
@@ -20,7 +21,6 @@ from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.rows.figure_line import GROSS, NET
 from generator._internal.importer.recognise.rows.make_lines import added_up, ledger_sides, money_names
 from generator._internal.importer.recognise.rows.row_records import Record
-from generator._internal.importer.recognise.rows.row_words import Role
 from generator._internal.messages import _
 
 _ZERO = Decimal(0)

@@ -8,6 +8,7 @@ from decimal import Decimal
 from itertools import combinations
 from operator import add
 
+from generator._internal.formats.cells.row_words import Role, speaks_of_all
 from generator._internal.importer.recognise.rows.figure_line import (
     GROSS,
     NET,
@@ -15,7 +16,6 @@ from generator._internal.importer.recognise.rows.figure_line import (
     FigureLine,
     TableFacts,
 )
-from generator._internal.importer.recognise.rows.row_words import Role, speaks_of_all
 
 _ZERO = Decimal(0)
 _SLACK = "slack"

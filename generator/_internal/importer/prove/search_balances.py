@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from decimal import Decimal
 
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.prove.line_search import LineSearch
-from generator._internal.importer.recognise.rows.row_words import Role
 
 
 def is_about(figure: Decimal, balances: Iterable[Decimal]) -> bool:

@@ -7,10 +7,10 @@ from decimal import Decimal
 from functools import partial
 from itertools import accumulate, takewhile
 
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.prove.balance_chain import BalanceChain
 from generator._internal.importer.prove.check_totals import in_blocks
 from generator._internal.importer.recognise.rows.figure_line import FigureLine, Likeness, TableFacts
-from generator._internal.importer.recognise.rows.row_words import Role
 
 Roles = dict[FigureLine, Role]
 _MOST_PARTS = 30

@@ -8,6 +8,7 @@ from decimal import Decimal
 from pathlib import PurePath
 
 from generator._internal.formats.cells.header_names import ColumnMapping
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.cell_findings import FindingFactory
 from generator._internal.importer.recognise.answers.saved_answers import ItemAnswers
 from generator._internal.importer.recognise.identity.table_identity import (
@@ -16,7 +17,6 @@ from generator._internal.importer.recognise.identity.table_identity import (
     TableFileName,
     read_file_name,
 )
-from generator._internal.importer.recognise.rows.row_words import Role
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village

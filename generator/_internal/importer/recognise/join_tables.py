@@ -10,6 +10,7 @@ from itertools import pairwise
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.amounts import written
 from generator._internal.formats.cells.header_names import is_serial
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.recognise.filling.number_records import renumbered
 from generator._internal.importer.recognise.last_balances import (
@@ -22,7 +23,6 @@ from generator._internal.importer.recognise.last_balances import (
 from generator._internal.importer.recognise.pair_transfers import with_paired_transfers
 from generator._internal.importer.recognise.parsed_table import ParsedTable, date_field
 from generator._internal.importer.recognise.rows.row_records import Record, opening_words
-from generator._internal.importer.recognise.rows.row_words import Role
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.period import Period

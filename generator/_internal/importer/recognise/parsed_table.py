@@ -10,6 +10,7 @@ from decimal import Decimal
 from generator._internal.checks.calendar.dates import Ageing
 from generator._internal.formats.cells.header_names import digits_asked, is_serial
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
 from generator._internal.importer.prove.claim import Claim
 from generator._internal.importer.recognise.columns.added_columns import AddedColumns
@@ -26,7 +27,6 @@ from generator._internal.importer.recognise.identity.table_identity import (
     TableTime,
 )
 from generator._internal.importer.recognise.rows.row_records import Record, TableRows
-from generator._internal.importer.recognise.rows.row_words import Role
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village

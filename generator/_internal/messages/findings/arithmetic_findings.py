@@ -88,6 +88,17 @@ ARITHMETIC_WORDING: dict[str, Wording] = {
         N_("请补上「{total}」一行"),
         example="finance_summary/2025Q4.csv 第 7 行「金额」 | series=村集体 支出： | total=合计",
     ),
+    "total-stray": Wording(
+        N_("这一行是别的行的合计，而这种表不写合计行：留着它，总数会多算一遍"),
+        N_("请删去这一行，合计由程序算出"),
+        example="water/2026-09.csv 第 4 行「组」",
+    ),
+    "total-suspected": Wording(
+        N_("这一行写得像合计，数却不等于各行相加；如果是合计，这张表的总数就多算了它"),
+        N_("是合计的，请核对各行后删去这一行；不是的，请换一个名称"),
+        "warning",
+        example="water/2026-09.csv 第 4 行「组」",
+    ),
     "ballots-exceed": Wording(
         N_("{round}：{less} {less_count}，多于{more} {more_count}"),
         N_("请核对这两个数"),

@@ -51,14 +51,14 @@ def feed_url(home: str) -> str:
 def feed_files(village_data: VillageData, pages: Sequence[Page]) -> Iterator[File]:
     """Yield the village's feed and one for each item of which something was disclosed.
 
-    Feeds leave out all lists of persons. Dates are those of the register and of corrections, so that the
-    same records give the same bytes on every day.
+    Feeds leave out lists of persons and held-back records. Dates are those of the register and of
+    corrections, so that the same records give the same bytes on every day.
     """
     page_by_url = {page.url: page for page in pages if not page.is_passing}
     entries: list[tuple[str, str, str]] = []
     for resource in searchable(village_data):
         page = page_by_url.get(village_data.resource_url(resource))
-        if page is not None:
+        if page is not None and not resource.is_held_back:
             updated, text = _entry_of(village_data, resource, page)
             entries.append((updated, page.url, text))
     entries.sort(reverse=True)

@@ -224,7 +224,13 @@ def format_column(field: Field, values: Sequence[Any], texts: Sequence[str] = ()
 def _escaped_cell(value: Any, *, is_enum: bool) -> str:
     if value is None:
         return ""
+    if isinstance(value, bool):
+        return _yes_or_no(value)
     return escape_html(translate_term(value) if is_enum else value)
+
+
+def _yes_or_no(value: bool) -> str:
+    return _("是") if value else _("否")
 
 
 def _format_from_texts(values: Sequence[Any], texts: Sequence[str], decimals: int | None) -> list[str] | None:
@@ -261,6 +267,8 @@ def format_cell(field: Field, value: Any) -> str:
     """Return one cell as plain text for people, not escaped."""
     if value is None:
         return ""
+    if isinstance(value, bool):
+        return _yes_or_no(value)
     if field.is_numeric and (field.type != "integer" or field.unit):
         decimals = places_of(field)
         return f"{value:,f}" if decimals is None else f"{value:,.{decimals}f}"

@@ -43,6 +43,7 @@ _TONES = {
     ObligationStatus.OVERDUE: Tone.LATE,
     ObligationStatus.DUE: Tone.DUE,
     ObligationStatus.SUGGESTED: Tone.DUE,
+    ObligationStatus.HELD: Tone.HELD,
 }
 _TITLES = {
     ObligationStatus.ON_TIME: N_("按时公开"),
@@ -53,6 +54,7 @@ _TITLES = {
     ObligationStatus.OVERDUE: N_("逾期"),
     ObligationStatus.DUE: N_("未到期"),
     ObligationStatus.SUGGESTED: N_("还没公开"),
+    ObligationStatus.HELD: N_("待更正"),
 }
 
 
@@ -95,6 +97,8 @@ def note_of(obligation: Obligation, times: int = 0) -> str:
         nothing = _("村里登记：本期没有这一项")
         return _("{nothing}，{why}").format(nothing=nothing, why=reason) if reason else nothing
     posted = _("已在网上公开，没有张贴登记")
-    if obligation.publication is not None and obligation.publication.posted_from is not None:
+    if obligation.state is ObligationStatus.HELD:
+        posted = _("更正前不在网上公布")
+    elif obligation.publication is not None and obligation.publication.posted_from is not None:
         posted = _("{day}张贴").format(day=day(obligation.publication.posted_from))
     return posted + (ngettext(" · 更正 {count} 次", times).format(count=times) if times else "")

@@ -178,7 +178,9 @@ def _searchable_pages(village_data: VillageData, pages: Sequence[Page]) -> list[
 
 
 def posted_on(village_data: VillageData, resource: Resource) -> str:
-    """Return the day on which a resource was last posted, "" when the register does not say."""
+    """Return the day on which a resource was last posted, "" if that is unknown or it is held back."""
+    if resource.is_held_back:
+        return ""
     obligation = village_data.obligations.get(resource.path)
     lines = [*obligation.corrections, obligation.publication] if obligation is not None else []
     days = [line.posted_from for line in lines if line is not None and line.posted_from is not None]

@@ -227,6 +227,7 @@ def _remarks(
         for obligation in reversed(village_data.checked_village.obligations)
         if obligation.item.name == ledger
         and obligation.is_open
+        and obligation.resource is None
         and obligation.period.end.year == year
         and (obligation.period < last or obligation.state is ObligationStatus.OVERDUE)
     ]
@@ -239,7 +240,7 @@ def _recent(village_data: VillageData) -> Iterator[ListLink]:
     published = [
         obligation
         for obligation in village_data.checked_village.obligations
-        if obligation.resource is not None
+        if obligation.resource is not None and not obligation.resource.is_held_back
     ]
     published.sort(key=_shown_on, reverse=True)
     for obligation in published[:_MAX_RECENT]:
@@ -248,11 +249,7 @@ def _recent(village_data: VillageData) -> Iterator[ListLink]:
 
 
 def _shown_on(obligation: Obligation) -> str:
-    posted = (
-        obligation.publication.posted_from
-        if obligation.publication and obligation.state is not ObligationStatus.UNPOSTED
-        else None
-    )
+    posted = obligation.publication.posted_from if obligation.publication and obligation.is_posted else None
     return (posted or obligation.period.start).isoformat()
 
 

@@ -17,9 +17,9 @@ from generator._internal.desk.web.views.proof_view import figure_key
 from generator._internal.desk.web.views.row_choices import row_of
 from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.formats.cells.grid import parse_cell_name
+from generator._internal.formats.cells.row_words import ANSWERS
 from generator._internal.importer.prove.given_figures import names_of
 from generator._internal.importer.prove.verdict import GivenFigure
-from generator._internal.importer.recognise.rows.row_words import ANSWERS
 from generator._internal.messages import _
 
 answers = Blueprint("answers", __name__)

@@ -77,7 +77,9 @@ def _open_periods(context: AppContext, village: Village) -> list[Obligation]:
         unanswered = [
             entry
             for entry in obligations
-            if entry.is_open and shown(_table(village, entry, context).path) not in waiting
+            if entry.is_open
+            and entry.resource is None
+            and shown(_table(village, entry, context).path) not in waiting
         ]
         if unanswered:
             return unanswered

@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.desk.web.uploads import Upload
 from generator._internal.formats.cells.grid import cell_name, column_name, parse_cell_name
+from generator._internal.formats.cells.row_words import ANSWERS, Role
 from generator._internal.importer.import_results import ImportedTable
-from generator._internal.importer.recognise.rows.row_words import ANSWERS, Role
 from generator._internal.messages import N_, _
 
 _TITLES = {

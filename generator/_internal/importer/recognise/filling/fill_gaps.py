@@ -10,6 +10,7 @@ from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.cell_parser import ParseOptions, read_cell
 from generator._internal.formats.cells.grid import Grid, text_cell
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.cell_findings import FindingFactory
 from generator._internal.importer.recognise.columns.header_rows import TableBlock
 from generator._internal.importer.recognise.columns.map_columns import ColumnPlan
@@ -25,7 +26,6 @@ from generator._internal.importer.recognise.meanings.debt_sides import (
     side_of_debt,
 )
 from generator._internal.importer.recognise.rows.row_records import Record, TableRows, opening_words
-from generator._internal.importer.recognise.rows.row_words import Role
 from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.system.lazy_regex import lazy_regex

@@ -8,8 +8,8 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.recognise.rows.figure_line import FigureLine, Likeness
-from generator._internal.importer.recognise.rows.row_words import Role
 from generator._internal.system.lazy_regex import lazy_regex
 
 _LOWER_RANK = lazy_regex(

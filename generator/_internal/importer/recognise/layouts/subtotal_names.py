@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import without_sum_words
 from generator._internal.importer.cell_findings import CellFinding, answer_address
 from generator._internal.importer.recognise.columns.column_plan import TableSetting
 from generator._internal.importer.recognise.filling.group_names import is_place_name
@@ -15,7 +16,6 @@ from generator._internal.importer.recognise.meanings.debt_sides import side_of_d
 from generator._internal.importer.recognise.meanings.household_rows import ListRows
 from generator._internal.importer.recognise.meanings.open_meanings import says_unpaid
 from generator._internal.importer.recognise.rows.row_records import Subtotal, TableRows
-from generator._internal.importer.recognise.rows.row_words import without_sum_words
 from generator._internal.importer.recognise.split_tables import whole_row_text
 from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from generator._internal.formats.cells.header_names import side_in
 from generator._internal.formats.cells.quoting import typed
+from generator._internal.formats.cells.row_words import side_by_verb
 from generator._internal.importer.prove.balance_chain import follow_balances
 from generator._internal.importer.recognise.columns.header_rows import TableBlock
 from generator._internal.importer.recognise.columns.map_columns import ColumnPlan
@@ -14,7 +15,6 @@ from generator._internal.importer.recognise.filling.category_words import side_o
 from generator._internal.importer.recognise.rows.figure_line import FigureLine, TableFacts
 from generator._internal.importer.recognise.rows.row_answers import RowAnswers
 from generator._internal.importer.recognise.rows.row_records import ReadContext
-from generator._internal.importer.recognise.rows.row_words import side_by_verb
 from generator._internal.importer.recognise.split_tables import SheetTable
 from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem

@@ -10,6 +10,7 @@ from itertools import pairwise
 from generator._internal.formats.cells.grid import Cell, Grid
 from generator._internal.formats.cells.header_names import side_in
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import side_by_verb
 from generator._internal.importer.cell_findings import CellFinding, FindingFactory
 from generator._internal.importer.recognise.columns.header_rows import (
     BY_CAPTION,
@@ -24,7 +25,6 @@ from generator._internal.importer.recognise.meanings.red_figures import (
     signs_by_balance,
 )
 from generator._internal.importer.recognise.rows.row_kinds import caption_side, closing_word, total_word
-from generator._internal.importer.recognise.rows.row_words import side_by_verb
 from generator._internal.system.lazy_regex import lazy_regex
 
 _MINUS = lazy_regex("[-−－﹣–—△▲负()（）]")

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.cell_findings import answer_address
 from generator._internal.importer.prove.find_structure import Structure
 from generator._internal.importer.recognise.rows.figure_line import TableFacts
@@ -12,7 +13,6 @@ from generator._internal.importer.recognise.rows.loose_figures import LooseFigur
 from generator._internal.importer.recognise.rows.make_lines import SheetRow, ledger_sides
 from generator._internal.importer.recognise.rows.row_kinds import RowKind
 from generator._internal.importer.recognise.rows.row_records import ReadContext
-from generator._internal.importer.recognise.rows.row_words import Role
 from generator._internal.importer.recognise.split_tables import SheetTable, whole_row_text
 from generator._internal.model.item import DisclosureItem
 from generator._internal.system.lazy_regex import lazy_regex

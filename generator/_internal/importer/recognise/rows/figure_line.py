@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from enum import IntEnum
 
-from generator._internal.importer.recognise.rows.row_words import Role
+from generator._internal.formats.cells.row_words import Role
 
 # Sums that a ledger's total may state besides its columns: income less expense, and both added up.
 NET, GROSS = "net", "gross"

@@ -8,6 +8,7 @@ from decimal import Decimal
 
 from generator._internal.formats.cells.date_parser import read_day
 from generator._internal.formats.cells.grid import BLANK, Cell
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.recognise.columns.header_rows import TableBlock
 from generator._internal.importer.recognise.rows.figure_line import Amounts, FigureLine
 from generator._internal.importer.recognise.rows.make_lines import (
@@ -19,7 +20,6 @@ from generator._internal.importer.recognise.rows.make_lines import (
 from generator._internal.importer.recognise.rows.row_answers import RowAnswers
 from generator._internal.importer.recognise.rows.row_kinds import RowKind
 from generator._internal.importer.recognise.rows.row_records import ReadContext
-from generator._internal.importer.recognise.rows.row_words import Role
 from generator._internal.importer.recognise.rows.stated_figures import (
     StatedFigure,
     has_unread_figure,

@@ -15,6 +15,7 @@ from generator._internal.formats.cells.cell_parser import read_cell
 from generator._internal.formats.cells.grid import Kind, column_name
 from generator._internal.formats.cells.header_names import digits_asked, is_serial, side_in
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import Role, proposed_role, sounds_like_payment
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.recognise.columns.header_rows import BY_CAPTION, TableBlock
 from generator._internal.importer.recognise.filling.group_names import is_place_name
@@ -35,7 +36,6 @@ from generator._internal.importer.recognise.rows.row_kinds import (
     total_word,
 )
 from generator._internal.importer.recognise.rows.row_records import ReadContext, Record, opening_category
-from generator._internal.importer.recognise.rows.row_words import Role, proposed_role, sounds_like_payment
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.privacy.detectors.person_names import named_persons
 from generator._internal.system.lazy_regex import lazy_regex

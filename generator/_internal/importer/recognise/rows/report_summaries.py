@@ -7,6 +7,7 @@ from decimal import Decimal
 from typing import Any
 
 from generator._internal.formats.cells.grid import Kind, column_name, parse_cell_name
+from generator._internal.formats.cells.row_words import Role, answer_word
 from generator._internal.importer.cell_findings import CellFinding, answer_address
 from generator._internal.importer.prove.claim import Claim
 from generator._internal.importer.prove.find_structure import Structure
@@ -18,7 +19,6 @@ from generator._internal.importer.recognise.rows.loose_figures import LooseFigur
 from generator._internal.importer.recognise.rows.make_lines import SheetRow
 from generator._internal.importer.recognise.rows.row_kinds import closing_word, shown_total, total_word
 from generator._internal.importer.recognise.rows.row_records import ReadContext
-from generator._internal.importer.recognise.rows.row_words import Role, answer_word
 from generator._internal.importer.recognise.rows.stated_figures import amount_in_words
 from generator._internal.messages import N_, _
 

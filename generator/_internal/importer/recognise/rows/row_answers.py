@@ -6,11 +6,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from generator._internal.formats.cells.grid import Workbook, cell_name, parse_cell_name
+from generator._internal.formats.cells.row_words import ANSWERS, Role, answer_word
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.recognise.answers.saved_answers import ItemAnswers, wording_of
 from generator._internal.importer.recognise.columns.header_rows import TableBlock
 from generator._internal.importer.recognise.rows.figure_line import FigureLine, Likeness
-from generator._internal.importer.recognise.rows.row_words import ANSWERS, Role, answer_word
 from generator._internal.model.finding import Finding, Place
 
 _TOPIC = "行"

@@ -10,8 +10,8 @@ from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.formats.cells.grid import Cell, Kind
 from generator._internal.formats.cells.header_names import side_in
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import side_by_verb
 from generator._internal.importer.recognise.footers import is_footer
-from generator._internal.importer.recognise.rows.row_words import side_by_verb
 from generator._internal.messages import _
 from generator._internal.system.lazy_regex import lazy_regex
 

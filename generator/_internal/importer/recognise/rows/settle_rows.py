@@ -9,6 +9,7 @@ from typing import Any
 
 from generator._internal.formats.cells.grid import Cell, Kind
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import Role, proposed_role, total_name
 from generator._internal.importer.prove.find_structure import Structure
 from generator._internal.importer.prove.run_sums import Run
 from generator._internal.importer.recognise.columns.header_rows import TableBlock
@@ -30,7 +31,6 @@ from generator._internal.importer.recognise.rows.row_records import (
     Subtotal,
     opening_record,
 )
-from generator._internal.importer.recognise.rows.row_words import Role, proposed_role, total_name
 from generator._internal.importer.recognise.split_tables import row_texts, whole_row_text
 from generator._internal.messages import N_, _
 from generator._internal.system.lazy_regex import lazy_regex

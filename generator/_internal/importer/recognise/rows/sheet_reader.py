@@ -11,6 +11,7 @@ from generator._internal.checks.arithmetic.totals import Total
 from generator._internal.formats.cells.cell_parser import ParseOptions, read_cell
 from generator._internal.formats.cells.grid import Cell, Grid, text_cell
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.cell_findings import FindingFactory
 from generator._internal.importer.prove.balance_chain import runs_backwards
 from generator._internal.importer.prove.claim import Claim
@@ -47,7 +48,6 @@ from generator._internal.importer.recognise.rows.row_records import (
     parse_record,
     problem_finding,
 )
-from generator._internal.importer.recognise.rows.row_words import Role
 from generator._internal.importer.recognise.rows.settle_rows import settle_rows
 from generator._internal.importer.recognise.rows.stated_figures import stated_entries, stated_households
 from generator._internal.importer.recognise.split_tables import SheetTable, row_texts

@@ -11,7 +11,7 @@ from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.formats.cells.grid import Cell, Kind, text_cell
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.numerals import read_sum
-from generator._internal.importer.recognise.rows.row_words import Role, proposed_role
+from generator._internal.formats.cells.row_words import Role, proposed_role
 from generator._internal.system.lazy_regex import lazy_regex
 
 _NUMBER = r"-?(?:[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?:\.[0-9]+)?"

@@ -65,6 +65,11 @@ _OF_THE_SUM = lazy_regex(
 )
 
 
+def may_hold_total(text: str) -> bool:
+    """Return whether ``text``, which may be a whole column, can hold a total's label; a cheap prefilter."""
+    return "计" in text or "总" in text or "共" in text
+
+
 def total_name(text: str) -> str:
     """Return what a total's label calls its rows: 应付款 of 应付款合计, and "" of 本月收入合计."""
     words = _AROUND_NAME.sub("", text)

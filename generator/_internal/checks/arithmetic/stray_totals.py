@@ -1,0 +1,75 @@
+"""Finds total rows in tables whose item has none: pages would add them to the rows that they sum."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+
+from generator._internal.checks.arithmetic.totals import Total
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import Role, may_hold_total, proposed_role, total_name
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import OF_WHICH, Table
+
+
+def stray_total_findings(resource: Resource) -> Iterator[Finding]:
+    """Yield an error for a total row that is proved to sum other rows, a warning for one that is not.
+
+    The label is never quoted, because it may stand in a column of names.
+    """
+    if resource.item.is_document or resource.item.has_check(Total):
+        return
+    table = resource.table
+    labels = _total_labels(table)
+    if not labels or not any(field.is_numeric for field in table.schema.fields):
+        return
+    lead = table.texts.get(table.schema.name_of("lead") or "", [""] * len(table))
+    entries = [i for i in range(len(table)) if i not in labels and not lead[i].startswith(OF_WHICH)]
+    bounds = [-1, *sorted(labels), len(table)]
+    sections = [
+        [i for i in range(start + 1, end) if not lead[i].startswith(OF_WHICH)]
+        for start, end in pairwise(bounds)
+    ]
+    has_stated_balances = table.schema.name_of("balance") is not None and not table.is_completed
+    for number, index in enumerate(bounds[1:-1]):
+        column, label = labels[index]
+        place = Place(resource.path, table.lines[index], column)
+        # 工资总额 and 电费合计 may name a single payment; 合计 and 本月小计 cannot.
+        is_bare = not total_name(label)
+        groups = (sections[number], sections[number + 1], entries)
+        if any(_is_sum(table, index, rows, is_bare=is_bare) for rows in groups):
+            yield Finding.of("total-stray", place)
+        elif is_bare or (label.endswith("计") and not has_stated_balances):
+            yield Finding.of("total-suspected", place)
+
+
+def _total_labels(table: Table) -> dict[int, tuple[str, str]]:
+    """Return the column and the label of each row that is worded like a total, by the row's index.
+
+    A label stands in the column that names the row, or in free text left of the figures.
+    """
+    found: dict[int, tuple[str, str]] = {}
+    is_left = True
+    for field in table.schema.fields:
+        if field.type != "string":
+            is_left = is_left and not field.is_numeric
+        elif (is_left or field.role == "lead") and "enum" not in field.constraints:
+            texts = table.texts.get(field.name, ())
+            if not may_hold_total("".join(texts)):
+                continue
+            for index, text in enumerate(texts):
+                if may_hold_total(text) and proposed_role(label := normalise_label(text)) is Role.TOTAL:
+                    found.setdefault(index, (field.name, label))
+    return found
+
+
+def _is_sum(table: Table, index: int, rows: Sequence[int], *, is_bare: bool) -> bool:
+    """Return whether row ``index`` sums ``rows``: in one column if its label is bare, else in all."""
+    if len(rows) < (1 if is_bare else 2):
+        return False
+    # A rate is not summed, and a computed balance says nothing about the row.
+    skipped = ("standard", "balance") if table.is_completed else ("standard",)
+    columns = [table.column(f.name) for f in table.schema.fields if f.is_numeric and f.role not in skipped]
+    matches = [cells[index] == sum(cells[row] or 0 for row in rows) for cells in columns if cells[index]]
+    return any(matches) and (is_bare or all(matches))

@@ -1,0 +1,64 @@
+"""An item of a county's own, filled in by hand: total rows, and cells of yes or no."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from generator._internal.model.resource import Resource
+from generator._internal.site.parts.html_tables import format_column
+from tests.support.counties import county_at, lean, verdict_on, written
+
+SCHEMA = """\
+name: wells
+title: 集体供水
+description: 各组的水费
+fields:
+  - {name: 组, type: string, example: 一组, role: lead, constraints: {required: true}}
+  - {name: 水费, type: number, unit: 元, step: "0.01", role: amount, example: "180.00"}
+  - {name: 已交, type: boolean, example: 是}
+disclosure:
+  category: assets
+  question: 各组交多少水费？
+  layout: list
+  cadence: monthly
+  applies_to: [village]
+  basis: {village: [VC25-35]}
+"""
+
+
+@pytest.fixture(scope="module")
+def root(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return written(lean(county_at(tmp_path_factory.mktemp("own"))), "schemas/wells.yaml", SCHEMA)
+
+
+def table_ending(root: Path, last: str) -> Resource:
+    """Return the checked table of two groups and the row ``last``."""
+    text = f"组,水费,已交\n一组,180.00,是\n二组,114.00,否\n{last}\n"
+    written(root, "content/dong/xi/wells/2026-02.csv", text)
+    return verdict_on(root).checked_villages["xi"].package.of_item("wells")[0]
+
+
+@pytest.mark.parametrize(
+    ("last", "codes"),
+    [
+        ("合计,294.00,", ["total-stray"]),
+        ("总 计,294.00,", ["total-stray"]),
+        ("东片小计,294.00,", ["total-stray"]),
+        ("合计,249.00,", ["total-suspected"]),
+        ("会计室,294.00,", []),
+        ("水管总额,50.00,", []),
+    ],
+)
+def test_a_total_row_holds_its_table_back_only_where_it_is_a_sum(root: Path, last: str, codes: list[str]):
+    resource = table_ending(root, last)
+
+    assert [finding.code for finding in resource.findings] == codes
+    assert resource.is_held_back == (codes == ["total-stray"])
+
+
+def test_yes_and_no_are_read_and_printed_in_chinese(root: Path):
+    table = table_ending(root, "三组,1.00,true").table
+
+    assert format_column(table.schema.field_named("已交"), table.column("已交")) == ["是", "否", "是"]
