@@ -15,7 +15,7 @@ NUMBERS = ("数量", "标准", "金额")
 
 
 def _ours() -> Callable[[Path, Path], int]:
-    from generator._internal.diff.manual_changes import entered_of
+    from generator._internal.diff.manual_changes import find_manual_changes
     from generator._internal.diff.table_diff import TableDiff, compare_tables
     from generator._internal.diff.text_table import TextTable, parse_text_table
     from generator._internal.formats.cells.text_file import detect_and_decode
@@ -39,7 +39,7 @@ def _ours() -> Callable[[Path, Path], int]:
         assert isinstance(new, TextTable)
         difference = compare_tables(old, new, schema)
         assert isinstance(difference, TableDiff)
-        return len(entered_of(difference, old, new, schema, None).changed)
+        return len(find_manual_changes(difference, old, new, schema, None).changed)
 
     return compare
 

@@ -9,7 +9,7 @@ import pytest
 from generator._internal.config.catalogue.schemas import load_catalogue
 from generator._internal.config.settings import load_settings
 from generator._internal.diff.diff_phrases import effect_text, moves_text
-from generator._internal.diff.manual_changes import ManualChanges, entered_of, largest_of
+from generator._internal.diff.manual_changes import ManualChanges, find_manual_changes, largest_of
 from generator._internal.diff.table_diff import TableDiff, compare_tables
 from generator._internal.diff.text_table import TextTable, parse_text_table
 from generator._internal.model.item import DisclosureItem
@@ -35,7 +35,7 @@ def entered(item: DisclosureItem, before: str, after: str) -> tuple[ManualChange
     assert isinstance(old, TextTable) and isinstance(new, TextTable)
     difference = compare_tables(old, new, item.schema)
     assert isinstance(difference, TableDiff), difference
-    return entered_of(difference, old, new, item.schema, item), difference
+    return find_manual_changes(difference, old, new, item.schema, item), difference
 
 
 def cells(found: ManualChanges) -> list[tuple[int, str, str, str]]:

@@ -10,7 +10,7 @@ from generator._internal.formats.cells.grid import Grid, text_cell
 from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.account.cell_dispositions import (
     Disposition,
-    account_for,
+    classify_cells,
     without_disposition,
 )
 from generator._internal.importer.cell_findings import FindingFactory
@@ -394,7 +394,7 @@ def test_every_filled_cell_has_exactly_one_fate():
     report = sheet(LEDGER, f"{PLAIN[0]}|经手人", f"{PLAIN[1]}|向某甲", *PLAIN[2:], "|合计|6000|3100")
 
     counts = {
-        disposition: sum(span.count for _file, span in report.account if span.disposition is disposition)
+        disposition: sum(span.count for _file, span in report.dispositions if span.disposition is disposition)
         for disposition in Disposition
     }
 
@@ -421,7 +421,7 @@ def test_a_table_is_not_written_while_another_part_of_its_sheet_has_an_error():
 def test_a_cell_that_no_reading_accounts_for_stops_the_import():
     grid = Grid("表", [[text_cell("收租"), text_cell("500")]])
 
-    account = account_for(grid, [0], {0: [{0: "摘要"}]}, ())
+    account = classify_cells(grid, [0], {0: [{0: "摘要"}]}, ())
 
     found = without_disposition(account, (), FindingFactory("表.xlsx", "表", bool))
     assert [(finding.cell, finding.finding.code) for finding in found] == [("B1", "sheet-cell-unplaced")]
@@ -432,7 +432,9 @@ def test_the_filing_columns_of_a_bank_s_export_draw_no_reminder():
     report = sheet(LEDGER, f"{PLAIN[0]}|交易渠道|对手信息", f"{PLAIN[1]}|网银|某养殖场")
 
     assert "sheet-heading-left" not in [finding.finding.code for _file, finding in report.all_findings()]
-    assert [span.cells for _file, span in report.account if span.disposition is Disposition.LEFT_OUT] == [
+    assert [
+        span.cells for _file, span in report.dispositions if span.disposition is Disposition.LEFT_OUT
+    ] == [
         "E3",
         "F3",
     ]

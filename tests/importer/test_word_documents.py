@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.importer.documents.document_yaml import rows_of
-from generator._internal.importer.documents.fields.document_account import settled_lines
+from generator._internal.importer.documents.fields.document_account import update_dispositions
 from generator._internal.importer.documents.identify_document import identify_document, is_document_text
 from generator._internal.importer.documents.reading.text_source import read_source
 from tests.support.importer.word_documents import SIGNED, body, index, open_texts, read
@@ -66,7 +66,7 @@ def test_a_table_stays_in_its_notice_and_gives_it_no_date():
 def test_a_picture_and_a_list_of_persons_stay_open_until_the_clerk_decides():
     found = read("notice", "通知", "名单如下：", table("姓名|金额", "甲某|100"), PICTURE, *SIGNED)
 
-    settled = settled_lines(index().items["notice"][-1], found.lines, found.fields, {3, 4})
+    settled = update_dispositions(index().items["notice"][-1], found.lines, found.fields, {3, 4})
 
     assert open_texts(found) == ["姓名 ｜ 金额", "甲某 ｜ 100", "（图片）"]
     assert [line.number for line in settled if line.disposition == "open"] == [5]

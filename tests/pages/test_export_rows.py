@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 from decimal import Decimal
 
-from generator._internal.exports.export_rows import judged_rows, village_rows
+from generator._internal.exports.export_rows import village_data_rows, village_rows
 from generator._internal.exports.export_tables import PERIODS, PUBLICATIONS, fixed_tables, item_tables
 from tests.support.counties import sample_config
 from tests.support.pages.drawing import SmallCounty, ledger
@@ -15,7 +15,7 @@ def rows_of(county: SmallCounty) -> list[tuple[str, dict[str, object]]]:
     village_data = county.book(date(2026, 10, 20))
     tables = item_tables(village_data.config.catalogue)
     by_name = {table.name: table for table in (*fixed_tables(), *tables.values())}
-    rows = [*village_rows(village_data.village), *judged_rows(village_data, tables)]
+    rows = [*village_rows(village_data.village), *village_data_rows(village_data, tables)]
     return [
         (name, dict(zip([c.name for c in by_name[name].columns], row, strict=True))) for name, row in rows
     ]

@@ -18,7 +18,7 @@ from generator._internal.diff.compare_snapshots import (
     redacted,
 )
 from generator._internal.diff.file_diff import FileChanges, TableChange, tables_by_part
-from generator._internal.diff.manual_changes import entered_of
+from generator._internal.diff.manual_changes import find_manual_changes
 from generator._internal.diff.snapshots import Snapshot
 from generator._internal.diff.table_diff import compare_tables
 from generator._internal.diff.text_table import EMPTY, ZERO, CompareProblem, Row, TextTable, cell_number
@@ -90,7 +90,7 @@ def _changes(
     for schema in schemas:
         difference = compare_tables(earlier, now, schema)
         if not isinstance(difference, CompareProblem):
-            entered = replace(entered_of(difference, earlier, now, schema, None), effects=effects)
+            entered = replace(find_manual_changes(difference, earlier, now, schema, None), effects=effects)
             is_same = not difference and not effects
             return FileChanges(() if is_same else (TableChange("", schema, difference, entered, now),))
     assert isinstance(difference, CompareProblem)

@@ -8,7 +8,7 @@ from decimal import Decimal
 
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.diff.balance_changes import BalanceChange
-from generator._internal.diff.manual_changes import ManualChanges, entered_of
+from generator._internal.diff.manual_changes import ManualChanges, find_manual_changes
 from generator._internal.diff.table_diff import TableDiff, compare_tables
 from generator._internal.diff.text_table import (
     EMPTY,
@@ -93,7 +93,7 @@ def compare_read(
             return FileChanges(refusal=difference)
         if difference:
             item = subject.item if not part else None
-            entered = entered_of(difference, earlier, later, schema, item)
+            entered = find_manual_changes(difference, earlier, later, schema, item)
             changes.append(TableChange(part, schema, difference, entered, later))
     return FileChanges(tuple(changes))
 

@@ -49,7 +49,7 @@ class ManualChanges:
         return bool(self.added or self.removed or self.changed)
 
 
-def entered_of(
+def find_manual_changes(
     difference: TableDiff,
     before: TextTable,
     after: TextTable,

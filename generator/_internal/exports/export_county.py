@@ -14,7 +14,7 @@ from generator._internal.checks.receipt_checks import read_with_receipts
 from generator._internal.checks.registry import require_valid_checks
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.exports.csv_export import CsvWriter, PackageWriter
-from generator._internal.exports.export_rows import Row, judged_rows, log_rows, village_rows
+from generator._internal.exports.export_rows import Row, log_rows, village_data_rows, village_rows
 from generator._internal.exports.export_tables import TABLES, ExportTable, fixed_tables, item_tables
 from generator._internal.exports.parquet_export import ParquetWriter
 from generator._internal.exports.sqlite_export import SqliteWriter
@@ -195,7 +195,7 @@ def _fill(
         village_data = load_village(records, config, as_of, (NO_VERSIONS, timelines[village.folder]))
         for name, row in village_rows(village):
             open_tables.put(name, row)
-        for name, row in judged_rows(village_data, open_tables.items):
+        for name, row in village_data_rows(village_data, open_tables.items):
             open_tables.put(name, row)
         result.held += sum(
             resource.is_held_back for resource in village_data.checked_village.package.resources

@@ -48,7 +48,7 @@ def village_rows(village: Village) -> Iterator[tuple[str, Row]]:
     )
 
 
-def judged_rows(village_data: VillageData, tables: _Tables) -> Iterator[tuple[str, Row]]:
+def village_data_rows(village_data: VillageData, tables: _Tables) -> Iterator[tuple[str, Row]]:
     """Yield every row of a checked village, each with the name of its table.
 
     A held-back table appears among the periods but has no rows; lists of persons appear in neither.

@@ -64,7 +64,7 @@ class ImportedTable:
 
 @dataclass(frozen=True, slots=True)
 class ImportedDocument:
-    """A document with its fields and the account of its text; ``table`` has its file, state and findings."""
+    """A document with its fields and source lines; ``table`` has its file, state and findings."""
 
     table: ImportedTable
     fields: Mapping[str, str]
@@ -90,11 +90,12 @@ class EmptyPeriod:
 class ImportReport:
     """The imported tables, and the findings on files and sheets.
 
+    ``placed`` has a result for each recognised table, whether it is written or held back.
     ``nothing`` lists the periods that a sheet declares 本期无. ``forms`` gives each file's format: xlsx, xls
     or the encoding of a text. ``workbooks`` are the uploaded sheets without the clerk's edits, plus the
     columns that they lack; ``confirmed`` are the mapping files that change. ``following`` are existing tables
-    whose balances follow from the imported ones; their drafts have no records. ``account`` has the
-    disposition of every filled cell.
+    whose balances follow from the imported ones; their drafts have no records. ``dispositions`` says
+    what became of every filled cell.
     """
 
     placed: list[ImportedTable] = field(default_factory=list)
@@ -106,7 +107,7 @@ class ImportReport:
     nothing: list[EmptyPeriod] = field(default_factory=list)
     following: list[ImportedTable] = field(default_factory=list)
     documents: list[ImportedDocument] = field(default_factory=list)
-    account: list[tuple[str, CellSpan]] = field(default_factory=list)
+    dispositions: list[tuple[str, CellSpan]] = field(default_factory=list)
 
     def all_findings(self) -> list[tuple[str, CellFinding]]:
         """Return every error and reminder once, with the file that it is about."""

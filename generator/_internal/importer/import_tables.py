@@ -139,7 +139,7 @@ def import_tables(
             balances = closings_after(parsed, context.closings) if is_picture else context.closings
             balances = closings_before([draft for _file, draft in parsed], balances)
             recognised = recognise_tables(part, given, replace(context, closings=balances, rows=rows))
-            report.account += [(file, span) for span in recognised.account]
+            report.dispositions += [(file, span) for span in recognised.dispositions]
             report.findings += [(file, finding) for finding in recognised.findings]
             report.skipped += [(file, skipped) for skipped in recognised.skipped]
             for draft in recognised.drafts:

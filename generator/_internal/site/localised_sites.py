@@ -10,7 +10,7 @@ from generator._internal.messages.languages import SOURCE, Language
 from generator._internal.model.site import Edition, NavEntry, Page, Site
 
 # The 404 page is served at any address, so it exists in the main language only.
-ONCE = ("404.html",)
+UNTRANSLATED_PAGES = ("404.html",)
 
 
 def editions_of(languages: Sequence[Language]) -> tuple[Edition, ...]:
@@ -55,14 +55,18 @@ def with_url_prefix(site: Site, edition: Edition, editions: tuple[Edition, ...])
         site,
         url=prefix + site.url,
         nav=tuple(_prefixed_entry(entry, prefix) for entry in site.nav),
-        pages=tuple(placed_page(page, site.url, prefix) for page in site.pages if page.url not in ONCE),
+        pages=tuple(
+            with_language_prefix(page, site.url, prefix)
+            for page in site.pages
+            if page.url not in UNTRANSLATED_PAGES
+        ),
         files=tuple(replace(file, path=f"{prefix}{file.path}") for file in site.files),
         edition=edition,
         editions=editions,
     )
 
 
-def placed_page(page: Page, home: str, prefix: str) -> Page:
+def with_language_prefix(page: Page, home: str, prefix: str) -> Page:
     """Return a page of the site at ``home`` with a language's ``prefix`` before its addresses."""
     section = prefix + page.section if page.section or not home else ""
     return replace(page, url=prefix + page.url, section=section)

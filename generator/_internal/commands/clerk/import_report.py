@@ -310,7 +310,7 @@ def _moved_rows(table: ImportedTable) -> int:
 
 def account_facts(report: ImportReport) -> list[dict[str, object]]:
     """Return the disposition of every filled cell, in spans of one column."""
-    return [_span_facts(file, span) for file, span in report.account]
+    return [_span_facts(file, span) for file, span in report.dispositions]
 
 
 def _span_facts(file: str, span: CellSpan) -> dict[str, object]:
@@ -346,7 +346,7 @@ def _plain(amount: Decimal) -> str:
 def account_lines(report: ImportReport, file: str) -> Iterator[str]:
     """Yield how many cells of each sheet of a file met each disposition."""
     counts: dict[str, Counter[str]] = {}
-    for source, span in report.account:
+    for source, span in report.dispositions:
         if source == file:
             counts.setdefault(span.sheet, Counter())[span.disposition] += span.count
     for sheet, by_disposition in counts.items():

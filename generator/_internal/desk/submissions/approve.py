@@ -146,7 +146,7 @@ class Approval:
             if table.record_root.repository is None and not table.sheet.is_nil:
                 plan.files[table.name] = table.ours
         # The clerk's answers lie in the private content folder, even where all her tables are public.
-        for private in map(self._record_roots.of, self._record_roots.bases()[1:]):
+        for private in map(self._record_roots.of, self._record_roots.content_roots()[1:]):
             plan = plans.get(private.folder) or self._plan(private, record, tips)
             plan.files |= self._contents_store.kept_answers(record.number, private, tables)
             if plan.files or plan.theirs:
@@ -154,9 +154,9 @@ class Approval:
         day = signature.moment.date()
         generated: dict[Path, bytes] = {}
         generated |= with_publication_lines(
-            self._record_roots, record, tables, signature.person.role, day, self._committed
+            self._record_roots, record, tables, signature.person.role, day, self._committed_content
         )
-        generated |= commitments_of(self._record_roots, tables, self._committed)
+        generated |= commitments_of(self._record_roots, tables, self._committed_content)
         for path, content in generated.items():
             record_root = self._record_roots.of(path)
             if record_root.folder not in plans:
@@ -204,7 +204,7 @@ class Approval:
                     continue
             yield name, blob
 
-    def _committed(self, path: Path) -> bytes | None:
+    def _committed_content(self, path: Path) -> bytes | None:
         """Return the committed content of ``path``, or the content on disk in a root without git."""
         record_root = self._record_roots.of(path)
         if record_root.repository is None:

@@ -106,7 +106,7 @@ def commitments_of(
     An unreadable list gets no commitment: it is held back, and ``cunwu check`` reports it.
     """
     files: dict[Path, bytes] = {}
-    content = record_roots.bases()[0]
+    content = record_roots.content_roots()[0]
     for submitted in tables:
         location = submitted.location
         if not location.item.is_private or location.path.suffix != ".csv":

@@ -101,14 +101,14 @@ class RecordRoots:
         """Return ``path`` with the symlinks among its folders resolved, as they are in record roots."""
         return Path(os.path.realpath(path.parent)) / path.name
 
-    def bases(self) -> tuple[Path, ...]:
+    def content_roots(self) -> tuple[Path, ...]:
         """Return the content roots, the public one first, links followed."""
         self.open()
         return self._bases
 
     def display_path(self, path: Path) -> str:
         """Return the display path of ``path``, the form that findings use."""
-        for base in (self.root, *(base.parent for base in self.bases())):
+        for base in (self.root, *(base.parent for base in self.content_roots())):
             if path.is_relative_to(base):
                 return path.relative_to(base).as_posix()
         return path.name
@@ -119,7 +119,7 @@ class RecordRoots:
         Paths may come from another machine, so GitRefusedError is raised for any that is not a table's.
         """
         config = self.open()
-        for base in self.bases():
+        for base in self.content_roots():
             path = next(
                 (p for p in (self.root / display_path, base.parent / display_path) if p.is_relative_to(base)),
                 None,
@@ -131,7 +131,7 @@ class RecordRoots:
                 continue
             if path.parent != base / record.village / record.name or is_outside(path, base):
                 continue
-            if record.item.is_private == (base != self.bases()[0]) and record.stem == path.stem:
+            if record.item.is_private == (base != self.content_roots()[0]) and record.stem == path.stem:
                 return TableLocation(path, base, record.village, record.item, path.stem)
         raise GitRefusedError(_("「{path}」不是本县公开内容的位置，没有收下").format(path=display_path))
 
@@ -140,7 +140,7 @@ class RecordRoots:
 
         A village's answers in the private content folder count as one.
         """
-        for private in self.bases()[1:]:
+        for private in self.content_roots()[1:]:
             if path.name == ANSWERS and path.is_relative_to(private):
                 return len(path.relative_to(private).parts) in (2, 3) and not is_outside(path, private)
         base = self.root / MAPPINGS
@@ -148,7 +148,7 @@ class RecordRoots:
 
     def register_of(self, location: TableLocation) -> Path:
         """Return the register in which a table is entered."""
-        return self.bases()[0] / location.folder / "publications.csv"
+        return self.content_roots()[0] / location.folder / "publications.csv"
 
     def _config_stats(self) -> tuple[int, int]:
         times = [

@@ -59,7 +59,7 @@ class Revert:
     ) -> Submission:
         """Return a submission to the clerk with a reason, by a commit that the reviewer's key signs."""
         reason_text = reason_of(reason, is_required=True)
-        record = self._waiting(number)
+        record = self._find_submission(number)
         tables = self._approval.waiting_tables(record)
         person = self._reviewers.require(reviewer, [table.location.folder for table in tables])
         trailers = {REVIEWED: f"{person.role}（{person.name}）", RETURNED: reason_text}
@@ -95,7 +95,7 @@ class Revert:
             raise GitRefusedError(_("这份提交已经退回或撤回过了"))
         return find_submission(main_repository, self._contents_store, number).submission
 
-    def _waiting(self, number: str) -> SubmissionRecord:
+    def _find_submission(self, number: str) -> SubmissionRecord:
         self._record_roots.main_repository.branch()
         return find_submission(self._record_roots.main_repository, self._contents_store, number)
 
@@ -168,7 +168,7 @@ class Revert:
         unversioned = self._unversioned_tables(record)
         # Check every repository before changing any.
         plans = [
-            (record_root, *self._restored(record_root, number, record))
+            (record_root, *self._files_before_approval(record_root, number, record))
             for record_root in reversed(self._record_roots.all())
             if record_root.repository is not None
         ]
@@ -196,7 +196,7 @@ class Revert:
         for table in unversioned:
             _restore_unversioned(table)
 
-    def _restored(
+    def _files_before_approval(
         self, record_root: RecordRoot, number: str, record: SubmissionRecord
     ) -> tuple[str, dict[str, bytes | None]]:
         """Return the tip of a root's main branch, and the files as they were before the approval."""

@@ -65,7 +65,7 @@ def list_finished(repository: Repository) -> Iterator[SubmissionRecord]:
     """Yield the latest approved, reverted, rejected and withdrawn submissions, newest first."""
     grep = f"--grep={NUMBER}: {BRANCH}"
     commits = list_notes(repository.repo_root, "-F", grep, "-n", str(3 * _SHOWN), "HEAD")
-    records = list(_approved(commits))
+    records = list(_approved_submissions(commits))
     for kind, reason_trailer in (("returned", RETURNED), ("withdrawn", WITHDRAWN)):
         refs = (f"--count={_SHOWN}", "--sort=-committerdate", f"{DONE}{kind}/")
         for logged in list_ref_commits(repository.repo_root, *refs):
@@ -94,13 +94,15 @@ def find_submission(
             return record
     grep = f"--grep={NUMBER}: {number}"
     commits = list_notes(repository.repo_root, "-F", grep, "-n", "9", "HEAD")
-    for record in _approved(logged for logged in commits if number in parse_message(logged.text).get(NUMBER)):
+    for record in _approved_submissions(
+        logged for logged in commits if number in parse_message(logged.text).get(NUMBER)
+    ):
         if record.number == number:
             return record
     raise GitRefusedError(_("没有编号为「{number}」的提交").format(number=number))
 
 
-def _approved(commits: Iterator[CommitMessage]) -> Iterator[SubmissionRecord]:
+def _approved_submissions(commits: Iterator[CommitMessage]) -> Iterator[SubmissionRecord]:
     reverted: dict[str, tuple[CommitMessage, SubmissionMessage]] = {}
     approved: dict[str, tuple[CommitMessage, SubmissionMessage]] = {}
     for logged in commits:

@@ -90,7 +90,7 @@ class CarryAlong:
         if self._address and host and not is_allowed_host(host, self._settings.private_hosts):
             text = _("要经 {host} 传送，请在 site_config/county.yaml 里写 private_hosts: [{host}]")
             return text.format(host=host)
-        if host is None or self._passing().receipts() is None:
+        if host is None or self._pass_through_repository().receipts() is None:
             return _(
                 "远端旁边没有名单的仓库。自己的服务器请再运行一次 cunwu install-server；"
                 "代码托管平台请建一个不公开的，名称后面加 -private"
@@ -172,7 +172,7 @@ class CarryAlong:
         # A server may follow a remote from before it had a lists' repository of its own.
         carriers = [
             *filter(None, [lists_carrier]),
-            *([self._passing()] if is_publisher or lists_carrier is None else []),
+            *([self._pass_through_repository()] if is_publisher or lists_carrier is None else []),
         ]
         for carrier in carriers:
             there = carrier.receipts()
@@ -236,7 +236,7 @@ class CarryAlong:
         )
         return Carrier(repo_root, remote, extra=self._extra) if repo_root and remote else None
 
-    def _passing(self) -> Carrier:
+    def _pass_through_repository(self) -> Carrier:
         """Return the lists' repository as reached from the public clone, which keeps nothing of it."""
         settings = remote_settings(_PASSING, self._address)
         options = tuple(word for key, value in settings.items() for word in ("-c", f"{key}={value}"))

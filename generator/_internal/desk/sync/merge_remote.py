@@ -51,7 +51,7 @@ class RemoteMerge:
             self._require_signed_off(record_root, theirs, ours)
             if not is_trusted:
                 self._require_only_records(record_root, changed, ours, theirs)
-            files = dict(changed) if base == ours else self._merged(record_root, base, ours, theirs)
+            files = dict(changed) if base == ours else self._merge_changes(record_root, base, ours, theirs)
             require_saved(
                 repository, files, lambda name: self._record_roots.display_path(repository.repo_root / name)
             )
@@ -107,13 +107,13 @@ class RemoteMerge:
         """Raise GitRefusedError if a bundle changes more than records, or contains personal data."""
         repository = record_root.repository
         assert repository is not None
-        bases = self._record_roots.bases()
+        content_roots = self._record_roots.content_roots()
         reviewer_files = {self._record_roots.root / name for name in (PEOPLE, SIGNERS)}
         for name, blob in changed.items():
             path = repository.repo_root / name
-            is_record = any(path.is_relative_to(base) for base in bases) or self._record_roots.is_mapping(
-                path
-            )
+            is_record = any(
+                path.is_relative_to(base) for base in content_roots
+            ) or self._record_roots.is_mapping(path)
             if (blob is not None and not blob.is_plain) or not (is_record or path in reviewer_files):
                 raise GitRefusedError(
                     _(
@@ -140,7 +140,7 @@ class RemoteMerge:
                     )
                 )
 
-    def _merged(
+    def _merge_changes(
         self, record_root: RecordRoot, base: str, ours: str, theirs: str
     ) -> dict[str, bytes | Blob | None]:
         """Return their changes on top of ``ours``; raises GitRefusedError if both changed one table."""
@@ -184,7 +184,7 @@ class RemoteMerge:
 def both_appended(base: bytes, ours: bytes, theirs: bytes) -> bytes:
     """Merge two versions of a list by line, applying both sides' additions and removals."""
     if ours.startswith(base) and (not base or base.endswith(b"\n")):
-        return _with_final_newline(theirs) + ours[len(base) :] if base else _joined(ours, theirs)
+        return _with_final_newline(theirs) + ours[len(base) :] if base else _concatenate_lines(ours, theirs)
     old = base.splitlines()
     our_lines = ours.splitlines()
     removed = [line for line in old if line not in our_lines]
@@ -195,7 +195,7 @@ def both_appended(base: bytes, ours: bytes, theirs: bytes) -> bytes:
     return _with_final_newline(b"".join(their_lines)) + b"".join(added)
 
 
-def _joined(ours: bytes, theirs: bytes) -> bytes:
+def _concatenate_lines(ours: bytes, theirs: bytes) -> bytes:
     """Concatenate two lists without a common base, keeping shared lines once."""
     present: Sequence[bytes] = theirs.splitlines()
     added = [line for line in ours.splitlines(keepends=True) if line.rstrip(b"\r\n") not in present]

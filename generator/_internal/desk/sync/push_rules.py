@@ -67,7 +67,7 @@ def check_push(
             code = "push-unproved" if purges else "push-rewrites"
             return [Finding.of(code, Place(PURGES), old=before[:_SHORT], problem=problem)]
         base = rewritten
-    elif not is_proposed and (problem := _unproved(repository, tip, prefix, purges)):
+    elif not is_proposed and (problem := _why_purge_is_unproved(repository, tip, prefix, purges)):
         # Once logged, such a record would fail every later verification.
         return [Finding.of("push-unproved", Place(PURGES), old=before[:_SHORT], problem=problem)]
     if not _restricts_changes(permissions):
@@ -81,7 +81,7 @@ def check_push(
         others = [
             c for c in commits if not c.changes or any(change.path not in allowed for change in c.changes)
         ]
-        findings += _unsigned(repository, others, prefix)
+        findings += _unsigned_commit_findings(repository, others, prefix)
     if permissions.needs_sign_off and not is_proposed:
         findings += unsigned_changes(repository, commits, permissions)
     return findings
@@ -133,7 +133,7 @@ def _forbidden_changes(
     scopes = [scope for person in permissions.people.named(user) for scope in person.places]
     is_keeper = permissions.people.keeps(user)
     reported: set[str] = set()
-    for commit_id, paths in _touched(repository, commits, span):
+    for commit_id, paths in _changed_files(repository, commits, span):
         for path in paths:
             scope = permissions.place_of(path)
             is_permitted = is_keeper if not scope else not folders_without_permission(scopes, (scope,))
@@ -144,7 +144,7 @@ def _forbidden_changes(
             yield Finding.of(code, Place(path), user=user, commit=commit_id[:_SHORT])
 
 
-def _touched(
+def _changed_files(
     repository: Repository, commits: Sequence[Commit], span: tuple[str, str]
 ) -> Iterator[tuple[str, list[str]]]:
     """Yield the files that each commit changes, oldest first, then those of the whole range.
@@ -164,7 +164,9 @@ def _touched(
     yield tip, sorted(repository.changes(base, tip))
 
 
-def _unsigned(repository: Repository, commits: Sequence[Commit], prefix: str) -> Iterator[Finding]:
+def _unsigned_commit_findings(
+    repository: Repository, commits: Sequence[Commit], prefix: str
+) -> Iterator[Finding]:
     for commit in reversed(commits):
         parent = commit.parents[0] if commit.parents else commit.id
         allowed = repository.read([f"{parent}:{prefix}{SIGNERS}"])[0]
@@ -230,7 +232,7 @@ def _read_purge(
         return read_purge_record(directory), verify_record(directory, signers)
 
 
-def _unproved(repository: Repository, tip: str, prefix: str, purges: Sequence[str]) -> str:
+def _why_purge_is_unproved(repository: Repository, tip: str, prefix: str, purges: Sequence[str]) -> str:
     """Return why one of the records ``purges`` proves nothing in a county that lists signers, or ""."""
     allowed = repository.read([f"{tip}:{prefix}{SIGNERS}"])[0] if purges else None
     verdicts = (_read_purge(repository, tip, path, allowed)[1] for path in purges if allowed is not None)

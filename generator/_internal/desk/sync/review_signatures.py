@@ -127,7 +127,7 @@ def _added_by_merge(repository: Repository, commit: Commit) -> list[str]:
     wrong = []
     for path in sorted({*our_changes, *their_changes, *result}):
         if path in our_changes and path in their_changes and our_changes[path] != their_changes[path]:
-            is_joined = path.endswith(_REGISTER) and _is_joined(repository, commit, path)
+            is_joined = path.endswith(_REGISTER) and _is_union_of_sides(repository, commit, path)
             if not is_joined:
                 wrong.append(path)
             continue
@@ -138,7 +138,7 @@ def _added_by_merge(repository: Repository, commit: Commit) -> list[str]:
     return wrong
 
 
-def _is_joined(repository: Repository, commit: Commit, path: str) -> bool:
+def _is_union_of_sides(repository: Repository, commit: Commit, path: str) -> bool:
     """Return whether a register holds the lines of both sides and no other."""
     now, *sides = repository.read([f"{name}:{path}" for name in (commit.id, *commit.parents)])
     lines = [set((content or b"").splitlines()) for content in sides]

@@ -36,16 +36,16 @@ class EditConflict:
     ours: str
 
 
-def apply_edit(context: AppContext, key: str, edit: Edit, onward: str) -> Response:
-    """Apply a form to an upload and redirect to ``onward``; a stale form gets the conflict page.
+def apply_edit(context: AppContext, key: str, edit: Edit, next_url: str) -> Response:
+    """Apply a form to an upload and redirect to ``next_url``; a stale form gets the conflict page.
 
     Raises UploadNotFoundError and BadFormError.
     """
     upload, form = context.uploads.load(key), _form_of(context)
     while True:
         changed = edit(upload, form)
-        if _same(changed, upload):
-            return redirect(onward)
+        if _have_same_content(changed, upload):
+            return redirect(next_url)
         if form.get("version", "") != str(upload.version):
             return _conflict_page(context, upload, changed, form)
         try:
@@ -53,7 +53,7 @@ def apply_edit(context: AppContext, key: str, edit: Edit, onward: str) -> Respon
         except EditConflictError as stale:
             upload = stale.current
             continue
-        return redirect(onward)
+        return redirect(next_url)
 
 
 def _form_of(context: AppContext) -> MultiDict[str, str]:
@@ -66,7 +66,7 @@ def _form_of(context: AppContext) -> MultiDict[str, str]:
     return form
 
 
-def _same(first: Upload, second: Upload) -> bool:
+def _have_same_content(first: Upload, second: Upload) -> bool:
     return replace(first, version=0, seen={}) == replace(second, version=0, seen={})
 
 

@@ -10,7 +10,7 @@ from datetime import date
 
 from generator._internal.desk.web.county_cache import CountySnapshot, FileStats, village_stats
 from generator._internal.desk.web.uploads import TableHints, Upload, UploadStore
-from generator._internal.desk.web.views.source_account import account_of
+from generator._internal.desk.web.views.source_account import read_document_source
 from generator._internal.formats.cells.header_names import ColumnMapping
 from generator._internal.formats.cells.row_words import ANSWERS
 from generator._internal.importer.cell_findings import CellFinding
@@ -172,7 +172,7 @@ class ImportCache:
             report = self._report(upload, snapshot, day)
             villages = {table.draft.village.slug: table.draft.village for table in report.placed}
             stats = {affected: village_stats(affected, snapshot.config) for affected in villages.values()}
-            upload = self._with_seen(upload, report)
+            upload = self._with_first_digests(upload, report)
             imported = ImportedUpload(upload, report, snapshot)
             self._cache[key] = (imported, stats)
             while len(self._cache) > _CACHE_SIZE:
@@ -183,7 +183,7 @@ class ImportCache:
         if upload.document is not None:
             draft = document_draft(upload, snapshot)
             if draft is not None:
-                draft = replace(draft, lines=account_of(self._uploads, upload, draft.item).lines)
+                draft = replace(draft, lines=read_document_source(self._uploads, upload, draft.item).lines)
             return check_document(draft, snapshot.config, day, snapshot.county) if draft else ImportReport()
         contents = self._uploads.contents(upload)
         options = _import_options(upload, snapshot)
@@ -199,7 +199,7 @@ class ImportCache:
                 _keep_given_witnesses(table)
         return report
 
-    def _with_seen(self, upload: Upload, report: ImportReport) -> Upload:
+    def _with_first_digests(self, upload: Upload, report: ImportReport) -> Upload:
         """Return the upload with the digest that each target file had when it was first seen."""
         digests = {table.target.display_path: _digest(table) for table in (*report.placed, *report.following)}
         new = {

@@ -67,9 +67,9 @@ def parse_table_path(display_path: str, snapshot: CountySnapshot) -> TablePath |
     )
     if village is None or record.item is None or not display_path.endswith(f".{suffix_of(record.item)}"):
         return None
-    bases = (config.settings.content, config.settings.private_content or config.settings.content)
+    content_roots = (config.settings.content, config.settings.private_content or config.settings.content)
     if display_path.rpartition("/")[0] not in [
-        config.display_path(base / village.folder / record.name) for base in bases
+        config.display_path(base / village.folder / record.name) for base in content_roots
     ]:
         return None
     return TablePath(display_path, village, record.item, record.period, record.slug)
@@ -80,7 +80,7 @@ def document_items(snapshot: CountySnapshot) -> Iterator[DisclosureItem]:
     yield from (found[-1] for found in snapshot.config.catalogue.versions.values() if found[-1].is_document)
 
 
-def first_place(item: DisclosureItem, village: str, day: date) -> TableHints:
+def default_location(item: DisclosureItem, village: str, day: date) -> TableHints:
     """Return where a document that is still empty would be filed."""
     return TableHints(village, item.name, str(day.year) if _is_by_year(item) else day.isoformat())
 

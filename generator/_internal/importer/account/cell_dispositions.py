@@ -52,7 +52,7 @@ class CellSpan:
         return ":".join(cell_name(row, self.column) for row in ends)
 
 
-def account_for(
+def classify_cells(
     grid: Grid,
     rows: Iterable[int],
     taken: Mapping[int, Sequence[Mapping[int, str]]],
@@ -93,7 +93,7 @@ def whole_sheet(grid: Grid, disposition: Disposition, why: str = "") -> list[Cel
     """Return the account of a sheet whose cells all share one disposition."""
     return [
         replace(span, disposition=disposition, why=why)
-        for span in account_for(grid, range(len(grid.rows)), {}, ())
+        for span in classify_cells(grid, range(len(grid.rows)), {}, ())
     ]
 
 

@@ -17,12 +17,14 @@ def hidden_parts(grid: Grid, reporter: FindingFactory) -> Iterator[CellFinding]:
     rows = [row for row in sorted(grid.hidden_rows) if row < len(grid.rows)]
     rows = [row for row in rows if row_texts(grid, row)]
     if rows:
-        shown = _listed([str(row + 1) for row in rows])
+        shown = _abbreviated_list([str(row + 1) for row in rows])
         yield reporter.finding("sheet-filtered" if grid.is_filtered else "sheet-hidden-rows", rows=shown)
     columns = [column for column in sorted(grid.hidden_columns) if column < grid.width]
     columns = [column for column in columns if any(not row[column].is_blank for row in grid.rows)]
     if columns:
-        yield reporter.finding("sheet-hidden-columns", columns=_listed(list(map(column_name, columns))))
+        yield reporter.finding(
+            "sheet-hidden-columns", columns=_abbreviated_list(list(map(column_name, columns)))
+        )
     yield from _struck_parts(grid, reporter)
 
 
@@ -33,16 +35,16 @@ def _struck_parts(grid: Grid, reporter: FindingFactory) -> Iterator[CellFinding]
     struck_rows = {row for row in rows if _is_struck(grid, row)}
     if struck_rows:
         yield reporter.finding(
-            "sheet-struck-rows", rows=_listed([str(row + 1) for row in sorted(struck_rows)])
+            "sheet-struck-rows", rows=_abbreviated_list([str(row + 1) for row in sorted(struck_rows)])
         )
     cells = [cell_name(*position) for position in struck if position[0] not in struck_rows]
     if cells:
-        yield reporter.finding("sheet-struck-cells", cells=_listed(cells))
+        yield reporter.finding("sheet-struck-cells", cells=_abbreviated_list(cells))
     if grid.struck_by_rule:
-        yield reporter.finding("sheet-struck-by-rule", cells=_listed(grid.struck_by_rule))
+        yield reporter.finding("sheet-struck-by-rule", cells=_abbreviated_list(grid.struck_by_rule))
     unseen = [cell_name(*position) for position in _filled_cells(grid, grid.unseen)]
     if unseen:
-        yield reporter.finding("sheet-unseen-cells", cells=_listed(unseen))
+        yield reporter.finding("sheet-unseen-cells", cells=_abbreviated_list(unseen))
 
 
 def _filled_cells(grid: Grid, positions: Collection[tuple[int, int]]) -> list[tuple[int, int]]:
@@ -56,7 +58,7 @@ def _is_struck(grid: Grid, row: int) -> bool:
     return 2 * sum((row, column) in grid.struck for column in filled) > len(filled)
 
 
-def _listed(words: Sequence[str]) -> str:
+def _abbreviated_list(words: Sequence[str]) -> str:
     shown = "、".join(words[:_NUMBERS_SHOWN])
     if len(words) <= _NUMBERS_SHOWN:
         return shown

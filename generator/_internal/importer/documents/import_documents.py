@@ -14,7 +14,7 @@ from generator._internal.importer.documents.document_yaml import field_name, giv
 from generator._internal.importer.documents.fields.document_account import (
     OPEN,
     SourceLine,
-    settled_lines,
+    update_dispositions,
     with_lines,
 )
 from generator._internal.importer.documents.fields.document_period import (
@@ -115,7 +115,7 @@ def _document_sheets(file: str, run: DocumentImport) -> list[str]:
 
     report.findings = [(f, finding) for f, finding in report.findings if not is_read(f, finding.sheet)]
     report.skipped = [(f, skipped) for f, skipped in report.skipped if not is_read(f, skipped.sheet)]
-    report.account = [(f, span) for f, span in report.account if not is_read(f, span.sheet)]
+    report.dispositions = [(f, span) for f, span in report.dispositions if not is_read(f, span.sheet)]
     return sheets
 
 
@@ -170,7 +170,7 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     check_identity = run.options.check_identity if period else None
     # Without its date a document is held anyway; the checks say so at that field.
     period = period or Period.holding(run.as_of, "day")
-    lines = settled_lines(item, recognised.lines, fields, run.choices.left_out)
+    lines = update_dispositions(item, recognised.lines, fields, run.choices.left_out)
     draft = DocumentDraft(
         village, index.governing(name, period) or item, period, given_identity.slug, fields, lines
     )
@@ -194,7 +194,7 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     if check_identity is not None:
         own = OwnWords(title_texts(blocks), has_years=bool(recognised.period) or item.period_kind is None)
         table.findings += map(CellFinding, check_identity(file, table.draft, own))
-    _settle(table, run)
+    _write_or_hold_back(table, run)
     run.report.documents.append(ImportedDocument(table, fields, lines))
     return table.findings
 
@@ -252,8 +252,8 @@ def _choice_findings(file: str, lines: Sequence[SourceLine], choices: LineChoice
         yield CellFinding(Finding.of("document-line-unknown", Place(file), number=number))
 
 
-def _settle(table: ImportedTable, run: DocumentImport) -> None:
-    """Decide what becomes of a checked document, and write it."""
+def _write_or_hold_back(table: ImportedTable, run: DocumentImport) -> None:
+    """Set a checked document's state, and write it unless it is held back."""
     target, place = table.target, Place(table.target.display_path)
     earlier = next((d.table for d in run.report.documents if d.table.target.path == target.path), None)
     if earlier is not None and earlier.is_sound:

@@ -121,15 +121,15 @@ def marked_copy(content: bytes, book: grid.Workbook, findings: Sequence[CellFind
             for source in book.grids:
                 if source.name in copy.sheetnames:
                     _write_added(copy[source.name], source)
-            return _marked(copy, {source.name: source.name for source in book.grids}, findings)
+            return _annotate(copy, {source.name: source.name for source in book.grids}, findings)
         except Exception:  # noqa: S110 (see below)
             # Calamine reads the files of WPS and others, but openpyxl fails on their odd styles, names and
             # pictures with any kind of error. The clerk needs a copy all the same.
             pass
-    return _marked(*_rebuilt(book.grids), findings)
+    return _annotate(*_rebuilt(book.grids), findings)
 
 
-def _marked(copy: Workbook, names: Mapping[str, str], findings: Sequence[CellFinding]) -> bytes:
+def _annotate(copy: Workbook, names: Mapping[str, str], findings: Sequence[CellFinding]) -> bytes:
     """Return ``copy`` annotated; ``names`` maps the original sheet names to those in the copy."""
     if TO_CORRECT in copy.sheetnames:
         del copy[TO_CORRECT]

@@ -44,13 +44,13 @@ def _make_distinct(item: DisclosureItem, first: Mapping[str, str], second: dict[
         name = column.name
         is_key = name in item.schema.primary_key or column.constraints.get("unique")
         if (is_key or column.role == "voucher") and second[name] == first[name]:
-            second[name] = _next_code(first[name]) if name in codes else _following(column, first[name])
+            second[name] = _next_code(first[name]) if name in codes else _next_key(column, first[name])
     keys = [rule.columns for rule in item.rules(Repeated) if not rule.part]
     keys += [rule.by for rule in item.rules(Overlaps) if not rule.part]
     for names in keys:
         if all(first[name] == second[name] for name in names):
             name = next((name for name in reversed(names) if first[name]), names[-1])
-            second[name] = _following(item.schema.field_named(name), first[name])
+            second[name] = _next_key(item.schema.field_named(name), first[name])
 
 
 def _next_code(text: str) -> str:
@@ -69,7 +69,7 @@ def _example(column: Field) -> str:
     return column.example or (str(allowed[0]) if column.is_required and allowed else "")
 
 
-def _following(column: Field, text: str) -> str:
+def _next_key(column: Field, text: str) -> str:
     """Return a valid key value that follows ``text``; ``text`` itself where nothing else fits."""
     allowed = list(column.constraints.get("enum", ()))
     if allowed:

@@ -56,7 +56,7 @@ def template_bytes(item: DisclosureItem, *, village: str, period: str) -> bytes:
     example = example_rows(item)[0]
     _title_rows(sheet, template_title(item, village, period), last)
     for index, column in enumerate(fields, start=1):
-        _heading(sheet.cell(HEADING_ROW, index), column, item.schema)
+        _write_heading(sheet.cell(HEADING_ROW, index), column, item.schema)
         _example(sheet.cell(EXAMPLE_ROW, index), example[column.name], is_first=index == 1)
         _column(sheet, column_name(index - 1), column, example[column.name])
         validation = _validation(column)
@@ -87,7 +87,7 @@ def _title_rows(sheet: Worksheet, title: str, last: str) -> None:
     sheet.row_dimensions[GUIDE_ROW].height = 34
 
 
-def _heading(cell: Cell, column: Field, schema: TableSchema) -> None:
+def _write_heading(cell: Cell, column: Field, schema: TableSchema) -> None:
     write_text(cell, column.name)
     cell.font = Font(bold=True)
     cell.fill = _REQUIRED_FILL if column.is_required else _HEADING_FILL

@@ -54,7 +54,7 @@ def check_totals(
             checked.fitting[line] = run
         elif roles[line] is Role.TOTAL:
             checked.missed[line] = min([*nearby[line], whole.whole(line.as_total[0])], key=_distance)
-    checked.summed = _summed(checked.fitting.values(), facts)
+    checked.summed = _entries_covered_by_totals(checked.fitting.values(), facts)
     return checked
 
 
@@ -85,7 +85,7 @@ def _distance(run: Run) -> tuple[int, Decimal]:
     return len(differing), sum((abs(run.stated[name] - run.counted[name]) for name in differing), Decimal(0))
 
 
-def _summed(runs: Iterable[Run], facts: TableFacts) -> set[FigureLine]:
+def _entries_covered_by_totals(runs: Iterable[Run], facts: TableFacts) -> set[FigureLine]:
     """Return the entries of which every sum of money is part of a total that holds."""
     covered: dict[str, set[FigureLine]] = {name: set() for name in facts.money}
     seen = set()

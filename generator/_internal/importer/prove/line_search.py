@@ -65,7 +65,7 @@ class LineSearch:
         """Return whether a line lacks a date or number that every plain entry has."""
         return line.is_bare and len(self._bare_entries) <= (line in self._bare_entries)
 
-    def open_lines(self) -> list[FigureLine]:
+    def unassigned_lines(self) -> list[FigureLine]:
         """Return the lines that nothing has been found to be, in order."""
         return [line for line in self.lines if line in self.unsettled and line not in self.roles]
 

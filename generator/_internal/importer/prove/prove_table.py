@@ -47,10 +47,12 @@ def prove_table(draft: ParsedTable, closings: Closings) -> tuple[ParsedTable, Ta
     draft = replace(draft, findings=(*draft.findings, *findings))
     if draft.item.schema.field_named(balance).unit != "元":
         return draft, TableVerdict()
-    return draft, TableVerdict(tuple(ledger.tallies()), wants_figure=True, guessed=_guessed(draft, sides))
+    return draft, TableVerdict(
+        tuple(ledger.tallies()), wants_figure=True, guessed=_guessed_sums(draft, sides)
+    )
 
 
-def _guessed(draft: ParsedTable, sides: tuple[str, str]) -> tuple[tuple[str, Decimal], ...]:
+def _guessed_sums(draft: ParsedTable, sides: tuple[str, str]) -> tuple[tuple[str, Decimal], ...]:
     kind, sums = draft.item.schema.name_of("category") or "", defaultdict[str, Decimal](Decimal)
     for record in draft.records:
         if kind in record.inferred and not record.is_opening:
@@ -118,7 +120,9 @@ class _LedgerProof:
             for name in names
             for word in draft.item.schema.field_named(name).constraints.get("enum", ())
         }
-        self._continued = {series for series in self._accounts if last.get(series) == self._opening(series)}
+        self._continued = {
+            series for series in self._accounts if last.get(series) == self._opening_balance(series)
+        }
         self._opened = set(self._continued)
         self._closed: set[Series] = set()
         self._summed: set[tuple[Series, str]] = set()
@@ -126,11 +130,11 @@ class _LedgerProof:
     def _flow(self, record: Record) -> Decimal:
         return _amount(record, self._sides[0]) - _amount(record, self._sides[1])
 
-    def _opening(self, series: Series) -> Decimal:
+    def _opening_balance(self, series: Series) -> Decimal:
         first = self._accounts[series][0]
         return _amount(first, self._balance) - self._flow(first)
 
-    def _closing(self, series: Series) -> Decimal:
+    def _closing_balance(self, series: Series) -> Decimal:
         return _amount(self._accounts[series][-1], self._balance)
 
     def _sum(self, series: Series, field: str) -> Decimal:
@@ -170,7 +174,7 @@ class _LedgerProof:
             yield reporter.finding("sheet-figure-unplaced", claim.row, claim.column, cell=location)
             return
         scope = scopes[0]
-        opening = sum(map(self._opening, scope), _ZERO)
+        opening = sum(map(self._opening_balance, scope), _ZERO)
         facts: dict[str, Any] = {"word": claim.word, "stated": f"{claim.amount:f}"}
         if claim.role is Role.OPENING:
             yield reporter.finding("sheet-opening-differs", claim.row, claim.column, counted=opening, **facts)
@@ -196,18 +200,18 @@ class _LedgerProof:
         if any(abs(self._flow(record)) == claim.amount for record in self._draft.records):
             return False
         sums = [sum((self._sum(series, field) for series in scope), _ZERO) for field in (*self._sides, NET)]
-        sums.append(sum(map(self._closing, scope), _ZERO))
+        sums.append(sum(map(self._closing_balance, scope), _ZERO))
         return any(0 < 10 * abs(abs(total) - claim.amount) < abs(total) for total in sums)
 
     def _holds(self, claim: Claim, scope: Sequence[Series]) -> bool:
         role = claim.role
         if role in (Role.CLOSING, Role.BALANCE, None) and claim.amount == sum(
-            map(self._closing, scope), _ZERO
+            map(self._closing_balance, scope), _ZERO
         ):
             self._closed.update(scope if role else ())
             return True
         if role in (Role.OPENING, Role.BALANCE, None) and claim.amount == sum(
-            map(self._opening, scope), _ZERO
+            map(self._opening_balance, scope), _ZERO
         ):
             self._opened.update(scope)
             return True
@@ -224,7 +228,7 @@ class _LedgerProof:
 
     def _may_be_net(self, claim: Claim, scope: Sequence[Series]) -> bool:
         records = [record for series in scope for record in self._accounts[series]]
-        closing = sum(map(self._closing, scope), _ZERO)
+        closing = sum(map(self._closing_balance, scope), _ZERO)
         is_closed = records[-1].has_balance and not records[-1].is_opening
         is_closed |= any(other.amount == closing for other in self._draft.claims if other is not claim)
         return is_closed or (self._draft.opening is None and not any(r.has_balance for r in records))
@@ -253,8 +257,8 @@ class _LedgerProof:
             is_lone = bool(witnesses) and not self._is_opening_proved(series)
             yield TableSums(
                 series,
-                self._closing(series),
-                self._opening(series),
+                self._closing_balance(series),
+                self._opening_balance(series),
                 sum(income, _ZERO),
                 len(income),
                 sum(expense, _ZERO),
@@ -273,7 +277,7 @@ class _LedgerProof:
     def _is_opening_proved(self, series: Series) -> bool:
         """Return whether a second balance bears out the opening's sign and size; no total can."""
         is_followed = any(r.has_balance and not r.is_opening for r in self._accounts[series])
-        return is_followed or series in self._continued | self._closed or not self._opening(series)
+        return is_followed or series in self._continued | self._closed or not self._opening_balance(series)
 
     def _witnesses(self, series: Series) -> tuple[Witness, ...]:
         records = self._accounts[series]

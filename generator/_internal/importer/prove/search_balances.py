@@ -19,7 +19,7 @@ def find_opening(search: LineSearch) -> None:
     opened = {line.series for line, role in search.roles.items() if role is Role.OPENING}
     firsts = {line.series: line for line in reversed(search.blocks[0]) if line not in search.roles}
     known = search.known_openings
-    for line in search.open_lines():
+    for line in search.unassigned_lines():
         figure = line.sole_figure
         if not figure or (line.series in opened and not line.hint) or search.has_both_sides(line):
             continue
@@ -65,7 +65,7 @@ def _doubt_leading(search: LineSearch) -> None:
 
 def find_closings(search: LineSearch) -> None:
     """Propose each line that states the opening plus all other entries, with or without the suspects."""
-    lines, net = search.open_lines(), search.net()
+    lines, net = search.unassigned_lines(), search.net()
     suspect = sum((line.flow for line in lines if line in search.suspects), Decimal(0))
     with_all, without_suspects = search.closings(net), search.closings(net - suspect)
     for line in lines:

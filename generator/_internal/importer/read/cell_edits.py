@@ -123,12 +123,12 @@ class _Recalculation:
                 self._follow(address, term)
             elif address in waiting:
                 waiting.remove(address)
-                if (term := self._parsed(address)) is not None:
+                if (term := self._parse_formula(address)) is not None:
                     stack.append((address, term))
                     stack += [(read, None) for read in self._reads(term) if read in waiting]
         return self._new
 
-    def _parsed(self, address: Address) -> Term | None:
+    def _parse_formula(self, address: Address) -> Term | None:
         try:
             term = parse_formula(self._grids[address[0]].formulas[address[1:]], address[0])
             self._reads_left -= sum(map(len, areas_of(term)))
@@ -143,7 +143,7 @@ class _Recalculation:
         if not any(read in self._typed or read in self._new for read in self._reads(term)):
             return
         try:
-            saved = self._saved(address)
+            saved = self._saved_cell(address)
             has_result = saved.kind not in (Kind.UNCOUNTED, Kind.ERROR)
             if has_result and not _is_result(value_of(term, self._value_before), saved):
                 return
@@ -153,7 +153,7 @@ class _Recalculation:
         if not isinstance(value, bool) and not (has_result and _is_result(value, saved)):
             self._new[address] = _result_cell(value, saved)
 
-    def _saved(self, address: Address) -> Cell:
+    def _saved_cell(self, address: Address) -> Cell:
         sheet, row, column = address
         grid = self._grids.get(sheet)
         if grid is None:
@@ -161,12 +161,12 @@ class _Recalculation:
         return grid.rows[row][column] if row < len(grid.rows) and column < grid.width else BLANK
 
     def _value_before(self, address: Address) -> CellValue:
-        return _value(self._saved(address))
+        return _value(self._saved_cell(address))
 
     def _value_now(self, address: Address) -> CellValue:
         if address not in self._typed:
-            return _value(self._new.get(address) or self._saved(address))
-        if self._saved(address).exact:
+            return _value(self._new.get(address) or self._saved_cell(address))
+        if self._saved_cell(address).exact:
             # The cell showed its number in another unit: which of the two she typed is unknown.
             raise FormulaError
         text = self._typed[address].strip()

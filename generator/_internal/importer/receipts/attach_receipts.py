@@ -156,9 +156,9 @@ def attach_files(
         caption = [Piece(upload.caption, place.line, place.column)]
         leaks = scanner.scan(outcome.display_path, caption, is_content=True, is_new=always_new)
         try:
-            kind, content = _cleaned(upload)
+            kind, content = _clean_upload(upload)
             if covers:
-                content, count = _covered(upload, kind, content, offices)
+                content, count = _black_out_numbers(upload, kind, content, offices)
                 covered += count
         except ReceiptRejectedError as problem:
             findings.append(Finding.of(problem.code, Place(name), **problem.facts))
@@ -266,13 +266,15 @@ def _caption_findings(caption: str, place: Place) -> Iterator[Finding]:
         yield Finding.of("attach-caption", place, limit=CAPTION_LIMIT)
 
 
-def _cleaned(upload: UploadedFile) -> tuple[str, bytes]:
+def _clean_upload(upload: UploadedFile) -> tuple[str, bytes]:
     if len(upload.content) > FILE_LIMIT:
         raise ReceiptRejectedError("attach-too-large", limit=FILE_LIMIT // 1_000_000)
     return cleaned(upload.content, upload.bars)
 
 
-def _covered(upload: UploadedFile, kind: str, content: bytes, offices: frozenset[str]) -> tuple[bytes, int]:
+def _black_out_numbers(
+    upload: UploadedFile, kind: str, content: bytes, offices: frozenset[str]
+) -> tuple[bytes, int]:
     """Return the cleaned ``content`` of an upload with its personal numbers black, and the count of bars."""
 
     def bars_on(picture: bytes) -> list[Bar]:
@@ -283,7 +285,7 @@ def _covered(upload: UploadedFile, kind: str, content: bytes, offices: frozenset
 
         return covered_pdf(content, bars_on)
     bars = bars_on(content)
-    return (_cleaned(replace(upload, bars=(*upload.bars, *bars)))[1] if bars else content), len(bars)
+    return (_clean_upload(replace(upload, bars=(*upload.bars, *bars)))[1] if bars else content), len(bars)
 
 
 def _suffix_findings(upload: UploadedFile, name: str) -> Iterator[Finding]:

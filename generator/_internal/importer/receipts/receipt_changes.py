@@ -72,7 +72,7 @@ def with_new_receipts(
     for record in draft.records:
         key = key_of(schema, record.cells)
         row_changes = by_key.pop(key, [])
-        cell = receipts_text(_applied(record.cells.get(column, ""), row_changes)) if row_changes else ""
+        cell = receipts_text(_apply_changes(record.cells.get(column, ""), row_changes)) if row_changes else ""
         records.append(replace(record, cells={**record.cells, column: cell}) if row_changes else record)
         if any(not edit.is_taken and edit.words != row_words(schema, record.cells) for edit in row_changes):
             findings.append(moved_finding(draft, record, column, _identifying_columns(schema)))
@@ -83,7 +83,7 @@ def with_new_receipts(
     return replace(draft, records=tuple(records)), findings
 
 
-def _applied(cell: str, changes: Sequence[ReceiptChange]) -> list[Receipt]:
+def _apply_changes(cell: str, changes: Sequence[ReceiptChange]) -> list[Receipt]:
     receipts = list(receipts_in(cell))
     for change in changes:
         receipts = [receipt for receipt in receipts if receipt.sha256 != change.receipt.sha256]

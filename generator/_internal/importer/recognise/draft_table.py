@@ -14,7 +14,11 @@ from generator._internal.formats.cells.cell_parser import ParseOptions
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.importer.account.cell_dispositions import CellSpan, account_for, without_disposition
+from generator._internal.importer.account.cell_dispositions import (
+    CellSpan,
+    classify_cells,
+    without_disposition,
+)
 from generator._internal.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
 from generator._internal.importer.recognise.columns.added_columns import widened
 from generator._internal.importer.recognise.columns.column_plan import TableSetting
@@ -84,7 +88,7 @@ class RecognisedWorkbook:
     drafts: list[ParsedTable] = field(default_factory=list)
     findings: list[CellFinding] = field(default_factory=list)
     skipped: list[SkippedCells] = field(default_factory=list)
-    account: list[CellSpan] = field(default_factory=list)
+    dispositions: list[CellSpan] = field(default_factory=list)
 
 
 def draft_table(
@@ -186,7 +190,7 @@ def draft_table(
         filled, table, plan, item, options, constants, reporter, closings_for, answers, unit.rows
     )
     dispositions = _account(grid, all_rows, plan, reading)
-    result.account += dispositions
+    result.dispositions += dispositions
     reading.findings += without_disposition(dispositions, reading.findings, reporter)
     listed = ListRows(grid, table.heading.labels, plan, reading.records, setting.answered, reporter)
     name_rows_by_totals(listed, reading, item, setting)
@@ -276,7 +280,7 @@ def _account(grid: Grid, rows: Sequence[int], plan: ColumnPlan, reading: TableRo
         # An opening's label and amount may appear in any column.
         whole = dict.fromkeys(range(block.first, block.last + 1), _("上期结转")) if record.is_opening else {}
         taken.setdefault(record.row, []).append(whole or fields[record.block])
-    return account_for(grid, rows, taken, reading.skipped)
+    return classify_cells(grid, rows, taken, reading.skipped)
 
 
 def setting_of(

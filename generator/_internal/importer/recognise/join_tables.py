@@ -48,7 +48,7 @@ def joined_tables(
     for file, draft in found:
         for index, (first_file, first) in enumerate(result):
             if _is_same_target(first, draft) and completes(first, draft):
-                result[index] = (first_file, _joined(first_file, first, file, draft))
+                result[index] = (first_file, _join_drafts(first_file, first, file, draft))
                 break
         else:
             result.append((file, draft))
@@ -137,7 +137,7 @@ def _are_consecutive(first: ParsedTable, second: ParsedTable) -> bool:
     return days[0][-1] < days[1][0] or days[1][-1] < days[0][0]
 
 
-def _joined(first_file: str, first: ParsedTable, file: str, draft: ParsedTable) -> ParsedTable:
+def _join_drafts(first_file: str, first: ParsedTable, file: str, draft: ParsedTable) -> ParsedTable:
     shift = len(first.columns)
     records = [*first.records, *(replace(record, block=record.block + shift) for record in draft.records)]
     column = date_field(first.item)

@@ -106,14 +106,14 @@ class _TransferPairing:
         asked: set[_Half] = set()
         for first, other in _look_alikes(self._unpaired, lambda half: self._guess(half) is not None):
             asked |= {first, other}
-            self._settle([first], [other])
+            self._accept_or_ask([first], [other])
         left = {half: key for half, key in self._unpaired.items() if half not in asked}
         for whole, halves in _split_look_alikes(left):
             asked |= {whole, *halves}
-            self._settle(*((halves, [whole]) if self._is_answered(whole) else ([whole], halves)))
+            self._accept_or_ask(*((halves, [whole]) if self._is_answered(whole) else ([whole], halves)))
         return asked
 
-    def _settle(self, halves: Sequence[_Half], others: Sequence[_Half]) -> None:
+    def _accept_or_ask(self, halves: Sequence[_Half], others: Sequence[_Half]) -> None:
         """Take ``halves`` for transfers if the clerk or her sheet says so of the ``others``; else ask."""
         if not all(map(self._is_answered, others)):
             other = others[0]

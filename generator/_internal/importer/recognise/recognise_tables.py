@@ -7,7 +7,7 @@ from typing import Any
 
 from generator._internal.formats.cells.grid import Grid, Workbook
 from generator._internal.formats.cells.header_names import Vocabulary, side_in
-from generator._internal.importer.account.cell_dispositions import Disposition, account_for, whole_sheet
+from generator._internal.importer.account.cell_dispositions import Disposition, classify_cells, whole_sheet
 from generator._internal.importer.account.hidden_cells import hidden_parts
 from generator._internal.importer.cell_findings import FindingFactory, SkippedCells
 from generator._internal.importer.read.open_file import holds_anything
@@ -58,17 +58,17 @@ def recognise_tables(workbook: Workbook, given: GivenIdentity, context: ImportCo
         why = reason_to_pass(workbook, grid, given)
         if why:
             result.skipped.append(SkippedCells(grid.name, None, None, why))
-            result.account += whole_sheet(grid, Disposition.LEFT_OUT, why)
+            result.dispositions += whole_sheet(grid, Disposition.LEFT_OUT, why)
             if grid.is_hidden and not given.sheet and holds_anything(grid):
                 result.findings.append(reporter.finding("sheet-hidden"))
             continue
         result.findings.extend(hidden_parts(grid, reporter))
-        accounted = len(result.account)
+        accounted = len(result.dispositions)
         _recognise_sheet(
             with_joined_digits(grid), SheetContext(workbook.file, given, context, reporter), result
         )
-        if len(result.account) == accounted:
-            result.account += whole_sheet(grid, Disposition.OPEN)
+        if len(result.dispositions) == accounted:
+            result.dispositions += whole_sheet(grid, Disposition.OPEN)
     return result
 
 
@@ -97,7 +97,7 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
         try:
             empty = _empty_period(grid, row, (name, slug), village, sheet)
             result.drafts += with_checked_evidence([empty], grid, (), sheet)
-            result.account += account_for(grid, range(len(grid.rows)), {}, result.drafts[-1].skipped)
+            result.dispositions += classify_cells(grid, range(len(grid.rows)), {}, result.drafts[-1].skipped)
         except UnidentifiedTableError as error:
             missing: dict[str, Any] = error.facts
             result.findings.append(sheet.reporter.finding(error.code, row, **missing))
@@ -119,7 +119,7 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
             row = table.heading.row if len(tables) > 1 else None
             unplaced: dict[str, Any] = error.facts
             result.findings.append(sheet.reporter.finding(error.code, row, **unplaced))
-            result.account += account_for(grid, rows_of(table), {}, ())
+            result.dispositions += classify_cells(grid, rows_of(table), {}, ())
     result.drafts[before:] = with_checked_evidence(result.drafts[before:], grid, tables, sheet)
 
 

@@ -53,13 +53,13 @@ def row_of_nothing(grid: Grid) -> int | None:
 
 def sums_up(grid: Grid, others: Sequence[Grid]) -> bool:
     """Return whether a sheet counts households, names none, and has the same total as the other lists."""
-    if _heading(grid, _COUNT) is None or _heading(grid, _PERSON) is not None:
+    if _find_heading(grid, _COUNT) is None or _find_heading(grid, _PERSON) is not None:
         return False
-    lists = [other for other in others if _heading(other, _PERSON) is not None]
+    lists = [other for other in others if _find_heading(other, _PERSON) is not None]
     return bool(total := _total(grid)) and total == sum(map(_total, lists))
 
 
-def _heading(grid: Grid, words: re.Pattern[str]) -> tuple[int, int] | None:
+def _find_heading(grid: Grid, words: re.Pattern[str]) -> tuple[int, int] | None:
     """Return the row and column of the first heading that is ``words``, or None."""
     for row, cells in enumerate(grid.rows[: TITLE_ROWS + 1]):
         for column, cell in enumerate(cells):
@@ -70,7 +70,7 @@ def _heading(grid: Grid, words: re.Pattern[str]) -> tuple[int, int] | None:
 
 def _total(grid: Grid) -> Decimal:
     """Return the sum of a sheet's amounts, leaving out the rows that are called totals."""
-    if (position := _heading(grid, _AMOUNT)) is None:
+    if (position := _find_heading(grid, _AMOUNT)) is None:
         return Decimal(0)
     rows = (cells for cells in grid.rows[position[0] + 1 :] if not total_word(cells))
     return sum((figure_in(cells[position[1]]) or Decimal(0) for cells in rows), Decimal(0))

@@ -48,8 +48,10 @@ def carried_contents(
             continue
         former = sources[table.path]
         whole = with_missing_rows(table, former[1], known[1])
-        moved = _moved(whole, _derived(whole, *former), known, follows_new=table.item.name in changed_items)
-        content = _rewritten(whole, moved, _derived(whole, *known))
+        moved = _updated_figures(
+            whole, _derived_figures(whole, *former), known, follows_new=table.item.name in changed_items
+        )
+        content = _rewrite_csv(whole, moved, _derived_figures(whole, *known))
         if content is not None:
             contents[table.path] = content
         chain.close(_with_figures(whole, moved), known)
@@ -87,9 +89,9 @@ class _Chain:
 
     def close(self, table: Resource, known: Known) -> None:
         """Keep a table's figures for the tables after it."""
-        figures = _derived(table, *known)
+        figures = _derived_figures(table, *known)
         table = _with_figures(
-            table, {position: n for position, n in figures.items() if _stated(table, position) is None}
+            table, {position: n for position, n in figures.items() if _stated_amount(table, position) is None}
         )
         self._others.setdefault(table.item.name, []).append(table)
         if _has_derived_cells(table):
@@ -100,12 +102,12 @@ def _has_derived_cells(table: Resource) -> bool:
     return not table.item.is_document and not table.item.is_private and bool(derivable_columns(table.item))
 
 
-def _derived(table: Resource, opened: Mapping[Key, Decimal], others: Others) -> Figures:
+def _derived_figures(table: Resource, opened: Mapping[Key, Decimal], others: Others) -> Figures:
     amounts = derive_amounts(table, opened, others) if _has_derived_cells(table) else {}
     return {position: amount for position, amount in amounts.items() if amount is not None}
 
 
-def _stated(table: Resource, spot: Spot) -> Decimal | None:
+def _stated_amount(table: Resource, spot: Spot) -> Decimal | None:
     amount: Decimal | None = table.table.column(spot[0])[spot[1]]
     return amount
 
@@ -119,24 +121,24 @@ def _with_figures(table: Resource, figures: Mapping[Spot, Decimal | None]) -> Re
     return replace(table, table=replace(table.table, values={**table.table.values, **columns}))
 
 
-def _moved(table: Resource, was: Figures, known: Known, *, follows_new: bool) -> Figures:
-    """Return the figures of a table once it has followed; nothing if their sources have not changed."""
-    now = _derived(table, *known)
+def _updated_figures(table: Resource, was: Figures, known: Known, *, follows_new: bool) -> Figures:
+    """Return a table's recomputed figures; nothing if their sources have not changed."""
+    now = _derived_figures(table, *known)
     if now == was:
         return {}
     # A cell that was left empty is written out when its source is gone.
     fixed = {
         position: amount
         for position, amount in was.items()
-        if position not in now and _stated(table, position) is None
+        if position not in now and _stated_amount(table, position) is None
     }
     following = [
         position
         for position in now
-        if (_stated(table, position) in (None, was[position]) if position in was else follows_new)
+        if (_stated_amount(table, position) in (None, was[position]) if position in was else follows_new)
     ]
     fixed |= _shifted_closings(table, now, following)
-    figures = _derived(_with_figures(table, {**dict.fromkeys(following), **fixed}), *known)
+    figures = _derived_figures(_with_figures(table, {**dict.fromkeys(following), **fixed}), *known)
     return {**{position: figures[position] for position in following if position in figures}, **fixed}
 
 
@@ -153,13 +155,13 @@ def _shifted_closings(table: Resource, now: Figures, following: Sequence[Spot]) 
     shifted = {}
     for key, position in closings.items():
         if position not in now and openings.get(key) in following:
-            opening, closing = _stated(table, openings[key]), _stated(table, position)
+            opening, closing = _stated_amount(table, openings[key]), _stated_amount(table, position)
             if opening is not None and closing is not None:
                 shifted[position] = closing + now[openings[key]] - opening
     return shifted
 
 
-def _rewritten(table: Resource, figures: Figures, derivable: Container[Spot]) -> bytes | None:
+def _rewrite_csv(table: Resource, figures: Figures, derivable: Container[Spot]) -> bytes | None:
     """Return a table's bytes with ``figures``, or None when no cell changes; empty cells stay empty."""
     schema = table.item.schema
     cells = {
@@ -167,8 +169,8 @@ def _rewritten(table: Resource, figures: Figures, derivable: Container[Spot]) ->
         for position, amount in figures.items()
         if (
             position not in derivable
-            if _stated(table, position) is None
-            else _stated(table, position) != amount
+            if _stated_amount(table, position) is None
+            else _stated_amount(table, position) != amount
         )
     }
     rows = read_rows(table.committed, schema) if cells and table.committed else None
@@ -186,7 +188,7 @@ def with_missing_rows(summary: Resource, before: Others, after: Others) -> Resou
     schema, check = summary.item.schema, statement_by_rows(summary.item)
     if check is None:
         return summary
-    missing = list(_missing(summary, check.kind, before, after))
+    missing = list(_missing_row_keys(summary, check.kind, before, after))
     rows = read_rows(summary.committed, schema) if missing and summary.committed else None
     if rows is None or len(schema.primary_key) != 1:
         return summary
@@ -208,7 +210,9 @@ def with_missing_rows(summary: Resource, before: Others, after: Others) -> Resou
     return replace(summary, table=table, committed=content)
 
 
-def _missing(summary: Resource, kind: str, before: Others, after: Others) -> Iterator[Mapping[str, str]]:
+def _missing_row_keys(
+    summary: Resource, kind: str, before: Others, after: Others
+) -> Iterator[Mapping[str, str]]:
     """Yield the cells that name each missing row."""
     for rule in summary.item.rules(CrossTotal):
         where, by = rule.where, rule.by

@@ -45,20 +45,20 @@ def follow_corrections(
         package = read_package(village)
         while True:
             changed = [table for table in tables if table.state in (ImportState.NEW, ImportState.REPLACED)]
-            found = consequences_of(package, list(map(_staged, changed)), config, as_of)
+            found = consequences_of(package, list(map(_to_staged_table, changed)), config, as_of)
             if not _hold_causes(found, changed, replaces=replaces):
                 break
         refused = [table for table in tables if table.state == ImportState.DIFFERENT]
         if refused:
             # Nothing follows yet, but she must know it before she asks for the replacement.
             changed += refused
-            found = consequences_of(package, list(map(_staged, changed)), config, as_of)
+            found = consequences_of(package, list(map(_to_staged_table, changed)), config, as_of)
         for broken in found.broken:
             facts = {"title": broken.resource.title, "problem": broken.finding.message}
             _report(_causes(broken.resource, changed), "sheet-other-wrong", **facts)
         for carried in found.carried:
             causes = _causes(carried.resource, changed)
-            report.following.append(_following(carried, causes, package, config, is_written=replaces))
+            report.following.append(_follow_up_table(carried, causes, package, config, is_written=replaces))
         for table in changed:
             following = [
                 carried for carried in found.carried if _causes(carried.resource, changed)[-1] is table
@@ -79,14 +79,14 @@ def _all_changes(tables: Sequence[CarriedTable]) -> str:
     return text.format(change=change_text(tables[0]), rest=rest)
 
 
-def _staged(table: ImportedTable) -> StagedTable:
+def _to_staged_table(table: ImportedTable) -> StagedTable:
     draft = table.draft
     return StagedTable(draft.item, draft.period, draft.slug, table.target.display_path, table.target.content)
 
 
 def _causes(resource: Resource, changed: Sequence[ImportedTable]) -> list[ImportedTable]:
     """Return the imported tables from which ``resource`` takes a figure, oldest first."""
-    causes = [table for table in changed if rests_on(resource, [_staged(table)])]
+    causes = [table for table in changed if rests_on(resource, [_to_staged_table(table)])]
     return sorted(causes or changed, key=lambda table: table.draft.period.start)
 
 
@@ -157,7 +157,7 @@ def following_note(title: str) -> str:
     return _("随{title}改动，结余和合计跟着改").format(title=title)
 
 
-def _following(
+def _follow_up_table(
     carried: CarriedTable,
     causes: Sequence[ImportedTable],
     package: Package,
@@ -165,7 +165,7 @@ def _following(
     *,
     is_written: bool,
 ) -> ImportedTable:
-    """Return a table that follows; it has no sheet of its own, and names those of its causes."""
+    """Return a later table whose balances change; it names the sheets that cause the change."""
     resource, cause = carried.resource, causes[0]
     item, signed = resource.item, cause.draft.footer
     draft = ParsedTable(

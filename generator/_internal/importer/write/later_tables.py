@@ -53,7 +53,7 @@ def consequences_of(
     paths = {change.display_path for change in changes}
     if not any(r.path not in paths and rests_on(r, changes) for r in package.resources):
         return Consequences()
-    before = _related(package, changes)
+    before = _only_affected_items(package, changes)
     valid = {r.path: r for r in before.resources if r.path not in paths}
     for path in _errors(before, config, as_of):
         valid.pop(path, None)
@@ -86,7 +86,7 @@ def broken_by(
 ) -> list[BrokenTable]:
     """Return the tables that ``changes`` alone, with nothing following, would cut off from their sources."""
     changes = [change for change in changes if _is_table(change.item)]
-    before = _related(package, changes)
+    before = _only_affected_items(package, changes)
     paths, items = {change.display_path for change in changes}, {change.item.name for change in changes}
     wrong = _errors(before, config, as_of)
     return [
@@ -122,7 +122,7 @@ def _sources(item: DisclosureItem) -> set[str]:
     return names | {item.name} if item.has_check(Continuity) else names
 
 
-def _related(package: Package, changes: Sequence[StagedTable]) -> Package:
+def _only_affected_items(package: Package, changes: Sequence[StagedTable]) -> Package:
     """Return the village without the items that the changes cannot touch: checking takes time."""
     items = [change.item for change in changes]
     items += [resource.item for resource in package.resources if rests_on(resource, changes)]

@@ -89,9 +89,10 @@ def register_line_text(entry: DraftRegisterLine) -> str:
 
 def proposed_line(entry: DraftRegisterLine) -> str:
     """Return a line that is complete: the usual words stand in for what only a person can know."""
-    usual = {"编制": "报账员", "审核": "村务监督委员会", "说明": _("这里写为什么更正")}
+    placeholders = {"编制": "报账员", "审核": "村务监督委员会", "说明": _("这里写为什么更正")}
     return _csv_line(
-        cell or (usual.get(name, "") if name in entry.missing else "") for name, cell in entry.cells.items()
+        cell or (placeholders.get(name, "") if name in entry.missing else "")
+        for name, cell in entry.cells.items()
     )
 
 
@@ -124,12 +125,12 @@ def with_line(before: bytes | None, line: str, schema: TableSchema) -> bytes | N
         names = first.split(",")
         if names != [column.name for column in schema.columns_of(names)]:
             return None
-        line = _widened(line, header.split(","), names)
+        line = _with_optional_columns(line, header.split(","), names)
     end = "\r\n" if "\r\n" in text else "\n"
     return before + (b"" if text.endswith("\n") else end.encode()) + f"{line}{end}".encode()
 
 
-def _widened(line: str, header: Sequence[str], names: Sequence[str]) -> str:
+def _with_optional_columns(line: str, header: Sequence[str], names: Sequence[str]) -> str:
     """Return a line with an empty cell for each optional column that the register has."""
     cells = dict(zip(header, next(csv.reader([line])), strict=True))
     return _csv_line(cells.get(name, "") for name in names)

@@ -8,7 +8,7 @@ from collections.abc import Container, Sequence
 from dataclasses import dataclass, replace
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
-from generator._internal.diff.manual_changes import MONEY_ROLES, entered_of
+from generator._internal.diff.manual_changes import MONEY_ROLES, find_manual_changes
 from generator._internal.diff.table_diff import TableDiff, compare_tables
 from generator._internal.diff.text_table import CompareProblem, TextTable, table_of
 from generator._internal.model.item import DisclosureItem, TableSchema
@@ -114,7 +114,7 @@ def difference(
 
 def _followed_lines(found: TableDiff, old: TextTable, new: TextTable, item: DisclosureItem) -> set[int]:
     """Return the lines of the rows that differ only as a result of others; a new opening is a change."""
-    entered = entered_of(found, old, new, item.schema, item)
+    entered = find_manual_changes(found, old, new, item.schema, item)
     reported = {row.after.line for row in entered.changed}
     if item.has_check(RunningBalance):
         flows = [index for index, column in enumerate(item.schema.fields) if column.role in MONEY_ROLES]

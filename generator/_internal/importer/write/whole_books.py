@@ -49,8 +49,8 @@ def rival_book(table: ImportedTable, others: Iterable[ImportedTable]) -> Importe
         ):
             continue  # books that stand side by side already can still be corrected
         movements, its = (_movements(draft.item, _cells(table)) for table in (draft, other.draft))
-        is_version = other.target.path == table.target.path and bool(_recurring(its, movements))
-        if not is_version and _shared(draft, _cells(other.draft)):
+        is_version = other.target.path == table.target.path and bool(_matching_old_entries(its, movements))
+        if not is_version and _shared_accounts(draft, _cells(other.draft)):
             return other
     return None
 
@@ -68,9 +68,11 @@ def clash_with_records(table: ImportedTable, config: CountyConfig) -> Finding | 
     if table.target.state == ImportState.NEW:
         for other in sorted(path.parent.glob("*.csv")):
             is_of_period = other.stem.partition("--")[0] == draft.period.text
-            if is_of_period and _shared(draft, rows := _stored(other, draft.item)):
+            if is_of_period and _shared_accounts(draft, rows := _read_stored_rows(other, draft.item)):
                 return _twice(table, rows, config.display_path(other))
-    elif table.target.state == ImportState.DIFFERENT and (lost := _lost(draft, _stored(path, draft.item))):
+    elif table.target.state == ImportState.DIFFERENT and (
+        lost := _lost(draft, _read_stored_rows(path, draft.item))
+    ):
         part = "、".join(dict.fromkeys(" ".join((*move.series, move.side)) for move in lost))
         facts = {"period": draft.period.title, "part": part, "count": len(lost)}
         return Finding.of("sheet-part-lost", Place(table.file), **facts)
@@ -80,7 +82,7 @@ def clash_with_records(table: ImportedTable, config: CountyConfig) -> Finding | 
 def _lost(draft: ParsedTable, stored: Sequence[Cells]) -> list[_Movement]:
     """Return the stored entries of an account, a side or a stretch of days of which ``draft`` is silent."""
     old, new = _movements(draft.item, stored), _movements(draft.item, _cells(draft))
-    kept = _recurring(old, new)
+    kept = _matching_old_entries(old, new)
     gone = [move for move in old if move not in kept]
     accounts = _accounts(draft.item, _cells(draft))
     sides = {move.side for move in new} | {name for positions in draft.columns for name in positions}
@@ -98,7 +100,7 @@ def _lost(draft: ParsedTable, stored: Sequence[Cells]) -> list[_Movement]:
     ]
 
 
-def _recurring(old: Iterable[_Movement], new: Iterable[_Movement]) -> set[_Movement]:
+def _matching_old_entries(old: Iterable[_Movement], new: Iterable[_Movement]) -> set[_Movement]:
     """Return the ``old`` entries that are among the ``new``, with at most one thing about them changed."""
 
     def marks(move: _Movement) -> set[tuple[object, ...]]:
@@ -111,12 +113,12 @@ def _recurring(old: Iterable[_Movement], new: Iterable[_Movement]) -> set[_Movem
 
 
 def _twice(table: ImportedTable, rows: Sequence[Cells], other: str) -> Finding:
-    account = "、".join(" ".join(series) for series in sorted(_shared(table.draft, rows)))
+    account = "、".join(" ".join(series) for series in sorted(_shared_accounts(table.draft, rows)))
     facts = {"period": table.draft.period.title, "account": account, "other": other}
     return Finding.of("sheet-account-twice", Place(table.file), **facts)
 
 
-def _shared(draft: ParsedTable, rows: Sequence[Cells]) -> set[Series]:
+def _shared_accounts(draft: ParsedTable, rows: Sequence[Cells]) -> set[Series]:
     return set(filter(all, _accounts(draft.item, _cells(draft)) & _accounts(draft.item, rows)))
 
 
@@ -129,7 +131,7 @@ def _cells(draft: ParsedTable) -> list[Cells]:
     return [record.cells for record in draft.records]
 
 
-def _stored(path: Path, item: DisclosureItem) -> list[Cells]:
+def _read_stored_rows(path: Path, item: DisclosureItem) -> list[Cells]:
     names = [column.name for column in item.schema.fields]
     rows = parse_table_rows(path.read_bytes(), item.schema) if path.is_file() else None
     return [dict(zip(names, row, strict=True)) for row in rows or ()]

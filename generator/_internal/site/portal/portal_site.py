@@ -41,7 +41,11 @@ from generator._internal.site.feeds.correction_feeds import (
 )
 from generator._internal.site.households.household_comparison import households_digest
 from generator._internal.site.households.households_page import HOUSEHOLDS, households_page
-from generator._internal.site.localised_sites import ONCE, build_per_language, placed_page
+from generator._internal.site.localised_sites import (
+    UNTRANSLATED_PAGES,
+    build_per_language,
+    with_language_prefix,
+)
 from generator._internal.site.parts.links import ListLink, MenuEntry
 from generator._internal.site.parts.pagination import is_paged, township_titles, villages_of
 from generator._internal.site.parts.pinyin import letter_of, order_of, typed
@@ -184,14 +188,14 @@ def _prefixed_part(page_group: CachedPageGroup, prefix: str) -> CachedPageGroup:
         for output in page_group.make():
             if isinstance(output, File):
                 yield replace(output, path=f"{prefix}{output.path}")
-            elif output[0] not in ONCE:
+            elif output[0] not in UNTRANSLATED_PAGES:
                 yield f"{prefix}{output[0]}", partial(_prefixed_page, output[1], prefix)
 
     return replace(page_group, name=f"{prefix}{page_group.name}", make=make)
 
 
 def _prefixed_page(make: Callable[[], Page], prefix: str) -> Page:
-    return placed_page(make(), "", prefix)
+    return with_language_prefix(make(), "", prefix)
 
 
 def _reading_page(readings: Mapping[str, Page]) -> Page | None:

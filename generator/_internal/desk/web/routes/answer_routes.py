@@ -64,7 +64,7 @@ def figure(key: str) -> Response:
         names = next((names for names in known if figure_key(names) == form.get("account")), None)
         if names is None:
             raise BadFormError(_("这张表已经变了。请返回，刷新以后再填。"))
-        given = None if form.get("act") == "skip" else _given(form, names)
+        given = None if form.get("act") == "skip" else _parse_given_figure(form, names)
         return replace(upload, figures={**upload.figures, names: given})
 
     return apply_edit(context, key, edit, _onward(key))
@@ -80,7 +80,7 @@ def names(key: str) -> Response:
     return apply_edit(current_context(), key, edit, _onward(key))
 
 
-def _given(form: Form, names: tuple[str, ...]) -> GivenFigure:
+def _parse_given_figure(form: Form, names: tuple[str, ...]) -> GivenFigure:
     amount = read_amount(text_field(form, "amount", _LONGEST_FIGURE))
     if amount is None or abs(amount.number) >= _LARGEST_FIGURE or amount.number != round(amount.number, 2):
         raise BadFormError(_("请写一个以元为单位的数目，最多两位小数，例如 12345.60。请返回再填。"))

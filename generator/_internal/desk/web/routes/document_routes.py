@@ -17,9 +17,9 @@ from generator._internal.desk.web.edit_conflicts import Form, apply_edit
 from generator._internal.desk.web.form_input import BadFormError, text_field, uploads_of
 from generator._internal.desk.web.import_cache import ImportedUpload, document_draft
 from generator._internal.desk.web.table_location import (
+    default_location,
     document_items,
     file_of,
-    first_place,
     location_for,
     published_documents,
 )
@@ -33,7 +33,7 @@ from generator._internal.desk.web.views.document_source import (
     source_view,
 )
 from generator._internal.desk.web.views.document_view import document_view
-from generator._internal.desk.web.views.source_account import account_of
+from generator._internal.desk.web.views.source_account import read_document_source
 from generator._internal.importer.documents.check_document import masked_draft
 from generator._internal.importer.documents.document_fields import tidy_fields, with_fields
 from generator._internal.importer.documents.document_yaml import fields_of
@@ -124,10 +124,10 @@ def begin() -> AnyResponse:
         # The document's page asks for the village.
         upload = begin_document(context, (), TableHints(item=text_field(request.form, "item", 60)))
         return redirect(url_for("sheet.show", key=upload.key))
-    village, item = _chosen(context)
+    village, item = _chosen_village_and_item(context)
     file_stem = text_field(request.form, "stem", 60)
     if file_stem:
-        hints, fields = _published(context, item, village.slug, file_stem)
+        hints, fields = _load_published_document(context, item, village.slug, file_stem)
         upload = context.uploads.begin((), hints, context.clock(), fields)
     else:
         upload = begin_document(context, (), TableHints(village.slug, item.name))
@@ -165,15 +165,17 @@ def _filled_from_source(context: AppContext, upload: Upload) -> Upload:
     name = item_for_period(upload.hints.item, stated, index_of(snapshot))
     item = next(candidate for candidate in document_items(snapshot) if candidate.name == name)
     fields = with_closing_day(item, recognise_document(item, text).fields, stated) if text else {}
-    hints = _with_stated(first_place(item, upload.hints.village, context.day(snapshot)), item, fields, stated)
+    hints = _with_stated_period(
+        default_location(item, upload.hints.village, context.day(snapshot)), item, fields, stated
+    )
     begun = replace(upload, hints=hints, document=fields, left_out=())
     return replace(begun, hints=location_for(begun, item, snapshot, _is_taken_test(context)))
 
 
-def _with_stated(
+def _with_stated_period(
     hints: TableHints, item: DisclosureItem, fields: Mapping[str, str], stated: Period | None
 ) -> TableHints:
-    """Return where a statement is filed that names its period."""
+    """Return ``hints`` with the period that a statement names itself."""
     is_statement = item.name in INTERIM or is_interim(item)
     period = filed_period(item, fields, stated) if is_statement and stated else None
     return replace(hints, period=period.text) if period else hints
@@ -186,7 +188,7 @@ def _with_choices(context: AppContext, upload: Upload, item: DisclosureItem, for
         return replace(upload, left_out=())
     if act not in ("keep-lines", "leave-lines"):
         return upload
-    ticked, lines = MultiDict(form).getlist("line"), account_of(context.uploads, upload, item).lines
+    ticked, lines = MultiDict(form).getlist("line"), read_document_source(context.uploads, upload, item).lines
     numbers = [
         line.number
         for line in lines
@@ -198,10 +200,10 @@ def _with_choices(context: AppContext, upload: Upload, item: DisclosureItem, for
 
 
 @document.post("/works/<key>/what")
-def what(key: str) -> AnyResponse:
+def choose_item_and_village(key: str) -> AnyResponse:
     """Store a text's item and village, and fill its form."""
     context = current_context()
-    village, item = _chosen(context)
+    village, item = _chosen_village_and_item(context)
 
     def edit(upload: Upload, _form: Form) -> Upload:
         return _filled_from_source(context, replace(upload, hints=TableHints(village.slug, item.name)))
@@ -209,7 +211,7 @@ def what(key: str) -> AnyResponse:
     return apply_edit(context, key, edit, url_for("sheet.show", key=key))
 
 
-def _chosen(context: AppContext) -> tuple[Village, DisclosureItem]:
+def _chosen_village_and_item(context: AppContext) -> tuple[Village, DisclosureItem]:
     snapshot = context.snapshot()
     village = snapshot.county.village_named(text_field(request.form, "village", 60))
     name = text_field(request.form, "item", 60)
@@ -221,7 +223,7 @@ def _chosen(context: AppContext) -> tuple[Village, DisclosureItem]:
     return village, item
 
 
-def _published(
+def _load_published_document(
     context: AppContext, item: DisclosureItem, village: str, file_stem: str
 ) -> tuple[TableHints, Mapping[str, str]]:
     snapshot = context.snapshot()
@@ -281,7 +283,7 @@ def save(key: str) -> AnyResponse:
         fields = tidy_fields(item, typed)
         if has_text:
             found = recognise_document(item, blocks_of(context, context.uploads.load(key))[1])
-            hints = hints if fields else _with_stated(hints, item, found.fields, found.period)
+            hints = hints if fields else _with_stated_period(hints, item, found.fields, found.period)
             fields = tidy_fields(item, with_fields(item, fields, found.fields))
         changed = _with_choices(context, replace(upload, hints=hints, document=fields), item, form)
         changed = replace(changed, hints=location_for(changed, item, snapshot, _is_taken_test(context)))
@@ -301,12 +303,12 @@ def save(key: str) -> AnyResponse:
     if more:
         return apply_edit(context, key, edit, url_for("sheet.show", key=key, more=more, _anchor=more))
     if request.form.get("act") == "next":
-        return apply_edit(context, key, edit, url_for("document.onward", key=key))
+        return apply_edit(context, key, edit, url_for("document.continue_to_preview", key=key))
     return apply_edit(context, key, edit, url_for("sheet.show", key=key))
 
 
 @document.get("/works/<key>/onward")
-def onward(key: str) -> AnyResponse:
+def continue_to_preview(key: str) -> AnyResponse:
     """Redirect to the preview of a document, or back to its form if it has errors."""
     context = current_context()
     is_ready = bool(context.read(context.uploads.load(key)).tables)

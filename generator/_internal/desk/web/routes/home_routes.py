@@ -183,11 +183,11 @@ def form(item: str) -> Response:
             raise BadFormError(_("期间请写成 2026-03、2026Q1、2026 或 2026-03-15。")) from None
         chosen = snapshot.config.catalogue.governing(item, period) or chosen
         when = period.title
-    owner = village.name if village else ""
+    village_name = village.name if village else ""
     if chosen.is_document:
-        return download(document_template_bytes(chosen, owner), f"{owner}{chosen.title}.xlsx")
-    content = template_bytes(chosen, village=owner, period=when)
-    return download(content, f"{owner}{when}{chosen.title}.xlsx")
+        return download(document_template_bytes(chosen, village_name), f"{village_name}{chosen.title}.xlsx")
+    content = template_bytes(chosen, village=village_name, period=when)
+    return download(content, f"{village_name}{when}{chosen.title}.xlsx")
 
 
 def download(content: bytes, name: str) -> Response:

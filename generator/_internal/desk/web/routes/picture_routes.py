@@ -74,9 +74,9 @@ def piece(key: str) -> Response:
 def compared(key: str) -> AnyResponse:
     """Record that the clerk has compared the OCR result with the photographs."""
     context = current_context()
-    onward = sheet_url(key, request.form.get("file", ""), request.form.get("sheet", ""))
+    next_url = sheet_url(key, request.form.get("file", ""), request.form.get("sheet", ""))
 
     def edit(upload: Upload, form: Form) -> Upload:
         return replace(upload, has_compared=bool(form.get("compared")) or upload.has_compared)
 
-    return apply_edit(context, key, edit, onward)
+    return apply_edit(context, key, edit, next_url)

@@ -104,12 +104,12 @@ def undo(name: str) -> AnyResponse:
             submission.name, role, reason, context.clock(), *signature, is_confirmed=is_confirmed
         )
     except (BadFormError, GitRefusedError) as problem:
-        return _refused(problem, name)
+        return _refusal_page(problem, name)
     flash(_("已撤回：{titles}。原来的内容都还在记录里。").format(titles="、".join(submission.titles)))
     return redirect(url_for("done.show"))
 
 
-def _refused(problem: Exception, name: str) -> AnyResponse:
+def _refusal_page(problem: Exception, name: str) -> AnyResponse:
     status = 422 if isinstance(problem, BadFormError) else 409
     page = _page(str(problem), name, asks_following=isinstance(problem, UnconfirmedRevertError))
     return Response(page, status, mimetype="text/html")
@@ -128,7 +128,7 @@ def post(name: str) -> AnyResponse:
         posting = Posting(date.fromisoformat(form["posted_from"]), last, form["place"])
         context.office.add_posting(submission.name, posting, *signature_in(request.form), context.clock())
     except (BadFormError, GitRefusedError) as problem:
-        return _refused(problem, name)
+        return _refusal_page(problem, name)
     flash(_("已登记张贴：{titles}。").format(titles="、".join(submission.titles)))
     return redirect(url_for("done.show"))
 

@@ -122,9 +122,9 @@ def edit_cells(key: str) -> AnyResponse:
     context = current_context()
     file, name = request.form.get("file", ""), request.form.get("sheet", "")
     grid = _grid(context.uploads.load(key), file, name)
-    onward = sheet_url(key, file, name, request.form.get("stay") or None)
+    next_url = sheet_url(key, file, name, request.form.get("stay") or None)
     return apply_edit(
-        context, key, lambda upload, form: _with_cell_edits(upload, form, grid, file, name), onward
+        context, key, lambda upload, form: _with_cell_edits(upload, form, grid, file, name), next_url
     )
 
 

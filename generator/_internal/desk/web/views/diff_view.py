@@ -68,7 +68,7 @@ def table_changes(location: TablePath, before: bytes | None, after: bytes) -> Ta
         summary = (
             _("新的一期，共 {count} 行") if before is None else _("原来的文件读不懂，整份换成这 {count} 行")
         )
-        columns, listed = _filled(location.item, new)
+        columns, listed = _new_table_preview(location.item, new)
         return TableChanges(
             location.title,
             location.display_path,
@@ -86,7 +86,7 @@ def table_changes(location: TablePath, before: bytes | None, after: bytes) -> Ta
     return replace(found, totals=totals)
 
 
-def _filled(item: DisclosureItem, rows: Sequence[Row]) -> tuple[tuple[str, ...], tuple[Row, ...]]:
+def _new_table_preview(item: DisclosureItem, rows: Sequence[Row]) -> tuple[tuple[str, ...], tuple[Row, ...]]:
     """Return the filled columns and first rows of a new table; nothing for a list of persons."""
     if item.is_private:
         return (), ()

@@ -59,16 +59,16 @@ def dispositions_of(report: ImportReport, tab: Tab) -> list[DispositionView]:
                 by_reason.setdefault(span.why, []).append(span)
         if by_reason:
             count = sum(span.count for group in by_reason.values() for span in group)
-            reasons = tuple((why, _listed(group)) for why, group in by_reason.items())
+            reasons = tuple((why, _format_spans(group)) for why, group in by_reason.items())
             views.append(DispositionView(disposition.value, _(title), count, reasons))
     return views
 
 
 def _spans(report: ImportReport, tab: Tab) -> list[CellSpan]:
-    return [span for file, span in report.account if (file, span.sheet) == (tab.file, tab.sheet)]
+    return [span for file, span in report.dispositions if (file, span.sheet) == (tab.file, tab.sheet)]
 
 
-def _listed(spans: Sequence[CellSpan]) -> str:
+def _format_spans(spans: Sequence[CellSpan]) -> str:
     text = _("、").join(span.cells for span in spans[:_LISTED_SPANS])
     return text + ("…" if len(spans) > _LISTED_SPANS else "")
 
@@ -103,7 +103,9 @@ def marks_of(
         for row in view.rows
         if row.number in skipped and row.state != "error"
     }
-    return GridMarks(cells, {number: tag for number, tag in tags.items() if tag}, _pinned(tables))
+    return GridMarks(
+        cells, {number: tag for number, tag in tags.items() if tag}, _pinned_column_classes(tables)
+    )
 
 
 def _dispositions_by_row(
@@ -144,7 +146,7 @@ def _tag(
     return RowTag(why if len(why) <= _LONGEST_TAG else _("不是记录"), why, False)
 
 
-def _pinned(tables: Iterable[ImportedTable]) -> dict[str, str]:
+def _pinned_column_classes(tables: Iterable[ImportedTable]) -> dict[str, str]:
     columns: set[int] = set()
     for draft in (table.draft for table in tables):
         name = draft.item.schema.name_of("category") or ""

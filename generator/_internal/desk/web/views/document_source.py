@@ -8,7 +8,7 @@ from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.county_cache import CountySnapshot
 from generator._internal.desk.web.table_location import document_items
 from generator._internal.desk.web.uploads import TableHints, Upload
-from generator._internal.desk.web.views.source_account import account_of, source_blocks
+from generator._internal.desk.web.views.source_account import read_document_source, source_blocks
 from generator._internal.importer.documents.fields.document_account import (
     LEFT_OUT,
     OPEN,
@@ -30,20 +30,20 @@ PASTED = ".txt"
 class SourceView:
     """The source text: each line with the titles of the fields that it filled, "" for none.
 
-    ``warnings`` name values that the text lacks and that were inferred. ``account`` has each line with
-    its disposition in words; ``keeps_in`` is the title of the field that can take an open line as it is.
+    ``warnings`` name values that the text lacks and that were inferred. ``line_dispositions`` has each line
+    with its disposition in words; ``keeps_in`` is the title of the field that can take an open line as it is.
     """
 
     name: str
     lines: tuple[tuple[str, str], ...]
     warnings: tuple[str, ...]
-    account: tuple[tuple[SourceLine, str], ...] = ()
+    line_dispositions: tuple[tuple[SourceLine, str], ...] = ()
     keeps_in: str = ""
 
     @property
-    def open_lines(self) -> list[SourceLine]:
+    def unassigned_lines(self) -> list[SourceLine]:
         """Return the lines that the clerk has yet to place or leave out."""
-        return [line for line, _words in self.account if line.disposition == OPEN]
+        return [line for line, _words in self.line_dispositions if line.disposition == OPEN]
 
 
 def blocks_of(context: AppContext, upload: Upload) -> tuple[str, tuple[Block, ...]]:
@@ -53,7 +53,7 @@ def blocks_of(context: AppContext, upload: Upload) -> tuple[str, tuple[Block, ..
 
 def source_view(context: AppContext, upload: Upload, item: DisclosureItem) -> SourceView | None:
     """Return the text beside the form of ``item``; None without one."""
-    recognised = account_of(context.uploads, upload, item)
+    recognised = read_document_source(context.uploads, upload, item)
     if not recognised.lines:
         return None
     titles = {part: translate_term(schema.title or part) for part, schema in item.parts.items()}

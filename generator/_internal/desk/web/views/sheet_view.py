@@ -121,7 +121,7 @@ def view_sheet(
         raw = _text(cell)
         is_hidden = is_personal or hides(raw)
         before = HIDDEN if is_hidden else raw
-        text, typed = before, "" if is_hidden else _typed(cell)
+        text, typed = before, "" if is_hidden else _editable_text(cell)
         was = None
         if name in edits:
             is_hidden = is_personal or hides(edits[name])
@@ -189,7 +189,7 @@ def _text(cell: Cell) -> str:
     return captions or _(_UNSHOWN.get(cell.kind, cell.text))
 
 
-def _typed(cell: Cell) -> str:
+def _editable_text(cell: Cell) -> str:
     return "" if cell.kind in (Kind.UNCOUNTED, Kind.LOST, Kind.ERROR) else cell.text
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from generator._internal.desk.web.uploads import Upload, UploadStore
-from generator._internal.importer.documents.fields.document_account import settled_lines
+from generator._internal.importer.documents.fields.document_account import update_dispositions
 from generator._internal.importer.documents.fields.recognise_document import (
     RecognisedDocument,
     recognise_document,
@@ -26,8 +26,8 @@ def source_blocks(uploads: UploadStore, upload: Upload) -> tuple[str, tuple[Bloc
     return "", ()
 
 
-def account_of(uploads: UploadStore, upload: Upload, item: DisclosureItem) -> RecognisedDocument:
+def read_document_source(uploads: UploadStore, upload: Upload, item: DisclosureItem) -> RecognisedDocument:
     """Return the reading of a document's source, with the uses of its lines after the clerk's edits."""
     recognised = recognise_document(item, source_blocks(uploads, upload)[1])
-    lines = settled_lines(item, recognised.lines, upload.document or {}, upload.left_out)
+    lines = update_dispositions(item, recognised.lines, upload.document or {}, upload.left_out)
     return replace(recognised, lines=lines)

@@ -11,6 +11,7 @@ from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem
 from generator._internal.privacy.detectors.named_facts import masked_text
 
+# A line is copied into a field, recognised but not needed, dropped, or still waiting for the clerk.
 TAKEN, UNDERSTOOD, LEFT_OUT, OPEN = "taken", "understood", "left_out", "open"
 
 
@@ -51,44 +52,48 @@ def with_lines(
     return {**fields, name: "\n".join(filter(None, (fields.get(name), *added)))}
 
 
-def settled_lines(
+def update_dispositions(
     item: DisclosureItem, lines: Sequence[SourceLine], fields: Mapping[str, str], left_out: Collection[int]
 ) -> tuple[SourceLine, ...]:
-    """Return the account of a text against the ``fields`` as the clerk has left them.
+    """Return ``lines`` with their dispositions updated to the ``fields`` that the clerk has edited.
 
-    An open line is settled once its words appear in a field, or its number is ``left_out``.
+    An OPEN line becomes TAKEN once its words appear in a field, LEFT_OUT if its number is in ``left_out``.
     """
-    held: dict[str, str] = {}
+    field_texts: dict[str, str] = {}
     for name, text in fields.items():
         key = name.partition(".")[0]
-        held[key] = f"{held.get(key, '')}\n{normalise_label(text)}"
-    return tuple(_settled(item, line, held, left_out) for line in lines)
+        field_texts[key] = f"{field_texts.get(key, '')}\n{normalise_label(text)}"
+    return tuple(_update_disposition(item, line, field_texts, left_out) for line in lines)
 
 
-def _settled(
-    item: DisclosureItem, line: SourceLine, held: Mapping[str, str], left_out: Collection[int]
+def _update_disposition(
+    item: DisclosureItem, line: SourceLine, field_texts: Mapping[str, str], left_out: Collection[int]
 ) -> SourceLine:
     if line.disposition == OPEN:
         wordings = [normalise_label(text) for text in (line.text, masked_text(line.text)) if line.is_text]
-        name = next((name for name, text in held.items() if any(words in text for words in wordings)), "")
+        name = next(
+            (name for name, text in field_texts.items() if any(words in text for words in wordings)), ""
+        )
         if name:
             return replace(line, disposition=TAKEN, fields=(*line.fields, name), why="")
         if line.number in left_out:
             return replace(line, disposition=LEFT_OUT, why=_("您选了不收"))
     elif line.disposition == TAKEN and not all(
-        _is_held(item, name, text, held) for name, text in line.values
+        _is_in_field(item, name, text, field_texts) for name, text in line.values
     ):
         name = text_field_of(item)
-        if any(normalise_label(text) in held.get(name, "") for text in (line.text, masked_text(line.text))):
+        if any(
+            normalise_label(text) in field_texts.get(name, "") for text in (line.text, masked_text(line.text))
+        ):
             # Its words are published, whatever became of its counts.
             return replace(line, fields=(name,))
         return replace(line, disposition=LEFT_OUT, why=_("和填的不一样，以您填的为准"))
     return line
 
 
-def _is_held(item: DisclosureItem, name: str, text: str, held: Mapping[str, str]) -> bool:
+def _is_in_field(item: DisclosureItem, name: str, text: str, field_texts: Mapping[str, str]) -> bool:
     columns = item.parts[name].fields if name in item.parts else (item.schema.field_named(name),)
-    there = held.get(name, "")
+    there = field_texts.get(name, "")
     return normalise_label(text) in there or any(
         normalise_label(tidy_cell(column, text)) in there for column in columns
     )

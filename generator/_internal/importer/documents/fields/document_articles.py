@@ -54,7 +54,7 @@ def take_articles(reading: DocumentReading) -> None:
     if found is None or found[0] in reading.lengths:
         return
     part, schema = found
-    lines = list(reading.open_lines())
+    lines = list(reading.unassigned_lines())
     starts = _with_own_numbers(_starts(lines), lines)
     articles: list[tuple[int, list[tuple[int, str]]]] = []
     for index, line in lines:
@@ -82,7 +82,7 @@ def _with_own_numbers(
 ) -> dict[int, tuple[int, str]]:
     """Return the articles under the numbers that the text shows, unless these begin anew in a chapter."""
     shown = {
-        index: _whole(match[1])
+        index: _parse_integer(match[1])
         for index, line in lines
         for style in _STYLES
         if index in starts and (match := style.match(line.text))
@@ -105,14 +105,17 @@ def _starts(lines: Sequence[tuple[int, Paragraph]]) -> dict[int, tuple[int, str]
         # Articles cite each other by these numbers, so they are never counted anew.
         last = 0
         for position, match in matches:
-            if not re.match("规定|所[列称]|[的中]|第.{1,3}[款项]", match[2]) or _whole(match[1]) == last + 1:
-                last = _whole(match[1])
+            if (
+                not re.match("规定|所[列称]|[的中]|第.{1,3}[款项]", match[2])
+                or _parse_integer(match[1]) == last + 1
+            ):
+                last = _parse_integer(match[1])
                 starts[position] = (last, match[2])
         return starts
     if not matches or (listed and listed[0][0] <= matches[0][0]):
         listed = listed or [(position, line) for position, line in lines if line.is_numbered]
         typed = [(position, m[2]) for position, m in matches if listed and position > listed[-1][0]]
-        numbers = [_whole(m[1]) for position, m in matches if listed and position > listed[-1][0]]
+        numbers = [_parse_integer(m[1]) for position, m in matches if listed and position > listed[-1][0]]
         # The last articles may have been typed on, with their numbers.
         goes_on = numbers == list(range(len(listed) + 1, len(listed) + len(typed) + 1))
         texts = [(position, line.text.removeprefix(line.label).strip()) for position, line in listed]
@@ -120,9 +123,9 @@ def _starts(lines: Sequence[tuple[int, Paragraph]]) -> dict[int, tuple[int, str]
     chapters = [position for position, line in lines if _CHAPTER.fullmatch(line.text)]
     last, inner, before = 0, 0, -1
     for index, (position, match) in enumerate(matches):
-        number = _whole(match[1])
+        number = _parse_integer(match[1])
         is_new_chapter = any(before < chapter < position for chapter in chapters)
-        comes_again = index + 1 < len(matches) and _whole(matches[index + 1][1][1]) <= number
+        comes_again = index + 1 < len(matches) and _parse_integer(matches[index + 1][1][1]) <= number
         is_inner = number == inner + 1 and (number != last + 1 or (inner > 0 and comes_again))
         if is_inner and starts and not is_new_chapter:
             inner = number
@@ -133,7 +136,7 @@ def _starts(lines: Sequence[tuple[int, Paragraph]]) -> dict[int, tuple[int, str]
     return starts
 
 
-def _whole(text: str) -> int:
+def _parse_integer(text: str) -> int:
     return int(text) if text.isdecimal() else int(read_sum(f"{text}元") or 0)
 
 

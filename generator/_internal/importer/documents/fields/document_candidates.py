@@ -69,7 +69,7 @@ def take_candidates(reading: DocumentReading) -> None:
     rounds, outcome = (schema.field_named(schema.name_of(role) or "") for role in ("round", "outcome"))
     won, lost, *_open = map(str, outcome.constraints["enum"])
     are_elected, caption = False, ""
-    for index, line in list(reading.open_lines()):
+    for index, line in list(reading.unassigned_lines()):
         post, candidates = _candidates_in(line.text)
         if not candidates or is_of_other_event(words_before(reading, index, 0)):
             are_elected = bool(_WINNERS.search(line.text)) and not re.search(
@@ -112,7 +112,7 @@ def doubt_unread_candidates(reading: DocumentReading) -> None:
     if found is None:
         return
     taken = {row.get(found[1].name_of("votes") or "") for row in rows_of(reading.fields, found[0])}
-    for index, line in list(reading.open_lines()):
+    for index, line in list(reading.unassigned_lines()):
         votes = {"".join(counts).replace(",", "") for counts in _VOTES_WON.findall(line.text)}
         if votes - taken and not line.cells:
             why = _("写了得票，但认不准是不是这一次的、是谁的；请写成「委员：张三，得票 560 票，当选」")

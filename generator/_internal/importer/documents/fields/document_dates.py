@@ -120,9 +120,9 @@ def take_dates(reading: DocumentReading, signed: tuple[int, date] | None) -> Non
         for sentence in _SENTENCE.split(line.text):
             for clause in _CLAUSE.split(sentence):
                 days = DAY.findall(clause)
-                named = _named(columns, clause)
+                named = _columns_named_in(columns, clause)
                 if not named and len(DAY.findall(sentence)) == 1:
-                    named = [name for name in _named(columns, sentence) if name == main]
+                    named = [name for name in _columns_named_in(columns, sentence) if name == main]
                 for words in days:
                     if _is_cited(sentence, clause, words) or (
                         main in named and re.search("[将拟]于", clause)
@@ -156,7 +156,7 @@ def _is_cited(sentence: str, clause: str, words: str) -> bool:
     return bool(is_repealed or is_other or _CITING.search(before))
 
 
-def _named(columns: Sequence[Field], clause: str) -> list[str]:
+def _columns_named_in(columns: Sequence[Field], clause: str) -> list[str]:
     stems = {column.name: label_stem(column.name) for column in columns}
     return [
         name

@@ -44,7 +44,7 @@ def is_form(item: DisclosureItem, rows: Sequence[Sequence[str]]) -> bool:
 def take_labels(reading: DocumentReading, forms: set[int], signed: date | None) -> None:
     """Take labelled values from paragraphs, and from the rows ``forms``."""
     names = _fields_by_label(reading.item)
-    for index, line in list(reading.open_lines()):
+    for index, line in list(reading.unassigned_lines()):
         pairs = _cell_pairs(line, names) if index in forms else _pairs(line)
         if index in forms and not any(text for _label, text in pairs):
             reading.dispositions[index] = (UNDERSTOOD, _("没有填的格子"))

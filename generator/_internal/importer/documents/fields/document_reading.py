@@ -67,7 +67,7 @@ class DocumentReading:
         """Yield all lines of text."""
         yield from ((n, block) for n, block in enumerate(self.blocks) if isinstance(block, Paragraph))
 
-    def open_lines(self) -> Iterator[tuple[int, Paragraph]]:
+    def unassigned_lines(self) -> Iterator[tuple[int, Paragraph]]:
         """Yield the lines that have no disposition yet."""
         for index, line in self.paragraphs():
             if index not in self.consumed_by and index not in self.dispositions:

@@ -95,7 +95,7 @@ def take_votes(reading: DocumentReading) -> None:
         elif column.role == "body":
             # The lines of the counts know best who voted, then the title.
             nearest = ([texts[index] for index in rests], list(texts.values())[:1], texts.values())
-            named = next(filter(None, (_named(choices, lines) for lines in nearest)), set())
+            named = next(filter(None, (_words_found_in(choices, lines) for lines in nearest)), set())
             cells |= {column.name: named.pop()} if len(named) == 1 else {}
     # Without a cell there would be no row, and no question.
     cells = cells if any(cells.values()) else {next(iter(mentions), ""): "？"}
@@ -111,7 +111,7 @@ def _question(part: str, why: str, names: Sequence[str], mentions: Mentions) -> 
     )
 
 
-def _named(words: Sequence[str], texts: Iterable[str]) -> set[str]:
+def _words_found_in(words: Sequence[str], texts: Iterable[str]) -> set[str]:
     joined = "\n".join(texts).replace("民代表大会", "民代表会议").replace("民大会", "民会议")
     return set(re.findall("|".join(map(re.escape, sorted(words, key=len, reverse=True))), joined))
 
@@ -173,7 +173,7 @@ def take_seats(reading: DocumentReading) -> None:
                 continue
             stated.setdefault(match[1], set()).add(match[2])
             reading.note(index, seats[0], match[2])
-    elected = _elected(candidates[1], rows_of(reading.fields, candidates[0]))
+    elected = _elected_counts(candidates[1], rows_of(reading.fields, candidates[0]))
     inferred = [post for _round, post in posts if post not in stated and post in elected]
     if inferred:
         message = _("没有写明应选几人的职务，先按当选的人数填了：{posts}。请核对")
@@ -186,7 +186,7 @@ def take_seats(reading: DocumentReading) -> None:
         }
 
 
-def _elected(schema: TableSchema, rows: Sequence[Mapping[str, str]]) -> dict[str, str]:
+def _elected_counts(schema: TableSchema, rows: Sequence[Mapping[str, str]]) -> dict[str, str]:
     """Return the number elected to each post, except for posts that need another round."""
     post, round_, outcome = (schema.name_of(role) or "" for role in ("post", "round", "outcome"))
     won, lost, *_open = map(str, schema.field_named(outcome).constraints["enum"])

@@ -41,7 +41,7 @@ def read_list_table(
 
     The list is "" where the table fills none. Totals and footers are not records.
     """
-    part, start, sides = _heading(item, table)
+    part, start, sides = _find_heading(item, table)
     if not part:
         return "", {}, 0
     records = list(_records(item.parts[part], table, start, sides))
@@ -50,7 +50,7 @@ def read_list_table(
 
 def take_list_table(reading: DocumentReading, table: DocumentTable, first: int) -> None:
     """Take a table that fills a list, if it does; its rows are the blocks from ``first`` on."""
-    part, start, sides = _heading(reading.item, table)
+    part, start, sides = _find_heading(reading.item, table)
     if not part:
         return
     schema = reading.item.parts[part]
@@ -98,7 +98,7 @@ def _total_disposition(total: Sequence[str], rows: Sequence[Sequence[str]]) -> t
     return UNDERSTOOD, _("合计，已核对")
 
 
-def _heading(item: DisclosureItem, table: DocumentTable) -> tuple[str, int, list[_Side]]:
+def _find_heading(item: DisclosureItem, table: DocumentTable) -> tuple[str, int, list[_Side]]:
     """Return the list that a table's heading fits best, the row of that heading, and its sides."""
     best: tuple[int, str, int, list[_Side]] = (1, "", 0, [])
     # Several lists may have the same columns; in a blank form of ours the sheet's name tells them apart.

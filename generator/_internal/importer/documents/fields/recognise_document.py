@@ -87,7 +87,7 @@ def _take_text(reading: DocumentReading, tables: Mapping[int, DocumentTable]) ->
     for first, table in tables.items():
         take_list_table(reading, table, first)
         places = range(first, first + len(table.rows))
-        rest = [index for index, _line in reading.open_lines() if index in places]
+        rest = [index for index, _line in reading.unassigned_lines() if index in places]
         is_of_persons = any(_PERSONS.search(normalise_label(text)) for row in table.rows[:2] for text in row)
         if is_form(reading.item, table.rows):
             forms.update(rest)
@@ -99,7 +99,7 @@ def _take_text(reading: DocumentReading, tables: Mapping[int, DocumentTable]) ->
     take_labels(reading, forms, signed[1] if signed else None)
     _take_title(reading)
     take_dates(reading, signed)
-    for index, line in list(reading.open_lines()):
+    for index, line in list(reading.unassigned_lines()):
         if is_signers(line.text) and not _is_required(reading.item, text_field_of(reading.item)):
             reading.dispositions[index] = (LEFT_OUT, _("签名不公开"))
     take_articles(reading)
@@ -127,7 +127,7 @@ def _line(reading: DocumentReading, index: int, number: int) -> SourceLine:
 
 
 def _take_title(reading: DocumentReading) -> None:
-    lead_column, lines = reading.item.schema.name_of("lead"), list(reading.open_lines())
+    lead_column, lines = reading.item.schema.name_of("lead"), list(reading.unassigned_lines())
     if not lead_column or not lines:
         return
     index, line = lines[0]
@@ -165,7 +165,7 @@ def _take_enum_values(reading: DocumentReading) -> None:
 def _take_remaining_text(reading: DocumentReading) -> None:
     """Add the open lines to the running text; rows of tables only where that text is the document's body."""
     name = text_field_of(reading.item)
-    for index, line in list(reading.open_lines()) if name else ():
+    for index, line in list(reading.unassigned_lines()) if name else ():
         if not line.cells or _is_required(reading.item, name):
             reading.append(index, name, line.text)
 

@@ -51,7 +51,9 @@ def is_income(rows: Sequence[StatementRow]) -> bool:
 def take_income(reading: DocumentReading, rows: Sequence[StatementRow], columns: set[str]) -> None:
     """Fill the year's fields, or the list of an interim statement, from the ``columns`` of this year."""
     lines = _lines(reading, rows)
-    proved = {column: _proved(reading, lines, column) for column in (PERIOD, YEAR) if column in columns}
+    proved = {
+        column: _proved_amounts(reading, lines, column) for column in (PERIOD, YEAR) if column in columns
+    }
     if _PART in reading.item.parts:
         _take_interim(reading, rows, lines, proved)
     elif proved:
@@ -78,7 +80,9 @@ def _lines(reading: DocumentReading, rows: Sequence[StatementRow]) -> dict[str, 
     return lines
 
 
-def _proved(reading: DocumentReading, lines: Mapping[str, StatementRow], column: str) -> dict[str, Decimal]:
+def _proved_amounts(
+    reading: DocumentReading, lines: Mapping[str, StatementRow], column: str
+) -> dict[str, Decimal]:
     """Return the amounts of a column; a line that the sheet omits has one only where a result proves it."""
     amounts = {name: row.amount(column) for name, row in lines.items()}
     unproved: dict[str, Decimal] = {}

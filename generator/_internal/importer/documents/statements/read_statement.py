@@ -88,7 +88,7 @@ def take_statement(
     if not kind or (len(tables) > 1 and any(table.name in item.parts for table in tables.values())):
         return False, None
     cells = {index: list(line.cells or (line.text,)) for index, line in reading.paragraphs() if line.text}
-    headed, sides = _heading(cells)
+    headed, sides = _find_heading(cells)
     if not sides:
         return False, None
     above = {index: texts for index, texts in cells.items() if index < headed[0]}
@@ -131,7 +131,7 @@ def take_statement(
     return True, period
 
 
-def _heading(cells: Mapping[int, Sequence[str]]) -> tuple[list[int], list[StatementSide]]:
+def _find_heading(cells: Mapping[int, Sequence[str]]) -> tuple[list[int], list[StatementSide]]:
     """Return the rows of the first heading, which may have two, and its sides."""
     for index, upper in cells.items():
         lower = cells.get(index + 1, ())
@@ -174,7 +174,7 @@ def _take_notes(reading: DocumentReading, of_rows: set[int]) -> None:
     """Understand the signatures, and add notes to the running text; an unassigned row stays open."""
     take_signature(reading)
     name = text_field_of(reading.item)
-    for index, line in list(reading.open_lines()):
+    for index, line in list(reading.unassigned_lines()):
         filled = [text for text in line.cells or (line.text,) if text]
         if index in of_rows:
             continue

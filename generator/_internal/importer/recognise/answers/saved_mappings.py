@@ -1,4 +1,8 @@
-"""Combines the saved column mappings of county, township and village with newly confirmed ones."""
+"""Combines the saved column mappings of county, township and village with newly confirmed ones.
+
+A constant is the value of all rows in a column that the sheet lacks. A topic is a section of the private
+answers file, such as the headings or one column's spellings.
+"""
 
 from __future__ import annotations
 
@@ -29,14 +33,20 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 # The topics under which the private answers hold the parts of a mapping that may name a person.
 _HEADINGS, _SPELLINGS = "表头", "写法:"
-_OF_ONE_SHEET = ("lead", "person", "group", "voucher", "receipts", "date")
-_OF_ONE_TIME = lazy_regex("日|期|时间|[年月季]|起止|批次|号$|备注|说明|事由|状态|状况|进度|阶段|结果")
-_STATED_BY_SHEETS = ("entity", "account", "category")
+_SHEET_SPECIFIC_ROLES = ("lead", "person", "group", "voucher", "receipts", "date")
+_PERIOD_SPECIFIC_NAME = lazy_regex(
+    "日|期|时间|[年月季]|起止|批次|号$|备注|说明|事由|状态|状况|进度|阶段|结果"
+)
+_ROLES_STATED_IN_TITLES = ("entity", "account", "category")
 
 
-def holds_next_period(column: Field, item: DisclosureItem) -> bool:
-    """Return whether what a clerk says of a whole column may hold for later sheets too."""
-    if column.type != "string" or column.role in _OF_ONE_SHEET or _OF_ONE_TIME.search(column.name):
+def is_reusable_across_periods(column: Field, item: DisclosureItem) -> bool:
+    """Return whether a value that a clerk gives for a whole column may be reused for later sheets."""
+    if (
+        column.type != "string"
+        or column.role in _SHEET_SPECIFIC_ROLES
+        or _PERIOD_SPECIFIC_NAME.search(column.name)
+    ):
         return False
     # A month of nothing but electricity bills says nothing of the next, nor a list of debts of one of claims.
     is_of_debts = any(map(side_of_debt, column.constraints.get("enum", ())))
@@ -58,18 +68,18 @@ class SavedMappings:
         """
         if village is None:
             return self._new
-        saved, usual = self._saved(village, item), self.usual(village, item)
+        saved, usual = self._saved_mapping(village, item), self.usual(village, item)
         constants = {name: word for name, word in saved.constants.items() if name not in usual}
         return merged(ColumnMapping(saved.columns, saved.values, constants), self._new)
 
     def usual(self, village: Village | None, item: str) -> dict[str, str]:
-        """Return the saved constants that hold only where titles and opening balance say nothing else."""
+        """Return the saved constants that are only defaults: titles and the opening balance override them."""
         fields = self._fields(item)
-        constants = self._saved(village, item).constants if village else {}
+        constants = self._saved_mapping(village, item).constants if village else {}
         return {
             name: word
             for name, word in constants.items()
-            if fields[name].role in _STATED_BY_SHEETS and fields[name].is_required
+            if fields[name].role in _ROLES_STATED_IN_TITLES and fields[name].is_required
         }
 
     def files_with_new(self, village: Village, items: Iterable[str]) -> tuple[dict[Path, bytes], bool]:
@@ -94,8 +104,8 @@ class SavedMappings:
                 self._public_values(village, item),
                 {
                     name: word
-                    for name, word in self._lasting(self._new.constants, item).items()
-                    if "enum" in self._fields(item)[name].constraints or not _may_name(word)
+                    for name, word in self._reusable_constants(self._new.constants, item).items()
+                    if "enum" in self._fields(item)[name].constraints or not _may_identify_person(word)
                 },
             )
             if applicable != ColumnMapping():
@@ -126,33 +136,35 @@ class SavedMappings:
             if name not in fields or wording_of(spelling) in summaries:
                 continue
             # Any wording of a ledger's category may hold a name, however short: 老张工钱.
-            if not (self._latest(item).suggested and name == kind) and not _may_name(spelling):
+            if not (self._latest(item).suggested and name == kind) and not _may_identify_person(spelling):
                 public[name, spelling] = word
             elif not any(match.severity == "error" for match in detect(spelling)):
                 answers.learn(f"{_SPELLINGS}{name}", spelling, word)
         return public
 
-    def _saved(self, village: Village, item: str) -> ColumnMapping:
+    def _saved_mapping(self, village: Village, item: str) -> ColumnMapping:
         found = ColumnMapping()
         for folder in (COUNTY, f"{village.township}/{TOWNSHIP}", village.folder):
             found = merged(found, self._load(folder).get(item, ColumnMapping()))
-        topics, fields = self.answers.of(village, item).saved, self._fields(item)
-        columns = {text: name for text, name in topics.get(_HEADINGS, {}).items() if name in ("", *fields)}
+        answers_by_topic, fields = self.answers.of(village, item).saved, self._fields(item)
+        columns = {
+            text: name for text, name in answers_by_topic.get(_HEADINGS, {}).items() if name in ("", *fields)
+        }
         values = {
             (name, spelling): word
             for name in fields
-            for spelling, word in topics.get(f"{_SPELLINGS}{name}", {}).items()
+            for spelling, word in answers_by_topic.get(f"{_SPELLINGS}{name}", {}).items()
         }
         # Earlier versions saved every constant, also days and amounts.
-        lasting = ColumnMapping(found.columns, found.values, self._lasting(found.constants, item))
-        return merged(lasting, ColumnMapping(columns, values))
+        reusable = ColumnMapping(found.columns, found.values, self._reusable_constants(found.constants, item))
+        return merged(reusable, ColumnMapping(columns, values))
 
-    def _lasting(self, constants: Mapping[str, str], item: str) -> dict[str, str]:
+    def _reusable_constants(self, constants: Mapping[str, str], item: str) -> dict[str, str]:
         fields, latest = self._fields(item), self._latest(item)
         return {
             name: word
             for name, word in constants.items()
-            if name in fields and holds_next_period(fields[name], latest)
+            if name in fields and is_reusable_across_periods(fields[name], latest)
         }
 
     def _latest(self, item: str) -> DisclosureItem:
@@ -169,5 +181,5 @@ class SavedMappings:
         return self._loaded[folder]
 
 
-def _may_name(text: str) -> bool:
+def _may_identify_person(text: str) -> bool:
     return bool(detect(text)) or names_person(text)

@@ -50,8 +50,8 @@ def read_areas(draft: BlockDraft) -> set[int]:
         headed = unit_of_heading(label.lower) or unit_of_heading(label.upper)
         if headed and headed not in _IN_MU:
             continue
-        usual = [headed] if headed else stated or [column.unit or "亩"]
-        if _read_column(draft, label, column, usual, of_rows):
+        default_units = [headed] if headed else stated or [column.unit or "亩"]
+        if _read_column(draft, label, column, default_units, of_rows):
             settled.add(label.column)
     return settled
 
@@ -84,10 +84,10 @@ def _read_column(
     draft: BlockDraft,
     label: HeadingLabel,
     column: Field,
-    usual: list[str],
+    default_units: list[str],
     of_rows: dict[int, tuple[int, str]],
 ) -> bool:
-    """Return whether any area of a column is in another unit; ``usual`` are those stated for all rows."""
+    """Return whether any area of a column is in another unit; ``default_units`` hold for all rows."""
     expected, others = column.unit or "亩", set()
     for row in draft.table.rows:
         cell = draft.grid.rows[row][label.column]
@@ -95,7 +95,7 @@ def _read_column(
             draft.plan.cells[row, label.column] = text_cell(f"{spoken[1]}.{spoken[2]}{spoken[3] or ''}亩")
             continue
         figure = figure_in(cell)
-        units = [of_rows[row][1]] if row in of_rows else usual
+        units = [of_rows[row][1]] if row in of_rows else default_units
         if figure is None or units == [expected] or measure_in(cell.text):
             continue
         unit = next(unit for unit in units if unit != expected)

@@ -37,7 +37,7 @@ def take_guesses(draft: BlockDraft) -> None:
     for label, column in sorted(likely.items(), key=lambda pair: pair[1].role != "amount"):
         is_sole = sum(other is column for other in likely.values()) == 1
         is_unpaid = column.role == "amount" and draft.is_of_payments and not _is_paid_out(label, column)
-        if column.is_numeric and not is_unpaid and _is_proved(draft, label, column):
+        if column.is_numeric and not is_unpaid and _fits_arithmetic(draft, label, column):
             is_taken = not draft.labels_of(column.name)
         elif column.is_numeric and (is_unpaid or (is_sole and not _is_plain(draft, label, column))):
             draft.ask_for_field(label)
@@ -91,7 +91,7 @@ def _is_paid_out(label: HeadingLabel, column: Field) -> bool:
     return bool(_IDLE.fullmatch(_rest(label, column).strip("/万千元")) or _BENEFIT.search(label.text))
 
 
-def _is_proved(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
+def _fits_arithmetic(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
     """Return whether one of the item's sums or its product holds with this column, or it has one rate."""
     names = (mapped.field.name for mapped in draft.columns if mapped.field.is_numeric)
     found = {name: draft.cells.figures(draft.labels_of(name)[0]) for name in names}

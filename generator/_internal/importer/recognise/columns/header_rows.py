@@ -142,12 +142,12 @@ def find_headings(grid: Grid, vocabulary: Vocabulary) -> list[Heading]:
     best = best or _unknown_heading(grid, vocabulary)
     if best is None:
         return []
-    found = [_with_numbers(grid, best)]
+    found = [_with_numbering_row(grid, best)]
     row = best.row + found[0].depth
     while row < len(grid.rows):
         repeated = _repeated_heading(grid, row, best, best_score, vocabulary)
         if repeated is not None:
-            found.append(_with_numbers(grid, repeated))
+            found.append(_with_numbering_row(grid, repeated))
             row += found[-1].depth
         else:
             row += 1
@@ -169,7 +169,7 @@ def _unknown_heading(grid: Grid, vocabulary: Vocabulary) -> Heading | None:
     return None
 
 
-def _with_numbers(grid: Grid, heading: Heading) -> Heading:
+def _with_numbering_row(grid: Grid, heading: Heading) -> Heading:
     """Return ``heading`` with the row below it, if that only numbers the columns."""
     below = heading.row + heading.depth
     is_numbered = below < len(grid.rows) and numbers_columns(grid.rows[below], len(heading.labels))

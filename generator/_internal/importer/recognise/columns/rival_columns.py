@@ -50,9 +50,9 @@ def settle_rivals(draft: BlockDraft) -> None:
         if len(claims) > 1:
             claims = _without_idle(draft, column, claims)
         if column.is_numeric:
-            _settle_figures(draft, column, claims)
+            _choose_number_column(draft, column, claims)
         elif len(claims) > 1:
-            _settle_texts(draft, column, claims)
+            _choose_text_column(draft, column, claims)
     _spare_standard(draft)
 
 
@@ -112,7 +112,7 @@ def _ask(draft: BlockDraft, column: Field, claims: Sequence[HeadingLabel]) -> No
     draft.ask("sheet-heading-twice", claims[1], column=column.name, headings=headings)
 
 
-def _settle_figures(draft: BlockDraft, column: Field, claims: list[HeadingLabel]) -> None:
+def _choose_number_column(draft: BlockDraft, column: Field, claims: list[HeadingLabel]) -> None:
     cells, vocabulary = draft.cells, draft.vocabulary
     if len(claims) == 1 and vocabulary.is_confirmed(claims[0].upper, claims[0].lower):
         return
@@ -251,7 +251,7 @@ def _spare_standard(draft: BlockDraft) -> None:
         draft.leave(standard, why.format(letters=column_name(due.column)))
 
 
-def _settle_texts(draft: BlockDraft, column: Field, claims: list[HeadingLabel]) -> None:
+def _choose_text_column(draft: BlockDraft, column: Field, claims: list[HeadingLabel]) -> None:
     mapped = [mapped_column for mapped_column in draft.columns if mapped_column.field is column]
     if column.role == "lead" and take_turns(draft.grid, draft.table.rows, mapped):
         return

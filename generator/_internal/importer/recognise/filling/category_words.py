@@ -72,7 +72,7 @@ class CategorySpan:
     """The categories that a counter account leaves, and the one that it means by itself ("" for none)."""
 
     categories: tuple[str, ...]
-    usual: str = ""
+    default_category: str = ""
 
 
 def accuses(category: str) -> bool:
@@ -158,10 +158,10 @@ def span_of(account: str, side: str, keywords: Keywords, spelt: Mapping[str, str
     """
     parts = [part for part in _PARTS.split(account.replace("其它", "其他")) if part]
     for number, part in reversed(list(enumerate(parts))):
-        usual, *others = _ACCOUNTS[side].get(part) or (spelt.get(part, part),)
-        if number and not others and usual not in keywords:
-            usual = recognise_category(part, keywords)
-        categories = tuple(kind for kind in (usual, *others) if kind in keywords)
+        default_category, *others = _ACCOUNTS[side].get(part) or (spelt.get(part, part),)
+        if number and not others and default_category not in keywords:
+            default_category = recognise_category(part, keywords)
+        categories = tuple(kind for kind in (default_category, *others) if kind in keywords)
         if categories:
-            return CategorySpan(categories, usual if usual in keywords else "")
+            return CategorySpan(categories, default_category if default_category in keywords else "")
     return None

@@ -165,15 +165,15 @@ class _CategoryChooser:
         if known in (among or self._allowed):
             return str(known), True
         summary = without_names(summary, keywords) if side == "expense" else summary
-        if not (span and span.usual) and (guess := doubtful_category(summary, keywords, side)):
+        if not (span and span.default_category) and (guess := doubtful_category(summary, keywords, side)):
             return guess, False
         own_text = _STAFF_COSTS.sub("工资", self._text(record, self.place(record)))
         recognised = recognise_category(own_text, keywords, among) or recognise_category(
             summary + own_text, keywords, among
         )
-        if recognised or (span and span.usual):
+        if recognised or (span and span.default_category):
             record.inferred.add(self._kind)
-            return recognised or (span.usual if span else ""), True
+            return recognised or (span.default_category if span else ""), True
         proposed = self._answers.proposal(topic, wording) or recognise_category(summary, keywords)
         is_fit = proposed in keywords and not accuses(proposed)
         return proposed if is_fit else category_of_the_rest(keywords), False

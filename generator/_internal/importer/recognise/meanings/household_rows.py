@@ -80,7 +80,7 @@ def ask_about_households(rows: ListRows, schema: TableSchema, scheme: str) -> li
     members = [r for r in rows.records if r.cells.get(measure) != "人" and _is_member(rows, r)]
     if scheme in _PERSONAL_SCHEMES or any(record.row in rows.answered for record in members):
         members = []
-    doubts = dict(_repeated(rows, schema, person))
+    doubts = dict(_rows_with_repeated_name(rows, schema, person))
     doubts |= {} if scheme in _PERSONAL_SCHEMES else dict(_of_one_household(rows, schema))
     groups = []
     is_numbered = 2 * sum(_has_number(rows, record) for record in rows.records) > len(rows.records)
@@ -148,7 +148,9 @@ def _is_member(rows: ListRows, record: Record) -> bool:
     return any(_KIN.search(text) for label, text in texts.items() if not _OF_A_PROXY.search(label.text))
 
 
-def _repeated(rows: ListRows, schema: TableSchema, person: str) -> Iterator[tuple[tuple[int, int], str]]:
+def _rows_with_repeated_name(
+    rows: ListRows, schema: TableSchema, person: str
+) -> Iterator[tuple[tuple[int, int], str]]:
     """Yield each row that repeats the name of an earlier one, unless the sheet tells the two apart."""
     apart = [name for role in ("group", "category") if (name := schema.name_of(role))]
     seen: dict[tuple[str, ...], list[Record]] = {}

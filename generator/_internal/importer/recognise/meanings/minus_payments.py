@@ -43,10 +43,10 @@ def with_plain_payments(
         column = next((column for column in block.columns if column.field.role == role), None)
         if column is None or block.sides == BY_SIGN:
             continue
-        code, turned = _reading(grid, rows, block, column)
+        code, turned = _interpret_signs(grid, rows, block, column)
         if code:
             findings.append(reporter.finding(code, None, column.index, under=column.field.name))
-        cells = {(row, column.index): _turned(grid.rows[row][column.index]) for row in turned}
+        cells = {(row, column.index): _flip_sign(grid.rows[row][column.index]) for row in turned}
         if cells:
             # Red that goes with the minus says no more than the minus did.
             grid = replace(grid.with_cells(cells), red=frozenset(grid.red) - cells.keys())
@@ -58,7 +58,7 @@ def with_signed_balances(
 ) -> Grid:
     """Return ``grid`` with a minus for each balance that is marked 贷 as a deficit."""
     cells = {
-        (row, column.index): _turned(grid.rows[row][column.index])
+        (row, column.index): _flip_sign(grid.rows[row][column.index])
         for block in blocks
         for column in block.columns
         if column.field.role == "balance"
@@ -67,11 +67,11 @@ def with_signed_balances(
     return grid.with_cells(cells) if cells else grid
 
 
-def _reading(
+def _interpret_signs(
     grid: Grid, rows: Sequence[int], block: TableBlock, column: MappedColumn
 ) -> tuple[str, list[int]]:
     """Return the code of the finding on a column of payments, and the rows whose sign is to be turned."""
-    paying = _paying(grid, rows, block)
+    paying = _payment_rows(grid, rows, block)
     amounts = {row: amount for row in paying if (amount := figure_of(grid.rows[row][column.index]))}
     negative = [row for row, amount in amounts.items() if amount < 0]
     if not negative:
@@ -91,7 +91,7 @@ def _reading(
     return "sheet-minus-dropped", [*entries, *(row for row in negative if total_word(cells[row]))]
 
 
-def _paying(grid: Grid, rows: Sequence[int], block: TableBlock) -> Iterator[int]:
+def _payment_rows(grid: Grid, rows: Sequence[int], block: TableBlock) -> Iterator[int]:
     """Yield the rows whose figure appears on the side of payments."""
     side = "expense" if block.sides is None else ""
     for row in rows:
@@ -103,7 +103,7 @@ def _paying(grid: Grid, rows: Sequence[int], block: TableBlock) -> Iterator[int]
             yield row
 
 
-def _turned(cell: Cell) -> Cell:
+def _flip_sign(cell: Cell) -> Cell:
     is_negative = (figure_of(cell) or 0) < 0
 
     def turned(text: str) -> str:

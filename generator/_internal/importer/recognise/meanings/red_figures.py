@@ -73,7 +73,7 @@ def _doubts(
         return
     totals = {row for row in amounts if _is_total(grid.rows[row][block.first : block.last + 1])}
     figures = [figure for figure in figures if figure.row not in totals]
-    inked = _inked(grid, block, figures)
+    inked = _distinctly_red_rows(grid, block, figures)
     signs = _signs_by_totals(amounts, totals, inked) | signs_by_balance(grid, rows, block, column, amounts)
     # In a column of signed amounts a minus would move the entry to the other side.
     may_be_negative = Decimal(column.field.constraints.get("minimum", -1)) < 0 and block.sides != BY_SIGN
@@ -88,7 +88,7 @@ def _doubts(
             yield figure.row, "sheet-red-figure"
 
 
-def _inked(grid: Grid, block: TableBlock, figures: Sequence[_Figure]) -> set[int]:
+def _distinctly_red_rows(grid: Grid, block: TableBlock, figures: Sequence[_Figure]) -> set[int]:
     """Return the rows whose red sets them apart; where all figures of a side are red, it is only a colour."""
     by_side: dict[str, list[_Figure]] = defaultdict(list)
     for figure in figures:

@@ -179,7 +179,7 @@ class LineMaker:
             series=tuple(cells[name] for name in self._series),
             day=cells.get(self._role["date"], ""),
             section=(record.village, self._group, str(section)),
-            worded=self._worded(record, kind, label),
+            worded=self._role_from_words(record, kind, label),
             hint=hint,
             likeness=self._likeness(cells, label, is_worded=hint is None and has_lead),
             slack=_HALF_FEN if row[column].is_rounded else _ZERO,
@@ -193,21 +193,21 @@ class LineMaker:
     def finish(self) -> None:
         """Note which lines lack the marks that the block's entries have."""
         entries = [marks for line, marks in self._marks if line.worded is None]
-        usual = {name for marks in entries for name, is_there in marks.items() if is_there}
-        is_numbered = bool(usual & {"serial", "date"})
-        for name in usual & {"group", "details"}:
+        common_marks = {name for marks in entries for name, is_there in marks.items() if is_there}
+        is_numbered = bool(common_marks & {"serial", "date"})
+        for name in common_marks & {"group", "details"}:
             if 2 * sum(marks[name] for marks in entries) < len(entries):
-                usual.discard(name)
+                common_marks.discard(name)
         # 农户1, 农户2 and 农户3 are of one kind, whatever the word.
         stems = Counter(_NUMBERING.sub("", label) for label in {line.label for line, _marks in self._marks})
-        mark_numbered_parts([self._numbered(line) for line, _marks in self._marks])
+        mark_numbered_parts([self._to_numbered_line(line) for line, _marks in self._marks])
         for line, marks in self._marks:
             if (
                 not (line.likeness or line.hint or line.is_summary)
                 and stems[_NUMBERING.sub("", line.label)] > 2
             ):
                 line.likeness = Likeness.WORDS
-            lacking = {name for name in usual if not marks[name]}
+            lacking = {name for name in common_marks if not marks[name]}
             line.lacks_mark = bool(lacking)
             line.is_bare = bool(lacking & {"serial", "date"}) or (not is_numbered and "details" in lacking)
             if not self._sides and (line.hint is Role.PART or "serial" in lacking):
@@ -216,7 +216,7 @@ class LineMaker:
             if line.likeness is Likeness.WORDS and not self._sides and marks["serial"] and not line.hint:
                 line.likeness = Likeness.CELLS
 
-    def _numbered(self, line: FigureLine) -> NumberedLine:
+    def _to_numbered_line(self, line: FigureLine) -> NumberedLine:
         cells, lead = self._context.grid.rows[line.row], self._places.get(self._lead)
         number = cells[self._block.serials[0]].text if self._block.serials else ""
         label = "" if lead is None else cells[lead].text
@@ -257,7 +257,7 @@ class LineMaker:
         role = proposed_role(label, self._month)
         return role if self._sides or role in (Role.TOTAL, Role.PART) else None
 
-    def _worded(self, record: Record, kind: RowKind, label: str) -> Role | None:
+    def _role_from_words(self, record: Record, kind: RowKind, label: str) -> Role | None:
         if kind is RowKind.RECORD:
             return (
                 Role.OPENING if self._sides and opening_category(self._context, record.cells, label) else None

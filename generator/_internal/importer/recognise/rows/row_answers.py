@@ -45,7 +45,7 @@ class RowAnswers:
             line.worded = role
             # That one payment is left out says nothing of next month's.
             if role is Role.ENTRY or not line.likeness:
-                self.remembered.learn(_TOPIC, _wording(line), answer_word(role))
+                self.remembered.learn(_TOPIC, _label_key(line), answer_word(role))
         elif line.worded is None and (role := self._recall(line)):
             if role is Role.ENTRY:
                 line.hint, line.likeness = None, Likeness.CELLS
@@ -57,7 +57,7 @@ class RowAnswers:
     def _recall(self, line: FigureLine) -> Role | None:
         if not (self.remembered.learnt.get(_TOPIC) or self.remembered.saved.get(_TOPIC)):
             return None
-        return ANSWERS.get(self.remembered.answer(_TOPIC, _wording(line)) or "")
+        return ANSWERS.get(self.remembered.answer(_TOPIC, _label_key(line)) or "")
 
 
 def answers_for(
@@ -85,6 +85,6 @@ def answers_for(
     return found, unplaced
 
 
-def _wording(line: FigureLine) -> str:
+def _label_key(line: FigureLine) -> str:
     """Return what identifies a label from month to month; 上月 and 本月 must stay apart."""
     return wording_of(line.label.replace("上月", "上期").replace("本月", "本期"))

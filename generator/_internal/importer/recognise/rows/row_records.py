@@ -238,8 +238,8 @@ def opening_record(
         cells[lead_column] = cells[lead_column] or label
     filled = []
     if kind is not None and cells[kind] not in opening_words(context.item):
-        usual = categories_of(context.item, "carried") or opening_words(context.item)
-        allowed = sorted(usual & set(schema.field_named(kind).constraints.get("enum", usual)))
+        carry_words = categories_of(context.item, "carried") or opening_words(context.item)
+        allowed = sorted(carry_words & set(schema.field_named(kind).constraints.get("enum", carry_words)))
         cells[kind] = opening_category(context, cells, label) or next(iter(allowed), cells[kind])
         filled.append(kind)
     if day is not None and day not in unread and not cells[day] and context.options.first_day is not None:
