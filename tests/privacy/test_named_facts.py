@@ -88,6 +88,11 @@ def test_the_detector_finds_95_percent_of_made_up_summaries_with_2_percent_false
         assert (len(results), right >= (196 if sort == HARMLESS else 190)) == (200, True), sort
 
 
+def test_a_name_with_an_illness_is_masked_in_a_column_of_fixed_words_too():
+    assert masked_cells([("摘要", "付王大勇工钱"), ("类别", "低保")]) == ["付王大勇工钱", "低保"]
+    assert masked_cells([("摘要", "慰问"), ("类别", "慰问李建国癌症")]) == ["慰问", "慰问某某癌症"]
+
+
 def test_a_pronoun_ties_an_illness_to_a_helper_unless_it_may_mean_the_person_helped():
     assert masked_text("请孙小梅带队清淤，她患尿毒症") == "请某某带队清淤，她患尿毒症"
     assert masked_text("孙小梅看望王某，她患尿毒症") == "孙小梅看望王某，她患尿毒症"

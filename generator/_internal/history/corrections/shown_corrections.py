@@ -176,7 +176,7 @@ class _VillageCorrections:
         self, record: str, before: Aspects, after: Aspects, line: LoggedLine, village: tuple[Aspects, Aspects]
     ) -> None:
         index = self._of_files.get(line.number, {}).get(record_of(record))
-        has_new_rules, last = has_other_rules(*village), before
+        has_new_rules, last, is_other = has_other_rules(*village), before, False
         names = list(changed_aspects(before, after, has_new_rules=has_new_rules))
         if is_away(after) and not is_away(before):
             self._last_shown[record] = before, village[0]
@@ -224,9 +224,12 @@ class _VillageCorrections:
         elif "state" in names:
             files.add(record)
         changed = {*line.by, *line.files, *([SET_UP] if has_new_rules else [])}
-        # The log does not know who changed a list in the lists' repository.
-        of_list = [""] if UNSEALED in after and {"money", "cells"} & set(names) else []
-        author = _joined((*(line.by.get(name, "") for name in files & changed), *of_list))
+        # This line does not say who changed a list in its own repository, nor the rules while a record was
+        # away.
+        is_beyond = (UNSEALED in after and {"money", "cells"} & set(names)) or (
+            is_other and {"money", "rules", "look"} & set(names)
+        )
+        author = _joined((*(line.by.get(name, "") for name in files & changed), *([""] if is_beyond else [])))
         path, subject = self._subject(record)
         money = moved_totals(last, after, names)
         self._add(path, subject, kind, ShownChange(tuple(names), last, after, money), line, author)

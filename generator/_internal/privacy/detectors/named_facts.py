@@ -91,13 +91,13 @@ def named_hits(cells: Cells) -> list[tuple[int, Match]]:
     the whole cell that states the fact, except welfare that the row's own category states: the statute
     requires that to be displayed.
     """
-    if not any(may_state_facts(text) and not _is_fixed(heading) for heading, text in cells):
+    if not any(may_state_facts(text) and _is_free(heading, text) for heading, text in cells):
         return []
     is_listed = any(_lists(heading, text) for heading, text in cells)
     free = [
         (index, heading, text, _read(text))
         for index, (heading, text) in enumerate(cells)
-        if not text.isascii() and not _is_fixed(heading, is_listed) and not _lists(heading, text)
+        if not text.isascii() and _is_free(heading, text, is_listed) and not _lists(heading, text)
     ]
     subject = _subject(cells) if is_listed else set()
     found: list[tuple[int, Match]] = []
@@ -144,13 +144,13 @@ def revealing_cells(cells: Cells) -> set[int]:
     """Return the cells of a row that hold either half, the name or the fact, of what must be masked."""
     named = {index for index, _hit in named_hits(cells)}
     return named and named | {
-        index for index, (heading, text) in enumerate(cells) if not _is_fixed(heading) and _read(text).facts
+        index for index, (heading, text) in enumerate(cells) if _is_free(heading, text) and _read(text).facts
     }
 
 
 def names_and_facts(cells: Collection[tuple[str, str]]) -> set[str]:
     """Return the free texts among ``cells`` that hold a name or a fact; none unless both occur."""
-    free = {text for heading, text in cells if not text.isascii() and not _is_fixed(heading)}
+    free = {text for heading, text in cells if not text.isascii() and _is_free(heading, text)}
     facts = {text for text in free if may_state_facts(text) and _read(text).facts}
     names = facts and {text for text in free if _read(text).names}
     return names and names | facts
@@ -190,6 +190,13 @@ def _is_name(text: str) -> bool:
     first = _AFTER_NAME.split("".join(plain_text(text).split()))[0]
     return is_person(text) or (
         (is_person(first) or bool(_LONG_NAME.fullmatch(first))) and not _read(text).facts
+    )
+
+
+def _is_free(heading: str, text: str, is_listed: bool = False) -> bool:
+    """Return whether a cell is free text; any is that links a name to a fact, whatever its heading."""
+    return not _is_fixed(heading, is_listed) or (
+        may_state_facts(text) and any(kind for _span, kind in _read(text).names)
     )
 
 
