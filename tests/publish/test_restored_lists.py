@@ -8,6 +8,7 @@ import pytest
 
 from tests.support.cli import cunwu
 from tests.support.publish.backed_up import server_with_lists
+from tests.support.publish.hooked_server import COUNTY
 
 PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
 
@@ -56,3 +57,19 @@ def test_a_list_taken_off_after_the_backup_stops_the_restore():
 
     assert done.returncode == 3 and "2026Q2--elderly" in done.stdout + done.stderr
     assert not list(server.www.glob(f"current/{PAGE}"))
+
+
+@pytest.mark.soak
+def test_sync_names_an_expired_list_that_it_drops_after_a_restore():
+    server, _lists = server_with_lists()
+    server.edit(COUNTY, "2026-09-25", "2026-10-06")
+    server.commit()
+    server.run("sync")
+    server.run("backup", server.store)
+    shutil.copy(server.folder / "srv/county-keys/backup", server.secret)
+    server.destroy()
+    assert server.restore("--log", server.kept).returncode == 0
+
+    done = cunwu("sync", cwd=server.root)
+
+    assert done.returncode == 1 and "2026Q2--elderly.csv" in done.stderr and "git checkout" in done.stderr

@@ -9,7 +9,7 @@ from generator._internal.config.settings import Settings
 from generator._internal.desk.sync.left_behind import off_main, unsaved_files
 from generator._internal.git.init_repository import init_repository
 from generator._internal.git.remote.carried_note import note_carried
-from generator._internal.git.remote.catch_up import catch_up, commit_of
+from generator._internal.git.remote.catch_up import catch_up, commit_of, left_out_by_restore
 from generator._internal.git.remote.receipt_refs import (
     RECEIPTS,
     Carrier,
@@ -140,7 +140,7 @@ class CarryAlong:
             return
         tracked = f"refs/remotes/{carrier.remote}/{upstream.removeprefix(_HEADS)}"
         if carrier.git("fetch", "--quiet", "--prune", "--no-tags", "--", carrier.remote).returncode == 0:
-            catch_up(repo_root, tracked)
+            self._catch_up(repo_root, tracked)
         else:
             self.notes.append(_("名单没有传送：{why}").format(why=_("连不上名单的仓库，或没有权限")))
         if commit_of(repo_root, "HEAD") not in (None, commit_of(repo_root, tracked)):
@@ -151,6 +151,20 @@ class CarryAlong:
         if unsaved_files(repo_root, [self._settings.private_content, repo_root / PURGES]):
             message = _("{folder} 里有名单的改动还没有提交，没有送出：请在那里提交，再运行 cunwu sync")
             self.notes.append(message.format(folder=repo_root))
+
+    def _catch_up(self, repo_root: Path, tracked: str) -> None:
+        """Take in the remote's lists, and note those that a restored server lacks and so takes from us."""
+        former = commit_of(repo_root, "HEAD")
+        catch_up(repo_root, tracked)
+        if former not in (None, commit_of(repo_root, "HEAD")) and (
+            gone := left_out_by_restore(repo_root, str(former))
+        ):
+            message = _(
+                "服务器是从备份恢复的，没有这些名单（期满的不备份），这份克隆里也跟着去掉了：{paths}。"
+                "又在公示或还要留着的，请在 {folder} 里运行 git checkout {commit} -- 文件名，"
+                "提交，再运行 cunwu sync"
+            )
+            self.notes.append(message.format(paths="、".join(gone), folder=repo_root, commit=former))
 
     def exchange_receipts(
         self, *, publishes: bool = False, is_publisher: bool = False, repairs: bool = False

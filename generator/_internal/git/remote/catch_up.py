@@ -45,6 +45,14 @@ def catch_up(repo_root: Path, theirs: str) -> None:
         )
 
 
+def left_out_by_restore(repo_root: Path, former: str) -> list[str]:
+    """Return the files of the ``former`` HEAD that are gone because the history now begins at a restore."""
+    if git_output(repo_root, "merge-base", "HEAD", former):
+        return []
+    words = ("diff", "--name-only", "--no-renames", "--diff-filter=D", former, "HEAD")
+    return git_lines(repo_root, "-c", "core.quotePath=false", *words)
+
+
 def _last_restored(repo_root: Path, theirs: str) -> str | None:
     """Return the last of our commits that ``theirs`` covers, if it was restored since we last joined it."""
     trailer = f"--format=%(trailers:key={CONTINUES},valueonly)"
