@@ -76,7 +76,7 @@ def open_county(root: str | Path) -> CountyRecords:
 
 
 class CountyRecords:
-    """A county's records. Each village's files are read and checked when first asked for, and kept."""
+    """A county's records. A village is read and checked when first asked for, and kept until ``check``."""
 
     def __init__(self, config: CountyConfig) -> None:
         self._config = config
@@ -116,6 +116,8 @@ class CountyRecords:
 
     def check(self, as_of: date, *, workers: int = 1) -> CheckResult[FindingDicts]:
         """Return all that ``cunwu check`` finds in the records as on ``as_of``."""
+        # Tables that are asked for after this must not contradict it.
+        self._records.clear()
         result = check_county(self._config.root, as_of=as_of, workers=workers)
         return CheckResult(FindingDicts(result.findings), result.villages, result.rows)
 

@@ -8,6 +8,7 @@ import pytest
 
 from generator._internal.model.resource import Resource
 from generator._internal.site.parts.html_tables import format_column
+from generator._internal.site.village.summary_sentences import list_sentence
 from tests.support.counties import county_at, lean, verdict_on, written
 
 SCHEMA = """\
@@ -47,7 +48,9 @@ def table_ending(root: Path, last: str) -> Resource:
         ("总 计,294.00,", ["total-stray"]),
         ("东片小计,294.00,", ["total-stray"]),
         ("合计,249.00,", ["total-suspected"]),
+        ("全村,294.00,", ["total-stray"]),
         ("会计室,294.00,", []),
+        ("三组,6.00,\n合計,300.00,", ["total-unlabelled"]),
         ("水管总额,50.00,", []),
     ],
 )
@@ -62,3 +65,9 @@ def test_yes_and_no_are_read_and_printed_in_chinese(root: Path):
     table = table_ending(root, "三组,1.00,true").table
 
     assert format_column(table.schema.field_named("已交"), table.column("已交")) == ["是", "否", "是"]
+
+
+def test_a_list_s_sentence_says_how_many_rows_its_total_leaves_out(root: Path):
+    resource = table_ending(root, "三组,,")
+
+    assert "共 3 笔，合计 294.00 元，其中 1 行没有写金额" in list_sentence(resource, resource.table)

@@ -5,12 +5,22 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
-from generator._internal.checks.arithmetic.totals import Total
+from generator._internal.checks.arithmetic.totals import total_row
+from generator._internal.checks.cross_table import CrossTotal
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import Role, may_hold_total, proposed_role, total_name
 from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import OF_WHICH, Table
+
+_LEAST_ROWS = 3
+
+
+def declared_total(item: DisclosureItem) -> tuple[str, str]:
+    """Return the column and the word by which a check of ``item`` knows total rows; else both ""."""
+    declared = (total_row(item), *((rule.label, rule.total) for rule in item.rules(CrossTotal)))
+    return next(((label, word) for label, word in declared if label and word), ("", ""))
 
 
 def stray_total_findings(resource: Resource) -> Iterator[Finding]:
@@ -18,10 +28,12 @@ def stray_total_findings(resource: Resource) -> Iterator[Finding]:
 
     The label is never quoted, because it may stand in a column of names.
     """
-    if resource.item.is_document or resource.item.has_check(Total):
+    if resource.item.is_document or declared_total(resource.item)[0]:
         return
     table = resource.table
     labels = _total_labels(table)
+    if len(table) - 1 not in labels and _ends_with_sum(table):
+        yield Finding.of("total-unlabelled", Place(resource.path, table.lines[-1]))
     if not labels or not any(field.is_numeric for field in table.schema.fields):
         return
     lead = table.texts.get(table.schema.name_of("lead") or "", [""] * len(table))
@@ -42,6 +54,25 @@ def stray_total_findings(resource: Resource) -> Iterator[Finding]:
             yield Finding.of("total-stray", place)
         elif is_bare or (label.endswith("计") and not has_stated_balances):
             yield Finding.of("total-suspected", place)
+
+
+def _ends_with_sum(table: Table) -> bool:
+    """Return whether the last row has the figures of a total, whatever it is called.
+
+    One figure is often the sum of two others by chance, so that takes more rows or more columns.
+    """
+    if len(table) < _LEAST_ROWS or (table.schema.name_of("balance") and not table.is_completed):
+        return False
+    count = 0
+    for field in table.schema.fields:
+        if field.is_numeric and field.role not in ("standard", "balance", "number"):
+            cells = table.column(field.name)
+            above = list(filter(None, cells[:-1])) if cells[-1] else []
+            if len(above) > 1 and cells[-1] == sum(above):
+                count += len(above) - 1
+            elif cells[-1] and set(above) != {cells[-1]}:
+                return False
+    return count > (2 if len(table) == _LEAST_ROWS else 1)
 
 
 def _total_labels(table: Table) -> dict[int, tuple[str, str]]:

@@ -67,7 +67,7 @@ _OF_THE_SUM = lazy_regex(
 
 def may_hold_total(text: str) -> bool:
     """Return whether ``text``, which may be a whole column, can hold a total's label; a cheap prefilter."""
-    return "计" in text or "总" in text or "共" in text
+    return "计" in text or "总" in text or "共" in text or "全村" in text or "全组" in text
 
 
 def total_name(text: str) -> str:

@@ -45,10 +45,10 @@ def catch_up(repo_root: Path, theirs: str) -> None:
         )
 
 
-def left_out_by_restore(repo_root: Path, former: str) -> list[str]:
+def left_out_by_restore(repo_root: Path, former: str) -> tuple[str, ...]:
     """Return the files of the ``former`` HEAD that are gone because the history now begins at a restore."""
     if git_output(repo_root, "merge-base", "HEAD", former):
-        return []
+        return ()
     words = ("diff", "--name-only", "--no-renames", "--diff-filter=D", former, "HEAD")
     return git_lines(repo_root, "-c", "core.quotePath=false", *words)
 

@@ -93,6 +93,12 @@ ARITHMETIC_WORDING: dict[str, Wording] = {
         N_("请删去这一行，合计由程序算出"),
         example="water/2026-09.csv 第 4 行「组」",
     ),
+    "total-unlabelled": Wording(
+        N_("最后一行的数正好等于上面各行相加；如果它是合计，这张表的总数就多算了它"),
+        N_("是合计的，请删去这一行；不是的，不用改"),
+        "warning",
+        example="water/2026-09.csv 第 4 行",
+    ),
     "total-suspected": Wording(
         N_("这一行写得像合计，数却不等于各行相加；如果是合计，这张表的总数就多算了它"),
         N_("是合计的，请核对各行后删去这一行；不是的，请换一个名称"),

@@ -101,7 +101,7 @@ class CountyHook:
             _copy_portal(self._county, self._slug, Path(config.site_dir))
         if not self._county.has_errors:
             return
-        message = _("有错误，见上面；有错误的表和村没有更新")
+        message = _("有错误，见上面；有错误的表不显示，生成不了的村保持原样")
         if not self._is_serving:
             raise PluginError(message)
         _LOG.warning(message)

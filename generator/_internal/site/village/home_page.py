@@ -215,15 +215,17 @@ def _cards(year: int, summaries: list[LedgerSummary]) -> Iterator[MoneyCard]:
 def _remarks(
     village_data: VillageData, held: list[Resource], summaries: list[LedgerSummary], year: int
 ) -> Iterator[str]:
-    for resource in held:
-        yield (
-            _("{title}待更正，没有计入上面的数") if summaries else _("{title}待更正，更正前不公布数字")
-        ).format(title=resource.title)
     if not summaries:
+        yield from (_("{title}待更正，更正前不公布数字").format(title=resource.title) for resource in held)
         return
     ledger, last = summaries[0].resource.item.name, summaries[-1].resource.period
+    # The latest balance includes every period before it, shown or not.
+    but_balance = _("（结余除外）")
+    for resource in held:
+        remark = _("{title}待更正，没有计入上面的数").format(title=resource.title)
+        yield remark + but_balance * (resource.period < last)
     gaps = [
-        obligation.period.title
+        obligation.period
         for obligation in reversed(village_data.checked_village.obligations)
         if obligation.item.name == ledger
         and obligation.is_open
@@ -232,7 +234,10 @@ def _remarks(
         and (obligation.period < last or obligation.state is ObligationStatus.OVERDUE)
     ]
     if gaps:
-        yield _("{period}还没有公开，没有计入上面的数").format(period=_("、").join(gaps))
+        remark = _("{period}还没有公开，没有计入上面的数").format(
+            period=_("、").join(gap.title for gap in gaps)
+        )
+        yield remark + but_balance * (min(gaps) < last)
 
 
 def _recent(village_data: VillageData) -> Iterator[ListLink]:
