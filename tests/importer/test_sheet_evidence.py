@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import shutil
 from pathlib import Path
 from typing import Any
 
@@ -165,3 +166,101 @@ def test_an_option_does_not_overrule_the_sheet(
 
     assert any(table["state"] == "new" for table in told["tables"]) == (not code)
     assert not code or code in {finding["code"] for finding in told["findings"]}
+
+
+WORDS, DIFFER = "sheet-words-unknown", "sheet-twice"
+LIST, FILE = "青石村YEAR年第一季度高龄津贴发放名单", "青石村/YEAR/高龄津贴/第一季度"
+
+
+def listed(title: str = LIST, name: str = "冉某戊", group: str = "一组", **more: str) -> Sheet:
+    rows = [["序号", "姓名", "组", "金额", *more], [1, name, group, 300, *more.values()]]
+    return "Sheet1", [[title], *rows, ["合计", None, None, 300]]
+
+
+def titled(words: str) -> Sheet:
+    return listed(LIST.replace("发放", words))
+
+
+def assets(title: str, **more: str) -> Sheet:
+    heading = ["编号", "名称", "数量", "计量单位", "购建年", "原值", "累计折旧", "净值", "使用状况", *more]
+    row = [1, "水泵", 1, "台", 1950, 900, 100, 800, "自用", *more.values()]
+    return "Sheet1", [[title], [*heading, "主体"], [*row, "村集体"]]
+
+
+OTHER, ASSETS = listed(name="冉某己"), "青石村/YEAR/资产"
+# The files by their paths, and the error with what it quotes; "" if they make one table.
+WORDINGS: list[tuple[dict[str, Sheet], str]] = [
+    ({FILE: titled("审核不通过")}, f"{WORDS} 审核不通过"),
+    ({FILE: titled("申请")}, f"{WORDS} 「申请」"),
+    ({FILE: titled("死亡人员")}, f"{WORDS} 「死亡」"),
+    ({FILE: listed("青石村YEAR年截至第一季度累计高龄津贴发放名单")}, f"{WORDS} 累计"),
+    ({FILE: titled("拟发放")}, f"{WORDS} 「拟」"),
+    ({FILE: titled("新增人员")}, f"{WORDS} 「新增」"),
+    ({FILE: titled("待审核")}, f"{WORDS} 待审核"),
+    ({FILE: titled("未公示")}, f"{WORDS} 「未」"),
+    ({FILE: listed(f"{LIST}（第二批）")}, f"{WORDS} 批"),
+    ({FILE: listed(f"{LIST}，暂缓")}, f"{WORDS} 暂缓"),
+    ({FILE: paid(LIST, above="状态：待批")}, f"{WORDS} 待批"),
+    ({FILE: paid(LIST, above="（摸底）")}, f"{WORDS} 摸底"),
+    ({FILE: paid(LIST, tab="迁出")}, f"{WORDS} 迁出"),
+    ({f"{FILE}old": listed()}, f"{WORDS} old"),
+    ({"青石村/YEAR/测算/第一季度": listed()}, f"{WORDS} 测算"),
+    ({f"申报/{FILE}": listed()}, f"{WORDS} 申报"),
+    ({FILE: listed(), f"{FILE}（更正）": OTHER}, f"{DIFFER} 「更正」"),
+    ({FILE: listed(), f"{FILE}最终版": OTHER}, f"{DIFFER} 「最终版」"),
+    ({FILE: listed(), f"{FILE}(2)": OTHER}, f"{DIFFER} 「(2)」"),
+    ({FILE: listed(), "青石村/YEAR/高龄津贴/备份/第一季度": OTHER}, f"{DIFFER} 「备份」"),
+    ({FILE: listed(), f"{FILE}续": ("去年", OTHER[1])}, f"{DIFFER} 「去年」"),
+    ({FILE: listed(所在村="竹园村")}, f"{VILLAGE} 竹园村"),
+    ({FILE: listed(家庭住址="清溪镇竹园村三组")}, f"{VILLAGE} 竹园村"),
+    ({FILE: listed(所属期="YEAR年第二季度")}, f"{PERIOD} 第二季度"),
+    ({FILE: listed(所属期="1-6月")}, f"{PERIOD} 1-6月"),
+    ({FILE: listed(年度="1950")}, f"{PERIOD} 1950"),
+    ({f"河口乡/{FILE}": listed()}, f"{WORDS} 河口乡"),
+    ({"河口乡/青石村/YEAR/3月": book(title="青石村")}, f"{WORDS} 河口乡"),
+    ({"青石村/YEAR/3月": book(title="邻水县青石村")}, f"{WORDS} 邻水县"),
+    ({"青石村/YEAR/3月": book(tab="去年")}, f"{WORDS} 去年"),
+    ({ASSETS: assets("青石村YEAR年拟报废固定资产登记表")}, f"{WORDS} 拟报废"),
+    ({ASSETS: assets("青石村YEAR年固定资产登记表", 所在村="竹园村")}, f"{VILLAGE} 竹园村"),
+    ({ASSETS: assets("青石村YEAR年度集体固定资产登记表")}, ""),
+    ({"清溪镇/青石村/YEAR/3月": book(title="示范县清溪镇青石村")}, ""),
+    ({FILE: listed(f"示范县清溪镇{LIST}公示表", 所在村="青石村", 所属期="YEAR年1-3月")}, ""),
+    ({FILE: paid(LIST, above="填报单位：青石村村民委员会（盖章）  制表人：冉某庚  单位：元")}, ""),
+    ({f"{FILE}一组": listed(), f"{FILE}二组": listed(name="冉某己", group="二组")}, ""),
+    ({FILE: listed(), f"{FILE}第2页": listed(f"{LIST}（续）", "冉某己")}, ""),
+]
+
+
+def test_a_sheet_in_a_folder_is_held_for_any_word_that_is_not_understood(county: Path, tmp_path: Path):
+    for year, (files, _fate) in enumerate(WORDINGS, FIRST_YEAR):
+        for name, sheet in files.items():
+            save(tmp_path / f"{name.replace('YEAR', str(year))}.xlsx", sheet, year)
+
+    told = tried(tmp_path, county)
+
+    wrong = []
+    for year, (files, fate) in enumerate(WORDINGS, FIRST_YEAR):
+        code, _space, words = fate.partition(" ")
+        filed = [t for t in told["tables"] if f"/{year}/" in t["file"] and t["state"] == "new"]
+        said = [(f["code"], f["message"]) for f in told["findings"] if f"/{year}/" in f["file"]]
+        is_held = not filed and any(found == code and words in message for found, message in said)
+        if not (is_held if fate else len(filed) == 1):
+            wrong.append(f"{list(files)} {fate}: {len(filed)} {said}")
+    assert not wrong, "\n".join(wrong)
+
+
+def test_a_wording_leaves_a_list_unproved_until_it_is_confirmed_once(county: Path, tmp_path: Path):
+    shutil.copytree(county.parent, tmp_path / "copy")
+    root, folder = tmp_path / "copy/county", tmp_path / "旧账"
+    for year in (2021, 2022):
+        save(folder / f"青石村/{year}/高龄津贴.xlsx", titled("补发"), year)
+    save(tmp_path / "高龄津贴.xlsx", titled("补发"), 2023)
+
+    before = tried(tmp_path / "高龄津贴.xlsx", root)
+    answered = cunwu("import", folder, "--root", root, "--as-of", "2026-10-20", "--map", "标题:补发=照收")
+    after = tried(tmp_path / "高龄津贴.xlsx", root)
+
+    assert [(table["state"], table["proved"]) for table in before["tables"]] == [("new", False)]
+    assert any(f["code"] == "sheet-words-unread" and "「补发」" in f["message"] for f in before["findings"])
+    assert "写 2 份" in answered.stdout
+    assert [table["proved"] for table in after["tables"]] == [True]

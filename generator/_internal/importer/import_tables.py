@@ -29,9 +29,10 @@ from generator._internal.importer.receipts.receipt_changes import ReceiptChange,
 from generator._internal.importer.recognise.answers.saved_mappings import SavedMappings
 from generator._internal.importer.recognise.columns.added_columns import completed
 from generator._internal.importer.recognise.identity.own_words import IdentityCheck, own_words
+from generator._internal.importer.recognise.identity.sheet_wording import UNREAD
 from generator._internal.importer.recognise.identity.table_identity import CountyIndex, GivenIdentity
 from generator._internal.importer.recognise.import_context import ImportContext
-from generator._internal.importer.recognise.join_tables import closings_before, joined_tables
+from generator._internal.importer.recognise.join_tables import closings_before, differing_words, joined_tables
 from generator._internal.importer.recognise.last_balances import (
     carried_over,
     closings_after,
@@ -51,6 +52,7 @@ from generator._internal.importer.write.register_entry import entry_for, open_fi
 from generator._internal.importer.write.row_limit import with_row_limit
 from generator._internal.importer.write.whole_books import clash_with_records, rival_book, twice_finding
 from generator._internal.importer.write.write_tables import write_tables
+from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.records.find_files import County, walk_county
@@ -107,7 +109,7 @@ def import_tables(
     read_package = cache(PackageReader(config).read_package)
     packages = cache(lambda village: complete_package(read_package(village)))
     context = ImportContext(
-        CountyIndex(config.catalogue.versions, county.villages),
+        CountyIndex(config.catalogue.versions, county.villages, config.settings.county_name),
         mappings.of,
         _renamed_accounts(config),
         hides,
@@ -224,7 +226,7 @@ def _add_table(
         report.findings.append((file, CellFinding(finding, draft.sheet)))
         return
     table = ImportedTable(file, draft, target, target.state, [*draft.findings, *kept_findings, *new_findings])
-    table.verdict = verdict
+    table.verdict = replace(verdict, is_understood=all(f.finding.code != UNREAD for f in draft.findings))
     report.placed.append(table)
     earlier = next((p for p in report.placed[:-1] if p.target.path == target.path), None)
     base = config.settings.private_content if draft.item.is_private else config.settings.content
@@ -233,8 +235,8 @@ def _add_table(
         _hold(table, twice_finding(table, rival))
         _hold(rival, twice_finding(rival, table))
     elif earlier is not None:
-        facts = {"period": draft.period.title, "other": f"{earlier.file} {earlier.draft.sheet}".strip()}
-        _hold(table, Finding.of("sheet-twice", Place(file), **facts))
+        other = f"{earlier.file} {earlier.draft.sheet}".strip() + _difference(draft, earlier.draft)
+        _hold(table, Finding.of("sheet-twice", Place(file), period=draft.period.title, other=other))
         earlier.state = (
             ImportState.HELD
         )  # nothing says which is meant, nor that July and August are one payment
@@ -255,6 +257,14 @@ def _add_table(
         }
         finding = Finding.of("sheet-differs", Place(target.display_path), path=target.display_path, **counts)
         table.findings.append(CellFinding(finding, draft.sheet))
+
+
+def _difference(draft: ParsedTable, other: ParsedTable) -> str:
+    """Return a remark that quotes how the titles and names of two tables differ, without persons; or ""."""
+    person = draft.item.schema.name_of("person")
+    persons = {record.cells[person] for record in (*draft.records, *other.records) if person} - {""}
+    words = "、".join(w for w in differing_words(draft, other) if not any(name in w for name in persons))
+    return _("（标题或名字差在「{words}」）").format(words=words) if words and not detect(words) else ""
 
 
 def _add_empty_period(

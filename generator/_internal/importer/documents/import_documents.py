@@ -70,7 +70,9 @@ class DocumentImport:
     @property
     def county_index(self) -> CountyIndex:
         """Return the county's items and villages."""
-        return CountyIndex(self.config.catalogue.versions, self.county.villages)
+        return CountyIndex(
+            self.config.catalogue.versions, self.county.villages, self.config.settings.county_name
+        )
 
 
 def import_documents(sources: Iterable[tuple[str, bytes | Finding]], run: DocumentImport) -> ImportReport:

@@ -78,7 +78,8 @@ def _sorted(
     if isinstance(content, Finding):
         return SortedFile(file, given_identity, {})
     places = [place for place, part in enumerate(parts[:-1]) if part.villages or part.townships]
-    given_identity = replace(given_identity, folders=file.folders[max(places, default=0) + 1 :])
+    inner = max(places, default=0) + 1
+    given_identity = replace(given_identity, folders=file.folders[inner:], outer_folders=file.folders[:inner])
     filed = replace(given_identity, village=given_identity.village or _village_of_folders(parts))
     if is_document_text(file.name, content, index, given_identity.item):
         return _sorted_document(file, content, given_identity, filed, index)

@@ -110,17 +110,20 @@ class TableVerdict:
     """The tallies of one table; none where it has no amounts that add up.
 
     ``wants_figure`` is set for the tables that a passbook or a payment order can prove. ``guessed`` are
-    the sums of the categories that only the words of summaries indicate, largest first.
+    the sums of the categories that only the words of summaries indicate, largest first. Unless its titles are
+    understood, a table may be of something else, and only a figure from outside proves it.
     """
 
     tallies: tuple[TableSums, ...] = ()
     wants_figure: bool = False
     guessed: tuple[tuple[str, Decimal], ...] = ()
+    is_understood: bool = True
 
     @property
     def is_proved(self) -> bool:
         """Return whether every amount is proved, and no figure from outside differs."""
-        return bool(self.tallies) and all(sums.witnesses and not sums.differs for sums in self.tallies)
+        is_meant = self.is_understood or all(sums.given for sums in self.tallies)
+        return is_meant and bool(self.tallies) and all(s.witnesses and not s.differs for s in self.tallies)
 
     @property
     def witnesses(self) -> tuple[Witness, ...]:
@@ -135,6 +138,8 @@ class TableVerdict:
             return _("已核对：与{witnesses}相符").format(witnesses=by)
         if any(sums.differs for sums in self.tallies):
             return _("未核对：与您给的数不同")
+        if not self.is_understood and self.tallies and all(sums.witnesses for sums in self.tallies):
+            return _("未核对：各行与表上的合计相符，但标题或名字里有看不懂的字")
         if self.tallies and all(sums.witnesses or sums.has_lone_opening for sums in self.tallies):
             return _("未核对：各笔与表上的合计相符，但上月结余没有别的数可以对")
         return (

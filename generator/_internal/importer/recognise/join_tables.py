@@ -27,11 +27,8 @@ from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
-from generator._internal.system.lazy_regex import lazy_regex
 
 _ZERO = Decimal(0)
-_SIGNED = lazy_regex("(?:人|长|日期|时间)[:：]")
-_COUNTING = lazy_regex(r"[\W\da-zA-Z_]|工作表|村民小|[第一二三四五六七八九十组社队页续]")
 
 
 def joined_tables(
@@ -94,22 +91,23 @@ def completes(first: ParsedTable, other: ParsedTable) -> bool:
         if accounts[0].isdisjoint(accounts[1]):
             return True
         sides = [_sides(draft) for draft in (first, other)]
-        return sides[0].isdisjoint(sides[1]) or _are_consecutive(first, other)
+        are_parts = sides[0].isdisjoint(sides[1]) or _are_consecutive(first, other)
+        return are_parts and not differing_words(first, other)
     person, group = item.schema.name_of("person"), item.schema.name_of("group")
     if person is None or group is None:
         return False
     people = [_cells(draft, (group, person)) for draft in (first, other)]
-    return people[0].isdisjoint(people[1]) and _subject(first, group) == _subject(other, group)
+    return people[0].isdisjoint(people[1]) and not differing_words(first, other)
 
 
-def _subject(draft: ParsedTable, group: str) -> set[str]:
-    """Return what distinguishes a list from one of another subsidy, and is the same on all its parts."""
-    if draft.slug in draft.item.schemes:
-        return set()
-    text = " ".join(name for name in draft.names if not _SIGNED.search(name))
-    for (name,) in sorted(_cells(draft, (group,)), key=lambda cells: -len(cells[0])):
-        text = text.replace(name, "")
-    return set(_COUNTING.sub(" ", text).split())
+def differing_words(first: ParsedTable, other: ParsedTable) -> list[str]:
+    """Return the words, other than a group or a page, by which the titles and names of two tables differ."""
+    words = first.subject ^ other.subject
+    group = first.item.schema.name_of("group")
+    if group and _cells(first, (group,)).isdisjoint(_cells(other, (group,))):
+        # The sheet of the next group is often a copy: Sheet1 (2).
+        words = frozenset(word for word in words if not word.startswith("("))
+    return sorted(words)
 
 
 def _cells(draft: ParsedTable, names: Sequence[str]) -> set[tuple[str, ...]]:

@@ -43,7 +43,8 @@ class ParsedTable:
     sheet lacks. ``opening`` is the balance brought forward that a title states. ``parts`` are the file and
     sheet of each joined table. A draft that ``says_nothing`` has no records and becomes only a register line.
     ``claims`` and ``ends_early`` are those of ``TableRows``; ``unit`` is the sheet's unless it is 元.
-    ``names`` are its titles and the names of its sheet and file.
+    ``names`` are its titles and the names of its sheet and file; ``subject`` are the words in them that
+    all parts of one table share.
     """
 
     sheet: str
@@ -64,6 +65,7 @@ class ParsedTable:
     ends_early: int | None = None
     unit: str = ""
     names: tuple[str, ...] = ()
+    subject: frozenset[str] = frozenset()
 
     @property
     def stem(self) -> str:

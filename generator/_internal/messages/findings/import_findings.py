@@ -544,6 +544,17 @@ SHEETS: dict[str, Wording] = {
         N_("是{scheme}的，请把这一处改成这个名字；是另一种的，请单独导入，用 --slug 另起一个名字"),
         example="高龄津贴/第一季度.xlsx | other=残疾人两项补贴 | scheme=高龄津贴",
     ),
+    "sheet-words-unknown": Wording(
+        N_("标题、工作表名或路径里的「{words}」看不懂，不知道这是不是{village}这一期的{item}"),
+        N_("是的，加 --map 标题:{words}=照收，写着同样的字的表都照收；不是的，请挪走"),
+        example="表.xlsx | item=高龄津贴 | village=青石村 | words=申请",
+    ),
+    "sheet-words-unread": Wording(
+        N_("标题、工作表名或文件名里的「{words}」看不懂，这张表当作了{village}这一期的{item}"),
+        N_("不是的，请不要交；是的，可以删去这几个字，或加 --map 标题:{words}=照收"),
+        "warning",
+        example="表.xlsx | item=高龄津贴 | village=青石村 | words=申请",
+    ),
     "sheet-not-final": Wording(
         N_("这张表上写着「{word}」"),
         N_("请交定稿；这就是定稿的，请删去这几个字"),

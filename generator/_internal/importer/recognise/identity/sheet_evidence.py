@@ -12,9 +12,11 @@ from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.quoting import quoted
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.recognise.filling.group_names import OF_A_GROUP
+from generator._internal.importer.recognise.identity.column_evidence import column_conflicts
 from generator._internal.importer.recognise.identity.other_books import VOID, other_body
 from generator._internal.importer.recognise.identity.path_parts import GROUP, PathPart, read_part
 from generator._internal.importer.recognise.identity.sheet_texts import SheetText, Where, texts_around
+from generator._internal.importer.recognise.identity.sheet_wording import with_checked_wording
 from generator._internal.importer.recognise.identity.table_identity import foreign_namesake, villages_in
 from generator._internal.importer.recognise.identity.title_dates import as_quoted, longest_names, written_time
 from generator._internal.importer.recognise.import_context import SheetContext
@@ -58,7 +60,10 @@ def with_checked_evidence(
     for draft, texts in zip(drafts, texts_around(drafts, grid, tables, context), strict=True):
         checks = (_other_village, _other_owner, _other_time, _other_scheme, _not_final)
         firsts = (next(check(draft, texts, sheet), None) for check in checks)
-        checked.append(replace(draft, findings=(*draft.findings, *filter(None, firsts))))
+        found = [*draft.findings, *filter(None, firsts)]
+        codes = {finding.finding.code for finding in found}
+        found += (f for f in column_conflicts(draft, grid, tables, context) if f.finding.code not in codes)
+        checked.append(with_checked_wording(replace(draft, findings=tuple(found)), texts, context))
     return checked
 
 

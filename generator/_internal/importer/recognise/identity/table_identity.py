@@ -41,6 +41,7 @@ class GivenIdentity:
 
     ``folders`` are the names of those that the file is in, below its village's: they may say what it holds.
     A period that ``is_proposed`` was read from the file's path, and nobody asked for it.
+    ``outer_folders`` are the rest of its path; None for a file that a person picked, and so has looked at.
     """
 
     item: str = ""
@@ -50,14 +51,16 @@ class GivenIdentity:
     sheet: str = ""
     folders: tuple[str, ...] = ()
     is_proposed: bool = False
+    outer_folders: tuple[str, ...] | None = None
 
 
 @dataclass(frozen=True)
 class CountyIndex:
-    """A county's items, each with its versions, and its villages and offices."""
+    """A county's items, each with its versions, its villages and offices, and its name."""
 
     items: Mapping[str, tuple[DisclosureItem, ...]]
     villages: tuple[Village, ...]
+    name: str = ""
 
     @cached_property
     def called(self) -> dict[str, list[Village]]:

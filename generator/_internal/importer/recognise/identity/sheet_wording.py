@@ -1,0 +1,168 @@
+"""Finds the words in a table's titles and names that are not understood, and puts them to a person.
+
+Nothing in the rows tells a list of payments from one of applicants, so every word around them must be known.
+A word that is missing here costs a question, never a wrong figure.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.quoting import is_long_number
+from generator._internal.importer.cell_findings import HIDDEN, CellFinding
+from generator._internal.importer.recognise.identity.path_parts import GROUP, NUMERALS, read_part
+from generator._internal.importer.recognise.identity.sheet_texts import SheetText, Where
+from generator._internal.importer.recognise.identity.table_identity import CountyIndex
+from generator._internal.importer.recognise.import_context import SheetContext
+from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.privacy.detectors.person_names import names_person
+from generator._internal.system.lazy_regex import lazy_regex
+
+UNREAD = "sheet-words-unread"
+# A clerk answers with --map 标题:words=照收.
+_TOPIC, _TAKE = "标题", "照收"
+# What may differ between the parts of one table.
+_OF_PARTS = lazy_regex(
+    rf"(?i){GROUP.pattern}|第?[{NUMERALS}]+[社队]|[第共]?[{NUMERALS}]+页|续[表页]?|接上页|附[件表]|(?:工作)?[表簿]格?"
+    r"|sheet|book|page|[村居]?民?委员?会|名单|花?名册|清[册单]|明细|发放|的|(?:金额)?单位|[百千万亿]*元"
+    rf"|(?<![^\W_])[一二三四五六七八九十]+(?![^\W_])|(?<![a-z])[a-z](?![a-z])|[0-9]+"
+)
+# What says nothing against one table, but may tell two versions of it apart.
+_HARMLESS = lazy_regex(
+    r"(?i)已?(?:公[开示布告]|[归存]档|上报|打印)[版稿栏]?|最终版?|[定终]稿|电子版|副本|备份|copy|[盖公]章|关于|[和及与至]"
+    r"|村务|财务|会计|[资材]料|档案|文件夹?|数据|报表|登记|一览|情况|统计|汇总|[旧老台]?[账帐][本目簿]?|[历往]年(?=资料|[账帐])"
+    r"|[月季年][度报]|[各全本](?:县|乡镇|[乡镇村组])|[村分]组"
+    rf"|^[^\W{NUMERALS}]{{2}}组$"
+    r"|村级?|社区|农村|集体|(?:股份)?经济(?:合作社|组织)|[本当][年月期]"
+)
+_OF_PAYMENTS = lazy_regex(
+    "补[贴助]|津贴|资金|惠[农民]|一卡通|到户|分户|农户|人员|对象|老年?人|享受|领取|[兑实]付|实发"
+)
+_OF_STATES = lazy_regex("截[至止]|[年月季][末底]|(?<= )[末底]")
+_OF_BOOKS = lazy_regex("收[入支]|[支付]出|开支|存款|[上中下]旬|[上下]半月")
+_COPY = lazy_regex(r"\([0-9]+\)")
+# Behind these labels stands who signs, or what has a check of its own.
+_USUAL_LABEL = lazy_regex(
+    r"(?:[人长员任]|书记|会计|出纳|[制填]表|填报|编制|[审复]核|审批|经[办手]|监督|单位|名称|电话|日期?|时间|公[示开]期.?"
+    r"|标准|依据|号|[村组镇乡]别?|村名|[合总]计|[人户]数|金?额|结[余转存]|账户|章)(?:\(.*\))?$"
+)
+_REGION = lazy_regex(r"[\u4e00-\u9fff]{2,}(?<![各全本到分])(?:乡|(?<!乡)镇|街道|苏木|县|旗)(?![^\W\d_])")
+_CITY = lazy_regex(r"[\u4e00-\u9fff]{2,}(?<![社片小])[市区](?= )")
+
+
+def with_checked_wording(draft: ParsedTable, texts: Sequence[SheetText], sheet: SheetContext) -> ParsedTable:
+    """Return ``draft`` with its ``subject``, and a finding for each text that is not wholly understood."""
+    index, schema = sheet.context.directory, draft.item.schema
+    first = next((text for text in texts if text.where is Where.TITLE), None)
+    own = [text for text in texts if _says_what(text, is_first=text is first)]
+    outer = [SheetText(Where.FOLDER, normalise_label(name)) for name in sheet.asked.outer_folders or ()]
+    is_of_persons, day = schema.name_of("person") is not None, schema.name_of("date")
+    added = {column.name for columns in draft.added for column in columns.columns.values()}
+    is_dated = not is_of_persons and day is not None and day not in added
+    is_picked = sheet.asked.outer_folders is None
+    subject: set[str] = set()
+    doubts: dict[str, SheetText] = {}
+    for number, text in enumerate((*own, *outer)):
+        part, is_outer = read_part(_without_county(text.value, index), index), number >= len(own)
+        particular = _uncovered(part.rest, [_OF_PARTS.finditer(part.rest), *_found(_names(draft), part.rest)])
+        unknown = _unknown(part.rest, draft)
+        if is_outer or is_picked:
+            # A file that was picked by hand, or the folder of all, may go by any name of the computer's.
+            unknown = [word for word in unknown if not word.isascii()]
+        if not is_outer and not _is_lone_name(text):
+            subject.update(particular if is_of_persons else () if is_picked else unknown)
+        if is_of_persons and not is_picked and text.where in (Where.FILE, Where.TAB):
+            subject.update(_COPY.findall(text.value))
+        if is_dated or (is_outer and not is_of_persons):
+            # Dated rows speak for themselves, but not of their place, and not always of their year.
+            years = [word for word in unknown if text.where is Where.TAB and "年" in word]
+            unknown = [*years, *_regions(text.value, part.rest, index)]
+        if unknown:
+            doubts.setdefault("、".join(unknown), text)
+    findings = (*draft.findings, *_questions(doubts, draft, sheet))
+    return replace(draft, findings=findings, subject=frozenset(subject))
+
+
+def _without_county(text: str, index: CountyIndex) -> str:
+    """Return ``text`` without the county's name, and the province and city before it."""
+    name = re.escape(normalise_label(index.name))
+    return re.sub(f"(?:^.{{2,3}}省)?(?:(?:^|(?<=省)).{{2,3}}[市州])?{name}", "-", text) if name else text
+
+
+def _says_what(text: SheetText, *, is_first: bool) -> bool:
+    """Return whether a text may say what the table is; notes and signatures have their own checks."""
+    if text.where is not Where.TITLE:
+        return text.where is Where.TAB or text.is_name
+    if text.label:
+        return not text.is_note and (text.is_of_scheme or not _USUAL_LABEL.search(text.label))
+    return is_first or not text.is_note
+
+
+def _is_lone_name(text: SheetText) -> bool:
+    return text.where is Where.TITLE and names_person(text.value)
+
+
+def _names(draft: ParsedTable) -> set[str]:
+    """Return the names of a table's item and scheme, and of the groups in its rows."""
+    item, group = draft.item, draft.item.schema.name_of("group")
+    groups = {normalise_label(record.cells[group]) for record in draft.records} if group else set()
+    groups |= {name.removesuffix("组") for name in groups}
+    # 竹园组 has lost 竹园 if a village is called so.
+    return {item.name, item.title, draft.slug, item.schemes.get(draft.slug, ""), *groups, " 组"}
+
+
+def _unknown(rest: str, draft: ParsedTable) -> list[str]:
+    item = draft.item
+    roles = ("account", "entity", "category") if item.layout == "statement" else ("account", "entity")
+    values = (v for f in item.schema.fields if f.role in roles for v in f.constraints.get("enum", ()))
+    # Names get shortened: 耕地补贴.
+    names = (item.title, item.schemes.get(draft.slug, ""))
+    pieces = (name[start : start + 2] for name in names for start in range(len(name) - 1))
+    of_kind = _OF_PAYMENTS if item.schema.name_of("person") else _OF_STATES
+    patterns = (_OF_PARTS, _HARMLESS, _OF_BOOKS if item.layout == "ledger" else of_kind)
+    words = (*_names(draft), *item.called, *item.schemes.values(), *values, *pieces)
+    return _uncovered(rest, [*(pattern.finditer(rest) for pattern in patterns), *_found(words, rest)])
+
+
+def _found(words: Iterable[str], text: str) -> list[Iterator[re.Match[str]]]:
+    return [re.finditer(re.escape(word), text) for word in words if word and word in text]
+
+
+def _uncovered(text: str, matches: Iterable[Iterable[re.Match[str]]]) -> list[str]:
+    known = {place for found in matches for match in found for place in range(*match.span())}
+    return re.findall(r"[^\W_]+", "".join(" " if n in known else letter for n, letter in enumerate(text)))
+
+
+def _regions(text: str, rest: str, index: CountyIndex) -> list[str]:
+    """Return the townships and counties in ``rest``, from which this county's own are gone."""
+    offices = (office.name for office in index.villages if office.kind in ("county", "township"))
+    is_ours = any(name and name in text for name in (index.name, *offices))
+    return [*_REGION.findall(rest), *([] if is_ours else _CITY.findall(rest))]
+
+
+def _questions(
+    doubts: dict[str, SheetText], draft: ParsedTable, sheet: SheetContext
+) -> Iterator[CellFinding]:
+    answers, person = (
+        sheet.context.answers(draft.village, draft.item.name),
+        draft.item.schema.name_of("person"),
+    )
+    code = UNREAD if sheet.asked.outer_folders is None else "sheet-words-unknown"
+    for words, text in doubts.items():
+        is_personal = (
+            is_long_number(words)
+            or sheet.context.hides(words)
+            or _is_lone_name(text)
+            or any(
+                person and record.cells[person] and record.cells[person] in words for record in draft.records
+            )
+        )
+        if answers.given.get((_TOPIC, words)) == _TAKE:
+            answers.learn(_TOPIC, words, _TAKE)
+        elif answers.answer(_TOPIC, words) != _TAKE:
+            item = draft.item.schemes.get(draft.slug, draft.item.title)
+            facts = {"words": HIDDEN if is_personal else words, "village": draft.village.name, "item": item}
+            yield sheet.reporter.finding(code, text.row, text.column, under=None, **facts)
