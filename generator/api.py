@@ -22,14 +22,13 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from generator._compat.former_members import add_former_members
-from generator._internal.checks.arithmetic.totals import total_row
+from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.checks.registry import require_valid_checks
 from generator._internal.config.county_config import CountyConfig, load_config, mask_digits
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, SetupError
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
-from generator._internal.model.table import OF_WHICH
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import County, walk_county
 from generator._internal.reports.county_check import (
@@ -254,10 +253,8 @@ class RecordTable:
 
     def entries(self) -> Iterator[dict[str, Any]]:
         """Yield the rows that may be added up: without the item's 合计 rows and their 其中 rows."""
-        label, total = total_row(self.resource.item)
-        for row in self:
-            if not label or not (row[label] == total or str(row[label]).startswith(OF_WHICH)):
-                yield row
+        rows = set(entry_rows(self.resource.item, self.resource.table))
+        return (row for index, row in enumerate(self) if index in rows)
 
     def to_pandas(self) -> Any:
         """Return the rows as a pandas DataFrame; money stays ``Decimal``, so that sums are exact."""

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.checks.check_context import rows_where
 from generator._internal.model.resource import Resource
 from generator._internal.site.parts.html_tables import format_column
 from generator._internal.site.village.summary_sentences import list_sentence
@@ -49,6 +50,7 @@ def table_ending(root: Path, last: str) -> Resource:
         ("东片小计,294.00,", ["total-stray"]),
         ("合计,249.00,", ["total-suspected"]),
         ("全村,294.00,", ["total-stray"]),
+        ("其中：养殖场,60.00,", ["of-which-stray"]),
         ("会计室,294.00,", []),
         ("三组,6.00,\n合計,300.00,", ["total-unlabelled"]),
         ("水管总额,50.00,", []),
@@ -58,7 +60,7 @@ def test_a_total_row_holds_its_table_back_only_where_it_is_a_sum(root: Path, las
     resource = table_ending(root, last)
 
     assert [finding.code for finding in resource.findings] == codes
-    assert resource.is_held_back == (codes == ["total-stray"])
+    assert resource.is_held_back == (codes in (["total-stray"], ["of-which-stray"]))
 
 
 def test_yes_and_no_are_read_and_printed_in_chinese(root: Path):
@@ -71,3 +73,9 @@ def test_a_list_s_sentence_says_how_many_rows_its_total_leaves_out(root: Path):
     resource = table_ending(root, "三组,,")
 
     assert "共 3 笔，合计 294.00 元，其中 1 行没有写金额" in list_sentence(resource, resource.table)
+
+
+def test_a_rule_selects_rows_by_a_number_or_by_yes_and_no(root: Path):
+    table = table_ending(root, "三组,114,true").table
+
+    assert (rows_where(table, {"水费": ["114"]}), rows_where(table, {"已交": ["是"]})) == ([1, 2], [0, 2])

@@ -70,6 +70,7 @@ def test_every_wording_speaks_chinese_says_what_to_do_and_never_accuses():
 ARITHMETIC = {
     *("running-balance", "period-balance", "continuity", "product", "total", "total-missing"),
     "total-stray",
+    "of-which-stray",
     *("ballots-exceed", "ballots-split", "ballots-votes", "ballots-ceiling", "ballots-seats"),
     *("ballots-reference", "ballots-answers", "ballots-channels", "ballots-proxies", "ballots-roll"),
     *("votes-split", "votes-exceed", "sums", "limits", "counts", "part-totals", "ratio", "of-which"),

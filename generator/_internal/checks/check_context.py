@@ -13,6 +13,7 @@ from generator._internal.config.catalogue.statutes import Article, Statutes
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import _
 from generator._internal.model.finding import Place
+from generator._internal.model.item import FALSE_TEXTS, TRUE_TEXTS, Field
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 
@@ -73,9 +74,21 @@ def rows_where(table: Table, where: Mapping[str, Iterable[str]]) -> Sequence[int
         return range(len(table))
     found: Sequence[int] = range(len(table))
     for name, asked in where.items():
-        column, words = table.column(name), frozenset(asked)
+        column, words = table.column(name), typed_words(table.schema.field_named(name), asked)
         found = [i for i in found if column[i] in words]
     return found
+
+
+def typed_words(column: Field, words: Iterable[str]) -> frozenset[object]:
+    """Return ``words`` as the cells of ``column`` hold them; raises ValueError for one that no cell can."""
+    if column.is_numeric:
+        try:
+            return frozenset(map(Decimal, words))
+        except ArithmeticError:
+            raise ValueError(column.name) from None
+    if column.type == "boolean":
+        return frozenset((*TRUE_TEXTS, *FALSE_TEXTS).index(word) < len(TRUE_TEXTS) for word in words)
+    return frozenset(map(date.fromisoformat, words) if column.type == "date" else words)
 
 
 def cited(basis: str) -> str:

@@ -31,6 +31,8 @@ def stray_total_findings(resource: Resource) -> Iterator[Finding]:
     if resource.item.is_document or declared_total(resource.item)[0]:
         return
     table = resource.table
+    if "of_which" not in resource.item.check_names:
+        yield from _stray_parts(resource)
     labels = _total_labels(table)
     if len(table) - 1 not in labels and _ends_with_sum(table):
         yield Finding.of("total-unlabelled", Place(resource.path, table.lines[-1]))
@@ -54,6 +56,33 @@ def stray_total_findings(resource: Resource) -> Iterator[Finding]:
             yield Finding.of("total-stray", place)
         elif is_bare or (label.endswith("计") and not has_stated_balances):
             yield Finding.of("total-suspected", place)
+
+
+def entry_rows(item: DisclosureItem, table: Table) -> Sequence[int]:
+    """Return the rows that may be added up: neither the item's total rows nor those that begin with 其中."""
+    label, word = declared_total(item)
+    labels = table.texts.get(label or table.schema.name_of("lead") or "", ())
+    skipped = {row for row, text in enumerate(labels) if text.startswith(OF_WHICH) or (word and text == word)}
+    return [row for row in range(len(table)) if row not in skipped] if skipped else range(len(table))
+
+
+def _stray_parts(resource: Resource) -> Iterator[Finding]:
+    """Yield an error for each row 「其中」 with an amount; a stated balance would prove it an entry."""
+    table = resource.table
+    if table.schema.name_of("balance") and not table.is_completed:
+        return
+    money = [field.name for field in table.schema.fields if field.role in ("amount", "income", "expense")]
+    for field in table.schema.fields if money else ():
+        if field.is_numeric and field.role != "number":
+            break
+        texts = table.texts.get(field.name, ())
+        for row, text in enumerate(texts if OF_WHICH in "".join(texts) else ()):
+            if (
+                row
+                and text.lstrip("(（").startswith(OF_WHICH)
+                and any(table.column(name)[row] for name in money)
+            ):
+                yield Finding.of("of-which-stray", Place(resource.path, table.lines[row], field.name))
 
 
 def _ends_with_sum(table: Table) -> bool:

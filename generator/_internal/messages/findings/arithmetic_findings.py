@@ -93,6 +93,11 @@ ARITHMETIC_WORDING: dict[str, Wording] = {
         N_("请删去这一行，合计由程序算出"),
         example="water/2026-09.csv 第 4 行「组」",
     ),
+    "of-which-stray": Wording(
+        N_("「其中」的数已经在上面的行里，这张表的总数会把它再算一遍"),
+        N_("请删去这一行，把它写进上一行的备注；是单独一笔的，请换一个名称"),
+        example="water/2026-09.csv 第 4 行「组」",
+    ),
     "total-unlabelled": Wording(
         N_("最后一行的数正好等于上面各行相加；如果它是合计，这张表的总数就多算了它"),
         N_("是合计的，请删去这一行；不是的，不用改"),

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from decimal import Decimal
 
-from generator._internal.checks.arithmetic.stray_totals import declared_total
+from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.list_commitment import standard_of
 from generator._internal.model.resource import Resource
-from generator._internal.model.table import OF_WHICH, ZERO, Table
+from generator._internal.model.table import ZERO, Table
 from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary, by_category
 from generator._internal.site.parts.number_text import (
     amount,
@@ -84,17 +84,13 @@ def _with_largest_category(total: str, parts: list[tuple[str, Decimal]]) -> str:
 def list_sentence(resource: Resource, table: Table) -> str:
     """Return how many rows a list has and what its amounts add up to."""
     name = table.schema.name_of("amount")
-    label, word = declared_total(resource.item)
-    labels = table.texts[label] if label else [""] * len(table)
-    rows = [
-        row for row, text in enumerate(labels) if not label or not (text == word or text.startswith(OF_WHICH))
-    ]
+    rows = entry_rows(resource.item, table)
     count = len(rows)
     if name is None or not count:
         return ngettext("共 {count} 条，全部列出。", count).format(count=count)
     unit = table.schema.field_named(name).unit or "元"
     column = table.column(name)
-    cells = [column[row] for row in rows] if label else column
+    cells = [column[row] for row in rows]
     amounts = [value for value in cells if value is not None] or [ZERO]
     total = sum(amounts, ZERO)
     if table.schema.name_of("person") is not None or resource.item.is_private:
