@@ -93,6 +93,12 @@ def test_a_name_with_an_illness_is_masked_in_a_column_of_fixed_words_too():
     assert masked_cells([("摘要", "慰问"), ("类别", "慰问李建国癌症")]) == ["慰问", "慰问某某癌症"]
 
 
+@pytest.mark.parametrize("journey", ["到县医院", "赴重庆市第一人民医院", "前往成都", "到卫生院"])
+def test_a_patient_who_travels_is_not_taken_for_an_official_on_a_visit(journey: str):
+    assert masked_text(f"付张建国{journey}治疗癌症路费") == f"付某某{journey}治疗癌症路费"
+    assert "张建国" in masked_text(f"张建国{journey}看望癌症病人")
+
+
 def test_a_pronoun_ties_an_illness_to_a_helper_unless_it_may_mean_the_person_helped():
     assert masked_text("请孙小梅带队清淤，她患尿毒症") == "请某某带队清淤，她患尿毒症"
     assert masked_text("孙小梅看望王某，她患尿毒症") == "孙小梅看望王某，她患尿毒症"
