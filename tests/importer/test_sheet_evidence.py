@@ -191,6 +191,8 @@ OTHER, ASSETS = listed(name="冉某己"), "青石村/YEAR/资产"
 # The files by their paths, and the error with what it quotes; "" if they make one table.
 WORDINGS: list[tuple[dict[str, Sheet], str]] = [
     ({FILE: titled("审核不通过")}, f"{WORDS} 审核不通过"),
+    ({FILE: listed("高龄津贴发放名单", group="竹园一组")}, "sheet-village-conflict 竹园村"),
+    ({FILE: listed("高龄津贴发放名单", group="青石一组")}, ""),
     ({FILE: titled("申请")}, f"{WORDS} 「申请」"),
     ({FILE: titled("死亡人员")}, f"{WORDS} 「死亡」"),
     ({FILE: listed("青石村YEAR年截至第一季度累计高龄津贴发放名单")}, f"{WORDS} 「截至、累计」"),

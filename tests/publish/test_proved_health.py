@@ -20,7 +20,7 @@ from generator._internal.publish.mirrors.known_mirrors import note_target
 from generator._internal.publish.server.server_state import read_state, stored_setting
 from tests.support.cli import cunwu
 from tests.support.publish.backed_up import BackedUp, server_with_lists
-from tests.support.publish.hooked_server import COUNTY, LISTED
+from tests.support.publish.hooked_server import COUNTY, LISTED, POSTED_LIST
 from tests.support.publish.shown_county import AUGUST, REGISTER
 
 PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
@@ -229,6 +229,13 @@ def test_sync_fills_a_new_lists_repository_and_does_not_pass_a_site_that_is_gone
     with without(server.www):
         done = cunwu("sync", cwd=server.root)
     assert done.returncode == 1 and "里没有网站" in done.stderr
+
+
+def test_the_doctor_misses_a_registered_list_that_has_no_commitment_either(server):
+    server.append(REGISTER, POSTED_LIST.replace("2026Q2--elderly", "2026Q2--farmland"))
+    server.push()
+
+    assert faults(server) == {"lists"}
 
 
 def damage(pack: Path) -> None:

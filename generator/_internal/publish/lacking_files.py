@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 
 from generator._internal.checks.check_village import check_village
 from generator._internal.checks.receipt_checks import check_receipts
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.model.period import read_stem
 from generator._internal.model.receipt import KINDS, Stored
+from generator._internal.model.resource import Package, RegisterKind
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.receipt_store import erased_receipts, look_up, store_of
@@ -24,6 +27,18 @@ class LackingFiles:
     lists: tuple[str, ...]
     receipts: tuple[str, ...]
     stale: tuple[str, ...] = ()
+
+
+def _only_registered(package: Package, config: CountyConfig, today: date) -> Iterator[str]:
+    """Yield the lists that the register displays ``today`` and of which not even a commitment is here."""
+    present = {(resource.item.name, resource.stem) for resource in package.resources}
+    for line in package.publications:
+        if line.kind == RegisterKind.NOTHING_TO_REPORT or (line.item, line.stem) in present:
+            continue
+        item = config.catalogue.governing(line.item, read_stem(line.stem)[0])
+        is_displayed = line.posted_from and line.posted_to and line.posted_from <= today <= line.posted_to
+        if item is not None and item.is_private and is_displayed:
+            yield f"{package.village.folder}/{line.item}/{line.stem}.csv"
 
 
 def lacking_files(config: CountyConfig, today: date) -> LackingFiles:
@@ -48,6 +63,7 @@ def lacking_files(config: CountyConfig, today: date) -> LackingFiles:
             and obligation.display
             and obligation.display.is_running
         )
+        lists += _only_registered(package, config, today)
         stale += (finding.place.file for finding in checked.findings if finding.code == "seal-stale")
         package = check_receipts(package, config, ask)[0]
         findings = (

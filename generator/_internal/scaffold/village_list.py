@@ -87,7 +87,10 @@ def read_village_list(path: Path) -> list[ListRow]:
     rows: list[ListRow] = []
     for grid in () if problems else workbook.grids:
         if not grid.is_hidden:
-            rows += _rows_of(grid, file if len(workbook.grids) == 1 else f"{file} {grid.name}", problems)
+            sheet = file if len(workbook.grids) == 1 else f"{file} {grid.name}"
+            read = list(_rows_of(grid, sheet, problems))
+            problems += [] if problems else _wrong_total(grid, sheet, read)
+            rows += read
     if not rows and not problems:
         problems.append(_("{file}：没有找到村。要有「乡镇」「村名」「区划代码」三列").format(file=file))
     if problems:
@@ -129,6 +132,25 @@ def _rows_of(grid: Grid, sheet: str, problems: list[str]) -> Iterator[ListRow]:
             above = "" if TOWNSHIP_NAME.fullmatch(name) else above
             cells["township"], heading = cells.get("township") or heading, ""
             yield ListRow(sheet, index + 1, columns, heading=above, **cells | {"code": code.ljust(12, "0")})
+
+
+def _wrong_total(grid: Grid, sheet: str, rows: Sequence[ListRow]) -> list[str]:
+    """Return a problem where a sheet's total rows count other than the villages that were read."""
+    totals = [
+        (line, column, int(match[1]))
+        for line, texts in enumerate(([_text(cell) for cell in row] for row in grid.rows), start=1)
+        if {"合计", "总计"}.intersection(texts)
+        for column, text in enumerate(texts)
+        if (match := re.fullmatch("([0-9]{1,5})个村?", text))
+    ]
+    count, stated = (
+        sum(bool(VILLAGE_NAME.fullmatch(row.name)) for row in rows),
+        [total[2] for total in totals],
+    )
+    if not rows or not totals or {count, len(rows)} & {*stated, sum(stated)}:
+        return []
+    text = _("合计写的是 {stated} 个，表里读到 {count} 个村。请核对有没有漏掉的，或改正合计")
+    return [_at(sheet, *totals[-1][:2], text.format(stated=stated[-1], count=count))]
 
 
 def _text(cell: Cell) -> str:
@@ -200,7 +222,7 @@ def _stray_code(row: Sequence[str], columns: Mapping[str, int]) -> int | None:
 def _is_beside_the_list(name: str, code: str) -> bool:
     """Return whether a row without a code is blank, a repeated header, a total or a note."""
     is_note = name == code or _FOOTNOTE.fullmatch(name) or _FOOTNOTE.fullmatch(code)
-    is_count = re.fullmatch(r"[0-9]{0,4}个?", name) and not re.search(r"[0-9]{5}", code)
+    is_count = re.fullmatch(r"[0-9]{0,4}(个村?)?", name) and not re.search(r"[0-9]{5}", code)
     return bool(is_note or is_count or _role(code) == "code" or _role(name) == "name")
 
 

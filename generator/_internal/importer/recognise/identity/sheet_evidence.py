@@ -58,7 +58,7 @@ def with_checked_evidence(
     """Return the drafts of one sheet, each with an error for what the sheet's texts contradict."""
     sheet, checked = _Sheet(grid, drafts, context), []
     for draft, texts in zip(drafts, texts_around(drafts, grid, tables, context), strict=True):
-        checks = (_other_village, _other_owner, _other_time, _other_scheme, _not_final)
+        checks = (_other_village, _other_groups, _other_owner, _other_time, _other_scheme, _not_final)
         firsts = (next(check(draft, texts, sheet), None) for check in checks)
         found = [*draft.findings, *filter(None, firsts)]
         codes = {finding.finding.code for finding in found}
@@ -98,6 +98,21 @@ def _other_village(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet
             other = "" if other in normalise_label(titles) else other
         if other:
             yield sheet.finding("sheet-village-conflict", text, one=village.name, other=as_quoted(other))
+
+
+def _other_groups(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> Iterator[CellFinding]:
+    """Yield an error where groups are named after another village, unless the title names the table's own."""
+    index, column = sheet.context.context.directory, draft.item.schema.name_of("group")
+    titles = " ".join(text.text for text in texts if text.where is Where.TITLE)
+    if column is None or draft.village.kind not in ("village", "community"):
+        return
+    if draft.village in villages_in(index, titles) or any(record.village for record in draft.records):
+        return
+    for group, row in {record.cells.get(column, ""): record.row for record in draft.records}.items():
+        text = SheetText(Where.COLUMN, GROUP.sub("", normalise_label(group)), column, row)
+        named = sheet.read(text).villages if text.value else ()
+        if named and draft.village not in named:
+            yield sheet.finding("sheet-village-conflict", text, one=draft.village.name, other=named[0].name)
 
 
 def _as_written(village: Village, text: str) -> str:
