@@ -121,7 +121,7 @@ class _Build:
         before = racy_threshold()
         self._loaded = _checked_config(root, cache, before, notify)
         self._config = config = self._loaded.config
-        # Only the settings say where the lists lie, and they come from the cache that is to go.
+        # The folder of the lists of persons is known only from the settings, loaded from this cache.
         if predates_erasure(root, paths, config.settings.lists_folder):
             raise PurgedListsError(config.settings.lists_folder)
         self._roots = open_roots(config.settings, before, stack)
@@ -170,8 +170,8 @@ class _Build:
             if isinstance(result, BuildResult):
                 job = by_slug[result.slug]
                 # A file that changed during the build, or just before, may not be what the inputs describe.
-                is_settled = all(content_root.stat_digest(job.village.folder) for content_root in self._roots)
-                self._sites.save({result.slug: replace(result.site, inputs=job.inputs if is_settled else "")})
+                is_stable = all(content_root.stat_digest(job.village.folder) for content_root in self._roots)
+                self._sites.save({result.slug: replace(result.site, inputs=job.inputs if is_stable else "")})
             progress(done, len(jobs), result.slug if isinstance(result, BuildResult) else result.name)
         self.report.failures.sort(key=lambda failure: failure.slug)
         self.report.withheld.sort(key=lambda withheld: withheld.slug)
@@ -181,8 +181,8 @@ class _Build:
         output, built = self._paths.site, self._sites.names() - {PORTAL, AUDIT}
         if self._sites.get(PORTAL) is NEVER_BUILT:
             # The cache is new, but the site may not be.
-            parts = manifest_at(output / MANIFEST).parts
-            built |= {part.partition("/")[0] for part in parts if part[:1].isalnum()}
+            manifests = manifest_at(output / MANIFEST).parts
+            built |= {part.partition("/")[0] for part in manifests if part[:1].isalnum()}
         for slug in built - {village.slug for village in self._county.villages}:
             files = village_files(output, slug, self._config.settings.languages)
             self.report.removed += write_files(output, [], files).removed

@@ -1,4 +1,7 @@
-"""The cached build state of each site: the villages, the portal and the audit site."""
+"""The cached build state of each site: the villages, the portal and the audit site.
+
+A site's *record* is its BuiltSite in the cache, as opposed to the village's data records.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +17,7 @@ from generator._internal.reports.finding_json import finding_as_dict, finding_fr
 from generator._internal.system.cache_database import CacheDatabase
 
 PORTAL, AUDIT = "_portal", "_audit"
-# Records outlive an upgrade: count this up when their fields change.
+# Cache entries survive an upgrade: increment this when the fields of BuiltSite change.
 _KIND = "site 3"
 
 

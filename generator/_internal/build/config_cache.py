@@ -74,7 +74,7 @@ def cached_villages(loaded: LoadedConfig, cache: CacheDatabase, key: str) -> Cou
     county = _load(cache, _VILLAGES, key, County)
     if county is None:
         county = walk_county(loaded.config)
-        # A stand-in comes from the history, which the key does not cover.
+        # ``stand_ins`` come from the git history, which the key does not cover.
         if key and not county.stand_ins:
             _store(cache, _VILLAGES, key, county)
     return county
@@ -93,7 +93,7 @@ def load_county(root: Path) -> tuple[CountyConfig, County]:
 
 
 def layout_digest(loaded: LoadedConfig, before: int) -> str:
-    """Return a digest of the roots down to each village.yaml; "" where stats cannot vouch for a file."""
+    """Return a digest of the roots down to each village.yaml; "" where file stats are unreliable."""
     public, private = loaded.config.settings.content, loaded.config.settings.private_content
     try:
         layout = [*_layout(str(public), before, "village.yaml")]
@@ -128,7 +128,7 @@ def _config_in(cache: CacheDatabase, key: str) -> LoadedConfig | None:
 
 
 def _config_key(root: Path, before: int) -> str:
-    """Return a digest of the stats of the configuration and of the program; "" where stats cannot vouch."""
+    """Return a digest of the stats of the configuration and of the program; "" if they are unreliable."""
     stats: list[object] = [str(root), sys.version]
     try:
         for path in (ENGINE, *site_chapters(), *(root / name for name in SETUP)):

@@ -37,12 +37,14 @@ def read_county_appearance(root: Path) -> CountyAppearance:
     )
     # mkdocs.yml may name any file of the theme, and a template may include any.
     sources = [path for folder in folders for path in _files(folder) if path.suffix in (".j2", ".html")]
-    named = " ".join([*_texts(values), *(path.read_text("utf-8", "replace") for path in sources)])
+    referencing_text = " ".join([*_texts(values), *(path.read_text("utf-8", "replace") for path in sources)])
     files = [(path.relative_to(folder).as_posix(), path) for folder in folders for path in _files(folder)]
-    overrides = [(name, _digest(path)) for name, path in files if _reaches_pages(name, path, named)]
-    words = [(path.name, _digest(path)) for path in _files(root / WORDS) if path.suffix == ".po"]
+    overrides = [
+        (name, _digest(path)) for name, path in files if _affects_pages(name, path, referencing_text)
+    ]
+    translations = [(path.name, _digest(path)) for path in _files(root / WORDS) if path.suffix == ".po"]
     of_pages = [entry for entry in overrides if not entry[0].startswith(("items/", "layouts/"))]
-    frame = aspect_digest(values, of_pages, words)
+    frame = aspect_digest(values, of_pages, translations)
     rules = [
         (path.relative_to(root).as_posix(), _digest(path))
         for top_folder in _RULES
@@ -51,15 +53,15 @@ def read_county_appearance(root: Path) -> CountyAppearance:
     # Unlike ``overrides``, this stays the same when a new program makes the copy of an old template differ.
     theme_files = [(name, _digest(path)) for name, path in files]
     templates = tuple(entry for entry in overrides if entry[0].endswith(".j2"))
-    return CountyAppearance(aspect_digest(values, words, rules, theme_files), frame, templates)
+    return CountyAppearance(aspect_digest(values, translations, rules, theme_files), frame, templates)
 
 
-def _reaches_pages(name: str, path: Path, named: str) -> bool:
+def _affects_pages(name: str, path: Path, referencing_text: str) -> bool:
     """Return whether a file of the county's theme can change a page; a copy of the package's cannot."""
     original = package_template(name) or PACKAGE_THEME / name
     if original.is_file():
         return _digest(original) != _digest(path)
-    return path.suffix in (".j2", ".html") or name in named
+    return path.suffix in (".j2", ".html") or name in referencing_text
 
 
 def _texts(value: object) -> Iterator[str]:

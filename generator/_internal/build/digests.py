@@ -78,13 +78,13 @@ def village_digest(
     digest = hashlib.blake2b(f"{setup_digest}\0{village!r}\0{neighbours}\0".encode(), digest_size=16)
     receipts: dict[str, str] = {}
     public: list[tuple[str, str]] = []
-    is_whole = True
+    is_all_read = True
     for file in listing.all_files:
         digest.update(f"{file.display_path}\0{versions.of(file.display_path)!r}\0".encode())
         content = file.read()
         if not isinstance(content, bytes):
             digest.update(repr(content).encode())
-            is_whole = False
+            is_all_read = False
             continue
         hashed = hashlib.sha256(content)
         digest.update(hashed.digest())
@@ -95,7 +95,7 @@ def village_digest(
                 receipts[sha256.decode()] = stat = receipt_stat(store, sha256.decode())
                 digest.update(stat.encode())
     digest.update(repr(listing.findings).encode())
-    return VillageDigest(digest.hexdigest(), receipts, records_digest(public) if is_whole else "")
+    return VillageDigest(digest.hexdigest(), receipts, records_digest(public) if is_all_read else "")
 
 
 def records_digest(files: Iterable[tuple[str, str]]) -> str:

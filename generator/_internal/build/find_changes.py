@@ -26,7 +26,7 @@ from generator._internal.system.file_stats import StatUnreliableError, digest, t
 class ContentRoot:
     """The public or the private content folder. Git starts comparing it at once, and ends with ``stack``.
 
-    Stats cannot vouch for a file that changed after ``before`` (ns).
+    Size and time are not trusted for a file that changed after ``before`` (ns).
     """
 
     def __init__(self, path: Path, state: HeadState | None, before: int, stack: ExitStack) -> None:
@@ -57,7 +57,7 @@ class ContentRoot:
         return (folder not in self.uncommitted and self._index.get(folder)) or self.stat_digest(folder)
 
     def stat_digest(self, folder: str) -> str:
-        """Return a digest of the stats of a village's files, "" where stats cannot vouch for them."""
+        """Return a digest of the stats of a village's files, "" where the stats are unreliable."""
         path = f"{self._path}/{folder}"
         try:
             return digest(tree_stats(path, self._before, depth=1)) if os.path.isdir(path) else "none"  # noqa: PTH112
@@ -86,7 +86,7 @@ def find_changed_villages(
     *,
     is_whole: bool,
 ) -> Iterator[VillageJob]:
-    """Yield a job for each village whose inputs differ from its record, with ``is_whole`` for every village.
+    """Yield a job for each village whose inputs differ from the cached ones; with ``is_whole``, for all.
 
     The worker then compares contents, and builds only if they differ too. Raises SetupError where git fails.
     """
@@ -102,12 +102,14 @@ def find_changed_villages(
         folder, links, site = village.folder, relations.of(village), sites.get(village.slug)
         files = [content_root.digest(folder) for content_root in roots]
         uncommitted = public.uncommitted.get(folder, [])
-        past = (bool(head), is_shallow, history.digests.get(folder), uncommitted)
-        # A village's own facts are among its files; an office's come from township.yaml.
+        history_key = (bool(head), is_shallow, history.digests.get(folder), uncommitted)
+        # A village's metadata is among its files; a township office's comes from township.yaml.
         identity = village if village.kind == "township" else folder
-        unlogged = digest((context.inputs_digest, identity, links, files, past))
-        inputs = unlogged + log.digest(folder) if all(files) else ""
-        is_same = site.inputs == inputs or (site.inputs == unlogged and site.foresaw(log.first_line(folder)))
+        inputs_without_log = digest((context.inputs_digest, identity, links, files, history_key))
+        inputs = inputs_without_log + log.digest(folder) if all(files) else ""
+        is_same = site.inputs == inputs or (
+            site.inputs == inputs_without_log and site.foresaw(log.first_line(folder))
+        )
         if is_whole or not inputs or not is_same or not _is_current(site, context):
             changed = frozenset(f"{display_path}/{path}" for path in uncommitted)
             packed = PackedHistory(head, history.packed(folder), changed, log.packed(folder), is_shallow)
@@ -115,7 +117,7 @@ def find_changed_villages(
 
 
 def _is_current(site: BuiltSite, context: BuildContext) -> bool:
-    """Return whether the day, the receipts and the manifest on disk still fit a village's record."""
+    """Return whether the day, the receipts and the manifest on disk still fit the cached site."""
     store = store_of(context.config.settings) if site.receipts else None
     return (
         site.holds_on(context.as_of)

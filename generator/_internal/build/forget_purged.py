@@ -1,4 +1,7 @@
-"""Deletes build output older than the last purge, since it may contain the purged value."""
+"""Deletes build output older than the last purge, since it may contain the purged value.
+
+A *purge*, or *erasure*, removes personal data from the history of the county or of its lists of persons.
+"""
 
 from __future__ import annotations
 

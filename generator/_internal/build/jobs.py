@@ -34,7 +34,7 @@ class BuildContext:
 
     @property
     def inputs_digest(self) -> str:
-        """Return what every village's pages depend on besides its own files and the day of judgement."""
+        """Return what every village's pages depend on besides its own files and ``as_of``."""
         return f"{self.setup} {self.today}" if self.today else self.setup
 
     @property
@@ -47,7 +47,7 @@ class BuildContext:
 class VillageJob:
     """One village to build; ``villages`` are listed on a township office's home page.
 
-    ``former`` is the record of its site on disk; ``inputs`` go into its new record.
+    ``former`` is the cached state of its site, ``inputs`` the digest to cache next, ``past`` its history.
     """
 
     village: Village

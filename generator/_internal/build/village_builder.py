@@ -105,8 +105,8 @@ class VillageBuilder:
         receipts = receipt_paths(village_data)
         # Every member of the ZIP is scanned as a file of its own.
         scanned = (file for file in files if not file.path.endswith(ZIP))
-        if shown := self._gate.leaks_of_files(village, chain(scanned, self._receipts_to_scan(receipts))):
-            return self._withhold(village, shown, on_disk)
+        if page_leaks := self._gate.leaks_of_files(village, chain(scanned, self._receipts_to_scan(receipts))):
+            return self._withhold(village, page_leaks, on_disk)
         manifest = _manifest(files, receipts)
         site = _built_site(village_data, sites[0][1], digest, timeline, manifest.root, len(leaks))
         files.append(File(manifest_path(slug), manifest.content(site.root)))
@@ -176,7 +176,7 @@ def _built_site(
     root_hash: str,
     leaks: int,
 ) -> BuiltSite:
-    """Return the record of a rendered village; ``leaks`` counts the privacy scan's warnings."""
+    """Return the cache entry of a rendered village; ``leaks`` counts the privacy scan's warnings."""
     findings = village_data.checked_village.findings
     return BuiltSite(
         source_digest=_source_digest(digest, timeline),
@@ -204,7 +204,7 @@ def _valid_until(village_data: VillageData) -> date | None:
 
 def _manifest(files: Iterable[File], receipts: Mapping[str, Stored]) -> Manifest:
     made = manifest_of(files)
-    # A receipt is named by its hash, and was held against it a moment ago.
+    # A receipt is named by its hash, and was checked against it a moment ago.
     return replace(made, files=made.files | {path: stored.sha256 for path, stored in receipts.items()})
 
 

@@ -42,7 +42,7 @@ def write_files(folder: Path, files: Iterable[File], former: Iterable[str], writ
         parent = path.rpartition("/")[0]
         if parent not in is_fresh:
             is_fresh[parent] = make_folder(parent)
-        if is_fresh[parent] or not _is_there(path, file.content):
+        if is_fresh[parent] or not _has_content(path, file.content):
             write_bytes_atomic(path, file.content, writer)
             changed += 1
         stat = os.stat(path)  # noqa: PTH116 (after closing: some systems set the time only then)
@@ -68,7 +68,7 @@ def partial_files(folder: Path, names: Iterable[str]) -> Iterator[str]:
         yield from (f"{base}{name}" for name in inside if name.endswith(PARTIAL))
 
 
-def _is_there(path: str, content: bytes) -> bool:
+def _has_content(path: str, content: bytes) -> bool:
     try:
         with open(path, "rb", buffering=0) as file:  # noqa: PTH123
             return os.fstat(file.fileno()).st_size == len(content) and file.read() == content
@@ -126,10 +126,10 @@ def require_own_output(root: Path, folders: Iterable[Path]) -> None:
     inside = [folder.relative_to(root).as_posix() for folder in folders if folder.is_relative_to(root)]
     listed = git_output(root, "ls-files", "--stage", "-z", "--", *inside, *SETUP, _LOGS) or ""
     for entry in filter(None, listed.split("\0")):
-        facts, _tab, path = entry.partition("\t")
+        metadata, _tab, path = entry.partition("\t")
         if any(path == name or path.startswith(f"{name}/") for name in inside):
             raise SetupError(
                 _("这是生成出来的，不能放在仓库里：请用 git rm -r --cached 取出，提交后删去再生成"), file=path
             )
-        if facts.startswith(_LINK):
+        if metadata.startswith(_LINK):
             raise SetupError(_("这里不能有链接，请放文件本身"), file=path)

@@ -47,16 +47,17 @@ class CellFinding:
 
     @property
     def is_read_back(self) -> bool:
-        """Return whether this only reports what was done by rule: it is read back, and is no reminder."""
+        """Return whether this only reports an automatic step, and so is information, not a warning."""
         return self.is_routine or self.finding.code in _BY_RULE
 
 
 @dataclass(frozen=True, slots=True)
 class SkippedCells:
-    """A row or column that was left out, and why; ``amounts`` are a checked total's, by column.
+    """A row or column that was not imported, and why. The skipped contents are never stored here.
 
-    ``bounds`` are the first and last column, from 0, where only a part of the row is meant. What is
-    understood is no record, but nothing of it is lost. The skipped contents are never stored here.
+    ``amounts`` are those of a verified total, by column. ``bounds`` are the first and last column, from 0, if
+    only some cells of the row are meant. ``is_understood`` marks cells that were recognised and hold no data,
+    such as a heading.
     """
 
     sheet: str
@@ -92,7 +93,7 @@ class FindingFactory:
     ) -> CellFinding:
         """Return the finding ``code`` at a cell, row or column (counted from 0), or on the whole sheet.
 
-        ``under`` is the schema's column, ``facts`` fill the wording.
+        ``under`` is the schema's column, ``facts`` are the values of the message's placeholders.
         """
         place = Place(self.file, None if row is None else row + 1, under)
         return CellFinding(Finding.of(code, place, **facts), self.sheet, cell_name(row, column))

@@ -19,10 +19,10 @@ from generator._internal.importer.write.table_csv import header_of
 
 @dataclass(slots=True)
 class ImportedTable:
-    """One draft and what became of it.
+    """A parsed table (``draft``) and the outcome of importing it.
 
-    ``hidden`` are the cells (record, column) that must not be shown. ``register`` is the line of
-    publications.csv that goes with it (``entry`` its cells), ``is_registered`` whether that line is written.
+    ``hidden`` are the cells (record, column) that must not be shown. ``register`` is its line of
+    publications.csv, ``entry`` that line's cells, and ``is_registered`` whether the line is written.
     """
 
     file: str
@@ -38,7 +38,7 @@ class ImportedTable:
 
     @property
     def is_proved(self) -> bool:
-        """Return whether the table is 已核对: its amounts are proved, and nothing holds it back."""
+        """Return whether the table is 已核对: its amounts reconcile, and no error blocks it."""
         errors = (finding.finding.code for finding in self.findings if finding.finding.is_error)
         is_doubted = any(not code.startswith(("seal-", "sheet-differs")) for code in errors)
         return self.state != ImportState.HELD and not is_doubted and self.verdict.is_proved
@@ -50,7 +50,7 @@ class ImportedTable:
 
     @property
     def is_sound(self) -> bool:
-        """Return whether this draft may be written."""
+        """Return whether the table may be written."""
         return self.state in (ImportState.NEW, ImportState.SAME, ImportState.REPLACED)
 
     def rows(self) -> list[dict[str, str]]:
@@ -93,8 +93,8 @@ class ImportReport:
     ``placed`` has a result for each recognised table, whether it is written or held back.
     ``nothing`` lists the periods that a sheet declares 本期无. ``forms`` gives each file's format: xlsx, xls
     or the encoding of a text. ``workbooks`` are the uploaded sheets without the clerk's edits, plus the
-    columns that they lack; ``confirmed`` are the mapping files that change. ``following`` are existing tables
-    whose balances follow from the imported ones; their drafts have no records. ``dispositions`` says
+    columns that they lack; ``confirmed`` are the mapping files that change. ``following`` are stored tables
+    whose balances change as a result; their ``draft`` has no records. ``dispositions`` says
     what became of every filled cell.
     """
 
@@ -114,12 +114,12 @@ class ImportReport:
         return [(file, finding) for file, finding in self._findings() if not finding.is_read_back]
 
     def read_back(self) -> list[tuple[str, CellFinding]]:
-        """Return what was filled in or left out by rule, with the file that it is about."""
+        """Return the notices of what was filled in or left out automatically, each with its file."""
         return [(file, finding) for file, finding in self._findings() if finding.is_read_back]
 
     def workbook_to_mark(self, file: str) -> Workbook:
-        """Return a file's sheets without the balances that we computed: they would come back as a proof."""
-        ours = {
+        """Return a file's sheets without the balances that we computed: a re-import would trust them."""
+        computed = {
             (record.sheet, record.row, index)
             for table in self.placed
             for record in table.draft.records
@@ -129,7 +129,7 @@ class ImportReport:
         }
         workbook = self.workbooks[file]
         grids = (
-            grid.with_cells({p[1:]: BLANK for p in ours if p[0] == grid.name}) for grid in workbook.grids
+            grid.with_cells({p[1:]: BLANK for p in computed if p[0] == grid.name}) for grid in workbook.grids
         )
         return replace(workbook, grids=tuple(grids))
 

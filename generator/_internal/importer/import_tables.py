@@ -1,4 +1,7 @@
-"""Runs an import: reads spreadsheets, validates them and writes CSV files."""
+"""Runs an import: reads spreadsheets, validates them and writes CSV files.
+
+A *draft* is a ParsedTable that is not written yet. A table's *identity* is its item, village and period.
+"""
 
 from __future__ import annotations
 
@@ -63,7 +66,7 @@ from generator._internal.records.package_reader import PackageReader
 class ImportOptions:
     """The caller's choices for one import.
 
-    ``asked`` is the identity of all sheets but those in ``sheets``, keyed by file and sheet name;
+    ``asked`` is the identity requested for all sheets but those in ``sheets``, keyed by file and sheet name;
     ``cell_edits`` are cell edits by file, sheet and cell; ``receipts`` are attached to rows; ``has_compared``
     confirms that a person has compared the OCR result with the pictures. ``rows`` say what a row is, by file,
     sheet and cell; ``figures`` are read from the passbook or the payment order.
@@ -79,8 +82,8 @@ class ImportOptions:
     has_compared: bool = False
     rows: Mapping[tuple[str, str, str], Role] = field(default_factory=dict)
     figures: Sequence[GivenFigure] = ()
-    keeps_folders: bool = False  # in the names of files, where they tell namesakes apart
-    masks_names: bool = False  # that stand with an illness, with welfare or with a child
+    keeps_folders: bool = False  # keep folders in file names, to tell equal names apart
+    masks_names: bool = False  # mask names mentioned with an illness, welfare or a child
     files: Mapping[str, GivenIdentity] = field(default_factory=dict)  # in place of ``asked``, by file
     check_identity: IdentityCheck | None = None
 
@@ -133,20 +136,20 @@ def import_tables(
         report.findings += [(file, finding) for finding in file_findings]
         rows, unplaced = answers_for(workbook, options.rows)
         report.findings += [(file, finding) for finding in unplaced]
-        for part, given in _edited_workbooks(workbook, options):
+        for edited, identity in _edited_workbooks(workbook, options):
             if not options.has_compared:
-                pictures |= {(file, grid.name): grid for grid in part.grids if grid.seen}
+                pictures |= {(file, grid.name): grid for grid in edited.grids if grid.seen}
             # The next page of a print-out begins where the one before it ended.
-            is_picture = any(grid.seen for grid in part.grids)
+            is_picture = any(grid.seen for grid in edited.grids)
             balances = closings_after(parsed, context.closings) if is_picture else context.closings
             balances = closings_before([draft for _file, draft in parsed], balances)
-            recognised = recognise_tables(part, given, replace(context, closings=balances, rows=rows))
+            recognised = recognise_tables(edited, identity, replace(context, closings=balances, rows=rows))
             report.dispositions += [(file, span) for span in recognised.dispositions]
             report.findings += [(file, finding) for finding in recognised.findings]
             report.skipped += [(file, skipped) for skipped in recognised.skipped]
             for draft in recognised.drafts:
                 report.skipped += [(file, skipped) for skipped in draft.skipped]
-                parsed.append((file, _with_checked_identity(draft, part, given, options)))
+                parsed.append((file, _with_checked_identity(draft, edited, identity, options)))
     joined = joined_tables(parsed, context.closings, lambda finished: carried_over(finished, packages))
     closings = closings_of([draft for _file, draft in joined], context.closings)
     for file, draft in joined:
@@ -166,7 +169,7 @@ def import_tables(
     check_tables(report, county, config, as_of, hides, read_package)
     hold_borrowed_openings(report)
     follow_corrections(report, read_package, config, as_of, replaces=options.replaces)
-    hold_borrowed_openings(report)  # following may have held more
+    hold_borrowed_openings(report)  # the step above may have blocked more tables
     report.confirmed = _confirmed_files(report, config, mappings)
     if options.writes:
         write_tables(report, config)
@@ -174,11 +177,11 @@ def import_tables(
 
 
 def _with_checked_identity(
-    draft: ParsedTable, workbook: Workbook, given: GivenIdentity, options: ImportOptions
+    draft: ParsedTable, workbook: Workbook, identity: GivenIdentity, options: ImportOptions
 ) -> ParsedTable:
     if options.check_identity is None:
         return draft
-    errors = options.check_identity(workbook.file, draft, own_words(draft, workbook, len(given.folders)))
+    errors = options.check_identity(workbook.file, draft, own_words(draft, workbook, len(identity.folders)))
     return replace(draft, findings=(*draft.findings, *(CellFinding(error, draft.sheet) for error in errors)))
 
 
@@ -190,12 +193,12 @@ def _edited_workbooks(workbook: Workbook, options: ImportOptions) -> Iterator[tu
         if file == workbook.file
     }
     workbook = with_edits(workbook, edits) if edits else workbook
-    given = options.files.get(workbook.file, options.asked)
+    identity = options.files.get(workbook.file, options.asked)
     if not any(file == workbook.file for file, _sheet in options.sheets):
-        yield workbook, given
+        yield workbook, identity
         return
     for grid in workbook.grids:
-        yield replace(workbook, grids=(grid,)), options.sheets.get((workbook.file, grid.name), given)
+        yield replace(workbook, grids=(grid,)), options.sheets.get((workbook.file, grid.name), identity)
 
 
 def _renamed_accounts(config: CountyConfig) -> dict[str, str]:
@@ -230,10 +233,10 @@ def _add_table(
     report.placed.append(table)
     earlier = next((p for p in report.placed[:-1] if p.target.path == target.path), None)
     base = config.settings.private_content if draft.item.is_private else config.settings.content
-    if rival := rival_book(table, report.placed[:-1]):
+    if competing := rival_book(table, report.placed[:-1]):
         # Either book alone would pass for all the money of the account.
-        _hold(table, twice_finding(table, rival))
-        _hold(rival, twice_finding(rival, table))
+        _hold(table, twice_finding(table, competing))
+        _hold(competing, twice_finding(competing, table))
     elif earlier is not None:
         other = f"{earlier.file} {earlier.draft.sheet}".strip() + _difference(draft, earlier.draft)
         _hold(table, Finding.of("sheet-twice", Place(file), period=draft.period.title, other=other))

@@ -88,11 +88,11 @@ def write_portal(
     renderer = PortalRenderer(config, county.townships, unpacked, context, aggregates.remember)
     results = []
     for name in stale:
-        groups, beside = renderer.portal() if name == PORTAL else (renderer.board(), {})
-        record = BuiltSite(inputs[name], context.as_of, summary=pack_text(json.dumps({"pages": pages})))
+        groups, downloads = renderer.portal() if name == PORTAL else (renderer.board(), {})
+        built = BuiltSite(inputs[name], context.as_of, summary=pack_text(json.dumps({"pages": pages})))
         target = SiteTarget(name, folders[name], sites)
         results.append(
-            write_changed_groups(target, groups, record, beside, manifest if name == PORTAL else None)
+            write_changed_groups(target, groups, built, downloads, manifest if name == PORTAL else None)
         )
     renderer.keep()
     aggregates.save(is_all=len(stale) == len(folders))

@@ -19,25 +19,25 @@ _PIECE = 1 << 20
 
 
 def write_downloads(config: CountyConfig, site: Path, work: Path, as_of: date) -> Downloads:
-    """Write the county's downloads below ``site`` and return what they are; ``work`` is a folder to draft in.
+    """Write the county's downloads below ``site`` and return what they are; ``work`` is a scratch folder.
 
     One village is in memory at a time, and no file is held whole. They take as long as reading the county:
     only a county that asks for them in its settings has them.
     """
     shutil.rmtree(work, ignore_errors=True)
-    done = export_county(config.root, work / "draft", BOTH, as_of=as_of)
+    exported = export_county(config.root, work / "draft", BOTH, as_of=as_of)
     _pack(work / "draft", work / TABLES)
     (work / "draft" / SQLITE).replace(work / SQLITE)
-    goal = site / DOWNLOADS
-    goal.mkdir(parents=True, exist_ok=True)
+    destination = site / DOWNLOADS
+    destination.mkdir(parents=True, exist_ok=True)
     files = []
     for name in (SQLITE, TABLES):
         with (work / name).open("rb") as content:
             digest = hashlib.file_digest(content, "sha256").hexdigest()
         files.append(Download(name, (work / name).stat().st_size, digest))
-        shutil.move(work / name, goal / name)
+        shutil.move(work / name, destination / name)
     shutil.rmtree(work)
-    return Downloads(tuple(files), done.held, tuple(done.withheld))
+    return Downloads(tuple(files), exported.held, tuple(exported.withheld))
 
 
 def _pack(folder: Path, target: Path) -> None:

@@ -1,4 +1,7 @@
-"""Writes the portal and the audit site in groups of pages, each rendered only when its inputs change."""
+"""Writes the portal and the audit site in groups of pages, each rendered only when its inputs change.
+
+A site's *record* is its BuiltSite in the build cache.
+"""
 
 from __future__ import annotations
 
@@ -59,7 +62,7 @@ def write_changed_groups(
 ) -> WriteResult:
     """Write the groups that differ from what is on disk, then save ``built_site`` as the site's record.
 
-    The files ``beside`` them are on disk already, each with its SHA-256. ``last`` makes the manifest from the
+    ``beside`` maps other files, already on disk, to their SHA-256. ``last`` makes the manifest from the
     SHA-256 of all other files.
     """
     former = target.states.get(target.name)
@@ -98,12 +101,12 @@ def _begin(target: SiteTarget, former: BuiltSite, paths: Iterable[str]) -> set[s
 def _render(
     files: Iterable[LazyFile],
     digests: dict[str, str],
-    last: Callable[[Mapping[str, str]], File] | None,
+    make_manifest: Callable[[Mapping[str, str]], File] | None,
 ) -> Iterator[File]:
     for path, make in files:
         content = make()
-        if last is not None:
+        if make_manifest is not None:
             digests[path] = hashlib.sha256(content).hexdigest()
         yield File(path, content)
-    if last is not None:
-        yield last(digests)
+    if make_manifest is not None:
+        yield make_manifest(digests)

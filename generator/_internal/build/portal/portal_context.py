@@ -30,7 +30,7 @@ class PortalContext:
     unbuilt: tuple[str, ...] = ()
 
     def facts(self) -> dict[str, str]:
-        """Return what the manifest says of the build."""
+        """Return the build's metadata for the manifest."""
         facts = {"as_of": self.as_of.isoformat(), "engine": self.engine, "commit": self.head}
         facts |= {UNBUILT: "\n".join(self.unbuilt)} if self.unbuilt else {}
         return facts | ({HISTORY: SHALLOW} if self.is_shallow else {})

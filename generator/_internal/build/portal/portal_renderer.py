@@ -64,8 +64,8 @@ class PortalRenderer:
             for language, site, page_groups in plans
             for page_group in page_groups
         ]
-        beside = {f"{DOWNLOADS}{file.name}": file.sha256 for file in downloads.files}
-        return [*groups, self._static_group("assets", self._public)], beside
+        download_digests = {f"{DOWNLOADS}{file.name}": file.sha256 for file in downloads.files}
+        return [*groups, self._static_group("assets", self._public)], download_digests
 
     def board(self) -> list[PageGroup]:
         """Return the audit site's page groups."""
@@ -95,9 +95,9 @@ class PortalRenderer:
         if isinstance(entry, File):
             return entry.path, partial(_content, entry)
         url, make = entry
-        return page_path(url), partial(self._printed, make, site, language)
+        return page_path(url), partial(self._rendered, make, site, language)
 
-    def _printed(self, make: Callable[[], Page], site: Site, language: Language | None) -> bytes:
+    def _rendered(self, make: Callable[[], Page], site: Site, language: Language | None) -> bytes:
         with use_language(language):
             return self._page_renderer.print(site, make())
 

@@ -14,7 +14,7 @@ from generator._internal.config.county_config import load_config
 from generator._internal.publish.display_periods import PublicationRegisters
 from generator._internal.system.atomic_write import write_atomic
 
-# Among the posters: each poster of a list, wherever it was written, with its SHA-256 ("" without names).
+# A JSON file in the posters' folder: path to SHA-256 for each poster of a list ("" if it has no names).
 NOTE = ".lists"
 
 

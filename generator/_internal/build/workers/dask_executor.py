@@ -24,10 +24,10 @@ from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.village import Township
 
-_STRIKES = 3
+_FAILURE_LIMIT = 3
 # Dask fails every task queued on a worker that dies, so only a repeated death is the village's own fault.
-_KILLED = 2
-_RESTART = 30
+_KILLED_WORKER_PENALTY = 2
+_RESTART_TIMEOUT = 30
 LARGEST = 24
 
 _lock = threading.Lock()
@@ -36,7 +36,7 @@ _builders: dict[WorkerConfig, VillageBuilder] = {}
 
 @dataclass(slots=True)
 class _Batch:
-    """A running batch: its name at the scheduler, its jobs, and how often it failed."""
+    """A running batch: its name at the scheduler, its jobs, and its failure score (``strikes``)."""
 
     name: str
     tasks: tuple[VillageJob, ...]
@@ -174,23 +174,23 @@ class _DaskRun:
             yield from future.result()
         except KilledWorker:
             reason = _("做这个村的工作进程一再中断，可能是内存不足")
-            yield from self._retry(batch, reason, batch.strikes + _KILLED)
+            yield from self._retry(batch, reason, batch.strikes + _KILLED_WORKER_PENALTY)
 
-    def _retry(self, batch: _Batch, reason: str, strikes: int) -> Iterator[Result]:
+    def _retry(self, batch: _Batch, reason: str, failures: int) -> Iterator[Result]:
         """Resubmit a batch's villages one by one; a single village that failed too often is a failure."""
         if len(batch.tasks) > 1:
             for number, job in enumerate(batch.tasks):
                 self._submit(_Batch(f"{batch.name}-{number}", (job,)))
-        elif strikes >= _STRIKES:
+        elif failures >= _FAILURE_LIMIT:
             village = batch.tasks[0].village
             yield BuildFailure(village.slug, village.name, reason)
         else:
-            self._submit(_Batch(batch.name, batch.tasks, strikes))
+            self._submit(_Batch(batch.name, batch.tasks, failures))
 
     def _restart_stuck_workers(self) -> Iterator[Result]:
         """Restart the busy workers and resubmit their batches."""
-        held = {str(key): worker for worker, keys in self.client.processing().items() for key in keys}
-        stuck = [(future, held[future.key]) for future in self.running if future.key in held]
+        worker_of = {str(key): worker for worker, keys in self.client.processing().items() for key in keys}
+        stuck = [(future, worker_of[future.key]) for future in self.running if future.key in worker_of]
         if not stuck:
             self._require_workers()
             return
@@ -202,7 +202,7 @@ class _DaskRun:
         )
         again = [self.running.pop(future) for future, _worker in stuck]
         self.client.cancel([future for future, _worker in stuck], force=True)
-        self.client.restart_workers(hosts, timeout=_RESTART, raise_for_error=False)
+        self.client.restart_workers(hosts, timeout=_RESTART_TIMEOUT, raise_for_error=False)
         reason = _("做了 {seconds:.0f} 秒还没有做完").format(seconds=self.timeout)
         for batch in again:
             yield from self._retry(batch, reason, batch.strikes + 1)
@@ -224,7 +224,7 @@ class UploadHook(Protocol):
     """Uploads a finished village; it must be picklable and hashable, as part of a WorkerConfig."""
 
     def __call__(self, site: Path, slug: str) -> int:
-        """Return how many objects of the village below ``site`` were brought; raises SetupError."""
+        """Return how many objects of the village below ``site`` were uploaded; raises SetupError."""
         ...
 
 
@@ -305,10 +305,10 @@ def run_batch(worker_config: WorkerConfig, tasks: Sequence[VillageJob], scratch:
             builder = _open(worker_config, Path(scratch))
             _builders.clear()
             _builders[worker_config] = builder
-        return [_delivered(builder.attempt(job), worker_config) for job in tasks]
+        return [_uploaded(builder.attempt(job), worker_config) for job in tasks]
 
 
-def _delivered(result: Result, worker_config: WorkerConfig) -> Result:
+def _uploaded(result: Result, worker_config: WorkerConfig) -> Result:
     """Upload a newly built village where the build asks for that, and count the objects in the result."""
     if worker_config.deliver is None or not isinstance(result, BuildResult) or not result.pages:
         return result

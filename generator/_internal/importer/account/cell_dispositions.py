@@ -1,4 +1,8 @@
-"""Records the disposition of each non-empty cell: imported, interpreted or ignored, and why."""
+"""Records the disposition of each non-empty cell: imported, interpreted or ignored, and why.
+
+A cell's *disposition* is what the import did with it. The *account* of a sheet is the list of CellSpans that
+covers all its non-empty cells.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +17,11 @@ from generator._internal.messages import N_, _
 
 
 class Disposition(StrEnum):
-    """What became of a cell. An open cell waits for the answer to a finding, and stops the import."""
+    """What the import did with a cell.
+
+    TAKEN: copied into a record. UNDERSTOOD: recognised, but not data (a heading, a total). LEFT_OUT: dropped.
+    OPEN: unexplained, which blocks the import until the clerk answers a finding.
+    """
 
     TAKEN = "taken"
     UNDERSTOOD = "understood"
@@ -58,7 +66,10 @@ def classify_cells(
     taken: Mapping[int, Sequence[Mapping[int, str]]],
     skipped: Sequence[SkippedCells],
 ) -> list[CellSpan]:
-    """Return the uses of the cells in ``rows``; ``taken`` has each record's fields by row and column."""
+    """Return the dispositions of the cells in ``rows``.
+
+    ``taken`` gives, by row, a mapping from column to field for each record that was read from that row.
+    """
     by_row: dict[int, list[SkippedCells]] = {}
     for entry in skipped:
         if entry.row is not None:
@@ -90,7 +101,7 @@ def classify_cells(
 
 
 def whole_sheet(grid: Grid, disposition: Disposition, why: str = "") -> list[CellSpan]:
-    """Return the account of a sheet whose cells all share one disposition."""
+    """Return the spans of a sheet whose cells all have the same disposition."""
     return [
         replace(span, disposition=disposition, why=why)
         for span in classify_cells(grid, range(len(grid.rows)), {}, ())
@@ -117,7 +128,7 @@ def _spans(sheet: str, column: int, cells: Iterable[tuple[int, _Reason]]) -> Ite
 def without_disposition(
     account: Iterable[CellSpan], findings: Iterable[CellFinding], reporter: FindingFactory
 ) -> list[CellFinding]:
-    """Return a finding for the open cells of a table, unless another error stops it and may explain them."""
+    """Return a finding for each OPEN span, unless another error blocks the table and may explain them."""
     if any(finding.finding.is_error for finding in findings):
         return []
     return [

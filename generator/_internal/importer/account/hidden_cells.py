@@ -9,7 +9,7 @@ from generator._internal.importer.cell_findings import CellFinding, FindingFacto
 from generator._internal.importer.recognise.split_tables import row_texts
 from generator._internal.messages import _
 
-_NUMBERS_SHOWN = 6
+_MAX_LISTED = 6
 
 
 def hidden_parts(grid: Grid, reporter: FindingFactory) -> Iterator[CellFinding]:
@@ -17,18 +17,18 @@ def hidden_parts(grid: Grid, reporter: FindingFactory) -> Iterator[CellFinding]:
     rows = [row for row in sorted(grid.hidden_rows) if row < len(grid.rows)]
     rows = [row for row in rows if row_texts(grid, row)]
     if rows:
-        shown = _abbreviated_list([str(row + 1) for row in rows])
-        yield reporter.finding("sheet-filtered" if grid.is_filtered else "sheet-hidden-rows", rows=shown)
+        listed = _abbreviated_list([str(row + 1) for row in rows])
+        yield reporter.finding("sheet-filtered" if grid.is_filtered else "sheet-hidden-rows", rows=listed)
     columns = [column for column in sorted(grid.hidden_columns) if column < grid.width]
     columns = [column for column in columns if any(not row[column].is_blank for row in grid.rows)]
     if columns:
         yield reporter.finding(
             "sheet-hidden-columns", columns=_abbreviated_list(list(map(column_name, columns)))
         )
-    yield from _struck_parts(grid, reporter)
+    yield from _strikeout_findings(grid, reporter)
 
 
-def _struck_parts(grid: Grid, reporter: FindingFactory) -> Iterator[CellFinding]:
+def _strikeout_findings(grid: Grid, reporter: FindingFactory) -> Iterator[CellFinding]:
     """Yield findings for struck-out rows, struck-out single cells and invisible cells."""
     struck = _filled_cells(grid, grid.struck)
     rows = {row for row, _column in struck}
@@ -59,7 +59,7 @@ def _is_struck(grid: Grid, row: int) -> bool:
 
 
 def _abbreviated_list(words: Sequence[str]) -> str:
-    shown = "、".join(words[:_NUMBERS_SHOWN])
-    if len(words) <= _NUMBERS_SHOWN:
-        return shown
-    return _("{shown} 等 {count} 处").format(shown=shown, count=len(words))
+    listed = "、".join(words[:_MAX_LISTED])
+    if len(words) <= _MAX_LISTED:
+        return listed
+    return _("{shown} 等 {count} 处").format(shown=listed, count=len(words))

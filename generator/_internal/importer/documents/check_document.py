@@ -1,4 +1,4 @@
-"""Runs the ordinary checks on a document draft and locates each finding at a form field."""
+"""Runs the ordinary checks on an unsaved document, and maps each finding to a form field."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ from generator._internal.records.package_reader import PackageReader
 class DocumentDraft:
     """A document that is being filled in; ``fields`` are keyed by their names in the form.
 
-    ``lines`` are the account of the text that it is filled from.
+    ``lines`` are the lines of its source text, each with what the import did with it.
     """
 
     village: Village
@@ -58,10 +58,10 @@ def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, coun
     document = document_text(draft.item, draft.fields)
     table = ParsedTable("", draft.item, draft.village, draft.period, draft.slug, (), ())
     target = _target(table, document, config)
-    offices = public_phone_numbers(draft.village, county.townships, config)
-    leaks = list(_leak_findings(draft.item, document, target, offices, config, as_of))
+    office_phones = public_phone_numbers(draft.village, county.townships, config)
+    leaks = list(_leak_findings(draft.item, document, target, office_phones, config, as_of))
     findings = [
-        *_line_findings(draft.lines, target, offices),
+        *_line_findings(draft.lines, target, office_phones),
         *leaks,
         *_check_findings(table, document, target, config, as_of),
     ]
@@ -78,13 +78,13 @@ def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, coun
             lines,
             is_correction=imported.state == ImportState.REPLACED,
             config=config,
-            hides=lambda text: bool(detect(text, offices=offices)),
+            hides=lambda text: bool(detect(text, offices=office_phones)),
         )
     return ImportReport(placed=[imported])
 
 
 def masked_draft(draft: DocumentDraft, config: CountyConfig, day: date) -> DocumentDraft:
-    """Return a draft in its masked wording, but for what the county allows in its file."""
+    """Return the draft with sensitive names masked, except those on the county's allowlist."""
     table = ParsedTable("", draft.item, draft.village, draft.period, draft.slug, (), ())
     is_allowed = load_allowances(config.root).of_file(config.display_path(_path(table, config)), day)
     return replace(draft, fields=masked_fields(draft.fields, is_allowed))
@@ -95,19 +95,19 @@ def _path(table: ParsedTable, config: CountyConfig) -> Path:
 
 
 def _line_findings(
-    lines: Sequence[SourceLine], target: TargetFile, offices: frozenset[str]
+    lines: Sequence[SourceLine], target: TargetFile, office_phones: frozenset[str]
 ) -> Iterator[CellFinding]:
     for line in lines:
         if line.disposition != OPEN:
             continue
         if line.why and line.is_text:
-            why = _(HIDDEN) if detect(line.why, offices=offices) else line.why
+            why = _(HIDDEN) if detect(line.why, offices=office_phones) else line.why
             finding = Finding.of(
                 "document-line-doubt", Place(target.display_path), number=line.number, why=why
             )
         else:
             # A row of a table that we do not know may be a person's.
-            is_hidden = line.is_row or detect(line.text, offices=offices)
+            is_hidden = line.is_row or detect(line.text, offices=office_phones)
             text = (_("表格的一行") if line.is_row else _(HIDDEN)) if is_hidden else quoted(line.text)
             finding = Finding.of(
                 "document-line-open", Place(target.display_path), number=line.number, text=text
@@ -128,13 +128,13 @@ def _leak_findings(
     item: DisclosureItem,
     document: DocumentText,
     target: TargetFile,
-    offices: frozenset[str],
+    office_phones: frozenset[str],
     config: CountyConfig,
     day: date,
 ) -> Iterator[CellFinding]:
-    pieces = read_file(target.display_path, document.content)
-    leaks = LeakScanner(offices).scan(
-        target.display_path, pieces, is_content=True, is_new=new_against_file(target.path)
+    extracted = read_file(target.display_path, document.content)
+    leaks = LeakScanner(office_phones).scan(
+        target.display_path, extracted, is_content=True, is_new=new_against_file(target.path)
     )
     for leak in load_allowances(config.root).keep(leaks, day):
         finding = leak_finding(leak, Place(target.display_path, leak.line, leak.column))

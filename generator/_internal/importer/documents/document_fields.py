@@ -25,15 +25,15 @@ def tidy_fields(item: DisclosureItem, typed: Mapping[str, str]) -> dict[str, str
         text = tidy_cell(field, typed.get(field.name, ""))
         if text:
             fields[field.name] = text
-    for part, schema in item.parts.items():
+    for list_name, schema in item.parts.items():
         numbered = next((column.name for column in schema.fields if column.role == "number"), None)
         last = 0
-        for number, row in enumerate(rows_of(typed, part)):
+        for number, row in enumerate(rows_of(typed, list_name)):
             cells = {column.name: tidy_cell(column, row.get(column.name, "")) for column in schema.fields}
             if numbered and not cells[numbered] and any(cells.values()):
                 cells[numbered] = str(last + 1)
             last = int(cells[numbered]) if numbered and cells[numbered].isdecimal() else last + 1
-            fields |= {field_name(part, number, name): text for name, text in cells.items() if text}
+            fields |= {field_name(list_name, number, name): text for name, text in cells.items() if text}
     return fields
 
 
@@ -44,11 +44,11 @@ def with_fields(item: DisclosureItem, typed: Mapping[str, str], found: Mapping[s
         old, new = typed.get(column.name, ""), found.get(column.name, "")
         if column.role == "text" and old and new not in old:
             fields[column.name] = f"{old}\n{new}"
-    for part in item.parts:
-        typed_rows = rows_of(typed, part)
-        added = [row for row in rows_of(found, part) if row not in typed_rows]
+    for list_name in item.parts:
+        typed_rows = rows_of(typed, list_name)
+        added = [row for row in rows_of(found, list_name) if row not in typed_rows]
         for number, row in enumerate(added, start=len(typed_rows)):
-            fields |= {field_name(part, number, name): text for name, text in row.items()}
+            fields |= {field_name(list_name, number, name): text for name, text in row.items()}
     return {name: text for name, text in fields.items() if text}
 
 

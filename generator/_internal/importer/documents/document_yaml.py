@@ -1,4 +1,7 @@
-"""Converts between a document's form fields and its YAML file."""
+"""Converts between a document's form fields and its YAML file.
+
+A document may contain lists (tables), which its schema declares under ``parts``; ``part`` is the name of one.
+"""
 
 from __future__ import annotations
 
@@ -12,10 +15,10 @@ from generator._internal.config.yaml_document import read_yaml
 from generator._internal.model.item import DisclosureItem
 from generator._internal.system.lazy_regex import lazy_regex
 
-_TITLE = lazy_regex(r"\w{1,100}")
+_PLAIN_KEY = lazy_regex(r"\w{1,100}")
 # No YAML parser takes a text that starts like this for a date, a number or syntax.
 _PLAIN_SCALAR = lazy_regex(r"[\u4e00-\u9fff（《“][^\n]*")
-_UNPRINTED = lazy_regex(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff]")
+_UNPRINTABLE = lazy_regex(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff]")
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,8 +92,8 @@ def document_text(item: DisclosureItem, fields: Mapping[str, str]) -> DocumentTe
 
 
 def _entry(key: str, text: str, indent: str) -> list[str]:
-    name = key if _TITLE.fullmatch(key) else json.dumps(key, ensure_ascii=False)
-    if "\n" in text and not _UNPRINTED.search(text):
+    name = key if _PLAIN_KEY.fullmatch(key) else json.dumps(key, ensure_ascii=False)
+    if "\n" in text and not _UNPRINTABLE.search(text):
         return [f"{indent}{name}: |-", *(f"{indent}  {line}" if line else "" for line in text.split("\n"))]
     is_plain = (
         _PLAIN_SCALAR.fullmatch(text) and ": " not in text and " #" not in text and text[-1] not in ": "

@@ -57,12 +57,17 @@ def identify_document(
         [*lines[:_FIRST_LINES], *titled, PurePath(name).stem], CountyIndex(documents, county_index.villages)
     )
     cells = [" ".join(row) for block in blocks if isinstance(block, DocumentTable) for row in block.rows]
-    whole = "\n".join([*lines, *cells])
-    if item == "notice" and "election" in documents and "选举" in "".join(texts) and _RESULT.search(whole):
+    full_text = "\n".join([*lines, *cells])
+    if (
+        item == "notice"
+        and "election" in documents
+        and "选举" in "".join(texts)
+        and _RESULT.search(full_text)
+    ):
         item = "election"
-    elif item == "election" and "notice" in documents and not _RESULT.search(whole):
+    elif item == "election" and "notice" in documents and not _RESULT.search(full_text):
         is_notice = any(line.endswith(_TITLE_WORDS["notice"]) and "结果" not in line for line in lines[:1])
-        item = "notice" if is_notice and not re.search("当选|选举日[:：]", whole) else item
+        item = "notice" if is_notice and not re.search("当选|选举日[:：]", full_text) else item
     return item_for_period(item, period_named(name, blocks), county_index), village
 
 
@@ -123,7 +128,7 @@ def _item(texts: Sequence[str], documents: CountyIndex) -> str:
 
 
 def is_document_text(name: str, content: bytes, county_index: CountyIndex, item: str = "") -> bool:
-    """Return whether a Word or text file is a document, and not a ledger or list; ``item`` is given."""
+    """Return whether a Word or text file is a document, and not a ledger or list; ``item`` may be ""."""
     suffix = PurePath(name).suffix.lower()
     if suffix not in (*_WORD, *_PLAIN):
         return False

@@ -1,4 +1,8 @@
-"""Imports the documents among a clerk's files, and hands the other files to the importer of tables."""
+"""Imports the documents among a clerk's files, and hands the other files to the importer of tables.
+
+A line of a document is *open* when the importer could not assign it to a field or doubts it; the clerk must
+then keep it or leave it out. A *draft* is a parsed document that is not written yet.
+"""
 
 from __future__ import annotations
 
@@ -50,7 +54,7 @@ _NONE = "无"
 
 @dataclass(frozen=True, slots=True)
 class LineChoices:
-    """The numbers of the open lines that the clerk leaves out, and of those that she keeps as they are."""
+    """The numbers of the open lines that the clerk leaves out, and of those to keep as they are."""
 
     left_out: frozenset[int] = frozenset()
     kept: frozenset[int] = frozenset()
@@ -76,7 +80,7 @@ class DocumentImport:
 
 
 def import_documents(sources: Iterable[tuple[str, bytes | Finding]], run: DocumentImport) -> ImportReport:
-    """Import tables and documents; a document is written only when nothing in it is open."""
+    """Import tables and documents; a document is written only when it has no open line."""
     texts: list[tuple[str, bytes, str]] = []
     others: list[tuple[str, bytes | Finding]] = []
     for name, content in sources:
@@ -101,19 +105,23 @@ def import_documents(sources: Iterable[tuple[str, bytes | Finding]], run: Docume
 def _document_sheets(file: str, run: DocumentImport) -> list[str]:
     """Return the sheets of a workbook that are documents, "" for all as one, and withdraw their findings."""
     report, workbook = run.report, run.report.workbooks.get(file)
-    taken = {sheet for table in report.placed for source, sheet in table.sheets if source == file}
+    imported_sheets = {sheet for table in report.placed for source, sheet in table.sheets if source == file}
     sheets = [
         s for s in (statement_sheets(workbook) if workbook else ()) if run.options.asked.sheet in ("", s)
     ]
-    sheets = [sheet for sheet in sheets if sheet not in taken]
+    sheets = [sheet for sheet in sheets if sheet not in imported_sheets]
     refused = [r.sheet for f, r in report.findings if f == file and r.finding.code == "sheet-item-document"]
-    if not sheets and refused and not taken:
+    if not sheets and refused and not imported_sheets:
         sheets = [run.options.asked.sheet]
-    elif taken:
+    elif imported_sheets:
         sheets = list(dict.fromkeys([*sheets, *refused]))
 
     def is_read(source: str, sheet: str) -> bool:
-        return source == file and bool(sheets) and (sheet in sheets or "" in sheets or not (sheet or taken))
+        return (
+            source == file
+            and bool(sheets)
+            and (sheet in sheets or "" in sheets or not (sheet or imported_sheets))
+        )
 
     report.findings = [(f, finding) for f, finding in report.findings if not is_read(f, finding.sheet)]
     report.skipped = [(f, skipped) for f, skipped in report.skipped if not is_read(f, skipped.sheet)]
@@ -129,12 +137,10 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
         blocks = read_source(file, content, sheet)
     except SourceError as problem:
         return refusal("document-unread", reason=str(problem).rstrip("。"))
-    given_identity, index = run.options.files.get(file, run.options.asked), run.county_index
+    requested, index = run.options.files.get(file, run.options.asked), run.county_index
     name, named = identify_document(file, blocks, index)
-    name = item_for_period(
-        given_identity.item or name, given_identity.period or period_named(file, blocks), index
-    )
-    village = given_identity.village or named
+    name = item_for_period(requested.item or name, requested.period or period_named(file, blocks), index)
+    village = requested.village or named
     if not name:
         return refusal("document-item-unknown")
     item = index.items[name][-1]
@@ -146,27 +152,27 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     if titled is not None and titled != village and titled.kind in ("village", "community"):
         return refusal("sheet-village-conflict", one=village.name, other=titled.name)
     recognised = recognise_document(item, blocks)
-    if given_identity.period and recognised.period and given_identity.period.end != recognised.period.end:
-        return refusal(
-            "sheet-period-conflict", one=given_identity.period.title, other=recognised.period.title
-        )
-    given = dict(run.options.confirmed.constants)
-    dropped = [key for key, text in given.items() if text == _NONE and _row_prefix(item, key)]
-    given = {key: text for key, text in given.items() if key not in dropped}
-    unknown = next((key for key in given if _form_name(item, key) is None), None)
+    if requested.period and recognised.period and requested.period.end != recognised.period.end:
+        return refusal("sheet-period-conflict", one=requested.period.title, other=recognised.period.title)
+    overrides = dict(run.options.confirmed.constants)
+    dropped = [key for key, text in overrides.items() if text == _NONE and _row_prefix(item, key)]
+    overrides = {key: text for key, text in overrides.items() if key not in dropped}
+    unknown = next((key for key in overrides if _form_name(item, key) is None), None)
     if unknown is not None:
         names = "、".join([*(column.name for column in item.schema.fields), *item.parts])
         return refusal("document-field-unknown", item=item.title, name=unknown, names=names)
-    stated = given_identity.period or recognised.period or period_named(file, blocks)
+    stated = requested.period or recognised.period or period_named(file, blocks)
     fields = with_closing_day(
         item, with_lines(item, recognised.fields, recognised.lines, run.choices.kept), stated
     )
     prefixes = tuple(_row_prefix(item, key) for key in dropped)
     fields = {name: text for name, text in fields.items() if not name.startswith(prefixes)}
-    fields = tidy_fields(item, fields | {_form_name(item, key) or "": text for key, text in given.items()})
+    fields = tidy_fields(
+        item, fields | {_form_name(item, key) or "": text for key, text in overrides.items()}
+    )
     period = filed_period(item, fields, stated)
-    if given_identity.period is not None and item.period_kind is None and not is_interim(item):
-        period = given_identity.period
+    if requested.period is not None and item.period_kind is None and not is_interim(item):
+        period = requested.period
     if period is None and item.period_kind is not None:
         return refusal("sheet-period-absent", example=Period.holding(run.as_of, item.period_kind).text)
     check_identity = run.options.check_identity if period else None
@@ -174,7 +180,7 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     period = period or Period.holding(run.as_of, "day")
     lines = update_dispositions(item, recognised.lines, fields, run.choices.left_out)
     draft = DocumentDraft(
-        village, index.governing(name, period) or item, period, given_identity.slug, fields, lines
+        village, index.governing(name, period) or item, period, requested.slug, fields, lines
     )
     draft = masked_draft(draft, run.config, run.as_of) if run.options.masks_names else draft
     table = check_document(draft, run.config, run.as_of, run.county).placed[0]
@@ -185,17 +191,20 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     ]
     fields = dict(draft.fields)
     table.file, table.draft = file, replace(table.draft, sheet=sheet)
-    table.findings = list(map(_at_given_name, table.findings))
+    table.findings = list(map(_with_cli_field_name, table.findings))
     table.findings = list(_with_absent_lists(item, fields, table.findings))
     table.findings += _choice_findings(file, recognised.lines, run.choices)
     table.findings += [
         CellFinding(Finding.of("document-inferred", Place(file), what=note))
         for note in recognised.notes
-        if not any(f"「{key}」" in note for key in given) and not any(f"「{key}." in note for key in dropped)
+        if not any(f"「{key}」" in note for key in overrides)
+        and not any(f"「{key}." in note for key in dropped)
     ]
     if check_identity is not None:
-        own = OwnWords(title_texts(blocks), has_years=bool(recognised.period) or item.period_kind is None)
-        table.findings += map(CellFinding, check_identity(file, table.draft, own))
+        stated_identity = OwnWords(
+            title_texts(blocks), has_years=bool(recognised.period) or item.period_kind is None
+        )
+        table.findings += map(CellFinding, check_identity(file, table.draft, stated_identity))
     _write_or_hold_back(table, run)
     run.report.documents.append(ImportedDocument(table, fields, lines))
     return table.findings
@@ -203,52 +212,56 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
 
 def _form_name(item: DisclosureItem, key: str) -> str | None:
     """Return the form's name of 主持 or of 表决.1.应到, rows counting from 1; 表决.应到 is in the first."""
-    part, *rest = key.split(".")
+    list_name, *rest = key.split(".")
     if not rest:
         return key if any(column.name == key for column in item.schema.fields) else None
     row = rest[0] if len(rest) == 2 else "1"
-    is_known = part in item.parts and any(column.name == rest[-1] for column in item.parts[part].fields)
+    is_known = list_name in item.parts and any(
+        column.name == rest[-1] for column in item.parts[list_name].fields
+    )
     is_row = len(rest) <= 2 and row.isdecimal() and len(row) < 5 and int(row) > 0
-    return field_name(part, int(row) - 1, rest[-1]) if is_known and is_row else None
+    return field_name(list_name, int(row) - 1, rest[-1]) if is_known and is_row else None
 
 
 def _row_prefix(item: DisclosureItem, key: str) -> str:
     """Return how the form's names begin in the list 表决 or in its row 表决.2, "" for any other key."""
-    part, _dot, row = key.partition(".")
-    if part not in item.parts or (row and not (row.isdecimal() and len(row) < 5 and int(row) > 0)):
+    list_name, _dot, row = key.partition(".")
+    if list_name not in item.parts or (row and not (row.isdecimal() and len(row) < 5 and int(row) > 0)):
         return ""
-    return field_name(part, int(row) - 1, "") if row else f"{part}."
+    return field_name(list_name, int(row) - 1, "") if row else f"{list_name}."
 
 
 def _with_absent_lists(
     item: DisclosureItem, fields: Mapping[str, str], findings: Sequence[CellFinding]
 ) -> Iterator[CellFinding]:
     """Yield the findings; where a total fails for lack of its list, say how to supply that."""
-    absent = {part: schema for part, schema in item.parts.items() if not rows_of(fields, part)}
+    absent = {list_name: schema for list_name, schema in item.parts.items() if not rows_of(fields, list_name)}
     reported = set()
     for cell_finding in findings:
-        part = (
+        list_name = (
             str(cell_finding.finding.facts.get("part")) if cell_finding.finding.code == "part-totals" else ""
         )
-        if part not in absent:
+        if list_name not in absent:
             yield cell_finding
-        elif part not in reported:
-            reported.add(part)
-            options = " ".join(f"--set {part}.1.{c.name}=…" for c in absent[part].fields if c.is_required)
+        elif list_name not in reported:
+            reported.add(list_name)
+            options = " ".join(
+                f"--set {list_name}.1.{c.name}=…" for c in absent[list_name].fields if c.is_required
+            )
             finding = Finding.of(
-                "document-list-absent", cell_finding.finding.place, part=part, options=options
+                "document-list-absent", cell_finding.finding.place, part=list_name, options=options
             )
             yield replace(cell_finding, finding=finding)
 
 
-def _at_given_name(finding: CellFinding) -> CellFinding:
-    """Return a finding at the name that --set takes, which makes its column needless."""
+def _with_cli_field_name(finding: CellFinding) -> CellFinding:
+    """Return the finding located by the field name that --set takes, instead of by its column."""
     place = replace(finding.finding.place, column=None) if finding.cell else finding.finding.place
     return replace(finding, finding=replace(finding.finding, place=place), cell=given_name(finding.cell))
 
 
 def _choice_findings(file: str, lines: Sequence[SourceLine], choices: LineChoices) -> Iterator[CellFinding]:
-    """Yield an error for a choice without effect: she would believe a line left out that is published."""
+    """Yield an error for a choice without effect: the clerk might think a published line was dropped."""
     open_numbers = {line.number for line in lines if line.disposition == OPEN}
     for number in sorted((choices.left_out | choices.kept) - open_numbers)[:1]:
         yield CellFinding(Finding.of("document-line-unknown", Place(file), number=number))

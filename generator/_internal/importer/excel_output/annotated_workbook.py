@@ -33,7 +33,7 @@ _FILLS = {
     False: PatternFill("solid", fgColor="FFFFEB9C"),
 }
 _SEVERITIES = {True: N_("错误"), False: N_("提醒")}
-_PLACE = lazy_regex(r"([A-Z]*)([0-9]*)")
+_CELL_REFERENCE = lazy_regex(r"([A-Z]*)([0-9]*)")
 _HEADINGS: tuple[tuple[str, int], ...] = (
     (N_("轻重"), 8),
     (N_("工作表"), 16),
@@ -212,7 +212,7 @@ def _unmark(sheet: Worksheet) -> None:
 
 def _mark(sheet: Any, cell_finding: CellFinding) -> str:
     """Colour and explain the cell, row or column of a finding; return the cell to link to, or ""."""
-    match = _PLACE.fullmatch(cell_finding.cell)
+    match = _CELL_REFERENCE.fullmatch(cell_finding.cell)
     if sheet is None or match is None or not cell_finding.cell:
         return ""
     letters, digits = match.groups()

@@ -82,8 +82,8 @@ def _next_key(column: Field, text: str) -> str:
         return f"{digits[1]}{int(digits[2]) + 1:0{len(digits[2])}d}{digits[3]}"
     if text.endswith("村"):
         return "河心村"
-    turned = text.translate(_NEXT)
-    found = turned if turned != text else f"{text}（二）"
+    substituted = text.translate(_NEXT)
+    found = substituted if substituted != text else f"{text}（二）"
     pattern = str(column.constraints.get("pattern", ""))
     return text if pattern and not re.fullmatch(pattern, found) else found
 
@@ -94,10 +94,10 @@ def _continue_ledger(item: DisclosureItem, first: Mapping[str, str], second: dic
     income, expense, balance = (schema.name_of(role) for role in ("income", "expense", "balance"))
     if income is None or expense is None or balance is None or not first[balance]:
         return
-    kind, lead_column = schema.name_of("category"), schema.name_of("lead")
+    kind, summary_column = schema.name_of("category"), schema.name_of("lead")
     if kind is not None and "办公费" in schema.field_named(kind).constraints.get("enum", ()):
         second |= {kind: "办公费", income: "", expense: "120.00"}
-        if lead_column is not None:
-            second[lead_column] = "付打印纸款"
+        if summary_column is not None:
+            second[summary_column] = "付打印纸款"
     change = Decimal(second[income] or 0) - Decimal(second[expense] or 0)
     second[balance] = written(Decimal(first[balance]) + change, schema.field_named(balance)) or ""

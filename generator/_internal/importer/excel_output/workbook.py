@@ -66,12 +66,12 @@ def to_reproducible_bytes(workbook: Workbook) -> bytes:
     packed = io.BytesIO()
     with zipfile.ZipFile(buffer) as source, zipfile.ZipFile(packed, "w", zipfile.ZIP_DEFLATED) as target:
         for name in source.namelist():
-            part = source.read(name)
+            member = source.read(name)
             if name == "docProps/core.xml":
-                part = _MODIFIED.sub(rb"\g<1>1980-01-01T00:00:00Z\g<2>", part)
+                member = _MODIFIED.sub(rb"\g<1>1980-01-01T00:00:00Z\g<2>", member)
             entry = zipfile.ZipInfo(name, _EPOCH)
             entry.compress_type = zipfile.ZIP_DEFLATED
-            target.writestr(entry, part)
+            target.writestr(entry, member)
     return packed.getvalue()
 
 
@@ -92,7 +92,7 @@ def note(cell: Cell, lines: Sequence[str], author: str = _AUTHOR) -> None:
 
 
 def link(cell: Cell, sheet: str, target: str) -> None:
-    """Make a cell lead to the cell ``target`` of another sheet of its workbook."""
+    """Link a cell to the cell ``target`` of another sheet of its workbook."""
     quoted = sheet.replace("'", "''")
     cell.hyperlink = Hyperlink(ref=cell.coordinate, location=f"'{quoted}'!{target}")
     cell.font = Font(color="FF0563C1", underline="single")

@@ -22,7 +22,7 @@ _ROLES = frozenset({"编制", "审核"})
 
 
 def sorting_context(run: DocumentImport) -> ImportContext:
-    """Return what a first reading needs: the county's villages and answers, and none of its records."""
+    """Return the context for sorting files: the county's villages and saved answers, but no records."""
     mappings = SavedMappings(run.config, run.options.confirmed)
     return ImportContext(
         run.county_index,
@@ -36,11 +36,11 @@ def sorting_context(run: DocumentImport) -> ImportContext:
 
 def import_batch(batch: Sequence[SortedFile], run: DocumentImport) -> ImportReport:
     """Import the files of one village together, so that each month opens with what the one before left."""
-    parts, index = {entry.file.name: entry.parts for entry in batch}, run.county_index
+    path_components, index = {entry.file.name: entry.parts for entry in batch}, run.county_index
     options = replace(
         run.options,
-        check_identity=lambda file, draft, own: path_findings(
-            file, parts[file], draft, own, run.options.asked, index
+        check_identity=lambda file, draft, stated_identity: path_findings(
+            file, path_components[file], draft, stated_identity, run.options.asked, index
         ),
         files={entry.file.name: entry.given for entry in batch},
         sheets={
@@ -56,7 +56,7 @@ def import_batch(batch: Sequence[SortedFile], run: DocumentImport) -> ImportRepo
 
 
 def _register_old(report: ImportReport, run: DocumentImport) -> None:
-    """Give old tables their lines, which say so where a sheet names nobody; no day is ever filled in."""
+    """Register old tables, with UNSTATED for a missing preparer or reviewer; no date is filled in."""
     limit = max(run.config.settings.disclosure_start, run.as_of - _RECENT)
     tables = [table for table in (*report.placed, *(d.table for d in report.documents)) if table.is_sound]
     candidates: list[ImportedTable | EmptyPeriod] = [*tables, *report.nothing]
@@ -71,9 +71,11 @@ def _register_old(report: ImportReport, run: DocumentImport) -> None:
             old.append((table, register_line_text(entry)))
     if run.options.writes:
         write_register_lines([table for table, _line in old], run.config)
-    settled = {(table.file, line) for table, line in old if table.is_registered}
-    report.findings = [(f, r) for f, r in report.findings if (f, r.finding.facts.get("line")) not in settled]
+    registered = {(table.file, line) for table, line in old if table.is_registered}
+    report.findings = [
+        (f, r) for f, r in report.findings if (f, r.finding.facts.get("line")) not in registered
+    ]
     for table in tables:
         table.findings = [
-            r for r in table.findings if (table.file, r.finding.facts.get("line")) not in settled
+            r for r in table.findings if (table.file, r.finding.facts.get("line")) not in registered
         ]

@@ -1,4 +1,4 @@
-"""Compares a table's village, period and item with every name on its path; what disagrees is held back.
+"""Checks a table's village, period and item against the folder and file names on its path.
 
 A name that is not understood may be another place or time. Then the sheet itself must say whose table it is,
 or of when.
@@ -45,9 +45,13 @@ def path_findings(
     asked: GivenIdentity,
     index: CountyIndex,
 ) -> Iterator[Finding]:
-    """Yield an error for each of village, period and item that is not certain or ``asked`` for."""
+    """Yield an error for each of village, period and item that the path contradicts or leaves uncertain.
+
+    ``parts`` are the parsed names on the path, and ``draft`` is the parsed table. ``own`` is what the sheet
+    itself states; ``asked`` is what the user specified.
+    """
     words = _words_of(draft)
-    unknown = [_unknown_in(part, words, draft) for part in parts]
+    unknown = [_unknown_in(component, words, draft) for component in parts]
     place, village, period = Place(file), draft.village, draft.period
     codes = {found.finding.code for found in draft.findings}
     if other := _other_place(parts, draft, own, asked, index):
@@ -61,10 +65,12 @@ def path_findings(
         yield Finding.of("sheet-path-conflict", place, name=other, read=read)
     elif not (is_reported or asked.period) and (name := _unclear_time(parts, unknown, draft, own)):
         yield Finding.of("sheet-path-period", place, name=name, period=period.title)
-    for part, left in zip(parts, unknown, strict=True):
-        if "sheet-scheme-conflict" not in codes and _is_other_item(part, left, draft, asked, index):
+    for component, unexplained in zip(parts, unknown, strict=True):
+        if "sheet-scheme-conflict" not in codes and _is_other_item(
+            component, unexplained, draft, asked, index
+        ):
             title = draft.item.schemes.get(draft.slug, draft.item.title)
-            yield Finding.of("sheet-path-conflict", place, name=part.name, read=title)
+            yield Finding.of("sheet-path-conflict", place, name=component.name, read=title)
 
 
 def _words_of(draft: ParsedTable) -> set[str]:
@@ -79,28 +85,36 @@ def _words_of(draft: ParsedTable) -> set[str]:
     return {item.name, item.title, draft.slug, *item.called, *item.schemes.values(), *values, "存款"}
 
 
-def _unknown_in(part: PathPart, words: set[str], draft: ParsedTable) -> str:
+def _unknown_in(component: PathPart, words: set[str], draft: ParsedTable) -> str:
     """Return the words of a name that ``draft`` does not explain."""
-    left = part.unknown(words)
-    is_group_s = any(OF_A_GROUP in record.cells.values() for record in draft.records)
-    if is_group_s or not draft.item.has_check(RunningBalance):
-        left = GROUP.sub("", left)
-    is_month = left.isdecimal() and draft.period.kind == "month" and int(left) == draft.period.start.month
-    return "" if is_month else left.strip()
+    unexplained = component.unknown(words)
+    belongs_to_group = any(OF_A_GROUP in record.cells.values() for record in draft.records)
+    if belongs_to_group or not draft.item.has_check(RunningBalance):
+        unexplained = GROUP.sub("", unexplained)
+    is_month = (
+        unexplained.isdecimal()
+        and draft.period.kind == "month"
+        and int(unexplained) == draft.period.start.month
+    )
+    return "" if is_month else unexplained.strip()
 
 
 def _other_place(
-    parts: Sequence[PathPart], draft: ParsedTable, own: OwnWords, asked: GivenIdentity, index: CountyIndex
+    components: Sequence[PathPart],
+    draft: ParsedTable,
+    in_sheet: OwnWords,
+    requested: GivenIdentity,
+    index: CountyIndex,
 ) -> str:
     """Return a name on the path or in the titles that is another village's or township's, or ""."""
-    for part in parts:
-        if part.villages and draft.village not in part.villages:
-            return part.name
-        if part.townships and draft.village.township not in part.townships:
-            return part.name
-    titles = " ".join(own.titles)
+    for component in components:
+        if component.villages and draft.village not in component.villages:
+            return component.name
+        if component.townships and draft.village.township not in component.townships:
+            return component.name
+    titles = " ".join(in_sheet.titles)
     try:
-        if not (asked.village or draft.item.is_document or own.has_villages):
+        if not (requested.village or draft.item.is_document or in_sheet.has_villages):
             village_of(index, GivenIdentity(), [titles])
     except UnidentifiedTableError as error:
         if error.code == "sheet-village-several" and len({v.name for v in villages_in(index, titles)}) > 1:
@@ -110,64 +124,68 @@ def _other_place(
 
 
 def _unclear_place(
-    parts: Sequence[PathPart], unknown: Sequence[str], draft: ParsedTable, own: OwnWords, index: CountyIndex
+    components: Sequence[PathPart],
+    unknown: Sequence[str],
+    draft: ParsedTable,
+    in_sheet: OwnWords,
+    index: CountyIndex,
 ) -> str:
     """Return a name that may be another place's, unless the sheet names its village, or ""."""
-    first = next((number for number, part in enumerate(parts) if part.villages), None)
-    if first is None or own.has_villages:
+    first = next((number for number, component in enumerate(components) if component.villages), None)
+    if first is None or in_sheet.has_villages:
         return ""
-    titles = normalise_label(" ".join(own.titles))
-    for number, (part, left) in enumerate(zip(parts, unknown, strict=True)):
-        # Above the village's folder, only what is shaped like a place matters.
-        if re.search(r"[^\d ]", left) if number >= first else _LIKE_A_PLACE.search(left):
+    titles = normalise_label(" ".join(in_sheet.titles))
+    for number, (component, unexplained) in enumerate(zip(components, unknown, strict=True)):
+        # Above the village's folder, only what looks like a place name matters.
+        if re.search(r"[^\d ]", unexplained) if number >= first else _LIKE_A_PLACE.search(unexplained):
             text = titles
-            for word in left.split():
+            for word in unexplained.split():
                 text = text.replace(word + draft.village.name, " ")  # 石板王村 does not confirm 王村
             if draft.village not in villages_in(index, text):
-                return part.name
+                return component.name
     return ""
 
 
-def _other_time(parts: Sequence[PathPart], draft: ParsedTable, own: OwnWords) -> str:
+def _other_time(components: Sequence[PathPart], draft: ParsedTable, in_sheet: OwnWords) -> str:
     """Return a name on the path, or a year in the titles, that excludes the table's period, or ""."""
-    years = _years_of(own)
-    if draft.item.period_kind and years and draft.period.start.year not in years and not own.has_years:
+    years = _years_of(in_sheet)
+    if draft.item.period_kind and years and draft.period.start.year not in years and not in_sheet.has_years:
         return str(years[0])
-    return next((part.name for part in parts if not part.admits(draft.period)), "")
+    return next((component.name for component in components if not component.admits(draft.period)), "")
 
 
 def _unclear_time(
-    parts: Sequence[PathPart], unknown: Sequence[str], draft: ParsedTable, own: OwnWords
+    components: Sequence[PathPart], unknown: Sequence[str], draft: ParsedTable, in_sheet: OwnWords
 ) -> str:
     """Return a name that may be of another time, unless the sheet states its period, or ""."""
-    has_part = any(dates.spans or dates.parts for dates in map(find_dates, own.titles))
-    has_part = has_part or draft.period.kind == "year" or date_field(draft.item) is not None
-    if own.has_years or (has_part and draft.period.start.year in _years_of(own)):
+    has_subperiod = any(dates.spans or dates.parts for dates in map(find_dates, in_sheet.titles))
+    has_subperiod = has_subperiod or draft.period.kind == "year" or date_field(draft.item) is not None
+    if in_sheet.has_years or (has_subperiod and draft.period.start.year in _years_of(in_sheet)):
         return ""
-    first = next((number for number, part in enumerate(parts) if part.spans), 0)
-    for part, left in zip(parts[first:], unknown[first:], strict=True):
+    first = next((number for number, component in enumerate(components) if component.spans), 0)
+    for component, unexplained in zip(components[first:], unknown[first:], strict=True):
         # Beside unknown words, a year may be that of anything: 2024年重打.
-        if _LIKE_A_TIME.search(left) or (left and part.spans):
-            return part.name
-    relative = _YEAR_IN_WORDS.search(normalise_label(" ".join(own.titles)))
+        if _LIKE_A_TIME.search(unexplained) or (unexplained and component.spans):
+            return component.name
+    relative = _YEAR_IN_WORDS.search(normalise_label(" ".join(in_sheet.titles)))
     return relative.string[max(relative.start() - 1, 0) : relative.end() - 1] if relative else ""
 
 
-def _years_of(own: OwnWords) -> list[int]:
+def _years_of(in_sheet: OwnWords) -> list[int]:
     return years_in(
-        with_full_years(text) if "年" in text or text.isdecimal() else text for text in own.titles
+        with_full_years(text) if "年" in text or text.isdecimal() else text for text in in_sheet.titles
     )
 
 
 def _is_other_item(
-    part: PathPart, left: str, draft: ParsedTable, asked: GivenIdentity, index: CountyIndex
+    component: PathPart, unexplained: str, draft: ParsedTable, requested: GivenIdentity, index: CountyIndex
 ) -> bool:
     try:
-        name, slug = item_of(index, [part.name])
+        name, slug = item_of(index, [component.name])
     except UnidentifiedTableError:
         return False
     if name == draft.item.name:
-        return not asked.slug and bool(slug) and draft.slug in draft.item.schemes and slug != draft.slug
-    # 误工补贴发放 holds the title of another item, and is all this one's own words.
-    is_own = any(word in part.name for word in (draft.item.title, *draft.item.called))
-    return not asked.item and bool(left) and not is_own
+        return not requested.slug and bool(slug) and draft.slug in draft.item.schemes and slug != draft.slug
+    # 误工补贴发放 holds the title of another item, but is itself a name of this item.
+    names_this_item = any(word in component.name for word in (draft.item.title, *draft.item.called))
+    return not requested.item and bool(unexplained) and not names_this_item

@@ -49,11 +49,11 @@ class FolderFile:
 
 @dataclass(frozen=True, slots=True)
 class SortedFile:
-    """What a first reading shows of a file.
+    """The classification of one file.
 
-    ``given`` is what its folders add to what it says itself, ``periods`` likewise for single sheets.
-    Both are proposals, which the import compares with all ``parts`` of the path.
-    Files with one ``digest`` hold the same for the same villages and periods.
+    ``given`` is the identity that its folders suggest, ``periods`` likewise for single sheets. The import
+    checks both against ``parts``, the parsed names on the path. Files with equal ``digest`` have the same
+    content for the same villages and periods.
     """
 
     file: FolderFile
@@ -67,35 +67,39 @@ class SortedFile:
 
 def sort_file(file: FolderFile, given_identity: GivenIdentity, context: ImportContext) -> SortedFile:
     """Return whose and of what time a file is; what is wrong with it is left for the import to report."""
-    parts = tuple(read_part(name, context.directory) for name in (*file.folders, file.path.stem))
-    return replace(_sorted(file, parts, given_identity, context), parts=parts)
+    components = tuple(read_part(name, context.directory) for name in (*file.folders, file.path.stem))
+    return replace(_sorted(file, components, given_identity, context), parts=components)
 
 
 def _sorted(
-    file: FolderFile, parts: Sequence[PathPart], given_identity: GivenIdentity, context: ImportContext
+    file: FolderFile, components: Sequence[PathPart], requested: GivenIdentity, context: ImportContext
 ) -> SortedFile:
     content, index = file.content(), context.directory
     if isinstance(content, Finding):
-        return SortedFile(file, given_identity, {})
-    places = [place for place, part in enumerate(parts[:-1]) if part.villages or part.townships]
+        return SortedFile(file, requested, {})
+    places = [
+        place for place, component in enumerate(components[:-1]) if component.villages or component.townships
+    ]
     inner = max(places, default=0) + 1
-    given_identity = replace(given_identity, folders=file.folders[inner:], outer_folders=file.folders[:inner])
-    filed = replace(given_identity, village=given_identity.village or _village_of_folders(parts))
-    if is_document_text(file.name, content, index, given_identity.item):
-        return _sorted_document(file, content, given_identity, filed, index)
+    requested = replace(requested, folders=file.folders[inner:], outer_folders=file.folders[:inner])
+    from_folders = replace(requested, village=requested.village or _village_of_folders(components))
+    if is_document_text(file.name, content, index, requested.item):
+        return _sorted_document(file, content, requested, from_folders, index)
     workbook = open_workbook(content, file.name)[0]
-    found = recognise_tables(workbook, given_identity, context)
+    found = recognise_tables(workbook, requested, context)
     # A sheet that names a village which the county lacks is not the folder's village for lying there.
     is_foreign = any(finding.finding.code == "sheet-village-unknown" for finding in found.findings)
-    given = given_identity if is_foreign else filed
+    given = requested if is_foreign else from_folders
     if given.village is not None and {d.village for d in found.drafts} != {given.village}:
         found = recognise_tables(workbook, given, context)
     findings = [*found.findings, *(finding for draft in found.drafts for finding in draft.findings)]
     undated = {finding.sheet for finding in findings if finding.finding.code in _UNDATED}
-    drafted = {draft.sheet for draft in found.drafts}
-    undated |= {g.name for g in workbook.grids if g.name not in drafted and row_of_nothing(g) is not None}
+    parsed_sheets = {draft.sheet for draft in found.drafts}
+    undated |= {
+        g.name for g in workbook.grids if g.name not in parsed_sheets and row_of_nothing(g) is not None
+    }
     periods = {
-        g.name: period for g in workbook.grids if g.name in undated and (period := _period_of(parts, g))
+        g.name: period for g in workbook.grids if g.name in undated and (period := _period_of(components, g))
     }
     villages = tuple(dict.fromkeys(filter(None, (given.village, *(d.village for d in found.drafts)))))
     covered = sorted([*(draft.period for draft in found.drafts), *periods.values()], key=lambda p: p.start)
@@ -103,7 +107,7 @@ def _sorted(
         [v.slug for v in villages],
         [p.text for p in covered],
         # Equal files of which nothing was recognised may still be of different times.
-        [(p.spans, sorted(p.months)) for p in parts if not covered and (p.spans or p.months)],
+        [(p.spans, sorted(p.months)) for p in components if not covered and (p.spans or p.months)],
         [(d.item.name, d.slug) for d in found.drafts],
     )
     digest = _digest(identity, _cells(workbook) if found.drafts or periods else content)
@@ -111,7 +115,7 @@ def _sorted(
 
 
 def _sorted_document(
-    file: FolderFile, content: bytes, given: GivenIdentity, filed: GivenIdentity, index: CountyIndex
+    file: FolderFile, content: bytes, given: GivenIdentity, from_folders: GivenIdentity, index: CountyIndex
 ) -> SortedFile:
     try:
         blocks = read_source(file.name, content, "")
@@ -119,36 +123,50 @@ def _sorted_document(
     except SourceError:
         blocks = ()
     except UnidentifiedTableError as error:
-        filed = given if error.code == "sheet-village-unknown" else filed
-    village = filed.village or identify_document(file.name, blocks, index)[1]
+        from_folders = given if error.code == "sheet-village-unknown" else from_folders
+    village = from_folders.village or identify_document(file.name, blocks, index)[1]
     villages = (village,) if village else ()
-    return SortedFile(file, filed, {}, villages, digest=_digest([v.slug for v in villages], content))
+    return SortedFile(file, from_folders, {}, villages, digest=_digest([v.slug for v in villages], content))
 
 
-def _village_of_folders(parts: Sequence[PathPart]) -> Village | None:
+def _village_of_folders(components: Sequence[PathPart]) -> Village | None:
     """Return the village of the innermost folder, or else of the file; townships tell namesakes apart."""
-    townships = {township for part in parts for township in part.townships}
-    named = next((part.villages for part in (*reversed(parts[:-1]), parts[-1]) if part.villages), ())
+    townships = {township for component in components for township in component.townships}
+    named = next(
+        (
+            component.villages
+            for component in (*reversed(components[:-1]), components[-1])
+            if component.villages
+        ),
+        (),
+    )
     villages = [village for village in named if not townships or village.township in townships]
     return villages[0] if len(villages) == 1 else None
 
 
-def _period_of(parts: Sequence[PathPart], grid: Grid) -> Period | None:
+def _period_of(components: Sequence[PathPart], grid: Grid) -> Period | None:
     """Return the one period that a sheet's titles and names leave, given the first year on its path."""
-    years = ({day.year for span in part.spans for day in span} for part in parts)
+    years = ({day.year for span in component.spans for day in span} for component in components)
     year = next((min(found) for found in years if len(found) == 1), None)
     if year is None:
         return None
     rows = ([cell.text for cell in row if cell.text] for row in grid.rows[:_TITLE_ROWS])
     titles = [row[0] for row in rows if len(set(row)) == 1]
-    dates = [*(part.dates for part in parts), *map(find_dates, (f"{year}年", grid.name, *titles))]
+    dates = [
+        *(component.dates for component in components),
+        *map(find_dates, (f"{year}年", grid.name, *titles)),
+    ]
     # 2023/03.xlsx
-    dates += (find_dates(f"{part.name}月") for part in parts[1:] if part.name.isdecimal() and not part.spans)
+    dates += (
+        find_dates(f"{component.name}月")
+        for component in components[1:]
+        if component.name.isdecimal() and not component.spans
+    )
     # Other years are left out here, so that the import names them as the cause.
     fitting = times_of([replace(found, years=(year,)) for found in dates], None).fitting
     if len(fitting) != 1 or fitting[0].start.year != year:
         return None
-    months = next((part.months for part in reversed(parts) if part.months), None)
+    months = next((component.months for component in reversed(components) if component.months), None)
     if months and fitting[0].kind == "year":  # 2021/1-6月.xlsx
         first, last = (Period.parse(f"{year}-{month:02d}") for month in (min(months), max(months)))
         return period_of((first.start, last.end)) or fitting[0]
@@ -157,16 +175,16 @@ def _period_of(parts: Sequence[PathPart], grid: Grid) -> Period | None:
 
 def _cells(workbook: Workbook) -> object:
     """Return what a workbook shows, which stays the same when it is saved again or in another format."""
-    shown = []
+    contents = []
     for grid in workbook.grids:
-        marks = map(sorted, (grid.hidden_rows, grid.hidden_columns))
+        hidden = map(sorted, (grid.hidden_rows, grid.hidden_columns))
         texts = [[cell.exact or cell.text for cell in row] for row in grid.rows]
-        shown.append((texts, grid.is_hidden, *marks, sorted(grid.struck), sorted(grid.red)))
-    return shown
+        contents.append((texts, grid.is_hidden, *hidden, sorted(grid.struck), sorted(grid.red)))
+    return contents
 
 
-def _digest(*facts: object) -> str:
-    return hashlib.sha256(ascii(facts).encode()).hexdigest()
+def _digest(*values: object) -> str:
+    return hashlib.sha256(ascii(values).encode()).hexdigest()
 
 
 def without_copies(files: Sequence[SortedFile]) -> tuple[list[SortedFile], dict[str, str]]:

@@ -1,4 +1,8 @@
-"""Uses a ledger's running balance to classify rows: only a transaction changes the balance."""
+"""Uses a ledger's running balance to classify rows: only a transaction changes the balance.
+
+A *line* is a sheet row with figures; its ``flow`` is income minus expense, and ``worded`` is the role that
+its label states, if any. ``facts`` holds what is known of the whole table.
+"""
 
 from __future__ import annotations
 
@@ -26,26 +30,26 @@ def follow_balances(lines: Sequence[FigureLine], facts: TableFacts, sign: int = 
     chain = BalanceChain()
     first = facts.closings if facts.opening is None else (facts.opening,)
     before: dict[tuple[str, ...], tuple[Decimal, ...]] = {}
-    waiting: dict[tuple[str, ...], list[FigureLine]] = {}
+    pending: dict[tuple[str, ...], list[FigureLine]] = {}
     previous: dict[tuple[str, ...], tuple[FigureLine, tuple[Decimal, ...]]] = {}
     for line in lines:
         if line.worded is Role.OPENING and line.sole_figure is not None:
             before[line.series] = (line.sole_figure,)
         if line.worded not in (None, Role.ENTRY):
             continue
-        others = waiting.setdefault(line.series, [])
+        others = pending.setdefault(line.series, [])
         if line.balance is None:
             others.append(line)
             continue
         balances = before.get(line.series, first)
         if not _check_line(line, others, balances, sign, chain) and line.series in previous:
             # A total on top carries the closing balance, and the next line goes on from the one before.
-            passed, earlier = previous[line.series]
-            if passed.flow and not others and _check_line(line, others, earlier, sign, chain):
-                chain.moving.discard(passed)
-                chain.still.add(passed)
+            previous_line, earlier = previous[line.series]
+            if previous_line.flow and not others and _check_line(line, others, earlier, sign, chain):
+                chain.moving.discard(previous_line)
+                chain.still.add(previous_line)
         previous[line.series] = (line, balances)
-        before[line.series], waiting[line.series] = (line.balance,), []
+        before[line.series], pending[line.series] = (line.balance,), []
     return chain
 
 

@@ -1,4 +1,7 @@
-"""Runs the privacy scan and the schema checks on imported tables, and blocks those that fail."""
+"""Runs the privacy scan and the schema checks on imported tables, and blocks those that fail.
+
+A *draft* is a parsed table that is not written yet; it is *sound* if it may be written.
+"""
 
 from __future__ import annotations
 
@@ -41,8 +44,10 @@ def check_tables(
     """Scan the drafts for personal data, then run the ordinary checks on the valid ones."""
     allowlist = load_allowances(config.root)
     for table in report.placed:
-        offices = public_phone_numbers(table.draft.village, county.townships, config)
-        for finding, index, column in privacy_findings(table.draft, table.target, offices, allowlist, as_of):
+        office_phones = public_phone_numbers(table.draft.village, county.townships, config)
+        for finding, index, column in privacy_findings(
+            table.draft, table.target, office_phones, allowlist, as_of
+        ):
             table.findings.append(finding)
             if finding.finding.is_error:
                 table.hidden.add((index, column))
@@ -56,7 +61,7 @@ def check_tables(
                 cells = redundant.get(table.target.display_path, ())
                 content = shorten_table(table.target.content, table.draft.item.schema, cells)
                 table.target = replace(table.target, content=content)
-            if table.state != ImportState.SAME and any(map(_stops, cell_findings)):
+            if table.state != ImportState.SAME and any(map(_blocks_writing, cell_findings)):
                 table.state = ImportState.HELD
                 continue
             is_correction = table.state == ImportState.REPLACED
@@ -74,8 +79,8 @@ def sound_by_village(report: ImportReport) -> dict[Village, list[ImportedTable]]
     return tables
 
 
-def _stops(finding: CellFinding) -> bool:
-    """Return whether a finding keeps a table from being written; a list is sealed anew afterwards."""
+def _blocks_writing(finding: CellFinding) -> bool:
+    """Return whether a finding keeps a table from being written; list commitments are renewed later."""
     return finding.finding.is_error and not finding.finding.code.startswith("seal-")
 
 

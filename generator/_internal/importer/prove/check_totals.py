@@ -1,4 +1,8 @@
-"""Compares each total with the sum of its rows, and records which rows it confirms."""
+"""Compares each total with the sum of its rows, and records which rows it confirms.
+
+A *line* is a sheet row with figures, an *entry* a line of data, and a *run* a range of consecutive entries.
+``facts`` holds what is known of the whole table.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +17,7 @@ from generator._internal.importer.recognise.rows.figure_line import NET, FigureL
 
 @dataclass(slots=True)
 class CheckedTotals:
-    """The totals that fit a run, the nearest run of each that fits none, and the entries that are proved."""
+    """The totals that fit a run, the closest run of each other total, and the entries that totals confirm."""
 
     fitting: dict[FigureLine, Run] = field(default_factory=dict)
     missed: dict[FigureLine, Run] = field(default_factory=dict)
@@ -43,17 +47,17 @@ def check_totals(
     for block in in_blocks(line for line in lines if line.block >= 0):
         for order in (block, block[::-1]):
             _fit_runs(order, roles, facts, nearby, checked)
-    whole = RunSums(facts)
+    table_sums = RunSums(facts)
     for line in lines:
         if line in roles:
-            whole.pass_by(line, roles[line])
+            table_sums.pass_by(line, roles[line])
         else:
-            whole.add(line)
+            table_sums.add(line)
     for line in (line for line in lines if line in wanted and line not in checked.fitting):
-        if run := whole.fit_whole(line):
+        if run := table_sums.fit_whole(line):
             checked.fitting[line] = run
         elif roles[line] is Role.TOTAL:
-            checked.missed[line] = min([*nearby[line], whole.whole(line.as_total[0])], key=_distance)
+            checked.missed[line] = min([*nearby[line], table_sums.whole(line.as_total[0])], key=_distance)
     checked.summed = _entries_covered_by_totals(checked.fitting.values(), facts)
     return checked
 
@@ -61,22 +65,22 @@ def check_totals(
 def _fit_runs(
     order: Sequence[FigureLine],
     roles: Mapping[FigureLine, Role],
-    facts: TableFacts,
+    table_info: TableFacts,
     nearby: dict[FigureLine, list[Run]],
     checked: CheckedTotals,
 ) -> None:
-    sums = RunSums(facts)
-    left = sum(line not in roles for line in order)
+    sums = RunSums(table_info)
+    remaining = sum(line not in roles for line in order)
     for line in order:
         if line not in roles:
             sums.add(line)
-            left -= 1
+            remaining -= 1
             continue
         if line in nearby and line not in checked.fitting:
-            if run := sums.fit(line, is_last=not left):
+            if run := sums.fit(line, is_last=not remaining):
                 checked.fitting[line] = run
             else:
-                nearby[line] += sums.runs(line, line.as_total[0], is_last=not left)
+                nearby[line] += sums.runs(line, line.as_total[0], is_last=not remaining)
         sums.pass_by(line, roles[line])
 
 
@@ -85,17 +89,17 @@ def _distance(run: Run) -> tuple[int, Decimal]:
     return len(differing), sum((abs(run.stated[name] - run.counted[name]) for name in differing), Decimal(0))
 
 
-def _entries_covered_by_totals(runs: Iterable[Run], facts: TableFacts) -> set[FigureLine]:
-    """Return the entries of which every sum of money is part of a total that holds."""
-    covered: dict[str, set[FigureLine]] = {name: set() for name in facts.money}
+def _entries_covered_by_totals(runs: Iterable[Run], table_info: TableFacts) -> set[FigureLine]:
+    """Return the entries of which every sum of money is part of a correct total."""
+    covered: dict[str, set[FigureLine]] = {name: set() for name in table_info.money}
     seen = set()
     for run in runs:
-        for name in facts.money if NET in run.stated else set(run.stated) & set(facts.money):
+        for name in table_info.money if NET in run.stated else set(run.stated) & set(table_info.money):
             if (key := (id(run.entries), run.start, run.end, name)) not in seen:
                 seen.add(key)
                 covered[name].update(run.lines)
     return {
         line
         for line in set().union(*covered.values())
-        if all(line in covered[name] for name in facts.money if line.amounts.get(name))
+        if all(line in covered[name] for name in table_info.money if line.amounts.get(name))
     }

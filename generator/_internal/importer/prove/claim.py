@@ -13,7 +13,7 @@ class Claim:
     """A stated balance, or a total of the column ``field``, with its cell; ``role`` is None if unknown.
 
     ``word`` is its label as a finding may quote it. A balance within the table follows the entry in the row
-    ``after``. A figure that ``is_aside`` matters only if it is nearly a sum. Rows and columns count from 0.
+    ``after``. With ``is_aside``, a mismatch counts only if it is a near miss. Rows and columns count from 0.
     """
 
     file: str

@@ -1,4 +1,9 @@
-"""Identifies opening, total and closing rows by arithmetic, and flags ambiguous rows."""
+"""Identifies opening, total and closing rows by arithmetic, and flags ambiguous rows.
+
+A *line* is a sheet row with figures, an *entry* a line of data, and a *run* a range of consecutive entries. A
+line is *bare* if it lacks the date or number that entries have. ``facts`` holds what is known of the whole
+table. LineSearch defines *suspects* and *edges*.
+"""
 
 from __future__ import annotations
 
@@ -19,8 +24,8 @@ from generator._internal.importer.recognise.rows.figure_line import FigureLine, 
 
 _ZERO = Decimal(0)
 # Between these shares of the sum, a dated line may be its total with a typo.
-_LEAST, _MOST = Decimal("0.6"), Decimal("1.6")
-# A line that looks like an entry equals the sum of so many unequal others by no chance.
+_MIN_SHARE, _MAX_SHARE = Decimal("0.6"), Decimal("1.6")
+# A line that equals the sum of this many entries, not all equal, is unlikely to do so by chance.
 _LONG_RUN = {Likeness.NONE: 4, Likeness.WORDS: 4, Likeness.CELLS: 6}
 
 
@@ -28,7 +33,7 @@ _LONG_RUN = {Likeness.NONE: 4, Likeness.WORDS: 4, Likeness.CELLS: 6}
 class Structure:
     """The lines that are no entries, the totals as checked, and the likeliest role of each doubtful line.
 
-    ``holding`` are the totals and closings that hold, as lines, or as figures where they appear outside.
+    ``holding`` are the totals and closings that reconcile: lines, or figures if outside the table.
     """
 
     roles: Roles
@@ -44,26 +49,26 @@ def find_structure(lines: Sequence[FigureLine], facts: TableFacts) -> Structure:
     figure that is not in doubt holds only then.
     """
     chain = follow_balances(lines, facts) if facts.sides else BalanceChain()
-    wary = _read(LineSearch(lines, facts, chain, is_bold=False))
-    if wary.doubts:
-        bold = _read(LineSearch(lines, facts, chain, is_bold=True))
-        witnesses = (bold.holding - wary.holding) & {*wary.roles, *facts.stated_closings}
-        if witnesses and not bold.doubts and not bold.totals.missed:
-            return bold
-    return wary
+    cautious = _structure_of(LineSearch(lines, facts, chain, is_bold=False))
+    if cautious.doubts:
+        optimistic = _structure_of(LineSearch(lines, facts, chain, is_bold=True))
+        confirmations = (optimistic.holding - cautious.holding) & {*cautious.roles, *facts.stated_closings}
+        if confirmations and not optimistic.doubts and not optimistic.totals.missed:
+            return optimistic
+    return cautious
 
 
-def _read(search: LineSearch) -> Structure:
-    facts, roles = search.facts, search.roles
-    if facts.is_searched:
+def _structure_of(search: LineSearch) -> Structure:
+    table_info, roles = search.facts, search.roles
+    if table_info.is_searched:
         _search(search)
         doubt_odd_lines(search)
-    totals = check_totals(search.lines, roles, facts)
+    totals = check_totals(search.lines, roles, table_info)
     closings = search.closings(search.net())
     closed = {line for line, role in roles.items() if role is Role.CLOSING and line.sole_figure in closings}
-    holding = {*closed, *(figure for figure in facts.stated_closings if figure in closings)}
-    doubts = {} if holding else {line: role for line, role in search.doubts.items() if line not in roles}
-    if holding <= totals.fitting.keys() and 0 in (search.net(), *closings):
+    reconciled = {*closed, *(figure for figure in table_info.stated_closings if figure in closings)}
+    doubts = {} if reconciled else {line: role for line, role in search.doubts.items() if line not in roles}
+    if reconciled <= totals.fitting.keys() and 0 in (search.net(), *closings):
         # Totals of two equal sides hold as well where the last payment is the closing.
         ends = (line for line in search.doubts if line in search.edges and line not in roles)
         doubts |= {line: Role.CLOSING for line in ends if line.flow < 0}
@@ -78,7 +83,7 @@ def _read(search: LineSearch) -> Structure:
             if line not in summed or role in (Role.OPENING, Role.CLOSING, Role.BALANCE)
         }
     doubts |= {line: Role.TOTAL for line in totals.missed if line not in search.worded}
-    return Structure(roles, totals, doubts, frozenset({*holding, *totals.fitting}))
+    return Structure(roles, totals, doubts, frozenset({*reconciled, *totals.fitting}))
 
 
 def _search(search: LineSearch) -> None:
@@ -165,9 +170,9 @@ def _is_odd_edge(search: LineSearch, line: FigureLine, column: _Column, is_balan
     if not is_placed or line not in search.edges or line.likeness:
         return False
     others = column.total - column.largest
-    is_large = column.count > 2 and line.figure == column.largest and column.largest >= _LEAST * others
+    is_large = column.count > 2 and line.figure == column.largest and column.largest >= _MIN_SHARE * others
     if search.facts.sides and line.day:
-        return is_balance or (is_large and column.largest <= _MOST * others)
+        return is_balance or (is_large and column.largest <= _MAX_SHARE * others)
     # The head of a short list is often paid as much as the others together.
     is_alike = not (search.facts.sides or line.lacks_mark or any(other.likeness for other in search.edges))
     return is_balance or (is_large and (not is_alike or 6 * abs(column.largest - others) <= others))
@@ -187,13 +192,13 @@ def find_totals(search: LineSearch, block: Sequence[FigureLine], *, skips_suspec
         if is_downwards and not search.facts.sides
         else set()
     )
-    echoes: dict[str, list[FigureLine]] = {}
+    repeating: dict[str, list[FigureLine]] = {}
     for line in block:
         if line not in roles and _may_be_total(search, line, labels):
             is_plain = line not in search.suspects and line not in search.edges
             run = sums.fit(line, is_last=False, readings=1 if is_plain else None)
-            if run is not None and any(run.stated.values()) and _weigh(search, line, run, labels):
-                echoes.setdefault(line.label, []).append(line)
+            if run is not None and any(run.stated.values()) and _propose_total(search, line, run, labels):
+                repeating.setdefault(line.label, []).append(line)
             elif run is None and line in odd and sums.is_near(line):
                 search.doubt(line, Role.TOTAL)
         if line in roles:
@@ -203,7 +208,7 @@ def find_totals(search: LineSearch, block: Sequence[FigureLine], *, skips_suspec
             sums.pass_by(line, Role.TOTAL)
         else:
             sums.add(line)
-    for label, fitting in echoes.items():
+    for label, fitting in repeating.items():
         # A label that repeats the figure before it nearly wherever it stands.
         if repeats[label] > 1 and len(fitting) >= repeats[label] - 1:
             for line in fitting:
@@ -217,8 +222,8 @@ def _may_be_total(search: LineSearch, line: FigureLine, labels: set[str]) -> boo
     return is_odd or line in search.edges or line.label in labels
 
 
-def _weigh(search: LineSearch, line: FigureLine, run: Run, labels: set[str]) -> bool:
-    """Propose a line that fits a run as far as there is second evidence; True if it has none at all."""
+def _propose_total(search: LineSearch, line: FigureLine, run: Run, labels: set[str]) -> bool:
+    """Propose as a total a line that equals a run's sum; True if no other evidence supports that."""
     is_hinted = line.hint is Role.TOTAL and line.likeness < Likeness.CELLS
     if search.is_marked(line) or line.label in labels or is_hinted:
         search.propose(line, Role.TOTAL, is_sure=True)

@@ -1,4 +1,7 @@
-"""Compares imported tables with control figures that the clerk enters, such as a bank balance."""
+"""Compares imported tables with control figures that the clerk enters, such as a bank balance.
+
+A *tally* is the TableSums of one ledger account, or of a whole list.
+"""
 
 from __future__ import annotations
 
@@ -24,13 +27,13 @@ def compare_given(tables: Sequence[ImportedTable], figures: Sequence[GivenFigure
     """Add each figure to the verdict of its table; hold back what differs without a reason."""
     tallies = [(table, index) for table in tables for index in range(len(table.verdict.tallies))]
     for figure in figures:
-        meant = [
+        matching = [
             (table, index)
             for table, index in tallies
             if set(figure.names) <= set(names_of(table, table.verdict.tallies[index]))
         ]
-        if len(meant) == 1:
-            _compare(*meant[0], figure)
+        if len(matching) == 1:
+            _compare(*matching[0], figure)
         elif not any(table.state == ImportState.HELD for table in tables):
             choices = _("；").join(",".join(names_of(t, t.verdict.tallies[index])) for t, index in tallies)
             for table in tables:
@@ -39,8 +42,8 @@ def compare_given(tables: Sequence[ImportedTable], figures: Sequence[GivenFigure
 
 def with_reasons(entry: DraftRegisterLine, table: ImportedTable) -> DraftRegisterLine:
     """Return a table's line of the register with the reasons for its differences."""
-    givens = (sums.given for sums in table.verdict.tallies if sums.differs)
-    reasons = dict.fromkeys(given.reason for given in givens if given and given.is_registered)
+    control_figures = (sums.given for sums in table.verdict.tallies if sums.differs)
+    reasons = dict.fromkeys(given.reason for given in control_figures if given and given.is_registered)
     text = _("未达账项：{reason}").format(reason="；".join(reasons))
     if not reasons or "说明" in entry.missing:
         return entry
@@ -54,10 +57,10 @@ def _compare(table: ImportedTable, index: int, figure: GivenFigure) -> None:
     table.verdict = replace(table.verdict, tallies=tuple(tallies))
     if sums.differs and not figure.reason:
         account = _("{series}：").format(series=" ".join(sums.names)) if sums.names else ""
-        facts = {"counted": money(sums.result), "difference": money(abs(sums.result - figure.amount))}
-        _hold(table, "sheet-given-differs", account=account, given=money(figure.amount), **facts)
+        message_args = {"counted": money(sums.result), "difference": money(abs(sums.result - figure.amount))}
+        _hold(table, "sheet-given-differs", account=account, given=money(figure.amount), **message_args)
 
 
-def _hold(table: ImportedTable, code: str, **facts: str) -> None:
-    table.findings.append(CellFinding(Finding.of(code, Place(table.file), **facts), table.draft.sheet))
+def _hold(table: ImportedTable, code: str, **message_args: str) -> None:
+    table.findings.append(CellFinding(Finding.of(code, Place(table.file), **message_args), table.draft.sheet))
     table.state = ImportState.HELD

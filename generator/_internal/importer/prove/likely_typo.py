@@ -44,12 +44,12 @@ def with_likely_row(
     return replace(finding, finding=replace(finding.finding, hint=hint))
 
 
-def _is_mistyped(amount: Decimal, fits: Decimal) -> bool:
+def _is_mistyped(amount: Decimal, corrected: Decimal) -> bool:
     """Return whether two amounts differ by the place of the point, or by two neighbouring digits swapped."""
-    if amount * fits <= 0:
+    if amount * corrected <= 0:
         return False
-    if amount.normalize().as_tuple().digits == fits.normalize().as_tuple().digits:
+    if amount.normalize().as_tuple().digits == corrected.normalize().as_tuple().digits:
         return True
-    first, other = f"{amount:.2f}", f"{fits:.2f}"
+    first, other = f"{amount:.2f}", f"{corrected:.2f}"
     indexes = [index for index, pair in enumerate(zip(first, other, strict=False)) if pair[0] != pair[1]]
     return sorted(first) == sorted(other) and len(indexes) == 2 and indexes[1] - indexes[0] == 1

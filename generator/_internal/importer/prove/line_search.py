@@ -1,4 +1,9 @@
-"""The state of the search for a table's structure: the role assigned to each row so far."""
+"""The state of the search for a table's structure: the role assigned to each row so far.
+
+A *line* is a sheet row with figures, an *entry* a line of data, and a *block* one of several tables side by
+side. A line is *bare* if it lacks the date or number that entries have. ``facts`` holds what is known of the
+whole table; its ``sides`` are a ledger's income and expense columns.
+"""
 
 from __future__ import annotations
 
@@ -18,9 +23,9 @@ _KINDS, _EDGE = 8, 4
 
 
 class LineSearch:
-    """One reading of the lines; a bold one takes each line for what arithmetic alone allows it to be.
+    """One attempt to classify the lines; with ``is_bold``, arithmetic alone is enough to assign a role.
 
-    ``unsettled`` lines may still be anything. ``suspects`` among them show a sign of being no entry.
+    ``unsettled`` lines may still get any role. ``suspects`` among them show signs of not being entries.
     ``edges`` are the first and last entries of each block, and the suspects next to them.
     """
 
@@ -66,7 +71,7 @@ class LineSearch:
         return line.is_bare and len(self._bare_entries) <= (line in self._bare_entries)
 
     def unassigned_lines(self) -> list[FigureLine]:
-        """Return the lines that nothing has been found to be, in order."""
+        """Return the unsettled lines that have no role yet, in order."""
         return [line for line in self.lines if line in self.unsettled and line not in self.roles]
 
     def widen_edges(self) -> None:
@@ -86,7 +91,7 @@ class LineSearch:
             self.doubt(line, role)
 
     def doubt(self, line: FigureLine, role: Role) -> None:
-        """Note that a line may have ``role``; even a bold reading takes it as an entry."""
+        """Note that a line may have ``role``; it still counts as an entry, even with ``is_bold``."""
         self.doubts.setdefault(line, role)
 
     def net(self) -> Decimal:

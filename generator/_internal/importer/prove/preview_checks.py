@@ -1,4 +1,7 @@
-"""Runs the schema checks on unsaved tables, and maps findings back to the spreadsheet's cells."""
+"""Runs the schema checks on unsaved tables, and maps findings back to the spreadsheet's cells.
+
+A *draft* is a parsed table that is not written yet.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,8 @@
 """Verifies the OCR result of a table against its own balances and totals; a person checks the rest.
 
 Nothing is corrected here: a figure that the balances contradict is reported with the value that would fit.
+
+A *draft* is a parsed table that is not written yet. A figure is *proved* once a balance or total confirms it.
 """
 
 from __future__ import annotations
@@ -20,7 +22,7 @@ from generator._internal.model.finding import Finding, Place
 Sheets = Mapping[tuple[str, str], Grid]
 _ZERO = Decimal(0)
 # The least confidence accepted for cells with digits (dates, voucher numbers) and for words.
-_SURE_FIGURES, _SURE_WORDS = 0.8, 0.5
+_MIN_DIGIT_CONFIDENCE, _MIN_WORD_CONFIDENCE = 0.8, 0.5
 
 
 def with_doubts(
@@ -62,9 +64,9 @@ class _OcrProof:
             if sheet is None:
                 continue
             for name, column in draft.columns[record.block].items():
-                place = sheet.seen.get((record.row, column))
-                if place is not None:
-                    self.seen[index, name] = place
+                location = sheet.seen.get((record.row, column))
+                if location is not None:
+                    self.seen[index, name] = location
                 elif column < sheet.width and record.cells[name] and sheet.rows[record.row][column].is_blank:
                     self._filled.append((index, name))
 
@@ -137,12 +139,14 @@ class _OcrProof:
         """Yield the figures that nothing proves, column by column, and each other cell that is faint."""
         numbers = {c.name for c in self._schema.fields if c.is_numeric and not is_serial(c)}
         unproved: dict[str, list[int]] = {}
-        for (index, name), place in self.seen.items():
+        for (index, name), location in self.seen.items():
             text = self._draft.records[index].cells[name]
             if name in numbers:
                 if text and (index, name) not in self._proved:
                     unproved.setdefault(name, []).append(index)
-            elif place.sureness < (_SURE_FIGURES if any(map(str.isdigit, text)) else _SURE_WORDS):
+            elif location.sureness < (
+                _MIN_DIGIT_CONFIDENCE if any(map(str.isdigit, text)) else _MIN_WORD_CONFIDENCE
+            ):
                 yield self._finding("picture-faint", index, name)
         # A blank cell means "as above", but in a picture its text may only be too faint to detect.
         for index, name in self._filled:
@@ -158,10 +162,10 @@ class _OcrProof:
             return None
         return Decimal(record.cells[name])
 
-    def _finding(self, code: str, index: int, name: str, **facts: object) -> CellFinding:
+    def _finding(self, code: str, index: int, name: str, **message_args: object) -> CellFinding:
         record = self._draft.records[index]
-        place = Place(record.file, record.row + 1, name)
+        location = Place(record.file, record.row + 1, name)
         column = self._draft.columns[record.block].get(name)
-        all_facts = {"column": name, "read": record.cells[name] or "—", **facts}
-        finding = Finding.of(code, place, **all_facts)
+        all_args = {"column": name, "read": record.cells[name] or "—", **message_args}
+        finding = Finding.of(code, location, **all_args)
         return CellFinding(finding, record.sheet, cell_name(record.row, column), record.file)

@@ -1,4 +1,9 @@
-"""Reconciles a finished table with the balances in its sheets, and reports what is confirmed."""
+"""Reconciles a finished table with the balances in its sheets, and reports what is confirmed.
+
+A *draft* is a parsed table that is not written yet, and a *claim* a balance or total that its sheet states. A
+*series* is the key of one account in a ledger, whose ``sides`` are its income and expense columns. A
+*witness* is the kind of independent figure that confirms the amounts.
+"""
 
 from __future__ import annotations
 
@@ -64,10 +69,10 @@ def _wrong_counts(draft: ParsedTable) -> Iterator[CellFinding]:
     """Yield a finding for each number of households that is not that of the rows, which pages count."""
     for claim in draft.claims:
         if claim.amount != len(draft.records):
-            facts: dict[str, Any] = {"stated": claim.amount, "counted": len(draft.records)}
+            message_args: dict[str, Any] = {"stated": claim.amount, "counted": len(draft.records)}
             location = answer_address(claim.sheet, claim.row, claim.column)
             reporter = FindingFactory(claim.file, claim.sheet, bool)
-            yield reporter.finding("sheet-households", claim.row, claim.column, cell=location, **facts)
+            yield reporter.finding("sheet-households", claim.row, claim.column, cell=location, **message_args)
 
 
 def _list_verdict(draft: ParsedTable) -> TableVerdict:
@@ -115,7 +120,7 @@ class _LedgerProof:
         self._accounts: dict[Series, list[Record]] = {}
         for record in draft.records:
             self._accounts.setdefault(tuple(record.cells[name] for name in names), []).append(record)
-        self._words = {
+        self._account_names = {
             str(word)
             for name in names
             for word in draft.item.schema.field_named(name).constraints.get("enum", ())
@@ -150,7 +155,7 @@ class _LedgerProof:
 
     def _scopes(self, claim: Claim) -> list[list[Series]]:
         """Return the sets of accounts that a claim may be about, the likeliest first."""
-        named = {word for word in self._words if word in claim.label}
+        named = {word for word in self._account_names if word in claim.label}
         fitting = [series for series in self._accounts if named <= set(series)]
         if len(named) > 1 and not fitting:
             fitting = list(self._accounts)  # 现金及银行存款
@@ -162,9 +167,13 @@ class _LedgerProof:
         return [scope for scope in (candidates, fitting, *([series] for series in candidates)) if scope]
 
     def check(self, claim: Claim) -> Iterator[CellFinding]:
-        """Note what a claim proves, or yield why it does not hold."""
+        """Record what a correct claim confirms, or yield a finding for an incorrect one."""
         scopes = self._scopes(claim)
-        if not scopes or any(self._holds(claim, scope) for scope in scopes) or self._holds_within(claim):
+        if (
+            not scopes
+            or any(self._matches(claim, scope) for scope in scopes)
+            or self._matches_running_balance(claim)
+        ):
             return
         reporter = FindingFactory(claim.file, claim.sheet, bool)
         if claim.is_aside and not self._is_near(claim, scopes[0]):
@@ -175,9 +184,11 @@ class _LedgerProof:
             return
         scope = scopes[0]
         opening = sum(map(self._opening_balance, scope), _ZERO)
-        facts: dict[str, Any] = {"word": claim.word, "stated": f"{claim.amount:f}"}
+        message_args: dict[str, Any] = {"word": claim.word, "stated": f"{claim.amount:f}"}
         if claim.role is Role.OPENING:
-            yield reporter.finding("sheet-opening-differs", claim.row, claim.column, counted=opening, **facts)
+            yield reporter.finding(
+                "sheet-opening-differs", claim.row, claim.column, counted=opening, **message_args
+            )
             return
         records = [record for series in scope for record in self._accounts[series]]
         if claim.after is not None:
@@ -191,7 +202,7 @@ class _LedgerProof:
         counted = opening + sum((amount for _row, amount in amounts), _ZERO)
         column = claim.field if claim.field in self._sides else self._balance
         finding = reporter.finding(
-            code, claim.row, claim.column, under=column, column=column, counted=counted, **facts
+            code, claim.row, claim.column, under=column, column=column, counted=counted, **message_args
         )
         yield with_likely_row(finding, claim.amount - counted, amounts)
 
@@ -203,7 +214,7 @@ class _LedgerProof:
         sums.append(sum(map(self._closing_balance, scope), _ZERO))
         return any(0 < 10 * abs(abs(total) - claim.amount) < abs(total) for total in sums)
 
-    def _holds(self, claim: Claim, scope: Sequence[Series]) -> bool:
+    def _matches(self, claim: Claim, scope: Sequence[Series]) -> bool:
         role = claim.role
         if role in (Role.CLOSING, Role.BALANCE, None) and claim.amount == sum(
             map(self._closing_balance, scope), _ZERO
@@ -233,17 +244,17 @@ class _LedgerProof:
         is_closed |= any(other.amount == closing for other in self._draft.claims if other is not claim)
         return is_closed or (self._draft.opening is None and not any(r.has_balance for r in records))
 
-    def _holds_within(self, claim: Claim) -> bool:
+    def _matches_running_balance(self, claim: Claim) -> bool:
         """Return whether a claim states the balance where it stands, or adds up the column of balances."""
         if claim.role is not Role.CLOSING:
             return False
         sheet_records = [r for r in self._draft.records if (r.file, r.sheet) == (claim.file, claim.sheet)]
-        near = (
+        adjacent_rows = (
             {claim.after, min((r.row for r in sheet_records if r.row > claim.row), default=None)}
             if claim.after is not None
             else ()
         )
-        if any(r.row in near and _amount(r, self._balance) == claim.amount for r in sheet_records):
+        if any(r.row in adjacent_rows and _amount(r, self._balance) == claim.amount for r in sheet_records):
             return True
         if claim.after is None and sheet_records and claim.row < min(r.row for r in sheet_records):
             return claim.amount == _amount(sheet_records[0], self._balance) - self._flow(sheet_records[0])
@@ -254,7 +265,7 @@ class _LedgerProof:
         for series, records in self._accounts.items():
             income, expense = ([a for r in records if (a := _amount(r, side))] for side in self._sides)
             witnesses = self._witnesses(series)
-            is_lone = bool(witnesses) and not self._is_opening_proved(series)
+            has_unconfirmed_opening = bool(witnesses) and not self._is_opening_proved(series)
             yield TableSums(
                 series,
                 self._closing_balance(series),
@@ -263,9 +274,9 @@ class _LedgerProof:
                 len(income),
                 sum(expense, _ZERO),
                 len(expense),
-                () if is_lone else witnesses,
+                () if has_unconfirmed_opening else witnesses,
                 transfers=self._transfers(records),
-                has_lone_opening=is_lone,
+                has_lone_opening=has_unconfirmed_opening,
             )
 
     def _transfers(self, records: Sequence[Record]) -> tuple[Decimal, Decimal]:
@@ -275,7 +286,7 @@ class _LedgerProof:
         return income, expense
 
     def _is_opening_proved(self, series: Series) -> bool:
-        """Return whether a second balance bears out the opening's sign and size; no total can."""
+        """Return whether a second balance confirms the opening's sign and size; no total can."""
         is_followed = any(r.has_balance and not r.is_opening for r in self._accounts[series])
         return is_followed or series in self._continued | self._closed or not self._opening_balance(series)
 

@@ -1,4 +1,9 @@
-"""Keeps running sums of a table's rows, and finds the range of rows that a total covers."""
+"""Keeps running sums of a table's rows, and finds the range of rows that a total covers.
+
+A *line* is a sheet row with figures, an *entry* a line of data, and a *run* a range of consecutive entries.
+``facts`` holds what is known of the whole table. A line's ``as_total`` lists the ways (*readings*) in which
+its figures can be read as a total.
+"""
 
 from __future__ import annotations
 
@@ -19,8 +24,8 @@ from generator._internal.importer.recognise.rows.figure_line import (
 
 _ZERO = Decimal(0)
 _SLACK = "slack"
-# How many entries precede a place, and their sums.
-_Mark = tuple[int, tuple[Decimal, ...]]
+# A position in the table: the number of entries before it, and their sums.
+_Checkpoint = tuple[int, tuple[Decimal, ...]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,12 +68,12 @@ class RunSums:
     def __init__(self, facts: TableFacts) -> None:
         self._facts = facts
         self._names = (*facts.names, NET, GROSS, _SLACK)
-        self._places = {name: index for index, name in enumerate(self._names)}
+        self._indexes = {name: index for index, name in enumerate(self._names)}
         self._entries: list[FigureLine] = []
-        self._here: _Mark = (0, (_ZERO,) * len(self._names))
-        self._top = self._account = self._level = self._section = self._group = self._day = self._here
-        self._second = self._here
-        self._by_label: dict[str, _Mark] = {}
+        self._current: _Checkpoint = (0, (_ZERO,) * len(self._names))
+        self._top = self._account = self._level = self._section = self._group = self._day = self._current
+        self._second = self._current
+        self._by_label: dict[str, _Checkpoint] = {}
         self._last: tuple[tuple[str, ...], str] = ((), "")
         # A total of a two-sided sheet includes the opening or the closing; that of a later page, 承前页.
         self._extras: dict[Role, Amounts] = {}
@@ -78,21 +83,21 @@ class RunSums:
     def add(self, line: FigureLine) -> None:
         """Count an entry."""
         if line.section != self._last[0]:
-            self._group = self._here
+            self._group = self._current
         if line.day and line.day != self._last[1]:
-            self._day = self._here
+            self._day = self._current
         self._last = (line.section, line.day or self._last[1])
         amounts = [line.amounts.get(name, _ZERO) for name in self._facts.names]
         gross = sum(amounts, _ZERO)
         self._entries.append(line)
-        self._here = (
+        self._current = (
             len(self._entries),
-            tuple(map(add, self._here[1], (*amounts, line.flow, gross, line.slack))),
+            tuple(map(add, self._current[1], (*amounts, line.flow, gross, line.slack))),
         )
         if not line.likeness:
-            self._by_label[line.label] = self._here
+            self._by_label[line.label] = self._current
             # The first line may be a total that is not yet known as one.
-            self._second = self._here if len(self._entries) == 1 else self._second
+            self._second = self._current if len(self._entries) == 1 else self._second
 
     def pass_by(self, line: FigureLine, role: Role) -> None:
         """Note a line that is no entry: the next run may begin behind it."""
@@ -103,11 +108,11 @@ class RunSums:
         if role in (Role.OPENING, Role.CARRIED) and not self._entries and line.amounts:
             self._extras[Role.CARRIED] = line.amounts
         if role is Role.OPENING:
-            self._account = self._here
-        if role is Role.TOTAL and self._section is self._here:
-            self._level = self._here
+            self._account = self._current
+        if role is Role.TOTAL and self._section is self._current:
+            self._level = self._current
         if role in (Role.TOTAL, Role.CARRIED):
-            self._section = self._by_label[line.label] = self._here
+            self._section = self._by_label[line.label] = self._current
 
     def fit(self, line: FigureLine, *, is_last: bool, readings: int | None = None) -> Run | None:
         """Return the run whose sums ``line`` states, by its first ``readings``, or by any.
@@ -119,7 +124,7 @@ class RunSums:
                 if not run.differing() or self._fits_with_extras(run):
                     return run
         is_nil = line.worded and line.as_total and not any(line.as_total[0].values())
-        if is_nil and self._section is self._here:
+        if is_nil and self._section is self._current:
             return Run(self._entries, 0, 0, dict.fromkeys(self._names, _ZERO), line.as_total[0])
         return None
 
@@ -131,11 +136,11 @@ class RunSums:
             starts = [self._section, *starts, self._group, self._day]
         if line.worded is None and not self._facts.sides:
             starts.append(self._second)
-        end, now = self._here
-        positions = {name: self._places[name] for name in (*stated, _SLACK)}
-        for start, then in dict(starts).items():
+        end, end_sums = self._current
+        positions = {name: self._indexes[name] for name in (*stated, _SLACK)}
+        for start, start_sums in dict(starts).items():
             if start < end:
-                counted = {name: now[index] - then[index] for name, index in positions.items()}
+                counted = {name: end_sums[index] - start_sums[index] for name, index in positions.items()}
                 yield Run(self._entries, start, end, counted, stated)
 
     def is_near(self, line: FigureLine) -> bool:
@@ -150,7 +155,7 @@ class RunSums:
     def whole(self, stated: Amounts) -> Run:
         """Return the run of all entries so far."""
         return Run(
-            self._entries, 0, self._here[0], dict(zip(self._names, self._here[1], strict=True)), stated
+            self._entries, 0, self._current[0], dict(zip(self._names, self._current[1], strict=True)), stated
         )
 
     def fit_whole(self, line: FigureLine) -> Run | None:

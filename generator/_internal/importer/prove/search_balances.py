@@ -1,4 +1,8 @@
-"""Searches a ledger's rows for its opening and closing balances."""
+"""Searches a ledger's rows for its opening and closing balances.
+
+A *line* is a sheet row with figures; its ``flow`` is income minus expense, and ``hint`` is the role that its
+label suggests. LineSearch defines *suspects* and *edges*.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""The result of reconciling a table (已核对 or not), with the figures to show the clerk."""
+"""The result of reconciling a table (已核对 or not), with the figures to show the clerk.
+
+Amounts are *proved* when an independent figure confirms them. A *tally* is one TableSums.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +14,7 @@ from generator._internal.messages import N_, _
 
 
 class Witness(StrEnum):
-    """What proves a table's amounts. A balance that we computed proves nothing."""
+    """What confirms a table's amounts: its totals, its stated balances, or a figure entered by the clerk."""
 
     TOTALS = "totals"
     BALANCE = "balance"
@@ -45,7 +48,7 @@ class TableSums:
 
     A list has no ``opening``, and counts its rows as ``incomes``. ``transfers`` are the parts of income and
     expense that only moved between the village's accounts. With ``has_lone_opening`` the entries equal their
-    totals, but nothing bears out the opening, and so the closing.
+    totals, but nothing confirms the opening, and so the closing.
     """
 
     names: tuple[str, ...]
@@ -122,8 +125,10 @@ class TableVerdict:
     @property
     def is_proved(self) -> bool:
         """Return whether every amount is proved, and no figure from outside differs."""
-        is_meant = self.is_understood or all(sums.given for sums in self.tallies)
-        return is_meant and bool(self.tallies) and all(s.witnesses and not s.differs for s in self.tallies)
+        is_identified = self.is_understood or all(sums.given for sums in self.tallies)
+        return (
+            is_identified and bool(self.tallies) and all(s.witnesses and not s.differs for s in self.tallies)
+        )
 
     @property
     def witnesses(self) -> tuple[Witness, ...]:
@@ -154,7 +159,7 @@ class TableVerdict:
         return sums and _("类别是按摘要填的，无从核对，请看一眼：{sums}").format(sums=sums)
 
     def lines(self) -> Iterator[str]:
-        """Yield the read-back: the sums, each explained difference, and the status."""
+        """Yield the summary for the clerk: the sums, each explained difference, and the status."""
         yield from (text for t in self.tallies for text in (t.sentence(), t.transfers_note()) if text)
         yield from filter(None, (sums.outstanding() for sums in self.tallies))
         yield from filter(None, [self.categories_note()])

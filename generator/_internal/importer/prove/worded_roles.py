@@ -1,4 +1,9 @@
-"""Guesses each row's role (entry, total, balance) from its text, before any sum is tested."""
+"""Guesses each row's role (entry, total, balance) from its text, before any sum is tested.
+
+A *line* is a sheet row with figures; it is *bare* if it lacks the date or number that entries have. A *part*
+is a line that breaks down the line above it (其中, "of which"). ``facts`` holds what is known of the whole
+table.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +18,7 @@ from generator._internal.importer.prove.check_totals import in_blocks
 from generator._internal.importer.recognise.rows.figure_line import FigureLine, Likeness, TableFacts
 
 Roles = dict[FigureLine, Role]
-_MOST_PARTS = 30
+_MAX_BREAKDOWN_ROWS = 30
 
 
 def roles_by_words(
@@ -23,10 +28,15 @@ def roles_by_words(
     roles: Roles = {}
     begun: set[tuple[str, ...]] = set()
     for line, below in zip(lines, [*lines[1:], *lines[-1:]], strict=True):
-        role = line.worded or (_by_looks(line, chain) if facts.is_searched else None)
+        role = line.worded or (_role_by_appearance(line, chain) if facts.is_searched else None)
         if role is Role.CARRIED and not begun and line.balance is not None and not line.amounts:
             role = Role.OPENING  # 承前页 on the first line
-        if role is Role.CLOSING and not begun and below in chain.moving and line.balance == _before(below):
+        if (
+            role is Role.CLOSING
+            and not begun
+            and below in chain.moving
+            and line.balance == _balance_before(below)
+        ):
             role = Role.OPENING  # 8月底结余 above September's entries
         if role is Role.BALANCE:
             is_known = line.sole_figure in facts.closings
@@ -44,16 +54,16 @@ def roles_by_words(
             roles[line] = role
     doubts: Roles = {}
     for block in in_blocks(lines) if facts.is_searched else ():
-        _find_parts(block, roles, doubts, chain)
+        _find_breakdowns(block, roles, doubts, chain)
         _doubt_orphans(block, roles, doubts)
     return roles, doubts
 
 
-def _before(line: FigureLine) -> Decimal:
+def _balance_before(line: FigureLine) -> Decimal:
     return (line.balance or Decimal(0)) - line.flow
 
 
-def _by_looks(line: FigureLine, chain: BalanceChain) -> Role | None:
+def _role_by_appearance(line: FigureLine, chain: BalanceChain) -> Role | None:
     if line in chain.moving or line.likeness is Likeness.CELLS:
         return None
     if line.balance is not None and not any(line.amounts.values()) and (line.hint or not line.likeness):
@@ -71,7 +81,7 @@ def _doubt_orphans(block: Sequence[FigureLine], roles: Roles, doubts: Roles) -> 
             doubts[line] = roles.pop(line)
 
 
-def _find_parts(block: Sequence[FigureLine], roles: Roles, doubts: Roles, chain: BalanceChain) -> None:
+def _find_breakdowns(block: Sequence[FigureLine], roles: Roles, doubts: Roles, chain: BalanceChain) -> None:
     """Find the bare lines below a line that add up to it. Only 其中 makes them its parts for certain."""
 
     def may_be_part(line: FigureLine, whole: FigureLine) -> bool:
@@ -93,7 +103,9 @@ def _find_parts(block: Sequence[FigureLine], roles: Roles, doubts: Roles, chain:
             continue
         if not is_worded and (whole in roles or whole.is_bare or whole.is_summary):
             continue
-        below = list(takewhile(partial(may_be_part, whole=whole), block[index + 1 : index + 1 + _MOST_PARTS]))
+        below = list(
+            takewhile(partial(may_be_part, whole=whole), block[index + 1 : index + 1 + _MAX_BREAKDOWN_ROWS])
+        )
         sums = list(accumulate(abs(line.figure or Decimal(0)) for line in below))
         is_exact = abs(figure) in sums
         parts = [line for line, so_far in zip(below, sums, strict=True) if so_far <= abs(figure)]

@@ -31,7 +31,7 @@ from generator._internal.formats.sheets.formula_values import (
 # Cells that all formulas together may read. Beyond that the rest keep their saved results.
 _READ_LIMIT = 3_000_000
 # A spreadsheet computes in binary fractions, so its saved results are slightly off.
-_SLACK = Decimal("0.000001")
+_TOLERANCE = Decimal("0.000001")
 _FAILURES = (FormulaError, ArithmeticError, RecursionError)
 
 
@@ -39,7 +39,7 @@ def with_edits(workbook: Workbook, edits: Mapping[tuple[str, str], str]) -> Work
     """Return ``workbook`` with the texts in ``edits``, by sheet and cell.
 
     Edits right of a sheet are kept for the columns added there; edits below a sheet are ignored. The
-    formulas that read an edited cell follow.
+    formulas that read an edited cell are recalculated.
     """
     grids = []
     for grid in with_following(workbook, edits).grids:
@@ -92,7 +92,7 @@ def _edit_grid(grid: Grid, edits: Mapping[str, str]) -> Grid:
 def following_cells(workbook: Workbook, typed: Mapping[Address, str]) -> dict[Address, Cell]:
     """Return the new result of each formula that changes when the texts ``typed`` are put in.
 
-    A formula follows only if it gives, for the cells as they were, the result that the file has saved: that
+    A formula is recalculated only if it reproduces the saved result from the unedited cells: that
     proves it was understood. Any other keeps its result, and the checks then point at it.
     """
     if not any(grid.formulas for grid in workbook.grids):
@@ -118,36 +118,36 @@ class _Recalculation:
         waiting -= self._typed.keys()
         stack: list[tuple[Address, Term | None]] = [(key, None) for key in sorted(waiting, reverse=True)]
         while stack and self._reads_left > 0:
-            address, term = stack.pop()
-            if term is not None:
-                self._follow(address, term)
+            address, expression = stack.pop()
+            if expression is not None:
+                self._recalculate(address, expression)
             elif address in waiting:
                 waiting.remove(address)
-                if (term := self._parse_formula(address)) is not None:
-                    stack.append((address, term))
-                    stack += [(read, None) for read in self._reads(term) if read in waiting]
+                if (expression := self._parse_formula(address)) is not None:
+                    stack.append((address, expression))
+                    stack += [(read, None) for read in self._reads(expression) if read in waiting]
         return self._new
 
     def _parse_formula(self, address: Address) -> Term | None:
         try:
-            term = parse_formula(self._grids[address[0]].formulas[address[1:]], address[0])
-            self._reads_left -= sum(map(len, areas_of(term)))
+            expression = parse_formula(self._grids[address[0]].formulas[address[1:]], address[0])
+            self._reads_left -= sum(map(len, areas_of(expression)))
         except _FAILURES:
             return None
-        return term if self._reads_left > 0 else None
+        return expression if self._reads_left > 0 else None
 
-    def _reads(self, term: Term) -> Iterator[Address]:
-        return (address for area in areas_of(term) for address in area)
+    def _reads(self, expression: Term) -> Iterator[Address]:
+        return (address for area in areas_of(expression) for address in area)
 
-    def _follow(self, address: Address, term: Term) -> None:
-        if not any(read in self._typed or read in self._new for read in self._reads(term)):
+    def _recalculate(self, address: Address, expression: Term) -> None:
+        if not any(read in self._typed or read in self._new for read in self._reads(expression)):
             return
         try:
             saved = self._saved_cell(address)
             has_result = saved.kind not in (Kind.UNCOUNTED, Kind.ERROR)
-            if has_result and not _is_result(value_of(term, self._value_before), saved):
+            if has_result and not _is_result(value_of(expression, self._value_before), saved):
                 return
-            value = value_of(term, self._value_now)
+            value = value_of(expression, self._value_now)
         except _FAILURES:
             return
         if not isinstance(value, bool) and not (has_result and _is_result(value, saved)):
@@ -167,7 +167,7 @@ class _Recalculation:
         if address not in self._typed:
             return _value(self._new.get(address) or self._saved_cell(address))
         if self._saved_cell(address).exact:
-            # The cell showed its number in another unit: which of the two she typed is unknown.
+            # The cell showed its number in another unit: which of the two the clerk typed is unknown.
             raise FormulaError
         text = self._typed[address].strip()
         amount = read_amount(text)
@@ -185,7 +185,7 @@ def _is_result(value: CellValue, saved: Cell) -> bool:
     """Return whether a cell holds ``value``; one whose format makes a text of its number never does."""
     if isinstance(value, Decimal) or value is None:
         number = saved.number
-        return number is not None and abs(number - (value or 0)) <= _SLACK
+        return number is not None and abs(number - (value or 0)) <= _TOLERANCE
     return saved.stored is None and value == saved.text
 
 
@@ -194,6 +194,6 @@ def _result_cell(value: Decimal | str | None, saved: Cell) -> Cell:
         return text_cell(value)
     cell = number_cell(float(value or 0))
     decimals = sum(map(str.isdigit, saved.text.partition(".")[2]))
-    shown = formatted_cell(cell, f"0.{'0' * decimals}".rstrip("."))
+    formatted = formatted_cell(cell, f"0.{'0' * decimals}".rstrip("."))
     # The cell's format is not kept; its places are, where it rounded or where they lose nothing.
-    return shown if saved.is_rounded or not shown.is_rounded else cell
+    return formatted if saved.is_rounded or not formatted.is_rounded else cell

@@ -76,7 +76,7 @@ _TEXT_MARKERS: tuple[tuple[bytes, str], ...] = (
     (b"<!doctype html", N_("网页（HTML）")),
 )
 # The members that identify the format of a zip file.
-_PARTS: tuple[tuple[str, str], ...] = (
+_ZIP_MARKERS: tuple[tuple[str, str], ...] = (
     ("word/document.xml", N_("Word 文档")),
     ("ppt/presentation.xml", N_("演示文稿")),
     ("xl/workbook.bin", N_("二进制工作簿（xlsb）")),
@@ -96,8 +96,8 @@ def open_workbook(content: bytes, file: str) -> tuple[Workbook, list[CellFinding
     if is_open_mark(file):
         return workbook, [CellFinding(Finding.of("sheet-open-mark", place))]
     if len(content) > SIZE_LIMIT:
-        facts: dict[str, object] = {"size": len(content) >> 20, "limit": SIZE_LIMIT >> 20}
-        return workbook, [CellFinding(Finding.of("file-too-large", place, **facts))]
+        message_args: dict[str, object] = {"size": len(content) >> 20, "limit": SIZE_LIMIT >> 20}
+        return workbook, [CellFinding(Finding.of("file-too-large", place, **message_args))]
     if not content.strip():
         return workbook, [CellFinding(Finding.of("sheet-empty", place))]
     try:
@@ -112,11 +112,11 @@ def open_workbook(content: bytes, file: str) -> tuple[Workbook, list[CellFinding
     except FindingError as refused:
         return workbook, [CellFinding(Finding.of(refused.code, place, **refused.facts))]
     except UnpackError as problem:
-        code, facts = _UNPACK_FINDINGS[problem.reason]
-        return workbook, [CellFinding(Finding.of(code, place, **facts))]
+        code, message_args = _UNPACK_FINDINGS[problem.reason]
+        return workbook, [CellFinding(Finding.of(code, place, **message_args))]
     except WorkbookTooLargeError as error:
-        facts = {"sheet": error.sheet, "limit": error.limit}
-        return workbook, [CellFinding(Finding.of("sheet-too-large", place, **facts))]
+        message_args = {"sheet": error.sheet, "limit": error.limit}
+        return workbook, [CellFinding(Finding.of("sheet-too-large", place, **message_args))]
     except TextProblem as problem:
         finding = Finding.of(problem.code, Place(file, problem.line), **problem.facts)
         return workbook, [CellFinding(finding, cell=str(problem.line or ""))]
@@ -287,7 +287,7 @@ def kind_of_text(content: bytes) -> str:
 
 def kind_of_zip(names: Collection[str]) -> str:
     """Return the format of a zip file whose members have these ``names``."""
-    return next((word for part, word in _PARTS if part in names), N_("压缩包"))
+    return next((word for part, word in _ZIP_MARKERS if part in names), N_("压缩包"))
 
 
 def is_open_mark(file: str) -> bool:
@@ -299,7 +299,7 @@ def without_cell_pictures(workbook: Workbook) -> tuple[Workbook, list[CellFindin
     """Return ``workbook`` without the pictures in its cells, and one finding for each sheet that had any."""
     grids, findings = [], []
     for grid in workbook.grids:
-        positions = _picture_places(grid)
+        positions = _picture_cells(grid)
         grids.append(grid.with_cells(dict.fromkeys(positions, BLANK)))
         if positions:
             finding = Finding.of(
@@ -309,7 +309,7 @@ def without_cell_pictures(workbook: Workbook) -> tuple[Workbook, list[CellFindin
     return replace(workbook, grids=tuple(grids)), findings
 
 
-def _picture_places(grid: Grid) -> list[tuple[int, int]]:
+def _picture_cells(grid: Grid) -> list[tuple[int, int]]:
     return [
         (row, column)
         for row, cells in enumerate(grid.rows)
@@ -330,8 +330,10 @@ def with_doubtful_months(grid: Grid) -> Grid:
         for column, cell in enumerate(cells)
         if ".1" in cell.text and _FIRST_OR_TENTH.fullmatch(cell.text)
     }
-    whole = {column for (_row, column), text in found.items() if text.endswith("0")}
+    intact_columns = {column for (_row, column), text in found.items() if text.endswith("0")}
     doubtful = {
-        position: number_cell(float(text)) for position, text in found.items() if position[1] not in whole
+        position: number_cell(float(text))
+        for position, text in found.items()
+        if position[1] not in intact_columns
     }
     return grid.with_cells(doubtful)

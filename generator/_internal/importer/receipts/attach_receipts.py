@@ -64,7 +64,7 @@ class ReceiptTarget:
 class UploadedFile:
     """A file that is to become a receipt, with its original name and a short caption.
 
-    The areas under ``bars`` are blacked out before the file is stored.
+    ``bars`` are the rectangles that are blacked out before the file is stored.
     """
 
     name: str
@@ -144,8 +144,8 @@ def attach_files(
     place = Place(outcome.display_path, cell.index + 2, cell.rows.column)
     findings: list[Finding] = [] if has_looked else [Finding.of("attach-unlooked", place)]
     county = walk_county(config) if county is None else county
-    offices = public_phone_numbers(location.village, county.townships, config)
-    scanner = LeakScanner(offices)
+    office_phones = public_phone_numbers(location.village, county.townships, config)
+    scanner = LeakScanner(office_phones)
     use_models(config.settings.ocr_models)
     covered = 0
     allowlist = load_allowances(config.root)
@@ -158,7 +158,7 @@ def attach_files(
         try:
             kind, content = _clean_upload(upload)
             if covers:
-                content, count = _black_out_numbers(upload, kind, content, offices)
+                content, count = _black_out_numbers(upload, kind, content, office_phones)
                 covered += count
         except ReceiptRejectedError as problem:
             findings.append(Finding.of(problem.code, Place(name), **problem.facts))
@@ -211,8 +211,8 @@ def _find_cell(
     display_path = config.display_path(path)
     outcome = AttachResult(path, display_path, before or b"", before or b"")
 
-    def refused(code: str, **facts: object) -> tuple[AttachResult, None]:
-        return replace(outcome, findings=(Finding.of(code, Place(display_path), **facts),)), None
+    def refused(code: str, **message_args: object) -> tuple[AttachResult, None]:
+        return replace(outcome, findings=(Finding.of(code, Place(display_path), **message_args),)), None
 
     schema = location.item.schema if location.key else config.catalogue.register.schema
     if location.item.is_private:
@@ -273,12 +273,12 @@ def _clean_upload(upload: UploadedFile) -> tuple[str, bytes]:
 
 
 def _black_out_numbers(
-    upload: UploadedFile, kind: str, content: bytes, offices: frozenset[str]
+    upload: UploadedFile, kind: str, content: bytes, office_phones: frozenset[str]
 ) -> tuple[bytes, int]:
-    """Return the cleaned ``content`` of an upload with its personal numbers black, and the count of bars."""
+    """Return the cleaned ``content`` of an upload with its personal numbers blacked out, and their count."""
 
     def bars_on(picture: bytes) -> list[Bar]:
-        return [bar for _kind, bar in proposed_bars(picture, offices)]
+        return [bar for _kind, bar in proposed_bars(picture, office_phones)]
 
     if kind != PICTURE:
         from generator._internal.privacy.redact.clean_pdf import covered_pdf

@@ -1,4 +1,7 @@
-"""Preserves a table's receipt links when a sheet without them is imported again."""
+"""Preserves a table's receipt links when a sheet without them is imported again.
+
+A *draft* is a parsed table that is not written yet.
+"""
 
 from __future__ import annotations
 
@@ -85,7 +88,7 @@ def _is_same(text: str, other: str) -> bool:
     )
 
 
-def _finding(draft: ParsedTable, config: CountyConfig, code: str, **facts: object) -> CellFinding:
+def _finding(draft: ParsedTable, config: CountyConfig, code: str, **message_args: object) -> CellFinding:
     path = path_of(draft, config)
     display_path = config.display_path(path) if path is not None else ""
-    return CellFinding(Finding.of(code, Place(display_path), **facts), draft.sheet)
+    return CellFinding(Finding.of(code, Place(display_path), **message_args), draft.sheet)

@@ -1,4 +1,4 @@
-"""Attaches receipts to the rows of a draft, or removes them, before the draft is submitted."""
+"""Attaches receipts to the rows of a parsed table (a *draft*), or removes them, before submission."""
 
 from __future__ import annotations
 
@@ -94,6 +94,6 @@ def _apply_changes(cell: str, changes: Sequence[ReceiptChange]) -> list[Receipt]
 
 def moved_finding(draft: ParsedTable, record: Record, column: str, changed: Sequence[str]) -> CellFinding:
     """Return the finding that a row has receipts in ``column`` although its ``changed`` columns differ."""
-    facts = {"key": "、".join(key_of(draft.item.schema, record.cells)), "columns": "、".join(changed)}
-    finding = Finding.of("sheet-receipts-moved", Place("", record.row + 1, column), **facts)
+    message_args = {"key": "、".join(key_of(draft.item.schema, record.cells)), "columns": "、".join(changed)}
+    finding = Finding.of("sheet-receipts-moved", Place("", record.row + 1, column), **message_args)
     return CellFinding(finding, draft.sheet, cell_name(record.row, None))

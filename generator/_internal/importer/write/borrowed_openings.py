@@ -16,26 +16,26 @@ WAITING = "sheet-period-skipped"
 
 
 def hold_borrowed_openings(report: ImportReport) -> None:
-    """Hold each such ledger: one unread amount would otherwise run through every later balance."""
-    unsound: dict[tuple[str, str], tuple[Period, Period]] = {}
+    """Block each such ledger: one misread amount would otherwise carry into every later balance."""
+    blocked: dict[tuple[str, str], tuple[Period, Period]] = {}
     for table in sorted(report.placed, key=lambda table: table.draft.period.start):
         draft = table.draft
         if not draft.item.has_check(RunningBalance):
             continue
         key = (draft.village.slug, draft.item.name)
-        first, last = unsound.pop(key, (draft.period, draft.period))
-        waits = last != draft.period and _borrows(draft) and _comes_next(table, last)
-        if waits and table.is_sound and table.state != ImportState.SAME:
+        first, last = blocked.pop(key, (draft.period, draft.period))
+        depends_on_blocked = last != draft.period and _inherits_opening(draft) and _comes_next(table, last)
+        if depends_on_blocked and table.is_sound and table.state != ImportState.SAME:
             table.state, table.entry, table.register, table.is_registered = ImportState.HELD, None, "", False
             table.findings[:] = [r for r in table.findings if r.finding.code != "sheet-register-open"]
             finding = Finding.of(WAITING, Place(table.file), period=first.title)
             table.findings.append(CellFinding(finding, draft.sheet))
         if not table.is_sound:
-            unsound[key] = (first if waits else draft.period, draft.period)
+            blocked[key] = (first if depends_on_blocked else draft.period, draft.period)
 
 
-def _borrows(draft: ParsedTable) -> bool:
-    """Return whether some account's balances rest on no figure of the sheet."""
+def _inherits_opening(draft: ParsedTable) -> bool:
+    """Return whether some account's balances are not based on any balance that the sheet states."""
     if draft.opening is not None:
         return False
     opened = {(claim.file, claim.sheet) for claim in draft.claims if claim.role is Role.OPENING}

@@ -1,4 +1,7 @@
-"""Recomputes the balances and sums that depend on changed tables."""
+"""Recomputes the balances and sums that depend on changed tables.
+
+A figure *follows* when it is recomputed from its changed source.
+"""
 
 from __future__ import annotations
 
@@ -39,22 +42,25 @@ def carried_contents(
     A figure follows only if it agreed with its source before. In ``changed_items`` it also follows a source
     that is new: the month that is handed in late.
     """
-    sources = {table.path: known for table, known in _Chain(before).unchanged()}
+    sources = {table.path: known for table, known in _DependencyWalker(before).unchanged()}
     contents = {}
-    chain = _Chain(after)
+    chain = _DependencyWalker(after)
     for table, known in chain.in_order():
         if table.path not in movable:
             chain.close(table, known)
             continue
         former = sources[table.path]
-        whole = with_missing_rows(table, former[1], known[1])
-        moved = _updated_figures(
-            whole, _derived_figures(whole, *former), known, follows_new=table.item.name in changed_items
+        completed = with_missing_rows(table, former[1], known[1])
+        updated = _updated_figures(
+            completed,
+            _derived_figures(completed, *former),
+            known,
+            follows_new=table.item.name in changed_items,
         )
-        content = _rewrite_csv(whole, moved, _derived_figures(whole, *known))
+        content = _rewrite_csv(completed, updated, _derived_figures(completed, *known))
         if content is not None:
             contents[table.path] = content
-        chain.close(_with_figures(whole, moved), known)
+        chain.close(_with_figures(completed, updated), known)
     return contents
 
 
@@ -62,7 +68,7 @@ def carried_contents(
 Known = tuple[Mapping[Key, Decimal], Others]
 
 
-class _Chain:
+class _DependencyWalker:
     """Walks a village's tables so that each comes after those from which it is computed."""
 
     def __init__(self, package: Package) -> None:
@@ -132,17 +138,17 @@ def _updated_figures(table: Resource, was: Figures, known: Known, *, follows_new
         for position, amount in was.items()
         if position not in now and _stated_amount(table, position) is None
     }
-    following = [
+    recomputed = [
         position
         for position in now
         if (_stated_amount(table, position) in (None, was[position]) if position in was else follows_new)
     ]
-    fixed |= _shifted_closings(table, now, following)
-    figures = _derived_figures(_with_figures(table, {**dict.fromkeys(following), **fixed}), *known)
-    return {**{position: figures[position] for position in following if position in figures}, **fixed}
+    fixed |= _shifted_closings(table, now, recomputed)
+    figures = _derived_figures(_with_figures(table, {**dict.fromkeys(recomputed), **fixed}), *known)
+    return {**{position: figures[position] for position in recomputed if position in figures}, **fixed}
 
 
-def _shifted_closings(table: Resource, now: Figures, following: Sequence[Spot]) -> dict[Spot, Decimal]:
+def _shifted_closings(table: Resource, now: Figures, recomputed: Sequence[Spot]) -> dict[Spot, Decimal]:
     """Return the closings of a statement that no ledger gives: each moves as far as its opening."""
     check = statement_by_rows(table.item)
     if check is None:
@@ -154,7 +160,7 @@ def _shifted_closings(table: Resource, now: Figures, following: Sequence[Spot]) 
     )
     shifted = {}
     for key, position in closings.items():
-        if position not in now and openings.get(key) in following:
+        if position not in now and openings.get(key) in recomputed:
             opening, closing = _stated_amount(table, openings[key]), _stated_amount(table, position)
             if opening is not None and closing is not None:
                 shifted[position] = closing + now[openings[key]] - opening
@@ -222,6 +228,6 @@ def _missing_row_keys(
         present = set(summary.table.keys((kind, *by)))
         for series, amount in now.items():
             cells = {kind: where[kind][0], **dict(zip(by, series, strict=True))}
-            is_meant = all(cells.get(name) in words for name, words in where.items())
-            if is_meant and amount and not was.get(series) and tuple(cells.values()) not in present:
+            matches_filter = all(cells.get(name) in words for name, words in where.items())
+            if matches_filter and amount and not was.get(series) and tuple(cells.values()) not in present:
                 yield cells

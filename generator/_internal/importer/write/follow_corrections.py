@@ -1,4 +1,7 @@
-"""Adds to an import the existing tables whose derived amounts it changes, and reports them."""
+"""Adds to an import the existing tables whose derived amounts it changes, and reports them.
+
+Such a table *follows* the imported one: its balances and totals are recomputed.
+"""
 
 from __future__ import annotations
 
@@ -50,12 +53,12 @@ def follow_corrections(
                 break
         refused = [table for table in tables if table.state == ImportState.DIFFERENT]
         if refused:
-            # Nothing follows yet, but she must know it before she asks for the replacement.
+            # Nothing changes yet, but the clerk must see the consequences before asking to replace.
             changed += refused
             found = consequences_of(package, list(map(_to_staged_table, changed)), config, as_of)
         for broken in found.broken:
-            facts = {"title": broken.resource.title, "problem": broken.finding.message}
-            _report(_causes(broken.resource, changed), "sheet-other-wrong", **facts)
+            message_args = {"title": broken.resource.title, "problem": broken.finding.message}
+            _report(_causes(broken.resource, changed), "sheet-other-wrong", **message_args)
         for carried in found.carried:
             causes = _causes(carried.resource, changed)
             report.following.append(_follow_up_table(carried, causes, package, config, is_written=replaces))
@@ -90,13 +93,13 @@ def _causes(resource: Resource, changed: Sequence[ImportedTable]) -> list[Import
     return sorted(causes or changed, key=lambda table: table.draft.period.start)
 
 
-def _report(causes: Sequence[ImportedTable], code: str, **facts: object) -> None:
+def _report(causes: Sequence[ImportedTable], code: str, **message_args: object) -> None:
     table = causes[-1]
-    table.findings.append(CellFinding(Finding.of(code, Place(table.file), **facts), table.draft.sheet))
+    table.findings.append(CellFinding(Finding.of(code, Place(table.file), **message_args), table.draft.sheet))
 
 
 def _hold_causes(found: Consequences, changed: Sequence[ImportedTable], *, replaces: bool) -> bool:
-    """Hold back one table that cannot go in as things stand, and return whether there was one."""
+    """Hold back one table that cannot be written, and return whether there was one."""
     for broken in found.broken:
         same_file = [table for table in changed if table.target.display_path == broken.resource.path]
         if same_file:
@@ -127,10 +130,10 @@ def _hold(table: ImportedTable) -> bool:
 
 def change_text(carried: CarriedTable) -> str:
     """Return how the balances of a table move when it follows."""
-    return _("；").join(_moves(carried)) or _("各项合计按明细重算")
+    return _("；").join(_balance_changes(carried)) or _("各项合计按明细重算")
 
 
-def _moves(carried: CarriedTable) -> Iterator[str]:
+def _balance_changes(carried: CarriedTable) -> Iterator[str]:
     old = carried.resource
     # The balances of a table that leaves some of them to be derived cannot be read from it alone.
     if not old.item.has_check(Continuity) or any(
@@ -143,13 +146,13 @@ def _moves(carried: CarriedTable) -> Iterator[str]:
             (_("期初 {before} → {after}"), was.opening, now.opening),
             (_("期末 {before} → {after}"), was.closing, now.closing),
         )
-        moves = [
+        changes = [
             text.format(before=money(first), after=money(other))
             for text, first, other in ends
             if first != other
         ]
-        if moves:
-            yield account_prefix(old, was) + "，".join(moves)
+        if changes:
+            yield account_prefix(old, was) + "，".join(changes)
 
 
 def following_note(title: str) -> str:

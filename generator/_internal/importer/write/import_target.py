@@ -1,4 +1,4 @@
-"""Finds the file that a draft belongs in, and compares the draft with the existing file."""
+"""Finds the file for a parsed table (a *draft*), and compares the table with the existing file."""
 
 from __future__ import annotations
 

@@ -19,7 +19,7 @@ from generator._internal.model.item import DisclosureItem, Field
 _LONGEST_NUMBER = 6
 Cells = tuple[str, ...]
 # How many rows between the same neighbours are compared with each other; keeps the work linear.
-_REACH = 20
+_SEARCH_WINDOW = 20
 
 
 def with_kept_numbers(draft: ParsedTable, config: CountyConfig) -> ParsedTable:
@@ -35,7 +35,7 @@ def with_kept_numbers(draft: ParsedTable, config: CountyConfig) -> ParsedTable:
     before, after = parse_table_rows(path.read_bytes(), schema) or [], draft.rows
     index = schema.fields.index(key)
     old, new = ([row[index] for row in rows] for rows in (before, after))
-    if not _are_numbers(old) or not _are_numbers(new) or not _only_counts(draft.item, key, new):
+    if not _are_numbers(old) or not _are_numbers(new) or not _is_row_counter(draft.item, key, new):
         return draft
     pairs = _pairs(draft.item, key, before, after)
     if not pairs:
@@ -53,7 +53,7 @@ def _are_numbers(cells: Sequence[str]) -> bool:
     return bool(cells) and are_digits and len(set(map(int, cells))) == len(cells)
 
 
-def _only_counts(item: DisclosureItem, key: Field, numbers: Sequence[str]) -> bool:
+def _is_row_counter(item: DisclosureItem, key: Field, numbers: Sequence[str]) -> bool:
     """Return whether a sheet's numbers merely count its rows, and mean nothing outside it."""
     if key.name in series_columns(item) or (item.things is not None and item.things.key == key.name):
         return False
@@ -78,10 +78,12 @@ def _pairs(item: DisclosureItem, key: Field, before: Sequence[Row], after: Seque
         ]
 
     distinctive = [index for index, column in enumerate(compared) if "enum" not in column.constraints]
-    named = [
+    name_columns = [
         index for role in ("person", "lead") for index, column in enumerate(compared) if column.role == role
     ]
-    return matched_rows(contents(before), contents(after), named[0] if named else None, distinctive)
+    return matched_rows(
+        contents(before), contents(after), name_columns[0] if name_columns else None, distinctive
+    )
 
 
 def _numbers(old: Sequence[str], new: Sequence[str], pairs: Mapping[int, int]) -> list[str]:
@@ -164,7 +166,7 @@ def _neighbours(old: int, new: int, pairs: dict[int, int]) -> Iterator[tuple[int
         if index in pairs:
             above, step = pairs[index], 0
         else:
-            yield index, gaps.get(above, [])[max(0, step - _REACH) : step + _REACH]
+            yield index, gaps.get(above, [])[max(0, step - _SEARCH_WINDOW) : step + _SEARCH_WINDOW]
             step += 1
 
 

@@ -1,4 +1,7 @@
-"""Computes how changes to some tables affect the village's other tables."""
+"""Computes how changes to some tables affect the village's other tables.
+
+A table *follows* a change, or is *carried*, when its balances and totals are recomputed from it.
+"""
 
 from __future__ import annotations
 
@@ -69,15 +72,15 @@ def consequences_of(
             if path in valid or (path in paths and finding.code in ("continuity", "cross-total"))
         ]
         # A summary that is wrong even so stays as its author wrote it, and so do those after it.
-        left = [
+        not_updated = [
             table.resource for table in broken if not table.is_same_item and table.resource.path in contents
         ]
-        if not left:
+        if not not_updated:
             return Consequences(tuple(carried), tuple(broken))
         contents = {
             path: content
             for path, content in contents.items()
-            if valid[path].item.name != left[0].item.name or valid[path].period < left[0].period
+            if valid[path].item.name != not_updated[0].item.name or valid[path].period < not_updated[0].period
         }
 
 

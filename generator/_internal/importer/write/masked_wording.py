@@ -21,7 +21,7 @@ from generator._internal.privacy.detectors.named_facts import IsAllowed, masked_
 
 
 def with_masked_names(draft: ParsedTable, config: CountyConfig, day: date) -> ParsedTable:
-    """Return a table in its masked wording, with a finding at each cell that says how it now reads."""
+    """Return the table with sensitive names masked, and a finding at each changed cell."""
     path = path_of(draft, config)
     is_allowed = load_allowances(config.root).of_file(config.display_path(path) if path else "", day)
     records, findings = [], list(draft.findings)
@@ -36,7 +36,7 @@ def with_masked_names(draft: ParsedTable, config: CountyConfig, day: date) -> Pa
 
 
 def masked_fields(fields: Mapping[str, str], is_allowed: IsAllowed) -> dict[str, str]:
-    """Return the fields of a document's form in their masked wording; each row of a list is one record."""
+    """Return a document's form fields with sensitive names masked; each row of a list is one record."""
     masked = dict(fields)
     for _row, group in groupby(sorted(fields, key=_row_of), key=_row_of):
         names = list(group)

@@ -1,4 +1,7 @@
-"""Builds the line of publications.csv from a sheet's footer, and appends it."""
+"""Builds the line of publications.csv from a sheet's footer, and appends it.
+
+The *register* is a village's publications.csv. A *draft* is a parsed table that is not written yet.
+"""
 
 from __future__ import annotations
 

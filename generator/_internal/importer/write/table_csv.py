@@ -50,8 +50,8 @@ def csv_content(schema: TableSchema, rows: Sequence[Row], header: Container[str]
     buffer = io.StringIO(newline="")
     writer = csv.writer(buffer, lineterminator="\n")
     writer.writerow([schema.fields[index].name for index in indexes])
-    is_whole = len(indexes) == len(schema.fields)
-    writer.writerows(rows if is_whole else ([row[index] for index in indexes] for row in rows))
+    has_all_columns = len(indexes) == len(schema.fields)
+    writer.writerows(rows if has_all_columns else ([row[index] for index in indexes] for row in rows))
     return buffer.getvalue().encode("utf-8")
 
 
@@ -90,7 +90,7 @@ def difference(
     """Return the difference of two versions; 8 equals 8.00, and a new order of rows is a change.
 
     If a key occurs twice, whole rows are compared: pairing them by key would be a guess. The checks of
-    ``item`` say which cells merely follow.
+    ``item`` say which cells are derived from others.
     """
     names = [column.name for column in schema.fields]
     old, new = table_of(names, before), table_of(names, after)
@@ -98,7 +98,7 @@ def difference(
     if isinstance(found, CompareProblem):
         found = compare_tables(old, new, schema, key=())
     assert not isinstance(found, CompareProblem), "a schema names each column once"
-    followed = _followed_lines(found, old, new, item) if item is not None and found.changed else set()
+    followed = _derived_change_lines(found, old, new, item) if item is not None and found.changed else set()
     changes = RowsDiff(
         added=tuple(row.cells for row in found.added),
         removed=tuple(row.cells for row in found.removed),
@@ -112,13 +112,13 @@ def difference(
     return replace(changes, is_reordered=found.is_reordered and not changes)
 
 
-def _followed_lines(found: TableDiff, old: TextTable, new: TextTable, item: DisclosureItem) -> set[int]:
+def _derived_change_lines(found: TableDiff, old: TextTable, new: TextTable, item: DisclosureItem) -> set[int]:
     """Return the lines of the rows that differ only as a result of others; a new opening is a change."""
-    entered = find_manual_changes(found, old, new, item.schema, item)
-    reported = {row.after.line for row in entered.changed}
+    manual_changes = find_manual_changes(found, old, new, item.schema, item)
+    reported = {row.after.line for row in manual_changes.changed}
     if item.has_check(RunningBalance):
         flows = [index for index, column in enumerate(item.schema.fields) if column.role in MONEY_ROLES]
         reported |= {row.after.line for row in found.changed if not any(row.after.cells[at] for at in flows)}
-    if not reported and not entered:
+    if not reported and not manual_changes:
         reported = {found.changed[0].after.line}
     return {row.after.line for row in found.changed} - reported

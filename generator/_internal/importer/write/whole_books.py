@@ -1,4 +1,8 @@
-"""Ensures that a period has one ledger per account, and that a partial import loses no rows."""
+"""Ensures that a period has one ledger per account, and that a partial import loses no rows.
+
+A *book* is a cash ledger, a *series* the key of one of its accounts, and a *side* its income or expense
+column. A *draft* is a parsed table that is not written yet.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +25,7 @@ Cells = Mapping[str, str]
 
 
 @dataclass(frozen=True, slots=True)
-class _Movement:
+class _Transaction:
     """One receipt or payment; ``side`` is the name of its column."""
 
     series: Series
@@ -48,8 +52,10 @@ def rival_book(table: ImportedTable, others: Iterable[ImportedTable]) -> Importe
             table.target.state,
         ):
             continue  # books that stand side by side already can still be corrected
-        movements, its = (_movements(draft.item, _cells(table)) for table in (draft, other.draft))
-        is_version = other.target.path == table.target.path and bool(_matching_old_entries(its, movements))
+        movements, other_movements = (_movements(draft.item, _cells(table)) for table in (draft, other.draft))
+        is_version = other.target.path == table.target.path and bool(
+            _matching_old_entries(other_movements, movements)
+        )
         if not is_version and _shared_accounts(draft, _cells(other.draft)):
             return other
     return None
@@ -79,8 +85,8 @@ def clash_with_records(table: ImportedTable, config: CountyConfig) -> Finding | 
     return None
 
 
-def _lost(draft: ParsedTable, stored: Sequence[Cells]) -> list[_Movement]:
-    """Return the stored entries of an account, a side or a stretch of days of which ``draft`` is silent."""
+def _lost(draft: ParsedTable, stored: Sequence[Cells]) -> list[_Transaction]:
+    """Return the stored entries of an account, a side or a stretch of days that ``draft`` does not cover."""
     old, new = _movements(draft.item, stored), _movements(draft.item, _cells(draft))
     kept = _matching_old_entries(old, new)
     gone = [move for move in old if move not in kept]
@@ -100,10 +106,10 @@ def _lost(draft: ParsedTable, stored: Sequence[Cells]) -> list[_Movement]:
     ]
 
 
-def _matching_old_entries(old: Iterable[_Movement], new: Iterable[_Movement]) -> set[_Movement]:
-    """Return the ``old`` entries that are among the ``new``, with at most one thing about them changed."""
+def _matching_old_entries(old: Iterable[_Transaction], new: Iterable[_Transaction]) -> set[_Transaction]:
+    """Return the ``old`` entries that are among the ``new``, with at most one attribute changed."""
 
-    def marks(move: _Movement) -> set[tuple[object, ...]]:
+    def marks(move: _Transaction) -> set[tuple[object, ...]]:
         # The two halves of a transfer differ in both account and side, and are two entries.
         parts = (move.series, move.side, move.day, move.summary, move.amount)
         return {(*parts[:index], None, *parts[index + 1 :]) for index in range(len(parts))}
@@ -137,11 +143,11 @@ def _read_stored_rows(path: Path, item: DisclosureItem) -> list[Cells]:
     return [dict(zip(names, row, strict=True)) for row in rows or ()]
 
 
-def _movements(item: DisclosureItem, rows: Sequence[Cells]) -> list[_Movement]:
+def _movements(item: DisclosureItem, rows: Sequence[Cells]) -> list[_Transaction]:
     day, lead, *sides = (item.schema.name_of(role) or "" for role in ("date", "lead", "income", "expense"))
     names = series_columns(item)
     return [
-        _Movement(tuple(row[name] for name in names), side, row[day], row[lead], amount)
+        _Transaction(tuple(row[name] for name in names), side, row[day], row[lead], amount)
         for row in rows
         for side in sides
         if (amount := _amount(row[side]))

@@ -1,4 +1,8 @@
-"""Records for each paragraph and table row of a text whether and where it was used."""
+"""Records for each paragraph and table row of a text whether and where it was used.
+
+That outcome is the line's *disposition*. A line is *open* while it is unresolved: the clerk must keep it or
+leave it out before the document can be written.
+"""
 
 from __future__ import annotations
 
@@ -93,7 +97,7 @@ def _update_disposition(
 
 def _is_in_field(item: DisclosureItem, name: str, text: str, field_texts: Mapping[str, str]) -> bool:
     columns = item.parts[name].fields if name in item.parts else (item.schema.field_named(name),)
-    there = field_texts.get(name, "")
-    return normalise_label(text) in there or any(
-        normalise_label(tidy_cell(column, text)) in there for column in columns
+    field_text = field_texts.get(name, "")
+    return normalise_label(text) in field_text or any(
+        normalise_label(tidy_cell(column, text)) in field_text for column in columns
     )

@@ -27,7 +27,7 @@ _HEADED = lazy_regex(r"(?:【([^】]{1,30})】|([^，。；：:！？\s]{1,12})[
 _HEADING_LENGTH = 15
 _HALF_DAY = lazy_regex("[自于在从]?[0-9年月日]+$")
 _CLAUSE = lazy_regex(r"[，。；,;()（）\n]")
-# What the township most often strikes from rules that it reviews. Words only raise the question.
+# The clauses that a township's review most often removes. A match only produces a warning.
 _QUESTIONABLE = (
     (
         re.compile("(?<![不得止])(?:罚款|没收)"),
@@ -48,14 +48,14 @@ def is_article(text: str) -> bool:
 
 
 def take_articles(reading: DocumentReading) -> None:
-    """Take numbered articles into the numbered list; what appears before the first one stays open."""
+    """Take numbered articles into the numbered list; what appears before the first one is left unassigned."""
     parts = reading.item.parts.items()
     found = next(((p, s) for p, s in parts if s.name_of("number") and s.name_of("text")), None)
     if found is None or found[0] in reading.lengths:
         return
-    part, schema = found
+    list_name, schema = found
     lines = list(reading.unassigned_lines())
-    starts = _with_own_numbers(_starts(lines), lines)
+    starts = _with_printed_numbers(_starts(lines), lines)
     articles: list[tuple[int, list[tuple[int, str]]]] = []
     for index, line in lines:
         if index in starts:
@@ -68,32 +68,32 @@ def take_articles(reading: DocumentReading) -> None:
         title, text = _split_heading("\n".join(text for _index, text in texts if text))
         for role, cell in {"number": str(number), "lead": title, "text": text}.items():
             if name := schema.name_of(role):
-                reading.fields[field_name(part, row, name)] = cell
+                reading.fields[field_name(list_name, row, name)] = cell
         reading.notes += [
             _(note).format(number=number) for words, note in _QUESTIONABLE if words.search(text)
         ]
         for index, words in texts:
-            reading.consumed_by.setdefault(index, []).append(part)
-            reading.note(index, part, _split_heading(words)[1].rstrip("：:"))
+            reading.consumed_by.setdefault(index, []).append(list_name)
+            reading.note(index, list_name, _split_heading(words)[1].rstrip("：:"))
 
 
-def _with_own_numbers(
+def _with_printed_numbers(
     starts: dict[int, tuple[int, str]], lines: Sequence[tuple[int, Paragraph]]
 ) -> dict[int, tuple[int, str]]:
     """Return the articles under the numbers that the text shows, unless these begin anew in a chapter."""
-    shown = {
+    printed = {
         index: _parse_integer(match[1])
         for index, line in lines
         for style in _STYLES
         if index in starts and (match := style.match(line.text))
     }
-    if len(shown) < len(starts) or any(before >= after for before, after in pairwise(shown.values())):
+    if len(printed) < len(starts) or any(before >= after for before, after in pairwise(printed.values())):
         return starts
-    return {index: (shown[index], text) for index, (_number, text) in starts.items()}
+    return {index: (printed[index], text) for index, (_number, text) in starts.items()}
 
 
 def _starts(lines: Sequence[tuple[int, Paragraph]]) -> dict[int, tuple[int, str]]:
-    """Return number and first words of each article, by its block."""
+    """Return number and first words of each article, by block index."""
     lines = [(position, line) for position, line in lines if not line.cells]
     style = next((s for s in _STYLES if any(s.fullmatch(line.text) for _index, line in lines)), None)
     listed = [(position, line) for position, line in lines if line.is_numbered and line.label != "·"]
@@ -116,10 +116,10 @@ def _starts(lines: Sequence[tuple[int, Paragraph]]) -> dict[int, tuple[int, str]
         listed = listed or [(position, line) for position, line in lines if line.is_numbered]
         typed = [(position, m[2]) for position, m in matches if listed and position > listed[-1][0]]
         numbers = [_parse_integer(m[1]) for position, m in matches if listed and position > listed[-1][0]]
-        # The last articles may have been typed on, with their numbers.
-        goes_on = numbers == list(range(len(listed) + 1, len(listed) + len(typed) + 1))
+        # The last articles may have hand-typed numbers that continue Word's automatic ones.
+        continues = numbers == list(range(len(listed) + 1, len(listed) + len(typed) + 1))
         texts = [(position, line.text.removeprefix(line.label).strip()) for position, line in listed]
-        return {position: (n, text) for n, (position, text) in enumerate(texts + typed * goes_on, 1)}
+        return {position: (n, text) for n, (position, text) in enumerate(texts + typed * continues, 1)}
     chapters = [position for position, line in lines if _CHAPTER.fullmatch(line.text)]
     last, inner, before = 0, 0, -1
     for index, (position, match) in enumerate(matches):

@@ -1,4 +1,7 @@
-"""Extracts an election's candidates and winners from running text."""
+"""Extracts an election's candidates and winners from running text.
+
+The ``take_`` functions copy what they find into the fields of a DocumentReading, the parser's state.
+"""
 
 from __future__ import annotations
 
@@ -65,7 +68,7 @@ def take_candidates(reading: DocumentReading) -> None:
     found = _list_of(reading)
     if found is None:
         return
-    part, schema = found
+    list_name, schema = found
     rounds, outcome = (schema.field_named(schema.name_of(role) or "") for role in ("round", "outcome"))
     won, lost, *_open = map(str, outcome.constraints["enum"])
     are_elected, caption = False, ""
@@ -77,19 +80,19 @@ def take_candidates(reading: DocumentReading) -> None:
             )
             caption = post_above(reading, index + 1)
             continue
-        held = round_at(reading, index, rounds)
-        listed = {row.get(schema.name_of("candidate") or "") for row in rows_of(reading.fields, part)}
+        voting_round = round_at(reading, index, rounds)
+        listed = {row.get(schema.name_of("candidate") or "") for row in rows_of(reading.fields, list_name)}
         if not post and all(match["candidate"] in listed for match in candidates):
             # A sentence that repeats the table.
             continue
         for match in candidates:
             cells = {role: match[role] or "" for role in ("candidate", "votes", "against", "abstained")}
-            cells |= {"round": held, "post": match["post"] or post or caption}
+            cells |= {"round": voting_round, "post": match["post"] or post or caption}
             cells["votes"] = cells["votes"].replace(",", "")
             is_elected = match["won"] or are_elected or line.text.startswith(won)
             cells["outcome"] = lost if match["lost"] else won if is_elected else ""
             reading.add_row(
-                index, part, {schema.name_of(role) or "": text for role, text in cells.items() if text}
+                index, list_name, {schema.name_of(role) or "": text for role, text in cells.items() if text}
             )
 
 
@@ -99,22 +102,22 @@ def _candidates_in(text: str) -> tuple[str, list[re.Match[str]]]:
     if match is None or re.sub(r"\W", "", _CANDIDATE.sub("", match[2])):
         return "", []
     found = list(_CANDIDATE.finditer(match[2]))
-    is_sound = all(
+    is_valid = all(
         not _NO_NAME.search(m["candidate"]) and (match[1] or m["verb"] or m["won"] or m["lost"])
         for m in found
     )
-    return match[1] or "", found if is_sound else []
+    return match[1] or "", found if is_valid else []
 
 
 def doubt_unread_candidates(reading: DocumentReading) -> None:
-    """Leave a line open that gives votes which no candidate's row has."""
+    """Flag for the clerk each line with a vote count that is in no candidate's row."""
     found = _list_of(reading)
     if found is None:
         return
-    taken = {row.get(found[1].name_of("votes") or "") for row in rows_of(reading.fields, found[0])}
+    recorded_votes = {row.get(found[1].name_of("votes") or "") for row in rows_of(reading.fields, found[0])}
     for index, line in list(reading.unassigned_lines()):
         votes = {"".join(counts).replace(",", "") for counts in _VOTES_WON.findall(line.text)}
-        if votes - taken and not line.cells:
+        if votes - recorded_votes and not line.cells:
             why = _("写了得票，但认不准是不是这一次的、是谁的；请写成「委员：张三，得票 560 票，当选」")
             reading.dispositions[index] = (OPEN, why)
 
@@ -124,10 +127,10 @@ def take_outcomes(reading: DocumentReading) -> None:
     found = _list_of(reading)
     if found is None:
         return
-    part, schema = found
+    list_name, schema = found
     post, name, outcome = (schema.name_of(role) or "" for role in ("post", "candidate", "outcome"))
     won, lost, *_open = map(str, schema.field_named(outcome).constraints["enum"])
-    rows = rows_of(reading.fields, part)
+    rows = rows_of(reading.fields, list_name)
     winners: dict[str, set[str]] = {}
     for index, line in reading.paragraphs():
         for names, office in re.findall(
@@ -138,10 +141,10 @@ def take_outcomes(reading: DocumentReading) -> None:
             named = {re.sub(r"同志|等.*|\s", "", word) for word in re.split("[、和]", names)}
             if named <= {row.get(name, "").replace(" ", "") for row in rows if row.get(post) == office}:
                 winners.setdefault(office, set()).update(named)
-                reading.note(index, part, won)
+                reading.note(index, list_name, won)
     is_final = not any("另行选举" in line.text for _index, line in reading.paragraphs())
     for number, row in enumerate(rows):
         elected = winners.get(row.get(post, ""))
         is_elected = row.get(name, "").replace(" ", "") in (elected or ())
         if elected and not row.get(outcome) and (is_elected or is_final):
-            reading.fields[field_name(part, number, outcome)] = won if is_elected else lost
+            reading.fields[field_name(list_name, number, outcome)] = won if is_elected else lost

@@ -15,9 +15,11 @@ from generator._internal.messages import _
 from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
 
-_PART = r"\s*[0-9０-９一二三四五六七八九十廿]{1,3}\s*"
+_MONTH_OR_DAY = r"\s*[0-9０-９一二三四五六七八九十廿]{1,3}\s*"
 _YEAR = r"[12１２一二][0-9０-９〇零○OΟО一二三四五六七八九]{3}\s*"
-DAY = re.compile(rf"{_YEAR}[年./-]{_PART}[月./-]{_PART}[日号]?|{_PART}月{_PART}[日号]")
+DAY = re.compile(
+    rf"{_YEAR}[年./-]{_MONTH_OR_DAY}[月./-]{_MONTH_OR_DAY}[日号]?|{_MONTH_OR_DAY}月{_MONTH_OR_DAY}[日号]"
+)
 _ENDING = lazy_regex("(?:日期|时间|名称|单位|地点|日|人|数)$")
 _SENTENCE, _CLAUSE = re.compile(r"[。；;\n]"), re.compile(r"[，,()（）]")
 # The words by which a clause dates an event, where the name of its field would match too much.
@@ -61,7 +63,7 @@ def day_in(text: str, signed: date | None) -> date | None:
 
 
 def take_signature(reading: DocumentReading) -> tuple[int, date] | None:
-    """Understand the signing body and the day below a text; return that day and its block."""
+    """Parse the sign-off (organisation and date); return the block index and value of its date."""
     lines = [(index, _signature(line.text)) for index, line in reading.paragraphs() if not line.cells][1:]
     runs: list[list[tuple[int, str, str]]] = [[]]
     for index, signature in lines:
@@ -70,9 +72,9 @@ def take_signature(reading: DocumentReading) -> tuple[int, date] | None:
         else:
             runs[-1].append((index, *signature))
     # Before the end of the text, as above an attachment, only a body together with a day is a signature.
-    whole = [run for run in runs if any(body for _n, body, _d in run) and any(day for _n, _b, day in run)]
+    complete = [run for run in runs if any(body for _n, body, _d in run) and any(day for _n, _b, day in run)]
     signed, bodies = None, []
-    for index, body, words in whole[-1] if whole else runs[-1]:
+    for index, body, words in complete[-1] if complete else runs[-1]:
         day = day_in(words, None)
         if words and day is None:
             continue
@@ -91,7 +93,7 @@ def take_signature(reading: DocumentReading) -> tuple[int, date] | None:
 
 
 def _signature(text: str) -> tuple[str, str] | None:
-    """Return the body and the day of a line that has nothing else; both are empty for signers."""
+    """Return the organisation and date of a sign-off line, else None; both are "" for signers' names."""
     if is_signers(text):
         return "", ""
     day = DAY.search(text)
@@ -149,7 +151,7 @@ def take_dates(reading: DocumentReading, signed: tuple[int, date] | None) -> Non
 
 
 def _is_cited(sentence: str, clause: str, words: str) -> bool:
-    """Return whether a day is that of another event, or of a paper that the text cites or repeals."""
+    """Return whether a day is that of another event, or of a document that the text cites or repeals."""
     before, _words, after = clause.partition(words)
     is_repealed = re.match(r"[^起]{0,12}的", after) and re.search("废止|作废|失效", sentence)
     is_other = is_of_other_event(sentence.partition(words)[0]) or is_of_other_event(after.partition("了")[0])

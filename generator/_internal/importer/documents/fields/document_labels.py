@@ -42,7 +42,7 @@ def is_form(item: DisclosureItem, rows: Sequence[Sequence[str]]) -> bool:
 
 
 def take_labels(reading: DocumentReading, forms: set[int], signed: date | None) -> None:
-    """Take labelled values from paragraphs, and from the rows ``forms``."""
+    """Fill fields from labelled values; ``forms`` are the block indexes of rows of form-like tables."""
     names = _fields_by_label(reading.item)
     for index, line in list(reading.unassigned_lines()):
         pairs = _cell_pairs(line, names) if index in forms else _pairs(line)
@@ -62,22 +62,24 @@ def _take(
     names: Mapping[str, Field],
     signed: date | None,
 ) -> bool:
-    """Fill the field of a label, and return whether that leaves nothing of the pair to keep."""
+    """Fill the field of a label, and return whether the pair was consumed completely."""
     stem = label_stem(label)
     # 会议通知 is 通知, but the longer label says more than the field.
     longer = next((column for name, column in names.items() if len(name) > 1 and stem.endswith(name)), None)
     column = names.get(label) or names.get(stem) or (None if is_of_other_event(label) else longer)
     if column is None or not text:
         return is_signers(f"{label}：{text}") or (column is not None and not text)
-    is_whole = stem in names or column.role in ("lead", "text") or stem.removeprefix("会议") in names
+    is_consumed = stem in names or column.role in ("lead", "text") or stem.removeprefix("会议") in names
     words = DAY.findall(text) if column.type == "date" else []
     day = day_in(words[0], signed if column.role == "date" else None) if len(words) == 1 else None
     if day:
         rest = text.replace(words[0], "")
-        is_whole = is_whole and (not rest.strip() or (column.role == "date" and bool(_CLOCK.fullmatch(rest))))
+        is_consumed = is_consumed and (
+            not rest.strip() or (column.role == "date" and bool(_CLOCK.fullmatch(rest)))
+        )
     elif column.type == "date" and stem not in names:
         return False
-    return reading.quote(index, column.name, day.isoformat() if day else text) and is_whole
+    return reading.quote(index, column.name, day.isoformat() if day else text) and is_consumed
 
 
 def _pairs(line: Paragraph) -> list[tuple[str, str]]:

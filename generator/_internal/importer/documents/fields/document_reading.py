@@ -1,4 +1,8 @@
-"""The parser state while a text's paragraphs and tables are assigned to fields."""
+"""The parser state while a text's paragraphs and tables are assigned to fields.
+
+A *block* is a paragraph, a table row or unreadable content. Its *disposition* is what the import did with it
+(see document_account). ``part`` is the name of one of the document's lists.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +41,7 @@ class DocumentReading:
         return True
 
     def quote(self, index: int, name: str, text: str) -> bool:
-        """Fill a field with some words of a block, which stays open; return whether it was filled."""
+        """Fill a field with some words of a block, without consuming it; return whether it was filled."""
         if not text.strip() or self.fields.get(name):
             return False
         self.fields[name] = text

@@ -20,8 +20,8 @@ from generator._internal.model.item import TableSchema
 from generator._internal.system.lazy_regex import lazy_regex
 
 # A text must state at least this many counts to fill a list of votes.
-_LEAST_COUNTS = 2
-_MOST_QUOTED = 12
+_MIN_COUNTS = 2
+_MAX_QUOTED = 12
 # How minutes and reports word a count, by the role of its column.
 _WORDS = {
     "yes": ("赞成",),
@@ -36,7 +36,7 @@ _BETWEEN = "(?:的|[村居选]民|代表|党员|成员|会议?|人员|副?主任
 _COUNT = r"[0-9]{1,3}(?:[,，\s][0-9]{3})+|[0-9]+|[零一二两三四五六七八九十百千]+"
 _BARE = r"(?:[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?![0-9%]|[.,，\s][0-9])"
 # What may be left of a line whose counts were taken, without anything being lost.
-_FILLING = lazy_regex(r"(?:参[加会]|出席|到会|表决|投票)(?:人员|人数|情况|结果)|其中|[\W_]")
+_FILLER_WORDS = lazy_regex(r"(?:参[加会]|出席|到会|表决|投票)(?:人员|人数|情况|结果)|其中|[\W_]")
 _FAILED = lazy_regex("(?:未|没有?|不)(?:能|予以?|获得?|被|有){0,2}(?:表决|审议)?通过|否决(?!权)")
 # 通过 also means "by means of", but not at the end of a clause or behind a word of voting.
 _PASSED = lazy_regex(r"通过(?=[，。；,;）)\s]|$)|(?:表决|审议|一致|全票|举手|鼓掌)通过")
@@ -51,21 +51,21 @@ def take_votes(reading: DocumentReading) -> None:
 
     A count that would be a guess stays empty, so that the check asks for it; a note quotes the candidates.
     """
-    # A row that has filled a field or a list is spent; a sentence may still hold counts.
+    # A row that has filled a field or a list is not read again; a sentence may still hold counts.
     texts = {
         n: line.text for n, line in reading.paragraphs() if not (line.cells and n in reading.consumed_by)
     }
     # A list of one row for each person or group has no counts of the whole.
     counted = {
-        part: _counts(schema, texts)
-        for part, schema in reading.item.parts.items()
+        list_name: _counts(schema, texts)
+        for list_name, schema in reading.item.parts.items()
         if not schema.name_of("nominated")
     }
-    part = max(counted, key=lambda candidate: len(counted[candidate]), default="")
-    if not part or len(counted[part]) < _LEAST_COUNTS:
+    list_name = max(counted, key=lambda candidate: len(counted[candidate]), default="")
+    if not list_name or len(counted[list_name]) < _MIN_COUNTS:
         return
-    schema, mentions, cells = reading.item.parts[part], counted[part], {}
-    rows = rows_of(reading.fields, part)
+    schema, mentions, cells = reading.item.parts[list_name], counted[list_name], {}
+    rows = rows_of(reading.fields, list_name)
     if rows:
         # The attendance above a table of motions holds for each, unless its rows are meetings of their own.
         names_in_rows = {name for row in rows for name in row}
@@ -76,38 +76,38 @@ def take_votes(reading: DocumentReading) -> None:
         reading.notes += [several_votes()] if len(rows) > 1 else []
     day = day_of(reading.item, tidy_fields(reading.item, reading.fields))
     doubts = doubtful_counts(reading, schema, mentions, day)
-    reading.notes += [_question(part, why, names, mentions) for why, names in doubts.items()]
-    rests: dict[int, str] = {}
+    reading.notes += [_question(list_name, why, names, mentions) for why, names in doubts.items()]
+    remainders: dict[int, str] = {}
     for name, hits in mentions.items():
         for hit in () if any(name in names for names in doubts.values()) else hits:
             cells[name] = hit.count
-            reading.note(hit.place, part, hit.count)
-            rests[hit.place] = rests.get(hit.place, texts[hit.place]).replace(hit.words, "", 1)
-    for index, rest in rests.items():
-        if not _FILLING.sub("", rest):
-            reading.consumed_by.setdefault(index, []).append(part)
+            reading.note(hit.place, list_name, hit.count)
+            remainders[hit.place] = remainders.get(hit.place, texts[hit.place]).replace(hit.words, "", 1)
+    for index, rest in remainders.items():
+        if not _FILLER_WORDS.sub("", rest):
+            reading.consumed_by.setdefault(index, []).append(list_name)
     cells |= {schema.name_of("date") or "": day.isoformat()} if day else {}
     for column in schema.fields:
         choices = [str(word) for word in column.constraints.get("enum", ())]
         if column.role == "round" and column.is_required:
-            held = {round_at(reading, index, column) for index in rests}
-            cells[column.name] = held.pop() if len(held) == 1 else ""
+            voting_rounds = {round_at(reading, index, column) for index in remainders}
+            cells[column.name] = voting_rounds.pop() if len(voting_rounds) == 1 else ""
         elif column.role == "body":
             # The lines of the counts know best who voted, then the title.
-            nearest = ([texts[index] for index in rests], list(texts.values())[:1], texts.values())
+            nearest = ([texts[index] for index in remainders], list(texts.values())[:1], texts.values())
             named = next(filter(None, (_words_found_in(choices, lines) for lines in nearest)), set())
             cells |= {column.name: named.pop()} if len(named) == 1 else {}
     # Without a cell there would be no row, and no question.
     cells = cells if any(cells.values()) else {next(iter(mentions), ""): "？"}
     for row in range(len(rows) or 1):
-        reading.fields |= {field_name(part, row, name): text for name, text in cells.items() if name}
+        reading.fields |= {field_name(list_name, row, name): text for name, text in cells.items() if name}
 
 
-def _question(part: str, why: str, names: Sequence[str], mentions: Mentions) -> str:
+def _question(list_name: str, why: str, names: Sequence[str], mentions: Mentions) -> str:
     hits = sorted((hit for name in names for hit in mentions[name]), key=lambda hit: (hit.place, hit.start))
-    words = "、".join(hit.words for hit in hits[:_MOST_QUOTED]) + "…" * (len(hits) > _MOST_QUOTED)
+    words = "、".join(hit.words for hit in hits[:_MAX_QUOTED]) + "…" * (len(hits) > _MAX_QUOTED)
     return _("{cells}没有填：{why}。原文写的是：{words}。请填上这一次的数").format(
-        cells="".join(f"「{part}.1.{name}」" for name in names), why=why, words=words
+        cells="".join(f"「{list_name}.1.{name}」" for name in names), why=why, words=words
     )
 
 
@@ -150,8 +150,12 @@ def take_seats(reading: DocumentReading) -> None:
     Where the text gives none, the number of elected candidates is used, with a warning.
     """
     parts = reading.item.parts
-    seats = next(((part, schema) for part, schema in parts.items() if schema.name_of("seats")), None)
-    candidates = next(((part, schema) for part, schema in parts.items() if schema.name_of("nominated")), None)
+    seats = next(
+        ((list_name, schema) for list_name, schema in parts.items() if schema.name_of("seats")), None
+    )
+    candidates = next(
+        ((list_name, schema) for list_name, schema in parts.items() if schema.name_of("nominated")), None
+    )
     if seats is None or candidates is None or rows_of(reading.fields, seats[0]):
         return
     column_names = {role: seats[1].name_of(role) or "" for role in ("round", "post", "seats")}
@@ -194,15 +198,15 @@ def _elected_counts(schema: TableSchema, rows: Sequence[Mapping[str, str]]) -> d
     for name in {row.get(post, "") for row in rows}:
         candidates = [row for row in rows if row.get(post, "") == name]
         outcomes = [row.get(outcome, "") for row in candidates]
-        is_settled = set(outcomes) <= {won, lost, ""} and len({row.get(round_) for row in candidates}) == 1
-        if won in outcomes and is_settled:
+        is_decided = set(outcomes) <= {won, lost, ""} and len({row.get(round_) for row in candidates}) == 1
+        if won in outcomes and is_decided:
             found[name] = str(outcomes.count(won))
     return found
 
 
 @dataclass(frozen=True, slots=True)
 class CountMention:
-    """A ``count`` in the ``words`` that begin at ``start`` of block ``place``."""
+    """A ``count`` in the ``words`` that begin at offset ``start`` of the block with index ``place``."""
 
     place: int
     start: int
@@ -216,7 +220,7 @@ Mentions = Mapping[str, Sequence[CountMention]]
 def doubtful_counts(
     reading: DocumentReading, schema: TableSchema, mentions: Mentions, day: date | None
 ) -> dict[str, list[str]]:
-    """Return the columns that must be asked for, by reason; the counts of one vote stand or fall together."""
+    """Return the columns that must be asked for, by reason; a doubt covers all counts of a vote."""
     tally = [name for role in ("yes", "no", "abstained") if (name := schema.name_of(role)) in mentions]
     doubts: dict[str, list[str]] = {}
     for names in ([name for name in tally if name], *([name] for name in mentions if name not in tally)):
@@ -234,7 +238,7 @@ def doubtful_counts(
 
 
 def several_votes() -> str:
-    """Return why two motions cannot be taken."""
+    """Return the message that a record can hold the vote on only one motion."""
     return _("原文不止一次表决，而一份记录只存一项议题的表决，几项都要的请分成几份")
 
 
@@ -249,7 +253,7 @@ def _is_cited(reading: DocumentReading, hit: CountMention, day: date | None) -> 
 def _vote_doubt(
     reading: DocumentReading, schema: TableSchema, mentions: Mentions, hits: Sequence[CountMention]
 ) -> str:
-    """Return what speaks against the only counts of a text being those of its only vote."""
+    """Return why the counts may not all belong to a single vote, or ""."""
     yes, no, abstained, present = (
         int(found[0].count) if (found := mentions.get(schema.name_of(role) or "")) else None
         for role in ("yes", "no", "abstained", "present")

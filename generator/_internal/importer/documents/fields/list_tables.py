@@ -27,8 +27,11 @@ _OF_POST = lazy_regex(rf"({POST})(候选人(?:姓名)?|姓名)")
 
 
 @dataclass(slots=True)
-class _Side:
-    """The fields of one of the lists side by side, by column; ``given`` is what its heading says."""
+class _ColumnGroup:
+    """One group of columns, in a table that may repeat its columns side by side.
+
+    ``columns`` maps column index to field. ``given`` holds values for every row, from a heading or caption.
+    """
 
     columns: dict[int, Field] = field(default_factory=dict)
     given: dict[str, str] = field(default_factory=dict)
@@ -41,31 +44,31 @@ def read_list_table(
 
     The list is "" where the table fills none. Totals and footers are not records.
     """
-    part, start, sides = _find_heading(item, table)
-    if not part:
+    list_name, start, groups = _find_heading(item, table)
+    if not list_name:
         return "", {}, 0
-    records = list(_records(item.parts[part], table, start, sides))
-    return part, dict(sorted(dict(reversed(records)).items())), start
+    records = list(_records(item.parts[list_name], table, start, groups))
+    return list_name, dict(sorted(dict(reversed(records)).items())), start
 
 
 def take_list_table(reading: DocumentReading, table: DocumentTable, first: int) -> None:
     """Take a table that fills a list, if it does; its rows are the blocks from ``first`` on."""
-    part, start, sides = _find_heading(reading.item, table)
-    if not part:
+    list_name, start, groups = _find_heading(reading.item, table)
+    if not list_name:
         return
-    schema = reading.item.parts[part]
-    for side in sides:
+    schema = reading.item.parts[list_name]
+    for group in groups:
         for column in schema.fields:
-            if column.role == "round" and column not in side.columns.values():
-                side.given[column.name] = round_at(reading, first, column)
-            elif column.role == "post" and column not in side.columns.values():
-                side.given.setdefault(column.name, post_above(reading, first))
-    records = list(_records(schema, table, start, sides))
+            if column.role == "round" and column not in group.columns.values():
+                group.given[column.name] = round_at(reading, first, column)
+            elif column.role == "post" and column not in group.columns.values():
+                group.given.setdefault(column.name, post_above(reading, first))
+    records = list(_records(schema, table, start, groups))
     for number, cells in records:
-        reading.add_row(first + number, part, cells)
+        reading.add_row(first + number, list_name, cells)
     headings, filled = table.rows[start], {number for number, _cells in records}
-    known = {index for side in sides for index in side.columns}
-    lost = {
+    known = {index for group in groups for index in group.columns}
+    unmapped = {
         index: headings[index] if index < len(headings) and headings[index] else str(index + 1)
         for number in filled
         for index, text in enumerate(table.rows[number])
@@ -73,8 +76,8 @@ def take_list_table(reading: DocumentReading, table: DocumentTable, first: int) 
         and index not in known
         and normalise_label("".join(headings[index : index + 1])) not in _SERIAL
     }
-    doubt = _("「{columns}」这几列没有可以填的格子").format(columns="、".join(lost.values()))
-    reading.dispositions[first + start] = (OPEN, doubt) if lost else (UNDERSTOOD, _("表头"))
+    doubt = _("「{columns}」这几列没有可以填的格子").format(columns="、".join(unmapped.values()))
+    reading.dispositions[first + start] = (OPEN, doubt) if unmapped else (UNDERSTOOD, _("表头"))
     for number, row in enumerate(table.rows[start + 1 :], start + 1):
         if row == headings:
             reading.dispositions[first + number] = (UNDERSTOOD, _("表头"))
@@ -98,26 +101,26 @@ def _total_disposition(total: Sequence[str], rows: Sequence[Sequence[str]]) -> t
     return UNDERSTOOD, _("合计，已核对")
 
 
-def _find_heading(item: DisclosureItem, table: DocumentTable) -> tuple[str, int, list[_Side]]:
-    """Return the list that a table's heading fits best, the row of that heading, and its sides."""
-    best: tuple[int, str, int, list[_Side]] = (1, "", 0, [])
+def _find_heading(item: DisclosureItem, table: DocumentTable) -> tuple[str, int, list[_ColumnGroup]]:
+    """Return the list that a table's heading fits best, the row of that heading, and its groups."""
+    best: tuple[int, str, int, list[_ColumnGroup]] = (1, "", 0, [])
     # Several lists may have the same columns; in a blank form of ours the sheet's name tells them apart.
     parts = sorted(item.parts.items(), key=lambda entry: table.name not in (entry[0], entry[1].title))
     for number, row in enumerate(table.rows[:10]):
         if any(read_amount(text) for text in row):
             # 应到｜35｜实到｜31 is no heading.
             continue
-        for part, schema in parts:
-            sides = _sides(schema, row)
-            count = len(sides[0].columns) + len(sides[0].given)
+        for list_name, schema in parts:
+            groups = _column_groups(schema, row)
+            count = len(groups[0].columns) + len(groups[0].given)
             if count > best[0]:
-                best = (count, part, number, sides)
+                best = (count, list_name, number, groups)
     return best[1:]
 
 
-def _sides(schema: TableSchema, headings: Sequence[str]) -> list[_Side]:
-    """Return the columns under a heading; a new side begins where the first field comes again."""
-    vocabulary, sides, post = Vocabulary(schema), [_Side()], schema.name_of("post")
+def _column_groups(schema: TableSchema, headings: Sequence[str]) -> list[_ColumnGroup]:
+    """Return the columns under a heading; a new group begins where the first field comes again."""
+    vocabulary, groups, post = Vocabulary(schema), [_ColumnGroup()], schema.name_of("post")
     for index, heading in enumerate(headings):
         of_post = _OF_POST.fullmatch(normalise_label(heading)) if post else None
         words = of_post[2] if of_post else heading
@@ -125,42 +128,42 @@ def _sides(schema: TableSchema, headings: Sequence[str]) -> list[_Side]:
         column = column or (vocabulary.field_of("", words[1:]) if words.startswith("得") else None)
         if column is None:
             continue
-        if column is next(iter(sides[-1].columns.values()), None):
-            sides.append(_Side())
-        if column not in sides[-1].columns.values():
-            sides[-1].columns[index] = column
-            sides[-1].given |= {post: of_post[1]} if post and of_post else {}
-    return [side for side in sides if len(side.columns) > 1] or sides[:1]
+        if column is next(iter(groups[-1].columns.values()), None):
+            groups.append(_ColumnGroup())
+        if column not in groups[-1].columns.values():
+            groups[-1].columns[index] = column
+            groups[-1].given |= {post: of_post[1]} if post and of_post else {}
+    return [group for group in groups if len(group.columns) > 1] or groups[:1]
 
 
 def _records(
-    schema: TableSchema, table: DocumentTable, start: int, sides: Sequence[_Side]
+    schema: TableSchema, table: DocumentTable, start: int, groups: Sequence[_ColumnGroup]
 ) -> Iterator[tuple[int, dict[str, str]]]:
     spellings, headings = spellings_for(schema, ColumnMapping(), {}), table.rows[start]
-    for side in sides:
-        given = dict(side.given)
+    for group in groups:
+        defaults = dict(group.given)
         for column in schema.fields:
-            if column.role == "round" and column.is_required and column not in side.columns.values():
-                given.setdefault(column.name, str(column.constraints["enum"][0]))
+            if column.role == "round" and column.is_required and column not in group.columns.values():
+                defaults.setdefault(column.name, str(column.constraints["enum"][0]))
         for number, row in enumerate(table.rows[start + 1 :], start + 1):
-            if row == headings or _is_total_or_footer(row, len(side.columns)):
+            if row == headings or _is_total_or_footer(row, len(group.columns)):
                 continue
             cells = {}
-            for index, column in side.columns.items():
+            for index, column in group.columns.items():
                 if index < len(row) and row[index]:
                     word = _yes_no_value(headings[index], column, row[index])
                     cells[column.name] = spellings.get((column.name, normalise_label(word)), word)
             if cells:
-                yield number, given | cells
+                yield number, defaults | cells
 
 
-def _is_total_or_footer(row: Sequence[str], headed: int) -> bool:
+def _is_total_or_footer(row: Sequence[str], column_count: int) -> bool:
     """Return whether a row is a total, a footer or a note of a single cell."""
     filled = [text for text in row if text]
     return bool(filled) and (
         is_total(filled[0])
         or is_signers(row_text(row))
-        or (len(filled) == 1 and (headed > 2 or is_footer(filled[0])))
+        or (len(filled) == 1 and (column_count > 2 or is_footer(filled[0])))
     )
 
 

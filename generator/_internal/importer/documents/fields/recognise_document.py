@@ -1,4 +1,7 @@
-"""Assigns the paragraphs and tables of a text to the fields of a document."""
+"""Assigns the paragraphs and tables of a text to the fields of a document.
+
+A line's *disposition* is what the import did with it: see document_account.
+"""
 
 from __future__ import annotations
 
@@ -77,22 +80,22 @@ def recognise_document(item: DisclosureItem, blocks: Sequence[Block]) -> Recogni
     is_statement, period = take_statement(reading, tables)
     if not is_statement:
         _take_text(reading, tables)
-    shown = [index for index, line in enumerate(lines) if not isinstance(line, Paragraph) or line.text]
-    account = tuple(_line(reading, index, number) for number, index in enumerate(shown, 1))
-    return RecognisedDocument(tidy_fields(item, reading.fields), account, tuple(reading.notes), period)
+    non_empty = [index for index, line in enumerate(lines) if not isinstance(line, Paragraph) or line.text]
+    source_lines = tuple(_line(reading, index, number) for number, index in enumerate(non_empty, 1))
+    return RecognisedDocument(tidy_fields(item, reading.fields), source_lines, tuple(reading.notes), period)
 
 
 def _take_text(reading: DocumentReading, tables: Mapping[int, DocumentTable]) -> None:
     forms: set[int] = set()
     for first, table in tables.items():
         take_list_table(reading, table, first)
-        places = range(first, first + len(table.rows))
-        rest = [index for index, _line in reading.unassigned_lines() if index in places]
+        row_indexes = range(first, first + len(table.rows))
+        rest = [index for index, _line in reading.unassigned_lines() if index in row_indexes]
         is_of_persons = any(_PERSONS.search(normalise_label(text)) for row in table.rows[:2] for text in row)
         if is_form(reading.item, table.rows):
             forms.update(rest)
-        elif is_of_persons and not any(index in reading.consumed_by for index in places):
-            # Running text is public for good, and a list of persons must not be.
+        elif is_of_persons and not any(index in reading.consumed_by for index in row_indexes):
+            # Running text stays public permanently, and a list of persons must not be.
             reading.dispositions |= dict.fromkeys(rest, (OPEN, _("像是名单：名单请单独导入，到期才能撤下")))
     take_candidates(reading)
     signed = take_signature(reading)
@@ -127,43 +130,43 @@ def _line(reading: DocumentReading, index: int, number: int) -> SourceLine:
 
 
 def _take_title(reading: DocumentReading) -> None:
-    lead_column, lines = reading.item.schema.name_of("lead"), list(reading.unassigned_lines())
-    if not lead_column or not lines:
+    title_column, lines = reading.item.schema.name_of("lead"), list(reading.unassigned_lines())
+    if not title_column or not lines:
         return
     index, line = lines[0]
     is_short = len(line.text) <= _TITLE_LENGTH and not line.text.endswith(("。", "：", "；"))
     if not is_short or line.is_numbered or line.cells or is_article(line.text):
         return
-    if reading.fields.get(lead_column):
+    if reading.fields.get(title_column):
         if index == next(reading.paragraphs())[0] and not re.search("[，：:]", line.text):
             reading.dispositions[index] = (UNDERSTOOD, _("标题"))
         return
-    reading.put(index, lead_column, line.text)
+    reading.put(index, title_column, line.text)
     for after, issue in lines[1:2]:
         # A title may run on in a second line: 某村村民委员会, then 关于停水的通知.
         runs_on = line.text.endswith(("委员会", "合作社")) and re.fullmatch(r"[^，。：]{2,30}", issue.text)
         is_short = len(line.text + issue.text) <= _TITLE_LENGTH and not is_article(issue.text)
         if is_short and not issue.cells and (runs_on or _ISSUE.fullmatch(issue.text)):
-            reading.fields[lead_column] += issue.text
-            reading.note(after, lead_column, issue.text)
-            reading.consumed_by[after] = [lead_column]
+            reading.fields[title_column] += issue.text
+            reading.note(after, title_column, issue.text)
+            reading.consumed_by[after] = [title_column]
 
 
 def _take_enum_values(reading: DocumentReading) -> None:
     """Take an enum value where the title names exactly one; the kind of an election also from its text."""
     title = reading.fields.get(reading.item.schema.name_of("lead") or "", "")
-    whole = "\n".join(line.text for _index, line in reading.paragraphs())
+    full_text = "\n".join(line.text for _index, line in reading.paragraphs())
     for column in reading.item.schema.fields:
         words = [str(word) for word in column.constraints.get("enum", ()) if len(str(word)) > 1]
         named = [word for word in words if word in title]
         if not named and column.role == "kind" and reading.item.layout == "election":
-            named = [word for word in words if word in whole]
+            named = [word for word in words if word in full_text]
         if column.is_required and len(named) == 1:
             reading.fields.setdefault(column.name, named[0])
 
 
 def _take_remaining_text(reading: DocumentReading) -> None:
-    """Add the open lines to the running text; rows of tables only where that text is the document's body."""
+    """Add unassigned lines to the running text; table rows only where that text is the document's body."""
     name = text_field_of(reading.item)
     for index, line in list(reading.unassigned_lines()) if name else ():
         if not line.cells or _is_required(reading.item, name):

@@ -22,9 +22,9 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 BODY = "word/document.xml"
 _OFF = (None, "0", "false", "off")
-_WIDEST = 63  # Word allows no more columns.
-_RAISED = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
-_MARKS = {"tab": " ", "ptab": " ", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
+_MAX_COLUMNS = 63  # Word allows no more columns.
+_SUPERSCRIPTS = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
+_SPECIAL_CHARACTERS = {"tab": " ", "ptab": " ", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
 # Ticks and boxes of the Wingdings fonts, which Word stores by their codes.
 _SYMBOLS = {"F0FC": "√", "F0FB": "×", "F0FE": "☑", "F052": "☑", "0052": "☑", "F0A8": "□", "00A3": "□"}
 _STRUCK, _HIDDEN, _DELETED = N_("划掉的字"), N_("隐藏的字"), N_("修订时删去的字")
@@ -46,7 +46,7 @@ _SERIES = {
 
 
 @dataclass(slots=True)
-class _Shown:
+class _ParagraphBuffer:
     """The text of a paragraph so far, and what follows it: text boxes, footnotes and omissions."""
 
     text: str = ""
@@ -110,36 +110,36 @@ class _WordReader:
         return blocks
 
     def blocks(self, parent: Element) -> Iterator[Block]:
-        shown = _Shown()
+        buffer = _ParagraphBuffer()
         for element in _children(parent, ("p", "tbl", "altChunk")):
             if element.tag != "p":
-                yield from _lines(shown, None)
-                shown = _Shown()
+                yield from _lines(buffer, None)
+                buffer = _ParagraphBuffer()
                 is_table = element.tag == "tbl"
                 yield from self._table(element) if is_table else [Omission(_("插入的文件"), True)]
                 continue
             style = setting_of(element, "pPr/pStyle")
-            self._read_runs(element, style, shown)
+            self._read_runs(element, style, buffer)
             mark = element.find("pPr/rPr")
             is_gone = any(setting_of(mark, tag) is not None for tag in ("del", "moveFrom"))
-            is_hidden = (setting_of(mark, "vanish") not in _OFF) and not shown.text.strip()
+            is_hidden = (setting_of(mark, "vanish") not in _OFF) and not buffer.text.strip()
             # A paragraph whose mark is gone runs on into the next one, and takes no number.
             if not is_gone and not is_hidden:
-                yield from _lines(shown, self._numbering.count(element))
-                shown = _Shown()
-        yield from _lines(shown, None)
+                yield from _lines(buffer, self._numbering.count(element))
+                buffer = _ParagraphBuffer()
+        yield from _lines(buffer, None)
 
-    def _read_runs(self, parent: Element, style: str | None, shown: _Shown) -> None:
+    def _read_runs(self, parent: Element, style: str | None, buffer: _ParagraphBuffer) -> None:
         for run in _children(parent, ("r", "del", "moveFrom", "oMath")):
             if run.tag == "oMath":
-                shown.omit(N_("公式"), may_matter=True)
+                buffer.omit(N_("公式"), may_matter=True)
             elif run.tag != "r":
-                shown.omit(_DELETED)
+                buffer.omit(_DELETED)
             elif unseen := self._why_unseen(run, style) or self._why_white(run, parent, style):
                 if "".join(run.itertext()).strip():
-                    shown.omit(unseen)
+                    buffer.omit(unseen)
             else:
-                self._read_run(run, shown)
+                self._read_run(run, buffer)
 
     def _why_unseen(self, run: Element, style: str | None) -> str:
         for tag, why in (("vanish", _HIDDEN), ("strike", _STRUCK), ("dstrike", _STRUCK)):
@@ -165,20 +165,29 @@ class _WordReader:
         is_seen = self._is_on_colour or is_shaded or _is_colour(setting_of(run, "rPr/highlight"))
         return "" if is_seen else _WHITE_WORDS
 
-    def _read_run(self, run: Element, shown: _Shown) -> None:
-        is_raised = setting_of(run, "rPr/vertAlign") == "superscript"
-        tags = ("t", "sym", "drawing", "pict", "object", "footnoteReference", "endnoteReference", *_MARKS)
+    def _read_run(self, run: Element, buffer: _ParagraphBuffer) -> None:
+        is_superscript = setting_of(run, "rPr/vertAlign") == "superscript"
+        tags = (
+            "t",
+            "sym",
+            "drawing",
+            "pict",
+            "object",
+            "footnoteReference",
+            "endnoteReference",
+            *_SPECIAL_CHARACTERS,
+        )
         for child in _children(run, tags):
             if child.tag == "t":
-                shown.text += (child.text or "").translate(_RAISED if is_raised else {})
+                buffer.text += (child.text or "").translate(_SUPERSCRIPTS if is_superscript else {})
             elif child.tag == "sym":
-                shown.text += _SYMBOLS.get(child.get("char", "").upper(), "□")
-            elif child.tag in _MARKS:
-                shown.text += _MARKS[child.tag]
+                buffer.text += _SYMBOLS.get(child.get("char", "").upper(), "□")
+            elif child.tag in _SPECIAL_CHARACTERS:
+                buffer.text += _SPECIAL_CHARACTERS[child.tag]
             elif child.tag.endswith("Reference"):
-                shown.text += self._note(child)
+                buffer.text += self._note(child)
             else:
-                self._read_drawing(child, shown)
+                self._read_drawing(child, buffer)
 
     def _note(self, reference: Element) -> str:
         """Keep a footnote for the end of the text, and return its mark."""
@@ -190,52 +199,52 @@ class _WordReader:
         self.notes.append(Paragraph(f"{mark} {text}"))
         return mark
 
-    def _read_drawing(self, drawing: Element, shown: _Shown) -> None:
+    def _read_drawing(self, drawing: Element, buffer: _ParagraphBuffer) -> None:
         fills = [fill.get("val") for fill in drawing.findall(".//spPr/solidFill/*")]
         fills += [shape.get("fillcolor") for shape in drawing.iter()]
         for box in _children(drawing, ("txbxContent",)):
-            shown.behind += self.blocks_on(box, is_coloured=any(map(_is_colour, fills)))
+            buffer.behind += self.blocks_on(box, is_coloured=any(map(_is_colour, fills)))
         if drawing.tag == "object":
-            shown.omit(N_("插入的文件"), may_matter=True)
+            buffer.omit(N_("插入的文件"), may_matter=True)
         elif any(element.tag in ("blip", "imagedata", "chart", "relIds") for element in drawing.iter()):
-            shown.omit(N_("图片"), may_matter=True)
+            buffer.omit(N_("图片"), may_matter=True)
 
     def _table(self, table: Element) -> Iterator[Block]:
         rows: list[list[str]] = []
         merges: list[list[int]] = []
         above: dict[int, list[int]] = {}
-        shown = _Shown()
+        buffer = _ParagraphBuffer()
         of_table = (*table.findall("tblPr/shd"), *self._styles.fills(setting_of(table, "tblPr/tblStyle")))
         for row in _children(table, ("tr",)):
             if setting_of(row, "trPr/del") is not None:
-                shown.omit(_DELETED)
+                buffer.omit(_DELETED)
                 continue
-            cells = [""] * min(whole_setting(setting_of(row, "trPr/gridBefore"), 0), _WIDEST)
+            cells = [""] * min(whole_setting(setting_of(row, "trPr/gridBefore"), 0), _MAX_COLUMNS)
             for cell in _children(row, ("tc",)):
                 left, span = len(cells), whole_setting(setting_of(cell, "tcPr/gridSpan"), 1)
-                span = max(1, min(span, _WIDEST - left))
+                span = max(1, min(span, _MAX_COLUMNS - left))
                 if setting_of(cell, "tcPr/vMerge") in ("", "continue") and left in above:
                     above[left][2] = len(rows)
                     text = rows[above[left][0]][left]
                 else:
                     above[left] = [len(rows), left, len(rows), left + span - 1]
                     merges.append(above[left])
-                    text = self._cell_text(cell, shown, cell.findall("tcPr/shd") or of_table)
+                    text = self._cell_text(cell, buffer, cell.findall("tcPr/shd") or of_table)
                 cells += [text, *[""] * (span - 1)]
             rows.append(cells)
-        width = min(max(map(len, rows), default=0), _WIDEST * 2)
+        width = min(max(map(len, rows), default=0), _MAX_COLUMNS * 2)
         if any(map(any, rows)):
             yield DocumentTable(
                 tuple((*row, *[""] * (width - len(row))) for row in rows),
                 merges=tuple((a, b, c, d) for a, b, c, d in merges if (a, b) != (c, d)),
             )
-        yield from shown.behind
+        yield from buffer.behind
 
-    def _cell_text(self, cell: Element, shown: _Shown, shadings: Iterable[Element]) -> str:
+    def _cell_text(self, cell: Element, buffer: _ParagraphBuffer, shadings: Iterable[Element]) -> str:
         blocks = self.blocks_on(cell, is_coloured=_is_shaded(shadings))
         for block in blocks:
-            if isinstance(block, Omission) and block not in shown.behind:
-                shown.behind.append(block)
+            if isinstance(block, Omission) and block not in buffer.behind:
+                buffer.behind.append(block)
         return " ".join(_texts(blocks))
 
 
@@ -247,17 +256,17 @@ def _texts(blocks: list[Block]) -> Iterator[str]:
             yield from (text for row in block.rows for text in row if text)
 
 
-def _lines(shown: _Shown, number: tuple[str, int] | None) -> Iterator[Block]:
+def _lines(buffer: _ParagraphBuffer, number: tuple[str, int] | None) -> Iterator[Block]:
     """Yield each line of a paragraph, the first with its number; then what follows the paragraph."""
-    lines = [line.strip() for line in shown.text.split("\n") if line.strip()]
+    lines = [line.strip() for line in buffer.text.split("\n") if line.strip()]
     # An empty paragraph that has a number is the 序号 of a table's row.
-    if number is not None and number[0] and (lines or not shown.behind):
+    if number is not None and number[0] and (lines or not buffer.behind):
         label, level = number
         first = lines.pop(0) if lines else ""
         gap = "" if label.endswith(("、", "）")) else " "
         yield Paragraph(f"{label}{gap}{first}".strip(), True, label, level)
     yield from map(Paragraph, lines)
-    yield from shown.behind
+    yield from buffer.behind
 
 
 def word_tree(content: bytes | None) -> Element:

@@ -54,13 +54,13 @@ def take_balance(reading: DocumentReading, rows: Sequence[StatementRow], closing
                 doubt(reading, row.place, _("「{label}」不是这张报表的项目").format(label=row.label))
             understand(reading, row.place, _("没有数的行"))
         elif _SECTIONS[len(totals)][2].fullmatch(row.label):
-            part, total, _end = _SECTIONS[len(totals)]
+            list_name, total, _end = _SECTIONS[len(totals)]
             entries = _entries(reading, section)
             _check(reading, row, entries)
             for column, word in words.items():
                 reading.put(row.place, f"{word}{total}", str(row.amount(column)))
             for entry in entries:
-                _add(reading, part, entry, words)
+                _add(reading, list_name, entry, words)
             totals.append(row)
             section = []
         else:
@@ -71,13 +71,20 @@ def _entries(reading: DocumentReading, rows: Sequence[StatementRow]) -> list[Sta
     """Return the rows that add up to a section's total, and the rows 其中 among them."""
     entries: list[StatementRow] = []
     for row in rows:
-        if not any(row.amounts.values()) and not _is_sum_of_nothing(row, entries):
+        if not any(row.amounts.values()) and not _is_zero_net_value(row, entries):
             understand(reading, row.place, _("没有数的行"))
         elif _SUBTOTAL.search(row.label):
             runs = [entries[start:] for start in range(len(entries) + 1)]
-            near = [run for run in runs if any(_sum(run, c) == row.amount(c) != 0 for c in _COLUMNS)]
+            partly_matching = [
+                run for run in runs if any(_sum(run, c) == row.amount(c) != 0 for c in _COLUMNS)
+            ]
             _check(
-                reading, row, next((run for run in runs if _holds(row, run)), near[0] if near else entries)
+                reading,
+                row,
+                next(
+                    (run for run in runs if _adds_up(row, run)),
+                    partly_matching[0] if partly_matching else entries,
+                ),
             )
         elif _NET.search(row.label) and (gross := _gross(row, entries)):
             _check(reading, row, gross)
@@ -91,7 +98,7 @@ def _entries(reading: DocumentReading, rows: Sequence[StatementRow]) -> list[Sta
     return entries
 
 
-def _is_sum_of_nothing(row: StatementRow, entries: Sequence[StatementRow]) -> bool:
+def _is_zero_net_value(row: StatementRow, entries: Sequence[StatementRow]) -> bool:
     """Return whether a net value is stated as 0 below a cost: the asset may be written off in full."""
     return bool(row.amounts and _NET.search(row.label) and _gross(row, entries))
 
@@ -116,7 +123,7 @@ def _sum(rows: Sequence[StatementRow], column: str) -> Decimal:
     return sum((row.amount(column) for row in rows if row.prefix != "其中"), ZERO)
 
 
-def _holds(total: StatementRow, rows: Sequence[StatementRow]) -> bool:
+def _adds_up(total: StatementRow, rows: Sequence[StatementRow]) -> bool:
     return all(total.amount(column) == _sum(rows, column) for column in _COLUMNS)
 
 
@@ -127,10 +134,10 @@ def _check(reading: DocumentReading, total: StatementRow, rows: Sequence[Stateme
     understand(reading, total.place, _("合计，已核对"))
 
 
-def _add(reading: DocumentReading, part: str, row: StatementRow, words: dict[str, str]) -> None:
+def _add(reading: DocumentReading, list_name: str, row: StatementRow, words: dict[str, str]) -> None:
     label = f"{row.prefix}：{row.label}" if row.prefix in ("减", "其中") else row.label
     amounts = {f"{word}数": str(row.amount(column)) for column, word in words.items()}
-    reading.add_row(row.place, part, {"项目": label, **amounts, "备注": row.remark})
+    reading.add_row(row.place, list_name, {"项目": label, **amounts, "备注": row.remark})
     name = words[CLOSING] + _REPEATED.get(label, label)
     if label in _REPEATED and any(column.name == name for column in reading.item.schema.fields):
         reading.put(row.place, name, str(row.amount(CLOSING)))

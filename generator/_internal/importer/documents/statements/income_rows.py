@@ -39,7 +39,7 @@ _TOTALS = {
     "支出合计": ("经营支出", "税金及附加", "管理费用", "公益支出", "其他支出", "所得税费用"),
     "净收益": ("净收益",),
 }
-_PART = "收益"
+_INTERIM_LIST = "收益"
 _COLUMNS = {PERIOD: ("本期数", "本期"), YEAR: ("本年累计", "本年累计")}
 
 
@@ -51,15 +51,15 @@ def is_income(rows: Sequence[StatementRow]) -> bool:
 def take_income(reading: DocumentReading, rows: Sequence[StatementRow], columns: set[str]) -> None:
     """Fill the year's fields, or the list of an interim statement, from the ``columns`` of this year."""
     lines = _lines(reading, rows)
-    proved = {
-        column: _proved_amounts(reading, lines, column) for column in (PERIOD, YEAR) if column in columns
+    verified = {
+        column: _verified_amounts(reading, lines, column) for column in (PERIOD, YEAR) if column in columns
     }
-    if _PART in reading.item.parts:
-        _take_interim(reading, rows, lines, proved)
-    elif proved:
-        _take_year(reading, rows, lines, YEAR if YEAR in proved else PERIOD, proved)
+    if _INTERIM_LIST in reading.item.parts:
+        _take_interim(reading, rows, lines, verified)
+    elif verified:
+        _take_year(reading, rows, lines, YEAR if YEAR in verified else PERIOD, verified)
     for row in rows:
-        if row.place not in reading.consumed_by and not any(row.amount(column) for column in proved):
+        if row.place not in reading.consumed_by and not any(row.amount(column) for column in verified):
             if any(row.amounts.values()):
                 reading.dispositions.setdefault(row.place, (LEFT_OUT, _("只有以前的数")))
             understand(reading, row.place, _("没有数的行"))
@@ -67,35 +67,37 @@ def take_income(reading: DocumentReading, rows: Sequence[StatementRow], columns:
 
 def _lines(reading: DocumentReading, rows: Sequence[StatementRow]) -> dict[str, StatementRow]:
     lines: dict[str, StatementRow] = {}
-    is_part = False
+    is_breakdown = False
     for row in rows:
         name = _SPELLINGS.get(row.label, row.label)
         is_known = name in _LINES and (name != "其他分配" or "可分配收益" in lines)
-        # Only the first of several parts says 其中.
-        is_part = row.prefix == "其中" or (is_part and not is_known)
-        if is_known and not is_part and name not in lines:
+        # Only the first row of a breakdown says 其中 ("of which").
+        is_breakdown = row.prefix == "其中" or (is_breakdown and not is_known)
+        if is_known and not is_breakdown and name not in lines:
             lines[name] = row
-        elif not is_part and (row.amount(PERIOD) or row.amount(YEAR)):
+        elif not is_breakdown and (row.amount(PERIOD) or row.amount(YEAR)):
             doubt(reading, row.place, _("「{label}」不是这张报表的项目").format(label=row.label))
     return lines
 
 
-def _proved_amounts(
+def _verified_amounts(
     reading: DocumentReading, lines: Mapping[str, StatementRow], column: str
 ) -> dict[str, Decimal]:
-    """Return the amounts of a column; a line that the sheet omits has one only where a result proves it."""
+    """Return the amounts of a column; a line that the sheet omits has one only where a total confirms it."""
     amounts = {name: row.amount(column) for name, row in lines.items()}
-    unproved: dict[str, Decimal] = {}
+    unverified: dict[str, Decimal] = {}
     for result, added, deducted in _RESULTS:
-        known = unproved | amounts
+        known = unverified | amounts
         computed = sum((known.get(n, ZERO) for n in added), ZERO) - sum(known.get(n, ZERO) for n in deducted)
-        unproved |= {name: known.get(name, ZERO) for name in (*added, *deducted)} | {result: computed}
+        unverified |= {name: known.get(name, ZERO) for name in (*added, *deducted)} | {result: computed}
         row = lines.get(result)
         # A form for part of a year may leave the distribution empty.
-        if row is None or (column not in row.amounts and _PART in reading.item.parts and "分配" in result):
+        if row is None or (
+            column not in row.amounts and _INTERIM_LIST in reading.item.parts and "分配" in result
+        ):
             amounts.pop(result, None)
         elif amounts[result] == computed:
-            amounts = unproved | amounts
+            amounts = unverified | amounts
         else:
             doubt_sum(reading, row, amounts[result], computed)
     if "净收益" not in amounts:
@@ -105,7 +107,7 @@ def _proved_amounts(
 
 
 def _parts(rows: Sequence[StatementRow], lines: Mapping[str, StatementRow]) -> list[tuple[str, StatementRow]]:
-    """Return every row with the line that it is, or is a part of."""
+    """Return every row with the line that it is, or that it breaks down."""
     names = {id(row): name for name, row in lines.items()}
     found: list[tuple[str, StatementRow]] = []
     for row in rows:
@@ -118,11 +120,11 @@ def _take_year(
     rows: Sequence[StatementRow],
     lines: Mapping[str, StatementRow],
     column: str,
-    proved: Mapping[str, Mapping[str, Decimal]],
+    verified: Mapping[str, Mapping[str, Decimal]],
 ) -> None:
     names = {field.name for field in reading.item.schema.fields}
     reading.fields |= {
-        name: str(amount) for name, amount in proved[column].items() if name in names - set(lines)
+        name: str(amount) for name, amount in verified[column].items() if name in names - set(lines)
     }
     text = text_field_of(reading.item)
     for name, row in _parts(rows, lines):
@@ -136,14 +138,18 @@ def _take_interim(
     reading: DocumentReading,
     rows: Sequence[StatementRow],
     lines: Mapping[str, StatementRow],
-    proved: Mapping[str, Mapping[str, Decimal]],
+    verified: Mapping[str, Mapping[str, Decimal]],
 ) -> None:
     for name, row in _parts(rows, lines):
         is_line = lines.get(name) is row
-        cells = {_COLUMNS[column][0]: str(row.amounts[column]) for column in proved if column in row.amounts}
+        cells = {
+            _COLUMNS[column][0]: str(row.amounts[column]) for column in verified if column in row.amounts
+        }
         if cells and (is_line or row.place not in reading.dispositions):
-            reading.add_row(row.place, _PART, {"项目": name if is_line else f"其中：{row.label}", **cells})
-    for column, amounts in proved.items():
+            reading.add_row(
+                row.place, _INTERIM_LIST, {"项目": name if is_line else f"其中：{row.label}", **cells}
+            )
+    for column, amounts in verified.items():
         for total, names in _TOTALS.items():
             amount = sum((amounts.get(name, ZERO) for name in names), ZERO)
             reading.fields[f"{_COLUMNS[column][1]}{total}"] = str(amount)

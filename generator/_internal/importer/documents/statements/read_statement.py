@@ -1,4 +1,7 @@
-"""Finds a financial statement's heading, period, unit and entity, then parses its rows."""
+"""Finds a financial statement's heading, period, unit and entity, then parses its rows.
+
+A *side* is the left or right half of a statement, with its own label and amount columns.
+"""
 
 from __future__ import annotations
 
@@ -81,24 +84,24 @@ def period_ending(day: date) -> Period:
 def take_statement(
     reading: DocumentReading, tables: Mapping[int, DocumentTable]
 ) -> tuple[bool, Period | None]:
-    """Take the text if it is a statement of the item; return whether it is, and the period that it names."""
+    """Fill the fields if the text is the item's statement; return whether it is, and its period."""
     item = reading.item
     kind = next((yearly for yearly, interim in INTERIM.items() if item.name in (yearly, interim)), "")
     # Our own blank form has a sheet for each list.
     if not kind or (len(tables) > 1 and any(table.name in item.parts for table in tables.values())):
         return False, None
     cells = {index: list(line.cells or (line.text,)) for index, line in reading.paragraphs() if line.text}
-    headed, sides = _find_heading(cells)
+    heading_rows, sides = _find_heading(cells)
     if not sides:
         return False, None
-    above = {index: texts for index, texts in cells.items() if index < headed[0]}
+    above = {index: texts for index, texts in cells.items() if index < heading_rows[0]}
     for first, table in tables.items():
         for (row, column), text in table.exact.items():
             cells[first + row][column] = text
     units = {unit for texts in cells.values() for unit in _UNIT.findall(normalise_label("".join(texts)))}
     factor = money_factor(min(units)) if len(units) == 1 else None
     trial = replace(reading, dispositions=dict(reading.dispositions))
-    below = {index: texts for index, texts in cells.items() if index > headed[-1]}
+    below = {index: texts for index, texts in cells.items() if index > heading_rows[-1]}
     rows = statement_rows(trial, below, sides, factor or Decimal(1))
     if not (is_balance(rows) if kind == BALANCE else is_income(rows)):
         return False, None
@@ -108,20 +111,20 @@ def take_statement(
     period = _take_titles(reading, above)
     columns = {column for side in sides for column in side.kinds.values()}
     if len(units) > 1 and not all(side.has_units for side in sides):
-        doubt(reading, headed[0], _("写了几种单位：{units}").format(units="、".join(sorted(units))))
+        doubt(reading, heading_rows[0], _("写了几种单位：{units}").format(units="、".join(sorted(units))))
     elif period and item.name == kind and (period.end.month, period.end.day) != (12, 31):
-        doubt(reading, headed[0], _("这是{period}的报表，不是全年的").format(period=period.title))
+        doubt(reading, heading_rows[0], _("这是{period}的报表，不是全年的").format(period=period.title))
     elif kind == INCOME:
         take_income(reading, rows, columns)
     elif CLOSING not in columns or not {OPENING, BEGINNING} & columns:
-        doubt(reading, headed[0], _("要有年初和期末两列"))
+        doubt(reading, heading_rows[0], _("要有年初和期末两列"))
     else:
         if OPENING not in columns:
             rows = [replace(row, amounts={**row.amounts, OPENING: row.amount(BEGINNING)}) for row in rows]
             if item.name != kind:
-                doubt(reading, headed[0], _("「期初」先当作年初数填了；不是年初的，请改成年初的数"))
+                doubt(reading, heading_rows[0], _("「期初」先当作年初数填了；不是年初的，请改成年初的数"))
         take_balance(reading, rows, "年末" if item.name == kind else "期末")
-    for index in headed:
+    for index in heading_rows:
         if EARLIER in columns:
             reading.dispositions.setdefault(
                 index, (LEFT_OUT, _("上年（上期）那一列不收，它的合计也没有核对"))
@@ -171,7 +174,7 @@ def _take_titles(reading: DocumentReading, above: Mapping[int, Sequence[str]]) -
 
 
 def _take_notes(reading: DocumentReading, of_rows: set[int]) -> None:
-    """Understand the signatures, and add notes to the running text; an unassigned row stays open."""
+    """Parse the sign-off, and add notes to the running text; an unassigned row is left to the clerk."""
     take_signature(reading)
     name = text_field_of(reading.item)
     for index, line in list(reading.unassigned_lines()):

@@ -1,4 +1,8 @@
-"""Reads the labelled amounts of a financial statement, left half first."""
+"""Reads the labelled amounts of a financial statement, left half first.
+
+A *side* is the left or right half of a statement, with its own label and amount columns. A line that is
+marked OPEN blocks the import until the clerk resolves it.
+"""
 
 from __future__ import annotations
 
@@ -41,7 +45,7 @@ ZERO = Decimal("0.00")
 
 @dataclass(frozen=True, slots=True)
 class StatementRow:
-    """One side of a row: its block, its label without the ``prefix`` 加, 减 or 其中, and its amounts."""
+    """One side of a row: block index, label without the ``prefix`` 加, 减 or 其中, and amounts."""
 
     place: int
     label: str
@@ -68,18 +72,18 @@ class StatementSide:
 
 
 def doubt(reading: DocumentReading, index: int, why: str) -> None:
-    """Leave a line open for a reason; the first reason stays."""
+    """Mark a line OPEN with a reason; an earlier reason is kept."""
     if reading.dispositions.get(index, ("", ""))[0] != OPEN:
         reading.dispositions[index] = (OPEN, why)
 
 
 def understand(reading: DocumentReading, index: int, what: str) -> None:
-    """Understand a line, unless its other side has a disposition already."""
+    """Mark a line as recognised but not data, unless it is marked already."""
     reading.dispositions.setdefault(index, (UNDERSTOOD, what))
 
 
 def doubt_sum(reading: DocumentReading, row: StatementRow, stated: Decimal, computed: Decimal) -> None:
-    """Leave a line open because its sum does not hold."""
+    """Mark a line OPEN because its total differs from the computed sum."""
     why = _("「{label}」写的是 {stated}，按各行算是 {computed}")
     doubt(reading, row.place, why.format(label=row.label, stated=stated, computed=computed))
 
@@ -101,7 +105,7 @@ def sides_of(headings: Sequence[str]) -> list[StatementSide]:
 def statement_rows(
     reading: DocumentReading, rows: Mapping[int, Sequence[str]], sides: list[StatementSide], factor: Decimal
 ) -> list[StatementRow]:
-    """Return the rows below a heading; one with a figure that no heading explains is left open."""
+    """Return the rows below a heading; one with a figure that no heading explains is marked OPEN."""
     found: list[list[StatementRow]] = [[] for _side in sides]
     for index, cells in rows.items():
         if again := sides_of(cells):

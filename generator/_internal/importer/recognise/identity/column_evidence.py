@@ -27,19 +27,21 @@ def column_conflicts(
     index, village = sheet.context.directory, draft.village
     records = [record for record in draft.records if record.row < len(grid.rows) and not record.is_opening]
     table = next((table for table in tables if records and records[0].row in table.rows), None)
-    taken = {column for block in draft.columns for column in block.values()}
-    asked = {found.cell.rstrip(digits) for found in draft.findings if found.finding.is_error}
+    imported_columns = {column for block in draft.columns for column in block.values()}
+    reported = {found.cell.rstrip(digits) for found in draft.findings if found.finding.is_error}
     # Only an answer given in this import is about these very rows.
     answered = set(map(normalise_label, sheet.context.confirmed(None, draft.item.name).columns))
     is_of_persons = draft.item.schema.name_of("person") is not None
-    is_placed = village.kind not in ("village", "community") or any(record.village for record in records)
+    has_known_village = village.kind not in ("village", "community") or any(
+        record.village for record in records
+    )
     for heading in table.heading.labels if table else ():
         label = normalise_label(heading.text)
-        if heading.column in taken or column_name(heading.column) in asked or label in answered:
+        if heading.column in imported_columns or column_name(heading.column) in reported or label in answered:
             continue
         rows = {grid.rows[record.row][heading.column].text: record.row for record in reversed(records)}
         # A ledger or a contract may well name a neighbour as the other party.
-        is_of_place = not is_placed and (is_of_persons or _OF_PLACE.search(label))
+        is_of_place = not has_known_village and (is_of_persons or _OF_PLACE.search(label))
         is_of_time = draft.item.layout != "ledger" and (
             _OF_ANY_PERIOD.search(label) or (is_of_persons and _OF_PAID_PERIOD.search(label))
         )
@@ -49,7 +51,7 @@ def column_conflicts(
             # Under any other heading, 竹园 may be a group or a person.
             if named and village not in named and (named[0].name in value or _OF_PLACE.search(label)):
                 code, one, other = "sheet-village-conflict", village.name, named[0].name
-            elif is_of_time and not _admits(value, label, draft, sheet):
+            elif is_of_time and not _fits_period(value, label, draft, sheet):
                 code, one, other = "sheet-period-conflict", draft.period.title, written_time(value) or label
             else:
                 continue
@@ -57,10 +59,12 @@ def column_conflicts(
             break
 
 
-def _admits(value: str, label: str, draft: ParsedTable, sheet: SheetContext) -> bool:
+def _fits_period(value: str, label: str, draft: ParsedTable, sheet: SheetContext) -> bool:
     """Return whether a cell states no time outside the table's period; its heading may hold the unit."""
     unit = "季度" if "季" in label else "月" if "月" in label else ""
-    part = read_part(value + unit if value.isalnum() and len(value) <= 2 else value, sheet.context.directory)
+    parsed = read_part(
+        value + unit if value.isalnum() and len(value) <= 2 else value, sheet.context.directory
+    )
     period = draft.period
-    months = part.months_in(period.start.year) if period.kind != "day" else set()
-    return part.admits(period) and months <= set(range(period.start.month, period.end.month + 1))
+    months = parsed.months_in(period.start.year) if period.kind != "day" else set()
+    return parsed.admits(period) and months <= set(range(period.start.month, period.end.month + 1))

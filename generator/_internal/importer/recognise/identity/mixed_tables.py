@@ -86,7 +86,7 @@ def _subsidies(grid: Grid, heading: Heading | None, vocabulary: Vocabulary) -> l
         and not vocabulary.is_left_out(label.upper, label.lower)
     ]
     if any(_TOTAL.fullmatch(without_brackets(label.lower)[0]) for label in heading.labels):
-        return []  # parts of one sum, if the rows bear that out
+        return []  # parts of one sum, if the rows confirm it
     return found if len(found) > 1 and "person" in roles and "amount" not in roles else []
 
 
@@ -98,7 +98,7 @@ def _has_amounts(grid: Grid, heading: Heading, label: HeadingLabel) -> bool:
 def category_sums(
     grid: Grid, headings: Sequence[Heading], vocabulary: Vocabulary, reporter: FindingFactory
 ) -> list[CellFinding]:
-    """Return the one finding for such a sheet: its sums, dated by us, would be entries that never were."""
+    """Return a finding if a sheet has only undated sums by category, which are not ledger entries."""
     if not vocabulary.sides or len(grid.rows) > _MOST_ROWS:
         return []
     labels = [label for heading in headings for label in heading.labels]

@@ -27,12 +27,12 @@ _NOT_PAID = lazy_regex(
     "取消|停[发保]|退[出保回]|清退|核减|追[回缴]|不符合|不予|未(?:通过|发|领)|欠发|发放失败"
     "|收缴|缴[费款纳](?:明细|名单|情况|登记|表)"
 )
-_BODY = lazy_regex(
+_ORGANISATION = lazy_regex(
     "[村区][^0-9]{0,10}?(协会|理事会|基金会?|互助[会社]|专业合作社|公司|工会|妇联|[小中]学|幼儿园|卫生[室站]|食堂|[养敬]老院"
     "|[林茶]场|[水电]厂|祠堂|寺|庙|党费)"
 )
 # Those that no village is named after, so that they count without a village's name before them.
-_BODY_ALONE = lazy_regex(
+_ORGANISATION_ALONE = lazy_regex(
     "(协会|理事会|基金会|互助[会社]|专业合作社|工会|妇联|幼儿园|卫生[室站]|食堂|[养敬]老院|党费)"
 )
 _BUDGET = lazy_regex("^(?:[0-9]{4}年度?)?(预算)(?!执行|[内外])")
@@ -50,11 +50,11 @@ def other_list(item: DisclosureItem, titles: Sequence[str], names: Sequence[str]
 
 
 def other_body(item: DisclosureItem, titles: Sequence[str], names: Sequence[str] = ()) -> str:
-    """Return the body that keeps a ledger, where its title or ``names`` say that the village does not."""
+    """Return the organisation other than the village that a ledger's title or ``names`` name, or ""."""
     if not item.has_check(RunningBalance) or item.schema.name_of("account") is None:
         return ""
-    found = (_BODY.search(normalise_label(text)) for text in (*titles[:1], *names))
-    bare = (_BODY_ALONE.search(normalise_label(text)) for text in (*titles[:1], *names))
+    found = (_ORGANISATION.search(normalise_label(text)) for text in (*titles[:1], *names))
+    bare = (_ORGANISATION_ALONE.search(normalise_label(text)) for text in (*titles[:1], *names))
     return next((match[1] for match in (*found, *bare) if match), "")
 
 

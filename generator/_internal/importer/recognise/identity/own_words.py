@@ -13,7 +13,7 @@ from generator._internal.model.finding import Finding
 
 @dataclass(frozen=True, slots=True)
 class OwnWords:
-    """Its titles with the sheet's name, and whether its rows state their villages, or their years."""
+    """A sheet's titles and name, and whether its rows state their villages and their years."""
 
     titles: tuple[str, ...]
     has_villages: bool = False
@@ -25,7 +25,10 @@ IdentityCheck = Callable[[str, ParsedTable, OwnWords], Iterable[Finding]]
 
 
 def own_words(draft: ParsedTable, workbook: Workbook, folders: int) -> OwnWords:
-    """Return those of a draft of ``workbook``, whose ``names`` end in the file's and so many ``folders``."""
+    """Return what the sheet itself states about the parsed table ``draft``.
+
+    ``draft.names`` ends with names from outside the sheet; ``folders`` is how many of them are folders.
+    """
     grid = next(grid for grid in workbook.grids if grid.name == draft.sheet)
     if draft.names:
         titles = draft.names[: -2 - folders]

@@ -1,4 +1,4 @@
-"""Reads a name on a path or a text of a sheet: the places and times that it states, and what is left."""
+"""Parses a folder name, file name or sheet text into places, times and the remaining words."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ _TIME = re.compile(
     rf"|第?[{NUMERALS}]{{1,2}}(?:[、,和及至到~-][{NUMERALS}]{{1,2}})*(?:月(?:份|[0-9]{{1,2}}[日号])?|季度)"
     r"|[上下]半年|全年"
 )
-# What people call any file or folder. A word that is missing here costs a question, never a wrong figure.
+# What people call any file or folder. A word missing here only causes a question to the clerk.
 _FILING = re.compile(
     r"[已未待]?(?:公开|公示|公布|归档|存档|审核|上报|打印|修?改)[版稿]?|村务|财务|会计|资料|材料|档案|文件夹?|数据"
     r"|备份|副本|最终版?|[定终]稿|电子版|(?:工作|报)?表格?|工作簿|[旧老台]?[账帐][本目簿]?|明细|名单|发放|[历往]年"
@@ -55,10 +55,10 @@ class PathPart:
     rest: str
 
     def admits(self, period: Period) -> bool:
-        """Return whether ``period`` meets one of the times with a year, and one of those without."""
+        """Return whether ``period`` overlaps one of the times with a year, and one of those without."""
         months = range(period.start.month, period.end.month + 1)
-        meets = not self.spans or any(a <= period.end and period.start <= b for a, b in self.spans)
-        return meets and (not self.months or not self.months.isdisjoint(months))
+        overlaps = not self.spans or any(a <= period.end and period.start <= b for a, b in self.spans)
+        return overlaps and (not self.months or not self.months.isdisjoint(months))
 
     def months_in(self, year: int) -> set[int]:
         """Return the months stated other than by a bare year; of a longer span, those in ``year``."""
@@ -81,13 +81,13 @@ class PathPart:
         return bool(spans) and not self.months and all(first == last for first, last in spans)
 
     def unknown(self, words: Collection[str]) -> str:
-        """Return what is neither a place, a time, a word of filing nor a piece of one of ``words``."""
+        """Return the text that is not a place, a time, a generic filing word or a fragment of ``words``."""
         known = {place for match in _FILING.finditer(self.rest) for place in range(*match.span())}
         for place in range(len(self.rest) - 1):
             if any(self.rest[place : place + 2] in word for word in words):
                 known |= {place, place + 1}
-        left = "".join(" " if place in known else letter for place, letter in enumerate(self.rest))
-        return " ".join(re.findall(r"[^\W_]+", left))
+        remaining = "".join(" " if place in known else letter for place, letter in enumerate(self.rest))
+        return " ".join(re.findall(r"[^\W_]+", remaining))
 
 
 def with_full_years(text: str) -> str:
@@ -123,8 +123,8 @@ def read_part(name: str, index: CountyIndex) -> PathPart:
     dates = find_dates(text)
     if "全年" in text:
         months.update(range(1, 13))
-    for part in dates.parts:
-        period = Period.parse(f"2000{part}")
+    for subperiod in dates.parts:
+        period = Period.parse(f"2000{subperiod}")
         months.update(range(period.start.month, period.end.month + 1))
     ranges += [(year, year) for year in dates.years]
     return PathPart(

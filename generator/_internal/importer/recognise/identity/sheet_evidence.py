@@ -1,4 +1,7 @@
-"""Compares a table's village, period and scheme with every text around it; what disagrees is held back."""
+"""Compares a table's village, period and scheme with every text around it; what disagrees is held back.
+
+A *draft* is a parsed table that is not written yet. A *scheme* is one of several subsidies of an item.
+"""
 
 from __future__ import annotations
 
@@ -75,23 +78,23 @@ def _other_village(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet
     is_titled = village in villages_in(index, titles)
     # A sheet of several villages may be named after, or signed by, any of them.
     known = {other.village for other in sheet.drafts}
-    is_own = is_titled or len(known) > 1 or any(record.village for record in draft.records)
-    asked = {found.finding.place.line for found in draft.findings if found.finding.is_error}
+    has_known_village = is_titled or len(known) > 1 or any(record.village for record in draft.records)
+    reported = {found.finding.place.line for found in draft.findings if found.finding.is_error}
     for text in texts:
-        if text.where in (Where.FOLDER, Where.COLUMN) or (is_own and text.is_note):
+        if text.where in (Where.FOLDER, Where.COLUMN) or (has_known_village and text.is_note):
             continue  # folders have their own check, and a note may mention a neighbour
-        if text.row is not None and text.row + 1 in asked:
+        if text.row is not None and text.row + 1 in reported:
             continue
-        part = sheet.read(text)
+        parsed = sheet.read(text)
         # Behind 制表： the short name of a village is a person's.
         may_be_short = text.is_of_owner or not text.label
-        named = [v for v in part.villages if may_be_short or v.name in text.value]
+        named = [v for v in parsed.villages if may_be_short or v.name in text.value]
         other = ""
         if named and known.isdisjoint(named):
             other = foreign_namesake(index, text.value, [v for v in known if v.name == named[0].name])
             other = other or _as_written(named[0], text.value)
-        elif part.townships and part.townships.isdisjoint(v.township for v in known):
-            offices = (o for o in index.villages if o.kind == "township" and o.township in part.townships)
+        elif parsed.townships and parsed.townships.isdisjoint(v.township for v in known):
+            offices = (o for o in index.villages if o.kind == "township" and o.township in parsed.townships)
             other = next(offices).name
         elif text.where is not Where.TITLE and not text.is_name and not text.is_note:
             other = foreign_namesake(index, text.value, named) or ("" if named else _signer(text))
@@ -130,18 +133,18 @@ def _other_owner(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) 
     """Yield an error where a ledger is signed by a group or a body that is not the village."""
     if not draft.item.has_check(RunningBalance) or draft.item.schema.name_of("entity") is None:
         return
-    is_group_s = any(
+    belongs_to_group = any(
         OF_A_GROUP in record.cells.values() for other in sheet.drafts for record in other.records
     )
     for text in texts:
         if text.is_of_owner or (text.where is Where.LINE and not text.label and text.value.endswith("章)")):
-            group = None if is_group_s else GROUP.search(text.value)
+            group = None if belongs_to_group else GROUP.search(text.value)
             if body := other_body(draft.item, [text.value]) or (group and group[0]):
                 yield sheet.finding("sheet-other-body", text, body=body)
 
 
 def _other_time(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> Iterator[CellFinding]:
-    item, period, given = draft.item, draft.period, sheet.context.asked
+    item, period, requested = draft.item, draft.period, sheet.context.asked
     column = date_field(item) if item.period_kind else None
     is_dated = column is not None and all(
         block.get(column.name, 0) < sheet.grid.width for block in draft.columns
@@ -152,32 +155,41 @@ def _other_time(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -
         texts = [text for text in texts if sheet.read(text).months_in(period.start.year)]
     # Only the dates of its rows can show that a part of a longer time is meant.
     is_exact = is_list and not is_dated and period.kind != "day"
-    is_asked = given.period is not None and not given.is_proposed
-    own, stated = set(range(period.start.month, period.end.month + 1)), [(t, sheet.read(t)) for t in texts]
-    stated = [(text, part) for text, part in stated if text.is_of_time and not part.is_a_day]
-    one = next((t for t, part in stated if part.months_in(period.start.year) == own), None)
-    is_settled = False
-    for text, part in stated:
-        months, is_outer = part.months_in(period.start.year), text.is_name or text.where is Where.TAB
-        if text.where is Where.FOLDER and not (is_exact and months and part.admits(period)):
+    is_requested = requested.period is not None and not requested.is_proposed
+    period_months, stated = (
+        set(range(period.start.month, period.end.month + 1)),
+        [(t, sheet.read(t)) for t in texts],
+    )
+    stated = [(text, parsed) for text, parsed in stated if text.is_of_time and not parsed.is_a_day]
+    matching_text = next(
+        (t for t, parsed in stated if parsed.months_in(period.start.year) == period_months), None
+    )
+    has_seen_months = False
+    for text, parsed in stated:
+        months, is_outer = parsed.months_in(period.start.year), text.is_name or text.where is Where.TAB
+        if text.where is Where.FOLDER and not (is_exact and months and parsed.admits(period)):
             continue
-        if is_outer and is_settled and not is_exact:
-            fits = text.is_name or any(part.admits(other.period) for other in sheet.drafts)
-        elif is_outer and is_settled and len({other.period for other in sheet.drafts}) > 1:
+        if is_outer and has_seen_months and not is_exact:
+            fits = text.is_name or any(parsed.admits(other.period) for other in sheet.drafts)
+        elif is_outer and has_seen_months and len({other.period for other in sheet.drafts}) > 1:
             fits = True
-        elif not part.admits(period):
+        elif not parsed.admits(period):
             fits = text.is_name and not months  # 2024年重打
         elif not is_exact or not months:
             fits = True
         else:
-            may_be_longer = is_asked or (is_outer and is_settled and item.period_kind is not None)
-            is_within = months <= own and not part.crosses_years
-            fits = (is_within and (months == own or may_be_longer)) or (
-                is_outer and is_settled and months > own
+            may_be_longer = is_requested or (is_outer and has_seen_months and item.period_kind is not None)
+            is_within = months <= period_months and not parsed.crosses_years
+            fits = (is_within and (months == period_months or may_be_longer)) or (
+                is_outer and has_seen_months and months > period_months
             )
-        is_settled = is_settled or bool(months)
+        has_seen_months = has_seen_months or bool(months)
         if not fits:
-            written = as_quoted(written_time(one.value)) if one and one is not text else period.title
+            written = (
+                as_quoted(written_time(matching_text.value))
+                if matching_text and matching_text is not text
+                else period.title
+            )
             other = as_quoted(written_time(text.value))
             yield sheet.finding("sheet-period-conflict", text, one=written, other=other)
 
@@ -198,9 +210,11 @@ def _other_scheme(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet)
         is_confirmed = is_confirmed or scheme in named
         rest = _PLACES.sub("", sheet.read(text).rest).replace(draft.item.title, "补贴发放")
         # Beside the scheme's own name, only what is joined to it is another one.
-        pieces = re.split("[和及与、+]", rest) if scheme in named else [rest]
+        segments = re.split("[和及与、+]", rest) if scheme in named else [rest]
         pattern = _SUBJECT if text.where is Where.TITLE else _SCHEME
-        found = (match[0] for piece in pieces if scheme not in piece and (match := pattern.search(piece)))
+        found = (
+            match[0] for segment in segments if scheme not in segment and (match := pattern.search(segment))
+        )
         words = (scheme, draft.item.title, *_OF_ANY_LIST)
         unknown = (name for name in found if len(read_part(name, index).unknown(words)) > 1)
         if other := next((name for name in named if name != scheme), "") or next(unknown, ""):

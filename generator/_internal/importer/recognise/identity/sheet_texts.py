@@ -1,4 +1,4 @@
-"""Gathers the texts that say whose table it is, of when and of what: all but its entries."""
+"""Collects the texts around a table that may name its village, period or subsidy."""
 
 from __future__ import annotations
 
@@ -87,7 +87,7 @@ class SheetText:
 def texts_around(
     drafts: Sequence[ParsedTable], grid: Grid, tables: Sequence[SheetTable], sheet: SheetContext
 ) -> Iterator[list[SheetText]]:
-    """Yield the texts of each draft of a sheet, the nearest first."""
+    """Yield the texts around each parsed table of a sheet, the nearest first."""
     entries = {record.row for draft in drafts for record in draft.records}
     names = [
         *([] if grid.is_text_file else [SheetText(Where.TAB, normalise_label(grid.name))]),
@@ -124,8 +124,8 @@ def _texts(grid: Grid, rows: Iterable[int], where: Where) -> Iterator[SheetText]
     for row in rows:
         label = ""  # its value may be in the next cell
         for column, cell in enumerate(grid.rows[row]):
-            for piece in _NEXT_LABEL.split(cell.text) if cell.kind is Kind.TEXT else ():
-                value = normalise_label(piece)
+            for segment in _NEXT_LABEL.split(cell.text) if cell.kind is Kind.TEXT else ():
+                value = normalise_label(segment)
                 if match := _LABEL.match(value):
                     label, value = match[0].rstrip(":"), value[match.end() :]
                 if value:

@@ -65,7 +65,7 @@ def settle_unit(
     ]
     stated = [mention for mention in mentions if mention not in in_entries]
     others = [row for other in neighbours for row in (*other.title_rows, *other.rows)]
-    general = [mention for mention in stated if not _give_to_named(mention, money, plan)]
+    general = [mention for mention in stated if not _apply_to_named_columns(mention, money, plan)]
     general = (
         general or [mention for mention in _mentions(grid, others) if not _is_entry(grid, mention.row)][:1]
     )
@@ -79,8 +79,10 @@ def settle_unit(
         *clashing,
         *(mention for mention in in_entries if money and mention.factor not in factors),
     ]:
-        facts = {"unit": unit_called(doubtful.factor), "other": unit_called(factor)}
-        plan.findings.append(reporter.finding("sheet-units-differ", doubtful.row, doubtful.column, **facts))
+        message_args = {"unit": unit_called(doubtful.factor), "other": unit_called(factor)}
+        plan.findings.append(
+            reporter.finding("sheet-units-differ", doubtful.row, doubtful.column, **message_args)
+        )
     plan.findings += _beside_ten_thousands(grid, table, plan, reporter) if not general else ()
     rows = frozenset(mention.row for mention in stated if mention.row is not None)
     return SheetUnit(factor, rows, unit_called(factor) if factor != 1 and unbound else "")
@@ -110,9 +112,9 @@ def _beside_ten_thousands(
     limit = _SMALL * max(map(largest, headed))
     for column in money:
         if column.factor is None and "元" not in column.heading and 0 < largest(column) < limit:
-            facts = {"column": column.field.name, "unit": unit_called(headed[0].factor or Decimal(1))}
+            message_args = {"column": column.field.name, "unit": unit_called(headed[0].factor or Decimal(1))}
             row = table.heading.row + table.heading.depth - 1
-            yield reporter.finding("sheet-unit-open", row, column.index, **facts)
+            yield reporter.finding("sheet-unit-open", row, column.index, **message_args)
 
 
 def _mentions(grid: Grid, rows: Sequence[int]) -> Iterator[_Mention]:
@@ -145,7 +147,7 @@ def _is_entry(grid: Grid, row: int | None) -> bool:
     return len(filled) > _NOTE_CELLS and any(cell.text[:1].isdigit() for cell in filled)
 
 
-def _give_to_named(mention: _Mention, money: Sequence[MappedColumn], plan: ColumnPlan) -> bool:
+def _apply_to_named_columns(mention: _Mention, money: Sequence[MappedColumn], plan: ColumnPlan) -> bool:
     """Give the unit to the columns that its text names; False if it names none, or all."""
     words = normalise_label(mention.text).replace("金额单位", "")
     named = [column for column in money if without_brackets(column.heading)[0] in words]

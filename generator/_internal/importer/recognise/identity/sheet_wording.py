@@ -1,7 +1,7 @@
-"""Finds the words in a table's titles and names that are not understood, and puts them to a person.
+"""Finds the words in a table's titles and names that are not recognised, and asks the clerk about them.
 
 Nothing in the rows tells a list of payments from one of applicants, so every word around them must be known.
-A word that is missing here costs a question, never a wrong figure.
+A word missing here only causes a question. A *draft* is a parsed table that is not written yet.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ UNREAD = "sheet-words-unread"
 # A clerk answers with --map 标题:words=照收.
 _TOPIC, _TAKE = "标题", "照收"
 # What may differ between the parts of one table.
-_OF_PARTS = lazy_regex(
+_OF_SPLIT_TABLES = lazy_regex(
     rf"(?i){GROUP.pattern}|第?[{NUMERALS}]+[社队]|[第共]?[{NUMERALS}]+页|续[表页]?|接上页|附[件表]|(?:工作)?[表簿]格?"
     r"|sheet|book|page|[村居]?民?委员?会|名单|花?名册|清[册单]|明细|发放|的|(?:金额)?单位|[百千万亿]*元"
     rf"|(?<![^\W_])[一二三四五六七八九十]+(?![^\W_])|(?<![a-z])[a-z](?![a-z])|[0-9]+"
@@ -58,7 +58,7 @@ def with_checked_wording(draft: ParsedTable, texts: Sequence[SheetText], sheet: 
     """Return ``draft`` with its ``subject``, and a finding for each text that is not wholly understood."""
     index, schema = sheet.context.directory, draft.item.schema
     first = next((text for text in texts if text.where is Where.TITLE), None)
-    own = [text for text in texts if _says_what(text, is_first=text is first)]
+    describing = [text for text in texts if _may_describe_table(text, is_first=text is first)]
     outer = [SheetText(Where.FOLDER, normalise_label(name)) for name in sheet.asked.outer_folders or ()]
     is_of_persons, day = schema.name_of("person") is not None, schema.name_of("date")
     added = {column.name for columns in draft.added for column in columns.columns.values()}
@@ -66,10 +66,12 @@ def with_checked_wording(draft: ParsedTable, texts: Sequence[SheetText], sheet: 
     is_picked = sheet.asked.outer_folders is None
     subject: set[str] = set()
     doubts: dict[str, SheetText] = {}
-    for number, text in enumerate((*own, *outer)):
-        part, is_outer = read_part(_without_county(text.value, index), index), number >= len(own)
-        particular = _uncovered(part.rest, [_OF_PARTS.finditer(part.rest), *_found(_names(draft), part.rest)])
-        unknown = _unknown(part.rest, draft)
+    for number, text in enumerate((*describing, *outer)):
+        parsed, is_outer = read_part(_without_county(text.value, index), index), number >= len(describing)
+        particular = _uncovered(
+            parsed.rest, [_OF_SPLIT_TABLES.finditer(parsed.rest), *_found(_names(draft), parsed.rest)]
+        )
+        unknown = _unknown(parsed.rest, draft)
         if is_outer or is_picked:
             # A file that was picked by hand, or the folder of all, may go by any name of the computer's.
             unknown = [word for word in unknown if not word.isascii()]
@@ -78,9 +80,9 @@ def with_checked_wording(draft: ParsedTable, texts: Sequence[SheetText], sheet: 
         if is_of_persons and not is_picked and text.where in (Where.FILE, Where.TAB):
             subject.update(_COPY.findall(text.value))
         if is_dated or (is_outer and not is_of_persons):
-            # Dated rows speak for themselves, but not of their place, and not always of their year.
+            # With dated rows, only words about the place or the year still matter.
             years = [word for word in unknown if text.where is Where.TAB and "年" in word]
-            unknown = [*years, *_regions(text.value, part.rest, index)]
+            unknown = [*years, *_regions(text.value, parsed.rest, index)]
         if unknown:
             doubts.setdefault("、".join(unknown), text)
     findings = (*draft.findings, *_questions(doubts, draft, sheet))
@@ -93,7 +95,7 @@ def _without_county(text: str, index: CountyIndex) -> str:
     return re.sub(f"(?:^.{{2,3}}省)?(?:(?:^|(?<=省)).{{2,3}}[市州])?{name}", "-", text) if name else text
 
 
-def _says_what(text: SheetText, *, is_first: bool) -> bool:
+def _may_describe_table(text: SheetText, *, is_first: bool) -> bool:
     """Return whether a text may say what the table is; notes and signatures have their own checks."""
     if text.where is not Where.TITLE:
         return text.where is Where.TAB or text.is_name
@@ -121,10 +123,10 @@ def _unknown(rest: str, draft: ParsedTable) -> list[str]:
     values = (v for f in item.schema.fields if f.role in roles for v in f.constraints.get("enum", ()))
     # Names get shortened: 耕地补贴.
     names = (item.title, item.schemes.get(draft.slug, ""))
-    pieces = (name[start : start + 2] for name in names for start in range(len(name) - 1))
+    bigrams = (name[start : start + 2] for name in names for start in range(len(name) - 1))
     of_kind = _OF_PAYMENTS if item.schema.name_of("person") else _OF_STATES
-    patterns = (_OF_PARTS, _HARMLESS, _OF_BOOKS if item.layout == "ledger" else of_kind)
-    words = (*_names(draft), *item.called, *item.schemes.values(), *values, *pieces)
+    patterns = (_OF_SPLIT_TABLES, _HARMLESS, _OF_BOOKS if item.layout == "ledger" else of_kind)
+    words = (*_names(draft), *item.called, *item.schemes.values(), *values, *bigrams)
     return _uncovered(rest, [*(pattern.finditer(rest) for pattern in patterns), *_found(words, rest)])
 
 
@@ -133,7 +135,7 @@ def _found(words: Iterable[str], text: str) -> list[Iterator[re.Match[str]]]:
 
 
 def _uncovered(text: str, matches: Iterable[Iterable[re.Match[str]]]) -> list[str]:
-    known = {place for found in matches for match in found for place in range(*match.span())}
+    known = {position for found in matches for match in found for position in range(*match.span())}
     return re.findall(r"[^\W_]+", "".join(" " if n in known else letter for n, letter in enumerate(text)))
 
 
@@ -165,5 +167,9 @@ def _questions(
             answers.learn(_TOPIC, words, _TAKE)
         elif answers.answer(_TOPIC, words) != _TAKE:
             item = draft.item.schemes.get(draft.slug, draft.item.title)
-            facts = {"words": HIDDEN if is_personal else words, "village": draft.village.name, "item": item}
-            yield sheet.reporter.finding(code, text.row, text.column, under=None, **facts)
+            message_args = {
+                "words": HIDDEN if is_personal else words,
+                "village": draft.village.name,
+                "item": item,
+            }
+            yield sheet.reporter.finding(code, text.row, text.column, under=None, **message_args)

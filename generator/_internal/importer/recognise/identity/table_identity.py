@@ -40,7 +40,7 @@ class GivenIdentity:
     """The identity that the caller gives a sheet; empty values are read from the sheet.
 
     ``folders`` are the names of those that the file is in, below its village's: they may say what it holds.
-    A period that ``is_proposed`` was read from the file's path, and nobody asked for it.
+    A period that ``is_proposed`` was read from the file's path, not specified by the user.
     ``outer_folders`` are the rest of its path; None for a file that a person picked, and so has looked at.
     """
 
@@ -88,7 +88,7 @@ class CountyIndex:
         return []
 
     def is_like_village(self, text: str) -> bool:
-        """Return whether a text is shaped like the name of a village, with or without a group."""
+        """Return whether a text looks like the name of a village, with or without a group."""
         return _IN_VILLAGE.fullmatch(normalise_label(text)) is not None
 
     def governing(self, name: str, period: Period) -> DisclosureItem | None:
@@ -97,7 +97,7 @@ class CountyIndex:
 
 
 class UnidentifiedTableError(Exception):
-    """A table cannot be identified; carries the code and facts of the finding."""
+    """A table cannot be identified; carries the finding's code and message arguments (``facts``)."""
 
     def __init__(self, code: str, **facts: object) -> None:
         super().__init__(code)

@@ -27,14 +27,14 @@ def require_kind(item: DisclosureItem, time: TableTime) -> None:
     kind = item.period_kind
     if time.period is None:
         if (kind is None or date_field(item) is None) and time.other is not None:
-            facts = {"item": item.title, "stated": time.other.title, "example": _EXAMPLES[kind]}
-            raise UnidentifiedTableError("sheet-period-other", **facts)
+            message_args = {"item": item.title, "stated": time.other.title, "example": _EXAMPLES[kind]}
+            raise UnidentifiedTableError("sheet-period-other", **message_args)
         if kind is None or date_field(item) is None:
             raise UnidentifiedTableError("sheet-period-absent", example=_EXAMPLES[kind])
         return
     if kind is not None and time.period.kind != kind:
-        facts = {"item": item.title, "name": time.period.text, "example": _EXAMPLES[kind]}
-        raise UnidentifiedTableError("period-kind", **facts)
+        message_args = {"item": item.title, "name": time.period.text, "example": _EXAMPLES[kind]}
+        raise UnidentifiedTableError("period-kind", **message_args)
 
 
 _EXAMPLES = {

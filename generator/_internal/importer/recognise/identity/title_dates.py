@@ -1,4 +1,7 @@
-"""Finds dates, periods and names in a table's titles and in the names of its sheet and file."""
+"""Finds dates, periods and names in a table's titles and in the names of its sheet and file.
+
+A *part* is a month, quarter or half-year named without its year: "-03", "Q1", "H2".
+"""
 
 from __future__ import annotations
 
