@@ -1,4 +1,7 @@
-"""Converts one table of a sheet into drafts (unsaved tables), tracking the use of each cell."""
+"""Converts one table of a sheet into drafts (unsaved tables), tracking the use of each cell.
+
+A cell's disposition is what became of it: imported, understood, left out or awaiting an answer.
+"""
 
 from __future__ import annotations
 
@@ -100,7 +103,7 @@ def draft_table(
     result: RecognisedWorkbook,
 ) -> None:
     """Add the drafts of one of a sheet's ``tables`` to ``result``; raises UnidentifiedTableError."""
-    county_index, given, first = sheet.context.directory, sheet.asked, tables[0]
+    county_index, given_identity, first = sheet.context.directory, sheet.asked, tables[0]
     name, slug = location
     latest = county_index.items[name][-1]
     titles = table.titles or first.titles
@@ -113,13 +116,13 @@ def draft_table(
     if years:
         # Later tables take only the year from the first table's titles.
         name_dates = [DateMentions(years=tuple(years))]
-    time = time_of(latest, given, [date_mentions_in(text) for text in titles], name_dates)
+    time = time_of(latest, given_identity, [date_mentions_in(text) for text in titles], name_dates)
     item = latest if time.period is None else county_index.governing(name, time.period)
     if item is None:
         assert time.period is not None
         raise UnidentifiedTableError("schema-not-valid", item=latest.title, period=time.period.title)
-    labels = (grid.name, sheet.stem, *given.folders)
-    if VOID in grid.name and not (given.sheet or grid.is_text_file):
+    labels = (grid.name, sheet.stem, *given_identity.folders)
+    if VOID in grid.name and not (given_identity.sheet or grid.is_text_file):
         raise UnidentifiedTableError("sheet-other-book", book=VOID)
     if book := other_book(item, titles, labels):
         raise UnidentifiedTableError("sheet-other-book", book=book)
@@ -173,11 +176,11 @@ def draft_table(
     if span is not None:
         filled = with_whole_days(filled, table.rows, plan.blocks, span)
     if item.has_check(RunningBalance):
-        filled, of_minuses = with_plain_payments(filled, table.rows, plan.blocks, reporter)
+        filled, minus_findings = with_plain_payments(filled, table.rows, plan.blocks, reporter)
         filled = with_signed_balances(filled, table.rows, plan.blocks, (*titles, *table.heading.texts))
-        plan.findings += of_minuses
-    filled, of_signs = meant_figures(filled, table.rows, plan.blocks, reporter)
-    plan.findings += of_signs
+        plan.findings += minus_findings
+    filled, sign_findings = meant_figures(filled, table.rows, plan.blocks, reporter)
+    plan.findings += sign_findings
     last_closings = closings_before(result.drafts, sheet.context.closings)
 
     def closings_for(records: Sequence[Record]) -> Mapping[tuple[str, ...], Decimal]:
@@ -186,37 +189,43 @@ def draft_table(
 
     headings = frozenset(map(normalise_label, confirmed.columns))
     answers = RowAnswers(answered_rows, sheet.context.answers(village, item.name), headings)
-    reading = read_sheet_table(
+    table_rows = read_sheet_table(
         filled, table, plan, item, options, constants, reporter, closings_for, answers, unit.rows
     )
-    dispositions = _account(grid, all_rows, plan, reading)
+    dispositions = _cell_dispositions(grid, all_rows, plan, table_rows)
     result.dispositions += dispositions
-    reading.findings += without_disposition(dispositions, reading.findings, reporter)
-    listed = ListRows(grid, table.heading.labels, plan, reading.records, setting.answered, reporter)
-    name_rows_by_totals(listed, reading, item, setting)
-    closings = closings_for(reading.records)
+    table_rows.findings += without_disposition(dispositions, table_rows.findings, reporter)
+    list_rows = ListRows(grid, table.heading.labels, plan, table_rows.records, setting.answered, reporter)
+    name_rows_by_totals(list_rows, table_rows, item, setting)
+    closings = closings_for(table_rows.records)
     earlier: Sequence[Mapping[str, str]] = ()
-    if village is not None and (period := time.period or first_period(reading.records, item)):
+    if village is not None and (period := time.period or first_period(table_rows.records, item)):
         earlier = sheet.context.earlier(village, item, period)
     heading = table.heading.row + table.heading.depth - 1
-    opening = reading.opening
+    opening = table_rows.opening
     sources = CategorySources(filled, table, sheet.context.answers(village, item.name))
-    usual = sheet.context.usual(village, item.name)
-    surroundings = Surroundings(nearby_texts, closings, opening, earlier, sources, usual, confirmed.constants)
-    fill_gaps(reading, plan, item, surroundings, options.spellings, heading, reporter)
-    listed = replace(listed, records=reading.records)
+    defaults = sheet.context.usual(village, item.name)
+    surroundings = Surroundings(
+        nearby_texts, closings, opening, earlier, sources, defaults, confirmed.constants
+    )
+    fill_gaps(table_rows, plan, item, surroundings, options.spellings, heading, reporter)
+    list_rows = replace(list_rows, records=table_rows.records)
     if time.period is None and item.has_check(RunningBalance):
-        turned = list(days_turning_back(grid, reading.records, plan, item, reporter))
-        reading.findings += turned or ask_about_months(listed, reading.dividers, item)
+        date_findings = list(days_turning_back(grid, table_rows.records, plan, item, reporter))
+        table_rows.findings += date_findings or ask_about_months(list_rows, table_rows.dividers, item)
     if not options.keeps_plain:  # the rows of our own export are records already
-        reading.findings += ask_about_households(listed, item.schema, slug)
-        reading.findings += unread_remarks(listed, item, earlier)
-    reading.findings += settle_debt_sides(listed, item.schema, titles, village.name if village else "")
-    reading.findings += ask_about_tenants(listed, village.name if village and not options.keeps_plain else "")
-    origin = TableContext(item, village, time, slug, heading, opening, unit.name, nearby_texts)
+        table_rows.findings += ask_about_households(list_rows, item.schema, slug)
+        table_rows.findings += unread_remarks(list_rows, item, earlier)
+    table_rows.findings += settle_debt_sides(list_rows, item.schema, titles, village.name if village else "")
+    table_rows.findings += ask_about_tenants(
+        list_rows, village.name if village and not options.keeps_plain else ""
+    )
+    table_context = TableContext(item, village, time, slug, heading, opening, unit.name, nearby_texts)
     try:
         result.drafts.extend(
-            drafts_of(reading, plan, origin, county_index, given, reporter, sheet.context.earlier)
+            drafts_of(
+                table_rows, plan, table_context, county_index, given_identity, reporter, sheet.context.earlier
+            )
         )
     except NoDraftError as nothing:
         result.findings.extend(nothing.findings)
@@ -260,7 +269,9 @@ def rows_of(table: SheetTable) -> list[int]:
     return [*table.title_rows, *heading, *table.repeated, *table.rows]
 
 
-def _account(grid: Grid, rows: Sequence[int], plan: ColumnPlan, reading: TableRows) -> list[CellSpan]:
+def _cell_dispositions(
+    grid: Grid, rows: Sequence[int], plan: ColumnPlan, table_rows: TableRows
+) -> list[CellSpan]:
     """Return the disposition of each cell of a table, as it appears in the clerk's sheet."""
     fields = []
     for block in plan.blocks:
@@ -274,13 +285,13 @@ def _account(grid: Grid, rows: Sequence[int], plan: ColumnPlan, reading: TableRo
         if block.sides is not None:
             indexes[block.sides] = _("收入还是支出")
         fields.append(indexes)
-    taken: dict[int, list[Mapping[int, str]]] = {}
-    for record in reading.records:
+    imported: dict[int, list[Mapping[int, str]]] = {}
+    for record in table_rows.records:
         block = plan.blocks[record.block]
         # An opening's label and amount may appear in any column.
         whole = dict.fromkeys(range(block.first, block.last + 1), _("上期结转")) if record.is_opening else {}
-        taken.setdefault(record.row, []).append(whole or fields[record.block])
-    return classify_cells(grid, rows, taken, reading.skipped)
+        imported.setdefault(record.row, []).append(whole or fields[record.block])
+    return classify_cells(grid, rows, imported, table_rows.skipped)
 
 
 def setting_of(

@@ -18,13 +18,13 @@ _POSTED = (
 )
 _PLACE = "公示地点|公开地点|张贴地点"
 _REVIEWED_ON = "审核日期|审核时间"
-_OTHER = (
+_OTHER_LABELS = (
     "监督电话|举报电话|监督举报电话|咨询电话|联系电话|村党支部书记|村党组织书记|支部书记|书记|村委会主任|村主任|主任|"
     "负责人|单位负责人|统计负责人|民主理财小组|理财小组|审批人|审批|签字|盖章|公章|报出日期|填报日期|填表日期|制表日期|"
     "打印日期|日期|证明人|经手人|村民代表|组长"
 )
 _LABEL = lazy_regex(
-    rf"(?P<reviewed_on>{_REVIEWED_ON})|(?P<posted>{_POSTED})|(?P<place>{_PLACE})|(?P<other>{_OTHER})"
+    rf"(?P<reviewed_on>{_REVIEWED_ON})|(?P<posted>{_POSTED})|(?P<place>{_PLACE})|(?P<other>{_OTHER_LABELS})"
     rf"|(?P<reviewed>{_REVIEWED})|(?P<prepared>{_PREPARED})"
 )
 _LABELLED = lazy_regex(rf"(?:{_LABEL.pattern})(?:\([^()]*\))?:")

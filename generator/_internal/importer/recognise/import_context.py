@@ -24,11 +24,13 @@ from generator._internal.model.village import Village
 
 @dataclass(frozen=True, slots=True)
 class ImportContext:
-    """The county's index, confirmed mappings, former account names and the test for personal data.
+    """The county's data and lookups for one import.
 
-    ``closings`` returns a village's closing balances of the previous period, ``earlier`` the existing rows of
-    an item up to a period. ``answers`` are a clerk's on wordings, ``usual`` those on whole columns.
-    ``rows`` is what she says of rows in this import, by file and sheet, then by cell.
+    ``directory`` indexes villages and items, ``confirmed`` returns saved column mappings, ``renamed`` maps
+    former account names to current ones, and ``hides`` tests a text for personal data. ``closings`` returns
+    the previous period's closing balances, ``earlier`` an item's existing rows up to a period. ``answers``
+    returns the clerk's answers about labels, ``usual`` the saved defaults for missing columns. ``rows`` are
+    the roles that the clerk gives rows in this import, by file and sheet, then by cell.
     """
 
     directory: CountyIndex
@@ -48,7 +50,7 @@ class ImportContext:
 
 @dataclass(frozen=True, slots=True)
 class SheetContext:
-    """The values shared by all tables of one sheet."""
+    """The values shared by all tables of one sheet; ``asked`` is the identity that the caller specified."""
 
     file: str
     asked: GivenIdentity

@@ -1,4 +1,9 @@
-"""Joins the tables that make up one period: cash book and bank book, or income and expense."""
+"""Joins the tables that make up one period: cash book and bank book, or income and expense.
+
+A draft (``ParsedTable``) is an imported table that is not saved yet. ``closings`` looks up the previous
+period's closing balances by series, that is by entity and account. Claims are totals and balances that a
+sheet states outside its records.
+"""
 
 from __future__ import annotations
 
@@ -150,8 +155,8 @@ def _join_drafts(first_file: str, first: ParsedTable, file: str, draft: ParsedTa
     parts = first.parts or ((first_file, first.sheet),)
     findings = [*first.findings, *(replace(finding, file=finding.file or file) for finding in draft.findings)]
     if not first.parts:
-        facts = {"period": first.period.title}
-        findings.append(CellFinding(Finding.of("sheet-joined", Place(file), **facts), first.sheet))
+        message_args = {"period": first.period.title}
+        findings.append(CellFinding(Finding.of("sheet-joined", Place(file), **message_args), first.sheet))
     return replace(
         first,
         records=tuple(records),
@@ -172,14 +177,14 @@ def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Cl
     if not item.has_check(RunningBalance) or None in names or not draft.records:
         return draft
     income, expense, balance = (schema.field_named(str(name)) for name in names)
-    unread = {
+    problem_cells = {
         cell_finding.cell
         for cell_finding in draft.findings
         if cell_finding.finding.place.column == balance.name
     }
-    if unread or all(record.cells[balance.name] for record in draft.records):
+    if problem_cells or all(record.cells[balance.name] for record in draft.records):
         return draft
-    draft = _in_order_of_days(draft, balance)
+    draft = _sorted_by_date(draft, balance)
     last = closings(draft.village, item, draft.period)
     accounts: dict[Series, list[Record]] = {}
     for record in draft.records:
@@ -208,16 +213,18 @@ def _stated_opening(draft: ParsedTable, record: Record) -> Decimal | None:
     return stated.pop() if len(stated) == 1 else None
 
 
-def _in_order_of_days(draft: ParsedTable, balance: Field) -> ParsedTable:
+def _sorted_by_date(draft: ParsedTable, balance: Field) -> ParsedTable:
     """Return ``draft`` sorted by date if its income and its expense are listed apart, without balances."""
     column = date_field(draft.item)
     entries = [record for record in draft.records if not record.is_opening]
     if column is None or any(record.cells[balance.name] for record in entries):
         return draft
     income = draft.item.schema.name_of("income") or ""
-    turns = sum(bool(first.cells[income]) != bool(other.cells[income]) for first, other in pairwise(entries))
+    side_changes = sum(
+        bool(first.cells[income]) != bool(other.cells[income]) for first, other in pairwise(entries)
+    )
     days = [record.cells[column.name] for record in entries]
-    if days == sorted(days) or (len(draft.columns) < 2 and turns != 1):
+    if days == sorted(days) or (len(draft.columns) < 2 and side_changes != 1):
         return draft
     records = sorted(draft.records, key=lambda record: (not record.is_opening, record.cells[column.name]))
     serial = next((column for column in draft.item.schema.fields if is_serial(column)), None)
@@ -236,14 +243,16 @@ def _fill_balances(
     first = records[0].cells
     if first.get(kind) in opening_words(item) and not first[balance.name] and before is not None:
         first[balance.name] = written(before, balance) or ""
-    flows = [Decimal(r.cells[income.name] or 0) - Decimal(r.cells[expense.name] or 0) for r in records]
+    net_amounts = [Decimal(r.cells[income.name] or 0) - Decimal(r.cells[expense.name] or 0) for r in records]
     first_stated = next((index for index, record in enumerate(records) if record.cells[balance.name]), None)
     if first_stated is not None:
-        before = Decimal(records[first_stated].cells[balance.name]) - sum(flows[: first_stated + 1], _ZERO)
+        before = Decimal(records[first_stated].cells[balance.name]) - sum(
+            net_amounts[: first_stated + 1], _ZERO
+        )
     if before is None:
         return False
-    for record, flow in zip(records, flows, strict=True):
+    for record, net_amount in zip(records, net_amounts, strict=True):
         stated = record.cells[balance.name]
-        before = Decimal(stated) if stated else before + flow
+        before = Decimal(stated) if stated else before + net_amount
         record.cells[balance.name] = stated or written(before, balance) or ""
     return True

@@ -1,4 +1,8 @@
-"""Looks up a village's closing balances and rows of earlier periods."""
+"""Looks up a village's closing balances and rows of earlier periods.
+
+A series identifies one running balance, such as the collective's bank account. A draft (``ParsedTable``) is
+an imported table that is not saved yet.
+"""
 
 from __future__ import annotations
 

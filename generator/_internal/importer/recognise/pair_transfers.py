@@ -1,4 +1,8 @@
-"""Matches the two entries of each transfer between the cash book and the bank book."""
+"""Matches the two entries of each transfer between the cash book and the bank book.
+
+Each of the two is a half. A draft (``ParsedTable``) is an imported table that is not saved yet. A look-alike
+is an entry that another account mirrors within a few days; an owner is the entity whose accounts they are.
+"""
 
 from __future__ import annotations
 
@@ -17,11 +21,11 @@ from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.model.finding import Finding, Place
 from generator._internal.system.lazy_regex import lazy_regex
 
-_MOVED = lazy_regex("[取提][款现钱]|支取|[送缴交转解]存|存[入款现钱]|[缴解]款|现金|银行|信用社")
+_TRANSFER_WORDS = lazy_regex("[取提][款现钱]|支取|[送缴交转解]存|存[入款现钱]|[缴解]款|现金|银行|信用社")
 # Among more parts or more candidates, some would add up by chance.
-_MOST_PARTS, _MOST_CANDIDATES = 4, 12
+_MAX_PARTS, _MAX_CANDIDATES = 4, 12
 # Cash that is handed in before a week of holidays reaches the account after it.
-_DAYS = 10
+_MAX_DAYS_APART = 10
 _ROLES = ("category", "account", "date", "lead", "income", "expense")
 
 
@@ -38,15 +42,19 @@ def with_paired_transfers(file: str, draft: ParsedTable) -> ParsedTable:
     if not (transfers and all(names)):
         return draft
     pairing = _TransferPairing(file, draft, names, transfers)
-    called = pairing.pair_matches()
-    asked = pairing.ask_about_look_alikes()
-    pairing.remind_of_lone(called, asked)
+    categorised = pairing.pair_matches()
+    questioned = pairing.ask_about_look_alikes()
+    pairing.remind_of_lone(categorised, questioned)
     return replace(draft, findings=tuple(pairing.findings))
 
 
 @dataclass(frozen=True, slots=True, eq=False)
 class _Half:
-    """An entry that may be part of a transfer: by its category, or by the words of its summary."""
+    """An entry that may be one half of a transfer; ``flow`` is its income less its expense.
+
+    ``is_called``: its category is a transfer. ``is_moved``: its summary mentions cash, a bank, a deposit or a
+    withdrawal.
+    """
 
     record: Record
     account: str
@@ -59,7 +67,7 @@ class _TransferPairing:
     """The entries of a draft that may be halves of transfers and have no partner yet, and its findings."""
 
     def __init__(self, file: str, draft: ParsedTable, names: Sequence[str], transfers: Sequence[str]) -> None:
-        kind, account, day, lead, income, expense = names
+        kind, account, day, summary, income, expense = names
         self._file, self._draft, self._kind, self._transfer = file, draft, kind, transfers[0]
         self.findings = list(draft.findings)
         self._guesses = {
@@ -69,12 +77,14 @@ class _TransferPairing:
         }
         owner = [name for name in series_columns(draft.item) if name != account]
         self._unpaired: dict[_Half, tuple[str, ...]] = {}
-        # Those that are called transfers pair first, so that no bystander takes the place of one.
+        # Entries categorised as transfers pair first, so that no unrelated entry takes the place of one.
         for record in sorted(draft.records, key=lambda record: record.cells[kind] not in transfers):
             cells, is_called = record.cells, record.cells[kind] in transfers
             flow = Decimal(cells[income] or 0) - Decimal(cells[expense] or 0)
             if flow and (is_called or kind in record.inferred):
-                half = _Half(record, cells[account], flow, is_called, bool(_MOVED.search(cells[lead])))
+                half = _Half(
+                    record, cells[account], flow, is_called, bool(_TRANSFER_WORDS.search(cells[summary]))
+                )
                 self._unpaired[half] = tuple(cells[name] for name in (day, *owner))
 
     def pair_matches(self) -> list[list[_Half]]:
@@ -84,7 +94,7 @@ class _TransferPairing:
             if half.is_called or self._guess(half):
                 days.setdefault(key, []).append(half)
         paired: dict[CellFinding, CellFinding] = {}
-        called: dict[tuple[str, ...], list[_Half]] = {}
+        categorised: dict[tuple[str, ...], list[_Half]] = {}
         for key, halves in days.items():
             for half in _take_matches(halves):
                 del self._unpaired[half]
@@ -94,27 +104,27 @@ class _TransferPairing:
                         "sheet-transfer-paired", cell_finding.finding.place, value=self._transfer
                     )
                     paired[cell_finding] = replace(cell_finding, finding=finding)
-            called.setdefault(key[1:], []).extend(half for half in halves if half.is_called)
+            categorised.setdefault(key[1:], []).extend(half for half in halves if half.is_called)
         self.findings = [paired.get(cell_finding, cell_finding) for cell_finding in self.findings]
-        for halves in called.values():
+        for halves in categorised.values():
             for half in _take_matches(halves):  # the bank may book it a day later
                 del self._unpaired[half]
-        return list(called.values())
+        return list(categorised.values())
 
     def ask_about_look_alikes(self) -> set[_Half]:
         """Ask about the entries that another account mirrors within days, and return both halves of each."""
-        asked: set[_Half] = set()
+        questioned: set[_Half] = set()
         for first, other in _look_alikes(self._unpaired, lambda half: self._guess(half) is not None):
-            asked |= {first, other}
+            questioned |= {first, other}
             self._accept_or_ask([first], [other])
-        left = {half: key for half, key in self._unpaired.items() if half not in asked}
+        left = {half: key for half, key in self._unpaired.items() if half not in questioned}
         for whole, halves in _split_look_alikes(left):
-            asked |= {whole, *halves}
+            questioned |= {whole, *halves}
             self._accept_or_ask(*((halves, [whole]) if self._is_answered(whole) else ([whole], halves)))
-        return asked
+        return questioned
 
     def _accept_or_ask(self, halves: Sequence[_Half], others: Sequence[_Half]) -> None:
-        """Take ``halves`` for transfers if the clerk or her sheet says so of the ``others``; else ask."""
+        """Take ``halves`` for transfers if the clerk or the sheet says so of the ``others``; else ask."""
         if not all(map(self._is_answered, others)):
             other = others[0]
             where = f"{other.record.sheet} {cell_name(other.record.row, None)}".strip()
@@ -130,7 +140,7 @@ class _TransferPairing:
         return half.is_called and self._kind not in half.record.inferred
 
     def remind_of_lone(self, called: Sequence[Sequence[_Half]], asked: set[_Half]) -> None:
-        """Remind of each transfer by its words alone, where an owner's transfers do not cancel out."""
+        """Warn of each inferred transfer, where an owner's transfers do not cancel out."""
         for halves in called:
             if sum(half.flow for half in halves):
                 for half in halves:
@@ -151,7 +161,7 @@ class _TransferPairing:
 def _take_matches(halves: list[_Half]) -> list[_Half]:
     """Take the entries that cancel out between two accounts out of ``halves``, and return them."""
     taken: list[_Half] = []
-    for size in range(1, _MOST_PARTS + 1):
+    for size in range(1, _MAX_PARTS + 1):
         for half in list(halves):
             if half in halves and (parts := next(_counterparts(half, halves, size), ())):
                 taken += [half, *parts]
@@ -162,7 +172,7 @@ def _take_matches(halves: list[_Half]) -> list[_Half]:
 def _counterparts(half: _Half, halves: Sequence[_Half], size: int) -> Iterator[tuple[_Half, ...]]:
     others = [other for other in halves if other.account != half.account and other.flow * half.flow < 0]
     if size > 1:
-        others = [other for other in others if other.is_called or other.is_moved][:_MOST_CANDIDATES]
+        others = [other for other in others if other.is_called or other.is_moved][:_MAX_CANDIDATES]
     for parts in combinations(others, size):
         whole = (half, *parts)
         if sum(part.flow for part in whole):
@@ -179,7 +189,7 @@ def _look_alikes(
     waiting: dict[tuple[object, ...], dict[str, list[_Half]]] = {}
     for half, (day, *owner) in sorted(unpaired.items(), key=lambda entry: entry[1]):
         for account, earlier in waiting.get((-half.flow, *owner), {}).items():
-            if account == half.account or not earlier or not _are_near(unpaired[earlier[-1]][0], day):
+            if account == half.account or not earlier or not _are_within_days(unpaired[earlier[-1]][0], day):
                 continue
             pair = (earlier[-1], half)
             # Rent received and wages paid, each plainly worded, are only equal by chance.
@@ -204,18 +214,21 @@ def _split_look_alikes(
         day, owner = days[whole]
         keys = (
             (day + timedelta(shift), owner, account, whole.flow < 0)
-            for shift in sorted(range(-_DAYS, _DAYS + 1), key=abs)
+            for shift in sorted(range(-_MAX_DAYS_APART, _MAX_DAYS_APART + 1), key=abs)
             for account in accounts
             if account != whole.account
         )
-        near = (half for key in keys for half in by_day.get(key, ()) if half not in taken)
-        others = [half for half in islice(near, _MOST_CANDIDATES) if abs(half.flow) < abs(whole.flow)]
-        sets = (halves for size in range(2, _MOST_PARTS + 1) for halves in combinations(others, size))
+        nearby = (half for key in keys for half in by_day.get(key, ()) if half not in taken)
+        others = [half for half in islice(nearby, _MAX_CANDIDATES) if abs(half.flow) < abs(whole.flow)]
+        sets = (halves for size in range(2, _MAX_PARTS + 1) for halves in combinations(others, size))
         halves = next((halves for halves in sets if sum(part.flow for part in halves) == -whole.flow), ())
         if halves and whole not in taken:
             taken |= {whole, *halves}
             yield whole, halves
 
 
-def _are_near(first: str, second: str) -> bool:
-    return not (first and second) or (date.fromisoformat(second) - date.fromisoformat(first)).days <= _DAYS
+def _are_within_days(first: str, second: str) -> bool:
+    return (
+        not (first and second)
+        or (date.fromisoformat(second) - date.fromisoformat(first)).days <= _MAX_DAYS_APART
+    )

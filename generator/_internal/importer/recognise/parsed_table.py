@@ -1,4 +1,8 @@
-"""Splits the records of a sheet's table into drafts, one for each village and period."""
+"""Splits the records of a sheet's table into drafts, one for each village and period.
+
+A draft is a ``ParsedTable``: an imported table that is not saved yet. ``reading`` holds the parsed rows,
+``given`` the identity (such as the village) that the caller specified.
+"""
 
 from __future__ import annotations
 
@@ -42,7 +46,8 @@ class ParsedTable:
     ``columns`` gives each field's sheet column, from 0, for each block; ``added`` are the columns that the
     sheet lacks. ``opening`` is the balance brought forward that a title states. ``parts`` are the file and
     sheet of each joined table. A draft that ``says_nothing`` has no records and becomes only a register line.
-    ``claims`` and ``ends_early`` are those of ``TableRows``; ``unit`` is the sheet's unless it is 元.
+    ``claims`` are totals and balances stated outside the records; ``ends_early`` is the row that announces a
+    missing next page; ``unit`` is the sheet's unit of money unless it is 元.
     ``names`` are its titles and the names of its sheet and file; ``subject`` are the words in them that
     all parts of one table share.
     """
@@ -170,7 +175,7 @@ def drafts_of(
 def _claims(
     claims: Sequence[Claim], records: Sequence[Record], *, is_first: bool, is_last: bool
 ) -> tuple[Claim, ...]:
-    """Return the claims that speak of ``records``, one of the periods into which a table is split."""
+    """Return the stated totals and balances that belong to ``records``, one period of a split table."""
     rows = {record.row for record in records}
     return tuple(
         claim
@@ -210,8 +215,8 @@ def _village(
 ) -> Village | None:
     column = plan.blocks[record.block].village_column
     text = record.village or plan.villages.get(record.row, "")
-    is_own = origin.village is not None and origin.village.kind in origin.item.applies_to
-    if column is None and not text and (is_own or not plan.villages):
+    item_applies = origin.village is not None and origin.village.kind in origin.item.applies_to
+    if column is None and not text and (item_applies or not plan.villages):
         return origin.village
     name = normalise_label(text)
     found = county_index.villages_called(name)
@@ -220,12 +225,12 @@ def _village(
         findings.append(reporter.finding(code, record.row, column, name=reporter.village(text)))
         return None
     if found[0].kind not in origin.item.applies_to:
-        facts = {"village": found[0].name, "item": origin.item.title}
-        findings.append(reporter.finding("item-not-applicable", record.row, column, **facts))
+        message_args = {"village": found[0].name, "item": origin.item.title}
+        findings.append(reporter.finding("item-not-applicable", record.row, column, **message_args))
         return None
     if given.village is not None and found[0] != given.village:
-        facts = {"one": given.village.name, "other": found[0].name}
-        findings.append(reporter.finding("sheet-village-conflict", record.row, column, **facts))
+        message_args = {"one": given.village.name, "other": found[0].name}
+        findings.append(reporter.finding("sheet-village-conflict", record.row, column, **message_args))
         return None
     return found[0]
 
@@ -256,8 +261,10 @@ def _period(
     day = date.fromisoformat(text)
     span = origin.time.span
     if span is not None and not span[0] <= day <= span[1]:
-        facts = {"first": span[0].isoformat(), "last": span[1].isoformat()}
-        findings.append(reporter.finding("sheet-date-outside", record.row, index, under=column.name, **facts))
+        message_args = {"first": span[0].isoformat(), "last": span[1].isoformat()}
+        findings.append(
+            reporter.finding("sheet-date-outside", record.row, index, under=column.name, **message_args)
+        )
         return None
     return Period.holding(day, kind)
 

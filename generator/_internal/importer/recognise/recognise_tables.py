@@ -1,4 +1,8 @@
-"""Turns a clerk's workbook into draft tables, with a finding for everything that is unclear."""
+"""Turns a clerk's workbook into draft tables, with a finding for everything that is unclear.
+
+A draft is an imported table that is not saved yet. ``given`` and ``sheet.asked`` are the item, village,
+period or sheet that the caller specified. A cell's disposition records how it was used.
+"""
 
 from __future__ import annotations
 
@@ -63,21 +67,21 @@ def recognise_tables(workbook: Workbook, given: GivenIdentity, context: ImportCo
                 result.findings.append(reporter.finding("sheet-hidden"))
             continue
         result.findings.extend(hidden_parts(grid, reporter))
-        accounted = len(result.dispositions)
+        disposition_count = len(result.dispositions)
         _recognise_sheet(
             with_joined_digits(grid), SheetContext(workbook.file, given, context, reporter), result
         )
-        if len(result.dispositions) == accounted:
+        if len(result.dispositions) == disposition_count:
             result.dispositions += whole_sheet(grid, Disposition.OPEN)
     return result
 
 
 def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook) -> None:
     county_index = sheet.context.directory
-    opening = _opening_texts(grid)
-    village = _village_so_far(sheet, opening, grid)
+    top_texts = _title_texts(grid)
+    village = _village_so_far(sheet, top_texts, grid)
     try:
-        name, slug = _item(sheet, opening, grid, village)
+        name, slug = _item(sheet, top_texts, grid, village)
     except UnidentifiedTableError as error:
         likely = "、".join(likely_items(county_index, grid, village)) or _("看不出来")
         facts: dict[str, Any] = {"items": likely, **error.facts}
@@ -99,8 +103,8 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
             result.drafts += with_checked_evidence([empty], grid, (), sheet)
             result.dispositions += classify_cells(grid, range(len(grid.rows)), {}, result.drafts[-1].skipped)
         except UnidentifiedTableError as error:
-            missing: dict[str, Any] = error.facts
-            result.findings.append(sheet.reporter.finding(error.code, row, **missing))
+            message_args: dict[str, Any] = error.facts
+            result.findings.append(sheet.reporter.finding(error.code, row, **message_args))
         return
     if not headings:
         names = "、".join(column.name for column in latest.schema.filled_in)
@@ -117,8 +121,8 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
             draft_table(grid, table, tables, (name, slug), sheet, result)
         except UnidentifiedTableError as error:
             row = table.heading.row if len(tables) > 1 else None
-            unplaced: dict[str, Any] = error.facts
-            result.findings.append(sheet.reporter.finding(error.code, row, **unplaced))
+            error_args: dict[str, Any] = error.facts
+            result.findings.append(sheet.reporter.finding(error.code, row, **error_args))
             result.dispositions += classify_cells(grid, rows_of(table), {}, ())
     result.drafts[before:] = with_checked_evidence(result.drafts[before:], grid, tables, sheet)
 
@@ -149,12 +153,12 @@ def _empty_period(
 
 
 def _item(
-    sheet: SheetContext, opening: Sequence[str], grid: Grid, village: Village | None
+    sheet: SheetContext, top_texts: Sequence[str], grid: Grid, village: Village | None
 ) -> tuple[str, str]:
     county_index, given = sheet.context.directory, sheet.asked
     if given.item:
         try:
-            name, slug = item_of(county_index, [*opening, grid.name, sheet.stem])
+            name, slug = item_of(county_index, [*top_texts, grid.name, sheet.stem])
         except UnidentifiedTableError:
             name, slug = given.item, ""
         title_slug = slug if name == given.item else ""
@@ -163,7 +167,7 @@ def _item(
         )
     if sheet.name.item:
         return sheet.name.item, given.slug or sheet.name.slug
-    name, slug = recognise_item(county_index, [*opening, grid.name, sheet.stem], grid, village)
+    name, slug = recognise_item(county_index, [*top_texts, grid.name, sheet.stem], grid, village)
     return name, given.slug or slug or _scheme_of_folders(sheet, name)
 
 
@@ -176,7 +180,7 @@ def _scheme_of_folders(sheet: SheetContext, item: str) -> str:
     return slug if name == item else ""
 
 
-def _opening_texts(grid: Grid) -> list[str]:
+def _title_texts(grid: Grid) -> list[str]:
     """Return the texts above the first row that is wide enough to be a heading."""
     texts: list[str] = []
     for row in range(min(len(grid.rows), TITLE_ROWS)):
@@ -189,9 +193,9 @@ def _opening_texts(grid: Grid) -> list[str]:
     return texts
 
 
-def _village_so_far(sheet: SheetContext, opening: Sequence[str], grid: Grid) -> Village | None:
+def _village_so_far(sheet: SheetContext, top_texts: Sequence[str], grid: Grid) -> Village | None:
     try:
-        return village_of(sheet.context.directory, sheet.asked, [" ".join(opening), grid.name, sheet.stem])
+        return village_of(sheet.context.directory, sheet.asked, [" ".join(top_texts), grid.name, sheet.stem])
     except UnidentifiedTableError:
         return sheet.asked.village
 

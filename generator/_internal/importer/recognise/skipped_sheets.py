@@ -1,4 +1,7 @@
-"""Decides which sheets of a workbook are skipped, and why."""
+"""Decides which sheets of a workbook are skipped, and why.
+
+``given`` is what the caller specified, such as the one sheet to import.
+"""
 
 from __future__ import annotations
 
@@ -24,9 +27,11 @@ _COUNT = re.compile(".{0,2}[户人]数(?:\\(.\\))?")
 
 def reason_to_pass(workbook: Workbook, grid: Grid, given: GivenIdentity) -> str:
     """Return why a sheet is skipped, or ""; a sheet of plain text beside others only explains them."""
-    if reason := _own_reason(grid, given):
+    if reason := _reason_from_sheet_alone(grid, given):
         return reason
-    others = [other for other in workbook.grids if other is not grid and not _own_reason(other, given)]
+    others = [
+        other for other in workbook.grids if other is not grid and not _reason_from_sheet_alone(other, given)
+    ]
     if others and sums_up(grid, others):
         return _("各组的汇总，金额与各组的名单相符")
     is_table = any(len(row_texts(grid, row)) > 1 for row in range(len(grid.rows)))
@@ -35,7 +40,7 @@ def reason_to_pass(workbook: Workbook, grid: Grid, given: GivenIdentity) -> str:
     return _("只有说明文字，没有表") if others else ""
 
 
-def _own_reason(grid: Grid, given: GivenIdentity) -> str:
+def _reason_from_sheet_alone(grid: Grid, given: GivenIdentity) -> str:
     if given.sheet and grid.name != given.sheet:
         return _("没有选这个工作表")
     if not holds_anything(grid):

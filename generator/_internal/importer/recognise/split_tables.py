@@ -20,7 +20,7 @@ _PAGE_LABEL = lazy_regex(
     r"[-—(,/]*(?:(?:页[码次]:?)?[第共][0-9一二三四五六七八九十]+页|页[码次]:?[0-9]+(?:/[0-9]+)?|[0-9]+/[0-9]+页?$"
     r"|(?:续[上前]?[表页]|接[上前][表页]|(?<=\()续)[0-9一二三四五六七八九十]*|Page[0-9]+(?:of[0-9]+)?|^[-—][0-9]+[-—]$)[-—)]*"
 )
-_SAVED_DAY = lazy_regex(r"[12][0-9]{3}/[0-9]{1,2}/[0-9]{1,2}")
+_SPREADSHEET_DATE = lazy_regex(r"[12][0-9]{3}/[0-9]{1,2}/[0-9]{1,2}")
 
 
 @dataclass(slots=True)
@@ -88,7 +88,7 @@ def is_export(grid: Grid, table: SheetTable, schema: TableSchema) -> bool:
     names = tuple(column.name for column in schema.columns_of(first))
     if not grid.is_text_file or table.heading.row != 0 or first != names:
         return False
-    return not any(_SAVED_DAY.match(cell.text) for row in grid.rows for cell in row)
+    return not any(_SPREADSHEET_DATE.match(cell.text) for row in grid.rows for cell in row)
 
 
 def _describes_table(text: str) -> bool:

@@ -1,6 +1,7 @@
 """Reads and writes mappings/<township>/<village>.yaml, the column mappings that clerks confirmed.
 
 The mappings of a township (_township.yaml) and of the county (_county.yaml) apply to all their villages.
+A mapping's ``constants`` are values that fill a whole column which the sheet lacks.
 """
 
 from __future__ import annotations
@@ -52,15 +53,15 @@ def _read(section: Section, versions: tuple[DisclosureItem, ...]) -> ColumnMappi
     for heading, name in targets.items():
         if name and name not in field_names:
             columns.fail(_("没有「{key}」这一列").format(key=name), heading)
-    spelt: dict[tuple[str, str], str] = {}
+    replacements: dict[tuple[str, str], str] = {}
     for name, spellings in values.entries():
         if name not in field_names:
             values.fail(_("没有「{key}」这一列").format(key=name), name)
-        spelt |= {(name, spelling): spellings.text(spelling) for spelling in spellings.names()}
+        replacements |= {(name, spelling): spellings.text(spelling) for spelling in spellings.names()}
     for name in constants.names():
         if name not in field_names:
             constants.fail(_("没有「{key}」这一列").format(key=name), name)
-    return ColumnMapping(targets, spelt, {name: constants.text(name) for name in constants.names()})
+    return ColumnMapping(targets, replacements, {name: constants.text(name) for name in constants.names()})
 
 
 def merged(earlier: ColumnMapping, later: ColumnMapping) -> ColumnMapping:
@@ -92,9 +93,12 @@ def _section_lines(confirmed: ColumnMapping) -> Iterator[str]:
         yield "  values:"
         for column in sorted({name for name, _spelling in confirmed.values}):
             yield f"    {_quoted(column)}:"
-            spelt = {spelling: word for (name, spelling), word in confirmed.values.items() if name == column}
+            replacements = {
+                spelling: word for (name, spelling), word in confirmed.values.items() if name == column
+            }
             yield from (
-                f"      {_quoted(spelling)}: {_quoted(spelt[spelling])}" for spelling in sorted(spelt)
+                f"      {_quoted(spelling)}: {_quoted(replacements[spelling])}"
+                for spelling in sorted(replacements)
             )
 
 

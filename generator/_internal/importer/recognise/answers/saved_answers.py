@@ -1,6 +1,8 @@
 """Stores clerks' answers about ambiguous labels in each village's answers.yaml.
 
-A wording can hold a name, so the file is in the private content folder.
+The labels can hold names, so the file is in the private content folder.
+A wording is a label without its numbers, dates and punctuation. A topic is the kind of question that was
+answered about it, such as the row's role or its category.
 """
 
 from __future__ import annotations
@@ -23,25 +25,25 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 # The answers of one item by topic and wording.
 Topics = dict[str, dict[str, str]]
-_CHANGING = lazy_regex(
+_VARIABLE_TEXT = lazy_regex(
     r"[0-9]+(?:[-~至到.,、][0-9]+)*(?:年度?|月份?|[日号元人个份户次笔天名]|季度)?"
     r"|第?[一二三四本上]季度?|(?:十[一二]?|[一二三四五六七八九元本上当])月份?|[上下]半年|[\W_]"
 )
-_LONGEST = 200
+_MAX_WORDING_LENGTH = 200
 
 
 @lru_cache(maxsize=8192)
 def wording_of(text: str) -> str:
-    """Return what stays of a text from month to month: 付护林员工资 of 付护林员10月工资（2人）."""
-    return _CHANGING.sub("", normalise_label(text).replace("第", ""))
+    """Return a text without what changes monthly: 付护林员10月工资（2人） becomes 付护林员工资."""
+    return _VARIABLE_TEXT.sub("", normalise_label(text).replace("第", ""))
 
 
 @dataclass(frozen=True, slots=True)
 class ItemAnswers:
-    """The answers of one village about one item; ``learnt`` are those of this import.
+    """One village's answers about one item.
 
-    ``given`` is what the clerk answered in this import about a column and a wording, whether or not it
-    occurs.
+    ``saved`` come from the file, ``learnt`` were recorded in this import. ``given`` are the values that the
+    clerk supplied for this import, by column and text, whether or not that text occurs in a sheet.
     """
 
     saved: Topics = field(default_factory=dict)
@@ -60,8 +62,8 @@ class ItemAnswers:
         return found.pop() if len(found) == 1 else None
 
     def learn(self, topic: str, wording: str, answer: str) -> None:
-        """Note an answer; it is stored if a table of this village and item is."""
-        if wording and len(wording) <= _LONGEST and wording.isprintable():
+        """Record an answer; it is saved only if a table of this village and item is saved."""
+        if wording and len(wording) <= _MAX_WORDING_LENGTH and wording.isprintable():
             self.learnt.setdefault(topic, {})[wording] = answer
 
 
@@ -96,7 +98,7 @@ class SavedAnswers:
             for path in root.glob(f"*/*/{ANSWERS}") if root else ():
                 # Another village's broken file is reported when that village imports.
                 with suppress(SetupError):
-                    for entry in _flat(self._load(path)):
+                    for entry in _flatten(self._load(path)):
                         self._all.setdefault(entry[:3], set()).add(entry[3])
         return set(self._all.get((item, topic, wording), ()))
 
@@ -104,9 +106,9 @@ class SavedAnswers:
         """Return the village's file with what was learnt about ``items``, or None if nothing is new."""
         before = self._load(answers_path(self._config, village.folder))
         learnt = {item: self._learnt.get((village.folder, item), {}) for item in items}
-        if set(_flat(learnt)) <= set(_flat(before)):
+        if set(_flatten(learnt)) <= set(_flatten(before)):
             return None
-        return _text({entry[:3]: entry[3] for entry in (*_flat(before), *_flat(learnt))})
+        return _to_yaml({entry[:3]: entry[3] for entry in (*_flatten(before), *_flatten(learnt))})
 
     def _load(self, path: Path | None) -> Mapping[str, Topics]:
         if path is None or path.is_symlink():
@@ -123,7 +125,7 @@ class SavedAnswers:
         return self._loaded[path]
 
 
-def _flat(items: Mapping[str, Topics]) -> list[tuple[str, str, str, str]]:
+def _flatten(items: Mapping[str, Topics]) -> list[tuple[str, str, str, str]]:
     return [
         (item, topic, wording, answer)
         for item, topics in items.items()
@@ -132,7 +134,7 @@ def _flat(items: Mapping[str, Topics]) -> list[tuple[str, str, str, str]]:
     ]
 
 
-def _text(answers: Mapping[tuple[str, str, str], str]) -> str:
+def _to_yaml(answers: Mapping[tuple[str, str, str], str]) -> str:
     """Return the text of a file of answers; equal answers give the same bytes."""
     lines = [_("# 导入表格时答过的问题。里面可能有姓名，不要放进公开的仓库。由 cunwu import 写，可以手改。")]
     last = ("", "")

@@ -48,7 +48,7 @@ def is_reusable_across_periods(column: Field, item: DisclosureItem) -> bool:
         or _PERIOD_SPECIFIC_NAME.search(column.name)
     ):
         return False
-    # A month of nothing but electricity bills says nothing of the next, nor a list of debts of one of claims.
+    # A ledger's category, or whether a list holds payables or receivables, may differ in the next sheet.
     is_of_debts = any(map(side_of_debt, column.constraints.get("enum", ())))
     return not (column.role == "category" and (item.has_check(RunningBalance) or is_of_debts))
 
@@ -68,8 +68,8 @@ class SavedMappings:
         """
         if village is None:
             return self._new
-        saved, usual = self._saved_mapping(village, item), self.usual(village, item)
-        constants = {name: word for name, word in saved.constants.items() if name not in usual}
+        saved, defaults = self._saved_mapping(village, item), self.usual(village, item)
+        constants = {name: word for name, word in saved.constants.items() if name not in defaults}
         return merged(ColumnMapping(saved.columns, saved.values, constants), self._new)
 
     def usual(self, village: Village | None, item: str) -> dict[str, str]:

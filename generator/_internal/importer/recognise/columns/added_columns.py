@@ -38,15 +38,15 @@ def widened(grid: Grid, added: Mapping[int, Field]) -> Grid:
 def completed(workbook: Workbook, added: Iterable[AddedColumns], records: Iterable[Record]) -> Workbook:
     """Return ``workbook`` with the columns that its sheets lack, filled with the values of ``records``."""
     texts: dict[str, dict[tuple[int, int], str]] = {}
-    words: dict[str, dict[int, tuple[str, ...]]] = {}
-    for lacking in added:
-        if lacking.file == workbook.file:
-            sheet_texts = texts.setdefault(lacking.sheet, {})
+    enums: dict[str, dict[int, tuple[str, ...]]] = {}
+    for missing in added:
+        if missing.file == workbook.file:
+            sheet_texts = texts.setdefault(missing.sheet, {})
             sheet_texts |= {
-                (lacking.heading, index): column.name for index, column in lacking.columns.items()
+                (missing.heading, index): column.name for index, column in missing.columns.items()
             }
-            allowed = {index: column.constraints.get("enum", ()) for index, column in lacking.columns.items()}
-            words.setdefault(lacking.sheet, {}).update(
+            allowed = {index: column.constraints.get("enum", ()) for index, column in missing.columns.items()}
+            enums.setdefault(missing.sheet, {}).update(
                 {index: tuple(enum) for index, enum in allowed.items()}
             )
     for record in records:
@@ -54,18 +54,18 @@ def completed(workbook: Workbook, added: Iterable[AddedColumns], records: Iterab
             for index, name in record.added.items():
                 texts[record.sheet][record.row, index] = record.cells[name]
     grids = tuple(
-        _with_texts(grid, texts[grid.name], words[grid.name]) if grid.name in texts else grid
+        _with_texts(grid, texts[grid.name], enums[grid.name]) if grid.name in texts else grid
         for grid in workbook.grids
     )
     return replace(workbook, grids=grids)
 
 
 def _with_texts(
-    grid: Grid, texts: Mapping[tuple[int, int], str], words: Mapping[int, tuple[str, ...]]
+    grid: Grid, texts: Mapping[tuple[int, int], str], enums: Mapping[int, tuple[str, ...]]
 ) -> Grid:
     width = max(column for _row, column in texts) + 1
     rows = [[*row, *([BLANK] * (width - len(row)))] for row in grid.rows]
     for (row, column), text in texts.items():
         if row < len(rows):
             rows[row][column] = text_cell(text)
-    return replace(grid, rows=rows, added=words)
+    return replace(grid, rows=rows, added=enums)

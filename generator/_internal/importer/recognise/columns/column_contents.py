@@ -19,7 +19,10 @@ Figures = Mapping[int, Decimal]
 
 
 class ColumnCells:
-    """What the columns of a block hold in the rows that look like entries; each is read once, on demand."""
+    """Cached texts and numbers of each column of one block (one of several side-by-side tables).
+
+    Only the ``entries`` are read: the rows that look like data rows.
+    """
 
     def __init__(self, grid: Grid, rows: Sequence[int], first: int, last: int) -> None:
         self._grid, self._rows, self._first, self._last = grid, rows, first, last
@@ -28,7 +31,7 @@ class ColumnCells:
 
     @cached_property
     def entries(self) -> list[int]:
-        """Return the rows that are no totals, captions or footers by their words."""
+        """Return the rows whose text does not mark them as totals, captions or footers."""
         rows = ((row, self._grid.rows[row][self._first : self._last + 1]) for row in self._rows)
         return [
             row
@@ -83,7 +86,7 @@ def figure_in(cell: Cell, factor: Decimal = Decimal(1)) -> Decimal | None:
 
 
 def take_turns(grid: Grid, rows: Sequence[int], columns: Sequence[MappedColumn]) -> bool:
-    """Return whether no row has more than one of the columns filled: 收入项目 and 支出项目."""
+    """Return whether the columns are mutually exclusive in every row, like 收入项目 and 支出项目."""
     return all(sum(not grid.rows[row][column.index].is_blank for column in columns) <= 1 for row in rows)
 
 

@@ -1,4 +1,8 @@
-"""The mapping from a table's columns to schema fields, in its draft and final forms."""
+"""The mapping from a table's columns to schema fields, while it is built and once it is final.
+
+A block is one of the tables that stand side by side under one header row; most sheets have only one. A label
+(``HeadingLabel``) is the heading of one column.
+"""
 
 from __future__ import annotations
 
@@ -30,11 +34,12 @@ from generator._internal.model.village import Village
 class ColumnPlan:
     """The blocks of a table with their mapped columns, and the findings of the mapping.
 
-    ``stated`` holds values that a heading gives all rows: 面积（亩） states the unit. ``added`` are the
-    columns that the sheet lacks, by their index right of the sheet. ``cells`` are read in place of the
-    sheet's own, by row and column: 记-1 for 记 beside 1. ``passed`` are rows that are not to be read;
-    ``skipped`` says why. ``label_values`` is what labels say of a row, by the row and its block's first
-    column; ``villages`` are the villages that they give rows.
+    ``stated`` holds values that a heading implies for all rows: 面积（亩） gives the unit. ``added`` are the
+    columns that the sheet lacks, by their index right of the sheet. ``cells`` override the sheet's cells, by
+    row and column: 记-1 for 记 beside 1. ``passed`` are rows to skip, ``skipped`` the reasons.
+    ``label_values`` are field values taken from section headings, by row and the block's first column;
+    ``villages`` are village names taken from them, by row. ``serial`` is the field of row numbers,
+    ``numbered`` that field if the importer must generate it. ``around`` are the sheet and file names.
     """
 
     blocks: list[TableBlock] = field(default_factory=list)
@@ -53,10 +58,11 @@ class ColumnPlan:
 
 @dataclass(frozen=True, slots=True)
 class TableSetting:
-    """What is known of a table apart from its cells; ``openings`` are the balances it may start from.
+    """What is known of a table apart from its cells.
 
-    ``answered`` are the rows that the clerk has classified, ``just_mapped`` the headings that
-    she has mapped in this import.
+    ``sums`` and ``product`` are the item's arithmetic checks, ``span`` the first and last day of the period,
+    ``openings`` the possible opening balances. ``answered`` are the rows that the clerk has classified,
+    ``just_mapped`` the headings that the clerk has mapped in this import.
     """
 
     sums: tuple[Sums, ...] = ()
@@ -80,9 +86,10 @@ class TableSetting:
 
 @dataclass
 class BlockDraft:
-    """The columns of one block: each of ``labels`` is among ``columns``, ``unplaced``, or done with.
+    """The column mapping of one block while it is being built.
 
-    ``supplied`` are fields that get their values without a column of their own.
+    Each of ``labels`` is mapped (in ``columns``), undecided (in ``unplaced``), or ignored. ``supplied`` are
+    fields that get their values without a column. ``vocabulary`` matches headings to fields.
     """
 
     grid: Grid
@@ -125,25 +132,25 @@ class BlockDraft:
         return next(iter(self.labels_of(self.vocabulary.schema.name_of(role))), None)
 
     def take(self, label: HeadingLabel, column: Field, heading: str = "") -> None:
-        """Map a column to a field, under its own heading or one that says what was found out of it."""
+        """Map a column to a field; ``heading`` replaces the sheet's heading text if given."""
         self.release(label)
         unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
         factor = money_factor(unit.partition("/")[0]) if unit and column.unit == "元" else None
         self.columns.append(MappedColumn(label.column, heading or label.text, column, factor))
 
     def release(self, label: HeadingLabel) -> None:
-        """Be done with a column: it is neither mapped nor waiting for a place."""
+        """Remove a column from both the mapped and the undecided columns."""
         self.columns = [column for column in self.columns if column.index != label.column]
         self.unplaced = [other for other in self.unplaced if other != label]
 
     def leave(self, label: HeadingLabel, why: str) -> None:
-        """Leave a column out, for the reason ``why``."""
+        """Ignore a column, and record ``why``."""
         self.release(label)
         self.plan.skipped.append(SkippedCells(self.reporter.sheet, None, column_name(label.column), why))
 
     def heading(self, label: HeadingLabel) -> str:
         """Return a heading as a finding may quote it."""
-        # Above figures stands no person's name.
+        # The heading of a numeric column is not a person's name, so it may be quoted.
         reporter = replace(self.reporter, hides_all=False) if self.cells.figures(label) else self.reporter
         return reporter.heading(label.text, self.vocabulary.schema)
 
@@ -156,14 +163,14 @@ class BlockDraft:
         return any(period.end < first or last < period.start for period in named)
 
     def say(self, code: str, label: HeadingLabel, under: str | None = None, **facts: object) -> None:
-        """Report a finding at a column's heading, which the facts ``heading`` and ``typed`` quote."""
+        """Report a finding at a column's heading; ``facts`` are the message's arguments."""
         heading = self.heading(label)
-        all_facts = {"heading": heading, "typed": typed(heading), **facts}
+        message_args = {"heading": heading, "typed": typed(heading), **facts}
         row = self.table.heading.row + label.down
-        self.plan.findings.append(self.reporter.finding(code, row, label.column, under=under, **all_facts))
+        self.plan.findings.append(self.reporter.finding(code, row, label.column, under=under, **message_args))
 
     def say_left(self, label: HeadingLabel) -> None:
-        """Report that a column has no place; a bank's export has its channel and time every month."""
+        """Report that a column is ignored; the finding is routine for the usual columns of a bank export."""
         self.say("sheet-heading-left", label)
         if self.vocabulary.sides and label.text.startswith(("交易", "对手", "日志")):
             self.plan.findings[-1] = replace(self.plan.findings[-1], is_routine=True)
@@ -186,5 +193,10 @@ class BlockDraft:
         if label.text.removeprefix("每").startswith("月") and column.name.startswith("年"):
             unit, is_other = _("每月"), True
         if (is_money and column.unit not in ("元", "", None)) or is_other:
-            facts = {"heading": label.text, "unit": unit, "column": column.name, "expected": column.unit}
-            self.say("sheet-unit", label, column.name, **facts)
+            message_args = {
+                "heading": label.text,
+                "unit": unit,
+                "column": column.name,
+                "expected": column.unit,
+            }
+            self.say("sheet-unit", label, column.name, **message_args)

@@ -11,10 +11,10 @@ from generator._internal.importer.recognise.columns.column_contents import Colum
 from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
 
 _ZERO = Decimal(0)
-_FEN = Decimal("0.01")
-_STEPS = (Decimal(1), Decimal("0.1"))
+_CENT = Decimal("0.01")
+_ROUNDING_STEPS = (Decimal(1), Decimal("0.1"))
 # Every choice of terms and signs is tried, so only the nearest columns take part.
-_MOST_TERMS = 8
+_MAX_TERMS = 8
 
 
 def are_equal(first: Figures, other: Figures) -> bool:
@@ -25,11 +25,11 @@ def are_equal(first: Figures, other: Figures) -> bool:
 def sums_to(
     target: HeadingLabel, others: Sequence[HeadingLabel], cells: ColumnCells
 ) -> Iterator[dict[HeadingLabel, int]]:
-    """Yield each choice of ``others``, with signs, that makes ``target`` in every row; the shortest first."""
-    stated = cells.figures(target)
+    """Yield each signed subset of ``others`` that sums to ``target`` in every row, smallest first."""
+    target_figures = cells.figures(target)
     terms = [label for label in others if label != target and any(cells.figures(label).values())]
-    terms = sorted(terms, key=lambda label: abs(label.column - target.column))[:_MOST_TERMS]
-    if not any(stated.values()):
+    terms = sorted(terms, key=lambda label: abs(label.column - target.column))[:_MAX_TERMS]
+    if not any(target_figures.values()):
         return
     figures = {label: cells.figures(label) for label in terms}
     for count in range(1, len(terms) + 1):
@@ -38,27 +38,28 @@ def sums_to(
             for signs in product((1, -1), repeat=count):
                 signed = list(zip(signs, columns, strict=True))
                 if all(
-                    sum(sign * column.get(row, _ZERO) for sign, column in signed) == stated.get(row, _ZERO)
+                    sum(sign * column.get(row, _ZERO) for sign, column in signed)
+                    == target_figures.get(row, _ZERO)
                     for row in cells.entries
                 ):
                     yield dict(zip(chosen, signs, strict=True))
 
 
 def is_product(result: Figures, factors: Sequence[Figures]) -> bool:
-    """Return whether ``result`` is the product, to the fen, in every row that has all the factors."""
+    """Return whether ``result`` is the product, within 0.01, in every row that has all the factors."""
     rows = [row for row in result if all(row in factor for factor in factors)]
     return 2 * len(rows) > len(result) and all(
-        abs(prod((factor[row] for factor in factors), start=Decimal(1)) - result[row]) < _FEN for row in rows
+        abs(prod((factor[row] for factor in factors), start=Decimal(1)) - result[row]) < _CENT for row in rows
     )
 
 
 def is_in_ratio(amounts: Figures, quantities: Figures) -> bool:
-    """Return whether one rate makes every amount of its quantity; one row, or equal rows, always fit."""
+    """Return whether the amounts are proportional to the quantities; one row, or equal rows, always are."""
     rows = [row for row, amount in amounts.items() if amount and row in quantities]
     if 2 * len(rows) <= sum(map(bool, amounts.values())) or not all(quantities[row] for row in rows):
         return False
     largest = max(rows, key=lambda row: quantities[row])
     rate = amounts[largest] / quantities[largest]
-    # The amounts may be rounded to the yuan, the jiao or the fen.
-    step = next((step for step in _STEPS if not any(amounts[row] % step for row in rows)), _FEN)
+    # The amounts may be rounded to 1, 0.1 or 0.01 yuan.
+    step = next((step for step in _ROUNDING_STEPS if not any(amounts[row] % step for row in rows)), _CENT)
     return all(abs(rate * quantities[row] - amounts[row]) <= step for row in rows)

@@ -1,4 +1,8 @@
-"""Inspects unmapped columns, and decides whether to ignore each or ask the clerk about it."""
+"""Inspects unmapped columns, and decides whether to ignore each or ask the clerk about it.
+
+``draft`` is the column mapping in progress; ``vocabulary.sides`` (income and expense) is set for ledgers. A
+register is a table that is neither a ledger nor a list of payments, such as assets or contracts.
+"""
 
 from __future__ import annotations
 
@@ -48,35 +52,35 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _MONTH = lazy_regex(r"(?:([12][0-9]{3})[-./年]?)?(0?[1-9]|1[0-2])(月份?)?")
 # Money that changes none of a register's figures.
-_BESIDE = lazy_regex("押金|保证金|质保金|残值|[年月]折旧")
+_UNRELATED_MONEY = lazy_regex("押金|保证金|质保金|残值|[年月]折旧")
 _DAY_OF_PAYING = lazy_regex("(?:发放|支付|打[款卡]|领取|到[账帐]|兑付|拨付)?(?:日期|时间|日)")
 # What was paid too much or too little at another time is settled with this payment.
-_SETTLED_NOW = lazy_regex("^(?!.*(?:累计|已)).*(?:扣[回除减款]|[抵代应]扣|追回|补发)")
+_ADJUSTMENT = lazy_regex("^(?!.*(?:累计|已)).*(?:扣[回除减款]|[抵代应]扣|追回|补发)")
 _MONTHS_PAID = lazy_regex("月数|几个月|个月")
 _OF_OWNER = lazy_regex("(?:产权|权属|所有)(?!.*[证号])|归属")
-_DAYS_OF_A_ROUND = 45
+_MAX_PAYMENT_RUN_DAYS = 45
 _CURRENCY = lazy_regex("美元|港[币元]|欧元|日元|英镑|USD|HKD|EUR|JPY|GBP")
 _MONEY = ("income", "expense", "amount", "balance")
 _VOUCHER = lazy_regex(r"[^\W\d_]{0,3}[-第]?[0-9]{1,6}号?")
 
 
 def check_dropped_columns(draft: BlockDraft) -> None:
-    """Give every column that is still unplaced its disposition."""
-    for check in (read_unit_column, _holds_values):
+    """Map, ignore or ask about every column that is still undecided."""
+    for check in (read_unit_column, _map_enum_column):
         for label in list(draft.unplaced):
             check(draft, label)
     for label in list(draft.unplaced):
         vocabulary = draft.vocabulary
-        is_unshown = vocabulary.is_unshown(label.upper, label.lower)
+        is_unpublished = vocabulary.is_unshown(label.upper, label.lower)
         if report_states(draft, label):
             draft.leave(label, _("状态，网页上没有这一列"))
         elif vocabulary.sides and _is_breakdown(draft, label):
             draft.leave(label, _("逐行核对过，是收入或支出的分项"))
-        elif not is_unshown and not _is_count(draft, label) and may_be_missing(draft, label):
+        elif not is_unpublished and not _is_count(draft, label) and may_be_missing(draft, label):
             draft.ask_for_field(label)
-        elif holds := _what_matters(draft, label):
-            draft.ask("sheet-column-matters", label, holds=holds)
-        elif is_unshown:
+        elif content := _significant_content(draft, label):
+            draft.ask("sheet-column-matters", label, holds=content)
+        elif is_unpublished:
             is_subject = "科目" in label.text and bool(draft.vocabulary.sides)
             draft.leave(
                 label, _("科目，只用来定类别") if is_subject else _("经手、审批、票据等，网页上没有这一列")
@@ -93,7 +97,7 @@ def _is_count(draft: BlockDraft, label: HeadingLabel) -> bool:
     return has_both and "数" in label.lower and "号" not in label.text and counts_things(label)
 
 
-def _holds_values(draft: BlockDraft, label: HeadingLabel) -> None:
+def _map_enum_column(draft: BlockDraft, label: HeadingLabel) -> None:
     """Map a column whose cells are all values of a field that has no column."""
     texts = set(draft.cells.texts(label).values())
     if not texts or OF_OTHERS.search(label.text) or _is_of_bank(draft):
@@ -133,13 +137,13 @@ def _is_one_account(draft: BlockDraft, texts: set[str]) -> bool:
     return len(named) == 1 and len(set(map(account_named, texts))) == 1
 
 
-def _what_matters(draft: BlockDraft, label: HeadingLabel) -> str:
+def _significant_content(draft: BlockDraft, label: HeadingLabel) -> str:
     """Return what a column holds that may change the meaning of the table's figures, or ""."""
     if draft.is_of_payments and (_has_other_months(draft, label) or _has_other_days(draft, label)):
         return _("不在本期的月份")
-    if draft.is_of_payments and _has_other_kinds(draft, label):
+    if draft.is_of_payments and _has_other_categories(draft, label):
         return _("和标题不一样的类别")
-    if draft.is_of_payments and _has_loose_months(draft, label):
+    if draft.is_of_payments and _has_unexplained_months(draft, label):
         return _("月数，看不出金额是一个月的还是几个月的")
     if draft.is_of_payments and _changes_quantity(draft, label):
         return _("算金额时加减过的数量")
@@ -150,7 +154,7 @@ def _what_matters(draft: BlockDraft, label: HeadingLabel) -> str:
     if (draft.is_of_payments or draft.vocabulary.sides) and _is_unexplained_money(draft, label):
         return _("金额，和别的列算不到一起")
     is_register = not draft.is_of_payments and not draft.vocabulary.sides
-    if is_register and _is_loose_money(draft, label):
+    if is_register and _is_unreconciled_money(draft, label):
         return _("金额，和别的列算不到一起")
     if is_register and says_settled(draft, label):
         return _("哪几行已经结清、处置或终止")
@@ -159,7 +163,7 @@ def _what_matters(draft: BlockDraft, label: HeadingLabel) -> str:
     return ""
 
 
-def _has_loose_months(draft: BlockDraft, label: HeadingLabel) -> bool:
+def _has_unexplained_months(draft: BlockDraft, label: HeadingLabel) -> bool:
     """Return whether a column counts several months, and no product shows that the amounts hold them."""
     amount, months = draft.in_role("amount"), draft.cells.figures(label)
     if amount is None or not _MONTHS_PAID.search(label.text) or set(months.values()) <= {0, 1}:
@@ -176,7 +180,7 @@ def _has_loose_months(draft: BlockDraft, label: HeadingLabel) -> bool:
     return not is_due and not (len(set(months.values())) > 1 and is_in_ratio(amounts, months))
 
 
-def _has_other_kinds(draft: BlockDraft, label: HeadingLabel) -> bool:
+def _has_other_categories(draft: BlockDraft, label: HeadingLabel) -> bool:
     """Return whether a column gives some persons another category than the title gives all."""
     schema = draft.vocabulary.schema
     kind = schema.name_of("category")
@@ -191,22 +195,27 @@ def _has_other_kinds(draft: BlockDraft, label: HeadingLabel) -> bool:
     )
 
 
-def _is_loose_money(draft: BlockDraft, label: HeadingLabel) -> bool:
+def _is_unreconciled_money(draft: BlockDraft, label: HeadingLabel) -> bool:
     """Return whether a register's column holds money that no sum or product ties to the published figures."""
     cells = draft.cells
     indexes = {column.index for column in draft.columns if column.field.unit == "元"}
     money = [heading for heading in draft.labels if heading.column in indexes]
     figures = cells.figures(label)
-    if not money or not any(figures.values()) or not names_money(label) or _BESIDE.search(label.text):
+    if (
+        not money
+        or not any(figures.values())
+        or not names_money(label)
+        or _UNRELATED_MONEY.search(label.text)
+    ):
         return False
     if draft.vocabulary.is_unshown(label.upper, label.lower):
         return False
     others = [heading for heading in draft.labels if heading != label and cells.figures(heading)]
     if REPAID.search(label.text):
         # 金额 ＝ 已还 ＋ 尚欠 holds too, but only a figure from which it was taken off is what remains.
-        rests = [heading for heading in money if REPAID.search(heading.text) or "欠" in heading.text]
+        remainders = [heading for heading in money if REPAID.search(heading.text) or "欠" in heading.text]
         return not any(
-            label in signs for heading in rests for signs in sums_to(heading, [label, *others], cells)
+            label in signs for heading in remainders for signs in sums_to(heading, [label, *others], cells)
         )
     return not OTHER_TIME.search(label.text) and not any(
         any(label in signs for signs in sums_to(heading, [label, *others], cells))
@@ -230,7 +239,7 @@ def _has_other_days(draft: BlockDraft, label: HeadingLabel) -> bool:
     texts = set(draft.cells.texts(label).values())
     days = [span[0] for text in texts for span in find_dates(text).spans]
     is_outside = any(not first <= day <= last for day in days)
-    return is_outside and (max(days) - min(days)).days > _DAYS_OF_A_ROUND
+    return is_outside and (max(days) - min(days)).days > _MAX_PAYMENT_RUN_DAYS
 
 
 def _changes_quantity(draft: BlockDraft, label: HeadingLabel) -> bool:
@@ -269,7 +278,7 @@ def _is_unexplained_money(draft: BlockDraft, label: HeadingLabel) -> bool:
     money = [heading for role in ("amount", "income", "expense") if (heading := draft.in_role(role))]
     if not money or not cells.figures(label):
         return False
-    if OTHER_TIME.search(label.text) and not (draft.is_of_payments and _SETTLED_NOW.search(label.text)):
+    if OTHER_TIME.search(label.text) and not (draft.is_of_payments and _ADJUSTMENT.search(label.text)):
         return False
     amounts = {row: figure for heading in money for row, figure in cells.figures(heading).items() if figure}
     if vocabulary.is_unshown(label.upper, label.lower) or not is_money_column(label, cells, amounts):
@@ -320,8 +329,8 @@ def read_unit_column(draft: BlockDraft, label: HeadingLabel) -> None:
     """Write a row's unit of money beside its amounts; report a unit that no field counts in."""
     texts = draft.cells.texts(label)
     units = set(texts.values())
-    figured = [column for column in draft.columns if column.field.is_numeric and column.field.unit]
-    money = [column for column in figured if column.field.unit == "元"]
+    numeric = [column for column in draft.columns if column.field.is_numeric and column.field.unit]
+    money = [column for column in numeric if column.field.unit == "元"]
     is_of_money = label.text.endswith("单位") and any(map(money_factor, units))
     others = (
         unit for unit in sorted(units) if _CURRENCY.fullmatch(unit) or (is_of_money and "元" not in unit)
@@ -338,7 +347,7 @@ def read_unit_column(draft: BlockDraft, label: HeadingLabel) -> None:
                     draft.plan.cells[row, column.index] = text_cell(text + unit)
     elif units and all(measure_in(f"1{unit}") in MEASURES for unit in units):
         # Only the figure beside the unit is counted in it.
-        for column in figured:
+        for column in numeric:
             other = sorted(units - {column.field.unit})
             if other and column not in money and abs(column.index - label.column) == 1:
                 draft.ask(
@@ -358,34 +367,34 @@ def unplaced_heading(
     """Return a question if the heading may be that of a missing column, else a note that it is left out."""
     heading = reporter.heading(label.text, vocabulary.schema)
     row = table.heading.row + table.heading.depth - 1
-    if _may_be_free(grid, label, table, vocabulary, taken):
+    if _may_match_unmapped_field(grid, label, table, vocabulary, taken):
         names = "、".join(column.name for column in vocabulary.schema.fields)
-        facts = {"heading": heading, "typed": typed(heading), "columns": names}
-        return reporter.finding("sheet-heading-unknown", row, label.column, **facts)
+        message_args = {"heading": heading, "typed": typed(heading), "columns": names}
+        return reporter.finding("sheet-heading-unknown", row, label.column, **message_args)
     return reporter.finding("sheet-heading-left", row, label.column, heading=heading)
 
 
 def may_be_missing(draft: BlockDraft, label: HeadingLabel) -> bool:
     """Return whether an unknown heading may be that of a column which the table lacks."""
     taken = {column.field.name for column in draft.columns} | draft.supplied
-    return _may_be_free(draft.grid, label, draft.table, draft.vocabulary, taken)
+    return _may_match_unmapped_field(draft.grid, label, draft.table, draft.vocabulary, taken)
 
 
-def _may_be_free(
+def _may_match_unmapped_field(
     grid: Grid, label: HeadingLabel, table: SheetTable, vocabulary: Vocabulary, taken: Collection[str]
 ) -> bool:
-    free = [c for c in vocabulary.schema.fields if c.name not in taken and not is_serial(c)]
+    unmapped = [c for c in vocabulary.schema.fields if c.name not in taken and not is_serial(c)]
     cells = [grid.rows[index][label.column] for index in table.rows]
     is_number = any(cell.number is not None or read_amount(cell.text) is not None for cell in cells)
     is_voucher = all(_VOUCHER.fullmatch(normalise_label(cell.text)) for cell in cells if not cell.is_blank)
     return any(
-        _may_be(column, is_number=is_number, is_ledger=bool(vocabulary.sides))
+        _may_match(column, is_number=is_number, is_ledger=bool(vocabulary.sides))
         or (is_voucher and column.role == "voucher")
-        for column in free
+        for column in unmapped
     )
 
 
-def _may_be(column: Field, *, is_number: bool, is_ledger: bool) -> bool:
+def _may_match(column: Field, *, is_number: bool, is_ledger: bool) -> bool:
     """Return whether an unknown heading may stand for the missing ``column``."""
     if column.is_numeric:
         return is_number and (column.is_required or (is_ledger and column.role in _MONEY))

@@ -1,4 +1,7 @@
-"""Maps headings that only partly match a field's name, unless a wrong amount could result."""
+"""Maps headings that only partly match a field's name, unless a wrong amount could result.
+
+``draft`` is the column mapping in progress. A heading's extra words are those besides the field's name.
+"""
 
 from __future__ import annotations
 
@@ -11,26 +14,26 @@ from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
 
 # What may appear beside a field's name without making it another figure.
-_IDLE = lazy_regex(
+_FILLER_WORDS = lazy_regex(
     "(?:已|共|总|[合小共]计|金额|[数额款值价的]|工程|项目|资产|资源|合同|本[年季期次]度?|实际|面积|补[贴助]|资金|[年期]末|账面)*"
 )
-_OF_A_PART = lazy_regex("未|余|剩|差|单|每|均|其中|自筹|自付|销售|上限|最[高低]|标准")
-_OF_A_FIGURE = lazy_regex("[合小总共]计|[数额款费]$|面积|人口")
+_PARTIAL_OR_RATE = lazy_regex("未|余|剩|差|单|每|均|其中|自筹|自付|销售|上限|最[高低]|标准")
+_NUMERIC_WORDS = lazy_regex("[合小总共]计|[数额款费]$|面积|人口")
 _BENEFIT = lazy_regex(
     "补|津贴|[救资]助|奖|发|保障|低保|供养|[领兑拨]|分[红配]|工资|抚恤|慰问|享受|[打付]款|到[账帐]|实"
 )
-_MOST_GROUPS = 99
+_MAX_GROUP_NUMBER = 99
 
 
 def take_guesses(draft: BlockDraft) -> None:
     """Map and report each heading that contains the name of one unmapped field."""
     vocabulary = draft.vocabulary
-    free = {column.name for column in vocabulary.schema.fields} - {c.field.name for c in draft.columns}
+    unmapped = {column.name for column in vocabulary.schema.fields} - {c.field.name for c in draft.columns}
     likely = {
         label: column
         for label in draft.unplaced
         if not vocabulary.is_unshown(label.upper, label.lower)
-        and (column := vocabulary.likely(_without_span(draft, label), free))
+        and (column := vocabulary.likely(_without_period_word(draft, label), unmapped))
     }
     likely = {label: c for label, c in likely.items() if _fits(draft, label, c)}
     # The amount comes first, since quantities are checked against it.
@@ -38,18 +41,18 @@ def take_guesses(draft: BlockDraft) -> None:
         is_sole = sum(other is column for other in likely.values()) == 1
         is_unpaid = column.role == "amount" and draft.is_of_payments and not _is_paid_out(label, column)
         if column.is_numeric and not is_unpaid and _fits_arithmetic(draft, label, column):
-            is_taken = not draft.labels_of(column.name)
-        elif column.is_numeric and (is_unpaid or (is_sole and not _is_plain(draft, label, column))):
+            should_map = not draft.labels_of(column.name)
+        elif column.is_numeric and (is_unpaid or (is_sole and not _is_unambiguous(draft, label, column))):
             draft.ask_for_field(label)
             continue
         else:
-            is_taken = is_sole
-        if is_taken:
+            should_map = is_sole
+        if should_map:
             draft.take(label, column)
             draft.say("sheet-heading-likely", label, column.name, column=column.name)
 
 
-def _without_span(draft: BlockDraft, label: HeadingLabel) -> str:
+def _without_period_word(draft: BlockDraft, label: HeadingLabel) -> str:
     """Return a heading without the word for a list's own quarter: 季度发放金额 is its 发放金额."""
     is_quarterly = draft.is_of_payments and draft.setting.span_word == "季"
     return label.text.removeprefix("季度") if is_quarterly else label.text
@@ -63,13 +66,13 @@ def _fits(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
     if (
         figures
         and column.role == "group"
-        and any(figure % 1 or figure > _MOST_GROUPS for figure in figures.values())
+        and any(figure % 1 or figure > _MAX_GROUP_NUMBER for figure in figures.values())
     ):
         return False
-    return not (figures and _OF_A_FIGURE.search(_rest(label, column)))
+    return not (figures and _NUMERIC_WORDS.search(_extra_words(label, column)))
 
 
-def _rest(label: HeadingLabel, column: Field) -> str:
+def _extra_words(label: HeadingLabel, column: Field) -> str:
     """Return the words of a heading without the longest name of the field in them."""
     words = without_brackets(label.text)[0]
     names = [
@@ -79,16 +82,18 @@ def _rest(label: HeadingLabel, column: Field) -> str:
 
 
 def _is_other_figure(label: HeadingLabel, column: Field) -> bool:
-    """Return whether the further words name a deduction, a rest or a rate: 扣除面积, 人均金额."""
-    rest = _rest(label, column)
-    if "本" in rest and "累计" in "".join((column.name, *column.aliases)):
+    """Return whether the extra words name a deduction, a remainder or a rate: 扣除面积, 人均金额."""
+    extra = _extra_words(label, column)
+    if "本" in extra and "累计" in "".join((column.name, *column.aliases)):
         return True  # 本年折旧 is one year's part of 累计折旧
-    return bool(DEDUCTED.search(rest) or (column.role != "standard" and _OF_A_PART.search(rest)))
+    return bool(DEDUCTED.search(extra) or (column.role != "standard" and _PARTIAL_OR_RATE.search(extra)))
 
 
 def _is_paid_out(label: HeadingLabel, column: Field) -> bool:
-    """Return whether a heading's further words call an amount a benefit: 救助金额 is one, 购机金额 is not."""
-    return bool(_IDLE.fullmatch(_rest(label, column).strip("/万千元")) or _BENEFIT.search(label.text))
+    """Return whether a heading's extra words call an amount a benefit: 救助金额 is one, 购机金额 is not."""
+    return bool(
+        _FILLER_WORDS.fullmatch(_extra_words(label, column).strip("/万千元")) or _BENEFIT.search(label.text)
+    )
 
 
 def _fits_arithmetic(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
@@ -99,8 +104,10 @@ def _fits_arithmetic(draft: BlockDraft, label: HeadingLabel, column: Field) -> b
     for rule in draft.setting.sums:
         signs = rule.signs
         terms = [(sign, found[name]) for name, sign in signs.items() if name in found]
-        rests = (sum(sign * figures.get(row, 0) for sign, figures in terms) for row in draft.cells.entries)
-        if column.name in signs and not any(rests):
+        residuals = (
+            sum(sign * figures.get(row, 0) for sign, figures in terms) for row in draft.cells.entries
+        )
+        if column.name in signs and not any(residuals):
             return True
     product = draft.setting.product
     if not product or column.name not in (*product.of, product.is_):
@@ -110,9 +117,9 @@ def _fits_arithmetic(draft: BlockDraft, label: HeadingLabel, column: Field) -> b
     return column.role == "quantity" and is_in_ratio(found.get(product.is_, {}), found[column.name])
 
 
-def _is_plain(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
-    """Return whether the further words say nothing, or no other column could hold a figure that is needed."""
-    if _IDLE.fullmatch(_rest(label, column)) or column.role == "standard":
+def _is_unambiguous(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
+    """Return whether the extra words are filler, or this is the only candidate for a needed field."""
+    if _FILLER_WORDS.fullmatch(_extra_words(label, column)) or column.role == "standard":
         return True
     cells = draft.cells
     others = [other for other in draft.unplaced if other != label and cells.figures(other)]

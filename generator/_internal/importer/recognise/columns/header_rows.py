@@ -1,4 +1,7 @@
-"""Finds the headings of a sheet, up to four rows deep, and splits tables that stand side by side."""
+"""Finds the headings of a sheet, up to four rows deep, and splits tables that stand side by side.
+
+A ``vocabulary`` matches heading texts to schema fields. A ledger's two sides are income and expense.
+"""
 
 from __future__ import annotations
 
@@ -14,13 +17,13 @@ from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
 
 BY_SIGN, BY_CAPTION = -1, -2
-_LEAST_MATCHES = 2
+_MIN_MATCHES = 2
 _MIN_SIMILARITY = 0.6
 _SEARCHED_ROWS = 60
 _LETTER = lazy_regex(r"栏[次号目]?|列[次号]|\(?[甲乙丙丁戊己庚辛壬癸A-Za-z]\)?(?:=.+)?")
 # A spreadsheet turns (1) into -1.
 _NUMBER = lazy_regex(r"[-(]?([0-9]{1,2})\)?栏?(?:\(?[=≥≤].+)?")
-_LEAST_FIGURES = 3
+_MIN_COLUMN_NUMBERS = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,7 +86,7 @@ class SplitDate:
 class TableBlock:
     """One table side by side with others: ``first`` and ``last`` bound its columns.
 
-    ``serials`` are columns of running numbers, taken or not. Where income and expense appear in one column,
+    ``serials`` are columns of row numbers, imported or not. Where income and expense share one column,
     ``sides`` is the column that tells them apart, BY_SIGN where their signs do, BY_CAPTION where 一、收入
     appears above them. ``captions`` are the rows that only label a section.
     """
@@ -128,12 +131,12 @@ def best_heading(
                 best, best_score = heading, score
     for depth in (3, 4):
         for row in range(min(len(grid.rows), within)):
-            heading = heading_at(grid, row, depth) if _is_tall(grid, row, depth) else None
+            heading = heading_at(grid, row, depth) if _is_multirow_heading(grid, row, depth) else None
             score = _score(heading, vocabulary)
-            is_around = best is not None and row <= best.row < best.row + best.depth <= row + depth
-            if score > best_score or (is_around and score >= max(best_score - bool(grid.merges), 1)):
+            contains_best = best is not None and row <= best.row < best.row + best.depth <= row + depth
+            if score > best_score or (contains_best and score >= max(best_score - bool(grid.merges), 1)):
                 best, best_score = heading, score
-    return (best, best_score) if best_score >= _LEAST_MATCHES else (None, 0)
+    return (best, best_score) if best_score >= _MIN_MATCHES else (None, 0)
 
 
 def find_headings(grid: Grid, vocabulary: Vocabulary) -> list[Heading]:
@@ -155,11 +158,11 @@ def find_headings(grid: Grid, vocabulary: Vocabulary) -> list[Heading]:
 
 
 def _unknown_heading(grid: Grid, vocabulary: Vocabulary) -> Heading | None:
-    """Return a row of words above a row with figures, of which one is known: enough to ask about the rest."""
-    least = _LEAST_MATCHES + bool(vocabulary.sides)
+    """Return a row of texts above numbers with at least one known heading; the clerk can map the rest."""
+    min_headings = _MIN_MATCHES + bool(vocabulary.sides)
     for row in range(min(len(grid.rows) - 1, _SEARCHED_ROWS)):
         heading = heading_at(grid, row, 1)
-        if heading is None or len(set(heading.texts)) < least or any(map(read_amount, heading.texts)):
+        if heading is None or len(set(heading.texts)) < min_headings or any(map(read_amount, heading.texts)):
             continue
         is_known = any(
             is_serial_heading(label) or vocabulary.field_of("", label.lower) for label in heading.labels
@@ -176,7 +179,7 @@ def _with_numbering_row(grid: Grid, heading: Heading) -> Heading:
     return replace(heading, depth=heading.depth + 1) if is_numbered else heading
 
 
-def _is_tall(grid: Grid, row: int, depth: int) -> bool:
+def _is_multirow_heading(grid: Grid, row: int, depth: int) -> bool:
     """Return whether rows are built as one heading: some column's one text stands for all of them."""
     rows = grid.rows[row : row + depth]
     filled = [sum(not cell.is_blank for cell in cells) for cells in rows]
@@ -251,14 +254,14 @@ def _score(heading: Heading | None, vocabulary: Vocabulary) -> int:
     named = [label for label in heading.labels if not is_village(label) and not is_serial_heading(label)]
     # A table of income alone says 金额 where the schema has a column of its own.
     sides = {column.name for column in vocabulary.sides.values()}
-    if matches >= _LEAST_MATCHES and sides and not any(field and field.name in sides for field in found):
+    if matches >= _MIN_MATCHES and sides and not any(field and field.name in sides for field in found):
         matches += any(
             vocabulary.is_amount(label.lower) or vocabulary.is_signed_amount(label.text)
             for label in heading.labels
         )
     # Two words that happen to be headings make no heading of a table with many columns.
-    is_part = matches < len(named) and 4 * matches < len(vocabulary.schema.columns_of(()))
-    if matches <= _LEAST_MATCHES and is_part:
+    is_weak_match = matches < len(named) and 4 * matches < len(vocabulary.schema.columns_of(()))
+    if matches <= _MIN_MATCHES and is_weak_match:
         return 0
     return matches + ({"月", "日"} <= {normalise_label(label.lower) for label in heading.labels})
 
@@ -266,16 +269,14 @@ def _score(heading: Heading | None, vocabulary: Vocabulary) -> int:
 def _repeated_heading(
     grid: Grid, row: int, first: Heading, best_score: int, vocabulary: Vocabulary
 ) -> Heading | None:
-    if first.depth > 2 and not _is_tall(grid, row, first.depth):
+    if first.depth > 2 and not _is_multirow_heading(grid, row, first.depth):
         return None
     heading = heading_at(grid, row, first.depth)
     if heading is None:
         return None
     if heading.texts == first.texts:
         return heading
-    return (
-        heading if _score(heading, vocabulary) >= max(_LEAST_MATCHES, _MIN_SIMILARITY * best_score) else None
-    )
+    return heading if _score(heading, vocabulary) >= max(_MIN_MATCHES, _MIN_SIMILARITY * best_score) else None
 
 
 def split_blocks(
@@ -287,12 +288,14 @@ def split_blocks(
     """
     labels = [label for label in heading.labels if label.text]
     starts = [0]
-    opening = vocabulary.field_of(labels[0].upper, labels[0].lower)
+    first_field = vocabulary.field_of(labels[0].upper, labels[0].lower)
     for index, label in enumerate(labels[1:], start=1):
         found = vocabulary.field_of(label.upper, label.lower)
         is_same = normalise_label(label.lower) == normalise_label(labels[0].lower)
         # 收入项目、金额、支出项目、金额: the second table begins where the first field repeats.
-        is_side = found is opening and found is not None and side_in(label.text) != side_in(labels[0].text)
+        is_side = (
+            found is first_field and found is not None and side_in(label.text) != side_in(labels[0].text)
+        )
         if found is not None and (is_same or (is_side and side_in(label.text))):
             starts.append(index)
     ends = [*starts[1:], len(labels)]
@@ -305,7 +308,7 @@ def split_blocks(
 
 
 def is_serial_heading(label: HeadingLabel) -> bool:
-    """Return whether a heading is that of mere running numbers."""
+    """Return whether a heading is that of row numbers (序号)."""
     return without_brackets(label.lower)[0] in SERIAL
 
 
@@ -326,4 +329,4 @@ def numbers_columns(row: Sequence[Cell], headed: int) -> bool:
     steps = zip([0, *numbers], numbers, strict=False)
     if any(number not in (before + 1, 1) for before, number in steps) or numbers[:2] == [1, 1]:
         return False
-    return bool(letters) or len(numbers) >= _LEAST_FIGURES or not all(map(str.isdigit, texts))
+    return bool(letters) or len(numbers) >= _MIN_COLUMN_NUMBERS or not all(map(str.isdigit, texts))

@@ -17,7 +17,7 @@ REPAID = lazy_regex(
 )
 TOTAL = lazy_regex("合计|总|小计|共计")
 OTHER_TIME = lazy_regex("上年|去年|上期|上季|上月|往年|累计|全年|年初|以前|前期|历年")
-# What a thing cost, and what the household bore itself, was never paid out to it.
+# A purchase price or the household's own contribution: not money that was paid out to the household.
 OWN_COST = lazy_regex(
     "自[付筹费缴交负担]|(?:个人|农户)(?:[缴交承负出]|部分)|投资|售价|价格|总价|造价|保费$|保险?金?额"
 )
@@ -29,15 +29,15 @@ OF_OTHERS = lazy_regex("对方|对手|往来|客户|[收付缴交]款|承[包租
 _MONEY = lazy_regex(
     "元|金额|数额|额$|款|费|资金|工资|补贴$|补助$|津贴$|应发|实发|补发|价|利息|税|外币|[年期][初末]数|本年[增减]"
 )
-_NO_MONEY = lazy_regex(
+_NOT_MONEY = lazy_regex(
     "面积|亩|数量|[人户月天次台头株张份笔]数|人口|年龄|年份|年度|月份|日期|时间|[号码]$|比例|%|工日|积分|档|级$|率"
 )
-_LONGEST_AMOUNT = 10**7
+_AMOUNT_LIMIT = 10**7
 
 
 def counts_things(label: HeadingLabel) -> bool:
     """Return whether a heading says that its figures are no money: 面积, 人数, 编号."""
-    return "元" not in label.lower and _NO_MONEY.search(label.lower) is not None
+    return "元" not in label.lower and _NOT_MONEY.search(label.lower) is not None
 
 
 def names_money(label: HeadingLabel) -> bool:
@@ -53,12 +53,12 @@ def is_money_column(label: HeadingLabel, cells: ColumnCells, amounts: Figures) -
     if _MONEY.search(label.text) or DEDUCTED.search(label.text) or PAID.search(label.text):
         return True
     values = list(figures.values())
-    is_counting = len(values) > 1 and values == [values[0] + step for step in range(len(values))]
-    if is_counting or any(value >= _LONGEST_AMOUNT for value in values):
+    is_sequence = len(values) > 1 and values == [values[0] + step for step in range(len(values))]
+    if is_sequence or any(value >= _AMOUNT_LIMIT for value in values):
         return False
-    alike = [
+    comparable = [
         row
         for row, figure in figures.items()
         if figure and abs(amounts.get(row, Decimal(0))) <= 20 * abs(figure)
     ]
-    return 2 * len(alike) >= sum(1 for value in values if value)
+    return 2 * len(comparable) >= sum(1 for value in values if value)

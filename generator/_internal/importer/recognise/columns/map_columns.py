@@ -1,4 +1,8 @@
-"""Maps the columns of a sheet's table to the fields of a schema, and reports those left out."""
+"""Maps the columns of a sheet's table to the fields of a schema, and reports those left out.
+
+``draft`` is the mapping in progress of one block, that is one of several side-by-side tables. Its ``take``
+maps a column, ``leave`` ignores it, ``say`` reports a finding and ``ask`` asks the clerk.
+"""
 
 from __future__ import annotations
 
@@ -58,7 +62,7 @@ _VOUCHER_KIND = lazy_regex("(?:记账)?(?:凭证|凭单)?(?:字|种类|类别|�
 _VOUCHER_NUMBER = lazy_regex("(?:记账)?(?:凭证|凭单)?(?:号[数码]?|编号)")
 _KIND_OF_VOUCHER = lazy_regex("[记收付转现银]{1,2}字?|(?:记账|收款|付款|转账)(?:凭证)?")
 # A column of the county or the township names offices, which keep no such table.
-_KINDS = ("village", "community")
+_VILLAGE_KINDS = ("village", "community")
 _TEN_THOUSAND = 10_000
 
 
@@ -81,14 +85,14 @@ def plan_table(
 
 
 def _plan_block(draft: BlockDraft) -> TableBlock:
-    """Let the headings propose, and then the cells decide."""
+    """Map columns by their headings first, then correct the mapping by their cells."""
     vocabulary, labels = draft.vocabulary, draft.labels
     split_date = _month_and_day(labels, vocabulary)
     villages = None
     for label in labels:
         if split_date is not None and label.column in (split_date.month, split_date.day):
             draft.supplied.add(split_date.field.name)
-        elif _place_by_heading(draft, label):
+        elif _map_by_heading(draft, label):
             continue
         elif is_village(label):
             villages = label.column
@@ -104,7 +108,7 @@ def _plan_block(draft: BlockDraft) -> TableBlock:
         sides = place_amount(draft) if sides is None else sides
     if sides is not None:
         draft.supplied |= {column.name for column in vocabulary.sides.values()}
-    _leave_idle(draft)
+    _ignore_serial_and_empty(draft)
     join_sides(draft)
     place_rates(draft)
     join_category_columns(draft)
@@ -123,7 +127,7 @@ def _plan_block(draft: BlockDraft) -> TableBlock:
     return TableBlock(draft.first, draft.last, columns, villages, split_date, serials, sides, captions)
 
 
-def _place_by_heading(draft: BlockDraft, label: HeadingLabel) -> bool:
+def _map_by_heading(draft: BlockDraft, label: HeadingLabel) -> bool:
     """Map a column or leave it out, if its heading says enough; return whether it does."""
     vocabulary = draft.vocabulary
     column = vocabulary.field_of(label.upper, label.lower)
@@ -134,7 +138,7 @@ def _place_by_heading(draft: BlockDraft, label: HeadingLabel) -> bool:
         finding = draft.reporter.finding("sheet-personal-column", None, label.column, kind=_(_PERSONAL[kind]))
         draft.plan.findings.append(finding)
     elif column is None and vocabulary.is_confirmed(label.upper, label.lower):
-        # Her answer names no column of this item: a guess in its place would pass as hers.
+        # The clerk's answer names no field of this item; a guess would look like a confirmed mapping.
         draft.ask_for_field(label)
     elif column is None:
         return False
@@ -144,12 +148,12 @@ def _place_by_heading(draft: BlockDraft, label: HeadingLabel) -> bool:
             MappedColumn(label.column, label.text, column, None, part) for column, part in parts
         ]
     else:
-        # 借方金额（支出） says its side, and leaves no doubt about whose 借 it is.
+        # 借方金额（支出） names income or expense explicitly, so 借 (debit) is not ambiguous.
         draft.take(label, column, column.name if vocabulary.side_in_brackets(label.text) else "")
     return True
 
 
-def _leave_idle(draft: BlockDraft) -> None:
+def _ignore_serial_and_empty(draft: BlockDraft) -> None:
     # The label of a section stands alone in its row, in the column of the running numbers.
     rows = [row for row in draft.table.rows if sum(not cell.is_blank for cell in draft.grid.rows[row]) > 1]
     for label in list(draft.unplaced):
@@ -162,9 +166,9 @@ def _leave_idle(draft: BlockDraft) -> None:
 def _finish(draft: BlockDraft, areas: set[int]) -> None:
     """Report what can be known only of the columns as they are finally placed."""
     vocabulary = draft.vocabulary
-    by_place = {label.column: label for label in draft.labels}
+    by_index = {label.column: label for label in draft.labels}
     for column in draft.columns:
-        label = by_place[column.index]
+        label = by_index[column.index]
         if not column.shared and column.index not in areas:
             draft.compare_unit(label, column.field)
         if column.field.role == "quantity":
@@ -174,14 +178,14 @@ def _finish(draft: BlockDraft, areas: set[int]) -> None:
             report_states(draft, label)
         if column.field.name in REMARKS:
             report_remarks(draft, label)
-    # The answer was given for an earlier sheet, perhaps, and these rows are new.
+    # The clerk may have excluded the column for an earlier sheet, so check these rows' statuses anyway.
     for label in draft.labels:
         if vocabulary.is_left_out(label.upper, label.lower):
             report_states(draft, label, "sheet-state-passed")
     report_summary_states(draft)
     compare_sums_in_words(draft)
     bounds = (draft.first, draft.last)
-    _report_unheaded(draft.grid, draft.table, bounds, set(by_place), draft.reporter, draft.plan)
+    _report_unheaded(draft.grid, draft.table, bounds, set(by_index), draft.reporter, draft.plan)
 
 
 def _join_voucher_number(draft: BlockDraft) -> None:
@@ -296,33 +300,35 @@ _PERSONAL = {
 
 def village_column(draft: BlockDraft) -> int | None:
     """Return the column that gives each row its village; ask about other villages' names that may not."""
-    directory, own_village, vocabulary = draft.setting.directory, draft.setting.village, draft.vocabulary
+    directory, table_village, vocabulary = draft.setting.directory, draft.setting.village, draft.vocabulary
     if directory is None:
         return None
     # 村组 is read as the group, and 单位 as the unit, until their cells say more.
     group, measure = draft.in_role("group"), draft.in_role("measure")
-    homes = [
+    address_labels = [
         label for label in draft.labels if vocabulary.personal_kind(label.upper, label.lower) == "address"
     ]
-    homes = [
+    address_labels = [
         label
-        for label in homes
+        for label in address_labels
         if draft.is_of_payments and not vocabulary.is_left_out(label.upper, label.lower)
     ]
-    for label in (*draft.unplaced, *filter(None, (group, measure)), *homes):
+    for label in (*draft.unplaced, *filter(None, (group, measure)), *address_labels):
         if OF_OTHERS.search(label.text) or vocabulary.is_unshown(label.upper, label.lower):
             continue
         named = {
-            text: [village for village in directory.villages_called(text) if village.kind in _KINDS]
+            text: [village for village in directory.villages_called(text) if village.kind in _VILLAGE_KINDS]
             for text in set(draft.cells.texts(label).values())
         }
         if not any(named.values()):
             continue
-        has_own = any(own_village in found for found in named.values())
-        has_others = any(found and own_village not in found for found in named.values())
+        has_table_village = any(table_village in found for found in named.values())
+        has_others = any(found and table_village not in found for found in named.values())
         are_villages = all(found or directory.is_like_village(text) for text, found in named.items())
         is_headed = "村" in label.text or "社区" in label.text
-        may_route = are_villages and label not in homes and (own_village is None or has_own)
+        may_route = (
+            are_villages and label not in address_labels and (table_village is None or has_table_village)
+        )
         if may_route and (is_headed or draft.is_of_payments):
             if has_others or not all(named.values()):
                 if label != group:
@@ -330,7 +336,7 @@ def village_column(draft: BlockDraft) -> int | None:
                 return label.column
             if label != group:
                 draft.leave(label, _("各行都是本村"))
-        elif has_others and own_village is not None and (are_villages or draft.is_of_payments):
+        elif has_others and table_village is not None and (are_villages or draft.is_of_payments):
             if label in draft.unplaced:
                 draft.ask("sheet-column-matters", label, holds=_("别的村的村名"))
             elif not vocabulary.is_confirmed(label.upper, label.lower):
@@ -339,12 +345,12 @@ def village_column(draft: BlockDraft) -> int | None:
 
 
 def compare_sums_in_words(draft: BlockDraft) -> None:
-    """Report each entry whose sum in words is none of its figures."""
+    """Report each row whose amount written in words (大写) matches none of its numbers."""
     money = [heading for role in ("amount", "income", "expense") if (heading := draft.in_role(role))]
-    taken = {column.index for column in draft.columns}
+    mapped_indexes = {column.index for column in draft.columns}
     factors = (1, _TEN_THOUSAND) if any("万元" in text for text in draft.above) else (1,)
     for label in draft.labels if money else ():
-        if label.column in taken:
+        if label.column in mapped_indexes:
             continue
         texts = draft.cells.texts(label)
         sums = {row: read for row, text in texts.items() if (read := read_sum(text)) is not None}
@@ -361,7 +367,11 @@ def compare_sums_in_words(draft: BlockDraft) -> None:
             figures = filter(None, (draft.cells.figures(other).get(row) for other in draft.labels))
             if all(abs(figure) * factor != abs(read) for figure in figures for factor in factors):
                 stated = draft.cells.figures(heading)[row]
-                facts = {"read": f"{read:,.2f}", "target": draft.heading(heading), "stated": f"{stated:,.2f}"}
+                message_args = {
+                    "read": f"{read:,.2f}",
+                    "target": draft.heading(heading),
+                    "stated": f"{stated:,.2f}",
+                }
                 draft.plan.findings.append(
-                    draft.reporter.finding("sum-in-words", row, label.column, under=None, **facts)
+                    draft.reporter.finding("sum-in-words", row, label.column, under=None, **message_args)
                 )

@@ -1,4 +1,8 @@
-"""Prevents a unit rate, or a sum for another period, from being imported as a row's amount."""
+"""Prevents a unit rate, or a sum for another period, from being imported as a row's amount.
+
+``draft`` is the column mapping in progress. The role ``standard`` is the rate per unit (标准). A rate's
+denominators are the units that it is per: 亩 and 年 in 元/亩/年.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +21,7 @@ _UNITS = "平方米|平米|m2|公顷|公斤|小时|工日|[亩人户台间个件
 _PER = lazy_regex(rf"(?:[/每]|(?<=/.)[·.*•]?)({_UNITS})|([人户亩月])均")
 _BY_MONTH, _STATED_RATE = lazy_regex("月(?![份数初末底度])"), lazy_regex("单位:?万?元([/每].{1,6})")
 _IN_KIND = lazy_regex(r"\([^()]*?(公?斤|千克|[吨担袋桶升株只件]|稻谷|[美港欧日]币|积分)")
-_SAME = {"平米": "平方米", "m2": "平方米"}
+_UNIT_SYNONYMS = {"平米": "平方米", "m2": "平方米"}
 _NOT_YEARLY = lazy_regex(
     "一次性|一次[付交缴]|趸[交缴]|总[额价]|总(?:租金|承包)|[每按/][月季]|[月季][付租]|(?<![上下])半年|^(?:月度?|季度?)$"
     "|(?<![0-9〇零二])(?:[两二三四五六七八九十2-9]|[1-9][0-9])年(?:一[付交缴]|共|合计|的?(?:租金|承包[费金款]))"
@@ -39,25 +43,27 @@ _REMAINS = lazy_regex("余|尚|未|末|现")
 def place_rates(draft: BlockDraft) -> None:
     """Move each rate that is mapped to an amount to the column of rates, or ask about it."""
     product = draft.setting.product
-    for label, column in _money(draft):
-        pers = _open_pers(draft, label, column)
-        if not pers or _is_rate(column) or _is_answered(draft, label, pers):
+    for label, column in _money_columns(draft):
+        denominators = _unresolved_denominators(draft, label, column)
+        if not denominators or _is_rate(column) or _is_answered(draft, label, denominators):
             continue
         standard = draft.vocabulary.schema.name_of("standard")
-        has_room = (
+        is_rate_unmapped = (
             product and product.is_ == column.name and standard is not None and not draft.labels_of(standard)
         )
-        if has_room and pers == {_unit_of_quantity(draft)}:
+        if is_rate_unmapped and denominators == {_unit_of_quantity(draft)}:
             draft.take(label, draft.vocabulary.schema.field_named(str(standard)))
-        elif any(not _open_pers(draft, other, column) for other in draft.labels_of(column.name)):
+        elif any(
+            not _unresolved_denominators(draft, other, column) for other in draft.labels_of(column.name)
+        ):
             draft.leave(label, _("是单价或标准，「{column}」另有一列").format(column=column.name))
         else:
-            _doubt_rate(draft, label, column, pers)
+            _ask_if_rate(draft, label, column, denominators)
 
 
-def _is_answered(draft: BlockDraft, label: HeadingLabel, pers: set[str]) -> bool:
+def _is_answered(draft: BlockDraft, label: HeadingLabel, denominators: set[str]) -> bool:
     """Return whether the clerk has mapped a rate; an answer for a month may not hold for a quarter."""
-    if draft.is_of_payments and pers & {"月", "季"}:
+    if draft.is_of_payments and denominators & {"月", "季"}:
         return any(normalise_label(text) in draft.setting.just_mapped for text in (label.text, label.lower))
     return draft.vocabulary.is_confirmed(label.upper, label.lower)
 
@@ -71,16 +77,16 @@ def place_monthly_sum(draft: BlockDraft) -> None:
         return
     column = schema.field_named(str(schema.name_of("amount")))
     if draft.setting.span_word != "月":
-        _doubt_rate(draft, label, column, {"月"})
+        _ask_if_rate(draft, label, column, {"月"})
         return
-    heads = {
+    household_sizes = {
         n
         for heading in draft.labels
         if re.search("人[数口]", heading.text)
         for n in draft.cells.figures(heading).values()
     }
-    # The same figure for families of any size is a rate by the head.
-    may_be_rate = bool(heads - {1}) and len(set(draft.cells.figures(label).values())) == 1
+    # The same figure for families of any size is a rate per person.
+    may_be_rate = bool(household_sizes - {1}) and len(set(draft.cells.figures(label).values())) == 1
     if not may_be_rate and not draft.vocabulary.is_confirmed(label.upper, label.lower):
         draft.take(label, column)
         draft.say("sheet-heading-likely", label, column.name, column=column.name)
@@ -88,31 +94,31 @@ def place_monthly_sum(draft: BlockDraft) -> None:
 
 def doubt_amounts(draft: BlockDraft) -> None:
     """Ask about each amount whose meaning another column puts in doubt."""
-    _doubt_product(draft)
-    _doubt_remainder(draft)
-    _doubt_cumulative_rent(draft)
-    _doubt_repaid_in_words(draft)
-    _doubt_idle_land(draft)
-    for label, column in _money(draft):
+    _check_product_units(draft)
+    _check_remainder(draft)
+    _check_cumulative_rent(draft)
+    _check_repaid_in_remarks(draft)
+    _check_idle_land(draft)
+    for label, column in _money_columns(draft):
         if "元" not in label.text and (measure := _IN_KIND.search(label.text)):
-            _doubt(draft, label, column, _("是按{unit}算的，不是元").format(unit=measure[1]))
+            _ask_meaning(draft, label, column, _("是按{unit}算的，不是元").format(unit=measure[1]))
         if not column.name.startswith("年租") or draft.vocabulary.is_confirmed(label.upper, label.lower):
             continue
         if unit := _rate_in_rows(draft, label):
-            _doubt_rate(draft, label, column, {unit})
-        elif re.search("[年月]", label.text) or _pers(label):
+            _ask_if_rate(draft, label, column, {unit})
+        elif re.search("[年月]", label.text) or _denominators(label):
             continue
-        elif word := _other_span(draft):
-            _doubt(draft, label, column, _("没有写明是一年的，表里又写着「{word}」").format(word=word))
-        elif _may_be_of_term(draft, label):
-            _doubt(draft, label, column, _("没有写明是一年的，还是整个合同期的（那是「合同总额」）"))
+        elif word := _non_annual_words(draft):
+            _ask_meaning(draft, label, column, _("没有写明是一年的，表里又写着「{word}」").format(word=word))
+        elif _may_cover_whole_term(draft, label):
+            _ask_meaning(draft, label, column, _("没有写明是一年的，还是整个合同期的（那是「合同总额」）"))
         elif draft.in_role("standard") is None and label.text != column.name:
             draft.say("sheet-heading-likely", label, column.name, column=column.name)
 
 
-def _doubt_cumulative_rent(draft: BlockDraft) -> None:
+def _check_cumulative_rent(draft: BlockDraft) -> None:
     """Ask whether a mere 应收 or 已收 is this year's, if it exceeds the rent or appears beside a 累计."""
-    money = _money(draft)
+    money = _money_columns(draft)
     rents = next(
         (draft.cells.figures(label) for label, column in money if column.name.startswith("年租")), {}
     )
@@ -130,10 +136,10 @@ def _doubt_cumulative_rent(draft: BlockDraft) -> None:
             sum(part_figures.get(row, 0) for part_figures in figures) > rent for row, rent in rents.items()
         )
         if exceeds or any("累计" in label.text for label in draft.labels):
-            _doubt(draft, *parts[0], _("没有写明是今年的，还是历年累计的"))
+            _ask_meaning(draft, *parts[0], _("没有写明是今年的，还是历年累计的"))
 
 
-def _doubt_repaid_in_words(draft: BlockDraft) -> None:
+def _check_repaid_in_remarks(draft: BlockDraft) -> None:
     """Ask whether a mere 金额 is what remains, where a remark says that some of it was repaid."""
     closing = draft.in_role("closing")
     if closing is None or _REMAINS.search(closing.text) or draft.in_role("opening"):
@@ -142,17 +148,19 @@ def _doubt_repaid_in_words(draft: BlockDraft) -> None:
     repaid = next(filter(None, map(_REPAID.search, texts)), None)
     if repaid and not draft.vocabulary.is_confirmed(closing.upper, closing.lower):
         column = draft.vocabulary.schema.field_named(str(draft.vocabulary.schema.name_of("closing")))
-        _doubt(draft, closing, column, _("看不出是否已经减去表里写着「{word}」的数").format(word=repaid[0]))
+        _ask_meaning(
+            draft, closing, column, _("看不出是否已经减去表里写着「{word}」的数").format(word=repaid[0])
+        )
 
 
-def _doubt_idle_land(draft: BlockDraft) -> None:
+def _check_idle_land(draft: BlockDraft) -> None:
     """Ask whether land that is not let is idle, where no column has what the collective uses itself."""
     for label in draft.labels_of("闲置") if not draft.labels_of("自用") else ():
         if "未发包" in label.text and not draft.vocabulary.is_confirmed(label.upper, label.lower):
-            _doubt(draft, label, draft.vocabulary.schema.field_named("闲置"), _("也可能是集体自己在用"))
+            _ask_meaning(draft, label, draft.vocabulary.schema.field_named("闲置"), _("也可能是集体自己在用"))
 
 
-def _money(draft: BlockDraft) -> list[tuple[HeadingLabel, Field]]:
+def _money_columns(draft: BlockDraft) -> list[tuple[HeadingLabel, Field]]:
     labels = {label.column: label for label in draft.labels}
     return [(labels[column.index], column.field) for column in draft.columns if column.field.unit == "元"]
 
@@ -161,28 +169,33 @@ def _is_rate(column: Field) -> bool:
     return column.role == "standard" or re.search("每|均|标准", column.name) is not None
 
 
-def _pers(label: HeadingLabel) -> set[str]:
-    """Return what a heading counts its money by: 亩 and 年 of 元/亩/年."""
+def _denominators(label: HeadingLabel) -> set[str]:
+    """Return the denominators in a heading."""
     found = (match[1] or match[2] for match in _PER.finditer(label.text))
-    return {_SAME.get(unit, unit) for unit in found}
+    return {_UNIT_SYNONYMS.get(unit, unit) for unit in found}
 
 
-def _open_pers(draft: BlockDraft, label: HeadingLabel, column: Field) -> set[str]:
-    pers = _pers(label) or _pers_around(draft, label)
-    return {unit for unit in pers if not _is_one(draft, unit, column)}
+def _unresolved_denominators(draft: BlockDraft, label: HeadingLabel, column: Field) -> set[str]:
+    denominators = _denominators(label) or _implied_denominators(draft, label)
+    return {unit for unit in denominators if not _is_single_unit(draft, unit, column)}
 
 
-def _pers_around(draft: BlockDraft, label: HeadingLabel) -> set[str]:
-    """Return what a column counts its money by in other ways: 月合计, or 单位：元/月 above the table."""
+def _implied_denominators(draft: BlockDraft, label: HeadingLabel) -> set[str]:
+    """Return the denominators implied by 月合计, or by 单位：元/月 above the table."""
     if draft.is_of_payments and _BY_MONTH.match(label.lower):
         return {"月"}
-    if len(_money(draft)) > 1 or unit_of_heading(label.lower):
+    if len(_money_columns(draft)) > 1 or unit_of_heading(label.lower):
         return set()
     stated = filter(None, (_STATED_RATE.search(normalise_label(text)) for text in draft.above))
-    return {_SAME.get(match[1], match[1]) for unit in stated for match in _PER.finditer(unit[1]) if match[1]}
+    return {
+        _UNIT_SYNONYMS.get(match[1], match[1])
+        for unit in stated
+        for match in _PER.finditer(unit[1])
+        if match[1]
+    }
 
 
-def _is_one(draft: BlockDraft, unit: str, column: Field) -> bool:
+def _is_single_unit(draft: BlockDraft, unit: str, column: Field) -> bool:
     """Return whether every row has just one of ``unit``, so that a rate by it is the amount."""
     counts = [label for label in draft.labels if label.lower.startswith("数量") or f"{unit}数" in label.text]
     if unit in ("月", "季", "年"):
@@ -209,7 +222,7 @@ def _unit_of_quantity(draft: BlockDraft) -> str:
     return unit_of_heading(quantity.lower) or unit_of_heading(quantity.upper) or unit_counted(quantity.text)
 
 
-def _doubt(draft: BlockDraft, label: HeadingLabel, column: Field, doubt: str) -> None:
+def _ask_meaning(draft: BlockDraft, label: HeadingLabel, column: Field, doubt: str) -> None:
     reported = (
         cell_finding.finding
         for cell_finding in draft.plan.findings
@@ -219,23 +232,23 @@ def _doubt(draft: BlockDraft, label: HeadingLabel, column: Field, doubt: str) ->
         draft.say("sheet-amount-meaning", label, column.name, column=column.name, doubt=doubt)
 
 
-def _doubt_rate(draft: BlockDraft, label: HeadingLabel, column: Field, pers: set[str]) -> None:
-    _doubt(draft, label, column, _("是每{unit}的数").format(unit="、".join(sorted(pers))))
+def _ask_if_rate(draft: BlockDraft, label: HeadingLabel, column: Field, denominators: set[str]) -> None:
+    _ask_meaning(draft, label, column, _("是每{unit}的数").format(unit="、".join(sorted(denominators))))
 
 
-def _doubt_product(draft: BlockDraft) -> None:
+def _check_product_units(draft: BlockDraft) -> None:
     """Ask before an amount is computed from a rate and a quantity that are in different units."""
     product, standard = draft.setting.product, draft.in_role("standard")
     unit = _unit_of_quantity(draft)
     if not product or standard is None or not unit or draft.labels_of(product.is_):
         return
     column = draft.vocabulary.schema.field_named(product.is_)
-    pers = _open_pers(draft, standard, column)
-    if pers - {unit}:
-        _doubt_rate(draft, standard, column, pers)
+    denominators = _unresolved_denominators(draft, standard, column)
+    if denominators - {unit}:
+        _ask_if_rate(draft, standard, column, denominators)
 
 
-def _other_span(draft: BlockDraft) -> str:
+def _non_annual_words(draft: BlockDraft) -> str:
     """Return the words by which a cell or a title says that a rent is not that of one year, or ""."""
     rows = (draft.grid.rows[row] for row in (*draft.table.title_rows, *draft.table.rows))
     texts = (normalise_label(cell.text) for cells in rows for cell in cells)
@@ -256,7 +269,7 @@ def _rate_in_rows(draft: BlockDraft, label: HeadingLabel) -> str:
     return ""
 
 
-def _may_be_of_term(draft: BlockDraft, label: HeadingLabel) -> bool:
+def _may_cover_whole_term(draft: BlockDraft, label: HeadingLabel) -> bool:
     """Return whether a contract runs for years, and nothing in the sheet says that its rent is yearly."""
     cells, rents = draft.cells, draft.cells.figures(label)
     if draft.in_role("standard") or draft.labels_of("合同总额") or any(map(_BY_YEAR.search, draft.above)):
@@ -286,7 +299,7 @@ def _runs_for_years(term: str) -> bool:
     return _YEARS.search(term) is not None
 
 
-def _doubt_remainder(draft: BlockDraft) -> None:
+def _check_remainder(draft: BlockDraft) -> None:
     """Ask whether a mere 金额 beside what was repaid is the sum before or after that."""
     schema, closing, opening = draft.vocabulary.schema, draft.in_role("closing"), draft.in_role("opening")
     for rule in draft.setting.sums:
@@ -301,4 +314,4 @@ def _doubt_remainder(draft: BlockDraft) -> None:
         if not is_answered and any(draft.cells.figures(less[0]).values()):
             doubt = _("看不出是否已经减去「{less}」（没有减的是「{opening}」）")
             doubt = doubt.format(less=draft.heading(less[0]), opening=schema.name_of("opening"))
-            _doubt(draft, closing, schema.field_named(rule.is_), doubt)
+            _ask_meaning(draft, closing, schema.field_named(rule.is_), doubt)

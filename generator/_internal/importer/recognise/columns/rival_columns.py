@@ -1,4 +1,8 @@
-"""Chooses among columns that match the same field, by arithmetic or by asking the clerk."""
+"""Chooses among columns that match the same field, by arithmetic or by asking the clerk.
+
+Such columns are called rivals. ``draft`` is the column mapping in progress. The role ``standard`` is the rate
+per unit, ``lead`` the row's main text, such as a transaction's summary.
+"""
 
 from __future__ import annotations
 
@@ -39,28 +43,28 @@ _MEASURED = lazy_regex("(?:种植|补贴|补助|面积|亩数|数量|标准|金�
 
 
 def settle_rivals(draft: BlockDraft) -> None:
-    """Leave each field one column at most."""
+    """Reduce the columns that are mapped to each field to at most one."""
     # The amount comes first, since quantities are checked against it.
     for column in sorted(draft.vocabulary.schema.fields, key=lambda column: column.role != "amount"):
-        claims = draft.labels_of(column.name)
+        matches = draft.labels_of(column.name)
         if any(mapped.shared for mapped in draft.columns if mapped.field is column):
             continue
         if column.role in ("quantity", "standard"):
-            claims = _without_parts(draft, claims)
-        if len(claims) > 1:
-            claims = _without_idle(draft, column, claims)
+            matches = _without_components(draft, matches)
+        if len(matches) > 1:
+            matches = _without_unchosen(draft, column, matches)
         if column.is_numeric:
-            _choose_number_column(draft, column, claims)
-        elif len(claims) > 1:
-            _choose_text_column(draft, column, claims)
-    _spare_standard(draft)
+            _choose_number_column(draft, column, matches)
+        elif len(matches) > 1:
+            _choose_text_column(draft, column, matches)
+    _drop_misleading_rate(draft)
 
 
-def _without_parts(draft: BlockDraft, claims: Sequence[HeadingLabel]) -> list[HeadingLabel]:
+def _without_components(draft: BlockDraft, matches: Sequence[HeadingLabel]) -> list[HeadingLabel]:
     """Leave out the quantities and rates of parts of the amount: 水稻面积 beside the money for all crops."""
     amount, cells = draft.in_role("amount"), draft.cells
     if amount is None or not draft.is_of_payments:
-        return list(claims)
+        return list(matches)
     stems = {label: _MEASURED.sub("", without_brackets(label.text)[0]) for label in draft.labels}
     money = [
         heading
@@ -71,53 +75,55 @@ def _without_parts(draft: BlockDraft, claims: Sequence[HeadingLabel]) -> list[He
     parts = {stems[heading] for heading in next(sums, {})}
     of_parts = [label for label in draft.labels if stems[label] in parts and counts_things(label)]
     if len({stems[label] for label in of_parts}) < 2:
-        return list(claims)
-    for label in (*claims, *draft.unplaced):
+        return list(matches)
+    for label in (*matches, *draft.unplaced):
         if stems[label] in parts:
             draft.leave(label, _("只是其中一项的数，金额是几项的合计"))
-    return [label for label in claims if stems[label] not in parts]
+    return [label for label in matches if stems[label] not in parts]
 
 
-def _without_idle(draft: BlockDraft, column: Field, claims: Sequence[HeadingLabel]) -> list[HeadingLabel]:
+def _without_unchosen(
+    draft: BlockDraft, column: Field, matches: Sequence[HeadingLabel]
+) -> list[HeadingLabel]:
     """Leave out the rivals of a column that the clerk has chosen, and rivals that are empty."""
-    chosen = [label for label in claims if draft.vocabulary.is_confirmed(label.upper, label.lower)]
+    chosen = [label for label in matches if draft.vocabulary.is_confirmed(label.upper, label.lower)]
     filled = [
         label
-        for label in claims
+        for label in matches
         if any(not draft.grid.rows[r][label.column].is_blank for r in draft.table.rows)
     ]
-    kept = chosen or filled or [claims[0]]
-    for label in claims:
+    kept = chosen or filled or [matches[0]]
+    for label in matches:
         if label not in kept:
-            draft.leave(label, _instead(kept[0], column) if chosen else _("有表头，没有内容"))
+            draft.leave(label, _replaced_reason(kept[0], column) if chosen else _("有表头，没有内容"))
     return kept
 
 
-def _instead(taken: HeadingLabel, column: Field) -> str:
-    return _("「{column}」取的是 {letters} 列").format(column=column.name, letters=column_name(taken.column))
+def _replaced_reason(winner: HeadingLabel, column: Field) -> str:
+    return _("「{column}」取的是 {letters} 列").format(column=column.name, letters=column_name(winner.column))
 
 
-def _keep(draft: BlockDraft, column: Field, taken: HeadingLabel, rivals: Sequence[HeadingLabel]) -> None:
-    if taken not in draft.labels_of(column.name):
-        draft.take(taken, column)
+def _keep(draft: BlockDraft, column: Field, winner: HeadingLabel, rivals: Sequence[HeadingLabel]) -> None:
+    if winner not in draft.labels_of(column.name):
+        draft.take(winner, column)
     for label in rivals:
-        if label != taken:
-            draft.leave(label, _instead(taken, column))
+        if label != winner:
+            draft.leave(label, _replaced_reason(winner, column))
 
 
-def _ask(draft: BlockDraft, column: Field, claims: Sequence[HeadingLabel]) -> None:
+def _ask(draft: BlockDraft, column: Field, matches: Sequence[HeadingLabel]) -> None:
     """Ask once, at the second column: to take it or to leave it out are both answers."""
-    headings = "、".join(f"{column_name(label.column)} {draft.heading(label)}" for label in claims)
-    _keep(draft, column, claims[0], claims[2:])
-    draft.ask("sheet-heading-twice", claims[1], column=column.name, headings=headings)
+    headings = "、".join(f"{column_name(label.column)} {draft.heading(label)}" for label in matches)
+    _keep(draft, column, matches[0], matches[2:])
+    draft.ask("sheet-heading-twice", matches[1], column=column.name, headings=headings)
 
 
-def _choose_number_column(draft: BlockDraft, column: Field, claims: list[HeadingLabel]) -> None:
+def _choose_number_column(draft: BlockDraft, column: Field, matches: list[HeadingLabel]) -> None:
     cells, vocabulary = draft.cells, draft.vocabulary
-    if len(claims) == 1 and vocabulary.is_confirmed(claims[0].upper, claims[0].lower):
+    if len(matches) == 1 and vocabulary.is_confirmed(matches[0].upper, matches[0].lower):
         return
-    is_open = column.role in ("amount", "quantity") and draft.is_of_payments
-    if len(claims) < 2 and not (is_open and draft.unplaced):
+    allow_unmapped = column.role in ("amount", "quantity") and draft.is_of_payments
+    if len(matches) < 2 and not (allow_unmapped and draft.unplaced):
         return
     others = [label for label in draft.unplaced if cells.figures(label) and not OTHER_TIME.search(label.text)]
     amount = draft.in_role("amount")
@@ -125,42 +131,50 @@ def _choose_number_column(draft: BlockDraft, column: Field, claims: list[Heading
     money = [label for label in others if is_money_column(label, cells, amounts)]
     paid_out = [label for label in money if not OWN_COST.search(label.text)]
     if column.role == "quantity":
-        taken = _by_product(draft, column, claims, [label for label in others if label not in money])
+        winner = _by_product(draft, column, matches, [label for label in others if label not in money])
     else:
-        taken = _by_sum(draft, claims, paid_out if is_open else others, is_open=is_open)
-    if taken is None and claims and are_twins(draft, claims):
-        taken = claims[0]
-    if taken is None and len(claims) > 1 and column.role != "quantity":
-        taken = _by_product(draft, column, claims, ())
-    if taken is not None:
-        _keep(draft, column, taken, claims)
-    elif len(claims) > 1:
-        _ask(draft, column, claims)
+        winner = _by_sum(
+            draft, matches, paid_out if allow_unmapped else others, allow_unmapped=allow_unmapped
+        )
+    if winner is None and matches and are_twins(draft, matches):
+        winner = matches[0]
+    if winner is None and len(matches) > 1 and column.role != "quantity":
+        winner = _by_product(draft, column, matches, ())
+    if winner is not None:
+        _keep(draft, column, winner, matches)
+    elif len(matches) > 1:
+        _ask(draft, column, matches)
 
 
 def _by_sum(
-    draft: BlockDraft, claims: Sequence[HeadingLabel], others: Sequence[HeadingLabel], *, is_open: bool
+    draft: BlockDraft,
+    matches: Sequence[HeadingLabel],
+    others: Sequence[HeadingLabel],
+    *,
+    allow_unmapped: bool,
 ) -> HeadingLabel | None:
     """Return the column that is worked out from the others: what was paid, or the total of parts.
 
     应发 ＝ 扣款 ＋ 实发 holds as well as 合计 ＝ 甲 ＋ 乙, so the words must say which way a sum runs. With
-    ``is_open`` the column may be one of ``others``, whose headings name no field.
+    ``allow_unmapped`` the column may be one of ``others``, whose headings name no field.
     """
     cells = draft.cells
-    terms = [*claims, *others]
-    candidates = [label for label in (terms if is_open else claims) if not DEDUCTED.search(label.lower)]
+    terms = [*matches, *others]
+    candidates = [
+        label for label in (terms if allow_unmapped else matches) if not DEDUCTED.search(label.lower)
+    ]
     for label in sorted(candidates, key=lambda label: (not PAID.search(label.lower), -label.column)):
         for signs in sums_to(label, terms, cells):
             less = [term for term, sign in signs.items() if sign < 0]
-            rivals = [claim for claim in claims if claim != label]
-            if len(signs) == 1 and (label not in claims or not TOTAL.search(label.lower)):
+            rivals = [claim for claim in matches if claim != label]
+            if len(signs) == 1 and (label not in matches or not TOTAL.search(label.lower)):
                 continue
             if less and (PAID.search(label.lower) or all(DEDUCTED.search(term.lower) for term in less)):
                 if not any(PAID.search(rival.lower) for rival in rivals):
-                    _explain(draft, label, list(signs))
+                    _ignore_terms(draft, label, list(signs))
                     return label
             elif not less and _is_total(draft, label, list(signs), rivals):
-                _explain(draft, label, list(signs))
+                _ignore_terms(draft, label, list(signs))
                 return label
     return None
 
@@ -187,13 +201,13 @@ def _is_total(
     if TOTAL.search(label.lower):
         # It displaces a column that is called the amount only by what was plainly paid with it.
         return all(part in rivals or ADDED.search(part.lower) or PART.search(part.lower) for part in parts)
-    # What is worked out stands right of its terms; what stands left of them may be due and not paid.
+    # A computed column is right of its terms; one left of them may be the amount due, not the amount paid.
     is_last = all(part.column < label.column for part in parts)
     are_parts = all(part.upper or PART.search(part.lower) for part in parts)
     return is_named and (is_last or (are_parts and not rivals and not DUE.search(label.lower)))
 
 
-def _explain(draft: BlockDraft, result: HeadingLabel, terms: Sequence[HeadingLabel]) -> None:
+def _ignore_terms(draft: BlockDraft, result: HeadingLabel, terms: Sequence[HeadingLabel]) -> None:
     why = _("逐行核对过，已算在 {letters} 列里").format(letters=column_name(result.column))
     for label in terms:
         if label in draft.unplaced:
@@ -201,15 +215,15 @@ def _explain(draft: BlockDraft, result: HeadingLabel, terms: Sequence[HeadingLab
 
 
 def _by_product(
-    draft: BlockDraft, column: Field, claims: Sequence[HeadingLabel], others: Sequence[HeadingLabel]
+    draft: BlockDraft, column: Field, matches: Sequence[HeadingLabel], others: Sequence[HeadingLabel]
 ) -> HeadingLabel | None:
     """Return the column with which the item's product holds, or which has one rate in all rows."""
     product = draft.setting.product
-    if not product or column.name not in (*product.of, product.is_) or not claims:
+    if not product or column.name not in (*product.of, product.is_) or not matches:
         return None
     cells = draft.cells
     fitting = []
-    for label in (*claims, *others):
+    for label in (*matches, *others):
         found = {
             name: cells.figures(heading)
             for name in (*product.of, product.is_)
@@ -226,12 +240,12 @@ def _by_product(
         if fits:
             fitting.append(label)
     # A heading that names the field comes before one that does not.
-    fitting = [label for label in fitting if label in claims] or fitting
+    fitting = [label for label in fitting if label in matches] or fitting
     return fitting[0] if fitting and are_twins(draft, fitting) else None
 
 
-def _spare_standard(draft: BlockDraft) -> None:
-    """Leave out a rate that makes the sum due: beside the sum paid it would be a false product."""
+def _drop_misleading_rate(draft: BlockDraft) -> None:
+    """Ignore the rate column if rate times quantity is the amount due, not the amount paid."""
     found = [draft.in_role(role) for role in ("amount", "quantity", "standard")]
     amount, quantity, standard = found
     if amount is None or quantity is None or standard is None or not draft.is_of_payments:
@@ -251,35 +265,35 @@ def _spare_standard(draft: BlockDraft) -> None:
         draft.leave(standard, why.format(letters=column_name(due.column)))
 
 
-def _choose_text_column(draft: BlockDraft, column: Field, claims: list[HeadingLabel]) -> None:
+def _choose_text_column(draft: BlockDraft, column: Field, matches: list[HeadingLabel]) -> None:
     mapped = [mapped_column for mapped_column in draft.columns if mapped_column.field is column]
     if column.role == "lead" and take_turns(draft.grid, draft.table.rows, mapped):
         return
     if column.role == "lead" and draft.vocabulary.sides:
-        _report_two_entries(draft, claims)
+        _report_two_entries(draft, matches)
     if column.constraints.get("enum") and column.role != "account":
-        taken = next((label for label in claims if _says_all(draft, column, label, claims)), None)
-        if taken is None:
-            _ask(draft, column, claims)
+        winner = next((label for label in matches if _is_uncontradicted(draft, column, label, matches)), None)
+        if winner is None:
+            _ask(draft, column, matches)
         else:
-            _keep(draft, column, taken, claims)
+            _keep(draft, column, winner, matches)
         return
     # The field's own name wins (摘要 over 项目), else the first heading (交易日期, 入账日期).
-    taken = next((label for label in claims if label.text == column.name), claims[0])
-    texts = draft.cells.texts(taken)
+    winner = next((label for label in matches if label.text == column.name), matches[0])
+    texts = draft.cells.texts(winner)
     if column.role == "lead" and all(_WAY_OF_PAYING.fullmatch(text) for text in texts.values()):
-        taken = next(label for label in claims if label != taken)
-        for row in texts.keys() - draft.cells.texts(taken).keys():
-            draft.plan.cells[row, taken.column] = text_cell(texts[row])
-    _keep(draft, column, taken, claims)
-    for label in claims:
-        if label != taken:
+        winner = next(label for label in matches if label != winner)
+        for row in texts.keys() - draft.cells.texts(winner).keys():
+            draft.plan.cells[row, winner.column] = text_cell(texts[row])
+    _keep(draft, column, winner, matches)
+    for label in matches:
+        if label != winner:
             draft.say_left(label)
 
 
-def _report_two_entries(draft: BlockDraft, claims: Sequence[HeadingLabel]) -> None:
+def _report_two_entries(draft: BlockDraft, matches: Sequence[HeadingLabel]) -> None:
     """Report the first row that has a 收入项目 and a 支出项目: as one record, it would lose one of them."""
-    by_side = {side_in(label.text): draft.cells.texts(label).keys() for label in claims}
+    by_side = {side_in(label.text): draft.cells.texts(label).keys() for label in matches}
     amounts = [
         draft.cells.figures(heading) for role in ("income", "expense") if (heading := draft.in_role(role))
     ]
@@ -289,10 +303,12 @@ def _report_two_entries(draft: BlockDraft, claims: Sequence[HeadingLabel]) -> No
             return
 
 
-def _says_all(draft: BlockDraft, column: Field, label: HeadingLabel, claims: Sequence[HeadingLabel]) -> bool:
-    """Return whether a column of enum values is nowhere contradicted by a rival that is as plain.
+def _is_uncontradicted(
+    draft: BlockDraft, column: Field, label: HeadingLabel, matches: Sequence[HeadingLabel]
+) -> bool:
+    """Return whether a column of enum values is nowhere contradicted by a rival that is as explicit.
 
-    出租 is a value and prevails over 正常使用, which only spells one; 闲置 beside 自用 is a question.
+    出租 is a value and prevails over 正常使用, which is only an alias; 闲置 beside 自用 is a conflict.
     """
     allowed = column.constraints["enum"]
 
@@ -301,9 +317,9 @@ def _says_all(draft: BlockDraft, column: Field, label: HeadingLabel, claims: Seq
         return (2 if word and word in text else 1 if word else 0), word
 
     texts = draft.cells.texts(label)
-    for rival in claims:
+    for rival in matches:
         for row, text in draft.cells.texts(rival).items():
-            (plainness, word), (rivals, other) = meant(texts.get(row, "")), meant(text)
-            if word != other and plainness <= rivals:
+            (directness, word), (rivals, other) = meant(texts.get(row, "")), meant(text)
+            if word != other and directness <= rivals:
                 return False
     return True

@@ -16,25 +16,27 @@ from generator._internal.importer.recognise.columns.heading_hints import (
 )
 from generator._internal.system.lazy_regex import lazy_regex
 
-_OF_A_ROUND = lazy_regex("[0-9一二三四五六七八九十]+(?:月|季|批|次|期)|[上下]半年|[早中晚]稻|[春夏秋冬]")
+_INSTALMENT = lazy_regex("[0-9一二三四五六七八九十]+(?:月|季|批|次|期)|[上下]半年|[早中晚]稻|[春夏秋冬]")
 
 
 def are_twins(draft: BlockDraft, labels: Sequence[HeadingLabel]) -> bool:
-    """Return whether equal columns are one figure: 应发 and 实发 are, 早稻 and 晚稻 are not."""
+    """Return whether columns duplicate one value: 应发 and 实发 (due, paid) may, two rice crops do not."""
     first, cells = labels[0], draft.cells
     if not all(are_equal(cells.figures(first), cells.figures(label)) for label in labels[1:]):
         return False
     if len(labels) == 1 or not any(cells.figures(first).values()):
         return True
-    if any(_OF_A_ROUND.search(label.text) or ADDED.search(label.text) for label in labels):
+    if any(_INSTALMENT.search(label.text) or ADDED.search(label.text) for label in labels):
         return False
     # Every column but one must say that it is the same money at another step, or its sum.
-    plain = [label for label in labels if not any(words.search(label.text) for words in (DUE, PAID, TOTAL))]
+    unqualified = [
+        label for label in labels if not any(words.search(label.text) for words in (DUE, PAID, TOTAL))
+    ]
     is_one_area = all(map(counts_things, labels)) and len({label.upper for label in labels}) == 1
-    is_under_others = (
+    only_upper_differs = (
         len({label.upper for label in labels}) > 1 and len({label.lower for label in labels}) == 1
     )
-    steps = {bool(PAID.search(label.text)) for label in labels}
-    if is_under_others and len(steps) == 1:
+    paid_flags = {bool(PAID.search(label.text)) for label in labels}
+    if only_upper_differs and len(paid_flags) == 1:
         return False
-    return len({label.text for label in labels}) == len(labels) and (len(plain) < 2 or is_one_area)
+    return len({label.text for label in labels}) == len(labels) and (len(unqualified) < 2 or is_one_area)

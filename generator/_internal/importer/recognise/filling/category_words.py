@@ -1,4 +1,8 @@
-"""Infers a transaction's category from keywords in its description or its counter account."""
+"""Infers a transaction's category from keywords in its description or its counter account.
+
+A summary is a transaction's description (摘要), a side is "income" or "expense", and a counter account is the
+bookkeeping account (科目) on the other side of the entry. Cadres (干部) are village officials.
+"""
 
 from __future__ import annotations
 
@@ -12,8 +16,8 @@ Keywords = Mapping[str, Sequence[str]]
 # Words that say that somebody was paid, and not who.
 PAY_WORDS = ("工资", "报酬", "绩效", "薪酬", "薪金", "津贴", "奖金", "劳务", "工钱", "人工")
 _GENERAL = frozenset((*PAY_WORDS, "补贴", "补助", "劳务费", "人工费", "用工", "务工", "餐费", "伙食"))
-# A villager reads the sums of these categories as a reproach.
-_ACCUSING = lazy_regex("干部|误工|报酬|招待|接待")
+# Officials' pay and hospitality: an overstated total in these categories would suggest misconduct.
+_SENSITIVE = lazy_regex("干部|误工|报酬|招待|接待")
 _CADRE_PAY = lazy_regex(
     "(?:干部|书记(?!员)|支书|主任|村长|[两三]委|村委(?!会)|支委|委员|组长|社长|文书|会计|出纳|报账员|[三四五]职|专干)"
     ".{0,16}(?:工资|报酬|绩效|薪|津贴|补贴|奖金)"
@@ -23,8 +27,8 @@ _CADRE_PAY = lazy_regex(
 _OTHER_PAYEES = lazy_regex(
     "保洁|清洁|环卫|护林|护路|水管|管水|管护|门卫|保安|炊事|[民小零普电瓦木雇用]工|工人|临时|师傅|公益性?岗|非村?干部|垫|经手|代[领发付理]|转[发付]"
 )
-_RUNNING = ("误工补贴", "水电费", "维修养护", "环境卫生", "会议学习", "福利慰问")
-_NOT_FOR_CADRES = (*_RUNNING, "办公费", "工程建设", "公益事业")
+_RUNNING_COSTS = ("误工补贴", "水电费", "维修养护", "环境卫生", "会议学习", "福利慰问")
+_NOT_FOR_CADRES = (*_RUNNING_COSTS, "办公费", "工程建设", "公益事业")
 # The accounts of the rules for collective economic organisations (2004 and 2023): the category that each
 # means where the summary says no more ("" for none), then the others that it spans.
 _ACCOUNTS: Mapping[str, Mapping[str, tuple[str, ...]]] = {
@@ -37,8 +41,8 @@ _ACCOUNTS: Mapping[str, Mapping[str, tuple[str, ...]]] = {
         "其他收入": ("其他收入", "利息", "社会捐赠", "租赁收入"),
     },
     "expense": {
-        "管理费用": ("", *_RUNNING, "干部报酬", "办公费"),
-        "公益支出": ("公益事业", *_RUNNING, "工程建设"),
+        "管理费用": ("", *_RUNNING_COSTS, "干部报酬", "办公费"),
+        "公益支出": ("公益事业", *_RUNNING_COSTS, "工程建设"),
         "经营支出": ("", *_NOT_FOR_CADRES),
         "应付劳务费": ("", *_NOT_FOR_CADRES),
         "应付福利费": ("福利慰问", "公益事业", "环境卫生"),
@@ -53,18 +57,18 @@ _FIXED_DEPOSIT = lazy_regex("[转存]入?.{0,4}定期|定期(?:存款)?(?:到期
 _PAID_IN = lazy_regex("存入|缴存|存现")
 _LOAN = lazy_regex("[借贷]款|还[贷本]|付息")
 # Money that the village only holds, or hands on, is not what its other words say.
-_HELD = lazy_regex("(?<!质量)保证金|押金|征[地收用]|拆迁|代[收缴扣]|暂[收存付]")
+_HELD_IN_TRUST = lazy_regex("(?<!质量)保证金|押金|征[地收用]|拆迁|代[收缴扣]|暂[收存付]")
 # 退回多缴电费 is no grant of whoever returns it; 上缴医保款 and 水电站入股款 buy nothing.
-_NO_FLOW = {
+_NOT_INCOME_OR_COST = {
     "income": lazy_regex("退[回还款来]|(?:借|贷款|周转金)(?!.*息)|上[缴解]|代办|转交"),
     "expense": lazy_regex("上[缴交解]|入股|投资|出资|股金"),
 }
 # What follows a keyword that is only part of the payee's name: 水电站, 卫生院, 养老服务中心.
-_OF_A_NAME = lazy_regex("(?:服务|管理|有限)?(?:[站院所厂店局]|中心|公司|协会|合作社)")
-_OF_INTEREST = lazy_regex("(?<![及和与、本])[利贴]息")
+_ORGANISATION_SUFFIX = lazy_regex("(?:服务|管理|有限)?(?:[站院所厂店局]|中心|公司|协会|合作社)")
+_INTEREST = lazy_regex("(?<![及和与、本])[利贴]息")
 _CADRE_INSURANCE = lazy_regex("(?:干部|书记|支书|主任|两委).{0,8}(?:保险|社保|医保|养老金)")
 _AND = lazy_regex("[及和与、]")
-_PARTS = lazy_regex(r"[\W\d_]+")
+_SEPARATORS = lazy_regex(r"[\W\d_]+")
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,7 +81,7 @@ class CategorySpan:
 
 def accuses(category: str) -> bool:
     """Return whether an entry that is wrongly put into ``category`` would cast suspicion on somebody."""
-    return _ACCUSING.search(category) is not None
+    return _SENSITIVE.search(category) is not None
 
 
 def decisive_words(category: str, words: Sequence[str]) -> Sequence[str]:
@@ -114,11 +118,11 @@ def doubtful_category(summary: str, keywords: Keywords, side: str) -> str:
     text = normalise_label(summary)
     if (pay := _CADRE_PAY.search(text)) and _AND.search(text[: pay.end()]) and _OTHER_PAYEES.search(text):
         return category_of_the_rest(keywords)  # 村干部及保洁员工资
-    is_loan = _LOAN.search(text) and not (side == "income" and _OF_INTEREST.search(text))
+    is_loan = _LOAN.search(text) and not (side == "income" and _INTEREST.search(text))
     is_insurance = side == "expense" and _CADRE_INSURANCE.search(text)
-    is_held = _HELD.search(text) or _NO_FLOW[side].search(text)
+    is_held = _HELD_IN_TRUST.search(text) or _NOT_INCOME_OR_COST[side].search(text)
     if (is_loan or is_insurance or is_held) and recognise_category(text, keywords):
-        # 归还修路借款 repairs no road, and a cadre's pension is no gift to the old.
+        # The keyword misleads: 归还修路借款 repays a loan, and a cadre's pension is not welfare.
         return category_of_the_rest(keywords)
     if side == "income" and _PAID_IN.search(text) and recognise_category(text, keywords) == _TRANSFER:
         # Rent that a tenant pays in at the bank is income, unless the cash book shows the other half.
@@ -130,7 +134,7 @@ def doubtful_category(summary: str, keywords: Keywords, side: str) -> str:
 
 def without_names(text: str, keywords: Keywords) -> str:
     """Return ``text`` without the keywords that begin the name of a firm or an office."""
-    for name in reversed(list(_OF_A_NAME.finditer(text))):
+    for name in reversed(list(_ORGANISATION_SUFFIX.finditer(text))):
         before = text[: name.start()]
         word = max(
             (w for words in keywords.values() for w in words if before.endswith(w)), key=len, default=""
@@ -140,23 +144,23 @@ def without_names(text: str, keywords: Keywords) -> str:
 
 
 def category_of_the_rest(keywords: Keywords) -> str:
-    """Return the category without keywords, which takes whatever no other does."""
+    """Return the catch-all category: the first that has no keywords and is not sensitive."""
     return next((kind for kind, words in keywords.items() if not words and not accuses(kind)), "")
 
 
 def side_of_account(account: str) -> str:
     """Return "income" for an account of income such as 补助收入, "expense" for one of costs, else ""."""
-    name = next(filter(None, _PARTS.split(account.replace("其它", "其他"))), "")
+    name = next(filter(None, _SEPARATORS.split(account.replace("其它", "其他"))), "")
     is_flow = name.endswith(("收入", "支出", "费用"))
     return next((side for side, accounts in _ACCOUNTS.items() if is_flow and name in accounts), "")
 
 
 def span_of(account: str, side: str, keywords: Keywords, spelt: Mapping[str, str]) -> CategorySpan | None:
-    """Return what a counter account such as 5201 管理费用—办公费 leaves open; None if it says nothing.
+    """Return the categories that a counter account such as 5201 管理费用—办公费 allows; None if unknown.
 
-    ``spelt`` gives categories by their other spellings.
+    ``spelt`` maps alternative spellings to categories.
     """
-    parts = [part for part in _PARTS.split(account.replace("其它", "其他")) if part]
+    parts = [part for part in _SEPARATORS.split(account.replace("其它", "其他")) if part]
     for number, part in reversed(list(enumerate(parts))):
         default_category, *others = _ACCOUNTS[side].get(part) or (spelt.get(part, part),)
         if number and not others and default_category not in keywords:

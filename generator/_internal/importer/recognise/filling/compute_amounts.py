@@ -45,8 +45,8 @@ def _fill_sum(
     signs = rule.signs
     unknown = [name for name in signs if not cells[name] and (name == rule.is_ or name not in on_sheet)]
     if len(unknown) == 1 and any(cells[name] for name in signs):
-        rest = sum((sign * Decimal(cells[name] or 0) for name, sign in signs.items()), _ZERO)
-        yield from _fill(cells, item.schema.field_named(unknown[0]), -signs[unknown[0]] * rest)
+        known_sum = sum((sign * Decimal(cells[name] or 0) for name, sign in signs.items()), _ZERO)
+        yield from _fill(cells, item.schema.field_named(unknown[0]), -signs[unknown[0]] * known_sum)
 
 
 def _fill(cells: dict[str, str], column: Field, amount: Decimal) -> Iterator[str]:

@@ -1,4 +1,8 @@
-"""Assigns categories to transactions: from the sheet, else from saved answers, else by guess."""
+"""Assigns categories to transactions: from the sheet, else from saved answers, else by guess.
+
+``reading`` holds the parsed rows of a table. A side is "income" or "expense"; the role ``lead`` is the
+transaction's summary. A counter account is the bookkeeping account (科目) that the sheet names for it.
+"""
 
 from __future__ import annotations
 
@@ -49,14 +53,16 @@ def fill_categories(
     reporter: FindingFactory,
 ) -> None:
     """Fill in each category that the sheet leaves open, and learn those that the clerk typed."""
-    kind, lead_column = item.schema.name_of("category"), item.schema.name_of("lead")
-    if not item.suggested or kind is None or lead_column is None:
+    kind, summary_column = item.schema.name_of("category"), item.schema.name_of("lead")
+    if not item.suggested or kind is None or summary_column is None:
         return
-    chooser = _CategoryChooser(item, (kind, lead_column), blocks, sources, spellings)
-    unread = {(r.finding.place.line, r.finding.place.column) for r in reading.findings if r.finding.is_error}
-    troubled = {line for line, _column in unread}
+    chooser = _CategoryChooser(item, (kind, summary_column), blocks, sources, spellings)
+    error_cells = {
+        (r.finding.place.line, r.finding.place.column) for r in reading.findings if r.finding.is_error
+    }
+    error_lines = {line for line, _column in error_cells}
     # An amount may appear under a heading that was not understood.
-    has_heading_error = bool(troubled - {record.row + 1 for record in reading.records}) and not any(
+    has_heading_error = bool(error_lines - {record.row + 1 for record in reading.records}) and not any(
         _side(record, item) for record in reading.records
     )
     day = item.schema.name_of("date") or ""
@@ -65,24 +71,24 @@ def fill_categories(
         side = _side(record, item)
         if record.cells[kind]:
             chooser.learn_typed(record, side)
-        elif (record.row + 1, kind) in unread:
+        elif (record.row + 1, kind) in error_cells:
             continue
-        elif not side and not record.cells.get(day) and record.row + 1 not in troubled:
+        elif not side and not record.cells.get(day) and record.row + 1 not in error_lines:
             continue  # no entry at all, or half of one: the checks name all that it lacks
         elif not side:
             # The amount is the trouble; a missing category would only distract.
             record.cells[kind] = category_of_the_rest(item.suggested.get("expense", {}))
-            if record.row + 1 not in troubled and not has_heading_error:
-                reading.findings.append(_sideless(record, blocks[record.block], item, reporter))
+            if record.row + 1 not in error_lines and not has_heading_error:
+                reading.findings.append(_amount_finding(record, blocks[record.block], item, reporter))
         else:
             record.cells[kind], is_sure = chooser.choose(record, side)
             filled += [record] if record.cells[kind] else []
             if record.cells[kind] and not is_sure:
                 record.inferred.add(kind)
-                facts = {"column": kind, "value": record.cells[kind]}
+                message_args = {"column": kind, "value": record.cells[kind]}
                 reading.findings.append(
                     reporter.finding(
-                        "sheet-category-unsure", record.row, chooser.place(record), under=kind, **facts
+                        "sheet-category-unsure", record.row, chooser.place(record), under=kind, **message_args
                     )
                 )
     if filled:
@@ -100,7 +106,7 @@ def _side(record: Record, item: DisclosureItem) -> str:
     return sides[0] if len(sides) == 1 else ""
 
 
-def _sideless(
+def _amount_finding(
     record: Record, block: TableBlock, item: DisclosureItem, reporter: FindingFactory
 ) -> CellFinding:
     """Return the finding for an entry that has no amount, or one on each side."""
@@ -125,11 +131,11 @@ class _CategoryChooser:
     ) -> None:
         self._item, self._blocks, self._grid = item, blocks, sources.grid
         self._answers, self._spellings = sources.answers, spellings
-        self._kind, self._lead = names
-        self._allowed = item.schema.field_named(self._kind).constraints.get("enum", ())
-        self._spelt = {text: word for (name, text), word in spellings.items() if name == self._kind}
+        self._category, self._summary_column = names
+        self._allowed = item.schema.field_named(self._category).constraints.get("enum", ())
+        self._aliases = {text: word for (name, text), word in spellings.items() if name == self._category}
         given = sources.answers.given.items()
-        self._given = {wording_of(text): word for (name, text), word in given if name == self._kind}
+        self._given = {wording_of(text): word for (name, text), word in given if name == self._category}
         labels = sources.table.heading.labels if sources.table else ()
         self._accounts = [
             (label.column, "对" in label.text)
@@ -139,19 +145,19 @@ class _CategoryChooser:
 
     def place(self, record: Record) -> int | None:
         """Return the column of the sheet that holds a record's category."""
-        column = self._blocks[record.block].column_of(self._kind)
+        column = self._blocks[record.block].column_of(self._category)
         return None if column is None else column.index
 
     def learn_typed(self, record: Record, side: str) -> None:
-        """Learn the category of a record if the clerk typed it at the desk."""
-        word = record.cells[self._kind]
+        """Learn the category of a record if the clerk typed it on the upload page."""
+        word = record.cells[self._category]
         is_typed = self._grid is not None and (record.row, self.place(record)) in self._grid.typed
         if side and is_typed and word not in opening_words(self._item):
             self._learn(record, side, word)
 
     def choose(self, record: Record, side: str) -> tuple[str, bool]:
         """Return a record's category, and whether it is more than a guess."""
-        summary, keywords = record.cells[self._lead], self._item.suggested.get(side, {})
+        summary, keywords = record.cells[self._summary_column], self._item.suggested.get(side, {})
         wording, topic = wording_of(summary), self._topic(side)
         if wording and (given := self._given.get(wording, "")) in self._allowed:
             self._learn(record, side, given)
@@ -159,7 +165,7 @@ class _CategoryChooser:
         account = self._account(record)
         if (known := self._answers.answer(topic, f"{wording}|{account}")) in self._allowed:
             return str(known), True
-        span = self._transfer(record) or span_of(account, side, keywords, self._spelt)
+        span = self._transfer(record) or span_of(account, side, keywords, self._aliases)
         among = span.categories if span else None
         known = self._answers.answer(topic, wording)
         if known in (among or self._allowed):
@@ -167,26 +173,26 @@ class _CategoryChooser:
         summary = without_names(summary, keywords) if side == "expense" else summary
         if not (span and span.default_category) and (guess := doubtful_category(summary, keywords, side)):
             return guess, False
-        own_text = _STAFF_COSTS.sub("工资", self._text(record, self.place(record)))
-        recognised = recognise_category(own_text, keywords, among) or recognise_category(
-            summary + own_text, keywords, among
+        category_text = _STAFF_COSTS.sub("工资", self._text(record, self.place(record)))
+        recognised = recognise_category(category_text, keywords, among) or recognise_category(
+            summary + category_text, keywords, among
         )
         if recognised or (span and span.default_category):
-            record.inferred.add(self._kind)
+            record.inferred.add(self._category)
             return recognised or (span.default_category if span else ""), True
         proposed = self._answers.proposal(topic, wording) or recognise_category(summary, keywords)
-        is_fit = proposed in keywords and not accuses(proposed)
-        return proposed if is_fit else category_of_the_rest(keywords), False
+        is_usable = proposed in keywords and not accuses(proposed)
+        return proposed if is_usable else category_of_the_rest(keywords), False
 
     def _learn(self, record: Record, side: str, word: str) -> None:
-        wording, account = wording_of(record.cells[self._lead]), self._account(record)
+        wording, account = wording_of(record.cells[self._summary_column]), self._account(record)
         self._answers.learn(self._topic(side), wording, word)
         if wording and account:
-            # Only beside the same account does her answer count for more than the account.
+            # Only beside the same account does the clerk's answer override the account.
             self._answers.learn(self._topic(side), f"{wording}|{account}", word)
 
     def _topic(self, side: str) -> str:
-        return f"{self._kind}:{self._item.schema.name_of(side)}"
+        return f"{self._category}:{self._item.schema.name_of(side)}"
 
     def _account(self, record: Record) -> str:
         """Return a record's counter account with its sub-accounts, without their numbers."""
@@ -196,10 +202,10 @@ class _CategoryChooser:
         return "".join(char for char in parts if not char.isdigit()).strip("-")
 
     def _transfer(self, record: Record) -> CategorySpan | None:
-        """Return the category of transfers if the counter account is the village's other money."""
+        """Return the category of transfers if the counter account is another cash or bank account."""
         name = self._item.schema.name_of("account") or ""
         check = self._item.check(RunningBalance)
-        transfers = check.transfers.get(self._kind, ()) if check else ()
+        transfers = check.transfers.get(self._category, ()) if check else ()
         for index, is_counter in self._accounts if transfers and record.cells.get(name) else ():
             text = wording_of(self._text(record, index).partition("-")[0])
             other = text if text in ("现金", "银行") else self._spellings.get((name, text))

@@ -1,4 +1,8 @@
-"""Fills the cells that a sheet leaves empty from its titles, its summaries or the previous period."""
+"""Fills the cells that a sheet leaves empty from its titles, its summaries or the previous period.
+
+``reading`` holds the parsed rows of a table. A series is one running balance: an entity (whose money it is)
+and an account (cash or bank). The role ``lead`` is a transaction's summary.
+"""
 
 from __future__ import annotations
 
@@ -43,7 +47,7 @@ class Surroundings:
     ``texts`` are its titles and the names of its sheet and file, nearest first; ``closings`` are the previous
     period's closing balances; ``opening`` is the balance brought forward in a title; ``earlier`` are the
     item's existing rows. ``usual`` is what the clerk answered for whole columns of earlier sheets, and
-    ``given`` are the columns that she has answered for this one.
+    ``given`` are the columns for which the clerk has supplied a value for this one.
     """
 
     texts: tuple[str, ...] = ()
@@ -77,47 +81,51 @@ def fill_gaps(
     """Fill the empty cells that can be inferred; report each column that stays empty once."""
     if not reading.records:
         return
-    lacking = {column.name: column for column in plan.added.values()}
+    missing = {column.name: column for column in plan.added.values()}
     positions = {column.name: index for index, column in reversed(plan.added.items())}
     records = reading.records
     if item.has_check(RunningBalance):
         put_in_order(reading, plan, item, reporter)
-    account = lacking.get(item.schema.name_of("account") or "") if item.has_check(RunningBalance) else None
+    account = missing.get(item.schema.name_of("account") or "") if item.has_check(RunningBalance) else None
     is_assumed = account is not None and not any(record.cells[account.name] for record in records)
-    if not _opens_as_one_closed(records, item, around):
-        _fill_usual(reading, lacking, around, spellings, reporter)
-    _fill_series(records, lacking, item, around, spellings, reporter, reading)
-    _fill_usual(reading, lacking, around, spellings, reporter)
+    if not _opening_matches_one_account(records, item, around):
+        _fill_saved_defaults(reading, missing, around, spellings, reporter)
+    _fill_series(records, missing, item, around, spellings, reporter, reading)
+    _fill_saved_defaults(reading, missing, around, spellings, reporter)
     if account is not None and is_assumed and not is_one_book(reading, item):
-        _heed_named_accounts(reading, plan, item, account, around, spellings, reporter)
-    for column in lacking.values():
+        _apply_named_accounts(reading, plan, item, account, around, spellings, reporter)
+    for column in missing.values():
         if column.role in ("entity", "category") and not item.has_check(RunningBalance):
             _fill_constant(records, column, around, spellings, reporter, reading)
     fill_categories(reading, plan.blocks, item, around.sources, spellings, reporter)
-    on_sheet = {column.field.name for block in plan.blocks for column in block.columns} - set(lacking)
+    on_sheet = {column.field.name for block in plan.blocks for column in block.columns} - set(missing)
     reading.findings += [
         reporter.finding("sheet-amount-reckoned", None, positions.get(name), under=name, column=name)
         for name in compute_amounts(records, item, on_sheet)
     ]
     computed = item.schema.name_of("balance") if item.has_check(RunningBalance) else None
     # An opening balance that cannot be read might have shown whose account this is.
-    unread = {(r.finding.place.line, r.finding.place.column) for r in reading.findings if r.finding.is_error}
-    undecided = series_columns(item) if computed and (records[0].row + 1, computed) in unread else ()
-    for name in lacking:
+    error_cells = {
+        (r.finding.place.line, r.finding.place.column) for r in reading.findings if r.finding.is_error
+    }
+    undecided = series_columns(item) if computed and (records[0].row + 1, computed) in error_cells else ()
+    for name in missing:
         if name not in (computed, *undecided) and not any(record.cells[name] for record in records):
-            facts = {"column": name}
+            message_args = {"column": name}
             reading.findings.append(
-                reporter.finding("sheet-column-missing", heading, positions[name], under=name, **facts)
+                reporter.finding("sheet-column-missing", heading, positions[name], under=name, **message_args)
             )
 
 
-def _opens_as_one_closed(records: Sequence[Record], item: DisclosureItem, around: Surroundings) -> bool:
+def _opening_matches_one_account(
+    records: Sequence[Record], item: DisclosureItem, around: Surroundings
+) -> bool:
     """Return whether the opening balance is the closing balance of exactly one account."""
     opening = _opening_amount(records, item) or around.opening
     return bool(opening) and sum(closing == opening for closing in around.closings.values()) == 1
 
 
-def _heed_named_accounts(
+def _apply_named_accounts(
     reading: TableRows,
     plan: ColumnPlan,
     item: DisclosureItem,
@@ -132,52 +140,52 @@ def _heed_named_accounts(
     in_rows = accounts_in_rows(reading.records, grid, plan.blocks, words) if grid else []
     rows = list(zip(reading.records, in_rows, strict=False))
     named = [word for record, word in rows if word or not record.is_opening]
-    is_opened = _opens_as_one_closed(reading.records, item, around)
-    titled = set() if is_opened else accounts_in_titles(around.texts, words)
-    if {*named, *titled} <= {"", assumed} or not (assumed or all(named)):
+    opening_matches = _opening_matches_one_account(reading.records, item, around)
+    from_titles = set() if opening_matches else accounts_in_titles(around.texts, words)
+    if {*named, *from_titles} <= {"", assumed} or not (assumed or all(named)):
         return
     # Where only the exceptions are marked, the other rows are of the usual account.
-    rest = assumed if any(named) and assumed not in named else ""
-    if not (rest and not all(named)):
+    fallback = assumed if any(named) and assumed not in named else ""
+    if not (fallback and not all(named)):
         reading.findings[:] = [
             finding
             for finding in reading.findings
             if (finding.finding.code, finding.finding.place.column) != ("sheet-column-filled", name)
         ]
     for record in reading.records:
-        record.cells[name] = assumed if record.is_opening and is_opened and any(named) else rest
+        record.cells[name] = assumed if record.is_opening and opening_matches and any(named) else fallback
     for word in sorted(set(named) - {""}):
         matching = [record for record, stated in rows if stated == word]
         _fill(matching, name, word, _("各行写的"), reporter, reading)
 
 
-def _fill_usual(
+def _fill_saved_defaults(
     reading: TableRows,
-    lacking: Mapping[str, Field],
+    missing: Mapping[str, Field],
     around: Surroundings,
     spellings: Spellings,
     reporter: FindingFactory,
 ) -> None:
     """Fill the columns that the clerk answered for earlier sheets, unless this one's titles say more."""
     answers = around.sources.answers
-    for name, column in lacking.items():
-        titled, topic = value_from_titles(column, around.texts, spellings), f"{_TITLES}{name}"
+    for name, column in missing.items():
+        from_titles, topic = value_from_titles(column, around.texts, spellings), f"{_TITLES}{name}"
         stated = {record.cells[name] for record in reading.records}
-        if titled and len(stated) == 1 and name in around.given and stated.isdisjoint(("", titled)):
+        if from_titles and len(stated) == 1 and name in around.given and stated.isdisjoint(("", from_titles)):
             # A title may name the committee that posts the collective's ledger, and will again.
-            answers.learn(topic, titled, *stated)
+            answers.learn(topic, from_titles, *stated)
         if name not in around.usual or "" not in stated:
             continue
-        usual = read_cell(text_cell(around.usual[name]), column, ParseOptions(spellings=spellings))
-        word = titled if titled and answers.answer(topic, titled) != usual else usual
+        default = read_cell(text_cell(around.usual[name]), column, ParseOptions(spellings=spellings))
+        word = from_titles if from_titles and answers.answer(topic, from_titles) != default else default
         if isinstance(word, str):
             empty = [record for record in reading.records if not record.cells[name]]
-            _fill(empty, name, word, _("标题") if word == titled else _("上次的回答"), reporter, reading)
+            _fill(empty, name, word, _("标题") if word == from_titles else _("上次的回答"), reporter, reading)
 
 
 def _fill_series(
     records: Sequence[Record],
-    lacking: Mapping[str, Field],
+    missing: Mapping[str, Field],
     item: DisclosureItem,
     around: Surroundings,
     spellings: Spellings,
@@ -186,7 +194,7 @@ def _fill_series(
 ) -> None:
     """Fill in the entity and the account, from the balance brought forward or from the titles."""
     names = series_columns(item)
-    empty = [name for name in names if name in lacking and not any(r.cells[name] for r in records)]
+    empty = [name for name in names if name in missing and not any(r.cells[name] for r in records)]
     if not empty:
         return
     stated = {name: {r.cells[name] for r in records} for name in names if name not in empty}
@@ -201,7 +209,7 @@ def _fill_series(
     opening = _opening_amount(records, item)
     opening = around.opening if opening is None else opening
     exact = [series for series in fitting if opening and around.closings[series] == opening]
-    if any(value_from_titles(lacking[name], around.texts, spellings) == OF_A_GROUP for name in empty):
+    if any(value_from_titles(missing[name], around.texts, spellings) == OF_A_GROUP for name in empty):
         # The committee posts the collective's ledger under its own name, but never under a group's.
         fitting = [series for series in fitting if OF_A_GROUP in series]
     if len(exact) == 1 or (len(fitting) == 1 and opening is None):
@@ -210,7 +218,7 @@ def _fill_series(
             _fill(records, name, found[name], _("上期的余额"), reporter, reading)
         return
     for name in empty:
-        word = value_from_titles(lacking[name], around.texts, spellings)
+        word = value_from_titles(missing[name], around.texts, spellings)
         if word:
             _fill(records, name, word, _("标题"), reporter, reading)
 
@@ -245,9 +253,11 @@ def _fill(
 ) -> None:
     for record in records:
         record.cells[name] = word
-    facts = {"column": name, "source": source, "value": word}
+    message_args = {"column": name, "source": source, "value": word}
     reading.findings.append(
-        reporter.finding("sheet-column-filled", None, _added_index(records[0], name), under=name, **facts)
+        reporter.finding(
+            "sheet-column-filled", None, _added_index(records[0], name), under=name, **message_args
+        )
     )
 
 
@@ -298,23 +308,27 @@ def is_one_book(reading: TableRows, item: DisclosureItem) -> bool:
 def accounts_in_rows(
     records: Sequence[Record], grid: Grid, blocks: Sequence[TableBlock], words: Mapping[str, str]
 ) -> list[str]:
-    """Return the account that each record names in a note or in a column that is not taken; "" for none."""
+    """Return the account that each record names in a note or in a column without a role; "" for none."""
     found = []
     for record in records:
         block = blocks[record.block]
-        taken = {column.index: column.field.role for column in block.columns if column.field.role}
+        roles = {column.index: column.field.role for column in block.columns if column.field.role}
         named = set()
         for index, cell in enumerate(grid.rows[record.row][block.first : block.last + 1], block.first):
             text = normalise_label(cell.text)
-            if index not in taken and text in words and not _is_other_side(grid, records[0].row, index):
+            if (
+                index not in roles
+                and text in words
+                and not _is_counter_account_column(grid, records[0].row, index)
+            ):
                 named.add(words[text])
-            elif taken.get(index, "lead") == "lead" and _CASH in words and _PAID_IN_CASH.search(text):
+            elif roles.get(index, "lead") == "lead" and _CASH in words and _PAID_IN_CASH.search(text):
                 named.add(_CASH)
         found.append(named.pop() if len(named) == 1 else "")
     return found
 
 
-def _is_other_side(grid: Grid, first: int, index: int) -> bool:
+def _is_counter_account_column(grid: Grid, first: int, index: int) -> bool:
     """Return whether a column is headed 对方科目 or the like: it names where the money went."""
     return any(word in row[index].text for row in grid.rows[:first] for word in ("对方", "对应", "科目"))
 

@@ -1,4 +1,8 @@
-"""Fills in the group where a list names it only once, above the group's rows or in the first of them."""
+"""Fills in the group where a list names it only once, above the group's rows or in the first of them.
+
+A group is a villagers' group (村民小组), the subdivision of a village. A ledger's entity is whose money it
+is.
+"""
 
 from __future__ import annotations
 
@@ -12,24 +16,26 @@ from generator._internal.importer.recognise.columns.column_plan import ColumnPla
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.system.lazy_regex import lazy_regex
 
-_NAME = lazy_regex(
+_GROUP_NAME = lazy_regex(
     r"(?:第?[一二三四五六七八九十0-9]{1,3}|[\u3400-\u9fff]{1,4})(?:村民小组|居民小组|小组|组|社|队|屯|湾|院落)"
 )
 OF_A_GROUP = "组级集体"
 _NUMBERED = "第?[一二三四五六七八九十0-9]{1,3}(?:村民)?小?组"
-_GROUP_S_SHEET = lazy_regex(f"{_NUMBERED}(?:现金|银行|收支|日记|账|存款)*")
-_GROUP_S_UNIT = lazy_regex(f"(?:单位|主体|账套|户名|组别):(?:.*村)?{_NUMBERED}")
+_GROUP_SHEET_NAME = lazy_regex(f"{_NUMBERED}(?:现金|银行|收支|日记|账|存款)*")
+_GROUP_IN_TITLE = lazy_regex(f"(?:单位|主体|账套|户名|组别):(?:.*村)?{_NUMBERED}")
 
 
 def is_place_name(text: str) -> bool:
     """Return whether a text is the name of a group, a village or a township."""
-    return _NAME.fullmatch(text) is not None or (len(text) > 2 and text.endswith(("村", "社区", "镇", "乡")))
+    return _GROUP_NAME.fullmatch(text) is not None or (
+        len(text) > 2 and text.endswith(("村", "社区", "镇", "乡"))
+    )
 
 
 def group_as_entity(
     plan: ColumnPlan, item: DisclosureItem, titles: Sequence[str], sheet: str
 ) -> dict[str, str]:
-    """Return the entity of a ledger that lacks the column, where it is a group's by its sheet or its unit."""
+    """Return {entity column: 组级集体} if a ledger lacks it and its sheet name or title names a group."""
     entity = next((column for column in plan.added.values() if column.role == "entity"), None)
     if entity is None or not item.has_check(RunningBalance):
         return {}
@@ -37,8 +43,8 @@ def group_as_entity(
         entity.name in t for t in plan.label_values.values()
     ):
         return {}
-    is_named = _GROUP_S_SHEET.fullmatch(normalise_label(sheet)) or any(
-        _GROUP_S_UNIT.search(normalise_label(title)) for title in titles
+    is_named = _GROUP_SHEET_NAME.fullmatch(normalise_label(sheet)) or any(
+        _GROUP_IN_TITLE.search(normalise_label(title)) for title in titles
     )
     return {entity.name: OF_A_GROUP} if is_named else {}
 
@@ -64,7 +70,7 @@ class GroupNames:
 
     def is_name(self, text: str) -> bool:
         """Return whether a text is the name of a group, in a table that has groups."""
-        return self._column is not None and _NAME.fullmatch(text) is not None
+        return self._column is not None and _GROUP_NAME.fullmatch(text) is not None
 
     def open(self, name: str) -> bool:
         """Use the group ``name`` for the next rows; return False if it is no group's name."""
@@ -85,5 +91,5 @@ class GroupNames:
     def findings(self) -> Iterator[CellFinding]:
         """Yield one finding for all rows whose group was filled in."""
         if self._filled and self._column is not None:
-            facts = {"column": self._column, "count": self._filled}
-            yield self._reporter.finding("sheet-group-continued", None, under=self._column, **facts)
+            message_args = {"column": self._column, "count": self._filled}
+            yield self._reporter.finding("sheet-group-continued", None, under=self._column, **message_args)

@@ -1,4 +1,7 @@
-"""Sorts a ledger's rows: opening balance first, then transactions by date."""
+"""Sorts a ledger's rows: opening balance first, then transactions by date.
+
+``reading`` holds the parsed rows of a table. An opening is the row with the balance brought forward.
+"""
 
 from __future__ import annotations
 
@@ -15,14 +18,14 @@ from generator._internal.importer.recognise.rows.row_records import Record, Tabl
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 
-# No entry is booked so many days late: without a month of its own, and with one.
-_DAYS_LATE, _MONTHS_LATE = 10, 200
+# How many days a date may precede that of the row above: if its month cell is empty, and otherwise.
+_MAX_DAYS_BACK_NO_MONTH, _MAX_DAYS_BACK = 10, 200
 
 
 def put_in_order(
     reading: TableRows, plan: ColumnPlan, item: DisclosureItem, reporter: FindingFactory
 ) -> None:
-    """Date every record, turn a ledger round that runs newest first, and put a lone opening on top."""
+    """Fill in missing dates, reverse a newest-first ledger, and move a single opening to the top."""
     day, records = item.schema.name_of("date"), reading.records
     if day is None:
         return
@@ -36,15 +39,15 @@ def put_in_order(
     if len(openings) == 1 and len(accounts) == 1:
         is_moved = records[0] is not openings[0]
         records.sort(key=lambda record: not record.is_opening)
-        openings[0].cells.update(_lacking_account(openings[0], records[-1], item))
+        openings[0].cells.update(_missing_account_cells(openings[0], records[-1], item))
         if is_moved:
             openings[0].cells[day] = ""
     _date_openings(records, day, item)
     serial = plan.serial
     # Income and expense that are listed apart are each numbered from 1.
-    is_apart = len(plan.blocks) > 1 or plan.blocks[0].sides == BY_CAPTION
+    is_split_by_side = len(plan.blocks) > 1 or plan.blocks[0].sides == BY_CAPTION
     is_moved = any(first is not other for first, other in zip(before, records, strict=True))
-    if serial is not None and (is_apart or is_moved):
+    if serial is not None and (is_split_by_side or is_moved):
         numbers = [record.cells[serial.name] for record in records]
         if not all(map(str.isdecimal, numbers)) or any(int(a) >= int(b) for a, b in pairwise(numbers)):
             for record in records:
@@ -54,11 +57,11 @@ def put_in_order(
 def days_turning_back(
     grid: Grid, records: Sequence[Record], plan: ColumnPlan, item: DisclosureItem, reporter: FindingFactory
 ) -> Iterator[CellFinding]:
-    """Yield a finding where the dates that sort a ledger into periods have lost a new year or month."""
+    """Yield a finding at the first date that jumps so far back that a new month or year seems omitted."""
     day, income = item.schema.name_of("date") or "", item.schema.name_of("income") or ""
     entries = [record for record in records if record.cells.get(day) and not record.is_opening]
     names = series_columns(item)
-    turns = sum(
+    side_changes = sum(
         bool(first.cells.get(income)) != bool(other.cells.get(income)) for first, other in pairwise(entries)
     )
     for first, other in pairwise(entries):
@@ -72,7 +75,9 @@ def days_turning_back(
         split = plan.blocks[other.block].split_date
         lacks_month = split is not None and grid.rows[other.row][split.month].is_blank
         # Where income and expense are listed apart, the days begin anew once.
-        if (is_run or turns > 1) and (before - after).days > (_DAYS_LATE if lacks_month else _MONTHS_LATE):
+        if (is_run or side_changes > 1) and (before - after).days > (
+            _MAX_DAYS_BACK_NO_MONTH if lacks_month else _MAX_DAYS_BACK
+        ):
             column = plan.blocks[other.block].column_of(day)
             index = split.day if split else column.index if column else None
             yield reporter.finding(
@@ -81,7 +86,7 @@ def days_turning_back(
             return
 
 
-def _lacking_account(opening: Record, entry: Record, item: DisclosureItem) -> dict[str, str]:
+def _missing_account_cells(opening: Record, entry: Record, item: DisclosureItem) -> dict[str, str]:
     return {name: entry.cells[name] for name in series_columns(item) if not opening.cells[name]}
 
 
@@ -98,7 +103,7 @@ def _date_openings(records: list[Record], day: str, item: DisclosureItem) -> Non
 
 def _fill_days(reading: TableRows, day: str, reporter: FindingFactory) -> None:
     """Copy each date down to the following rows of its block that have none."""
-    unread = {r.finding.place.line for r in reading.findings if r.finding.place.column == day}
+    error_lines = {r.finding.place.line for r in reading.findings if r.finding.place.column == day}
     last: dict[int, str] = {}
     filled = 0
     for record in reading.records:
@@ -107,9 +112,9 @@ def _fill_days(reading: TableRows, day: str, reporter: FindingFactory) -> None:
             last[record.block] = ""
         elif record.cells[day]:
             last[record.block] = record.cells[day]
-        elif last.get(record.block) and record.row + 1 not in unread:
+        elif last.get(record.block) and record.row + 1 not in error_lines:
             record.cells[day] = last[record.block]
             filled += 1
     if filled:
-        facts = {"column": day, "count": filled}
-        reading.findings.append(reporter.finding("sheet-group-continued", None, under=day, **facts))
+        message_args = {"column": day, "count": filled}
+        reading.findings.append(reporter.finding("sheet-group-continued", None, under=day, **message_args))

@@ -25,8 +25,8 @@ def is_numbered_by_section(records: Sequence[Record], column: Field, schema: Tab
     group, has_restart = schema.name_of("group") or "", False
     for before, after in pairwise(records):
         number = int(after.cells[column.name])
-        is_apart = after.row != before.row + 1 or after.cells.get(group) != before.cells.get(group)
-        if number == 1 and is_apart:
+        is_new_section = after.row != before.row + 1 or after.cells.get(group) != before.cells.get(group)
+        if number == 1 and is_new_section:
             has_restart = True
         elif number != int(before.cells[column.name]) + 1:
             return False
@@ -57,9 +57,11 @@ def numbered_records(
     ]
     earlier_numbers = {tuple(row.get(name, "") for name in identifying): row[column.name] for row in earlier}
     used = {row[column.name] for row in earlier} | {record.cells[column.name] for record in records}
-    free = (text for n in count(1) if (text := serial_text(column, n, period.start.year)) not in used)
+    unused_numbers = (
+        text for n in count(1) if (text := serial_text(column, n, period.start.year)) not in used
+    )
     for record in records:
         number = record.cells[column.name] or earlier_numbers.pop(
             tuple(record.cells[name] for name in identifying), ""
         )
-        yield replace(record, cells={**record.cells, column.name: number or next(free)})
+        yield replace(record, cells={**record.cells, column.name: number or next(unused_numbers)})

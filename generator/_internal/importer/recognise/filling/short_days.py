@@ -15,7 +15,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 _MONTH_AND_DAY = lazy_regex(r"([0-9]{1,2})([./-])([0-9]{1,2})[日号]?")
 # 26.10.9 and, as spreadsheets set to English write it, 10/9/2026.
 _SHORT_YEAR = lazy_regex(r"([0-9]{1,2})([./-])([0-9]{1,2})\2([0-9]{4}|[0-9]{2}|[0-9])")
-_WHOLE_TEN = lazy_regex(r"[0-9]{1,2}\.[1-3]0")
+_TRAILING_ZERO_DAY = lazy_regex(r"[0-9]{1,2}\.[1-3]0")
 _DAY = lazy_regex(r"([0-9]{1,2})[日号]?")
 
 
@@ -27,7 +27,7 @@ def with_whole_days(
     changed: dict[tuple[int, int], Cell] = {}
     for index in indexes:
         cells = [grid.rows[row][index] for row in rows]
-        has_zeros = any(cell.kind is Kind.TEXT and _WHOLE_TEN.fullmatch(cell.text) for cell in cells)
+        has_zeros = any(cell.kind is Kind.TEXT and _TRAILING_ZERO_DAY.fullmatch(cell.text) for cell in cells)
         options = [list(_candidate_days(cell, span, has_zeros=has_zeros)) for cell in cells]
         for row, day in zip(rows, _choose_days(options, span), strict=True):
             if day is not None and grid.rows[row][index].day is None:
@@ -46,8 +46,8 @@ def _candidate_days(cell: Cell, span: tuple[date, date], *, has_zeros: bool) -> 
     parts = _MONTH_AND_DAY.fullmatch(text)
     found: list[tuple[int, int, int]] = []
     year, years = span[0].year, range(span[0].year, span[1].year + 1)
-    if whole := _SHORT_YEAR.fullmatch(text):
-        first, second, third = (int(whole[group]) for group in (1, 3, 4))
+    if with_year := _SHORT_YEAR.fullmatch(text):
+        first, second, third = (int(with_year[group]) for group in (1, 3, 4))
         found = [
             (first + 2000, second, third),
             (third % 2000 + 2000, first, second),
@@ -58,8 +58,8 @@ def _candidate_days(cell: Cell, span: tuple[date, date], *, has_zeros: bool) -> 
         if parts[2] == "." and parts[3] in ("1", "2", "3") and not (has_zeros and cell.kind is Kind.TEXT):
             # A spreadsheet that took 10.20 for a number shows 10.2.
             found += [(year, int(parts[1]), 10 * int(parts[3])) for year in years]
-    elif (alone := _DAY.fullmatch(text)) and Period.holding(span[0], "month").end == span[1]:
-        found = [(year, span[0].month, int(alone[1]))]
+    elif (day_only := _DAY.fullmatch(text)) and Period.holding(span[0], "month").end == span[1]:
+        found = [(year, span[0].month, int(day_only[1]))]
     elif cell.kind is Kind.TEXT:
         try:
             days = dict.fromkeys(read_day(cell.text, year) for year in years)

@@ -13,17 +13,17 @@ from generator._internal.messages import _
 from generator._internal.system.lazy_regex import lazy_regex
 
 # Such columns differ in whose money they hold, or in its unit: joined, they would lose that.
-_OF_OTHER_MONEY = lazy_regex("现金|银行|存款|信用社|村委|集体|合作社|[千万]元")
+_OWNER_OR_UNIT = lazy_regex("现金|银行|存款|信用社|村委|集体|合作社|[千万]元")
 
 
 def join_category_columns(draft: BlockDraft) -> None:
-    """Read as one the columns that the clerk has given to one side, if each entry fills at most one."""
+    """Merge the columns that the clerk mapped to income (or expense), if each row fills at most one."""
     for side in draft.vocabulary.sides.values():
         labels = draft.labels_of(side.name)
         indexes = {label.column for label in labels}
         if (
             sum(draft.vocabulary.is_confirmed(label.upper, label.lower) for label in labels) < 2
-            or any(_OF_OTHER_MONEY.search(label.text) for label in labels)
+            or any(_OWNER_OR_UNIT.search(label.text) for label in labels)
             or any(index in indexes for _row, index in draft.grid.red)
             or (cells := _joined_cells(draft, labels)) is None
         ):
@@ -37,7 +37,7 @@ def join_category_columns(draft: BlockDraft) -> None:
 
 
 def _joined_cells(draft: BlockDraft, labels: Sequence[HeadingLabel]) -> dict[int, Cell] | None:
-    """Return each row's one amount, or a total's sum; None if the columns do not take turns."""
+    """Return each row's one amount, or a total's sum; None if a data row fills several columns."""
     joined, entries = {}, set(draft.cells.entries)
     for row in draft.table.rows:
         cells = [draft.grid.rows[row][label.column] for label in labels]

@@ -12,7 +12,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _PLACES = "千百十亿千百十万千百十元角分"
 _CAPITALS = str.maketrans("仟佰拾圆", "千百十元")
-_LEAST_PLACES = 4
+_MIN_PLACES = 4
 _DIGITS = lazy_regex(r"_*(?:¥_*)?(-?)([0-9]+)([0-9]{2}|__)")
 
 
@@ -38,14 +38,14 @@ def with_joined_digits(grid: Grid) -> Grid:
 
 
 def _spans(row: Sequence[Cell]) -> Iterator[range]:
-    """Yield the columns of each run of places that ends in 分."""
+    """Yield the columns of each run of decimal places that ends in 分."""
     for end, cell in enumerate(row):
         if cell.text.strip() != "分":
             continue
         length = 0
         while length <= min(end, len(_PLACES) - 1) and _place(row[end - length]) == _PLACES[-1 - length]:
             length += 1
-        if length >= _LEAST_PLACES:
+        if length >= _MIN_PLACES:
             yield range(end + 1 - length, end + 1)
 
 
@@ -55,7 +55,7 @@ def _place(cell: Cell) -> str:
 
 
 def _amount(cells: Sequence[Cell]) -> Cell | None:
-    """Return the amount that digits make; None where there are none, or the first cell says it all."""
+    """Return the amount that digits make; None where there are none, or the first cell holds it whole."""
     texts = [normalise_label(cell.text) for cell in cells]
     if not any(text.lstrip("¥-").isdigit() for text in texts) or (len(texts[0]) > 1 and not any(texts[1:])):
         return None

@@ -1,4 +1,7 @@
-"""Checks that each transaction's date matches the month section in which the sheet lists it."""
+"""Checks that each transaction's date matches the month section in which the sheet lists it.
+
+A divider is a row with a total or a balance between transactions. A side is income or expense.
+"""
 
 from __future__ import annotations
 
@@ -18,8 +21,8 @@ from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem
 from generator._internal.system.lazy_regex import lazy_regex
 
-_OF_ONE_MONTH = lazy_regex("[本当]月|^月[计结]")
-_OF_SEVERAL = lazy_regex("[0-9一二三四五六七八九十]月?[-—~至到、]")
+_THIS_MONTH = lazy_regex("[本当]月|^月[计结]")
+_SEVERAL_MONTHS = lazy_regex("[0-9一二三四五六七八九十]月?[-—~至到、]")
 _MONTH_HEADING = re.compile("(?:期间|账期|月份|年月|月度|^月)$")
 _ONLY_MONTH = lazy_regex(r"(?:[12][0-9]{3}[年./-]?第?)?(0?[1-9]|1[0-2])期?")
 
@@ -39,7 +42,7 @@ _Misplaced = tuple[_DatedEntry, int]
 
 
 def ask_about_months(rows: ListRows, dividers: Sequence[Divider], item: DisclosureItem) -> list[CellFinding]:
-    """Return a question wherever a month made by the dates would not be the sheet's own."""
+    """Return a question for each transaction whose date is in another month than the sheet lists it in."""
     day, income = item.schema.name_of("date") or "", item.schema.name_of("income") or ""
     names = series_columns(item)
     found: list[_Misplaced] = []
@@ -52,16 +55,17 @@ def ask_about_months(rows: ListRows, dividers: Sequence[Divider], item: Disclosu
             if r.block == number and r.cells.get(day) and not r.is_opening
         ]
         block_dividers = [divider for divider in dividers if divider.block == number]
-        found += [*_against_columns(rows, entries), *_against_totals(entries, block_dividers)] or _across(
-            entries, block_dividers
-        )
-    asked: dict[_DatedEntry, CellFinding] = {}
+        found += [
+            *_against_columns(rows, entries),
+            *_against_totals(entries, block_dividers),
+        ] or _across_dividers(entries, block_dividers)
+    questions: dict[_DatedEntry, CellFinding] = {}
     for entry, row in found:
-        if entry.record.row not in rows.answered and entry not in asked:
+        if entry.record.row not in rows.answered and entry not in questions:
             source = _("这一行写的月份") if row == entry.record.row else _("第 {line} 行的合计或结余")
-            facts = {"month": int(entry.month[5:]), "source": source.format(line=row + 1)}
-            asked[entry] = rows.ask("sheet-month-differs", entry.record, day, **facts)
-    return list(asked.values())
+            message_args = {"month": int(entry.month[5:]), "source": source.format(line=row + 1)}
+            questions[entry] = rows.ask("sheet-month-differs", entry.record, day, **message_args)
+    return list(questions.values())
 
 
 def _month_in(text: str) -> int | None:
@@ -85,24 +89,24 @@ def _against_columns(rows: ListRows, entries: Sequence[_DatedEntry]) -> Iterator
 
 
 def _against_totals(entries: Sequence[_DatedEntry], dividers: Sequence[Divider]) -> Iterator[_Misplaced]:
-    """Yield the entries of other months that a month's total counts, and those of its own that it lacks."""
+    """Yield the entries of other months that a month's total includes, and that month's that it omits."""
     by_row = {entry.record.row: entry for entry in entries}
     by_month: dict[str, list[_DatedEntry]] = defaultdict(list)
     for entry in entries:
         by_month[entry.month].append(entry)
-    totals = [d for d in dividers if "月" in d.label and not _OF_SEVERAL.search(d.label)]
+    totals = [d for d in dividers if "月" in d.label and not _SEVERAL_MONTHS.search(d.label)]
     for total in totals:
         counted = [by_row[row] for row in total.counted if row in by_row]
         named = _month_in(total.label)
-        if not counted or not (named or _OF_ONE_MONTH.search(total.label)):
+        if not counted or not (named or _THIS_MONTH.search(total.label)):
             continue
         month = _main_month(counted)
-        if odd := [entry for entry in counted if int(entry.month[5:]) != (named or int(month[5:]))]:
-            yield from ((entry, total.row) for entry in odd)
+        if mismatched := [entry for entry in counted if int(entry.month[5:]) != (named or int(month[5:]))]:
+            yield from ((entry, total.row) for entry in mismatched)
             continue
         kinds, inside = {(entry.account, entry.is_income) for entry in counted}, set(counted)
-        lacking = (e for e in by_month[month] if e not in inside and (e.account, e.is_income) in kinds)
-        yield from ((entry, total.row) for entry in lacking)
+        uncounted = (e for e in by_month[month] if e not in inside and (e.account, e.is_income) in kinds)
+        yield from ((entry, total.row) for entry in uncounted)
 
 
 def _main_month(entries: Sequence[_DatedEntry]) -> str:
@@ -111,7 +115,7 @@ def _main_month(entries: Sequence[_DatedEntry]) -> str:
     return max(counts, key=lambda month: (counts[month], month))
 
 
-def _across(entries: Sequence[_DatedEntry], dividers: Sequence[Divider]) -> list[_Misplaced]:
+def _across_dividers(entries: Sequence[_DatedEntry], dividers: Sequence[Divider]) -> list[_Misplaced]:
     """Return the entries that reach over a total or a balance into the month on its other side.
 
     This needs no words: a section may hold whole months, or a part of one, but not both.
@@ -128,13 +132,13 @@ def _shared_months(
 ) -> Iterator[_Misplaced]:
     sides = {number: {entry.is_income for entry in entries} for number, entries in sections.items()}
     # Income and expense that are listed apart each run through all months.
-    is_apart = all(len(found) == 1 for found in sides.values())
-    holders: dict[tuple[str, bool], set[int]] = defaultdict(set)
+    is_split_by_side = all(len(found) == 1 for found in sides.values())
+    sections_by_month: dict[tuple[str, bool], set[int]] = defaultdict(set)
     for number, entries in sections.items():
         for entry in entries:
-            holders[entry.month, is_apart and entry.is_income].add(number)
+            sections_by_month[entry.month, is_split_by_side and entry.is_income].add(number)
     for number, entries in sections.items():
         if len({entry.month for entry in entries}) > 1:
             for entry in entries:
-                if others := holders[entry.month, is_apart and entry.is_income] - {number}:
+                if others := sections_by_month[entry.month, is_split_by_side and entry.is_income] - {number}:
                     yield entry, rows[number - 1 if min(others) < number else number]

@@ -1,4 +1,7 @@
-"""Decides by their sum whether rows indented or numbered 2.1, (1) or ① break down the row above."""
+"""Decides by their sum whether rows indented or numbered 2.1, (1) or ① break down the row above.
+
+A part is a row whose amount is already included in the row above, so it must not be imported again.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +15,7 @@ from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.recognise.rows.figure_line import FigureLine, Likeness
 from generator._internal.system.lazy_regex import lazy_regex
 
-_LOWER_RANK = lazy_regex(
+_SUBITEM_MARK = lazy_regex(
     r"\s*(?:[①-⒇]|[(（][0-9]{1,2}[)）]|[0-9]{1,2}[)）]|[a-h][.、)）]|[·•]|[-—－]+\s*[^\W0-9])"
 )
 
@@ -42,12 +45,14 @@ class _Breakdown:
 
 
 def mark_numbered_parts(lines: Sequence[NumberedLine]) -> None:
-    """Propose as parts the lines that add up to the one above. 2-1 that does not may be either."""
+    """Hint that sub-items which sum to the line above are parts; a 2-1 that does not stays in doubt."""
     found: list[_Breakdown] = []
     for line in lines:
-        is_subordinate = bool(found) and _is_below(line.number, found[-1].whole.number)
+        is_subordinate = bool(found) and _is_subnumber(line.number, found[-1].whole.number)
         is_subordinate = is_subordinate or (bool(found) and _is_indented_below(line, found[-1].whole))
-        if is_subordinate or (found and (_LOWER_RANK.match(line.number) or _LOWER_RANK.match(line.label))):
+        if is_subordinate or (
+            found and (_SUBITEM_MARK.match(line.number) or _SUBITEM_MARK.match(line.label))
+        ):
             found[-1].parts.append(line.line)
             found[-1].is_subordinate |= is_subordinate
         else:
@@ -67,13 +72,17 @@ def mark_numbered_parts(lines: Sequence[NumberedLine]) -> None:
 
 def _is_indented_below(line: NumberedLine, whole: NumberedLine) -> bool:
     """Return whether a smaller figure is indented below an entry, with no number or day of its own."""
-    is_own = bool(line.number.strip()) or line.line.day not in ("", whole.line.day) or line.line.worded
+    is_independent = (
+        bool(line.number.strip()) or line.line.day not in ("", whole.line.day) or line.line.worded
+    )
     part, figure = (abs(numbered.line.figure or Decimal(0)) for numbered in (line, whole))
     is_less = part <= figure and line.line.flow * whole.line.flow >= 0
-    return line.is_indented and not whole.is_indented and not (is_own or whole.line.worded) and is_less
+    return (
+        line.is_indented and not whole.is_indented and not (is_independent or whole.line.worded) and is_less
+    )
 
 
-def _is_below(number: str, whole: str) -> bool:
+def _is_subnumber(number: str, whole: str) -> bool:
     """Return whether a number is 2.1 or 2-1 below 2; 2.0 is not."""
     above = normalise_label(whole)
     return above.isdigit() and re.match(rf"{above}[.-]0*[^0]", normalise_label(number)) is not None

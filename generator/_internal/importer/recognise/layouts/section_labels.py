@@ -1,4 +1,8 @@
-"""Copies the value in a section heading (一、库存现金, a village's name) to the rows below it."""
+"""Copies the value in a section heading (一、库存现金, a village's name) to the rows below it.
+
+``draft`` is the column mapping in progress. An outline is a section's numeral: 一、 or (一). The two sides
+are claims (债权, receivables) and debts (债务, payables).
+"""
 
 from __future__ import annotations
 
@@ -16,7 +20,7 @@ from generator._internal.model.item import TableSchema
 from generator._internal.system.lazy_regex import lazy_regex
 
 _OUTLINE = lazy_regex(r"[一二三四五六七八九十]{1,2}(?:[、.,]|$)|\([一二三四五六七八九十]{1,2}\)、?")
-_AROUND = lazy_regex(
+_AFFIXES = lazy_regex(
     r"^[0-9]{1,2}[、.]|^(?:农村|城市|城镇)|(?:类|部分|情况|明细|日记账|账户?|对象|人员|名单|户|资产|[小合]计)*:?$"
 )
 # Which kind of claim or debt it is, such a label does not say.
@@ -29,7 +33,7 @@ VILLAGE = ""
 
 
 @dataclass(frozen=True, slots=True)
-class _Label:
+class _SectionLabel:
     """A row of one text: the column (or VILLAGE) and the value that it names, if any, and its sums."""
 
     row: int
@@ -45,14 +49,18 @@ def read_sections(draft: BlockDraft) -> frozenset[int]:
     labels = {row: label for row in rows if (label := _label_in(draft, row))}
     if not any(label.name is not None and label.row in draft.table.rows for label in labels.values()):
         return frozenset()
-    captions, is_headed = set(), False
+    captions, has_leading_totals = set(), False
     for label in labels.values():
         below = _rows_below(draft, label, labels)
         # With equal sums in each section, a total below its rows would fit the next section as well.
-        is_foot = bool(label.figures) and not (label.outline or is_headed) and label.row > _first_entry(draft)
-        if label.name is None or is_foot or not _heads(draft, label, below):
+        is_trailing_total = (
+            bool(label.figures)
+            and not (label.outline or has_leading_totals)
+            and label.row > _first_entry(draft)
+        )
+        if label.name is None or is_trailing_total or not _is_section_heading(draft, label, below):
             continue
-        is_headed |= bool(label.figures)
+        has_leading_totals |= bool(label.figures)
         for row in below:
             if label.name == VILLAGE:
                 draft.plan.villages[row] = label.value
@@ -69,19 +77,26 @@ def join_sides(draft: BlockDraft) -> None:
 
     So does 债权 or 债务 above the headings of one of two tables side by side.
     """
-    kind, claims = draft.vocabulary.schema.name_of("category"), draft.vocabulary.schema.name_of("closing")
+    kind, amount_field = (
+        draft.vocabulary.schema.name_of("category"),
+        draft.vocabulary.schema.name_of("closing"),
+    )
     uppers = (*(label.upper for label in draft.labels), *map(normalise_label, draft.above[:1]))
     above = {word for text in uppers if (word := _side_of(text))}
-    if kind is not None and claims is not None and len(above) == 1:
+    if kind is not None and amount_field is not None and len(above) == 1:
         for row in draft.cells.entries:
             draft.plan.label_values.setdefault((row, draft.first), {})[kind] = min(above)
     headed = [label for label in draft.unplaced if _side_of(label.text)]
-    if kind is not None and claims is not None and len(headed) + len(draft.labels_of(claims)) == 2:
+    if (
+        kind is not None
+        and amount_field is not None
+        and len(headed) + len(draft.labels_of(amount_field)) == 2
+    ):
         for label in headed:
-            draft.take(label, draft.vocabulary.schema.field_named(claims))
-    labels = draft.labels_of(claims)
+            draft.take(label, draft.vocabulary.schema.field_named(amount_field))
+    labels = draft.labels_of(amount_field)
     sides = [word for label in labels if (word := _side_of(label.upper) or _side_of(label.lower))]
-    mapped = [column for column in draft.columns if column.field.name == claims]
+    mapped = [column for column in draft.columns if column.field.name == amount_field]
     if kind is None or len(labels) != 2 or sorted(sides) != sorted(SIDES.values()):
         return
     if not take_turns(draft.grid, draft.cells.entries, mapped) or mapped[0].factor != mapped[1].factor:
@@ -117,7 +132,7 @@ def with_label_values(grid: Grid, plan: ColumnPlan) -> Grid:
     return grid.with_cells(cells) if cells else grid
 
 
-def _label_in(draft: BlockDraft, row: int) -> _Label | None:
+def _label_in(draft: BlockDraft, row: int) -> _SectionLabel | None:
     cells = draft.grid.rows[row]
     filled = [index for index in range(draft.first, draft.last + 1) if not cells[index].is_blank]
     if not filled or (draft.vocabulary.sides and len(filled) > 2) or cells[filled[0]].number is not None:
@@ -139,7 +154,7 @@ def _label_in(draft: BlockDraft, row: int) -> _Label | None:
     if total_word([text_cell(words)]) and not outline and not figures:
         return None
     rank = "(一)" if outline.startswith("(") else "一" if outline else ""
-    return _Label(row, rank, name, value, figures)
+    return _SectionLabel(row, rank, name, value, figures)
 
 
 def named_by(
@@ -151,21 +166,21 @@ def named_by(
         allowed = column.constraints.get("enum", ())
         if column.role not in (("account", "entity") if is_ledger else ("category", "entity")):
             continue
-        for text in (words, _AROUND.sub("", words)):
+        for text in (words, _AFFIXES.sub("", words)):
             word = text if text in allowed else setting.spellings.get((column.name, text))
             if (word := word or SIDES.get(text, "")) in allowed:
                 found.append((column.name, word))
                 break
     if len(found) == 1:
         return found[0]
-    directory, text = setting.directory, _AROUND.sub("", words)
+    directory, text = setting.directory, _AFFIXES.sub("", words)
     if directory is None or is_ledger or not text.endswith(("村", "社区")):
         return None, ""
     is_village = directory.villages_called(text) or directory.is_like_village(text)
     return (VILLAGE, text) if is_village else (None, "")
 
 
-def _rows_below(draft: BlockDraft, label: _Label, labels: Mapping[int, _Label]) -> list[int]:
+def _rows_below(draft: BlockDraft, label: _SectionLabel, labels: Mapping[int, _SectionLabel]) -> list[int]:
     """Return the rows with figures from a label down to the next of its kind or rank, but for totals."""
     below = []
     for row in draft.table.rows:
@@ -188,7 +203,7 @@ def _first_entry(draft: BlockDraft) -> int:
     return min(draft.cells.entries, default=0)
 
 
-def _heads(draft: BlockDraft, label: _Label, below: Sequence[int]) -> bool:
+def _is_section_heading(draft: BlockDraft, label: _SectionLabel, below: Sequence[int]) -> bool:
     """Return whether a label stands over rows; with figures and no numeral, they must be their sums."""
     if not below or not label.figures or label.outline:
         return bool(below)

@@ -14,9 +14,9 @@ from generator._internal.importer.recognise.columns.header_rows import (
 from generator._internal.system.lazy_regex import lazy_regex
 
 _OF_ONE_PAYMENT = lazy_regex("领|代|监护|户名|应|实|申")
-_NAMES = {"lead", "person"}
-_MONEY = {"amount", "income", "expense"}
-_OPENERS = {"serial", "date", "voucher", "group"}
+_NAME_ROLES = {"lead", "person"}
+_MONEY_ROLES = {"amount", "income", "expense"}
+_LEADING_ROLES = {"serial", "date", "voucher", "group"}
 
 
 def blocks_of(
@@ -28,10 +28,10 @@ def blocks_of(
     if len(blocks) > 2:
         return blocks
     roles = [_role(label, vocabulary) for label in labels]
-    indexes = [index for index in range(2, len(labels) - 1) if _are_two(labels, roles, index)]
+    indexes = [index for index in range(2, len(labels) - 1) if _splits_at(labels, roles, index)]
     if not indexes or (len(blocks) == 2 and len(blocks[0][2]) == indexes[-1]):
         return blocks
-    # An empty column or a new upper heading parts them; else the first heading that the left one has too.
+    # An empty column or a new upper heading splits them; else the first heading that the left one has too.
     index = max(
         indexes,
         key=lambda at: (
@@ -53,16 +53,16 @@ def _role(label: HeadingLabel, vocabulary: Vocabulary) -> str:
     return column.role or column.name
 
 
-def _are_two(labels: Sequence[HeadingLabel], roles: Sequence[str], index: int) -> bool:
+def _splits_at(labels: Sequence[HeadingLabel], roles: Sequence[str], index: int) -> bool:
     """Return whether the headings before ``index`` and those from it on are each a whole table."""
     left, right = set(roles[:index]), set(roles[index:])
-    if not all(side & _NAMES and side & _MONEY for side in (left, right)):
+    if not all(side & _NAME_ROLES and side & _MONEY_ROLES for side in (left, right)):
         return False
-    if roles[index] not in _NAMES | _OPENERS or ("date" in left) != ("date" in right):
+    if roles[index] not in _NAME_ROLES | _LEADING_ROLES or ("date" in left) != ("date" in right):
         return False
     if "person" not in left:
         return "date" in left and "balance" not in left ^ right and not {"income", "expense"} <= left
     # 姓名, 应发, 领取人, 实发 is one table: a second list has its own numbers, stands apart, or is all alike.
-    if left & right & _OPENERS or labels[index].column > labels[index - 1].column + 1:
+    if left & right & _LEADING_ROLES or labels[index].column > labels[index - 1].column + 1:
         return True
     return left == right and not any(_OF_ONE_PAYMENT.search(label.lower) for label in labels)

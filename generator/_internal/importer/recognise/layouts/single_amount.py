@@ -1,4 +1,8 @@
-"""Decides whether each entry is income or expense in a ledger with a single amount column."""
+"""Decides whether each entry is income or expense in a ledger with a single amount column.
+
+Income and expense are the two sides. A mark is a cell that names the side: 收, 支, 借 (debit) or 贷 (credit).
+``draft`` is the column mapping in progress.
+"""
 
 from __future__ import annotations
 
@@ -32,24 +36,26 @@ _SIGNS = {"income": 1, "expense": -1}
 def amount_column(draft: BlockDraft) -> HeadingLabel | None:
     """Return the one column of a ledger whose heading says only 金额, whatever was once answered about it."""
     vocabulary = draft.vocabulary
-    sided = [label for side in vocabulary.sides.values() for label in draft.labels_of(side.name)]
+    side_labels = [label for side in vocabulary.sides.values() for label in draft.labels_of(side.name)]
     found = [
         label
-        for label in (*sided, *draft.unplaced)
-        if (vocabulary.is_amount(label.lower) and (label not in sided or not side_in(label.upper)))
+        for label in (*side_labels, *draft.unplaced)
+        if (vocabulary.is_amount(label.lower) and (label not in side_labels or not side_in(label.upper)))
         or (vocabulary.is_signed_amount(label.text) and draft.cells.figures(label))
     ]
     # 借方 over 金额 has its side, unlike a heading that the clerk has mapped.
-    found = [f for f in found if f not in sided or vocabulary.is_confirmed(f.upper, f.lower)]
-    if not found and len(sided) < 2:
+    found = [f for f in found if f not in side_labels or vocabulary.is_confirmed(f.upper, f.lower)]
+    if not found and len(side_labels) < 2:
         # Under any other heading, the balance may prove the column.
         mapped = [
             label
-            for label in sided
+            for label in side_labels
             if vocabulary.is_confirmed(label.upper, label.lower) and not side_in(label.text)
         ]
-        found = [label for label in (mapped if sided else draft.unplaced) if _moves(draft, label)]
-    return found[0] if len(found) == 1 and set(sided) <= set(found) else None
+        found = [
+            label for label in (mapped if side_labels else draft.unplaced) if _balance_changes(draft, label)
+        ]
+    return found[0] if len(found) == 1 and set(side_labels) <= set(found) else None
 
 
 def marks_in(draft: BlockDraft, amount: HeadingLabel) -> tuple[HeadingLabel, dict[int, str]] | None:
@@ -78,24 +84,24 @@ def place_amount(draft: BlockDraft) -> int | None:
     sides = draft.vocabulary.sides
     answered = next((side for side, column in sides.items() if amount in draft.labels_of(column.name)), "")
     draft.take(amount, sides["income"])
-    moves = _moves(draft, amount)
+    changes = _balance_changes(draft, amount)
     figures = draft.cells.figures(amount)
     found = marks_in(draft, amount)
     # 借 in every row, while the balance goes up and down, is the direction of the balance.
-    turns = {move * figures[row] > 0 for row, move in moves.items()}
-    if found and (len(set(found[1].values())) > 1 or len(turns) < 2 or min(figures.values()) < 0):
-        return _by_marks(draft, found[0], found[1], moves)
+    sign_agreements = {change * figures[row] > 0 for row, change in changes.items()}
+    if found and (len(set(found[1].values())) > 1 or len(sign_agreements) < 2 or min(figures.values()) < 0):
+        return _by_marks(draft, found[0], found[1], changes)
     if any(caption_side(draft.grid.rows[row]) for row in draft.table.rows):
         return BY_CAPTION
     side = _stated_side(draft, amount, answered)
-    if side in sides and all(move * figures[row] * _SIGNS[side] > 0 for row, move in moves.items()):
+    if side in sides and all(change * figures[row] * _SIGNS[side] > 0 for row, change in changes.items()):
         draft.take(amount, sides[side])
         return None
-    # A balance that contradicts one sign among many is a typo to report, not a reason to turn it.
-    if side == _SIGNED and turns != {False}:
+    # A balance that contradicts one sign among many is a typo to report, not a reason to flip it.
+    if side == _SIGNED and sign_agreements != {False}:
         return BY_SIGN
-    if moves:
-        _by_balance(draft, amount, moves)
+    if changes:
+        _by_balance(draft, amount, changes)
     elif any(figures.values()):
         draft.say("sheet-side-unknown", amount)
     return BY_SIGN
@@ -134,39 +140,39 @@ def _stated_side(draft: BlockDraft, amount: HeadingLabel, answered: str) -> str:
         return _SIGNED if negative else answered
     # A bank heads a column 用途 or 收款人 whichever way the money went.
     labels = [amount] if is_of_bank else draft.labels
-    titled = next((side for text in (amount.upper, *draft.above) if (side := side_in(text))), "")
-    headed = amount_sides(labels, draft.vocabulary, draft.above)
-    side = (titled or answered) if answered else headed.get(amount.column, "")
+    title_side = next((side for text in (amount.upper, *draft.above) if (side := side_in(text))), "")
+    heading_sides = amount_sides(labels, draft.vocabulary, draft.above)
+    side = (title_side or answered) if answered else heading_sides.get(amount.column, "")
     rows = (draft.grid.rows[row][draft.first : draft.last + 1] for row in negative)
-    if titled or all(any(_REVERSAL.search(cell.text) for cell in cells) for cells in rows):
+    if title_side or all(any(_REVERSAL.search(cell.text) for cell in cells) for cells in rows):
         return side or (_SIGNED if negative else "")
     # A minus that reverses nothing marks an expense, unless the others are declared to be expenses too.
     return _SIGNED if side != "expense" or "交易" in amount.text else answered
 
 
-def _moves(draft: BlockDraft, amount: HeadingLabel) -> dict[int, Decimal]:
+def _balance_changes(draft: BlockDraft, amount: HeadingLabel) -> dict[int, Decimal]:
     """Return by how much each entry moves the balance; {} unless most move it by their amount."""
     balance = draft.in_role("balance")
     if balance is None:
         return {}
     amounts, balances = draft.cells.figures(amount), draft.cells.figures(balance)
     rows = [row for row in draft.cells.entries if row in amounts or row in balances]
-    readings = []
+    candidates = []
     for order in (rows, rows[::-1]):
-        moves: dict[int, Decimal] = {}
+        changes: dict[int, Decimal] = {}
         for before, row in pairwise(order):
             if amounts.get(row) and before in balances and row in balances:
-                moves[row] = balances[row] - balances[before]
+                changes[row] = balances[row] - balances[before]
         if order and amounts.get(first := order[0]) and first in balances:
             steps = {balances[first] - opening for opening in draft.setting.openings()}
             if len(fitting := [step for step in steps if abs(step) == abs(amounts[first])]) == 1:
-                moves[first] = fitting[0]
-        fits = sum(abs(move) == abs(amounts[row]) for row, move in moves.items())
-        readings.append((fits, moves if 2 * fits > len(moves) else {}))
+                changes[first] = fitting[0]
+        fits = sum(abs(change) == abs(amounts[row]) for row, change in changes.items())
+        candidates.append((fits, changes if 2 * fits > len(changes) else {}))
     # Equal amounts fit in both directions, with opposite sides: the days say which way the sheet runs.
-    if readings[0][0] == readings[1][0] and _is_newest_first(draft, rows):
-        return readings[1][1]
-    return max(readings, key=lambda reading: reading[0])[1]
+    if candidates[0][0] == candidates[1][0] and _is_newest_first(draft, rows):
+        return candidates[1][1]
+    return max(candidates, key=lambda candidate: candidate[0])[1]
 
 
 def _is_newest_first(draft: BlockDraft, rows: Sequence[int]) -> bool:
@@ -176,16 +182,16 @@ def _is_newest_first(draft: BlockDraft, rows: Sequence[int]) -> bool:
     return bool(days) and days[0] > days[-1]
 
 
-def _by_balance(draft: BlockDraft, amount: HeadingLabel, moves: Mapping[int, Decimal]) -> None:
-    """Give each amount the sign of its move; report the entries that have no balance before them."""
+def _by_balance(draft: BlockDraft, amount: HeadingLabel, changes: Mapping[int, Decimal]) -> None:
+    """Give each amount the sign of its balance change; report rows that have no balance before them."""
     balance = draft.in_role("balance")
     balances = draft.cells.figures(balance) if balance else {}
     figures = draft.cells.figures(amount)
     ends = (min(figures), max(figures))
     for row, figure in figures.items():
         text = draft.cells.texts(amount)[row]
-        if move := moves.get(row):
-            if move * figure < 0:
+        if change := changes.get(row):
+            if change * figure < 0:
                 draft.plan.cells[row, amount.column] = text_cell(
                     text[1:] if text[0] == "-" else f"-{text.lstrip('+')}"
                 )
@@ -194,34 +200,34 @@ def _by_balance(draft: BlockDraft, amount: HeadingLabel, moves: Mapping[int, Dec
 
 
 def _by_marks(
-    draft: BlockDraft, label: HeadingLabel, marks: Mapping[int, str], moves: Mapping[int, Decimal]
+    draft: BlockDraft, label: HeadingLabel, marks: Mapping[int, str], changes: Mapping[int, Decimal]
 ) -> int:
     """Write out the side of each mark, so that the rows can be read by them."""
     draft.leave(label, _("用来分收入和支出"))
-    meant = {side: side for side in _WORDS}
+    side_by_mark = {side: side for side in _WORDS}
     if {DEBIT, CREDIT} & set(marks.values()):
-        debit = _side_of_debit(draft, label, marks, moves)
-        meant |= {DEBIT: debit, CREDIT: "income" if debit == "expense" else "expense"}
+        debit = _side_of_debit(draft, label, marks, changes)
+        side_by_mark |= {DEBIT: debit, CREDIT: "income" if debit == "expense" else "expense"}
     amount = draft.in_role("income")
     figures = draft.cells.figures(amount) if amount else {}
-    paid = [row for row, mark in marks.items() if meant[mark] == "expense" and figures.get(row)]
+    paid = [row for row, mark in marks.items() if side_by_mark[mark] == "expense" and figures.get(row)]
     # Where every payment also has a minus, that repeats the mark and reverses nothing.
-    is_repeated = all(figures[row] < 0 and moves.get(row, -1) < 0 for row in paid)
-    if amount is not None and is_repeated and (len(paid) > 1 or moves or _is_of_bank(draft)):
+    is_repeated = all(figures[row] < 0 and changes.get(row, -1) < 0 for row in paid)
+    if amount is not None and is_repeated and (len(paid) > 1 or changes or _is_of_bank(draft)):
         for row in paid:
             draft.plan.cells[row, amount.column] = text_cell(draft.cells.texts(amount)[row].lstrip("-−"))
     for row, mark in marks.items():
-        draft.plan.cells[row, label.column] = text_cell(_WORDS[meant[mark]])
+        draft.plan.cells[row, label.column] = text_cell(_WORDS[side_by_mark[mark]])
     return label.column
 
 
 def _side_of_debit(
-    draft: BlockDraft, label: HeadingLabel, marks: Mapping[int, str], moves: Mapping[int, Decimal]
+    draft: BlockDraft, label: HeadingLabel, marks: Mapping[int, str], changes: Mapping[int, Decimal]
 ) -> str:
     """Return what 借 means: by the balances, else by the signs of a bank's export, else as answered."""
     votes = [
-        (move > 0) == (marks[row] == DEBIT)
-        for row, move in moves.items()
+        (change > 0) == (marks[row] == DEBIT)
+        for row, change in changes.items()
         if marks.get(row) in (DEBIT, CREDIT)
     ]
     if 2 * sum(votes) != len(votes):

@@ -1,4 +1,7 @@
-"""Copies the value in a subtotal's label (现金小计, 二组小计) to the rows that it sums."""
+"""Copies the value in a subtotal's label (现金小计, 二组小计) to the rows that it sums.
+
+``reading`` holds the parsed rows of the table, ``rows`` the same records with their sheet.
+"""
 
 from __future__ import annotations
 
@@ -24,11 +27,11 @@ from generator._internal.model.item import DisclosureItem
 def name_rows_by_totals(
     rows: ListRows, reading: TableRows, item: DisclosureItem, setting: TableSetting
 ) -> None:
-    """Fill in what each total's label says of its rows; ask where the sheet says otherwise as well."""
-    _TotalNames(rows, reading, item, setting).apply()
+    """Copy the value in each subtotal's label to its rows; ask the clerk if a heading contradicts it."""
+    _SubtotalLabels(rows, reading, item, setting).apply()
 
 
-class _TotalNames:
+class _SubtotalLabels:
     """The records of a table, and the values that they had before any total named them."""
 
     def __init__(
@@ -36,36 +39,42 @@ class _TotalNames:
     ) -> None:
         self._rows, self._reading, self._item, self._setting = rows, reading, item, setting
         self._records = reading.records
-        self._places = {(record.row, record.block): index for index, record in enumerate(self._records)}
-        self._before: dict[str, list[str]] = {}
-        self._named: set[tuple[int, str]] = set()
+        self._index_by_position = {
+            (record.row, record.block): index for index, record in enumerate(self._records)
+        }
+        self._originals: dict[str, list[str]] = {}
+        self._assigned: set[tuple[int, str]] = set()
 
     def apply(self) -> None:
         """Take the smallest totals first: 应收款小计 says more than the 债权合计 around it."""
         ends = []
         for total in sorted(self._reading.subtotals, key=lambda total: len(total.rows)):
-            indexes, words = self._places_of(total), total.name
+            indexes, words = self._indexes_of(total), total.name
             if not indexes:
                 continue
-            name, value = self._meaning(words)
+            name, value = self._field_and_value(words)
             if name is None:
                 self._reading.findings += self._report_unread(total, indexes, words)
-            elif not any(self._has_own(index, name) for index in indexes) or value in SIDES.values():
-                self._name(total, indexes, name, value)
+            elif (
+                not any(self._has_explicit_value(index, name) for index in indexes) or value in SIDES.values()
+            ):
+                self._assign(total, indexes, name, value)
                 ends.append((total, indexes[-1], name))
         for total, last, name in ends:
-            if self._runs_on(total, last, name):
+            if self._continues_past_total(total, last, name):
                 self._ask(total, _("说这一段完了，下面各行却没有自己的小标题"))
 
-    def _places_of(self, total: Subtotal) -> list[int]:
+    def _indexes_of(self, total: Subtotal) -> list[int]:
         """Return the positions of a total's records, with the opening that stands just above them."""
         indexes = sorted(
-            self._places[key] for row in total.rows if (key := (row, total.block)) in self._places
+            self._index_by_position[key]
+            for row in total.rows
+            if (key := (row, total.block)) in self._index_by_position
         )
         has_opening = bool(indexes) and indexes[0] > 0 and self._records[indexes[0] - 1].is_opening
         return [indexes[0] - 1, *indexes] if has_opening else indexes
 
-    def _meaning(self, words: str) -> tuple[str | None, str]:
+    def _field_and_value(self, words: str) -> tuple[str | None, str]:
         schema, is_ledger = self._item.schema, self._item.has_check(RunningBalance)
         for text in (words, without_sum_words(words)):
             name, value = named_by(text, schema, self._setting, is_ledger=is_ledger)
@@ -75,7 +84,7 @@ class _TotalNames:
         group = schema.name_of("group") if schema.name_of("person") else None
         return (group, words) if group and is_place_name(words) else (None, "")
 
-    def _has_own(self, index: int, name: str) -> bool:
+    def _has_explicit_value(self, index: int, name: str) -> bool:
         """Return whether a row has the value in a cell of its own, which outranks any label."""
         record = self._records[index]
         block = self._rows.plan.blocks[record.block]
@@ -85,27 +94,31 @@ class _TotalNames:
         is_on_sheet = column is not None and column.index <= block.last
         return bool(column and is_on_sheet and not self._rows.grid.rows[record.row][column.index].is_blank)
 
-    def _earlier(self, name: str) -> list[str]:
+    def _original_values(self, name: str) -> list[str]:
         """Return each record's value by the titles, headings and rows above it."""
-        if name not in self._before:
+        if name not in self._originals:
             village_name = self._setting.village.name if self._setting.village else ""
             villages = self._rows.plan.villages
-            self._before[name] = [
+            self._originals[name] = [
                 villages.get(record.row, village_name) if name == VILLAGE else record.cells[name]
                 for record in self._records
             ]
-        return self._before[name]
+        return self._originals[name]
 
-    def _name(self, total: Subtotal, indexes: Sequence[int], name: str, value: str) -> None:
-        before, first = self._earlier(name), indexes[0]
+    def _assign(self, total: Subtotal, indexes: Sequence[int], name: str, value: str) -> None:
+        before, first = self._original_values(name), indexes[0]
         is_headed = bool(before[first]) and (first == 0 or before[first - 1] != before[first])
-        if is_headed and not self._has_own(first, name) and not self._agree(name, before[first], value):
+        if (
+            is_headed
+            and not self._has_explicit_value(first, name)
+            and not self._agree(name, before[first], value)
+        ):
             self._ask(total, _("和上面的标题写的不一样"))
             return
         for index in indexes:
             record = self._records[index]
-            is_kept = (index, name) in self._named or self._has_own(index, name)
-            self._named.add((index, name))
+            is_kept = (index, name) in self._assigned or self._has_explicit_value(index, name)
+            self._assigned.add((index, name))
             if name == VILLAGE:
                 if not is_kept and not self._agree(name, before[index], value):
                     self._rows.plan.villages[record.row] = value
@@ -126,13 +139,17 @@ class _TotalNames:
             return side_of_debt(first) == side_of_debt(other)
         return first.removeprefix("第") == other.removeprefix("第")
 
-    def _runs_on(self, total: Subtotal, last: int, name: str) -> bool:
+    def _continues_past_total(self, total: Subtotal, last: int, name: str) -> bool:
         """Return whether a heading above reaches past the total that ends its section."""
-        before, below = self._earlier(name), last + 1
+        before, below = self._original_values(name), last + 1
         if below == len(before) or total.row < self._records[last].row or name == VILLAGE:
             return False
         record = self._records[below]
-        if record.block != total.block or (below, name) in self._named or self._has_own(below, name):
+        if (
+            record.block != total.block
+            or (below, name) in self._assigned
+            or self._has_explicit_value(below, name)
+        ):
             return False
         has_heading = any(whole_row_text(self._rows.grid, row) for row in range(total.row + 1, record.row))
         return bool(before[below]) and before[below] == before[last] and not has_heading

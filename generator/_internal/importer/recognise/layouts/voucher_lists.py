@@ -1,4 +1,8 @@
-"""Reduces a double-entry voucher list to its cash and bank lines."""
+"""Reduces a double-entry voucher list to its cash and bank lines.
+
+A voucher (凭证) is one journal entry, with a line for each bookkeeping account (科目). Lines of money are
+those of the cash and bank accounts. ``draft`` is the column mapping in progress.
+"""
 
 from __future__ import annotations
 
@@ -47,51 +51,57 @@ def account_named(text: str) -> str:
 
 def reduce_vouchers(draft: BlockDraft) -> int | None:
     """Keep only the lines of money, or refuse the list; return ``TableBlock.sides`` where it needs them."""
-    if (sides := _by_two_subjects(draft)) is not None:
+    if (sides := _by_debit_and_credit_accounts(draft)) is not None:
         return sides
     lines = _lines(draft)
     vouchers = _vouchers(draft, lines) if lines is not None else []
     lines = lines or VoucherLines({}, {})
-    even = [
+    balanced = [
         rows for rows in vouchers if len(rows) > 1 and _sum(lines.debits, rows) == _sum(lines.credits, rows)
     ]
-    is_all_even = len(even) == len(vouchers)
-    has_subjects = any("科目" in label.text and "对方" not in label.text for label in draft.unplaced)
-    if not even:
-        row = _doubled_row(draft) if has_subjects else None
+    all_balanced = len(balanced) == len(vouchers)
+    has_account_column = any("科目" in label.text and "对方" not in label.text for label in draft.unplaced)
+    if not balanced:
+        row = _doubled_row(draft) if has_account_column else None
         return None if row is None else _refuse(draft, row)
-    subject, accounts = _subjects(draft)
+    account_label, accounts = _account_column(draft)
     rows = [row for voucher in vouchers for row in voucher]
     is_of_money = all(row in accounts for row in rows)
     has_balance = draft.in_role("balance") is not None
-    if subject is None or is_of_money:
-        is_doubled = is_all_even or (has_subjects and 2 * len(even) >= len(vouchers))
+    if account_label is None or is_of_money:
+        is_doubled = all_balanced or (has_account_column and 2 * len(balanced) >= len(vouchers))
         if is_doubled and not is_of_money and not has_balance and draft.in_role("account") is None:
             return _refuse(draft, rows[0])
         return None
-    # In a journal the column names the other account, and cash is seldom a half of an even pair.
-    if 2 * sum(any(row in accounts for row in voucher) for voucher in even) < sum(
+    # In a journal the column names the other account, and cash is seldom part of a balanced pair.
+    if 2 * sum(any(row in accounts for row in voucher) for voucher in balanced) < sum(
         any(row in accounts for row in voucher) for voucher in vouchers
     ):
         return None
-    if not is_all_even or has_balance:
-        return _refuse(draft, next((v[0] for v in vouchers if v not in even), rows[0]))
-    _keep_money(draft, subject, accounts, vouchers)
-    _pass_totals(draft, lines, rows)
-    return _in_sense_of_books(draft, lines)
+    if not all_balanced or has_balance:
+        return _refuse(draft, next((v[0] for v in vouchers if v not in balanced), rows[0]))
+    _keep_money(draft, account_label, accounts, vouchers)
+    _check_and_skip_totals(draft, lines, rows)
+    return _map_debit_to_income(draft, lines)
 
 
 def _doubled_row(draft: BlockDraft) -> int | None:
     """Return the first line of a list that has each sum once for money and once for another account."""
-    accounts = _subjects(draft)[1]
+    accounts = _account_column(draft)[1]
     lead = draft.in_role("lead")
     texts = draft.cells.texts(lead) if lead else {}
-    rests: dict[str, Decimal] = {}
+    differences: dict[str, Decimal] = {}
     for label in _amount_columns(draft):
         for row, figure in draft.cells.figures(label).items():
             text = texts.get(row, "")
-            rests[text] = rests.get(text, _ZERO) + (abs(figure) if row in accounts else -abs(figure))
-    return min(accounts) if accounts and 2 * sum(not rest for rest in rests.values()) > len(rests) else None
+            differences[text] = differences.get(text, _ZERO) + (
+                abs(figure) if row in accounts else -abs(figure)
+            )
+    return (
+        min(accounts)
+        if accounts and 2 * sum(not difference for difference in differences.values()) > len(differences)
+        else None
+    )
 
 
 def _amount_columns(draft: BlockDraft) -> list[HeadingLabel]:
@@ -99,7 +109,7 @@ def _amount_columns(draft: BlockDraft) -> list[HeadingLabel]:
     return list(dict.fromkeys(label for label in found if label))
 
 
-def _by_two_subjects(draft: BlockDraft) -> int | None:
+def _by_debit_and_credit_accounts(draft: BlockDraft) -> int | None:
     """Read vouchers of one line each, 借方科目 and 贷方科目, by the side on which money stands."""
     debit, credit = (
         next((label for label in draft.unplaced if mark in label.text and "科目" in label.text), None)
@@ -121,7 +131,7 @@ def _by_two_subjects(draft: BlockDraft) -> int | None:
         cells[row, debit.column] = text_cell(_LINE_WORDS["income" if into else "expense"])
         cells[row, credit.column] = text_cell(into or out_of)
         if not into and not out_of:
-            _pass(draft, row, _("借贷两方都不是现金或银行存款"))
+            _skip_row(draft, row, _("借贷两方都不是现金或银行存款"))
     draft.take(amount, draft.vocabulary.sides["income"])
     draft.take(credit, schema.field_named(name))
     draft.leave(debit, _("用来分收入和支出"))
@@ -151,7 +161,7 @@ def _lines(draft: BlockDraft) -> VoucherLines | None:
 
 
 def _vouchers(draft: BlockDraft, lines: VoucherLines) -> list[list[int]]:
-    """Return the rows of each voucher: those of one number, or without numbers those up to an even sum."""
+    """Return the rows of each voucher: those of one number, or without numbers until debits equal credits."""
     number = draft.in_role("voucher")
     numbers = draft.cells.texts(number) if number else {}
     vouchers: dict[str, list[int]] = {}
@@ -170,7 +180,7 @@ def _vouchers(draft: BlockDraft, lines: VoucherLines) -> list[list[int]]:
     return list(vouchers.values())
 
 
-def _subjects(draft: BlockDraft) -> tuple[HeadingLabel | None, dict[int, str]]:
+def _account_column(draft: BlockDraft) -> tuple[HeadingLabel | None, dict[int, str]]:
     """Return the column that names each line's own account, and the lines of money with their accounts."""
     candidates = [
         label for label in (*draft.unplaced, draft.in_role("account")) if label and "对方" not in label.text
@@ -198,27 +208,30 @@ def _refuse(draft: BlockDraft, row: int) -> int:
     for label in list(draft.unplaced):
         draft.leave(label, _("凭证表，没有读入"))
     for line in draft.table.rows:
-        _pass(draft, line, _("凭证表，没有读入"))
+        _skip_row(draft, line, _("凭证表，没有读入"))
     return BY_SIGN
 
 
-def _pass(draft: BlockDraft, row: int, why: str) -> None:
+def _skip_row(draft: BlockDraft, row: int, why: str) -> None:
     draft.plan.passed.add(row)
     draft.plan.skipped.append(SkippedCells(draft.reporter.sheet, row + 1, None, why))
 
 
 def _keep_money(
-    draft: BlockDraft, subject: HeadingLabel, accounts: Mapping[int, str], vouchers: Sequence[Sequence[int]]
+    draft: BlockDraft,
+    account_label: HeadingLabel,
+    accounts: Mapping[int, str],
+    vouchers: Sequence[Sequence[int]],
 ) -> None:
-    """Pass over the other lines; a line of money takes what its voucher says only once."""
+    """Skip all but the cash and bank lines; copy a voucher's date, number and summary down to its lines."""
     schema, cells = draft.vocabulary.schema, draft.plan.cells
-    if (name := schema.name_of("account")) and draft.in_role("account") in (None, subject):
-        draft.take(subject, schema.field_named(name))
-        cells |= {(row, subject.column): text_cell(account) for row, account in accounts.items()}
-    once = [label.column for role in ("date", "voucher", "lead") if (label := draft.in_role(role))]
-    once += [label.column for label in draft.labels if label.lower in ("月", "日")]
+    if (name := schema.name_of("account")) and draft.in_role("account") in (None, account_label):
+        draft.take(account_label, schema.field_named(name))
+        cells |= {(row, account_label.column): text_cell(account) for row, account in accounts.items()}
+    shared_columns = [label.column for role in ("date", "voucher", "lead") if (label := draft.in_role(role))]
+    shared_columns += [label.column for label in draft.labels if label.lower in ("月", "日")]
     for rows in vouchers:
-        for index in once:
+        for index in shared_columns:
             above = None
             for row in rows:
                 cell = cells.get((row, index), draft.grid.rows[row][index])
@@ -228,10 +241,10 @@ def _keep_money(
                     above = cell
         for row in rows:
             if row not in accounts:
-                _pass(draft, row, _("凭证的另一方，不是现金或银行存款；借贷核对相等"))
+                _skip_row(draft, row, _("凭证的另一方，不是现金或银行存款；借贷核对相等"))
 
 
-def _pass_totals(draft: BlockDraft, lines: VoucherLines, rows: Sequence[int]) -> None:
+def _check_and_skip_totals(draft: BlockDraft, lines: VoucherLines, rows: Sequence[int]) -> None:
     """Compare the totals, which count both sides, with all lines since some earlier total."""
     columns = _amount_columns(draft)
     starts = [0]
@@ -244,14 +257,19 @@ def _pass_totals(draft: BlockDraft, lines: VoucherLines, rows: Sequence[int]) ->
         for label in columns if "累计" not in word else ():
             stated = figure_in(draft.grid.rows[row][label.column])
             if stated is not None and stated not in allowed:
-                facts = {"word": word, "stated": stated, "counted": sums[-1], "column": draft.heading(label)}
+                message_args = {
+                    "word": word,
+                    "stated": stated,
+                    "counted": sums[-1],
+                    "column": draft.heading(label),
+                }
                 draft.plan.findings.append(
-                    draft.reporter.finding("sheet-total", row, label.column, under=None, **facts)
+                    draft.reporter.finding("sheet-total", row, label.column, under=None, **message_args)
                 )
-        _pass(draft, row, _("{word}：借贷两方的合计，不是收入和支出").format(word=word))
+        _skip_row(draft, row, _("{word}：借贷两方的合计，不是收入和支出").format(word=word))
 
 
-def _in_sense_of_books(draft: BlockDraft, lines: VoucherLines) -> int | None:
+def _map_debit_to_income(draft: BlockDraft, lines: VoucherLines) -> int | None:
     """Map debits to income and credits to expense, as the account of money has them."""
     sides = draft.vocabulary.sides
     amount = amount_column(draft)

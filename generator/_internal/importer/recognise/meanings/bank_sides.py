@@ -1,4 +1,8 @@
-"""Decides whether 借 and 贷 are meant as in the village's book or as on a bank's statement."""
+"""Decides whether 借 (debit) is income, as in a cash book, or expense, as on a bank statement.
+
+Income and expense are the two sides. A line is a row's amounts, its ``flow`` income less expense; ``facts``
+is what else is known of the table.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +38,7 @@ def settle_sides(
 ) -> TableBlock | None:
     """Return the block with income and expense swapped where that is meant; ask where nothing decides it.
 
-    The balances decide, but not against both the kind of form and the words of the summaries. Without
+    The balances decide, but not against both the sheet's layout and the words of the summaries. Without
     balances, these two must not disagree.
     """
     block = plan.blocks[0]
@@ -46,28 +50,28 @@ def settle_sides(
     # Each vote is 1 for the sides as they are mapped, -1 for swapped sides, 0 for no opinion.
     as_mapped, swapped = (len(follow_balances(lines, facts, sign).moving) for sign in (1, -1))
     texts = "".join([*table.titles, *table.heading.texts, *plan.around])
-    is_book, bank_signs = (
+    is_book, bank_words = (
         bool(_BOOK.search("".join([*table.titles, *plan.around]))),
         set(_BANK.findall(texts)),
     )
-    form = (is_book or bool(_BOOK.search(texts) and len(bank_signs) < 2)) - (
-        not is_book and len(bank_signs) > 1
+    layout_vote = (is_book or bool(_BOOK.search(texts) and len(bank_words) < 2)) - (
+        not is_book and len(bank_words) > 1
     )
-    form *= 1 if income is debit else -1
+    layout_vote *= 1 if income is debit else -1
     words = _by_words(lines, context.item)
-    subjects = _by_subjects(context, table, lines) if words else 0
-    subjects = subjects if subjects == words else 0
+    account_vote = _by_accounts(context, table, lines) if words else 0
+    account_vote = account_vote if account_vote == words else 0
     is_answered = bool(answers.headings & {column.heading for column in pair})
-    if form == words and form * (as_mapped - swapped) < 0:
+    if layout_vote == words and layout_vote * (as_mapped - swapped) < 0:
         vote = int(is_answered)  # a deficit without its sign runs like the bank's balance
     elif as_mapped != swapped:
         vote = as_mapped - swapped
-    elif form == words != 0:
-        vote = form
+    elif layout_vote == words != 0:
+        vote = layout_vote
     elif is_answered:
         vote = 1
     else:
-        vote = subjects or (0 if form and words else form or words)
+        vote = account_vote or (0 if layout_vote and words else layout_vote or words)
     if not vote and any(line.flow for line in lines):
         headings = {"debit": typed(debit.heading), "credit": typed(credit.heading)}
         row = table.heading.row + table.heading.depth - 1
@@ -76,7 +80,7 @@ def settle_sides(
         ]
     if vote >= 0:
         return None
-    if income is debit and subjects and as_mapped == swapped:
+    if income is debit and account_vote and as_mapped == swapped:
         context.reading.findings.append(context.reporter.finding("sheet-subject-sides"))
     elif income is debit:
         reason = _("余额") if as_mapped != swapped else _("表的样子和摘要")
@@ -86,7 +90,7 @@ def settle_sides(
     return replace(block, columns=columns)
 
 
-def _by_subjects(context: ReadContext, table: SheetTable, lines: Sequence[FigureLine]) -> int:
+def _by_accounts(context: ReadContext, table: SheetTable, lines: Sequence[FigureLine]) -> int:
     """Return 1 or -1 like ``_by_words`` if every entry's 科目 is one of income or costs, and all agree."""
     indexes = [label.column for label in table.heading.labels if "科目" in label.text]
     votes = set()
@@ -112,6 +116,6 @@ def _by_words(lines: Sequence[FigureLine], item: DisclosureItem) -> int:
             side = named[0] if len(named) == 1 else ""
         if side and line.flow and line.worded is None:
             votes.append(1 if (line.flow > 0) == (side == "income") else -1)
-    lead = sum(votes)
+    margin = sum(votes)
     # A refund or a misread word may dissent: three of four must agree.
-    return 0 if not votes or 2 * abs(lead) < len(votes) else 1 if lead > 0 else -1
+    return 0 if not votes or 2 * abs(margin) < len(votes) else 1 if margin > 0 else -1

@@ -1,4 +1,7 @@
-"""Prevents a receivable from being imported as a payable, and the reverse."""
+"""Prevents a receivable from being imported as a payable, and the reverse.
+
+A claim (债权) is a receivable, a debt (债务) a payable: the two sides. A kind is a row's category.
+"""
 
 from __future__ import annotations
 
@@ -14,11 +17,11 @@ from generator._internal.model.item import Field, TableSchema
 
 _LOAN, _OTHER_CLAIM, _OTHER_PARTY = "借款", "其他债权", "对方"
 _KIND, _TENANT = "种类", "承包方"
-_OWN_BODY = re.compile("(?:村?民?委员?会|居民?委员?会|村?集体|村部)?")
+_VILLAGE_BODY = re.compile("(?:村?民?委员?会|居民?委员?会|村?集体|村部)?")
 _IS_CLAIM = {"应收款": True, _OTHER_CLAIM: True, _LOAN: False, "应付款": False, "其他债务": False}
 _SIDE = re.compile("(债权|债务)([人方户]|单位)?")
 _OTHER_SIDE = {"债权": "债务", "债务": "债权"}
-_OF_DIRECTION = re.compile("方向|借.?贷|债权.?债务|应收.?应付|性质")
+_DIRECTION_HEADING = re.compile("方向|借.?贷|债权.?债务|应收.?应付|性质")
 _ANY_HEADING = re.compile("")
 _LENT = re.compile(
     "借给(?!本?村(?!民)|集体)|借出|出借|[借预]支|借走|[欠借]用?本?村(?!民)|[向从找]本?村(?!民).{0,3}借"
@@ -53,7 +56,10 @@ def settle_debt_sides(
             # 借款 is the word for money lent as well as borrowed.
             word = record.cells[kind] = _OTHER_CLAIM
             yield rows.ask("sheet-loan-is-claim", record, kind)
-        sides = (*_sides(rows, record, section, titles), *_own_sides(rows, record, village))
+        sides = (
+            *_side_evidence(rows, record, section, titles),
+            *_sides_from_village_name(rows, record, village),
+        )
         if source := next((text for text, is_claim in sides if is_claim != _IS_CLAIM[word]), ""):
             means = _("别人欠村里的") if _IS_CLAIM[word] else _("村里欠别人的")
             yield rows.ask("sheet-debt-side", record, kind, kind=word, means=means, source=source)
@@ -63,7 +69,7 @@ def ask_about_tenants(rows: ListRows, village: str) -> Iterator[CellFinding]:
     """Ask about each contract in which the village itself rents: its rent would be published as income."""
     for record in rows.records if village else ():
         tenant = record.cells.get(_TENANT, "").removeprefix(village).removeprefix("本村")
-        is_itself = record.cells.get(_TENANT) and _OWN_BODY.fullmatch(tenant)
+        is_itself = record.cells.get(_TENANT) and _VILLAGE_BODY.fullmatch(tenant)
         if is_itself and record.row not in rows.answered:
             yield rows.ask("sheet-party-is-village", record, _TENANT)
 
@@ -90,7 +96,7 @@ def leaves_side_open(kind: str, titles: Sequence[str]) -> bool:
     return kind == _LOAN and not any(word in title for title in titles for word in ("贷款", "银行", "债务"))
 
 
-def _own_sides(rows: ListRows, record: Record, village: str) -> Iterator[tuple[str, bool]]:
+def _sides_from_village_name(rows: ListRows, record: Record, village: str) -> Iterator[tuple[str, bool]]:
     """Yield each heading under which the village itself stands, and whether that makes it the creditor."""
     for heading, is_claim in ((_CREDITOR, True), (_OWING, False)):
         for label, text in rows.texts(record, heading).items():
@@ -98,9 +104,11 @@ def _own_sides(rows: ListRows, record: Record, village: str) -> Iterator[tuple[s
                 yield _("这一行的「{word}」").format(word=label.text), is_claim
 
 
-def _sides(rows: ListRows, record: Record, section: str, titles: Sequence[str]) -> Iterator[tuple[str, bool]]:
+def _side_evidence(
+    rows: ListRows, record: Record, section: str, titles: Sequence[str]
+) -> Iterator[tuple[str, bool]]:
     """Yield each part of the sheet that says who owes, and whether it makes the row a claim."""
-    for text in rows.texts(record, _OF_DIRECTION).values():
+    for text in rows.texts(record, _DIRECTION_HEADING).values():
         if text in _DIRECTIONS:
             yield _("这一行的「{word}」").format(word=text), _DIRECTIONS[text]
     if lent := _LENT.search(" ".join(rows.texts(record, _ANY_HEADING).values())):

@@ -21,9 +21,9 @@ _COUNT = "[0-9一二两三四五六七八九十百]+"
 _MANY = lazy_regex(
     rf"..等(?:{_COUNT}[户人名家]?|农?户|人)?\)?$|(?<![0-9一])(?!1户|一户){_COUNT}户\)?$|^(?:全[村组]|其[他余它]|各农?户)"
 )
-_OF_COUNT, _SEVERAL = re.compile("户数"), lazy_regex("(?:[2-9]|[1-9][0-9]+)户?")
+_COUNT_HEADING, _SEVERAL = re.compile("户数"), lazy_regex("(?:[2-9]|[1-9][0-9]+)户?")
 _BRACKETED, _BETWEEN_NAMES = lazy_regex("[(（][^)）]*[)）]?"), lazy_regex(r"[、,，/／;；&＆+\s和及与]+")
-_OF_REMARKS = re.compile("备注|说明")
+_REMARK_HEADING = re.compile("备注|说明")
 _SAYS_SEVERAL = lazy_regex("(?<!第)(?:[两二三四五六七八九2-9]|[1-9][0-9])户|同一?户|一家人")
 _GROUP = lazy_regex(rf"(?:.*村)?第?{_COUNT}[社队]|.+(?:组|生产队)")
 _COLLECTIVE = lazy_regex(
@@ -32,10 +32,10 @@ _COLLECTIVE = lazy_regex(
 )
 _MONEY_ENDING = lazy_regex("[金额余息存支项税出入]$")
 _MONEY_WORD = lazy_regex("..[费款]$|^(?:余[额款]|利息|[结节剩]余)")
-_OF_HOUSEHOLD = re.compile("^(?:家庭|低保|农)?户编?号")
-_OF_KINSHIP = re.compile("关系|称谓|成员身份")
+_HOUSEHOLD_NUMBER_HEADING = re.compile("^(?:家庭|低保|农)?户编?号")
+_KINSHIP_HEADING = re.compile("关系|称谓|成员身份")
 # Who fetched the money, or looks after the person, is no row of the list.
-_OF_A_PROXY = lazy_regex("代|领[取款]|监护|联系|照料|干部|持卡|开户")
+_PROXY_HEADING = lazy_regex("代|领[取款]|监护|联系|照料|干部|持卡|开户")
 _KIN = lazy_regex("配偶|[夫妻子女儿媳婿孙父母兄弟姐妹]|成员|家属")
 _IDENTIFIES = re.compile("身份证|证件号|[账帐卡折]号|一[卡折]通|户号|户编[号码]")
 _MASKED = lazy_regex("[*×]|某$")
@@ -45,7 +45,7 @@ _PERSONAL_SCHEMES = ("elderly",)
 
 @dataclass(frozen=True, slots=True)
 class ListRows:
-    """The records of a list with the sheet they are from; the clerk has confirmed those ``answered``."""
+    """A table's records with their sheet; ``answered`` are the rows that the clerk has confirmed."""
 
     grid: Grid
     labels: Sequence[HeadingLabel]
@@ -72,7 +72,7 @@ class ListRows:
 
 
 def ask_about_households(rows: ListRows, schema: TableSchema, scheme: str) -> list[CellFinding]:
-    """Return a question for the members of families, for each row of many, and for each repeated name."""
+    """Return questions about rows that are family members, groups, several households or duplicates."""
     person = schema.name_of("person")
     if person is None or schema.name_of("amount") is None:
         return []
@@ -80,8 +80,8 @@ def ask_about_households(rows: ListRows, schema: TableSchema, scheme: str) -> li
     members = [r for r in rows.records if r.cells.get(measure) != "人" and _is_member(rows, r)]
     if scheme in _PERSONAL_SCHEMES or any(record.row in rows.answered for record in members):
         members = []
-    doubts = dict(_rows_with_repeated_name(rows, schema, person))
-    doubts |= {} if scheme in _PERSONAL_SCHEMES else dict(_of_one_household(rows, schema))
+    reasons = dict(_rows_with_repeated_name(rows, schema, person))
+    reasons |= {} if scheme in _PERSONAL_SCHEMES else dict(_rows_with_repeated_number(rows, schema))
     groups = []
     is_numbered = 2 * sum(_has_number(rows, record) for record in rows.records) > len(rows.records)
     for record in rows.records:
@@ -89,28 +89,28 @@ def ask_about_households(rows: ListRows, schema: TableSchema, scheme: str) -> li
         if _GROUP.fullmatch(name):
             groups.append(record)
         elif _COLLECTIVE.search(name):
-            doubts[_place(record)] = _("这一行写的是集体，不是农户")
+            reasons[_position(record)] = _("这一行写的是集体，不是农户")
         elif _is_no_person(name, lacks_number=is_numbered and not _has_number(rows, record)):
-            doubts[_place(record)] = _("这一行写的不像是人名")
-        elif _is_of_several(rows, record, person):
-            doubts[record.row, record.block] = _("这一行写的像是好几户")
+            reasons[_position(record)] = _("这一行写的不像是人名")
+        elif _is_several_households(rows, record, person):
+            reasons[record.row, record.block] = _("这一行写的像是好几户")
     if members:
-        doubts = {
-            _place(members[0]): _("这一行是户主的家人（这样的共 {count} 行）").format(count=len(members))
+        reasons = {
+            _position(members[0]): _("这一行是户主的家人（这样的共 {count} 行）").format(count=len(members))
         }
     if groups and not any(record.row in rows.answered for record in groups):
-        doubts = {key: doubt for key, doubt in doubts.items() if key not in set(map(_place, groups))}
-        doubts[_place(groups[0])] = _("这一行写的是组，不是户主（这样的共 {count} 行）").format(
+        reasons = {key: reason for key, reason in reasons.items() if key not in set(map(_position, groups))}
+        reasons[_position(groups[0])] = _("这一行写的是组，不是户主（这样的共 {count} 行）").format(
             count=len(groups)
         )
     return [
-        rows.ask("sheet-not-household", record, person, doubt=doubts[_place(record)])
+        rows.ask("sheet-not-household", record, person, doubt=reasons[_position(record)])
         for record in rows.records
-        if _place(record) in doubts and record.row not in rows.answered
+        if _position(record) in reasons and record.row not in rows.answered
     ]
 
 
-def _place(record: Record) -> tuple[int, int]:
+def _position(record: Record) -> tuple[int, int]:
     return record.row, record.block
 
 
@@ -128,7 +128,7 @@ def _is_no_person(name: str, *, lacks_number: bool) -> bool:
     return sum(signs) > 1 or _MONEY_WORD.search(words) is not None
 
 
-def _is_of_several(rows: ListRows, record: Record, person: str) -> bool:
+def _is_several_households(rows: ListRows, record: Record, person: str) -> bool:
     """Return whether a row stands for several households, by its name, a count or a remark."""
     # The record has lost the space between two names.
     column = rows.plan.blocks[record.block].column_of(person)
@@ -138,47 +138,49 @@ def _is_of_several(rows: ListRows, record: Record, person: str) -> bool:
     return bool(
         sum(len(name) > 1 for name in names) > 1
         or _MANY.search(normalise_label(name))
-        or any(map(_SEVERAL.fullmatch, rows.texts(record, _OF_COUNT).values()))
-        or any(map(_SAYS_SEVERAL.search, rows.texts(record, _OF_REMARKS).values()))
+        or any(map(_SEVERAL.fullmatch, rows.texts(record, _COUNT_HEADING).values()))
+        or any(map(_SAYS_SEVERAL.search, rows.texts(record, _REMARK_HEADING).values()))
     )
 
 
 def _is_member(rows: ListRows, record: Record) -> bool:
-    texts = rows.texts(record, _OF_KINSHIP)
-    return any(_KIN.search(text) for label, text in texts.items() if not _OF_A_PROXY.search(label.text))
+    texts = rows.texts(record, _KINSHIP_HEADING)
+    return any(_KIN.search(text) for label, text in texts.items() if not _PROXY_HEADING.search(label.text))
 
 
 def _rows_with_repeated_name(
     rows: ListRows, schema: TableSchema, person: str
 ) -> Iterator[tuple[tuple[int, int], str]]:
     """Yield each row that repeats the name of an earlier one, unless the sheet tells the two apart."""
-    apart = [name for role in ("group", "category") if (name := schema.name_of(role))]
+    distinguishing = [name for role in ("group", "category") if (name := schema.name_of(role))]
     seen: dict[tuple[str, ...], list[Record]] = {}
     for record in rows.records:
         name = _BRACKETED.sub("", normalise_label(record.cells.get(person, "")))
         if not name or _MASKED.search(name):
             continue
         village = record.village or rows.plan.villages.get(record.row, "")
-        earlier = seen.setdefault((name, village, *(record.cells.get(column, "") for column in apart)), [])
+        earlier = seen.setdefault(
+            (name, village, *(record.cells.get(column, "") for column in distinguishing)), []
+        )
         numbers = rows.texts(record, _IDENTIFIES) if earlier else {}
         same = next((r for r in earlier if not _differ(numbers, rows.texts(r, _IDENTIFIES))), None)
         if same is None:
             earlier.append(record)
         else:
-            yield _place(record), _("这一行和第 {line} 行是同一个姓名").format(line=same.row + 1)
+            yield _position(record), _("这一行和第 {line} 行是同一个姓名").format(line=same.row + 1)
 
 
-def _of_one_household(rows: ListRows, schema: TableSchema) -> Iterator[tuple[tuple[int, int], str]]:
+def _rows_with_repeated_number(rows: ListRows, schema: TableSchema) -> Iterator[tuple[tuple[int, int], str]]:
     """Yield each row that repeats the number of a household in its group."""
     group, measure = (schema.name_of(role) or "" for role in ("group", "measure"))
     first: dict[tuple[str, ...], Record] = {}
     for record in rows.records:
-        number = "".join(rows.texts(record, _OF_HOUSEHOLD).values())
+        number = "".join(rows.texts(record, _HOUSEHOLD_NUMBER_HEADING).values())
         if number and not _MASKED.search(number) and record.cells.get(measure) != "人":
             village = record.village or rows.plan.villages.get(record.row, "")
             earlier = first.setdefault((number, village, record.cells.get(group, "")), record)
             if earlier is not record:
-                yield _place(record), _("这一行和第 {line} 行是同一个户号").format(line=earlier.row + 1)
+                yield _position(record), _("这一行和第 {line} 行是同一个户号").format(line=earlier.row + 1)
 
 
 def _differ(first: Mapping[HeadingLabel, str], other: Mapping[HeadingLabel, str]) -> bool:

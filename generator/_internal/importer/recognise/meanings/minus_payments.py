@@ -1,4 +1,7 @@
-"""Normalises sign conventions: a minus before every payment, or 贷 beside an overdraft."""
+"""Normalises sign conventions: a minus before every payment, or 贷 beside an overdraft.
+
+借 is debit and 贷 credit. A block is one of several side-by-side tables; a side is income or expense.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +39,7 @@ _MARKS = frozenset(("借", _CREDIT, "平", ""))
 def with_plain_payments(
     grid: Grid, rows: Sequence[int], blocks: Sequence[TableBlock], reporter: FindingFactory
 ) -> tuple[Grid, list[CellFinding]]:
-    """Return ``grid`` with such payments positive, and a finding for each column of them."""
+    """Return ``grid`` without the minus where all payments have one, and a finding for each such column."""
     findings = []
     for block in blocks:
         role = "expense" if block.sides is None else "income"
@@ -70,7 +73,7 @@ def with_signed_balances(
 def _interpret_signs(
     grid: Grid, rows: Sequence[int], block: TableBlock, column: MappedColumn
 ) -> tuple[str, list[int]]:
-    """Return the code of the finding on a column of payments, and the rows whose sign is to be turned."""
+    """Return the code of the finding on a column of payments, and the rows whose sign is to be flipped."""
     paying = _payment_rows(grid, rows, block)
     amounts = {row: amount for row in paying if (amount := figure_of(grid.rows[row][column.index]))}
     negative = [row for row, amount in amounts.items() if amount < 0]
@@ -80,10 +83,10 @@ def _interpret_signs(
     entries = [row for row in amounts if not total_word(cells[row]) and not closing_word(cells[row])]
     reversals = {row for row in entries if any(says_reversal(cell.text) for cell in cells[row])}
     refunds = {row for row in entries if any(_MONEY_BACK.search(cell.text) for cell in cells[row])}
-    plain = [row for row in entries if row not in reversals | refunds]
-    if not plain or any(amounts[row] > 0 for row in plain):
+    ordinary = [row for row in entries if row not in reversals | refunds]
+    if not ordinary or any(amounts[row] > 0 for row in ordinary):
         return "", []
-    signs = signs_by_balance(grid, rows, block, column, {row: -amounts[row] for row in plain})
+    signs = signs_by_balance(grid, rows, block, column, {row: -amounts[row] for row in ordinary})
     if -1 in signs.values():
         return "", []  # the balance rises: money did come back
     if not signs and reversals.intersection(negative):
@@ -121,7 +124,7 @@ def _flip_sign(cell: Cell) -> Cell:
 def deficits(grid: Grid, rows: Sequence[int], block: TableBlock, texts: Sequence[str]) -> list[int]:
     """Return the rows whose balance lacks its minus; ``texts`` are the table's titles and headings.
 
-    A column of 借 and 贷 may also give each entry's side. Then the balances hold better as they stand.
+    A column of 借 and 贷 may also give each entry's side. Then the balances add up better unchanged.
     """
     positions = {column.field.role: column.index for column in block.columns}
     if not {"income", "expense", "balance"} <= positions.keys():
@@ -132,7 +135,7 @@ def deficits(grid: Grid, rows: Sequence[int], block: TableBlock, texts: Sequence
         marks = {row: normalise_label(grid.rows[row][index].text).removesuffix("方") for row in balances}
         if _CREDIT not in marks.values() or not _MARKS.issuperset(marks.values()):
             continue
-        flows = {
+        net_amounts = {
             row: (figure_of(cells[positions["income"]]) or Decimal(0))
             - (figure_of(cells[positions["expense"]]) or 0)
             for row in rows
@@ -140,41 +143,43 @@ def deficits(grid: Grid, rows: Sequence[int], block: TableBlock, texts: Sequence
         }
         for above, row in pairwise(balances):
             marks[row] = marks[row] or marks[above]  # a direction may be written only where it changes
-        owed = {row: -figure for row, figure in balances.items() if figure > 0 and marks[row] == _CREDIT}
-        gain = _links(balances | owed, flows) - _links(balances, flows)
+        negated = {row: -figure for row, figure in balances.items() if figure > 0 and marks[row] == _CREDIT}
+        gain = _count_consistent_balances(balances | negated, net_amounts) - _count_consistent_balances(
+            balances, net_amounts
+        )
         # The mark beside a balance without an entry can only be that of the balance.
-        is_meant = gain > 0 or (gain == 0 and any(not flows.get(row) for row in owed))
-        if is_meant and not _may_be_the_banks(grid, block, flows, texts):
-            return list(owed)
+        is_deficit = gain > 0 or (gain == 0 and any(not net_amounts.get(row) for row in negated))
+        if is_deficit and not _may_be_bank_statement(grid, block, net_amounts, texts):
+            return list(negated)
     return []
 
 
-def _links(balances: Mapping[int, Decimal], flows: Mapping[int, Decimal]) -> int:
+def _count_consistent_balances(balances: Mapping[int, Decimal], net_amounts: Mapping[int, Decimal]) -> int:
     """Return how many balances follow from the one before, read from the top or from the bottom."""
     counts = []
-    for order in (list(flows), list(flows)[::-1]):
+    for order in (list(net_amounts), list(net_amounts)[::-1]):
         count, running = 0, None
         for row in order:
-            running = None if running is None else running + flows[row]
+            running = None if running is None else running + net_amounts[row]
             if row in balances:
                 count, running = count + (running == balances[row]), balances[row]
         counts.append(count)
     return max(counts)
 
 
-def _may_be_the_banks(
-    grid: Grid, block: TableBlock, flows: Mapping[int, Decimal], texts: Sequence[str]
+def _may_be_bank_statement(
+    grid: Grid, block: TableBlock, net_amounts: Mapping[int, Decimal], texts: Sequence[str]
 ) -> bool:
     """Return whether 借方 and 贷方 may be the bank's, to which a deposit is a balance in 贷."""
     columns = {column.field.role: column for column in block.columns}
     heading = columns["income"].heading
     if not heading.startswith("借") or side_in(heading):
         return False
-    lead = columns.get("lead")
-    sides = {row: side_by_verb(grid.rows[row][lead.index].text) for row in flows} if lead else {}
+    summary = columns.get("lead")
+    sides = {row: side_by_verb(grid.rows[row][summary.index].text) for row in net_amounts} if summary else {}
     votes = sum(
-        1 if (flows[row] > 0) == (side == "income") else -1
+        1 if (net_amounts[row] > 0) == (side == "income") else -1
         for row, side in sides.items()
-        if side and flows[row]
+        if side and net_amounts[row]
     )
     return votes < 0 or (votes == 0 and is_bank_export(texts))

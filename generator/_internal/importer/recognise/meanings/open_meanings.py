@@ -1,4 +1,8 @@
-"""Asks the clerk about ambiguous opening balances (negative or outdated) and about notes."""
+"""Asks the clerk about ambiguous opening balances (negative or outdated) and about notes.
+
+An entry is a data row, a line a row's amounts. ``structure`` gives the roles of the lines that are not
+entries, ``loose`` the figures in titles and notes, and ``facts`` what else is known of the table.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +23,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _DEFICIT = lazy_regex("赤字|[超透]支|亏|倒挂|红字|负(?![责债担])|(?<![应未尚])欠|垫[支付]")
 _OF_THE_YEAR, _NAMED_MONTH = lazy_regex("年初|[上去往]年|年[末底]"), lazy_regex("([0-9]{1,2})月")
-_COUNTED_IN = lazy_regex(
+_UNIT_STATEMENT = lazy_regex(
     r"(?:金额|面积|数量|[原价]值|价格?|数[额字据]|表[中内]|所列)(?:均|都|一律)?(?:[为是系指以按]|单位[:为是]?)"
     r"(?:[每一单]个?[人户]?[月亩台件套把]|[人户]均|月|季度?标准|标准|单[价件台个]|[分厘角万千百](?:计|为|$|[,;。)]))"
     r"(?![^,;。]*[0-9]元)"
@@ -32,7 +36,7 @@ _POINTS_DOWN = lazy_regex("^附|[以如]下|下[列面]")
 _WITHHELD = lazy_regex("不予|[停缓未]发|取消|作废")
 _UNBOOKED = lazy_regex("未[付收到]|应[付收]|欠|计划|预[算计](?!单位)|拟(?![制稿])|待[付收]|下[月期季]")
 # What clerks write below any table. No list holds every note that changes a figure, so all others are shown.
-_USUAL = lazy_regex(
+_BOILERPLATE = lazy_regex(
     "电话|联系|举报|监督|异议|疑[问义]|意见|反映|咨询|查[询阅看]|公[示开布告]|属实|无误|真实|一致|相符|审[核议]|[盖公签]章"
     "|签[字名]|一式|存档|一[卡折]通|社保卡|依据|根据|规定|^(?:填表|编制)?(?:[备附]?注|说明)$|^[0-9]+$"
 )
@@ -45,7 +49,7 @@ _CLAUSE = lazy_regex("[^,;。!]+")
 def is_usual_note(text: str) -> bool:
     """Return whether a note only says whom to ask, or that the table was checked and posted."""
     words = normalise_label(text)
-    return not _QUALIFIES.search(words) and all(map(_USUAL.search, _CLAUSE.findall(words)))
+    return not _QUALIFIES.search(words) and all(map(_BOILERPLATE.search, _CLAUSE.findall(words)))
 
 
 def ask_about_openings(
@@ -55,17 +59,17 @@ def ask_about_openings(
     structure: Structure,
     facts: TableFacts,
 ) -> None:
-    """Report an opening that no balance tests, where it may be a deficit or that of an earlier day."""
+    """Report an opening balance that no later balance verifies, if it may be a deficit or outdated."""
     if facts.sides is None or facts.stated_closings:
         return
     lines = [row.line for row in rows if row.line is not None]
     openings = [line for line in lines if structure.roles.get(line) is Role.OPENING]
-    is_tested = any(
+    is_verifiable = any(
         line.balance is not None or (structure.roles.get(line) is Role.CLOSING and line.figure is not None)
         for line in lines
         if line not in openings
     )
-    if is_tested:
+    if is_verifiable:
         return
     stated = [
         (row, figure.column, figure.amount, figure.label, False)
@@ -80,13 +84,13 @@ def ask_about_openings(
     for row, column, amount, label, is_expense in stated:
         if amount in facts.closings:
             continue
-        is_called = amount > 0 and _DEFICIT.search(whole_row_text(context.grid, row)) is not None
+        says_deficit = amount > 0 and _DEFICIT.search(whole_row_text(context.grid, row)) is not None
         below = [line for line in entries if line.row > row] or entries
-        passed = (line for line in lines if below and row < line.row < below[0].row)
-        has_gap = any(structure.roles.get(line) is Role.OTHER and line.figure for line in passed)
+        between = (line for line in lines if below and row < line.row < below[0].row)
+        has_gap = any(structure.roles.get(line) is Role.OTHER and line.figure for line in between)
         first_day = min((line.day for line in below if line.day), default="")
         is_answered = loose.answers.of_cell(row, column) is Role.OPENING
-        if amount and (is_expense or is_called):
+        if amount and (is_expense or says_deficit):
             finding = context.reporter.finding("sheet-opening-sign", row, column, amount=abs(amount))
             context.reading.findings.append(finding)
         elif not is_answered and _is_earlier(label, first_day, has_gap=has_gap):
@@ -113,13 +117,13 @@ def ask_about_units(
 ) -> None:
     """Report each note that says in what the figures are counted, or speaks of one row of a list."""
     notes = {found.row for found in rows if found.line is None} | set(table.title_rows)
-    free = {found.row for found in rows if found.kind is RowKind.NOTE} - loose.rows
-    is_listed = ledger_sides(context.item) is None
-    labels = {found.line.label for found in rows if is_listed and found.line and found.line.likeness}
+    plain_notes = {found.row for found in rows if found.kind is RowKind.NOTE} - loose.rows
+    is_not_ledger = ledger_sides(context.item) is None
+    labels = {found.line.label for found in rows if is_not_ledger and found.line and found.line.likeness}
     for row in sorted(notes - set(context.unit_rows)):
         for column, cell in enumerate(context.grid.rows[row]):
             words = normalise_label(cell.text)
-            is_stated = _COUNTED_IN.search(words) or (row in free and _names_row(words, labels))
+            is_stated = _UNIT_STATEMENT.search(words) or (row in plain_notes and _names_row(words, labels))
             if is_stated and loose.answers.of_cell(row, column) is not Role.OTHER:
                 location = answer_address(context.reporter.sheet, row, column)
                 context.reading.findings.append(
@@ -150,14 +154,14 @@ def ask_below_notes(
         line = found.line
         if line is None and found.kind in (RowKind.NOTE, RowKind.CAPTION):
             text = whole_row_text(grid, found.row)
-            is_apart = says_unpaid(context.item, text) or bool(_POINTS_DOWN.search(text))
-            if has_entries and (is_apart or (note is None and found.kind is RowKind.NOTE)):
-                note, ends_page = found.row, not is_apart
+            sets_rows_apart = says_unpaid(context.item, text) or bool(_POINTS_DOWN.search(text))
+            if has_entries and (sets_rows_apart or (note is None and found.kind is RowKind.NOTE)):
+                note, ends_page = found.row, not sets_rows_apart
         elif line is not None and line not in structure.roles:
-            is_settled = line.worded is Role.ENTRY or line in structure.doubts
+            is_decided = line.worded is Role.ENTRY or line in structure.doubts
             if note is not None and ends_page and any(note < row < line.row for row in table.repeated):
                 note = None
-            if note is not None and not is_settled:
+            if note is not None and not is_decided:
                 cell = answer_address(context.reporter.sheet, line.row, line.column)
                 context.reading.findings.append(
                     context.reporter.finding(

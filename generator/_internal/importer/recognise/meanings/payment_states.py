@@ -1,4 +1,8 @@
-"""Reports rows whose status, note or description says that the money was not paid."""
+"""Reports rows whose status, note or description says that the money was not paid.
+
+A state is a payment's status, such as 已发放 (paid) or 退回 (returned). ``draft`` is the column mapping in
+progress; ``vocabulary.sides`` is set for ledgers, and the role ``lead`` is a transaction's summary.
+"""
 
 from __future__ import annotations
 
@@ -59,13 +63,15 @@ _DONE = lazy_regex(
     rf"(?:已经?)?{_PAYING}?(?:成功|完成|完毕|正常|通过|是|√|✓|有效)|已(?:{_PAYING}|[发付领审]|[记过复][账核])"
     rf"|(?:情况属实,?|已|拟)?(?:审[批核])?{_GRANTING}[^不未没待]*"
 )
-_OF_STATE = lazy_regex(
+_STATUS_HEADING = lazy_regex(
     rf"(?:状态|结果)$|{_PAYING}(?:情况|标[志识记]|进度|与?否)|是否已?(?:{_PAYING}|[发付领]|成功|有效)"
     rf"|(?:意见|结论)$|是否{_GRANTING}"
 )
 # Under these a mark or any word at all says that something is wrong.
-_OF_FAILURE = lazy_regex("作废|冲正|抹账|(?:失败|退回|未发放?|停发)原因|^[未没](?:领取?|发放?|到[账帐]|付)$")
-_OF_PERSONS = lazy_regex("婚姻|就业|健康|身体|参保|政治|户|居住|在校")
+_FAILURE_HEADING = lazy_regex(
+    "作废|冲正|抹账|(?:失败|退回|未发放?|停发)原因|^[未没](?:领取?|发放?|到[账帐]|付)$"
+)
+_PERSONAL_STATUS_HEADING = lazy_regex("婚姻|就业|健康|身体|参保|政治|户|居住|在校")
 _REVERSAL = lazy_regex("退[回汇票]|冲正")
 # What ends an asset or a contract, in a column of states or in a remark.
 DISPOSED = "出售|[变拍]卖|报废|处置|核销|下账|解除|终止"
@@ -86,16 +92,16 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
     states = {text: match[0] for text in set(texts.values()) if (match := _FAILED.search(text))}
     if draft.vocabulary.sides and any(column.index == label.column for column in draft.columns):
         states = {}  # 退回 in a ledger's remark is what the entry is for
-    loose = _UNBOOKED if draft.vocabulary.sides else _UNPAID
+    unpaid_pattern = _UNBOOKED if draft.vocabulary.sides else _UNPAID
     for text in set(texts.values()) - set(states):
         if (
             (draft.is_of_payments and (match := _REFUSED.search(text)))
-            or ((match := loose.search(text)) and not _OF_OTHER_MONEY.search(text))
+            or ((match := unpaid_pattern.search(text)) and not _OF_OTHER_MONEY.search(text))
             or (draft.vocabulary.sides and (match := _VOID.search(text)))
         ):
             states[text] = match[0]
     blank: list[int] = []
-    if _OF_FAILURE.search(label.text):
+    if _FAILURE_HEADING.search(label.text):
         states = {text: text for text in texts.values() if text not in (*_NO, "0", "正常")} | states
     elif _holds_states(draft, label):
         states = {text: text for text in _unusual(texts)} | states
@@ -112,25 +118,27 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
     rows = [
         r for r in found if r not in draft.plan.passed and any(draft.cells.figures(m).get(r) for m in money)
     ]
-    # Above states stands no person's name.
+    # The heading of a status column is not a person's name, so it may be quoted.
     heading = draft.heading(label) if draft.reporter.hides(label.text) else quoted_heading(label.text)
     for row in rows:
         if row in draft.setting.answered:
             continue
-        facts = {"heading": heading, "typed": typed(heading), "state": _quoted(draft, found[row])}
-        facts["cell"] = answer_address(draft.reporter.sheet, row, label.column)
-        own_code = "sheet-paid-differs" if row in differing else code
-        draft.plan.findings.append(draft.reporter.finding(own_code, row, label.column, under=None, **facts))
+        message_args = {"heading": heading, "typed": typed(heading), "state": _quoted(draft, found[row])}
+        message_args["cell"] = answer_address(draft.reporter.sheet, row, label.column)
+        row_code = "sheet-paid-differs" if row in differing else code
+        draft.plan.findings.append(
+            draft.reporter.finding(row_code, row, label.column, under=None, **message_args)
+        )
     return bool(rows)
 
 
 def _holds_states(draft: BlockDraft, label: HeadingLabel) -> bool:
     """Return whether a column says how each payment stands: by its heading, or by 同意 in most rows."""
-    if _OF_STATE.search(label.text) and not _OF_PERSONS.search(label.text):
+    if _STATUS_HEADING.search(label.text) and not _PERSONAL_STATUS_HEADING.search(label.text):
         return True
     texts = draft.cells.texts(label).values()
-    settled = sum(len(text) > 1 and text != "正常" and _DONE.fullmatch(text) is not None for text in texts)
-    return label in draft.unplaced and 2 * settled >= len(texts) > 0
+    done_count = sum(len(text) > 1 and text != "正常" and _DONE.fullmatch(text) is not None for text in texts)
+    return label in draft.unplaced and 2 * done_count >= len(texts) > 0
 
 
 def is_done(text: str) -> bool:
@@ -154,8 +162,10 @@ def report_summary_states(draft: BlockDraft) -> None:
     money = [heading for role in ("income", "expense") if (heading := draft.in_role(role))]
     for row, text in draft.cells.texts(label).items():
         # 付上月电费（未付） is about the row's own money.
-        is_own = not _OF_OTHER_MONEY.search(_FIRST_CLAUSE.sub("", text))
-        match = _VOID.search(text) or _NO_CASH.match(text) or (_UNBOOKED.search(text) if is_own else None)
+        is_about_row = not _OF_OTHER_MONEY.search(_FIRST_CLAUSE.sub("", text))
+        match = (
+            _VOID.search(text) or _NO_CASH.match(text) or (_UNBOOKED.search(text) if is_about_row else None)
+        )
         if match is None or row in draft.plan.passed or row in draft.setting.answered:
             continue
         figures = [draft.cells.figures(heading).get(row, 0) for heading in money]
@@ -174,17 +184,17 @@ def _other_amounts(draft: BlockDraft, texts: Mapping[int, str]) -> dict[int, str
     """
     amount = draft.in_role("amount") if draft.is_of_payments else None
     figures, span = draft.cells.figures(amount) if amount else {}, draft.setting.span
-    is_long = span is not None and span[0].month != span[1].month
+    spans_months = span is not None and span[0].month != span[1].month
     found = {}
     for row in texts.keys() & figures.keys():
-        paid, monthly = _PAID.search(texts[row]), _MONTHLY.search(texts[row]) if is_long else None
+        paid, monthly = _PAID.search(texts[row]), _MONTHLY.search(texts[row]) if spans_months else None
         if paid and Decimal(paid[1]) != figures[row]:
             found[row] = paid[0]
         elif (whole := _SUM.search(texts[row])) and Decimal(whole[1]) != figures[row]:
             found[row] = whole[0]
         elif monthly and Decimal(monthly[1] or monthly[2]) == figures[row]:
             found[row] = monthly[0]
-        elif is_long and not monthly and (bare := _EACH_MONTH.search(texts[row])):
+        elif spans_months and not monthly and (bare := _EACH_MONTH.search(texts[row])):
             found[row] = bare[0]
     return found
 
@@ -194,17 +204,17 @@ def _blank_among_paid(draft: BlockDraft, texts: Mapping[int, str]) -> list[int]:
     amount = draft.in_role("amount") if draft.is_of_payments else None
     figures = draft.cells.figures(amount) if amount else {}
     paid = sum(_DONE.fullmatch(text) is not None for text in texts.values())
-    blank, run, whole = [], Decimal(0), Decimal(0)
-    singles = Counter(figure for row, figure in figures.items() if row in texts)
-    stated = sum(singles.elements())
+    blank, section_sum, whole = [], Decimal(0), Decimal(0)
+    amount_counts = Counter(figure for row, figure in figures.items() if row in texts)
+    stated = sum(amount_counts.elements())
     for row, figure in figures.items():
         if row in texts:
-            run, whole = run + figure, whole + figure
+            section_sum, whole = section_sum + figure, whole + figure
             continue
         # A total or a subtotal, by whatever name, has no state either.
-        if figure in singles or figure not in (run, whole, stated):
+        if figure in amount_counts or figure not in (section_sum, whole, stated):
             blank.append(row)
-        run = Decimal(0)
+        section_sum = Decimal(0)
     return blank if len(blank) < paid else []
 
 

@@ -48,14 +48,14 @@ def meant_figures(
         for column in block.columns:
             if not is_money(column.field) or column.field.role == "balance":
                 continue
-            for row, code in _doubts(grid, rows, block, column):
+            for row, code in _sign_findings(grid, rows, block, column):
                 findings.append(reporter.finding(code, row, column.index, under=column.field.name))
                 if code == "sheet-red-negative":
                     changed[row, column.index] = _negated(grid.rows[row][column.index])
     return grid.with_cells(changed), findings
 
 
-def _doubts(
+def _sign_findings(
     grid: Grid, rows: Sequence[int], block: TableBlock, column: MappedColumn
 ) -> Iterator[tuple[int, str]]:
     """Yield the row and the finding's code of each figure that is red, or is called a reversal."""
@@ -73,13 +73,13 @@ def _doubts(
         return
     totals = {row for row in amounts if _is_total(grid.rows[row][block.first : block.last + 1])}
     figures = [figure for figure in figures if figure.row not in totals]
-    inked = _distinctly_red_rows(grid, block, figures)
-    signs = _signs_by_totals(amounts, totals, inked) | signs_by_balance(grid, rows, block, column, amounts)
+    red_rows = _distinctly_red_rows(grid, block, figures)
+    signs = _signs_by_totals(amounts, totals, red_rows) | signs_by_balance(grid, rows, block, column, amounts)
     # In a column of signed amounts a minus would move the entry to the other side.
     may_be_negative = Decimal(column.field.constraints.get("minimum", -1)) < 0 and block.sides != BY_SIGN
     for figure in figures:
         sign = signs.get(figure.row)
-        if figure.row not in inked:
+        if figure.row not in red_rows:
             if is_ledger and figure.says_reversal:
                 yield figure.row, "sheet-reversal-positive"
         elif may_be_negative and (sign == -1 or (not sign and (figure.says_reversal or figure.says_refund))):
@@ -94,22 +94,22 @@ def _distinctly_red_rows(grid: Grid, block: TableBlock, figures: Sequence[_Figur
     for figure in figures:
         is_marked = block.sides is not None and block.sides >= 0
         by_side[grid.rows[figure.row][block.sides or 0].text if is_marked else ""].append(figure)
-    inked = set()
+    red_rows = set()
     for side in by_side.values():
         red = [figure for figure in side if figure.is_red]
         is_colour = len(red) == len(side) > 1 and not all(figure.says_reversal for figure in red)
-        inked |= set() if is_colour else {figure.row for figure in red}
-    return inked
+        red_rows |= set() if is_colour else {figure.row for figure in red}
+    return red_rows
 
 
-def _signs_by_totals(amounts: Mapping[int, Decimal], totals: set[int], inked: set[int]) -> dict[int, int]:
+def _signs_by_totals(amounts: Mapping[int, Decimal], totals: set[int], red_rows: set[int]) -> dict[int, int]:
     """Return the sign that a total of the column gives to all its red figures."""
     plain = sum(amount for row, amount in amounts.items() if row not in totals)
-    signed = plain - 2 * sum(amounts[row] for row in inked)
+    signed = plain - 2 * sum(amounts[row] for row in red_rows)
     stated = {amounts[row] for row in totals}
     if (plain in stated) == (signed in stated):
         return {}
-    return dict.fromkeys(inked, 1 if plain in stated else -1)
+    return dict.fromkeys(red_rows, 1 if plain in stated else -1)
 
 
 def signs_by_balance(
@@ -121,7 +121,7 @@ def signs_by_balance(
         return {}
     stated = [(row, amount) for row in rows if (amount := figure_of(grid.rows[row][balance])) is not None]
     direction = 1 if column.field.role == "income" else -1
-    readings = [
+    candidates = [
         {
             row: direction if now - before == amounts[row] else -direction
             for (_row, before), (row, now) in pairwise(order)
@@ -129,7 +129,7 @@ def signs_by_balance(
         }
         for order in (stated, stated[::-1])
     ]
-    return max(readings, key=len)
+    return max(candidates, key=len)
 
 
 def _is_total(cells: Sequence[Cell]) -> bool:

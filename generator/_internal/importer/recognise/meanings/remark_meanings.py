@@ -1,4 +1,8 @@
-"""Asks about rows whose note (备注) says that they are void or changes what their amount means."""
+"""Asks about rows whose note (备注) says that they are void or changes what their amount means.
+
+``draft`` is the column mapping in progress. A register is a table of assets, debts or contracts, as opposed
+to a ledger or a list of payments.
+"""
 
 from __future__ import annotations
 
@@ -13,14 +17,14 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 REMARKS = ("备注", "说明")
 # 租金已付清 and 部分已出售 leave the row in the register.
-_GONE = lazy_regex(
+_ENDED = lazy_regex(
     rf"(?:^|[,;。(]|[年月日])((?:已经?)?(?:全部|提前)?(?:{DISPOSED}|卖[掉出给]|拆除|[丢灭]失|被盗|划[转拨]给)"
     r"|已经?(?:全部)?(?:[还收]清|收回|调出|征[收用]|被征))(?![^,;。]*[0-9](?:元|万|台|亩))"
 )
 _NO_LONGER_OWED = lazy_regex(
     "(已经?(?:全[部额])?[归偿支]?[还付收交缴结免核抵]|[还付结两]清|[付收]讫|放弃|不[用再需必][还付交要]|[豁减]免|免[除去])"
 )
-_OF_A_PART = lazy_regex("[0-9](?:元|万|千|$|[,;。)])|部分|一半|息|[余剩尚]|[未没拟待应]|前|计划")
+_PARTIAL = lazy_regex("[0-9](?:元|万|千|$|[,;。)])|部分|一半|息|[余剩尚]|[未没拟待应]|前|计划")
 _POINTS_AT_FIGURE = lazy_regex(
     "(?:^|[,;。(])((?:此|该|所[填列]|表[中内列])?(?:数[额字据]?|金额|面积|租金)[均都]?[为系是指]|此[为系是])"
 )
@@ -43,36 +47,40 @@ _REMAINDER, _RATE = (
 
 
 def report_remarks(draft: BlockDraft, label: HeadingLabel) -> None:
-    """Report each row with a figure that the remark under ``label`` calls gone, or gives another meaning."""
+    """Report each row whose remark says that its asset or debt has ended, or redefines its amount."""
     closing = draft.in_role("closing")
     fields = {column.index: column.field for column in draft.columns if column.field.unit in ("元", "亩")}
-    figured = [heading for heading in draft.labels if heading.column in fields and closing in (None, heading)]
+    amount_labels = [
+        heading for heading in draft.labels if heading.column in fields and closing in (None, heading)
+    ]
     rents = [
-        draft.cells.figures(heading) for heading in figured if fields[heading.column].name.startswith("年租")
+        draft.cells.figures(heading)
+        for heading in amount_labels
+        if fields[heading.column].name.startswith("年租")
     ]
     is_register = not draft.is_of_payments and not draft.vocabulary.sides
-    refused_lines = {found.finding.place.line for found in draft.plan.findings if found.finding.is_error}
+    error_lines = {found.finding.place.line for found in draft.plan.findings if found.finding.is_error}
     for row, text in draft.cells.texts(label).items():
         if row in draft.setting.answered or not any(
-            draft.cells.figures(heading).get(row) for heading in figured
+            draft.cells.figures(heading).get(row) for heading in amount_labels
         ):
             continue
-        is_owed = closing is not None and not _OF_A_PART.search(text)
-        if is_register and (gone := _GONE.search(text) or (is_owed and _NO_LONGER_OWED.search(text))):
-            _ask(draft, "sheet-row-ended", row, label, gone[1])
+        is_owed = closing is not None and not _PARTIAL.search(text)
+        if is_register and (ended := _ENDED.search(text) or (is_owed and _NO_LONGER_OWED.search(text))):
+            _ask(draft, "sheet-row-ended", row, label, ended[1])
         elif word := _other_rent(text, [rent.get(row) for rent in rents]) or _other_meaning(draft, text):
             _ask(draft, "sheet-remark-meaning", row, label, word)
-        elif (closing or draft.vocabulary.sides) and (stray := _stray_sum(draft, row, text)):
+        elif (closing or draft.vocabulary.sides) and (unmatched := _unmatched_amount(draft, row, text)):
             # What is owed changes with every payment; in a ledger a remark's sum is seldom the row's own.
             if closing is not None:
-                _ask(draft, "sheet-remark-meaning", row, label, stray)
-            elif row + 1 not in refused_lines:
+                _ask(draft, "sheet-remark-meaning", row, label, unmatched)
+            elif row + 1 not in error_lines:
                 draft.plan.findings.append(
-                    draft.reporter.finding("sheet-remark-sum", row, label.column, sum=stray)
+                    draft.reporter.finding("sheet-remark-sum", row, label.column, sum=unmatched)
                 )
 
 
-def _stray_sum(draft: BlockDraft, row: int, text: str) -> str:
+def _unmatched_amount(draft: BlockDraft, row: int, text: str) -> str:
     """Return a remark's last sum of money, unless one of its sums is a figure of the row, or a rate of it."""
     found = [match for match in _MONEY.finditer(text) if not _INCLUDED.search(text, 0, match.start())]
     if not found:

@@ -1,4 +1,7 @@
-"""A row reduced to what reconciliation needs: its amounts, and hints about its role."""
+"""A row reduced to what reconciliation needs: its amounts, and hints about its role.
+
+An entry is a data row, as opposed to a total or a balance. A block is one of several side-by-side tables.
+"""
 
 from __future__ import annotations
 
@@ -26,12 +29,13 @@ class Likeness(IntEnum):
 class FigureLine:
     """One row of one block; ``row`` and ``column``, that of its main ``figure``, count from 0.
 
-    ``amounts`` are its figures in the columns that add up, ``flow`` is income less expense. ``as_total``
-    lists what it would state as a total, likeliest first. ``worded`` is the role that an unmistakable word
-    or the clerk gives it, ``hint`` the role that its words only suggest. A bare line lacks the date or
-    number that entries have; ``lacks_mark`` is the same for a voucher or a group. A summary has a formula
-    over its column, the name of a group, or no label. ``slack`` is what its format rounds away at most.
-    A line that is only numbered like a part ``may_be_entry``.
+    ``amounts`` are its numbers in the summable columns, ``flow`` is income less expense, ``series`` its
+    entity and account. ``as_total`` lists its possible meanings as a total, likeliest first. ``worded`` is
+    the role that an unambiguous keyword or the clerk gives it, ``hint`` the role that its text only suggests.
+    ``is_bare``: it lacks the date or row number that entries have; ``lacks_mark`` also covers a voucher
+    number or a group. ``is_summary``: it has a formula over its column, a group's name, or no label.
+    ``slack`` is the most that its number format rounds away. ``may_be_entry``: it is numbered like a sub-item
+    of the row above, but the amounts do not confirm that.
     """
 
     row: int
@@ -68,10 +72,10 @@ class FigureLine:
 class TableFacts:
     """What is known of a table besides its lines.
 
-    ``names`` are the columns that add up, ``money`` those that a proof must cover, ``sides`` a ledger's
-    income and expense. ``opening`` and ``stated_closings`` appear outside the lines, ``closings`` are the
-    last period's.
-    Without ``is_searched`` only words make a total: a statement keeps its sums as records.
+    ``names`` are the summable columns, ``money`` those that must add up to confirm a total, ``sides`` a
+    ledger's income and expense columns. ``opening`` and ``stated_closings`` are balances in titles or notes,
+    ``closings`` the previous period's. Unless ``is_searched``, totals are recognised by keyword only, not by
+    arithmetic: a financial statement keeps its sums as records.
     """
 
     names: tuple[str, ...]

@@ -34,12 +34,12 @@ _CHECKED = (Role.OPENING, Role.CLOSING, Role.BALANCE, Role.TOTAL)
 
 
 class LooseFigures:
-    """The figures outside a table's entries.
+    """The numbers outside a table's data rows.
 
-    ``totals`` are lines for the search; ``balances`` and ``unknown`` figures wait for the finished table,
-    as do those that a note has only ``mentioned``.
-    ``table_above`` are rows above the heading that look like a table of their own.
-    ``unread`` are the cells with a figure that cannot be read to its end.
+    ``lines`` are totals, to be reconciled with the rows. ``balances``, ``unknown`` numbers and those that a
+    note only ``mentioned`` are checked against the finished table. ``table_above`` are rows above the heading
+    that look like a separate table, ``unread`` the cells with a number that cannot be fully parsed, ``rows``
+    the rows whose numbers will be checked.
     """
 
     def __init__(self, context: ReadContext, answers: RowAnswers) -> None:
@@ -79,14 +79,14 @@ class LooseFigures:
             self.table_above = counted
         for row in rows:
             if row not in self.table_above:
-                self._take(row, figures[row], asks=True)
+                self._collect(row, figures[row], ask_if_unknown=True)
                 self._note_unread(row)
 
     def read_text(self, found: SheetRow, block: TableBlock) -> None:
         """Take the figures of a note, a footer or a lone cell."""
         if found.kind in (RowKind.NOTE, RowKind.FOOTER, RowKind.LONE):
             figures = self._figures(found.row, block)
-            self._take(found.row, figures, asks=found.kind is not RowKind.NOTE)
+            self._collect(found.row, figures, ask_if_unknown=found.kind is not RowKind.NOTE)
             self._note_unread(found.row)
 
     def read_statement(self, found: SheetRow, block: TableBlock) -> bool:
@@ -98,21 +98,25 @@ class LooseFigures:
             for column in block.columns
             if column.field.is_numeric and column.index not in self._context.added
         )
-        has_own = bool(line.amounts) or (
+        has_column_amounts = bool(line.amounts) or (
             found.record is not None and any(map(found.record.cells.get, numeric))
         )
-        if (line.day and (has_own or not line.worded)) or not (line.worded or line.hint or found.problems):
+        if (line.day and (has_column_amounts or not line.worded)) or not (
+            line.worded or line.hint or found.problems
+        ):
             return False
         if self.answers.of_row(line.row, block) is Role.ENTRY:
             return False
         figures = self._figures(line.row, block)
         in_words = [figure for figure in figures if figure.is_in_words]
-        stating = [figure for figure in figures if figure.role in _CHECKED and not figure.is_in_words]
+        labelled = [figure for figure in figures if figure.role in _CHECKED and not figure.is_in_words]
         is_beside = (
-            bool(self._sides) and not has_own and any(figure.is_cell and figure.label for figure in figures)
+            bool(self._sides)
+            and not has_column_amounts
+            and any(figure.is_cell and figure.label for figure in figures)
         )
-        if len(stating) > has_own or (is_beside and len(figures) == 1 and not line.day):
-            self._take(line.row, figures, asks=True)
+        if len(labelled) > has_column_amounts or (is_beside and len(figures) == 1 and not line.day):
+            self._collect(line.row, figures, ask_if_unknown=True)
             self._note_unread(line.row)
             return True
         amounts = (*line.amounts.values(), line.balance)
@@ -122,8 +126,8 @@ class LooseFigures:
             for figure in in_words
             if figure.amount not in amounts and (line.worded or line.hint)
         ]
-        self._take(line.row, others, asks=True)
-        return bool(others) and not has_own
+        self._collect(line.row, others, ask_if_unknown=True)
+        return bool(others) and not has_column_amounts
 
     def _note_unread(self, row: int) -> None:
         for column, cell in enumerate(self._context.grid.rows[row]):
@@ -140,7 +144,7 @@ class LooseFigures:
             cells = [cell if column in columns else BLANK for column, cell in enumerate(cells)]
         return list(stated_figures(cells, above, self._context.options.factor, self._month))
 
-    def _take(self, row: int, figures: Sequence[StatedFigure], *, asks: bool) -> None:
+    def _collect(self, row: int, figures: Sequence[StatedFigure], *, ask_if_unknown: bool) -> None:
         for figure in figures:
             role = self.answers.of_cell(row, figure.column) or figure.role
             if role is Role.TOTAL:
@@ -150,7 +154,7 @@ class LooseFigures:
                     (row, StatedFigure(figure.column, figure.label, figure.amount, role, True))
                 )
             elif (figure.is_cell and role in (None, *_CHECKED)) or (
-                role is None and asks and figure.is_money
+                role is None and ask_if_unknown and figure.is_money
             ):
                 self.unknown.append((row, figure))
             elif role is None and figure.is_money and self._sides:

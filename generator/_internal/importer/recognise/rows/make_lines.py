@@ -1,4 +1,9 @@
-"""Builds a ``FigureLine`` for each row: its amounts, and the evidence that it is a data row."""
+"""Builds a ``FigureLine`` for each row: its amounts, and the evidence that it is a data row.
+
+An entry is a data row; a block is one of several side-by-side tables. A row's marks are the cells that
+entries usually fill: row number, date, voucher number, group, details. The role ``lead`` is a row's main
+text, and a ledger's sides are income and expense.
+"""
 
 from __future__ import annotations
 
@@ -41,13 +46,13 @@ from generator._internal.privacy.detectors.person_names import named_persons
 from generator._internal.system.lazy_regex import lazy_regex
 
 _ZERO = Decimal(0)
-_HALF_FEN = Decimal("0.005")
+_HALF_CENT = Decimal("0.005")
 _NOT_ADDED = lazy_regex("标准|单价|比例|率$|年限|月数|年份|年度|[人户]均")
 _REFERENCE = lazy_regex(r"([A-Z]{1,3})\$?[0-9]+")
 _NUMBERING = lazy_regex("[0-9A-Za-z甲乙丙丁戊己庚辛壬癸]+$")
 _LONGEST_NAME = 4
 # Tables whose own sums are records.
-_OWN_SUMS = (Total, OfWhich, PeriodBalance)
+_CHECKS_WITH_TOTAL_RECORDS = (Total, OfWhich, PeriodBalance)
 
 
 @dataclass(slots=True)
@@ -77,7 +82,7 @@ def added_up(item: DisclosureItem) -> list[Field]:
 
 
 def money_names(item: DisclosureItem) -> tuple[str, ...]:
-    """Return the columns that a proof must cover: the sums of money, else all that add up."""
+    """Return the columns that must add up to confirm a total: those of money, else all summable ones."""
     fields = added_up(item)
     return tuple(c.name for c in [c for c in fields if c.unit == "元"] or fields)
 
@@ -92,7 +97,7 @@ def table_facts(context: ReadContext, closings: Sequence[Decimal], opening: Deci
         sides=ledger_sides(item),
         opening=opening,
         closings=tuple(closings),
-        is_searched=is_searched and not any(map(item.has_check, _OWN_SUMS)),
+        is_searched=is_searched and not any(map(item.has_check, _CHECKS_WITH_TOTAL_RECORDS)),
     )
 
 
@@ -108,10 +113,10 @@ def total_readings(
         return ({by_side[named]: abs(figure)}, {by_side[named]: figure})
     if len(amounts) > 1:
         return (amounts,)
-    readings = [{by_side[side]: figure}] if side else [amounts]
+    candidates = [{by_side[side]: figure}] if side else [amounts]
     if is_mixed and not side:
-        readings += [*({name: abs(figure)} for name in sides), {NET: -figure}]
-    return (*readings, {NET: figure}, {GROSS: figure})
+        candidates += [*({name: abs(figure)} for name in sides), {NET: -figure}]
+    return (*candidates, {NET: figure}, {GROSS: figure})
 
 
 class LineMaker:
@@ -121,18 +126,22 @@ class LineMaker:
         self._context, self._block, item = context, block, context.item
         self._sides, self._series = ledger_sides(item), series_columns(item)
         columns = [column for column in block.columns if column.index not in context.added]
-        self._places = {column.field.name: column.index for column in reversed(columns)}
-        constant = context.constants.keys() - self._places.keys()
+        self._index_by_field = {column.field.name: column.index for column in reversed(columns)}
+        constant = context.constants.keys() - self._index_by_field.keys()
         self._names = [column.name for column in added_up(item) if column.name not in constant]
         self._role = {
             role: item.schema.name_of(role) or ""
             for role in ("date", "voucher", "category", "group", "person", "lead", "balance")
         }
-        self._lead = self._role["person"] if not self._sides and self._role["person"] else self._role["lead"]
+        self._label_field = (
+            self._role["person"] if not self._sides and self._role["person"] else self._role["lead"]
+        )
         self._details = [
             column.field.name
             for column in columns
-            if not (column.field.is_numeric or is_serial(column.field) or column.field.name == self._lead)
+            if not (
+                column.field.is_numeric or is_serial(column.field) or column.field.name == self._label_field
+            )
             and column.field.role not in ("group", "measure", "entity")
             and column.field.name not in ("备注", "说明")
         ]
@@ -146,14 +155,14 @@ class LineMaker:
     def line(self, record: Record, kind: RowKind, section: int) -> FigureLine:
         """Return the line of a row that was parsed as ``record``; ``section`` counts the captions above."""
         cells, row = record.cells, self._context.grid.rows[record.row]
-        label = normalise_label(cells.get(self._lead, ""))
-        has_lead = bool(label) or self._lead not in self._places
+        label = normalise_label(cells.get(self._label_field, ""))
+        has_label = bool(label) or self._label_field not in self._index_by_field
         label = label or self._first_text(record.row)
         amounts = {name: Decimal(cells[name]) for name in self._names if cells[name]}
-        amounts = amounts or self._unplaced_amount(record.row)
+        amounts = amounts or self._amount_without_side(record.row)
         main = next((name for name, amount in amounts.items() if amount), next(iter(amounts), ""))
         balance = cells.get(self._role["balance"], "") if self._sides else ""
-        positions = self._places
+        positions = self._index_by_field
         column = positions.get(
             main or self._role["balance"], positions.get(self._names[0], 0) if self._names else 0
         )
@@ -181,12 +190,12 @@ class LineMaker:
             section=(record.village, self._group, str(section)),
             worded=self._role_from_words(record, kind, label),
             hint=hint,
-            likeness=self._likeness(cells, label, is_worded=hint is None and has_lead),
-            slack=_HALF_FEN if row[column].is_rounded else _ZERO,
+            likeness=self._likeness(cells, label, is_worded=hint is None and has_label),
+            slack=_HALF_CENT if row[column].is_rounded else _ZERO,
             voucher=cells.get(self._role["voucher"], "") if self._role["voucher"] in positions else "",
         )
         is_place = bool(self._role["person"]) and is_place_name(label)
-        line.is_summary = not has_lead or is_place or self._sums_its_column(record.row, column)
+        line.is_summary = not has_label or is_place or self._sums_its_column(record.row, column)
         self._marks.append((line, self._marks_of(record)))
         return line
 
@@ -207,17 +216,17 @@ class LineMaker:
                 and stems[_NUMBERING.sub("", line.label)] > 2
             ):
                 line.likeness = Likeness.WORDS
-            lacking = {name for name in common_marks if not marks[name]}
-            line.lacks_mark = bool(lacking)
-            line.is_bare = bool(lacking & {"serial", "date"}) or (not is_numbered and "details" in lacking)
-            if not self._sides and (line.hint is Role.PART or "serial" in lacking):
+            missing = {name for name in common_marks if not marks[name]}
+            line.lacks_mark = bool(missing)
+            line.is_bare = bool(missing & {"serial", "date"}) or (not is_numbered and "details" in missing)
+            if not self._sides and (line.hint is Role.PART or "serial" in missing):
                 # The parts and sums of a register repeat the kind and the place of its entries.
                 line.likeness = min(line.likeness, Likeness.WORDS)
             if line.likeness is Likeness.WORDS and not self._sides and marks["serial"] and not line.hint:
                 line.likeness = Likeness.CELLS
 
     def _to_numbered_line(self, line: FigureLine) -> NumberedLine:
-        cells, lead = self._context.grid.rows[line.row], self._places.get(self._lead)
+        cells, lead = self._context.grid.rows[line.row], self._index_by_field.get(self._label_field)
         number = cells[self._block.serials[0]].text if self._block.serials else ""
         label = "" if lead is None else cells[lead].text
         return NumberedLine(line, number, label, (line.row, lead) in self._context.grid.indented)
@@ -234,14 +243,14 @@ class LineMaker:
 
     @property
     def _has_days(self) -> bool:
-        return self._role["date"] in self._places or self._block.split_date is not None
+        return self._role["date"] in self._index_by_field or self._block.split_date is not None
 
     def _first_text(self, row: int) -> str:
         cells = self._context.grid.rows[row][self._block.first : self._block.last + 1]
         texts = (normalise_label(cell.text) for cell in cells if cell.kind is Kind.TEXT)
-        return next((text for text in texts if _is_wordy(text)), "")
+        return next((text for text in texts if _has_words(text)), "")
 
-    def _unplaced_amount(self, row: int) -> dict[str, Decimal]:
+    def _amount_without_side(self, row: int) -> dict[str, Decimal]:
         """Return the figure of a row in one column for both sides, where the row names no side."""
         column = (
             self._block.column_of(self._sides[0]) if self._sides and self._block.sides is not None else None
@@ -274,11 +283,11 @@ class LineMaker:
     def _likeness(self, cells: Mapping[str, str], label: str, *, is_worded: bool) -> Likeness:
         if self._sides:
             is_booked = _has_digit(cells.get(self._role["voucher"], "")) or (
-                is_worded and self._role["category"] in self._places and cells[self._role["category"]]
+                is_worded and self._role["category"] in self._index_by_field and cells[self._role["category"]]
             )
         else:
             is_booked = sum(bool(cells[name]) for name in self._details) > 1 and bool(
-                cells.get(self._lead, True)
+                cells.get(self._label_field, True)
             )
         if is_booked:
             return Likeness.CELLS
@@ -301,6 +310,6 @@ def _has_digit(text: str) -> bool:
     return any(map(str.isdigit, text))
 
 
-def _is_wordy(text: str) -> bool:
+def _has_words(text: str) -> bool:
     """Return whether a text is more than a number, a date or an amount."""
     return any(character.isalpha() and character not in "年月日号元万" for character in text)

@@ -1,4 +1,9 @@
-"""Reports findings on summary rows: totals, balances and rows whose role is unclear."""
+"""Reports findings on summary rows: totals, balances and rows whose role is unclear.
+
+A line is a row's amounts, an entry a data row, and a run the consecutive entries that a total adds up. A
+claim is a stated total or balance that is kept to be checked against the finished table. ``structure`` gives
+each line's role, ``loose`` the numbers in titles and notes, ``facts`` what else is known of the table.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +28,7 @@ from generator._internal.importer.recognise.rows.stated_figures import amount_in
 from generator._internal.messages import N_, _
 
 _ROUNDING = Decimal("0.01")
-_MAY_BE = {
+_ROLE_DESCRIPTIONS = {
     Role.OPENING: N_("上期的结余"),
     Role.CLOSING: N_("本期的结余"),
     Role.BALANCE: N_("结余"),
@@ -57,11 +62,11 @@ def pass_summary(
     if balance is not None and not is_dropped:
         column = block.column_of(context.item.schema.name_of("balance") or "")
         index = column.index if column is not None and balance == line.balance else line.column
-        _claim(context, line.row, index, Role.CLOSING, balance, line.label, word, is_last=is_last)
+        _add_claim(context, line.row, index, Role.CLOSING, balance, line.label, word, is_last=is_last)
     if line in structure.totals.fitting:
         _check_other_columns(context, line, block, structure.totals.fitting[line], word)
     if facts.sides and not is_dropped:
-        _claim_strays(context, line, block, structure)
+        _claim_numbers_in_text_columns(context, line, block, structure)
     stated = {name: f"{amount:f}" for name, amount in line.amounts.items()}
     is_understood = True
     if role is Role.PART:
@@ -95,22 +100,24 @@ def _check_other_columns(
         if stated and index not in mapped and index not in block.serials and run.size > 1:
             counted = sum((rows[entry.row][index].number or Decimal(0) for entry in run.lines), Decimal(0))
             if _ROUNDING * run.size < abs(stated - counted) < abs(counted) / 5:
-                facts: dict[str, Any] = {"stated": f"{stated:f}", "counted": f"{counted:f}"}
+                message_args: dict[str, Any] = {"stated": f"{stated:f}", "counted": f"{counted:f}"}
                 column = _("{column} 列").format(column=column_name(index))
                 finding = context.reporter.finding(
-                    "sheet-total", line.row, index, word=word, column=column, **facts
+                    "sheet-total", line.row, index, word=word, column=column, **message_args
                 )
                 context.reading.findings.append(finding)
 
 
-def _claim_strays(context: ReadContext, line: FigureLine, block: TableBlock, structure: Structure) -> None:
+def _claim_numbers_in_text_columns(
+    context: ReadContext, line: FigureLine, block: TableBlock, structure: Structure
+) -> None:
     """Keep the figures that a ledger's total has in columns of text, unless they count its entries."""
     run = structure.totals.fitting.get(line)
     for column in block.columns:
         number = context.grid.rows[line.row][column.index].number
         is_text = column.field.type == "string" and column.index not in block.serials
         if is_text and number and column.field.role != "voucher" and not (run and number == run.size):
-            _claim(context, line.row, column.index, None, number * context.options.factor, "", "")
+            _add_claim(context, line.row, column.index, None, number * context.options.factor, "", "")
 
 
 def _report_unread(context: ReadContext, found: SheetRow, facts: TableFacts) -> None:
@@ -144,10 +151,10 @@ def _report_total(
     for name in run.differing():
         column = block.column_of(name) if block is not None and len(line.amounts) > 1 else None
         index = column.index if column is not None else line.column
-        is_own = block is not None and block.column_of(name) is not None
-        if facts.sides and not is_own and not run.counted[name]:
+        is_in_block = block is not None and block.column_of(name) is not None
+        if facts.sides and not is_in_block and not run.counted[name]:
             # The other side of the account may be another table of this import.
-            _claim(context, line.row, index, Role.TOTAL, run.stated[name], line.label, word, field=name)
+            _add_claim(context, line.row, index, Role.TOTAL, run.stated[name], line.label, word, field=name)
         elif not structure.doubts and not context.has_open_columns:
             context.reading.findings.append(_wrong_total(context, line, index, name, run, word))
     return (
@@ -158,18 +165,18 @@ def _report_total(
 def _wrong_total(
     context: ReadContext, line: FigureLine, index: int, name: str, run: Run, word: str
 ) -> CellFinding:
-    facts: dict[str, Any] = {
+    message_args: dict[str, Any] = {
         "word": word,
         "stated": f"{run.stated[name]:f}",
         "counted": f"{run.counted[name]:f}",
         "column": name,
     }
-    finding = context.reporter.finding("sheet-total", line.row, index, under=name, **facts)
+    finding = context.reporter.finding("sheet-total", line.row, index, under=name, **message_args)
     amounts = ((entry.row, entry.amounts.get(name, Decimal(0))) for entry in run.lines)
     return with_likely_row(finding, run.stated[name] - run.counted[name], amounts)
 
 
-def _claim(
+def _add_claim(
     context: ReadContext,
     row: int,
     column: int,
@@ -199,13 +206,13 @@ def note_loose_figures(
             _report_total(context, line, structure, facts, _("合计"))
     for row, figure in loose.balances:
         word = _("上期结余") if figure.role is Role.OPENING else _("本期结余")
-        _claim(context, row, figure.column, figure.role, figure.amount, figure.label, word)
+        _add_claim(context, row, figure.column, figure.role, figure.amount, figure.label, word)
     for row, figure in loose.mentioned:
-        _claim(context, row, figure.column, None, figure.amount, figure.label, "")
+        _add_claim(context, row, figure.column, None, figure.amount, figure.label, "")
         context.reading.claims[-1] = replace(context.reading.claims[-1], is_aside=True)
     for row, figure in loose.unknown:
         if facts.sides:
-            _claim(context, row, figure.column, None, figure.amount, figure.label, "")
+            _add_claim(context, row, figure.column, None, figure.amount, figure.label, "")
         elif figure.is_cell:
             context.reading.findings.append(context.reporter.finding("sheet-above-heading", row))
 
@@ -217,12 +224,12 @@ def ask_about(context: ReadContext, structure: Structure) -> None:
         if line.label in asked:
             continue
         asked.add(line.label or str(line.row))
-        facts: dict[str, Any] = {
+        message_args: dict[str, Any] = {
             "amount": line.sole_figure or line.figure or 0,
-            "what": _(_MAY_BE[role]),
+            "what": _(_ROLE_DESCRIPTIONS[role]),
             "cell": answer_address(context.reporter.sheet, line.row, line.column),
             "answer": answer_word(role),
         }
         context.reading.findings.append(
-            context.reporter.finding("sheet-row-doubt", line.row, line.column, **facts)
+            context.reporter.finding("sheet-row-doubt", line.row, line.column, **message_args)
         )

@@ -20,8 +20,8 @@ _TOPIC = "行"
 class RowAnswers:
     """The clerk's answers for one sheet.
 
-    ``given`` is by cell (C5) or row (5), ``remembered`` by a row's label. ``headings`` are those that she
-    has mapped to a column.
+    ``given`` are those of this import, by cell (C5) or row (5); ``remembered`` are saved ones, by a row's
+    label. ``headings`` are the headings that the clerk has mapped to a field.
     """
 
     given: Mapping[str, Role] = field(default_factory=dict)
@@ -71,7 +71,7 @@ def answers_for(
         grid.name: grid for grid in workbook.grids if any(not c.is_blank for row in grid.rows for c in row)
     }
     found: dict[tuple[str, str], dict[str, Role]] = {}
-    unplaced = []
+    findings = []
     for (file, sheet, cell), role in answers.items():
         if file != workbook.file:
             continue
@@ -79,10 +79,10 @@ def answers_for(
         position = parse_cell_name(f"A{cell}" if cell.isdigit() else cell)
         if grid is None or position is None or position[0] >= len(grid.rows) or position[1] >= grid.width:
             name = f"{sheet}:{cell}".lstrip(":")
-            unplaced.append(CellFinding(Finding.of("sheet-row-answer", Place(file), cell=name)))
+            findings.append(CellFinding(Finding.of("sheet-row-answer", Place(file), cell=name)))
         else:
             found.setdefault((file, grid.name), {})[cell] = role
-    return found, unplaced
+    return found, findings
 
 
 def _label_key(line: FigureLine) -> str:

@@ -36,10 +36,10 @@ _TOTAL = lazy_regex(
     r"(?:(?:本|全|当|上|下|第?[一二三四五六七八九十0-9]+)?(?:页|月份?|季度?|期|年度?|半年|村|镇|县|组|表|社|户)?)?"
     r"(?:发生额|收入|支出|收支)?(?:及余额|及结余)?(?:小计|合计|总计|共计|累计|总合计)(?:\(.*\))?:?"
 )
-_IN_WORDS = lazy_regex(
+_AMOUNT_IN_WORDS = lazy_regex(
     r"(?:小计|合计|总计|共计)?(?:金额|人民币|\(?大写\)?|[:：])*[零壹贰叁肆伍陆柒捌玖拾佰仟万亿元圆角分整正]{3,}(?:[(¥￥:].*)?"
 )
-_CARRIED = lazy_regex(r"(?:承|接)(?:前|上)页(?:余额|结转)?|(?:过|转|结转)(?:次|下)页")
+_PAGE_CARRY_OVER = lazy_regex(r"(?:承|接)(?:前|上)页(?:余额|结转)?|(?:过|转|结转)(?:次|下)页")
 # These words close a ledger; in a statement they label records.
 _CLOSING = lazy_regex(
     r"(?:本|当)?[月期季年](?:末|底)?(?:累计)?(?:结余|余额|结存)|期末(?:结余|余额|结存)|(?:结转|转入?|转到|过)(?:下|次)[月期季年]"
@@ -59,14 +59,14 @@ _SIGNATURE = lazy_regex(
 _CAPTION = lazy_regex(
     r"(?:[一二三四五六七八九十]{1,2}|[0-9]{1,2})[、.]?(?:[^0-9:]{0,6})(?:收入|支出|开支|部分|情况|补贴|类):?|\((?:[一二三四五六七八九十]{1,2})\)[^0-9:]{1,10}"
 )
-_SIDE = lazy_regex(
+_INCOME_OR_EXPENSE_CAPTION = lazy_regex(
     r"(?:\(?[一二三四五1-5][、.)]\)?)?(?:本[月期])?总?(?:收入|支出|开支)(?:部分|情况|明细|项目|类)?:?"
 )
 _NUMERAL = lazy_regex(r"\(?[一二三四五][、.)]?")
 _PAGE = lazy_regex(r"第[0-9]+页(?:[,，]?共[0-9]+页)?|[0-9]+/[0-9]+页|-[0-9]+-")
 
 
-_NOTHING = lazy_regex(
+_NOTHING_TO_REPORT = lazy_regex(
     r"\(?(?:本|当|该|此)?(?:村|社区)?(?:本|当|该)?(?:期|月份?|季度?|年度?|半年)?(?:暂时?|均|都)?(?:无|没有)"
     r"(?:(?:任何|新增|新的|此项|该项|相关|财务|集体|发生|产生)*"
     r"(?:收支|收入|支出|补贴|发放|业务|内容|变化|变动|记录|数据|发生额?|事项|情况|账目|资金|往来|和|、|及|与|的)*)?\)?[。.]?"
@@ -79,7 +79,7 @@ def says_nothing(cells: Sequence[Cell]) -> bool:
     texts = [normalise_label(cell.text) for cell in filled if cell.kind is Kind.TEXT]
     if not texts or any(cell.number for cell in filled):
         return False
-    return all(_NOTHING.fullmatch(text) for text in texts)
+    return all(_NOTHING_TO_REPORT.fullmatch(text) for text in texts)
 
 
 def is_signature(row: Sequence[Cell]) -> bool:
@@ -91,12 +91,12 @@ def is_signature(row: Sequence[Cell]) -> bool:
 def is_total(text: str) -> bool:
     """Return whether a text is the word of a total and nothing else."""
     words = normalise_label(text)
-    return len(words) <= 16 and bool(_TOTAL.fullmatch(words) or _CARRIED.fullmatch(words))
+    return len(words) <= 16 and bool(_TOTAL.fullmatch(words) or _PAGE_CARRY_OVER.fullmatch(words))
 
 
 def is_carried(word: str) -> bool:
     """Return whether a total's word carries sums from one page to the next."""
-    return _CARRIED.fullmatch(word) is not None
+    return _PAGE_CARRY_OVER.fullmatch(word) is not None
 
 
 def total_word(cells: Sequence[Cell]) -> str:
@@ -107,7 +107,7 @@ def total_word(cells: Sequence[Cell]) -> str:
     first = next((cell for cell in cells if not cell.is_blank), None)
     if first is not None and first.kind is Kind.TEXT:
         words = normalise_label(first.text)
-        if _IN_WORDS.fullmatch(words):
+        if _AMOUNT_IN_WORDS.fullmatch(words):
             return _("合计（大写）")
         # 付1-9月电费合计 is a payment.
         if _ANY_TOTAL.fullmatch(words) and not side_by_verb(words):
@@ -134,7 +134,7 @@ def shown_total(word: str) -> str:
     if (
         _TOTAL.fullmatch(word)
         or _CLOSING.fullmatch(word)
-        or _CARRIED.fullmatch(word)
+        or _PAGE_CARRY_OVER.fullmatch(word)
         or word == _("合计（大写）")
     ):
         return word
@@ -169,7 +169,7 @@ def role_of(cells: Sequence[Cell], headed: int, kept_totals: Collection[str]) ->
         return RowKind.NOTE
     if _PAGE.fullmatch(words):
         return RowKind.PAGE
-    if headed > 2 and (_CAPTION.fullmatch(words) or _SIDE.fullmatch(words)):
+    if headed > 2 and (_CAPTION.fullmatch(words) or _INCOME_OR_EXPENSE_CAPTION.fullmatch(words)):
         return RowKind.CAPTION
     return RowKind.LONE if headed > 2 else RowKind.RECORD
 
@@ -182,7 +182,9 @@ def caption_side(row: Sequence[Cell]) -> str:
     if not filled or len(filled) > 2 or filled[0].kind is not Kind.TEXT:
         return ""
     words = normalise_label(filled[0].text)
-    is_caption = _SIDE.fullmatch(words) or (len(filled) == 1 and _CAPTION.fullmatch(words))
+    is_caption = _INCOME_OR_EXPENSE_CAPTION.fullmatch(words) or (
+        len(filled) == 1 and _CAPTION.fullmatch(words)
+    )
     return side_in(words) if is_caption and all(read_amount(cell.text) for cell in filled[1:]) else ""
 
 

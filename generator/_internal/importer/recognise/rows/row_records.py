@@ -1,4 +1,8 @@
-"""Turns one row of a sheet into a record, with a finding at every cell that cannot be read."""
+"""Turns one row of a sheet into a record, with a finding at every cell that cannot be read.
+
+A block is one of several side-by-side tables, an entry a data row, a side income or expense. An opening is
+the row with the balance brought forward; the role ``lead`` is a row's main text.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +39,7 @@ class Record:
     """One record: its cells by column, its row in the sheet, and its village if the row names one.
 
     ``added`` names the columns that the sheet lacks, by their index right of the sheet. A summed record is
-    part of a total that holds; one that ``has_balance`` has it from the sheet. ``inferred`` names the
+    part of a verified total; one that ``has_balance`` has it from the sheet. ``inferred`` names the
     columns whose values were inferred from other words of the row, and not given by the clerk.
     """
 
@@ -64,7 +68,7 @@ class Divider:
 
 @dataclass(frozen=True, slots=True)
 class Subtotal:
-    """A total that holds, with the rows of its block that it adds up and the ``name`` that it gives them."""
+    """A verified total, with the rows that it adds up and the ``name`` in its label: 二组 of 二组小计."""
 
     row: int
     block: int
@@ -77,8 +81,9 @@ class Subtotal:
 class TableRows:
     """A table's records in sheet order, its footer, its findings and its skipped rows.
 
-    ``says_nothing`` is set when the table declares an empty period: 本月无收支. ``claims`` and ``opening``
-    are stated beside the records. ``ends_early`` is the row that promises a further page.
+    ``says_nothing`` is set when the table declares an empty period: 本月无收支. ``claims`` are totals and
+    balances stated outside the records, to be checked later; ``opening`` is the balance brought forward in a
+    title or note. ``ends_early`` is the row that announces a next page which is missing.
     """
 
     records: list[Record] = field(default_factory=list)
@@ -96,7 +101,12 @@ class TableRows:
 
 @dataclass(frozen=True, slots=True)
 class ReadContext:
-    """The state shared by all rows of one table."""
+    """The state shared by all rows of one table; ``reading`` collects the result.
+
+    ``constants`` are values for fields that the sheet lacks, ``added`` the indexes of such columns.
+    ``filled`` maps vertically merged cells to their top cell. ``has_open_columns``: the column mapping has
+    errors.
+    """
 
     grid: Grid
     item: DisclosureItem
@@ -184,8 +194,8 @@ def _put_on_side(context: ReadContext, block: TableBlock, cells: dict[str, str],
         cells[income], cells[expense] = "", cells[income]
     elif not side:
         column = MappedColumn(block.sides, expense, context.item.schema.field_named(expense))
-        facts = {"allowed": _("收入、支出")}
-        cells[income] = odd_cell(context, CellProblem("cell-enum", text, facts), row, column)
+        message_args = {"allowed": _("收入、支出")}
+        cells[income] = odd_cell(context, CellProblem("cell-enum", text, message_args), row, column)
 
 
 def _compare_measure(context: ReadContext, block: TableBlock, cells: dict[str, str], row: int) -> None:
@@ -200,8 +210,10 @@ def _compare_measure(context: ReadContext, block: TableBlock, cells: dict[str, s
     if block.column_of(measure) is None and unit in allowed:
         cells[measure] = unit
     if unit and unit != cells[measure]:
-        facts = {"unit": unit, "expected": cells[measure] or "、".join(allowed)}
-        cells[column.field.name] = odd_cell(context, CellProblem("sheet-cell-unit", text, facts), row, column)
+        message_args = {"unit": unit, "expected": cells[measure] or "、".join(allowed)}
+        cells[column.field.name] = odd_cell(
+            context, CellProblem("sheet-cell-unit", text, message_args), row, column
+        )
 
 
 def opening_category(context: ReadContext, cells: Mapping[str, str], label: str) -> str:
@@ -222,27 +234,30 @@ def opening_record(
     Clerks write only 上月结转 and an amount, each in whatever column has room.
     """
     schema, cells = context.item.schema, dict(record.cells)
-    lead_column, kind, day, balance = (
+    summary_column, kind, day, balance = (
         schema.name_of(role) for role in ("lead", "category", "date", "balance")
     )
-    flows = [name for role in ("income", "expense") if (name := schema.name_of(role))]
-    problems = tuple(
-        problem for problem in problems if not _is_beside_the_point(context, problem, label, kind)
-    )
-    unread = {problem.finding.place.column for problem in problems}
-    if amount is not None and balance is not None and balance not in unread:
+    amount_columns = [name for role in ("income", "expense") if (name := schema.name_of(role))]
+    problems = tuple(problem for problem in problems if not _is_irrelevant(context, problem, label, kind))
+    problem_columns = {problem.finding.place.column for problem in problems}
+    if amount is not None and balance is not None and balance not in problem_columns:
         cells[balance] = cells[balance] if cells[balance] and Decimal(cells[balance]) == amount else ""
         cells[balance] = cells[balance] or written(amount, schema.field_named(balance)) or ""
-        cells |= {name: "" for name in flows if cells[name] and Decimal(cells[name])}
-    if lead_column is not None and lead_column not in record.added.values():
-        cells[lead_column] = cells[lead_column] or label
+        cells |= {name: "" for name in amount_columns if cells[name] and Decimal(cells[name])}
+    if summary_column is not None and summary_column not in record.added.values():
+        cells[summary_column] = cells[summary_column] or label
     filled = []
     if kind is not None and cells[kind] not in opening_words(context.item):
         carry_words = categories_of(context.item, "carried") or opening_words(context.item)
         allowed = sorted(carry_words & set(schema.field_named(kind).constraints.get("enum", carry_words)))
         cells[kind] = opening_category(context, cells, label) or next(iter(allowed), cells[kind])
         filled.append(kind)
-    if day is not None and day not in unread and not cells[day] and context.options.first_day is not None:
+    if (
+        day is not None
+        and day not in problem_columns
+        and not cells[day]
+        and context.options.first_day is not None
+    ):
         cells[day] = context.options.first_day.isoformat()
         filled.append(day)
     if filled:
@@ -253,7 +268,7 @@ def opening_record(
     return replace(record, cells=cells, is_opening=True), problems
 
 
-def _is_beside_the_point(context: ReadContext, problem: CellFinding, label: str, kind: str | None) -> bool:
+def _is_irrelevant(context: ReadContext, problem: CellFinding, label: str, kind: str | None) -> bool:
     """Return whether a problem of an opening is only that of its label, its category or its missing side."""
     position = parse_cell_name(problem.cell)
     text = normalise_label(context.grid.rows[position[0]][position[1]].text) if position else ""
@@ -271,9 +286,9 @@ def _cell_at(context: ReadContext, row: int, column: MappedColumn) -> Cell:
         return context.grid.rows[row][column.index]
     cell = context.grid.rows[above[0]][above[1]]
     if column.field.is_numeric and not cell.is_blank:
-        facts = {"first": above[0] + 1, "column": column.field.name}
+        message_args = {"first": above[0] + 1, "column": column.field.name}
         finding = context.reporter.finding(
-            "sheet-merged-amount", row, column.index, under=column.field.name, **facts
+            "sheet-merged-amount", row, column.index, under=column.field.name, **message_args
         )
         context.reading.findings.append(finding)
         return BLANK
@@ -306,13 +321,13 @@ def problem_finding(
 ) -> CellFinding:
     """Return the finding for a cell that could not be read."""
     example = field_.example
-    facts = {
+    message_args = {
         "value": reporter.shown(problem.value),
         "column": field_.name,
         "example": _("，例如 {example}").format(example=example) if example else "",
         **problem.facts,
     }
-    return reporter.finding(problem.code, row, index, under=field_.name, **facts)
+    return reporter.finding(problem.code, row, index, under=field_.name, **message_args)
 
 
 def _date_of(context: ReadContext, block: TableBlock, row: int, month: str) -> tuple[str, str]:

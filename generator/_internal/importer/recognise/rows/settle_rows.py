@@ -1,4 +1,9 @@
-"""Converts classified data rows into records, and checks, queries or skips the other rows."""
+"""Converts classified data rows into records, and checks, queries or skips the other rows.
+
+An entry is a data row, a line a row's amounts, a block one of several side-by-side tables. ``structure``
+gives the roles of the lines that are not entries, ``loose`` the numbers in titles and notes, ``facts`` what
+else is known of the table. ``context.reading`` collects the result.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +40,7 @@ from generator._internal.importer.recognise.split_tables import row_texts, whole
 from generator._internal.messages import N_, _
 from generator._internal.system.lazy_regex import lazy_regex
 
-_PASSED = {
+_SKIP_REASONS = {
     RowKind.NUMBERED: N_("只有序号的空行"),
     RowKind.CAPTION: N_("分段的小标题"),
     RowKind.PAGE: N_("页码"),
@@ -61,13 +66,13 @@ def settle_rows(
         entries = [row for row in block_rows if row.line is not None and row.line not in structure.roles]
         first, last = (entries[0].row, entries[-1].row) if entries else (0, -1)
         # Groups' sums appear above their households if one appears above the first.
-        heads_groups = any(
+        totals_precede_groups = any(
             row.line and row.row < first and groups.is_name(row.line.label) for row in block_rows
         )
-        for found in block_rows:
-            line = found.line
+        for sheet_row in block_rows:
+            line = sheet_row.line
             if line is None:
-                _pass_text(context, found, block, groups, loose, is_below=found.row > last)
+                _skip_text_row(context, sheet_row, block, groups, loose, is_below=sheet_row.row > last)
                 continue
             role = structure.roles.get(line, Role.ENTRY)
             if facts.sides and role in _DIVIDING and "页" not in line.label:
@@ -80,10 +85,10 @@ def settle_rows(
                 context.skip(line.row, _("金额是 0，不算一户"), block=block, is_understood=False)
                 reading.findings.append(context.reporter.finding("sheet-unpaid-row", line.row, line.column))
             elif role in (Role.ENTRY, Role.OPENING):
-                _take(context, found, block, groups, structure)
+                _add_record(context, sheet_row, block, groups, structure)
             else:
-                pass_summary(context, found, block, structure, facts, is_last=found.row > last)
-            if role is Role.TOTAL and heads_groups:
+                pass_summary(context, sheet_row, block, structure, facts, is_last=sheet_row.row > last)
+            if role is Role.TOTAL and totals_precede_groups:
                 groups.open(line.label)
         reading.findings.extend(groups.findings())
         _report_rounded(context, block, [row.row for row in entries])
@@ -108,16 +113,19 @@ def _is_unpaid(context: ReadContext, line: FigureLine) -> bool:
     return not is_wanted and line.amounts.get(schema.name_of("amount") or "") == 0
 
 
-def _take(
-    context: ReadContext, found: SheetRow, block: TableBlock, groups: GroupNames, structure: Structure
+def _add_record(
+    context: ReadContext, sheet_row: SheetRow, block: TableBlock, groups: GroupNames, structure: Structure
 ) -> None:
-    line, record, reading = found.line, found.record, context.reading
+    line, record, reading = sheet_row.line, sheet_row.record, context.reading
     assert line is not None and record is not None
-    if _is_cut_short(context, block, found.row):
-        facts: dict[str, Any] = {"cells": context.grid.widths[found.row], "columns": _original_width(context)}
-        reading.findings.append(context.reporter.finding("row-cells", found.row, **facts))
+    if _is_cut_short(context, block, sheet_row.row):
+        message_args: dict[str, Any] = {
+            "cells": context.grid.widths[sheet_row.row],
+            "columns": _original_width(context),
+        }
+        reading.findings.append(context.reporter.finding("row-cells", sheet_row.row, **message_args))
         return
-    problems = found.problems
+    problems = sheet_row.problems
     if line in structure.roles:
         record, problems = opening_record(context, record, line.label, line.sole_figure, problems)
     if line not in structure.doubts:
@@ -129,9 +137,9 @@ def _take(
     )
 
 
-def _pass_text(
+def _skip_text_row(
     context: ReadContext,
-    found: SheetRow,
+    sheet_row: SheetRow,
     block: TableBlock,
     groups: GroupNames,
     loose: LooseFigures,
@@ -139,19 +147,19 @@ def _pass_text(
     is_below: bool,
 ) -> None:
     """Skip or report a row without figures in its columns; ``is_below`` means that no record follows."""
-    grid, reading, row, kind = context.grid, context.reading, found.row, found.kind
+    grid, reading, row, kind = context.grid, context.reading, sheet_row.row, sheet_row.kind
     cells = grid.rows[row]
     if kind is RowKind.FOOTER:
         reading.footer = reading.footer.over(read_footer(row_texts(grid, row), context.options.year))
         context.skip(row, _("表尾：制表、审核、公示期等，供公开登记簿用"), block=block)
     elif kind is RowKind.BLANK:
         # With two tables side by side, the other one may go on.
-        if not found.block and is_empty(cells):
+        if not sheet_row.block and is_empty(cells):
             context.skip(row, _("空行"))
     elif row in block.captions:
         context.skip(row, _("分段的小标题，下面各行照它填"), block=block)
-    elif kind in _PASSED:
-        context.skip(row, _(_PASSED[kind]), block=block)
+    elif kind in _SKIP_REASONS:
+        context.skip(row, _(_SKIP_REASONS[kind]), block=block)
     elif kind is RowKind.NOTHING:
         reading.says_nothing = True
         context.skip(row, _("写明本期无"), block=block)
@@ -170,8 +178,10 @@ def _pass_text(
     elif kind is RowKind.LONE and is_below and is_signature(cells):
         context.skip(row, _("落款"), block=block)
     elif kind is RowKind.NOTE or (kind is RowKind.LONE and is_below and is_sentence(cells)):
-        is_plain = is_usual_note(whole_row_text(grid, row))
-        reading.findings.append(replace(context.reporter.finding("sheet-note", row), is_routine=is_plain))
+        is_boilerplate = is_usual_note(whole_row_text(grid, row))
+        reading.findings.append(
+            replace(context.reporter.finding("sheet-note", row), is_routine=is_boilerplate)
+        )
         context.skip(row, _("说明文字"), block=block, is_understood=False)
     else:
         reading.findings.append(context.reporter.finding("sheet-row-unplaced", row))
@@ -186,9 +196,10 @@ def _note_last_page(context: ReadContext, rows: Sequence[SheetRow]) -> None:
     """Note a table that ends before its last page: with 过次页, or with 第1页 共2页."""
     figures = [row for row in rows if row.line is not None]
     pages = [
-        (found.row, match)
-        for found in rows
-        if found.kind is RowKind.PAGE and (match := _PAGES.search(whole_row_text(context.grid, found.row)))
+        (sheet_row.row, match)
+        for sheet_row in rows
+        if sheet_row.kind is RowKind.PAGE
+        and (match := _PAGES.search(whole_row_text(context.grid, sheet_row.row)))
     ]
     last = figures[-1].line if figures else None
     if last is not None and last.worded is Role.CARRIED and re.search("[次下]页", last.label):
@@ -203,8 +214,10 @@ def _report_rounded(context: ReadContext, block: TableBlock, rows: Sequence[int]
         rounded = [row for row in rows if context.grid.rows[row][column.index].is_rounded]
         if rounded and column.field.is_numeric:
             name = column.field.name
-            facts: dict[str, Any] = {"column": name, "count": len(rounded)}
-            finding = context.reporter.finding("sheet-rounded", rounded[0], column.index, under=name, **facts)
+            message_args: dict[str, Any] = {"column": name, "count": len(rounded)}
+            finding = context.reporter.finding(
+                "sheet-rounded", rounded[0], column.index, under=name, **message_args
+            )
             context.reading.findings.append(finding)
 
 

@@ -1,4 +1,8 @@
-"""Reads the rows of one table: each row becomes a record, a finding or a skipped row with its reason."""
+"""Reads the rows of one table: each row becomes a record, a finding or a skipped row with its reason.
+
+An entry is a data row, a line a row's amounts, a block one of several side-by-side tables. ``constants`` are
+values for the fields that the sheet lacks.
+"""
 
 from __future__ import annotations
 
@@ -73,37 +77,43 @@ def read_sheet_table(
     unit_rows: Collection[int] = (),
 ) -> TableRows:
     """Return the records of ``table`` under the columns of ``item``."""
-    reading = TableRows(findings=list(plan.findings), skipped=list(plan.skipped))
-    fixed = _constants(item, options, {**plan.stated, **constants}, reporter, reading)
-    context = ReadContext(grid, item, options, fixed, plan.added, reporter, _filled_down(grid), reading)
+    table_rows = TableRows(findings=list(plan.findings), skipped=list(plan.skipped))
+    parsed_constants = _parse_constants(item, options, {**plan.stated, **constants}, reporter, table_rows)
+    context = ReadContext(
+        grid, item, options, parsed_constants, plan.added, reporter, _merge_tops(grid), table_rows
+    )
     context = replace(
         context, unit_rows=unit_rows, has_open_columns=any(r.finding.is_error for r in plan.findings)
     )
-    _pass_titles(context, table)
-    rows, loose, facts = _read_rows(context, table, plan.blocks, closings, answers)
+    _skip_titles(context, table)
+    rows, loose_figures, facts = _read_rows(context, table, plan.blocks, closings, answers)
     lines = [row.line for row in rows if row.line is not None]
     if facts.sides and len(plan.blocks) == 1:
-        reading.is_backwards = runs_backwards(lines, facts)
-        in_order = lines[::-1] if reading.is_backwards else lines
+        table_rows.is_backwards = runs_backwards(lines, facts)
+        in_order = lines[::-1] if table_rows.is_backwards else lines
         if swapped := settle_sides(context, table, plan, in_order, facts, answers):
             plan.blocks[0] = swapped
-            rows, loose, facts = _read_rows(context, table, plan.blocks, closings, answers)
+            rows, loose_figures, facts = _read_rows(context, table, plan.blocks, closings, answers)
             lines = [row.line for row in rows if row.line is not None]
-    structure = find_structure([*(lines[::-1] if reading.is_backwards else lines), *loose.lines], facts)
-    settle_rows(context, plan.blocks, rows, loose, structure, facts)
-    ask_about_openings(context, rows, loose, structure, facts)
-    ask_about_units(context, rows, table, loose)
+    structure = find_structure(
+        [*(lines[::-1] if table_rows.is_backwards else lines), *loose_figures.lines], facts
+    )
+    settle_rows(context, plan.blocks, rows, loose_figures, structure, facts)
+    ask_about_openings(context, rows, loose_figures, structure, facts)
+    ask_about_units(context, rows, table, loose_figures)
     for number in range(len(plan.blocks)):
         ask_below_notes(context, [row for row in rows if row.block == number], structure, table)
     check_counts(context, rows, table.title_rows, structure, answers)
-    return reading
+    return table_rows
 
 
-def _pass_titles(context: ReadContext, table: SheetTable) -> None:
-    reading = context.reading
+def _skip_titles(context: ReadContext, table: SheetTable) -> None:
+    table_rows = context.reading
     for row in table.title_rows:
         context.skip(row, _("标题"))
-        reading.footer = reading.footer.over(read_footer(row_texts(context.grid, row), context.options.year))
+        table_rows.footer = table_rows.footer.over(
+            read_footer(row_texts(context.grid, row), context.options.year)
+        )
     for row in range(table.heading.row, table.heading.row + table.heading.depth):
         context.skip(row, _("表头"))
     for row in table.repeated:
@@ -118,12 +128,12 @@ def _read_rows(
     answers: RowAnswers,
 ) -> tuple[list[SheetRow], LooseFigures, TableFacts]:
     """Return the rows of all blocks, each parsed as if it were an entry, and the figures outside them."""
-    loose = LooseFigures(context, answers)
-    loose.read_titles(table.title_rows)
+    loose_figures = LooseFigures(context, answers)
+    loose_figures.read_titles(table.title_rows)
     rows = [
         row
         for number, block in enumerate(blocks)
-        for row in _read_block(context, table, block, number, loose)
+        for row in _read_block(context, table, block, number, loose_figures)
     ]
     for row in rows:
         if row.line is not None:
@@ -131,64 +141,64 @@ def _read_rows(
     records = [
         row.record for row in rows if row.record and row.line and row.line.worded in (None, Role.ENTRY)
     ]
-    facts = table_facts(context, list(closings(records).values()), loose.opening)
-    facts = replace(facts, stated_closings=loose.closings)
+    facts = table_facts(context, list(closings(records).values()), loose_figures.opening)
+    facts = replace(facts, stated_closings=loose_figures.closings)
     days = sorted(row.line.day for row in rows if row.line and row.line.day)
     first = context.options.first_day
     if context.item.period_kind and (first or days):
         period = Period.holding(first or Period.parse(days[-1]).start, context.item.period_kind)
         facts = replace(facts, first_day=period.start.isoformat(), last_day=period.end.isoformat())
-    return rows, loose, facts
+    return rows, loose_figures, facts
 
 
 def _read_block(
-    context: ReadContext, table: SheetTable, block: TableBlock, number: int, loose: LooseFigures
+    context: ReadContext, table: SheetTable, block: TableBlock, number: int, loose_figures: LooseFigures
 ) -> list[SheetRow]:
     maker, rows, month, section = LineMaker(context, block), [], "", 0
     findings = context.reading.findings
     context.captions.clear()
-    for row, kind in _row_kinds(context, table, block, loose.answers).items():
-        found = SheetRow(row, number, kind)
-        rows.append(found)
+    for row, kind in _row_kinds(context, table, block, loose_figures.answers).items():
+        sheet_row = SheetRow(row, number, kind)
+        rows.append(sheet_row)
         if side := caption_side(context.grid.rows[row]):
             context.captions.append(side)
         if kind not in (RowKind.RECORD, RowKind.TOTAL):
             section += kind in (RowKind.CAPTION, RowKind.LONE)
-            loose.read_text(found, block)
+            loose_figures.read_text(sheet_row, block)
             continue
         # What cannot be read in a row matters only once the row is known to be an entry.
         before = len(findings)
         record, row_month = parse_record(context, block, number, row, month)
         month = row_month if row_month.isdigit() or len(findings) == before else month
-        found.problems = tuple(findings[before:])
+        sheet_row.problems = tuple(findings[before:])
         del findings[before:]
-        found.record, found.line = record, maker.line(record, kind, section)
-        if loose.read_statement(found, block):
-            found.record = found.line = None
+        sheet_row.record, sheet_row.line = record, maker.line(record, kind, section)
+        if loose_figures.read_statement(sheet_row, block):
+            sheet_row.record = sheet_row.line = None
     maker.finish()
     return rows
 
 
-def _constants(
+def _parse_constants(
     item: DisclosureItem,
     options: ParseOptions,
     constants: Mapping[str, str],
     reporter: FindingFactory,
-    reading: TableRows,
+    table_rows: TableRows,
 ) -> dict[str, str]:
     """Return the constants for the columns that the sheet lacks, each parsed for its column."""
-    fixed = {}
+    parsed_constants = {}
     for column in item.schema.fields:
         if column.name in constants:
             parsed = read_cell(text_cell(constants[column.name]), column, options)
             if isinstance(parsed, str):
-                fixed[column.name] = parsed
+                parsed_constants[column.name] = parsed
             else:
-                reading.findings.append(problem_finding(reporter, parsed, column))
-    return fixed
+                table_rows.findings.append(problem_finding(reporter, parsed, column))
+    return parsed_constants
 
 
-def _filled_down(grid: Grid) -> dict[tuple[int, int], tuple[int, int]]:
+def _merge_tops(grid: Grid) -> dict[tuple[int, int], tuple[int, int]]:
     """Return the top cell of each vertical merge, by the positions of the cells below it."""
     return {
         (row, merge.left): (merge.top, merge.left)
@@ -240,9 +250,9 @@ def check_counts(
 ) -> None:
     """Check the counts in a table's titles, notes and totals."""
     others = dict.fromkeys(titles, False)
-    for found in rows:
-        if found.line is None or found.line in structure.roles:
-            others[found.row] = others.get(found.row, False) or found.kind is RowKind.TOTAL
+    for sheet_row in rows:
+        if sheet_row.line is None or sheet_row.line in structure.roles:
+            others[sheet_row.row] = others.get(sheet_row.row, False) or sheet_row.kind is RowKind.TOTAL
     sizes: dict[int, set[int]] = {}
     for line, run in structure.totals.fitting.items():
         sizes.setdefault(line.row, set()).add(run.size)
@@ -259,14 +269,16 @@ def _check_entries(context: ReadContext, row: int, sides: tuple[str, str], answe
         counted = sum(bool(Decimal(record.cells[name] or 0)) for record in context.reading.records)
         # The other side may be another table.
         if counted and counted != stated and answers.of_cell(row, column) is not Role.OTHER:
-            facts = {"side": side, "stated": str(stated), "counted": str(counted)}
-            context.reading.findings.append(context.reporter.finding("sheet-entries", row, column, **facts))
+            message_args = {"side": side, "stated": str(stated), "counted": str(counted)}
+            context.reading.findings.append(
+                context.reporter.finding("sheet-entries", row, column, **message_args)
+            )
 
 
 def _note_households(
     context: ReadContext, row: int, sizes: set[int], answers: RowAnswers, *, is_total: bool
 ) -> None:
-    """Keep a number that is not that of the rows it speaks of: other sheets may hold the rest of the list."""
+    """Keep a stated household count that differs from the rows, to check it once all sheets are joined."""
     stated = stated_households(context.grid.rows[row], is_total=is_total)
     if stated is None or answers.of_cell(row, stated[0]) is Role.OTHER:
         return

@@ -15,12 +15,12 @@ from generator._internal.formats.cells.row_words import Role, proposed_role
 from generator._internal.system.lazy_regex import lazy_regex
 
 _NUMBER = r"-?(?:[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?:\.[0-9]+)?"
-_PAIR = lazy_regex(
+_LABEL_AND_AMOUNT = lazy_regex(
     rf"(?P<label>(?:[0-9]{{1,2}}月(?:[0-9]{{1,2}}日)?)?[^0-9,;。、\s]{{2,18}}?)(?:[0-9]+[笔户人名项][,、]?\s*)?"
     rf"[:为是\s]*(?P<total>[共合总]?计|共)?\s*¥?\s*(?P<amount>(?>{_NUMBER})\s*(?:万元|万|元)?)(?![年月日号页笔户人名张项亩份次%./-])"
 )
 # What follows a figure of which only the start was read: 3万2千, 3万多, 43 210.80, 43.210,80, 12元5角.
-_GOES_ON = lazy_regex(
+_NUMBER_CONTINUES = lazy_regex(
     r"(?<=万)[0-9零一二两三四五六七八九半]|[千百亿多几kKwW]|余(?![额款])|[块,'][0-9]+(?![0-9]*[年月日号笔户人、])"
     r"|\((?:即|约|合|实际?)?¥?[0-9][0-9,.]*(?:万?元|万)?\)|(?<=元)[0-9][角毛]|(?<=[0-9]\s)[0-9]{3,4}(?![0-9年/-])"
 )
@@ -29,8 +29,8 @@ _BEFORE_FIGURE = lazy_regex(
 )
 _GAP = lazy_regex(r"(?<=[^0-9元万\s])\s+(?=[^0-9\s])")
 _IN_WORDS = lazy_regex(r"[壹贰叁肆伍陆柒捌玖拾][零壹贰叁肆伍陆柒捌玖拾佰仟万亿元圆角分整正]{2,}")
-_ENDING = lazy_regex(r"(?:\([^()]*\)|[:为是¥]|人民币|小写|大写)+$")
-_STATES = lazy_regex(
+_LABEL_SUFFIX = lazy_regex(r"(?:\([^()]*\)|[:为是¥]|人民币|小写|大写)+$")
+_TOTAL_OR_BALANCE_LABEL = lazy_regex(
     r"(?:余额?|结[存转]|转来|[下上][月期]|[合总共小]计|收入|支出|开支|总额|总金额|总数|[期月][初末])(?:金额|数|资金)?$"
 )
 # Such a figure is a part of something, or of another time.
@@ -38,16 +38,16 @@ _QUALIFIED = lazy_regex(
     r"其中|含|专项|预算|计划|[应欠]|定期|同期|[人户]均|每|标准|上[月期年].{0,2}(?:收入|支出)|本页"
 )
 _COUNT = lazy_regex("(?<!全村)(?<!本村)(?:共计?|[合总小]计|以上):?([0-9]+)(户|人|名)")
-_PAID_IN_ALL = lazy_regex("(?:[一总]?共计?|[合总]计)(?:发放?|补[贴助]|[拨兑]付)")
-_HELD_IN_ALL = lazy_regex("(?:存款|货币资金)(?:[共合总]计|总额)$")
+_TOTAL_PAID = lazy_regex("(?:[一总]?共计?|[合总]计)(?:发放?|补[贴助]|[拨兑]付)")
+_TOTAL_FUNDS = lazy_regex("(?:存款|货币资金)(?:[共合总]计|总额)$")
 _HOUSEHOLDS = lazy_regex("共?([0-9]+)户(?:[,、/]?[0-9]+人)?")
 _ENTRIES = lazy_regex("(?<!累计)(收入|支出)(?:共计?|[合总]计)?:?([0-9]+)笔")
-_COUNTED = lazy_regex("[年月日号页笔户人名张亩]份?")
+_COUNTING_UNIT = lazy_regex("[年月日号页笔户人名张亩]份?")
 _MONEY = lazy_regex(r"[元万,]|(?<!20[0-9]{2})\.[0-9]{2}")
 # An account's or a telephone's number.
 _TOO_LARGE = 10**10
 _OF_THE_YEAR = lazy_regex("年初|上年|去年")
-_NO_MONEY = lazy_regex(
+_NOT_MONEY = lazy_regex(
     r"年|月份|日期|时间|期间|页|号|码|电话|人口|[户人笔张条]数|[户人笔张]$|面积|亩|标准|科目|币种"
 )
 
@@ -77,23 +77,25 @@ def stated_figures(
         if amount is not None:
             words = label or (normalise_label(above[column].text) if above else "")
             unit = normalise_label(cells[column + 1].text) if column + 1 < len(cells) else ""
-            role = Role.OTHER if _COUNTED.fullmatch(unit) or amount >= _TOO_LARGE else _role(words, month)
+            role = (
+                Role.OTHER if _COUNTING_UNIT.fullmatch(unit) or amount >= _TOO_LARGE else _role(words, month)
+            )
             yield StatedFigure(column, words, amount, role, is_cell=True)
             label = ""
             continue
         before, label = label, normalise_label(cell.text)
         if (found := _IN_WORDS.search(label)) and (amount := read_sum(found[0])) is not None:
-            words = _ENDING.sub("", label[: found.start()] or before)
+            words = _LABEL_SUFFIX.sub("", label[: found.start()] or before)
             role = _role(words, month) if words else Role.TOTAL
             yield StatedFigure(column, words, amount, role, is_cell=False, is_in_words=True)
-        for match in _PAIR.finditer(_GAP.sub("", unicodedata.normalize("NFKC", cell.text))):
+        for match in _LABEL_AND_AMOUNT.finditer(_GAP.sub("", unicodedata.normalize("NFKC", cell.text))):
             if (amount := _amount(match["amount"], factor)) is not None:
-                words = _ENDING.sub("", match["label"]).rpartition(":")[2]
-                if match["total"] and not _STATES.search(words):
+                words = _LABEL_SUFFIX.sub("", match["label"]).rpartition(":")[2]
+                if match["total"] and not _TOTAL_OR_BALANCE_LABEL.search(words):
                     words = f"{words.removesuffix('共')}合计"
                 is_money = _MONEY.search(match["amount"]) is not None
                 role = _role(words, month)
-                if role is None and is_money and (_COUNT.search(label) or _PAID_IN_ALL.search(words)):
+                if role is None and is_money and (_COUNT.search(label) or _TOTAL_PAID.search(words)):
                     role = Role.TOTAL  # 共5户，发放补贴2300元
                 yield StatedFigure(column, words, amount, role, is_cell=False, is_money=is_money)
 
@@ -103,10 +105,10 @@ def has_unread_figure(cell: Cell, month: int | None) -> bool:
     if cell.kind is not Kind.TEXT:
         return False
     text = _GAP.sub("", unicodedata.normalize("NFKC", cell.text))
-    pairs = list(_PAIR.finditer(text))
+    pairs = list(_LABEL_AND_AMOUNT.finditer(text))
     if any(
         _role(match["label"].rpartition(":")[2], month) not in (None, Role.OTHER)
-        and _GOES_ON.match(text, match.end())
+        and _NUMBER_CONTINUES.match(text, match.end())
         for match in pairs
     ):
         return True
@@ -155,11 +157,11 @@ def _amount(text: str, factor: Decimal) -> Decimal | None:
 
 
 def _role(label: str, month: int | None) -> Role | None:
-    words = _ENDING.sub("", label)
+    words = _LABEL_SUFFIX.sub("", label)
     if _QUALIFIED.search(words) or (_OF_THE_YEAR.search(words) and month not in (None, 1)):
         return Role.OTHER
-    if _HELD_IN_ALL.search(words):
+    if _TOTAL_FUNDS.search(words):
         return None  # no sum of entries: it may be the closing, or hold other accounts too
-    if _STATES.search(words) and (role := proposed_role(words, month)):
+    if _TOTAL_OR_BALANCE_LABEL.search(words) and (role := proposed_role(words, month)):
         return role
-    return Role.OTHER if _NO_MONEY.search(words) or proposed_role(words) is Role.OTHER else None
+    return Role.OTHER if _NOT_MONEY.search(words) or proposed_role(words) is Role.OTHER else None
