@@ -54,14 +54,14 @@ def resolve_stem(file_stem: str) -> tuple[Period, str]:
     try:
         return read_stem(file_stem)
     except ValueError:
-        raise _no_period(file_stem) from None
+        raise _invalid_period_error(file_stem) from None
 
 
 def resolve_period(text: str) -> Period:
     """Return the period in ``text``, which must have no slug; raises UsageError."""
     period, slug = resolve_stem(text)
     if slug:
-        raise _no_period(text)
+        raise _invalid_period_error(text)
     return period
 
 
@@ -79,7 +79,7 @@ def require_applicable(item: DisclosureItem, village: Village | None, covered: P
         )
 
 
-def _no_period(text: str) -> click.UsageError:
+def _invalid_period_error(text: str) -> click.UsageError:
     return click.UsageError(
         _("「{period}」不是一个期间，请写成 2026-03、2026Q1、2026 或 2026-03-15").format(period=text)
     )

@@ -118,7 +118,7 @@ as_of_option = click.option(
 
 
 def effective_date(as_of: date | None, pinned: date | None) -> date:
-    """Return the day of judgement: the option, else the county's pinned day, else today."""
+    """Return the day against which deadlines are checked: the option, else county.yaml's, else today."""
     return as_of or pinned or china_date(datetime.now(UTC))
 
 
@@ -128,7 +128,7 @@ def day_of_lists(settings: Settings) -> date:
 
 
 def report_pinned_day(asked: date | None, settings: Settings) -> None:
-    """Say that a county which is no demonstration is judged by today, whatever day its settings name."""
+    """Warn that ``as_of`` in county.yaml is ignored for the site, unless the county is a demonstration."""
     if asked is None and settings.check_as_of != settings.as_of:
         click.echo(
             _("提醒：county.yaml 里的 as_of 对网站不起作用，网站按今天生成；不是演示请删去这一行"), err=True

@@ -1,4 +1,8 @@
-"""cunwu diff: compares two snapshots of the records, row by row."""
+"""cunwu diff: compares two snapshots of the records, row by row.
+
+A snapshot (or "state") is all data files at a commit, at the end of a day, or in a folder. A display path is
+a path as reports print it, such as content/township/village/finance/2026-03.csv.
+"""
 
 from __future__ import annotations
 
@@ -78,7 +82,7 @@ def _highlighter(comparison: SnapshotDiff) -> str:
     return highlight(tables[0].difference, tables[0].after) if tables else ""
 
 
-_CORRECTIONS = {
+_CORRECTION_FORMATS = {
     "text": corrections_text,
     "json": corrections_json,
     "html": corrections_html,
@@ -134,13 +138,15 @@ def diff(
     elif action == "driver":
         print_table_diff(names, root)
     elif is_report:
-        if form not in _CORRECTIONS:
-            raise click.UsageError(_("--corrections 的格式有：{names}").format(names="、".join(_CORRECTIONS)))
-        write_report(_CORRECTIONS[form](_corrections(root, names)), output)
+        if form not in _CORRECTION_FORMATS:
+            raise click.UsageError(
+                _("--corrections 的格式有：{names}").format(names="、".join(_CORRECTION_FORMATS))
+            )
+        write_report(_CORRECTION_FORMATS[form](_corrections(root, names)), output)
     elif form not in _FORMATS:
         raise click.UsageError(_("csv 格式要和 --corrections 一起用"))
     else:
-        comparison = _compared(root, names, periods)
+        comparison = _compare(root, names, periods)
         write_report(_FORMATS[form](comparison), output)
         if form == "text" and len(names) > 1 and all(map(DAY.fullmatch, names[:2])):
             days = " ".join(names[:2])
@@ -157,7 +163,7 @@ def _corrections(root: Path, names: tuple[str, ...]) -> CountyCorrections:
     return read_county_corrections(config, span, as_of, below)
 
 
-def _compared(root: Path, names: tuple[str, ...], periods: tuple[str, str] | None) -> SnapshotDiff:
+def _compare(root: Path, names: tuple[str, ...], periods: tuple[str, str] | None) -> SnapshotDiff:
     if not names and periods is None:
         raise click.UsageError(_("请写要比较的两个版本：提交、标签、日期（2026-06-30）或文件夹"))
     config = load_config(root, needs_private=False)
@@ -221,7 +227,7 @@ class SnapshotResolver:
     def __init__(self, config: CountyConfig, reader: BlobReader) -> None:
         self._config, self._reader = config, reader
         self._content = config.settings.content
-        self._shown = config.display_path(self._content)
+        self._content_display_path = config.display_path(self._content)
 
     def asked(self, names: Sequence[str], most: int) -> DiffArguments:
         """Read ``names`` as up to ``most`` snapshots followed by paths; raises UsageError.
@@ -237,7 +243,7 @@ class SnapshotResolver:
             snapshots.append(snapshot)
             rest.pop(0)
         if len(snapshots) < most:
-            snapshots.append(state_of_folder(self._content, self._shown, _("现在的文件夹")))
+            snapshots.append(state_of_folder(self._content, self._content_display_path, _("现在的文件夹")))
         below = tuple(self._path(name, snapshots) for name in rest)
         return DiffArguments(tuple(snapshots), tuple(path for path in below if path))
 
@@ -245,18 +251,20 @@ class SnapshotResolver:
         """Return the snapshot ``name``, None for a path; raises UsageError for a day without records."""
         commit = None if name.startswith("-") else resolve_commit(self._content, name)
         if commit is not None:
-            return state_at_commit(self._content, self._shown, commit, name, self._reader)
+            return state_at_commit(self._content, self._content_display_path, commit, name, self._reader)
         if DAY.fullmatch(name):
             return self._day(name)
         folder = Path(name).resolve()
         if not folder.is_dir() or folder.is_relative_to(self._content.resolve()):
             return None
         if (folder / "site_config" / "county.yaml").is_file():
-            return state_of_folder(load_settings(folder, needs_private=False).content, self._shown, name)
+            return state_of_folder(
+                load_settings(folder, needs_private=False).content, self._content_display_path, name
+            )
         below = folder / self._content.name
         if folder.is_relative_to(self._config.root) and not below.is_dir():
             return None
-        return state_of_folder(below if below.is_dir() else folder, self._shown, name)
+        return state_of_folder(below if below.is_dir() else folder, self._content_display_path, name)
 
     def _day(self, name: str) -> Snapshot:
         day = _parse_day(name)
@@ -266,10 +274,10 @@ class SnapshotResolver:
                 _("这份克隆只有最近一段历史（浅克隆）") if is_shallow(self._content) else _("那时还没有记录")
             )
             raise click.UsageError(_("找不到 {day} 的版本：{why}").format(day=name, why=why))
-        snapshot = state_at_commit(self._content, self._shown, commit, name, self._reader)
+        snapshot = state_at_commit(self._content, self._content_display_path, commit, name, self._reader)
         log = self._config.root / LOG
         entries = read_log(log.read_bytes())[0] if log.is_file() else []
-        return as_published(snapshot, self._content, self._shown, entries, day, self._reader)
+        return as_published(snapshot, self._content, self._content_display_path, entries, day, self._reader)
 
     def _path(self, name: str, snapshots: Sequence[Snapshot]) -> str:
         """Return a display path, "" for everything; raises UsageError for an unknown path."""

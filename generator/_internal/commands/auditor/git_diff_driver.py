@@ -21,7 +21,7 @@ from generator._internal.messages import _
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.record_path import parse_record_path
 
-_NOTHING = Path("/dev/null")
+_DEV_NULL = Path("/dev/null")
 
 
 def driver_commands(root: Path) -> tuple[str, str]:
@@ -41,7 +41,7 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
         return
     old, new = _content(arguments[1]), _content(arguments[4])
     config = load_config(root, needs_private=False)
-    path = _shown(arguments[7] if len(arguments) > 7 else arguments[0], config)
+    path = _display_path(arguments[7] if len(arguments) > 7 else arguments[0], config)
     subject = parse_record_path(path, config)
     changes = compare_versions(old, new, subject)
     kind = (
@@ -53,7 +53,7 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
     )
     villages = {village.folder: village.name for village in walk_county(config).villages}
     title = f"{villages.get(subject.village, '')} {subject.title}".strip()
-    former = _shown(arguments[0], config) if len(arguments) > 7 else ""
+    former = _display_path(arguments[0], config) if len(arguments) > 7 else ""
     file = FileDiff(subject, title, kind, redacted(changes), former)
     click.echo(file_heading(file))
     lines = list(file_lines(file)) or [_("只是写法不同（编码、换行、引号、行列顺序），记录一样")]
@@ -64,7 +64,7 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
             click.echo(line)
 
 
-def _shown(path: str, config: CountyConfig) -> str:
+def _display_path(path: str, config: CountyConfig) -> str:
     """Return the display path for a path that git gives relative to the repository's top."""
     repo_root = git_output(config.settings.content, "rev-parse", "--show-toplevel")
     return config.display_path(Path(repo_root) / path) if repo_root else path
@@ -97,4 +97,4 @@ def _lines(content: bytes | None) -> Iterator[str]:
 
 def _content(name: str) -> bytes | None:
     path = Path(name)
-    return None if path == _NOTHING else path.read_bytes()
+    return None if path == _DEV_NULL else path.read_bytes()

@@ -34,7 +34,7 @@ from generator._internal.model.shown_records import ShownVillage, read_shown
 from generator._internal.publish.private_pages import differs_by_lists, is_list_file
 from generator._internal.records.source_file import COMMITMENT_SUFFIX
 
-_SHOWN = 50
+_MAX_LISTED = 50
 _CAUSED_BY_LIST = N_("只因名单不同：那时在公示，现在已过期或不在手上")
 _DIGEST = re.compile("[0-9a-f]{64}")
 
@@ -78,12 +78,18 @@ def reproduce(commit: str, site: Path, root: Path, workers: int | None) -> None:
         raise outside_git(root)
     _require_commit(repo_root, commit)
     with (
-        tempfile.TemporaryDirectory() as work,
-        worktree(repo_root, commit, Path(work) / "county") as county,
+        tempfile.TemporaryDirectory() as temp_folder,
+        worktree(repo_root, commit, Path(temp_folder) / "county") as county,
     ):
         checkout = county / root.relative_to(repo_root)
-        _restore_private_files(checkout, Path(work).resolve(), site, load_settings(root, needs_private=False))
-        paths = BuildPaths(Path(work) / "site", Path(work) / "site-audit", Path(work) / "build" / "state")
+        _restore_private_files(
+            checkout, Path(temp_folder).resolve(), site, load_settings(root, needs_private=False)
+        )
+        paths = BuildPaths(
+            Path(temp_folder) / "site",
+            Path(temp_folder) / "site-audit",
+            Path(temp_folder) / "build" / "state",
+        )
         report = run_build(checkout, paths, as_of=day, workers=workers or os.cpu_count() or 1)
         if report.failures:
             raise SetupError(_("{name} 没有生成，不能重做").format(name=report.failures[0].name))
@@ -107,20 +113,20 @@ def _require_commit(repo_root: Path, commit: str) -> None:
     raise SetupError(problem)
 
 
-def _restore_private_files(checkout: Path, work: Path, site: Path, current: Settings) -> None:
+def _restore_private_files(checkout: Path, temp_folder: Path, site: Path, current: Settings) -> None:
     """Add to the checkout the files that are not in the public history.
 
     Unexpired lists come from the private content folder of the ``current`` settings, if any. Receipts come
-    from ``site``, where they are named by their digest. Nothing is written outside ``work``.
+    from ``site``, where they are named by their digest. It writes only below ``temp_folder``.
     """
     settings = load_settings(checkout, needs_private=False)
     private, receipts = settings.private_content, settings.receipts
-    if private is not None and private.resolve().is_relative_to(work) and not private.exists():
+    if private is not None and private.resolve().is_relative_to(temp_folder) and not private.exists():
         if current.private_content is not None and current.private_content.is_dir():
             shutil.copytree(current.private_content, private, ignore=shutil.ignore_patterns(".git"))
         else:
             private.mkdir(parents=True)
-    if receipts is None or not receipts.resolve().is_relative_to(work):
+    if receipts is None or not receipts.resolve().is_relative_to(temp_folder):
         return
     for path in _files_of(site):
         name = path.rpartition("/")[2]
@@ -136,7 +142,7 @@ def _is_caused_by_list(mismatch: SiteMismatch, lists: set[str], site: Path, rebu
     if is_list_file(mismatch.path, lists):
         return True
     if mismatch.kind == MismatchKind.DIFFERENT and mismatch.path.endswith(f"/{SHOWN}"):
-        return _public_aspects(site / mismatch.path) == _public_aspects(rebuilt / mismatch.path)
+        return _public_page_summaries(site / mismatch.path) == _public_page_summaries(rebuilt / mismatch.path)
     return mismatch.kind == MismatchKind.DIFFERENT and differs_by_lists(
         mismatch.path,
         lists,
@@ -145,8 +151,8 @@ def _is_caused_by_list(mismatch: SiteMismatch, lists: set[str], site: Path, rebu
     )
 
 
-def _public_aspects(path: Path) -> dict[str, str]:
-    """Return what a village's site says that it shows of the records that are no lists of persons."""
+def _public_page_summaries(path: Path) -> dict[str, str]:
+    """Return a village site's own summary of what it shows of each data file, except lists of persons."""
     village = read_shown(path.read_bytes()) or ShownVillage("")
     return {
         record: text for record, text in village.records.items() if not record.endswith(COMMITMENT_SUFFIX)
@@ -157,12 +163,12 @@ def _print_mismatches(
     mismatches: list[SiteMismatch], by_lists: list[SiteMismatch], commit: str, day: date
 ) -> None:
     others = [mismatch for mismatch in mismatches if mismatch not in by_lists]
-    for mismatch in others[:_SHOWN]:
+    for mismatch in others[:_MAX_LISTED]:
         click.echo(f"{mismatch.path}：{_KINDS[mismatch.kind]}")
-    if len(others) > _SHOWN:
-        click.echo(_("还有 {count} 处没有列出").format(count=len(others) - _SHOWN))
+    if len(others) > _MAX_LISTED:
+        click.echo(_("还有 {count} 处没有列出").format(count=len(others) - _MAX_LISTED))
     if by_lists:
-        for mismatch in by_lists[:_SHOWN]:
+        for mismatch in by_lists[:_MAX_LISTED]:
             click.echo(_("{path}：{what}").format(path=mismatch.path, what=_(_CAUSED_BY_LIST)))
         click.echo(
             _("名单类的 {count} 个文件不同：名单不在公开的历史里，只能核对承诺").format(count=len(by_lists))
@@ -179,8 +185,8 @@ def _files_of(site: Path) -> Mapping[str, str]:
     """Return the SHA-256 of every file by its path, as the manifests of ``site`` state them."""
     site_manifest = _manifest_of(site)
     files = dict(site_manifest.files)
-    for part in site_manifest.parts:
-        files |= _read(site / part, part).files
+    for sub_manifest in site_manifest.parts:
+        files |= _read(site / sub_manifest, sub_manifest).files
     return files
 
 

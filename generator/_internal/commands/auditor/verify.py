@@ -1,4 +1,9 @@
-"""cunwu verify: check that a published site, its log and the repository agree."""
+"""cunwu verify: check that a published site, its log and the repository agree.
+
+The log is the hash-chained list of all releases. A list is a list of persons, which is deleted after its
+display period; its commitment is the salted hash that stays. A purge rewrites the git history to remove
+leaked personal data.
+"""
 
 from __future__ import annotations
 
@@ -65,7 +70,7 @@ from generator._internal.reports.finding_json import finding_as_dict
 from generator._internal.reports.finding_text import line_with_file
 from generator._internal.system.packed_paths import PackedPaths
 
-_SHOWN = 50
+_MAX_LISTED = 50
 
 
 @click.command()
@@ -115,21 +120,21 @@ def verify(
     unread = 0
     if site:
         notes.append(_("网站：{site}").format(site=site))
-        watched, today = ExpiryWatcher(read, withheld), _today(root)
+        expiry_watcher, today = ExpiryWatcher(read, withheld), _today(root)
         folder_check = (
             None
             if folder is None
             else FolderVerifier(folder, verify_cache_of(root, site, reads_all), today=today)
         )
-        mismatches = list(verify_site(watched, names, folder_check))
+        mismatches = list(verify_site(expiry_watcher, names, folder_check))
         if folder_check is not None:
-            watched.days |= folder_check.days
+            expiry_watcher.days |= folder_check.days
             unread += folder_check.unread
-        findings += watched.with_expiry_findings(mismatches, today)
+        findings += expiry_watcher.with_expiry_findings(mismatches, today)
         findings += _check_commitments(root, read, names, entries, notes)
     manifest = manifest_of_site(read) if site else None
-    facts = manifest.facts if manifest is not None else None
-    findings += verify_log(log, manifest.root if manifest is not None else None, facts=facts)
+    manifest_metadata = manifest.facts if manifest is not None else None
+    findings += verify_log(log, manifest.root if manifest is not None else None, facts=manifest_metadata)
     if log is not None:
         notes.append(
             _("日志 {count} 条，校验值 {head}").format(
@@ -145,10 +150,12 @@ def verify(
         findings += verify_growth(older.read_bytes(), log or b"")
     if head:
         findings += verify_head(entries, head)
-    signing = list(_check_signatures(root, entries, read, notes, skipped))
+    signature_findings = list(_check_signatures(root, entries, read, notes, skipped))
     # Where signatures have just become required, this check must not stop the publication that signs.
     findings += (
-        finding for finding in signing if site or finding.code != "log-unsigned" or not predates_signing(root)
+        finding
+        for finding in signature_findings
+        if site or finding.code != "log-unsigned" or not predates_signing(root)
     )
     if authority is not None:
         findings += verify_timestamps(entries, read, authority, notes.append)
@@ -290,17 +297,17 @@ def _check_history(
 
 def _print_report(findings: list[Finding], notes: list[str], form: str, *, is_whole: bool) -> None:
     if form == "json":
-        facts = {"told": notes, "findings": [finding_as_dict(finding) for finding in findings]}
-        click.echo(json.dumps(facts, ensure_ascii=False, indent=1))
+        report = {"told": notes, "findings": [finding_as_dict(finding) for finding in findings]}
+        click.echo(json.dumps(report, ensure_ascii=False, indent=1))
         return
     for line in notes:
         click.echo(line)
     errors = sum(finding.is_error for finding in findings)
-    for finding in sorted(findings, key=lambda finding: not finding.is_error)[:_SHOWN]:
+    for finding in sorted(findings, key=lambda finding: not finding.is_error)[:_MAX_LISTED]:
         click.echo(line_with_file(finding))
-    if len(findings) > _SHOWN:
+    if len(findings) > _MAX_LISTED:
         click.echo(
-            _("还有 {count} 处没有列出，用 --format json 全部列出").format(count=len(findings) - _SHOWN)
+            _("还有 {count} 处没有列出，用 --format json 全部列出").format(count=len(findings) - _MAX_LISTED)
         )
     if len(findings) > errors:
         click.echo(_("提醒 {count} 处，不影响核对的结果").format(count=len(findings) - errors))

@@ -108,19 +108,19 @@ def attach(
     if reason:
         raise click.UsageError(_("--reason 要和 --erase 一起写"))
     county = walk_county(config)
-    given_village = resolve_village(county, village) if village else None
+    chosen_village = resolve_village(county, village) if village else None
     if unused:
         _print_unused(config, county)
         return
     if lists:
-        _print_receipts(config, county, given_village, item, period)
+        _print_receipts(config, county, chosen_village, item, period)
         return
     if not detach and not files:
         raise click.UsageError(_("请写明要附的照片或 PDF"))
-    if given_village is None or not item or not period:
+    if chosen_village is None or not item or not period:
         raise click.UsageError(_("请用 --village、--item、--period 写明附在哪里"))
     target = ReceiptTarget(
-        given_village, _item(config, item, period), period, tuple(row.split(",")) if row else ()
+        chosen_village, _item(config, item, period), period, tuple(row.split(",")) if row else ()
     )
     if detach:
         _write(config, detach_receipt(config, target, detach.lower()), is_detached=True)
@@ -211,9 +211,9 @@ def _write(config: CountyConfig, outcome: AttachResult, *, is_detached: bool) ->
 
 
 def _print_receipts(
-    config: CountyConfig, county: County, given_village: Village | None, item: str, period: str
+    config: CountyConfig, county: County, chosen_village: Village | None, item: str, period: str
 ) -> None:
-    villages = county.villages if given_village is None else (given_village,)
+    villages = county.villages if chosen_village is None else (chosen_village,)
     name = _item(config, item, period).name if item and period else item
     count = 0
     for reference in named_receipts(config, villages):

@@ -1,4 +1,9 @@
-"""Formats the section of an import report that covers text documents."""
+"""Formats the section of an import report that covers text documents.
+
+A document is a disclosure stored as YAML, read from a Word file or text; its ``parts`` are the tables inside
+it. A source line's disposition is what became of it: used (TAKEN), understood as a title or signature, left
+out, or not yet assigned (OPEN).
+"""
 
 from __future__ import annotations
 
@@ -18,7 +23,7 @@ _STATES = {
     "held": N_("没有写 {path}：先改正上面的错误"),
 }
 _DRY_STATES = _STATES | {"new": N_("将新写 {path}"), "replaced": N_("将换写 {path}")}
-_SHOWN_LENGTH, _SHOWN_MISSING = 30, 8
+_MAX_VALUE_LENGTH, _MAX_MISSING_LISTED = 30, 8
 
 
 def document_facts(document: ImportedDocument) -> dict[str, object]:
@@ -34,7 +39,7 @@ def document_facts(document: ImportedDocument) -> dict[str, object]:
         "path": table.target.display_path,
         "state": table.state,
         "register": table.register,
-        "fields": _shown_fields(document),
+        "fields": _printable_fields(document),
         "account": [
             {"line": line.number, "fate": line.disposition, "fields": list(line.fields), "why": line.why}
             for line in document.lines
@@ -42,7 +47,7 @@ def document_facts(document: ImportedDocument) -> dict[str, object]:
     }
 
 
-def _shown_fields(document: ImportedDocument) -> dict[str, str]:
+def _printable_fields(document: ImportedDocument) -> dict[str, str]:
     """Return the fields by the names that --set takes; none if something personal was found in them."""
     if document.table.hidden:
         return {}
@@ -56,23 +61,25 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> It
         text = _((_DRY_STATES if is_dry else _STATES)[table.state]).format(path=table.target.display_path)
         title = f"{draft.village.name} {draft.item.title} {draft.period.title}"
         yield _("{title}：{text}").format(title=title, text=text)
-        for name, text in _shown_fields(document).items():
+        for name, text in _printable_fields(document).items():
             if "." not in name:
                 words = " ".join(text.split())
-                cut = words if len(words) <= _SHOWN_LENGTH else f"{words[:_SHOWN_LENGTH]}…"
+                cut = words if len(words) <= _MAX_VALUE_LENGTH else f"{words[:_MAX_VALUE_LENGTH]}…"
                 yield "  " + _("{title}：{text}").format(title=name, text=cut)
-        for part in draft.item.parts:
-            if count := len(rows_of(document.fields, part)):
-                yield "  " + _("{title}：{text}").format(title=part, text=_("{count} 行").format(count=count))
+        for list_name in draft.item.parts:
+            if count := len(rows_of(document.fields, list_name)):
+                yield "  " + _("{title}：{text}").format(
+                    title=list_name, text=_("{count} 行").format(count=count)
+                )
         missing = [finding.cell for finding in table.findings if finding.finding.code == "cell-required"]
         if missing:
-            options = " ".join(f"--set {name}=…" for name in missing[:_SHOWN_MISSING])
+            options = " ".join(f"--set {name}=…" for name in missing[:_MAX_MISSING_LISTED])
             yield "  " + _("原文没有写或认不准的，请这样补上：{options}").format(options=options)
         twice = [finding.cell for finding in table.findings if finding.finding.code == "key-duplicate"]
-        for part in dict.fromkeys(name.partition(".")[0] for name in (*missing, *twice) if "." in name):
+        for list_name in dict.fromkeys(name.partition(".")[0] for name in (*missing, *twice) if "." in name):
             yield "  " + _(
                 "「{part}」没有记数的，用 --set {part}=无 不填；去掉一行，用 --set {part}.2=无"
-            ).format(part=part)
+            ).format(part=list_name)
         dispositions = Counter(line.disposition for line in document.lines)
         counts = {
             disposition: dispositions[disposition] for disposition in (TAKEN, UNDERSTOOD, LEFT_OUT, OPEN)

@@ -1,4 +1,9 @@
-"""cunwu import FOLDER: bulk-imports old files by village, and reports what needs attention."""
+"""cunwu import FOLDER: bulk-imports old files by village, and reports what needs attention.
+
+In a report, ``placed`` are the recognised tables, ``following`` the existing ones whose balances are
+recomputed, and ``nothing`` the periods with nothing to report. A table ``is_sound`` if it can be written, and
+``is_proved`` if its sums agree with a total, a balance or a bank figure. The register is publications.csv.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +33,7 @@ from generator._internal.model.period import Period
 from generator._internal.model.resource import UNSTATED
 
 _PROGRESS_STEP = 100
-_SHOWN_NAMES = 20
+_MAX_NAMES_LISTED = 20
 _SECTIONS = {
     "errors": N_("要改的（改好再导入一次，已经收下的不会重复）"),
     "waiting": N_("等前面的账（表里没有余额，前面的收下以后才算得出）"),
@@ -47,8 +52,8 @@ _SECTIONS = {
 class FolderReport:
     """What is kept of the villages' reports: a county's five years would not fit in memory.
 
-    ``facts`` are those of ``--format json``; they and ``findings`` are gathered only if it starts with a key.
-    ``outcomes`` has one for each file that was found.
+    ``facts`` is the output of ``--format json``; it and ``findings`` are filled only if it starts non-empty.
+    ``outcomes`` counts the files by what became of them.
     """
 
     facts: dict[str, Any]
@@ -102,18 +107,21 @@ class FolderReport:
     def _count_files(self, report: ImportReport, files: Sequence[str]) -> None:
         """Give each file its outcome, and count a sheet that gave no table as one that is held back."""
         tables = [*report.placed, *(document.table for document in report.documents)]
-        taken = {file for table in tables if table.is_sound for file, _sheet in table.sheets}
-        taken |= {empty.file for empty in report.nothing}
-        drafted = {sheet for table in tables for sheet in table.sheets}
+        imported_files = {file for table in tables if table.is_sound for file, _sheet in table.sheets}
+        imported_files |= {empty.file for empty in report.nothing}
+        table_sheets = {sheet for table in tables for sheet in table.sheets}
         errors = {(file, r.sheet) for file, r in report.findings if r.finding.is_error}
         # An error of the whole file is counted with its tables, if it has any.
-        refused = errors - drafted - {(file, "") for file, _sheet in drafted}
-        held = {file for table in tables if not table.is_sound for file, _sheet in table.sheets}
-        held |= {file for file, _sheet in refused}
+        refused = errors - table_sheets - {(file, "") for file, _sheet in table_sheets}
+        failed_files = {file for table in tables if not table.is_sound for file, _sheet in table.sheets}
+        failed_files |= {file for file, _sheet in refused}
         self.counts["held"] += len(refused)
-        self.sections["empty"] += [file for file in files if file not in taken and file not in held]
+        self.sections["empty"] += [
+            file for file in files if file not in imported_files and file not in failed_files
+        ]
         self.outcomes.update(
-            "refused" if file not in taken else "partly" if file in held else "taken" for file in files
+            "refused" if file not in imported_files else "partly" if file in failed_files else "taken"
+            for file in files
         )
 
     def lines(self, *, is_dry: bool) -> Iterator[str]:
@@ -174,8 +182,8 @@ def _outcome(table: ImportedTable) -> str:
 
 
 def _shortened(names: Sequence[str]) -> list[str]:
-    rest = _("还有 {count} 个，用 --format json 全部列出").format(count=len(names) - _SHOWN_NAMES)
-    return [*names[:_SHOWN_NAMES], *([rest] if names[_SHOWN_NAMES:] else [])]
+    rest = _("还有 {count} 个，用 --format json 全部列出").format(count=len(names) - _MAX_NAMES_LISTED)
+    return [*names[:_MAX_NAMES_LISTED], *([rest] if names[_MAX_NAMES_LISTED:] else [])]
 
 
 def _by_series(tables: Sequence[ImportedTable]) -> Mapping[str, list[ImportedTable]]:
@@ -189,7 +197,7 @@ def _by_series(tables: Sequence[ImportedTable]) -> Mapping[str, list[ImportedTab
 def _period_lines(tables: Sequence[ImportedTable], *, is_following: bool = False) -> Iterator[str]:
     text = _("{title}：{periods}，结余跟着改") if is_following else _("{title}：{periods}")
     for title, series in _by_series(tables).items():
-        yield text.format(title=title, periods=_runs([table.draft.period for table in series]))
+        yield text.format(title=title, periods=_period_ranges([table.draft.period for table in series]))
 
 
 def _gap_lines(report: ImportReport) -> Iterator[str]:
@@ -209,10 +217,10 @@ def _gap_lines(report: ImportReport) -> Iterator[str]:
             if period not in known and not (folder / f"{period.text}.csv").exists():
                 missing.append(period)
         if missing:
-            yield _("{title}：{periods}").format(title=title, periods=_runs(missing))
+            yield _("{title}：{periods}").format(title=title, periods=_period_ranges(missing))
 
 
-def _runs(periods: Sequence[Period]) -> str:
+def _period_ranges(periods: Sequence[Period]) -> str:
     """Return 2021-01～2021-11、2022-03 for periods in any order."""
     runs: list[list[Period]] = []
     for period in sorted(set(periods), key=lambda period: (period.start, period.end)):

@@ -1,4 +1,11 @@
-"""Formats the report of an import, as JSON or as text."""
+"""Formats the report of an import, as JSON or as text.
+
+The ``*_facts`` functions return JSON objects, the ``*_lines`` functions text. In a report, ``placed`` are the
+recognised tables (a ``draft`` is the parsed content), ``following`` the existing ones whose balances are
+recomputed, ``nothing`` the periods with nothing to report, and ``read_back`` the values filled in by rule. A
+cell's disposition says whether it was imported; the ``account_*`` functions report these. A table is proved
+if its sums agree with a total, a balance or a bank figure. The register is publications.csv.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +29,7 @@ from generator._internal.model.finding import Finding
 from generator._internal.reports.finding_json import finding_as_dict
 from generator._internal.reports.finding_text import SHOWN_ALIKE, finding_lines
 
-_SHOWN_ROWS = 10
+_MAX_ROWS_LISTED = 10
 _FORMS = {"picture": N_("照片")}
 _STATES = {
     "new": N_("新写 {path}，{rows} 行"),
@@ -41,7 +48,7 @@ def report_facts(report: ImportReport) -> dict[str, object]:
     """Return what ``--format json`` prints."""
     return {
         "rows": [row for imported in report.placed for row in imported.rows()],
-        "findings": [_finding_facts(file, finding) for file, finding in report.all_findings()],
+        "findings": [_finding_json(file, finding) for file, finding in report.all_findings()],
         "skipped": [
             {
                 "file": file,
@@ -54,7 +61,7 @@ def report_facts(report: ImportReport) -> dict[str, object]:
             for file, skipped in report.skipped
         ],
         "files": [{"file": file, "form": form} for file, form in report.forms.items()],
-        "tables": [_table_facts(imported) for imported in report.placed],
+        "tables": [_table_json(imported) for imported in report.placed],
         "nothing": [
             {
                 "file": empty.file,
@@ -68,7 +75,7 @@ def report_facts(report: ImportReport) -> dict[str, object]:
             for empty in report.nothing
         ],
         "filled": [
-            _finding_facts(file, finding) | {"severity": "note"} for file, finding in report.read_back()
+            _finding_json(file, finding) | {"severity": "note"} for file, finding in report.read_back()
         ],
         "account": account_facts(report),
         **following_facts(report),
@@ -76,7 +83,7 @@ def report_facts(report: ImportReport) -> dict[str, object]:
     }
 
 
-def _finding_facts(file: str, finding: CellFinding) -> dict[str, object]:
+def _finding_json(file: str, finding: CellFinding) -> dict[str, object]:
     return {
         "file": file,
         "sheet": finding.sheet,
@@ -85,7 +92,7 @@ def _finding_facts(file: str, finding: CellFinding) -> dict[str, object]:
     }
 
 
-def _table_facts(imported: ImportedTable) -> dict[str, object]:
+def _table_json(imported: ImportedTable) -> dict[str, object]:
     draft = imported.draft
     changes = imported.target.difference
     return {
@@ -161,7 +168,7 @@ def _register_lines(report: ImportReport, imported: ImportedTable | EmptyPeriod)
         yield "  " + _("公开登记簿：{line}").format(line=imported.register)
         return
     findings = (finding.finding for _file, finding in report.all_findings())
-    asked = next(
+    reminder = next(
         (
             f
             for f in findings
@@ -171,9 +178,9 @@ def _register_lines(report: ImportReport, imported: ImportedTable | EmptyPeriod)
         ),
         None,
     )
-    if asked is not None and imported.entry is not None:
+    if reminder is not None and imported.entry is not None:
         text = _("下一步，请在 {path} 补一行：{line} （{missing}照实际的改）")
-        yield "  " + text.format_map({**asked.facts, "line": proposed_line(imported.entry)})
+        yield "  " + text.format_map({**reminder.facts, "line": proposed_line(imported.entry)})
 
 
 def _filled_lines(report: ImportReport, file: str) -> Iterator[str]:
@@ -191,15 +198,15 @@ def _filled_lines(report: ImportReport, file: str) -> Iterator[str]:
 def _with_cell(finding: CellFinding) -> Finding:
     """Return a finding with its cell in the clerk's sheet, or its line in a text file."""
     cell = _("第 {line} 行").format(line=finding.cell) if finding.cell.isdigit() else finding.cell
-    return _placed(finding, cell, line=None)
+    return _with_label(finding, cell, line=None)
 
 
 def report_findings(report: ImportReport) -> list[Finding]:
     """Return the findings of an import, each in the clerk's file, for the formats of ``check``."""
-    return [_placed(finding, finding.cell, file=file) for file, finding in report.all_findings()]
+    return [_with_label(finding, finding.cell, file=file) for file, finding in report.all_findings()]
 
 
-def _placed(finding: CellFinding, cell: str, **changes: Any) -> Finding:
+def _with_label(finding: CellFinding, cell: str, **changes: Any) -> Finding:
     label = f"{finding.sheet} {cell}" if finding.sheet or cell else ""
     return replace(finding.finding, place=replace(finding.finding.place, label=label, **changes))
 
@@ -223,13 +230,13 @@ def _skipped_lines(report: ImportReport, file: str) -> Iterator[str]:
 
 def _ranges(rows: Sequence[int]) -> str:
     """Return 1–3、5 for rows in order: a form may end in a thousand blank ones."""
-    parts: list[list[int]] = []
+    runs: list[list[int]] = []
     for row in rows:
-        if parts and row == parts[-1][-1] + 1:
-            parts[-1] = [parts[-1][0], row]
+        if runs and row == runs[-1][-1] + 1:
+            runs[-1] = [runs[-1][0], row]
         else:
-            parts.append([row])
-    return "、".join("–".join(map(str, part)) for part in parts)
+            runs.append([row])
+    return "、".join("–".join(map(str, run)) for run in runs)
 
 
 def _difference_lines(imported: ImportedTable) -> Iterator[str]:
@@ -245,18 +252,20 @@ def _difference_lines(imported: ImportedTable) -> Iterator[str]:
         return ",".join(row)
 
     for sign, rows in (("+", changes.added), ("-", changes.removed)):
-        yield from (f"  {sign} {row_text(row)}" for row in rows[:_SHOWN_ROWS])
-        if len(rows) > _SHOWN_ROWS:
-            yield "  " + _("{sign} 还有 {count} 行").format(sign=sign, count=len(rows) - _SHOWN_ROWS)
-    for before, after in changes.changed[:_SHOWN_ROWS]:
+        yield from (f"  {sign} {row_text(row)}" for row in rows[:_MAX_ROWS_LISTED])
+        if len(rows) > _MAX_ROWS_LISTED:
+            yield "  " + _("{sign} 还有 {count} 行").format(sign=sign, count=len(rows) - _MAX_ROWS_LISTED)
+    for before, after in changes.changed[:_MAX_ROWS_LISTED]:
         columns = [name for name, old, new in zip(names, before, after, strict=True) if old != new]
         if imported.draft.item.is_private:
             yield "  ~ " + row_text(after) + "：" + "、".join(columns)
         else:
             pairs = zip(names, before, after, strict=True)
             yield "  ~ " + "，".join(f"{name} {old}→{new}" for name, old, new in pairs if old != new)
-    if len(changes.changed) > _SHOWN_ROWS:
-        yield "  " + _("{sign} 还有 {count} 行").format(sign="~", count=len(changes.changed) - _SHOWN_ROWS)
+    if len(changes.changed) > _MAX_ROWS_LISTED:
+        yield "  " + _("{sign} 还有 {count} 行").format(
+            sign="~", count=len(changes.changed) - _MAX_ROWS_LISTED
+        )
     if changes.followed:
         yield "  " + _("另有 {count} 行只是结余或合计跟着变").format(count=len(changes.followed))
     if changes.is_reordered:
@@ -264,11 +273,11 @@ def _difference_lines(imported: ImportedTable) -> Iterator[str]:
 
 
 def following_facts(report: ImportReport) -> dict[str, object]:
-    """Return what ``--format json`` says of the tables that follow; nothing when there are none."""
-    return {"following": list(map(_facts, report.following))} if report.following else {}
+    """Return what ``--format json`` says of the recomputed tables; nothing when there are none."""
+    return {"following": list(map(_recomputed_table_json, report.following))} if report.following else {}
 
 
-def _facts(table: ImportedTable) -> dict[str, object]:
+def _recomputed_table_json(table: ImportedTable) -> dict[str, object]:
     draft = table.draft
     return {
         "village": draft.village.slug,
@@ -277,14 +286,14 @@ def _facts(table: ImportedTable) -> dict[str, object]:
         "slug": draft.slug,
         "path": table.target.display_path,
         "state": table.state,
-        "rows": _moved_rows(table),
+        "rows": _changed_row_count(table),
         "register": table.register,
         "registered": table.is_registered,
     }
 
 
 def following_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
-    """Yield the outcome of each table that follows."""
+    """Yield the outcome of each existing table whose balances are recomputed."""
     for table in report.following:
         if not table.is_sound:
             text = _("加 --replace 时，{path} 有 {rows} 行的结余或合计跟着改")
@@ -294,7 +303,7 @@ def following_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
             text = _("跟着改了 {path}，{rows} 行的结余或合计")
         draft = table.draft
         title = f"{draft.village.name} {draft.item.title} {draft.period.title}"
-        text = text.format(path=table.target.display_path, rows=_moved_rows(table))
+        text = text.format(path=table.target.display_path, rows=_changed_row_count(table))
         yield _("{title}：{text}").format(title=title, text=text)
         if table.is_registered:
             yield "  " + _("公开登记簿：{line}").format(line=table.register)
@@ -303,17 +312,17 @@ def following_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
             yield "  " + text.format(missing="、".join(table.entry.missing), line=table.register)
 
 
-def _moved_rows(table: ImportedTable) -> int:
+def _changed_row_count(table: ImportedTable) -> int:
     changes = table.target.difference
     return len(changes.added) + len(changes.changed) + len(changes.followed)
 
 
 def account_facts(report: ImportReport) -> list[dict[str, object]]:
     """Return the disposition of every filled cell, in spans of one column."""
-    return [_span_facts(file, span) for file, span in report.dispositions]
+    return [_span_json(file, span) for file, span in report.dispositions]
 
 
-def _span_facts(file: str, span: CellSpan) -> dict[str, object]:
+def _span_json(file: str, span: CellSpan) -> dict[str, object]:
     place = {"file": file, "sheet": span.sheet, "cells": span.cells}
     return place | {"count": span.count, "fate": span.disposition.value, "why": span.why}
 
@@ -323,20 +332,20 @@ def verdict_facts(table: ImportedTable) -> dict[str, object]:
     return {
         "proved": table.is_proved,
         "proved_by": [witness.value for witness in table.verdict.witnesses if table.is_proved],
-        "sums": [_tally_facts(sums) for sums in table.verdict.tallies],
+        "sums": [_sums_json(sums) for sums in table.verdict.tallies],
         "read_back": list(read_back_lines(table)),
     }
 
 
-def _tally_facts(sums: TableSums) -> dict[str, object]:
-    facts: dict[str, object] = {"names": list(sums.names), "rows": sums.incomes + sums.expenses}
+def _sums_json(sums: TableSums) -> dict[str, object]:
+    result: dict[str, object] = {"names": list(sums.names), "rows": sums.incomes + sums.expenses}
     if sums.opening is None:
-        facts["total"] = _plain(sums.result)
+        result["total"] = _plain(sums.result)
     else:
         amounts = {"opening": sums.opening, "income": sums.income, "expense": sums.expense}
-        facts |= {name: _plain(amount) for name, amount in {**amounts, "closing": sums.result}.items()}
-    given = sums.given
-    return facts | {"given": _plain(given.amount) if given else None, "outstanding": sums.outstanding()}
+        result |= {name: _plain(amount) for name, amount in {**amounts, "closing": sums.result}.items()}
+    figure = sums.given
+    return result | {"given": _plain(figure.amount) if figure else None, "outstanding": sums.outstanding()}
 
 
 def _plain(amount: Decimal) -> str:
@@ -344,19 +353,19 @@ def _plain(amount: Decimal) -> str:
 
 
 def account_lines(report: ImportReport, file: str) -> Iterator[str]:
-    """Yield how many cells of each sheet of a file met each disposition."""
+    """Yield how many cells of each sheet of a file have each disposition."""
     counts: dict[str, Counter[str]] = {}
     for source, span in report.dispositions:
         if source == file:
             counts.setdefault(span.sheet, Counter())[span.disposition] += span.count
     for sheet, by_disposition in counts.items():
-        parts = (
+        phrases = (
             _("{count} 格{use}").format(count=by_disposition[disposition], use=_(words))
             for disposition, words in DISPOSITION_WORDS.items()
             if by_disposition[disposition]
         )
         text = _("{sheet} 有内容的 {count} 格：{parts}")
-        yield "  " + text.format(sheet=sheet, count=by_disposition.total(), parts=_("；").join(parts))
+        yield "  " + text.format(sheet=sheet, count=by_disposition.total(), parts=_("；").join(phrases))
 
 
 def read_back_lines(table: ImportedTable) -> Iterator[str]:

@@ -1,4 +1,8 @@
-"""cunwu import: converts clerks' sheets into record files, or reports what to correct."""
+"""cunwu import: converts clerks' sheets into record files, or reports what to correct.
+
+``given_*`` means given on the command line. A figure is an amount, such as a bank balance, to reconcile a
+table with.
+"""
 
 from __future__ import annotations
 
@@ -88,7 +92,9 @@ def given_figures(figures: Sequence[str], reason: str) -> tuple[GivenFigure, ...
     return tuple(found)
 
 
-def _numbers(_context: click.Context, _option: click.Parameter, texts: tuple[str, ...]) -> frozenset[int]:
+def _parse_line_numbers(
+    _context: click.Context, _option: click.Parameter, texts: tuple[str, ...]
+) -> frozenset[int]:
     numbers: set[int] = set()
     for text in map(str.strip, re.split("[,，、]", ",".join(texts)) if texts else ()):
         match = _RANGE.fullmatch(text)
@@ -102,7 +108,7 @@ leave_out_option = click.option(
     "--leave-out",
     "left_out",
     multiple=True,
-    callback=_numbers,
+    callback=_parse_line_numbers,
     metavar=N_("段号"),
     help=N_("文书里没有着落的这几段不收，例如 5,8-12"),
 )
@@ -110,7 +116,7 @@ keep_option = click.option(
     "--keep",
     "kept",
     multiple=True,
-    callback=_numbers,
+    callback=_parse_line_numbers,
     metavar=N_("段号"),
     help=N_("文书里没有着落的这几段，照原样放进正文或说明"),
 )
@@ -218,7 +224,7 @@ def import_sheets(
         keeps_folders=True,
         masks_names=masks_names,
     )
-    given, files = files, files_in(files)
+    named_paths, files = files, files_in(files)
     names = distinct_names(files)
     if mark is not None:
         require_outside(mark, config)
@@ -228,8 +234,8 @@ def import_sheets(
     day = effective_date(as_of, config.settings.as_of)
     run = DocumentImport(config, county, options, day, LineChoices(left_out, kept))
     # A figure from a passbook is about one table, which the report on a folder would not show.
-    if any(path.is_dir() for path in given) and not figures:
-        _import_folders(given, files, run, mark, form, output)
+    if any(path.is_dir() for path in named_paths) and not figures:
+        _import_folders(named_paths, files, run, mark, form, output)
         return
     report = import_documents(sources, run)
     write_report(_render_report(report, form, is_dry=dry_run), output)
@@ -241,7 +247,7 @@ def import_sheets(
 
 
 def _import_folders(
-    given: Sequence[Path],
+    named_paths: Sequence[Path],
     files: Sequence[Path],
     run: DocumentImport,
     mark: Path | None,
@@ -249,7 +255,9 @@ def _import_folders(
     output: Path | None,
 ) -> None:
     summary = FolderReport({} if form == "text" else report_facts(ImportReport()))
-    for batch, report in import_folder(folder_files(given, files), unread_in(given, files), run, summary):
+    for batch, report in import_folder(
+        folder_files(named_paths, files), unread_in(named_paths, files), run, summary
+    ):
         for written in _annotated({file.path: file.name for file in batch}, report, mark) if mark else ():
             click.echo(_("要改的地方标在 {path}").format(path=written), err=True)
     lines = list(summary.lines(is_dry=not run.options.writes))
@@ -260,14 +268,16 @@ def _import_folders(
 
 def _render_report(report: ImportReport, form: str, *, is_dry: bool) -> str:
     """Return the report in the requested format."""
-    facts = report_facts(report) if form == "json" else {}
+    json_report = report_facts(report) if form == "json" else {}
     lines = [] if form == "json" else list(report_lines(report, is_dry=is_dry))
-    return _rendered(facts, report_findings(report), lines, form)
+    return _rendered(json_report, report_findings(report), lines, form)
 
 
-def _rendered(facts: Mapping[str, Any], findings: Sequence[Finding], lines: Sequence[str], form: str) -> str:
+def _rendered(
+    json_report: Mapping[str, Any], findings: Sequence[Finding], lines: Sequence[str], form: str
+) -> str:
     if form == "json":
-        return json.dumps(facts, ensure_ascii=False, indent=1) + "\n"
+        return json.dumps(json_report, ensure_ascii=False, indent=1) + "\n"
     if form == "text":
         return "".join(f"{line}\n" for line in lines)
     from generator._internal.reports.report_formats import REPORTS
@@ -306,13 +316,13 @@ def _given_mapping(mappings: Sequence[str], constants: Sequence[str]) -> ColumnM
             values[name.strip(), spelling.strip()] = right
         else:
             columns[left] = right
-    fixed = {}
+    fixed_values = {}
     for constant in constants:
         left, separator, right = (part.strip() for part in constant.partition("="))
         if not separator or not left or not right:
             raise click.UsageError(_("--set 要写成「列名=内容」，「{text}」不是").format(text=constant))
-        fixed[left] = right
-    return ColumnMapping(columns, values, fixed)
+        fixed_values[left] = right
+    return ColumnMapping(columns, values, fixed_values)
 
 
 def require_outside(folder: Path, config: CountyConfig) -> None:

@@ -14,12 +14,14 @@ from generator._internal.importer.folders.sort_files import FolderFile
 from generator._internal.importer.recognise.identity.other_books import VOID
 from generator._internal.messages import _
 
-# Photographs and PDFs beside the books are mostly receipts, so they are read only when they are named.
-_TAKEN = frozenset({".xlsx", ".xlsm", ".xls", ".et", ".ods", ".csv", ".tsv", ".txt", ".fods", ".docx"})
+# Photographs and PDFs among the ledgers are mostly receipts, so they are read only when they are named.
+_IMPORTED_SUFFIXES = frozenset(
+    {".xlsx", ".xlsm", ".xls", ".et", ".ods", ".csv", ".tsv", ".txt", ".fods", ".docx"}
+)
 # What a file manager leaves in a folder, or an office program beside an open file.
-_LITTER = ("~$", ".~lock.", "._", ".DS_Store", "Thumbs.db", "desktop.ini", "__MACOSX")
+_JUNK_PREFIXES = ("~$", ".~lock.", "._", ".DS_Store", "Thumbs.db", "desktop.ini", "__MACOSX")
 _PHOTOGRAPHS = frozenset({".jpg", ".jpeg", ".png", ".heic"})
-_SHOWN_NAMES = 5
+_MAX_NAMES_LISTED = 5
 
 
 def files_in(paths: Sequence[Path]) -> tuple[Path, ...]:
@@ -27,7 +29,7 @@ def files_in(paths: Sequence[Path]) -> tuple[Path, ...]:
     files: list[Path] = []
     for path in paths:
         if path.is_dir():
-            files += _taken_from(path)
+            files += _importable_files(path)
         elif path.is_file():
             files.append(path)
         else:
@@ -49,13 +51,13 @@ def folder_files(paths: Sequence[Path], files: Sequence[Path]) -> list[FolderFil
 
 def unread_in(paths: Sequence[Path], files: Sequence[Path]) -> list[str]:
     """Return the names of what the folders hold beside ``files``; photographs, which are many, come last."""
-    taken = set(files)
+    imported = set(files)
     others = [
         (file.relative_to(path), reason)
         for path in paths
         if path.is_dir()
         for file, reason in sorted(_walk(path))
-        if file not in taken
+        if file not in imported
     ]
     others.sort(key=lambda entry: (not entry[1], entry[0].suffix.lower() in _PHOTOGRAPHS))
     return [_with_reason(file.as_posix(), reason) for file, reason in others]
@@ -66,35 +68,37 @@ def _with_reason(name: str, reason: str) -> str:
     return _("{name}（{reason}）").format(name=name, reason=reason) if reason else name
 
 
-def _taken_from(folder: Path) -> list[Path]:
+def _importable_files(folder: Path) -> list[Path]:
     entries = sorted(_walk(folder))
     found = [path for path, reason in entries if not reason]
     for path, reason in entries:
         if reason:
             click.echo(_("没有读 {name}").format(name=_with_reason(str(path), reason)), err=True)
-    taken = [path for path in found if path.suffix.lower() in _TAKEN]
-    if not taken:
+    imported = [path for path in found if path.suffix.lower() in _IMPORTED_SUFFIXES]
+    if not imported:
         raise click.UsageError(
             _("{path} 是文件夹，里面没有表格；照片和 PDF 请写出文件名").format(path=folder)
         )
-    others = [mask_digits(printable(path.name)) for path in found if path.suffix.lower() not in _TAKEN]
+    others = [
+        mask_digits(printable(path.name)) for path in found if path.suffix.lower() not in _IMPORTED_SUFFIXES
+    ]
     if others:
         text = _("{path} 里有 {count} 个文件不是表格，没有读（{names}）；要读的，请写出文件名")
-        names = "、".join(others[:_SHOWN_NAMES]) + ("…" if len(others) > _SHOWN_NAMES else "")
+        names = "、".join(others[:_MAX_NAMES_LISTED]) + ("…" if len(others) > _MAX_NAMES_LISTED else "")
         click.echo(text.format(path=printable(str(folder)), count=len(others), names=names), err=True)
-    return taken
+    return imported
 
 
 def _walk(folder: Path) -> Iterator[tuple[Path, str]]:
-    """Yield each file, and each folder that is not entered, with the reason if it is passed over."""
+    """Yield each file, and each folder that is not entered, with the reason if it is skipped."""
     for parent, folders, names in os.walk(folder, onerror=_refuse):
-        paths = [Path(parent, name) for name in (*folders, *names) if not name.startswith(_LITTER)]
-        entries = [(path, _reason_to_pass(path)) for path in paths]
+        paths = [Path(parent, name) for name in (*folders, *names) if not name.startswith(_JUNK_PREFIXES)]
+        entries = [(path, _reason_to_skip(path)) for path in paths]
         folders[:] = [path.name for path, reason in entries if not reason and path.is_dir()]
         yield from ((path, reason) for path, reason in entries if reason or not path.is_dir())
 
 
-def _reason_to_pass(path: Path) -> str:
+def _reason_to_skip(path: Path) -> str:
     if path.name.startswith("."):
         return _("名字以点开头，是隐藏的")
     if VOID in path.name:
@@ -106,7 +110,7 @@ def _reason_to_pass(path: Path) -> str:
 
 
 def _refuse(error: OSError) -> None:
-    """Raise UsageError: a folder that is passed over would look like a year without books."""
+    """Raise UsageError: a silently skipped folder would look like a year without ledgers."""
     raise click.UsageError(_("打不开文件夹 {path}").format(path=printable(str(error.filename))))
 
 

@@ -33,16 +33,16 @@ def new(village: str, item: str, period: str, root: Path) -> None:
     """Write a table's header, or a document's outline, at the record's path."""
     require_owner(root)
     config = load_config(root)
-    place = resolve_village(walk_county(config), village)
-    covered, _slug = resolve_stem(period)
-    version = resolve_item(config.catalogue, item, covered)
-    require_applicable(version, place, covered)
+    found_village = resolve_village(walk_county(config), village)
+    parsed_period, _slug = resolve_stem(period)
+    version = resolve_item(config.catalogue, item, parsed_period)
+    require_applicable(version, found_village, parsed_period)
     base = config.settings.private_content if version.is_private else config.settings.content
     if base is None:
         raise click.UsageError(
             _("「{item}」列有个人，请先在 county.yaml 写明 private_content").format(item=version.title)
         )
-    path = base / place.folder / version.name / f"{period}.{'yaml' if version.is_document else 'csv'}"
+    path = base / found_village.folder / version.name / f"{period}.{'yaml' if version.is_document else 'csv'}"
     if path.exists():
         raise click.UsageError(_("{path} 已经存在").format(path=path))
     write_atomic(path, blank_form(version).encode())

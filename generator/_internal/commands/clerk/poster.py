@@ -77,25 +77,27 @@ def poster(
         click.echo(_("site_config/county.yaml 没有填 site_url（网站地址），张贴页上没有二维码"), err=True)
     out = out or root / "build" / "posters"
     count = 0
-    for sheet in posters.print(period, items, paper=paper.lower(), most_rows=rows or MOST_ROWS):
+    for printout in posters.print(period, items, paper=paper.lower(), most_rows=rows or MOST_ROWS):
         out.mkdir(parents=True, exist_ok=True)
-        path = out / sheet.file.path
-        path.write_bytes(sheet.file.content)
-        if sheet.is_list:
-            note_poster(root, path, has_names=not (sheet.is_closed or sheet.is_held_back))
+        path = out / printout.file.path
+        path.write_bytes(printout.file.content)
+        if printout.is_list:
+            note_poster(root, path, has_names=not (printout.is_closed or printout.is_held_back))
         count += 1
-        click.echo(_("{title}：{pages} 页 {path}").format(title=sheet.title, pages=sheet.pages, path=path))
-        if sheet.is_held_back:
+        click.echo(
+            _("{title}：{pages} 页 {path}").format(title=printout.title, pages=printout.pages, path=path)
+        )
+        if printout.is_held_back:
             click.echo(_("  这张表待更正，只印了说明，没有印表"))
-        if sheet.is_lacking:
+        if printout.is_lacking:
             click.echo(_("  名单正在公示，但这台机器上缺少它，只印了户数和合计"))
-        elif sheet.is_closed:
+        elif printout.is_closed:
             click.echo(_("  名单不在公示期，只印户数和合计；还没有开始公示的，加 --as-of 张贴那天可以先印"))
-        if sheet.is_cut:
+        if printout.is_cut:
             click.echo(_("  条数太多，只印了合计；要全部印出，请加 --rows 更大的数"))
-        if sheet.missing:
+        if printout.missing:
             click.echo(
-                _("  这台机器的字体里没有这些字，印出来是空框：{letters}").format(letters=sheet.missing)
+                _("  这台机器的字体里没有这些字，印出来是空框：{letters}").format(letters=printout.missing)
             )
     if not count:
         raise click.UsageError(

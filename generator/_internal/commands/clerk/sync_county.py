@@ -1,4 +1,7 @@
-"""cunwu sync: pulls new commits, then pushes local ones with their private lists and receipts."""
+"""cunwu sync: pulls new commits, then pushes local ones with their private lists and receipts.
+
+Lists of persons and scanned receipts go through a second, private repository; ``CarryAlong`` syncs them.
+"""
 
 from __future__ import annotations
 
@@ -40,18 +43,18 @@ def sync_county(address: str, root: Path, before_push: bool, receipts: bool) -> 
     """Exchange commits with the remote, or with the one at ADDRESS from now on; exit 1 if anything stays."""
     if receipts:
         private = os.environ.get("CUNWU_PRIVATE", "")
-        along = CarryAlong(root, load_settings(root, needs_private=False), private)
-        along.exchange_receipts(is_publisher=True, repairs=bool(os.environ.get("CUNWU_NIGHT")))
-        _report(along)
+        private_sync = CarryAlong(root, load_settings(root, needs_private=False), private)
+        private_sync.exchange_receipts(is_publisher=True, repairs=bool(os.environ.get("CUNWU_NIGHT")))
+        _report(private_sync)
     elif before_push:
         try:
             settings = load_settings(root, needs_private=False)
         except SetupError:
             return  # the server refuses these settings, and says why
         forget_carried(root)
-        along = CarryAlong(root, settings, lists_address(root, address))
-        _carry(along, publishes=False)
-        along.note_arrival(address)
+        private_sync = CarryAlong(root, settings, lists_address(root, address))
+        _sync_private(private_sync, publishes=False)
+        private_sync.note_arrival(address)
     elif not _sync(root, address):
         raise SystemExit(1)
 
@@ -70,34 +73,36 @@ def _sync(root: Path, address: str) -> bool:
     if git_output(repo_root, "config", "core.hooksPath") is None:
         install_hooks(repo_root, is_server=False, force=False)
     _pull(repo_root, remote, tracked)
-    has_news = commit_of(repo_root, "HEAD") != commit_of(repo_root, tracked)
+    has_new_commits = commit_of(repo_root, "HEAD") != commit_of(repo_root, tracked)
     settings = load_settings(root, needs_private=False)
     address = push_address(repo_root)
-    along = CarryAlong(root, settings, lists_address(repo_root, address))
-    _carry(along, publishes=not has_news)
-    output = "\n".join(along.server_output)
-    if has_news:
-        words = ("push", "--quiet", "--set-upstream", "--", remote, f"{branch}:{upstream}")
-        done = try_git(repo_root, *words, extra=CARRIED)
-        output = done.stderr.decode("utf-8", "replace")
+    private_sync = CarryAlong(root, settings, lists_address(repo_root, address))
+    _sync_private(private_sync, publishes=not has_new_commits)
+    output = "\n".join(private_sync.server_output)
+    if has_new_commits:
+        arguments = ("push", "--quiet", "--set-upstream", "--", remote, f"{branch}:{upstream}")
+        process = try_git(repo_root, *arguments, extra=CARRIED)
+        output = process.stderr.decode("utf-8", "replace")
         click.echo(output, nl=False, err=True)
-        if done.returncode:
+        if process.returncode:
             return False
     # The server has committed the log meanwhile.
     _pull(repo_root, remote, tracked)
-    left = list(left_behind(root, settings, remote))
-    main = main_branch(_ask(repo_root, "ls-remote", "--symref", "--", remote, "HEAD"))
+    unsynced = list(left_behind(root, settings, remote))
+    main = main_branch(_run_remote_git(repo_root, "ls-remote", "--symref", "--", remote, "HEAD"))
     if upstream != main:
-        left.append(off_main(repo_root, main))
-    if PUBLISHING_HOOK in "\n".join((output, *along.server_output)):
-        left.append(_("送到了，但服务器的钩子没有运行，没有发布：请管理员运行 cunwu doctor"))
-    for line in left:
+        unsynced.append(off_main(repo_root, main))
+    if PUBLISHING_HOOK in "\n".join((output, *private_sync.server_output)):
+        unsynced.append(_("送到了，但服务器的钩子没有运行，没有发布：请管理员运行 cunwu doctor"))
+    for line in unsynced:
         click.echo(line, err=True)
-    # A hook that runs after the push cannot fail it, so its words are the only sign.
+    # A hook that runs after the push cannot fail it, so its output is the only sign.
     lines = (line.removeprefix("remote:").strip() for line in output.splitlines())
     is_refused = any(line.startswith(_("没有发布")) for line in lines)
-    proof = publication_proof(root, settings, address, output, has_sent=has_news or along.has_sent)
-    if left or along.notes or is_refused:
+    proof = publication_proof(
+        root, settings, address, output, has_sent=has_new_commits or private_sync.has_sent
+    )
+    if unsynced or private_sync.notes or is_refused:
         return False
     click.echo(proof.message, err=proof.has_failed)
     return not proof.has_failed
@@ -113,7 +118,7 @@ def _connect(repo_root: Path, branch: str, address: str) -> str:
         options = [word for key, value in settings.items() for word in ("-c", f"{key}={value}")]
         # A mistyped address must not replace the one that works.
         probe = [option.replace(f"remote.{remote}.", "remote.cunwu-new.", 1) for option in options]
-        _ask(repo_root, *probe, "ls-remote", "--", "cunwu-new", "HEAD")
+        _run_remote_git(repo_root, *probe, "ls-remote", "--", "cunwu-new", "HEAD")
         set_remote(repo_root, remote, location)
     if remote is None:
         raise SetupError(_("还没有远端。第一次请写上地址：cunwu sync ssh://git@服务器/srv/git/county.git"))
@@ -121,25 +126,25 @@ def _connect(repo_root: Path, branch: str, address: str) -> str:
 
 
 def _pull(repo_root: Path, remote: str, tracked: str) -> None:
-    _ask(repo_root, "fetch", "--quiet", "--prune", "--", remote)
+    _run_remote_git(repo_root, "fetch", "--quiet", "--prune", "--", remote)
     catch_up(repo_root, tracked)
 
 
-def _ask(repo_root: Path, *words: str) -> bytes:
-    done = try_git(repo_root, *words)
-    if done.returncode:
-        raise HaltError(_("连不上远端，或没有权限：{problem}").format(problem=last_line(done.stderr)))
-    return done.stdout
+def _run_remote_git(repo_root: Path, *arguments: str) -> bytes:
+    process = try_git(repo_root, *arguments)
+    if process.returncode:
+        raise HaltError(_("连不上远端，或没有权限：{problem}").format(problem=last_line(process.stderr)))
+    return process.stdout
 
 
-def _carry(along: CarryAlong, *, publishes: bool) -> None:
-    if moved_to := along.connect():
+def _sync_private(private_sync: CarryAlong, *, publishes: bool) -> None:
+    if moved_to := private_sync.connect():
         click.echo(_("名单和票据跟着记录，改送到 {address}").format(address=moved_to), err=True)
-    along.send_lists(publishes=publishes)
-    along.exchange_receipts(publishes=publishes)
-    _report(along)
+    private_sync.send_lists(publishes=publishes)
+    private_sync.exchange_receipts(publishes=publishes)
+    _report(private_sync)
 
 
-def _report(along: CarryAlong) -> None:
-    for line in (*along.server_output, *along.notes):
+def _report(private_sync: CarryAlong) -> None:
+    for line in (*private_sync.server_output, *private_sync.notes):
         click.echo(line, err=True)

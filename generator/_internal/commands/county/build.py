@@ -113,17 +113,17 @@ def build(
     clear_expired_posters(root)
     print_report(report, time.monotonic() - started)
     # The other villages are to be published, so the exit code cannot report a crash in one to the script.
-    note = BuildPaths.below(root).states / "crashed"
+    crash_marker = BuildPaths.below(root).states / "crashed"
     if report.failures:
-        note.touch()
+        crash_marker.touch()
     else:
-        note.unlink(missing_ok=True)
+        crash_marker.unlink(missing_ok=True)
     if report.failures or report.errors:
         raise SystemExit(1)
 
 
 def _staging(root: Path, address: str, endpoint: str) -> StagingUploader:
-    """Return what brings villages to a bucket; raises SetupError where that keeps old versions."""
+    """Return the uploader that stages built villages in a bucket; raises SetupError if it is versioned."""
     from generator._internal.config.county_config import load_config
     from generator._internal.publish.mirrors.bucket_client import Bucket
     from generator._internal.publish.mirrors.upload_staging import StagingUploader

@@ -73,7 +73,7 @@ def check(
     # The check needs no history, but a clerk could not commit corrections onto an unreadable HEAD.
     require_readable_head(settings.content)
     day = effective_date(as_of, settings.check_as_of)
-    below = _below(paths, root)
+    below = _display_paths(paths, root)
     has_all_roots = settings.private_content is None or settings.private_content.is_dir()
     result = check_county(
         root,
@@ -111,15 +111,15 @@ def _report_parts(
 
 def _json_parts(findings: Iterable[Finding]) -> Iterator[str]:
     """Yield the findings as JSON, one after the other."""
-    before = "["
+    separator = "["
     for finding in findings:
         text = json.dumps(finding_as_dict(finding), ensure_ascii=False, indent=1).replace("\n", "\n ")
-        yield f"{before}\n {text}"
-        before = ","
-    yield "[]\n" if before == "[" else "\n]\n"
+        yield f"{separator}\n {text}"
+        separator = ","
+    yield "[]\n" if separator == "[" else "\n]\n"
 
 
-def _below(paths: Iterable[Path], root: Path) -> tuple[str, ...]:
+def _display_paths(paths: Iterable[Path], root: Path) -> tuple[str, ...]:
     """Return the paths as findings name them; raises UsageError for one that does not exist."""
     names = []
     for path in paths:

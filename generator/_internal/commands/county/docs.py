@@ -113,9 +113,9 @@ def checks_reference() -> str:
         options = (
             f"**`{key}`**" if option.is_required else f"`{key}`" for key, option in check.options().items()
         )
-        asks = f"{_(check.title)}<br>{check.summary().replace('``', '`')}"
+        description = f"{_(check.title)}<br>{check.summary().replace('``', '`')}"
         lines.append(
-            f"| `{check.name}` | {asks} | {', '.join(options)} | `{check.name}: {check.example()}` |"
+            f"| `{check.name}` | {description} | {', '.join(options)} | `{check.name}: {check.example()}` |"
         )
     return "\n".join(lines)
 
@@ -128,13 +128,13 @@ def findings_references() -> dict[str, str]:
 def _table(codes: Mapping[str, Wording]) -> Iterator[str]:
     yield f"| {_('代号')} | {_('例子')} | {_('怎么办')} |\n|---|---|---|"
     for code, wording in codes.items():
-        (location, facts), severity = wording.example_case(), _(_SEVERITIES[wording.severity])
+        (location, placeholders), severity = wording.example_case(), _(_SEVERITIES[wording.severity])
         message, hint = (
-            _escape_markdown(_(words).format_map(facts)) for words in (wording.message, wording.hint)
+            _escape_markdown(_(text).format_map(placeholders)) for text in (wording.message, wording.hint)
         )
         prefix = f"{_escape_markdown(location)}<br>" if location else ""
         yield f'| <code id="{code}">{code}</code> {severity} | {prefix}{message} | {hint} |'
 
 
-def _escape_markdown(words: str) -> str:
-    return _MARKUP.sub(r"\\\1", escape(words, quote=False).replace("\n", " "))
+def _escape_markdown(text: str) -> str:
+    return _MARKUP.sub(r"\\\1", escape(text, quote=False).replace("\n", " "))

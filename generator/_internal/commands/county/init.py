@@ -127,7 +127,7 @@ def _answers(
     if not code or not name:
         raise click.UsageError(_("--code 和 --name 要一起写"))
     try:
-        return _given_answers(code, name, townships, start)
+        return _answers_from_options(code, name, townships, start)
     except AnswerError as error:
         raise click.UsageError(str(error)) from None
 
@@ -142,14 +142,16 @@ def _listed_answers(
         code, name = code or listed_code, name or listed_name
         if not code or not name:
             raise AnswerError(_("名单里看不出是哪一个县，请写上 --code 和 --name"))
-        answers = _given_answers(code, name, townships, start)
+        answers = _answers_from_options(code, name, townships, start)
         plan = plan_villages(rows, answers.code, answers.townships)
     except AnswerError as error:
         raise click.UsageError(str(error)) from None
     return replace(answers, townships=answers.townships + plan.townships, villages=plan.villages), plan.notes
 
 
-def _given_answers(code: str, name: str, townships: tuple[str, ...], start: date | None) -> CountyAnswers:
+def _answers_from_options(
+    code: str, name: str, townships: tuple[str, ...], start: date | None
+) -> CountyAnswers:
     county, listed = county_code(code), list[TownshipAnswer]()
     for text in townships:
         listed.append(township_answer(text, county, listed))
@@ -174,7 +176,7 @@ def _wizard(start: date) -> CountyAnswers:
             click.echo(f"   {error}")
             continue
         townships.append(township)
-        click.echo(_("   {name}，代码 {code}，文件夹 {folder}").format(**_facts(township)))
+        click.echo(_("   {name}，代码 {code}，文件夹 {folder}").format(**_township_placeholders(township)))
     return CountyAnswers(code, name, tuple(townships), start)
 
 
@@ -188,7 +190,7 @@ def _with_usage_errors(read: Callable[[str], str]) -> Callable[[str], str]:
     return answer
 
 
-def _facts(township: TownshipAnswer) -> dict[str, str]:
+def _township_placeholders(township: TownshipAnswer) -> dict[str, str]:
     return {"name": township.name, "code": township.code, "folder": township.folder}
 
 

@@ -1,4 +1,8 @@
-"""cunwu items: lists every disclosure item with its checks and institutions."""
+"""cunwu items: lists every disclosure item with its checks and institutions.
+
+An item is one thing that a village must disclose. An institution is a numbered rule of village governance
+that items serve. The register is publications.csv, whose schema is listed with the items.
+"""
 
 from __future__ import annotations
 
@@ -21,16 +25,16 @@ def items(root: Path, form: str) -> None:
     """List the catalogue, newest version of each item."""
     config = load_config(root)
     all_items = (*config.catalogue.latest(), config.catalogue.register)
-    facts = [item_facts(item, config) for item in sorted(all_items, key=lambda item: item.name)]
+    entries = [item_facts(item, config) for item in sorted(all_items, key=lambda item: item.name)]
     if form == "json":
-        click.echo(json.dumps(facts, ensure_ascii=False, indent=1))
+        click.echo(json.dumps(entries, ensure_ascii=False, indent=1))
         return
-    for fact in facts:
-        rows = "、".join(map(str, fact["institutions"]))
-        served = _("，服务第 {rows} 项制度").format(rows=rows) if rows else ""
-        if fact["name"] == config.catalogue.register.name:
-            served += _("；登记簿，不计入项数")
-        click.echo(f"{fact['name']}  {fact['title']}（{fact['category']}，{fact['cadence']}{served}）")
+    for entry in entries:
+        rows = "、".join(map(str, entry["institutions"]))
+        extra = _("，服务第 {rows} 项制度").format(rows=rows) if rows else ""
+        if entry["name"] == config.catalogue.register.name:
+            extra += _("；登记簿，不计入项数")
+        click.echo(f"{entry['name']}  {entry['title']}（{entry['category']}，{entry['cadence']}{extra}）")
     click.echo(_("共 {count} 项").format(count=len(config.catalogue.latest())))
 
 

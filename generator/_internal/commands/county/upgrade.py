@@ -1,4 +1,7 @@
-"""cunwu upgrade: previews or applies the upgrade of a county's repository to this version."""
+"""cunwu upgrade: previews or applies the upgrade of a county's repository to this version.
+
+The "engine" is this program, whose version a county's repository pins.
+"""
 
 from __future__ import annotations
 
@@ -53,7 +56,7 @@ _TITLES = {
 def upgrade(folder: Path, applies: bool, shows_diff: bool, requirement: str, shortens: bool) -> None:
     """Say what the installed engine would change in DIR, and with --apply change it."""
     if shortens:
-        _shorten(folder, applies=applies)
+        _clear_derived_cells(folder, applies=applies)
         return
     plan = plan_upgrade(folder, engine_version(), requirement)
     for line in _lines(plan, shows_diff=shows_diff):
@@ -67,17 +70,17 @@ def upgrade(folder: Path, applies: bool, shows_diff: bool, requirement: str, sho
         click.echo(_("现在什么也没有改；加上 --apply 才改"))
         return
     apply_upgrade(folder, plan)
-    taken = sum(1 for step in plan.steps if step.is_taken)
+    changed_count = sum(1 for step in plan.steps if step.is_taken)
     click.echo(
         _(
             "已从 {old} 版升级到 {new} 版，改了 {count} 个文件。请看一遍 git diff，再 git add 和 git commit"
-        ).format(old=plan.old.engine, new=plan.new.engine, count=taken)
+        ).format(old=plan.old.engine, new=plan.new.engine, count=changed_count)
     )
     # A schema that the county kept may not fit the new engine: report that now, not at the next push.
     load_config(folder)
 
 
-def _shorten(folder: Path, *, applies: bool) -> None:
+def _clear_derived_cells(folder: Path, *, applies: bool) -> None:
     """Empty the derived cells of all records, or only count the files that have any."""
     shortened = dict(shorten_county(load_config(folder, needs_private=False)))
     for path, content in shortened.items() if applies else ():

@@ -1,4 +1,8 @@
-"""cunwu privacy: scans for personal data and reports location and kind, never the value."""
+"""cunwu privacy: scans for personal data and reports location and kind, never the value.
+
+A leak is personal data where it must not be. The allowlist ("allowances") holds the leaks that a county
+accepts. A purge is an earlier rewrite of the git history that removed a leak.
+"""
 
 from __future__ import annotations
 

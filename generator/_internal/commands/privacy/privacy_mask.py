@@ -13,7 +13,7 @@ from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.redact.mask_files import masked_file
 from generator._internal.system.atomic_write import write_atomic
 
-_RECORDS = (".csv", ".yaml", ".yml")
+_DATA_SUFFIXES = (".csv", ".yaml", ".yml")
 
 
 @click.command(help=N_("把文件里和疾病、救助、孩子写在一起的姓名改成「某某」，别的不动"))
@@ -22,20 +22,22 @@ _RECORDS = (".csv", ".yaml", ".yml")
 )
 def mask(files: tuple[Path, ...]) -> None:
     """Rewrite each file; exit 1 when one of them must be reworded by hand."""
-    day, is_left = china_date(datetime.now(UTC)), False
+    day, needs_manual_edit = china_date(datetime.now(UTC)), False
     for file in files:
         path = file.resolve()
         root = county_around(path.parent) or path.parent
         is_allowed = load_allowances(root).of_file(path.relative_to(root).as_posix(), day)
         content = path.read_bytes()
-        masked = masked_file(path.name, content, is_allowed) if path.suffix.lower() in _RECORDS else None
+        masked = (
+            masked_file(path.name, content, is_allowed) if path.suffix.lower() in _DATA_SUFFIXES else None
+        )
         if masked is None:
-            is_left = True
+            needs_manual_edit = True
             click.echo(_("{file}：没法自动改写，请打开文件，把姓名改成「某某」").format(file=file), err=True)
         elif masked == content:
             click.echo(_("{file}：没有发现要遮住的姓名").format(file=file))
         else:
             write_atomic(path, masked)
             click.echo(_("{file}：已改写，请用 git diff 看一遍，再 git add").format(file=file))
-    if is_left:
+    if needs_manual_edit:
         raise SystemExit(1)

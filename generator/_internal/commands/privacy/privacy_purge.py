@@ -1,4 +1,7 @@
-"""cunwu privacy purge: takes a leaked value, or whole files, out of a repository's history."""
+"""cunwu privacy purge: takes a leaked value, or whole files, out of a repository's history.
+
+A purge commits a "record" of itself: a signed JSON file with the role, the reason and the rewritten commits.
+"""
 
 from __future__ import annotations
 
@@ -39,7 +42,7 @@ from generator._internal.privacy.scan.embedded_texts import embedded_texts
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.scan_git import scan_message
 
-_SHOWN_COMMITS = 8
+_MAX_COMMITS_LISTED = 8
 _PUSH = ("git push --force --all", "git push --force --tags")
 _NO_KIND = ("unreadable", "allowance-unused")
 _KINDS = (*(kind for kind in KINDS if kind not in _NO_KIND), "name", "other")
@@ -91,8 +94,8 @@ def purge(
     try:
         patterns = _read_patterns(root, bool(files), ask, value_from)
         paths = tuple(_path_in_repository(file) for file in files)
-        _require_plain_names(paths, patterns)
-        obstacle = _obstacle(root, patterns)
+        _require_no_leak_in_paths(paths, patterns)
+        obstacle = _why_not_rewritable(root, patterns)
         if obstacle and (yes or git_output(root, "rev-parse", "--is-inside-work-tree") != "true"):
             raise PurgeRefusedError(obstacle)
         if pushes and unsigned and not holds_lists(root):
@@ -135,7 +138,7 @@ def purge(
     is_done &= confirm_purge(root, patterns, before)
     if matches.texts and county_beside(root) is not None:
         click.echo(_("改了字的名单对不上原来的承诺，会被扣下：请在县的仓库里重新运行 cunwu privacy seal"))
-    _print_lines(_afterwards())
+    _print_lines(_follow_up_lines())
     if not (outcome.is_clean and is_done):
         raise SystemExit(1)
 
@@ -167,7 +170,7 @@ def _read_patterns(root: Path, has_files: bool, ask: bool, value_from: str | Non
     return patterns
 
 
-def _obstacle(root: Path, patterns: ValuePatterns) -> str:
+def _why_not_rewritable(root: Path, patterns: ValuePatterns) -> str:
     try:
         require_rewritable(root, patterns)
     except PurgeRefusedError as refusal:
@@ -183,7 +186,7 @@ def _path_in_repository(file: str) -> str:
     return "/".join(parts)
 
 
-def _require_plain_names(paths: tuple[str, ...], patterns: ValuePatterns) -> None:
+def _require_no_leak_in_paths(paths: tuple[str, ...], patterns: ValuePatterns) -> None:
     scanner = LeakScanner()
     for path in paths:
         if any(leak.is_error for leak in scanner.scan_name(patterns.removed_from_text(path))):
@@ -253,10 +256,10 @@ def _unread_lines(matches: SearchResult) -> Iterator[str]:
 
 
 def _first_commits(commits: tuple[str, ...]) -> str:
-    shown = "、".join(commits[:_SHOWN_COMMITS]) or _("没有")
-    if len(commits) > _SHOWN_COMMITS:
-        shown += _(" 等 {count} 个").format(count=len(commits))
-    return shown
+    text = "、".join(commits[:_MAX_COMMITS_LISTED]) or _("没有")
+    if len(commits) > _MAX_COMMITS_LISTED:
+        text += _(" 等 {count} 个").format(count=len(commits))
+    return text
 
 
 def _plan_lines(matches: SearchResult, obstacle: str) -> Iterator[str]:
@@ -283,10 +286,10 @@ def _plan_lines(matches: SearchResult, obstacle: str) -> Iterator[str]:
         yield _("  注意：历史中没有 {path}").format(path=file)
     yield ""
     yield _("执行以前：请所有人先推送改动、停止提交；不写 --push 的，先用 git fetch --all 取齐分支")
-    yield from _afterwards()
+    yield from _follow_up_lines()
 
 
-def _afterwards() -> Iterator[str]:
+def _follow_up_lines() -> Iterator[str]:
     yield _("执行以后，还要由人做：")
     yield _("  1. 所有人（包括填报台）删掉旧的克隆重新克隆：旧克隆里还有，它的推送会被服务器拒绝")
     yield _("  2. 请托管平台清理缓存、合并请求和已关闭的分支；复刻（fork）、别的远端和备份要逐个清除")

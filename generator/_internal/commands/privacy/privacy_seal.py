@@ -1,4 +1,7 @@
-"""cunwu privacy seal, expire and withhold: hash lists of persons, and delete them on expiry."""
+"""cunwu privacy seal, expire and withhold: hash lists of persons, and delete them on expiry.
+
+A list's commitment is its count, total and salted hash, which stay public after its display period ends.
+"""
 
 from __future__ import annotations
 
@@ -55,7 +58,7 @@ def expire(root: Path, as_of: date | None, dry_run: bool) -> None:
     config = load_config(root)
     day = as_of or day_of_lists(config.settings)
     if not dry_run and not config.settings.is_demo:
-        # What is deleted cannot be shown for the rest of its days.
+        # A future --as-of must not delete a list that is still due to be displayed.
         day = min(day, day_of_lists(config.settings))
     if not dry_run:
         clear_expired_posters(root)

@@ -1,4 +1,8 @@
-"""cunwu privacy sweep: removes purged data from the publishing server and its mirrors."""
+"""cunwu privacy sweep: removes purged data from the publishing server and its mirrors.
+
+A purge rewrites the git history to remove leaked personal data. An erasure is a purge or the deletion of a
+receipt, known by the digest under which the publication log lists it.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +19,7 @@ from generator._internal.messages import N_, _
 from generator._internal.model.finding import SetupError
 
 LEFT_OVER = "[purge-left]"
-_SWEPT = "cunwu-swept"
+_MARKER_FILE = "cunwu-swept"
 
 
 @click.command(
@@ -35,9 +39,9 @@ def sweep(target: Path, root: Path) -> None:
         branches: list[str] = []
         problems += _sweep_sites(root, target, erasures, branches)
         problems += sweep_other_folders(root, target, branches)
-        # Of lists and receipts the public repository has only the pages on its sites' branches.
+        # Erased lists and receipts are in the public repository only as pages on branches of built sites.
         state = [*erasures, *branches] if branches else list(record_digests(root))
-        store = _server_store(root)
+        store = _bare_repository(root)
         for top_folder in (root, *filter(None, [store])) if state else ():
             problems += _sweep_repository(top_folder, state, is_server=store is not None)
     lists = purged_lists(root, lists_folder(root))
@@ -70,21 +74,21 @@ def forget_output(root: Path) -> None:
 
 
 def sweep_other_folders(root: Path, target: Path | None, branches: list[str]) -> Iterator[str]:
-    """Yield what is left from before the purges in the folders that ``root`` published to, but ``target``.
+    """Yield a message for each publishing folder other than ``target`` that still has purged data.
 
-    They are named and not renewed: each publication adds to the log, so somebody must want it.
+    Such a folder is reported and not republished: each publication adds to the log, so a person must decide.
     """
     from generator._internal.publish.mirrors.known_mirrors import is_before, known_targets
 
     purges = _erasures(root)
     for folder in known_targets(root) if purges else ():
         if folder != target and is_before(folder, purges):
-            yield _old_folder(root, folder)
+            yield _old_folder_message(root, folder)
         elif folder != target:
             yield from _sweep_sites(root, folder, purges, branches)
 
 
-def _old_folder(root: Path, folder: Path) -> str:
+def _old_folder_message(root: Path, folder: Path) -> str:
     return _(
         "{folder} 里还是清除以前的网站。请在 {root} 里运行 cunwu build 和 "
         "cunwu publish {folder} --push；不再用的，删去整个文件夹"
@@ -146,7 +150,7 @@ def _renew_mirrors(root: Path, target: Path, served: Path, last: int, branches: 
             branches += [mirror.name] if mirror.branch else []
 
 
-def _server_store(root: Path) -> Path | None:
+def _bare_repository(root: Path) -> Path | None:
     """Return the bare repository whose hooks publish from the working clone ``root``, or None."""
     from generator._internal.git.run_git import git_output
 
@@ -172,8 +176,8 @@ def _sweep_repository(top_folder: Path, purges: Sequence[str], *, is_server: boo
     from generator._internal.git.run_git import git_output, run_git
 
     folder, state = git_folder(top_folder), "\n".join(purges)
-    note = folder / _SWEPT
-    if note.is_file() and note.read_text("utf-8") == state:
+    marker = folder / _MARKER_FILE
+    if marker.is_file() and marker.read_text("utf-8") == state:
         return
     records = proved_records(top_folder, "HEAD", "HEAD")
     main = git_output(top_folder, "symbolic-ref", "--quiet", "HEAD")
@@ -196,5 +200,5 @@ def _sweep_repository(top_folder: Path, purges: Sequence[str], *, is_server: boo
             folder=top_folder
         )
         return
-    note.write_text(state, "utf-8")
+    marker.write_text(state, "utf-8")
     click.echo(_("已删去清除以前的提交：{folder}").format(folder=top_folder))

@@ -1,4 +1,7 @@
-"""Gives a purge of the private repository the signers and the log of the public one."""
+"""Gives a purge of the private repository the signers and the log of the public one.
+
+A purge rewrites the git history to remove personal data. The private repository holds the lists of persons.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +18,7 @@ _SETTINGS = "site_config/county.yaml"
 
 
 def holds_lists(root: Path) -> bool:
-    """Return whether the repository at ``root`` is taken for that of lists: it is no county's."""
+    """Return whether ``root`` is assumed to be the private repository, as it has no county.yaml."""
     return not (root / _SETTINGS).is_file()
 
 

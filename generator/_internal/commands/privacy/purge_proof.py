@@ -1,4 +1,7 @@
-"""Verifies a purge by searching the data files and the rendered pages for the value."""
+"""Verifies a purge by searching the data files and the rendered pages for the value.
+
+A purge rewrites the git history to remove a leaked value, such as an ID number.
+"""
 
 from __future__ import annotations
 
@@ -63,8 +66,12 @@ def inspect_records(root: Path, patterns: ValuePatterns, *, draws_pages: bool = 
             county = walk_county(config)
             findings += county.findings
             day = effective_date(None, config.settings.as_of)
-            work = partial(_inspect_village, day=day, patterns=patterns if draws_pages else ValuePatterns(()))
-            for pages, found, lists in parallel_map(work, county.villages, make_state=partial(_open, root)):
+            inspect_one = partial(
+                _inspect_village, day=day, patterns=patterns if draws_pages else ValuePatterns(())
+            )
+            for pages, found, lists in parallel_map(
+                inspect_one, county.villages, make_state=partial(_load_reader, root)
+            ):
                 locations += pages
                 findings += found
                 unseen += lists
@@ -72,7 +79,7 @@ def inspect_records(root: Path, patterns: ValuePatterns, *, draws_pages: bool = 
         errors["", "", ""] = redact(str(problem))
     for finding in (finding for finding in findings if finding.is_error):
         place = finding.place
-        where = _place(place.file, place.line, place.column)
+        where = _format_location(place.file, place.line, place.column)
         # A message may quote a cell in a spelling that is not recognised.
         errors[redact(place.file), redact(place.column or ""), finding.code] = (
             f"{redact(where)} [{finding.code}]"
@@ -86,8 +93,8 @@ def confirm_purge(root: Path, patterns: ValuePatterns, before: Inspection | None
     broken = [text for key, text in after.errors.items() if before and key not in before.errors]
     reasons = (erasure.record.reason for erasure in read_erasures(root))
     is_in_reason = any(patterns.removed_from_text(reason) != reason for reason in reasons)
-    is_account = _is_logged_author(root, patterns)
-    if is_account:
+    is_author = _is_logged_author(root, patterns)
+    if is_author:
         click.echo(
             _("没有清除干净：它是公开日志里的账号或密钥名称。日志不能改写，请以后换一个名称"), err=True
         )
@@ -95,7 +102,7 @@ def confirm_purge(root: Path, patterns: ValuePatterns, before: Inspection | None
         message = _("没有清除干净：{place} 读起来还有，写法不同。请照文件里的写法再清除一次")
         if is_in_reason:
             message = _("没有清除干净：{place} 还有。以前一次清除的原因里写了它，那里的再清除也去不掉")
-        elif is_account:
+        elif is_author:
             message = _("没有清除干净：{place} 还有")
         click.echo(message.format(place=location), err=True)
     for problem in broken:
@@ -106,7 +113,7 @@ def confirm_purge(root: Path, patterns: ValuePatterns, before: Inspection | None
         click.echo(message.format(title=title), err=True)
     if unread := after.errors.get(("", "", "")):
         click.echo(_("生成不了网页，没能核对：{problem}").format(problem=unread), err=True)
-    return not (after.places or broken or after.unseen or unread or is_account)
+    return not (after.places or broken or after.unseen or unread or is_author)
 
 
 def _is_logged_author(root: Path, patterns: ValuePatterns) -> bool:
@@ -122,19 +129,19 @@ def cells_with_value(path: Path, display_path: str, patterns: ValuePatterns) -> 
     if text is None:
         return
     if path.suffix.lower() != ".csv":
-        for piece in read_yaml_text(text):
-            if isinstance(piece, Piece) and patterns.are_shown_in(piece.text):
-                yield _place(display_path, piece.line)
+        for scalar in read_yaml_text(text):
+            if isinstance(scalar, Piece) and patterns.are_shown_in(scalar.text):
+                yield _format_location(display_path, scalar.line)
         return
     try:
         for line, row in enumerate(csv.reader(io.StringIO(text, newline="")), 1):
             if patterns.are_shown_in(",".join(row)):
-                yield _place(display_path, line)
+                yield _format_location(display_path, line)
     except csv.Error:
         yield from [display_path] if patterns.are_shown_in(text) else ()
 
 
-def _open(root: Path) -> tuple[CountyConfig, PackageReader]:
+def _load_reader(root: Path) -> tuple[CountyConfig, PackageReader]:
     config = load_config(root, needs_private=False)
     return config, PackageReader(config)
 
@@ -168,5 +175,5 @@ def _text_of(content: str) -> str:
     return html.unescape(_TAG.sub("|", _INLINE_TAG.sub("", content)))
 
 
-def _place(file: str, line: int | None, column: str | None = None) -> str:
+def _format_location(file: str, line: int | None, column: str | None = None) -> str:
     return ":".join(str(part) for part in (file, line, column) if part)

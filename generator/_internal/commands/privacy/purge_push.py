@@ -1,4 +1,8 @@
-"""Pushes a purged history to the county's remote, and reports where the value may remain."""
+"""Pushes a purged history to the county's remote, and reports where the value may remain.
+
+A purge rewrites the git history to remove a leaked value, and commits a signed JSON ``record`` of itself.
+Lists of persons are in a second, private repository.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +31,7 @@ from generator._internal.model.finding import SetupError
 from generator._internal.model.publication_log import NAME as LOG
 
 # A code host keeps these for merge requests and pipelines, and lets nobody push them.
-_OF_HOST = (
+_HOST_REF_PREFIXES = (
     "refs/pull/",
     "refs/merge-requests/",
     "refs/pipelines/",
@@ -53,8 +57,8 @@ class PurgedRemote:
 
     @property
     def tracking(self) -> str:
-        """Return what the main branch is called here."""
-        return _here(self.name, self.main)
+        """Return the local remote-tracking ref of the main branch."""
+        return _local_ref(self.name, self.main)
 
 
 def open_remote(root: Path, key: Path | None) -> PurgedRemote:
@@ -64,17 +68,19 @@ def open_remote(root: Path, key: Path | None) -> PurgedRemote:
     if name is None:
         raise PurgeRefusedError(_("这个仓库没有远端，不能 --push"))
     main, refs = upstream_branch(root, branch), _remote_refs(root, name)
-    of_host = {ref: refs.pop(ref) for ref in list(refs) if ref.startswith(_OF_HOST)}
-    refspecs = [f"+{ref}:{_here(name, ref)}" for ref in refs]
+    of_host = {ref: refs.pop(ref) for ref in list(refs) if ref.startswith(_HOST_REF_PREFIXES)}
+    refspecs = [f"+{ref}:{_local_ref(name, ref)}" for ref in refs]
     if main not in refs or not fetch(root, name, refspecs, is_trusted=False):
         raise PurgeRefusedError(_("连不上远端「{remote}」，或没有权限").format(remote=name))
     # A push may have arrived between the listing and the fetch.
-    refs = {ref: git_text(root, "rev-parse", _here(name, ref)) for ref in refs}
-    # The server of lists asks for no signature.
+    refs = {ref: git_text(root, "rev-parse", _local_ref(name, ref)) for ref in refs}
+    # The private repository's server requires no signature.
     if not holds_lists(root):
         _require_known_key(root, key, refs[main])
     sites = site_refs(root)
-    return PurgedRemote(name, main, refs, tuple(ref for ref in refs if _here(name, ref) in sites), of_host)
+    return PurgedRemote(
+        name, main, refs, tuple(ref for ref in refs if _local_ref(name, ref) in sites), of_host
+    )
 
 
 def _require_known_key(root: Path, key: Path | None, commit: str) -> None:
@@ -93,7 +99,7 @@ def push_purge(root: Path, remote: PurgedRemote, record: str) -> bool:
         click.echo(_("没有推送：这里的提交和远端的有冲突。请重新克隆，在新的克隆里再清除一次"), err=True)
         return False
     others = {
-        ref: git_text(root, "rev-parse", _here(remote.name, ref))
+        ref: git_text(root, "rev-parse", _local_ref(remote.name, ref))
         for ref in remote.refs
         if ref != remote.main and ref not in remote.sites
     }
@@ -112,12 +118,14 @@ def push_purge(root: Path, remote: PurgedRemote, record: str) -> bool:
         message = _("远端的 {ref} 还是清除以前的：放网站的分支请用 cunwu publish --branch 换掉，别的请删去")
         click.echo(message.format(ref=ref), err=True)
     # What is still stored here after the purge has been searched; of the rest nothing is known.
-    unseen = [ref for ref, old in remote.of_host.items() if try_git(root, "cat-file", "-e", old).returncode]
-    if unseen:
+    unchecked = [
+        ref for ref, old in remote.of_host.items() if try_git(root, "cat-file", "-e", old).returncode
+    ]
+    if unchecked:
         message = _("平台自己管的 {ref} 等 {count} 处改不了，里面可能还有：请托管平台删去")
-        click.echo(message.format(ref=unseen[0], count=len(unseen)), err=True)
+        click.echo(message.format(ref=unchecked[0], count=len(unchecked)), err=True)
     # A hook that runs after the push cannot fail it, so its output is the only sign.
-    return is_published(root, remote, record) and not (stale or unseen) and LEFT_OVER not in output
+    return is_published(root, remote, record) and not (stale or unchecked) and LEFT_OVER not in output
 
 
 def has_no_old_site(root: Path) -> bool:
@@ -135,7 +143,7 @@ def finish_here(root: Path, patterns: ValuePatterns) -> bool:
     except SetupError:
         if (county := county_beside(root)) is not None:
             forget_output(county)
-        return True  # no county: the repository of the lists, for one
+        return True  # not a county's repository, for example the private one
     forget_output(root)
     paths = sorted(private.rglob("*.csv")) if private is not None and patterns.values else []
     lists = [
@@ -180,26 +188,26 @@ def _remote_log(county: Path) -> bytes:
     if name is None:
         return b""
     main = upstream_branch(county, branch)
-    fetch(county, name, [f"+{main}:{_here(name, main)}"], is_trusted=False)
-    return try_git(county, "cat-file", "blob", f"{_here(name, main)}:{LOG}").stdout
+    fetch(county, name, [f"+{main}:{_local_ref(name, main)}"], is_trusted=False)
+    return try_git(county, "cat-file", "blob", f"{_local_ref(name, main)}:{LOG}").stdout
 
 
 def _push(root: Path, force: str, remote: str, refspec: str) -> str | None:
     """Print and return what the remote says to a push; None where it refuses."""
-    done = try_git(root, "push", "--quiet", force, "--", remote, refspec)
-    output = done.stderr.decode("utf-8", "replace")
+    process = try_git(root, "push", "--quiet", force, "--", remote, refspec)
+    output = process.stderr.decode("utf-8", "replace")
     click.echo(output, nl=False)
-    return None if done.returncode else output
+    return None if process.returncode else output
 
 
 def _remote_refs(root: Path, remote: str) -> dict[str, str]:
-    """Return the remote's refs of every kind with their ids; none if it is away."""
+    """Return the remote's refs of every kind with their ids; none if it is unreachable."""
     listed = git_output(root, "ls-remote", "--refs", "--", remote) or ""
     pairs = (line.split("\t") for line in listed.splitlines())
     return {ref: name for name, ref in pairs if not ref.startswith(_RECEIPTS)}
 
 
-def _here(remote: str, ref: str) -> str:
+def _local_ref(remote: str, ref: str) -> str:
     """Return the name under which a clone, or the desk, keeps a remote's ref."""
     kind, _slash, name = ref.removeprefix("refs/").partition("/")
     other = f"refs/remotes/{kind}-{remote}/{name}".removesuffix("/")

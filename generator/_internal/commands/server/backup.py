@@ -1,4 +1,8 @@
-"""cunwu backup: copies what a server cannot rebuild to another disk or host, encrypted."""
+"""cunwu backup: copies what a server cannot rebuild to another disk or host, encrypted.
+
+``place`` is the backup's destination. An erasure is a removal of personal data, after which older backups
+must go.
+"""
 
 from __future__ import annotations
 
@@ -78,8 +82,8 @@ def backup(repository: Path, place: str, if_erased: bool, forget: str = "") -> N
         ).format(place=without_password(backup_destination(repository)), done=done, days=KEPT_DAYS)
     )
     click.echo(read_back_text(done.parts))
-    for reading in former_readings(state):
-        click.echo(f"{reading.message}。{reading.advice}", err=True)
+    for diagnosis in former_readings(state):
+        click.echo(f"{diagnosis.message}。{diagnosis.advice}", err=True)
 
 
 def back_up_as_owner(repository: Path, destination: str) -> None:

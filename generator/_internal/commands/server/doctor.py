@@ -1,4 +1,7 @@
-"""cunwu doctor: checks whether this machine can keep publishing unattended, and says what to fix."""
+"""cunwu doctor: checks whether this machine can keep publishing unattended, and says what to fix.
+
+A "reading" is the result of one health check. ``store`` is the server's bare repository.
+"""
 
 from __future__ import annotations
 
@@ -24,7 +27,7 @@ from generator._internal.publish.server.server_state import read_state, stored_s
 from generator._internal.publish.server.store_health import examine_store
 from generator._internal.scaffold.template_files import PUBLISH_SCRIPT
 
-_SHOWN = {Health.GOOD: N_("好"), Health.DOUBTFUL: N_("留意"), Health.BAD: N_("要改")}
+_HEALTH_LABELS = {Health.GOOD: N_("好"), Health.DOUBTFUL: N_("留意"), Health.BAD: N_("要改")}
 
 
 @click.command()
@@ -49,7 +52,7 @@ def doctor(folder: Path, certificates: tuple[Path, ...], form: str, named_files:
         options += ["--named-files"] * named_files
         arguments = ["-P", "-m", "generator.cli", "doctor", str(folder), *options, "--format", form]
         raise SystemExit(run_as(owner, [sys.executable, *arguments]))
-    server_paths, now = _places(folder, certificates), datetime.now(UTC)
+    server_paths, now = _server_paths(folder, certificates), datetime.now(UTC)
     today = now.astimezone(CHINA).date()
     if named_files:
         readings = list(
@@ -79,12 +82,12 @@ def doctor(folder: Path, certificates: tuple[Path, ...], form: str, named_files:
     else:
         for reading in readings:
             line = "。".join(text for text in (reading.message, reading.advice) if text)
-            click.echo(f"{_(_SHOWN[reading.state])}  {line}")
+            click.echo(f"{_(_HEALTH_LABELS[reading.state])}  {line}")
     if not is_good:
         raise SystemExit(1)
 
 
-def _places(folder: Path, certificates: tuple[Path, ...]) -> ServerPaths:
+def _server_paths(folder: Path, certificates: tuple[Path, ...]) -> ServerPaths:
     # From the file: a repository that git cannot open any more is a server's all the same.
     work, target = (stored_setting(folder, name) for name in ("work", "target"))
     if not target and git_output(folder, "rev-parse", "--is-bare-repository") != "true":

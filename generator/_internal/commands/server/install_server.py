@@ -42,8 +42,8 @@ from generator._internal.scaffold.template_files import PUBLISH_SCRIPT, shipped_
 
 _FOLDER = click.Path(file_okay=False, resolve_path=True, path_type=Path)
 _SIGNERS = "site_config/allowed_signers"
-_FILE = Path("/etc/nginx/conf.d/cunwu.conf")
-_MARK = "# Written by cunwu install-server, which also renews it.\n"
+_NGINX_FILE = Path("/etc/nginx/conf.d/cunwu.conf")
+_GENERATED_HEADER = "# Written by cunwu install-server, which also renews it.\n"
 
 
 @click.command(name="install-server")
@@ -108,28 +108,34 @@ def install_server(
 ) -> None:
     """Make REPOSITORY (bare, new or there already) take pushes, and publish its main branch into TARGET."""
     file_stem = repository.name.removesuffix(".git")
-    usual = repository.with_name(f"{file_stem}-work") / file_stem
-    workplace = work or Path(stored_setting(repository, "work") or usual)
+    default_work_folder = repository.with_name(f"{file_stem}-work") / file_stem
+    work_folder = work or Path(stored_setting(repository, "work") or default_work_folder)
     # What is not given again stays as it is.
-    given = {"alarm": alarm, "key": key, "timestamp": timestamp}
-    settings = {option: str(value) for option, value in given.items() if value is not None}
-    # A server of an earlier version took lines from anywhere, and its county may publish elsewhere too.
+    optional = {"alarm": alarm, "key": key, "timestamp": timestamp}
+    settings = {option: str(value) for option, value in optional.items() if value is not None}
+    # Older installations accepted log lines written elsewhere, and their county may rely on that.
     if own_log is None:
         own_log = stored_setting(repository, "ownlog") == "true" or not stored_setting(repository, "target")
     if not domain and (listen or county):
         raise click.UsageError(_("--listen 和 --county 要和 --name 一起写"))
-    site = site_config(target, domain, listen, county or workplace) if domain else ""
+    site = site_config(target, domain, listen, county or work_folder) if domain else ""
     has_systemd = Path("/run/systemd/system").is_dir()
     job = NightlyJob(repository, repository / "hooks" / NIGHT, name)
     is_for_another = bool(name) and os.geteuid() == 0 and name != "root"
     if is_for_another:
         options = [f"--{option}={value}" for option, value in settings.items()]
         options += ["--no-rules"] * no_rules + ["--force"] * force + ["--own-log" if own_log else "--any-log"]
-        _install_for(name, repository, target, workplace, options, owns_parent=workplace == usual)
+        _install_for(
+            name, repository, target, work_folder, options, owns_parent=work_folder == default_work_folder
+        )
     elif name and find_user(name).uid != os.geteuid():
         raise SetupError(_("要为用户 {user} 安装，请用 root 运行").format(user=name))
     else:
-        settings |= {"rules": "false" if no_rules else "true", "target": str(target), "work": str(workplace)}
+        settings |= {
+            "rules": "false" if no_rules else "true",
+            "target": str(target),
+            "work": str(work_folder),
+        }
         settings["ownlog"] = "true" if own_log else "false"
         for line in _install(repository, settings, force=force):
             click.echo(line)
@@ -143,7 +149,7 @@ def install_server(
         line = job.cron_line(datetime.now().astimezone(), with_user=False)
         click.echo(_("每天还要发布一次，请写进这个用户的 crontab：{line}").format(line=line))
     if is_for_another:
-        # So that the doctor misses the job once it is gone.
+        # Recorded so that ``cunwu doctor`` notices if the job's file disappears.
         run_as(find_user(name), ["git", "-C", str(repository), "config", "cunwu.schedule", str(path or "")])
     if place:
         back_up_as_owner(repository, place)
@@ -202,9 +208,9 @@ def _install(repository: Path, settings: Mapping[str, str], *, force: bool) -> I
 def site_config(target: Path, domain: str, listen: str, county: Path) -> str:
     """Return nginx's configuration for the county at ``county``; raises SetupError if it cannot be installed.
 
-    While there is no county, it knows the items with which one begins, and no village's code.
+    Before the first push it uses the shipped items, and has no redirects for village codes.
     """
-    if os.geteuid() != 0 or not _FILE.parent.is_dir():
+    if os.geteuid() != 0 or not _NGINX_FILE.parent.is_dir():
         raise SetupError(_("--name 要用 root 运行，并且先装好 nginx；别的网站服务器用 cunwu server-config"))
     has_county = (county / "site_config/county.yaml").is_file()
     config = load_config(county if has_county else shipped_folder(), needs_private=False)
@@ -217,14 +223,16 @@ def site_config(target: Path, domain: str, listen: str, county: Path) -> str:
         languages=languages_below(config) if has_county else (),
         version=installed_version("nginx"),
     )
-    return _MARK + nginx_config(options, is_whole=False)
+    return _GENERATED_HEADER + nginx_config(options, is_whole=False)
 
 
 def install_site(text: str, target: Path, *, has_systemd: bool) -> str:
     """Install the configuration ``text`` unless somebody wrote another, and return the message to print."""
-    before = _FILE.read_text("utf-8") if _FILE.is_file() else None
-    if before is not None and not (before.startswith(_MARK) and f'"{target / CURRENT}"' in before):
-        return _("{path} 是另外写的，没有动；要重写，用 cunwu server-config").format(path=_FILE)
-    if serve_by_nginx(_FILE, text, has_systemd=has_systemd):
-        return _("nginx 已载入 {path}").format(path=_FILE)
-    raise SetupError(_("写好了 {path}，但 nginx 没有运行起来：请启动它，再运行一次").format(path=_FILE))
+    before = _NGINX_FILE.read_text("utf-8") if _NGINX_FILE.is_file() else None
+    if before is not None and not (
+        before.startswith(_GENERATED_HEADER) and f'"{target / CURRENT}"' in before
+    ):
+        return _("{path} 是另外写的，没有动；要重写，用 cunwu server-config").format(path=_NGINX_FILE)
+    if serve_by_nginx(_NGINX_FILE, text, has_systemd=has_systemd):
+        return _("nginx 已载入 {path}").format(path=_NGINX_FILE)
+    raise SetupError(_("写好了 {path}，但 nginx 没有运行起来：请启动它，再运行一次").format(path=_NGINX_FILE))

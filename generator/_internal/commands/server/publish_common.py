@@ -28,8 +28,8 @@ from generator._internal.publish.releases.publish_site import PublishOptions, Pu
 from generator._internal.publish.releases.release_folders import KEEP
 from generator._internal.records.find_files import County, office_phones, walk_county
 
-_SHOWN = 20
-_SHOWN_VILLAGES = 10
+_MAX_FINDINGS_LISTED = 20
+_MAX_VILLAGES_LISTED = 10
 
 key_option = click.option(
     "--key",
@@ -88,13 +88,13 @@ def print_publication(done: PublishResult, tsa_url: str = "") -> None:
     """Print the changed villages, and the digest, signer and time stamp of the new log line."""
     names = done.change.villages
     if names:
-        shown = "、".join(names[:_SHOWN_VILLAGES])
+        listed = "、".join(names[:_MAX_VILLAGES_LISTED])
         message = (
             _("有变动的村 {count} 个：{names}")
-            if len(names) <= _SHOWN_VILLAGES
+            if len(names) <= _MAX_VILLAGES_LISTED
             else _("有变动的村 {count} 个：{names} 等")
         )
-        click.echo(message.format(count=len(names), names=shown))
+        click.echo(message.format(count=len(names), names=listed))
     if done.is_early:
         click.echo(
             _("提醒：这台电脑的时钟比日志的上一条还早，请核对时钟；先后以序号为准，日志照样成立"), err=True
@@ -129,10 +129,12 @@ def print_refusal(refusal: ReleaseProblems) -> None:
 
     findings: list[Finding] = [*refusal.findings, *map(finding_of, refusal.leaks)]
     click.echo(_("没有发布，原来的网站保持不动："), err=True)
-    for finding in findings[:_SHOWN]:
+    for finding in findings[:_MAX_FINDINGS_LISTED]:
         click.echo(f"  {line_with_file(finding)}", err=True)
-    if len(findings) > _SHOWN:
-        click.echo("  " + _("还有 {count} 处没有列出").format(count=len(findings) - _SHOWN), err=True)
+    if len(findings) > _MAX_FINDINGS_LISTED:
+        click.echo(
+            "  " + _("还有 {count} 处没有列出").format(count=len(findings) - _MAX_FINDINGS_LISTED), err=True
+        )
 
 
 def _signer(root: Path, key: Path | None, signs: bool) -> Signer | None:

@@ -1,4 +1,8 @@
-"""Prints which pages a publication kept or withdrew, and the status of a rollback."""
+"""Prints which pages a publication kept or withdrew, and the status of a rollback.
+
+A village is "kept" when its previous pages stay online, because the new ones failed or a rollback still
+applies.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +15,7 @@ from generator._internal.model.publication_log import LogEntry, LogKind
 from generator._internal.publish.releases.kept_villages import KeepReason, KeptVillage
 from generator._internal.publish.releases.plan_release import ReleaseNotice
 
-_SHOWN = 10
+_MAX_LISTED = 10
 
 
 def notice_lines(notice: ReleaseNotice, target: Path) -> Iterator[str]:
@@ -57,12 +61,12 @@ def kept_notes(manifest: Manifest | None, entries: Sequence[LogEntry] = ()) -> I
 
 
 def _rollback_lines(notice: ReleaseNotice, target: Path) -> Iterator[str]:
-    held = [village.slug for village in notice.kept if village.reason is KeepReason.ROLLBACK]
-    if held:
+    rolled_back = [village.slug for village in notice.kept if village.reason is KeepReason.ROLLBACK]
+    if rolled_back:
         yield _(
             "仍停在退回以后的样子：{names}，连同县的门户（搜索、订阅、下载）。退回针对的记录或设置改了才会发布；"
             "要放回最新的网站，运行 cunwu publish {target}"
-        ).format(names=_listed(held), target=target)
+        ).format(names=_listed(rolled_back), target=target)
     if notice.ends_rollback:
         yield _("退回到此结束：网站又是仓库里现在的样子，请看一看退回时的问题还在不在")
     elif notice.released:
@@ -80,5 +84,7 @@ def _why(village: KeptVillage) -> str:
 
 
 def _listed(names: Sequence[str]) -> str:
-    shown = "、".join(names[:_SHOWN])
-    return shown if len(names) <= _SHOWN else _("{names} 等 {count} 个").format(names=shown, count=len(names))
+    text = "、".join(names[:_MAX_LISTED])
+    return (
+        text if len(names) <= _MAX_LISTED else _("{names} 等 {count} 个").format(names=text, count=len(names))
+    )

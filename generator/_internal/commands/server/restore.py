@@ -1,4 +1,8 @@
-"""cunwu restore: brings a backup onto a new server, and continues the public log from its newest line."""
+"""cunwu restore: brings a backup onto a new server, and continues the public log from its newest line.
+
+The log is the hash-chained list of all releases; ``given_log`` is a possibly newer copy from --log. A purge
+is a rewrite of the git history that removed personal data. Lists are the private lists of persons.
+"""
 
 from __future__ import annotations
 
@@ -87,17 +91,17 @@ def restore(
         )
     # Read while still root: these files are the operator's.
     restic = Restic(full_destination(place), key.read_text("utf-8", "replace").strip()) if key else None
-    given_log = _read_kept(kept) if kept else None
+    given_log = _read_log_copy(kept) if kept else None
     if restic is not None and (folder := local_folder(restic.place)) and (folder / "config").is_file():
         prepare_destination(repository, restic.place)
     home_folder = become_owner(repository)
     try:
         with file_lock(repository / "cunwu.lock", lambda process: None):
             newest = _restore(state, restic, snapshot, home_folder, given_log) if restic else None
-            _require_log_end(state, given_log, newest, is_vouched=no_newer_log)
+            _require_newest_log(state, given_log, newest, is_vouched=no_newer_log)
             if not lists_synced:
-                _require_proved_lists(repository, given_log)
-            _require_last_shown(repository, given_log, accepts_older=accept_older)
+                _require_verifiable_lists(repository, given_log)
+            _require_last_published(repository, given_log, accepts_older=accept_older)
             settle_log(state, given_log or LogFile())
     except HaltError:
         raise
@@ -109,7 +113,7 @@ def restore(
     _publish(state)
 
 
-def _read_kept(kept: Path) -> LogFile:
+def _read_log_copy(kept: Path) -> LogFile:
     """Return the log in the file or folder ``kept``, with the signatures and stamps that lie beside it."""
     beside = log_files_in(kept if kept.is_dir() else kept.parent)
     return beside if kept.is_dir() or beside.log == kept.read_bytes() else LogFile(kept.read_bytes())
@@ -145,7 +149,7 @@ def _stop_for_purge() -> NoReturn:
     )
 
 
-def _require_log_end(
+def _require_newest_log(
     state: ServerState, given_log: LogFile | None, newest: ResticSnapshot | None, *, is_vouched: bool
 ) -> None:
     """Raise HaltError unless the newest log is at hand, with every record and purge that it names."""
@@ -181,7 +185,7 @@ def _require_log_end(
         )
 
 
-def _require_proved_lists(repository: Path, given_log: LogFile | None) -> None:
+def _require_verifiable_lists(repository: Path, given_log: LogFile | None) -> None:
     """Raise HaltError where a list or a record might be published as it was before a later change."""
     log = max(stored_log(repository), given_log.log if given_log else b"", key=len)
     if unproved := unproved_lists(read_log(log)[0], restored_lines(repository, log)):
@@ -194,7 +198,7 @@ def _require_proved_lists(repository: Path, given_log: LogFile | None) -> None:
         )
 
 
-def _require_last_shown(repository: Path, given_log: LogFile | None, *, accepts_older: bool) -> None:
+def _require_last_published(repository: Path, given_log: LogFile | None, *, accepts_older: bool) -> None:
     """Raise HaltError where a file or a setting is older here than the old server last showed it."""
     entries, stored = read_log(given_log.log if given_log else b"")[0], stored_log(repository).count(b"\n")
     outdated = list(outdated_parts(repository, entries, stored)) if len(entries) > stored else []
@@ -215,7 +219,7 @@ def _listed(paths: Iterable[str]) -> str:
 
 
 def _publish(state: ServerState) -> None:
-    """Publish as the night does, and name what the pages lack."""
+    """Run the nightly publishing script, and report lists, receipts and settings that were not restored."""
     entries = read_log(stored_log(state.repository))[0]
     if entries and entries[-1].kind == LogKind.ROLLBACK:
         click.echo(_("旧服务器停在退回以后的样子；退回用的网站不备份，现在发布的是最新的记录"), err=True)

@@ -1,4 +1,8 @@
-"""Approves a submission: merges it into the main branch with a commit that a reviewer signs."""
+"""Approves a submission: merges it into the main branch with a commit that a reviewer signs.
+
+A submission is a clerk's branch of changed tables, and its ``number`` is the branch's name. A record root is
+a repository or folder with data files. The register is a village's publications.csv.
+"""
 
 from __future__ import annotations
 
@@ -37,12 +41,15 @@ from generator._internal.model.resource import RegisterKind
 from generator._internal.programs.locked_keys import UnlockedKey
 from generator._internal.system.atomic_write import write_atomic
 
-_TRIES, _PAUSE = 5, 0.1
+_MAX_ATTEMPTS, _RETRY_SECONDS = 5, 0.1
 
 
 @dataclass(slots=True)
 class MergePlan:
-    """The files that one record root receives, the commit they go on top of, and the resulting commit."""
+    """The files that one record root receives, the commit they go on top of, and the resulting commit.
+
+    ``theirs`` is the submission's commit in that root, "" if it has none.
+    """
 
     record_root: RecordRoot
     base: str
@@ -72,19 +79,19 @@ class Approval:
         self, number: str, reviewer: str, passphrase: str, moment: datetime
     ) -> Submission | tuple[Conflict, ...]:
         """Merge a submission with commits that the reviewer signs, or return its conflicts."""
-        for _try in range(_TRIES):
+        for _try in range(_MAX_ATTEMPTS):
             tips = self._tips()
-            record = find_submission(self._record_roots.main_repository, self._contents_store, number)
-            tables = self.waiting_tables(record)
+            stored = find_submission(self._record_roots.main_repository, self._contents_store, number)
+            tables = self.waiting_tables(stored)
             person = self._reviewers.require(reviewer, [table.location.folder for table in tables])
-            require_second_person(record.submission.role, person)
+            require_second_person(stored.submission.role, person)
             moved = [table for table in tables if table.has_moved]
             if moved:
                 return tuple(table.clash(last_role(table.record_root, table.name)) for table in moved)
-            if record.submission.state is SubmissionStatus.STALE:
+            if stored.submission.state is SubmissionStatus.STALE:
                 raise GitRefusedError(_("已有更新的一份代替了它。请审核新的那一份，或先把新的撤回。"))
             with self._reviewers.opened(reviewer, passphrase, moment) as key:
-                is_merged = self._merge(record, tables, tips, ApprovalSignature(person, key, moment))
+                is_merged = self._merge(stored, tables, tips, ApprovalSignature(person, key, moment))
             if is_merged:
                 return find_submission(
                     self._record_roots.main_repository, self._contents_store, number
@@ -114,23 +121,23 @@ class Approval:
 
     def _merge(
         self,
-        record: SubmissionRecord,
+        stored: SubmissionRecord,
         tables: Sequence[SubmittedVersions],
         tips: Mapping[Path, str],
         signature: ApprovalSignature,
     ) -> bool:
         """Commit, move the branches and update the files; return False if a branch moved meanwhile."""
-        plans = self._plans(record, tables, tips, signature)
-        self._require_saved(plans)
-        self._commit(plans, record, tables, signature)
-        if not self._move_branches(plans, record.number):
+        plans = self._plans(stored, tables, tips, signature)
+        self._require_no_uncommitted_changes(plans)
+        self._commit(plans, stored, tables, signature)
+        if not self._move_branches(plans, stored.number):
             return False
         self._update_working_trees(plans)
         return True
 
     def _plans(
         self,
-        record: SubmissionRecord,
+        stored: SubmissionRecord,
         tables: Sequence[SubmittedVersions],
         tips: Mapping[Path, str],
         signature: ApprovalSignature,
@@ -140,49 +147,49 @@ class Approval:
         main_repository = self._record_roots.all()[0]
         for record_root in (*(table.record_root for table in tables), main_repository):
             if record_root.folder not in plans:
-                plans[record_root.folder] = self._plan(record_root, record, tips)
+                plans[record_root.folder] = self._plan(record_root, stored, tips)
         for table in tables:
             plan = plans[table.record_root.folder]
             if table.record_root.repository is None and not table.sheet.is_nil:
                 plan.files[table.name] = table.ours
-        # The clerk's answers lie in the private content folder, even where all her tables are public.
+        # Saved answers to import questions are in the private content folder, even for public tables.
         for private in map(self._record_roots.of, self._record_roots.content_roots()[1:]):
-            plan = plans.get(private.folder) or self._plan(private, record, tips)
-            plan.files |= self._contents_store.kept_answers(record.number, private, tables)
+            plan = plans.get(private.folder) or self._plan(private, stored, tips)
+            plan.files |= self._contents_store.kept_answers(stored.number, private, tables)
             if plan.files or plan.theirs:
                 plans[private.folder] = plan
         day = signature.moment.date()
         generated: dict[Path, bytes] = {}
         generated |= with_publication_lines(
-            self._record_roots, record, tables, signature.person.role, day, self._committed_content
+            self._record_roots, stored, tables, signature.person.role, day, self._committed_content
         )
         generated |= commitments_of(self._record_roots, tables, self._committed_content)
         for path, content in generated.items():
             record_root = self._record_roots.of(path)
             if record_root.folder not in plans:
-                plans[record_root.folder] = self._plan(record_root, record, tips)
+                plans[record_root.folder] = self._plan(record_root, stored, tips)
             plans[record_root.folder].files[record_root.name(path)] = content
         to_scan = {table.sheet.path: table.ours for table in tables}
         to_scan |= {self._record_roots.display_path(path): content for path, content in generated.items()}
         reject_personal_data(
-            self._record_roots, to_scan, self._commit_message(record, tables, signature.person), day
+            self._record_roots, to_scan, self._commit_message(stored, tables, signature.person), day
         )
         return [plan for folder, plan in plans.items() if folder != main_repository.folder] + [
             plans[main_repository.folder]
         ]
 
-    def _plan(self, record_root: RecordRoot, record: SubmissionRecord, tips: Mapping[Path, str]) -> MergePlan:
+    def _plan(self, record_root: RecordRoot, stored: SubmissionRecord, tips: Mapping[Path, str]) -> MergePlan:
         repository = record_root.repository
         if repository is None:
             return MergePlan(record_root, "", "")
         try:
-            theirs = self._contents_store.commit_in(record_root, record.number, record.commit)
+            theirs = self._contents_store.commit_in(record_root, stored.number, stored.commit)
         except GitRefusedError:
             # A record root that receives only a register or a list commitment has no submission branch.
             theirs = ""
         plan = MergePlan(record_root, tips[repository.repo_root], theirs)
         if theirs:
-            plan.files |= dict(self._submitted_files(repository, theirs, plan.base, record.message))
+            plan.files |= dict(self._submitted_files(repository, theirs, plan.base, stored.message))
         return plan
 
     def _submitted_files(
@@ -211,7 +218,7 @@ class Approval:
             return path.read_bytes() if path.is_file() else None
         return record_root.repository.read([f"HEAD:{record_root.name(path)}"])[0]
 
-    def _require_saved(self, plans: Sequence[MergePlan]) -> None:
+    def _require_no_uncommitted_changes(self, plans: Sequence[MergePlan]) -> None:
         """Raise GitRefusedError if a file to be written has uncommitted changes."""
         for plan in plans:
             repository = plan.record_root.repository
@@ -219,12 +226,12 @@ class Approval:
                 continue
             if repository.is_locked():
                 raise GitRefusedError(_("另一个 git 程序正在写这个仓库，请等它做完再试"))
-            for _try in range(_TRIES):
-                dirty_paths = _endangered_files(plan, repository)
+            for _try in range(_MAX_ATTEMPTS):
+                dirty_paths = _files_with_changes_at_risk(plan, repository)
                 if not dirty_paths:
                     break
                 # Another process may have moved the branch and be about to update the files.
-                time.sleep(_PAUSE)
+                time.sleep(_RETRY_SECONDS)
             if dirty_paths:
                 raise uncommitted_changes_error(
                     self._record_roots.display_path(repository.repo_root / name) for name in dirty_paths
@@ -233,11 +240,11 @@ class Approval:
     def _commit(
         self,
         plans: Sequence[MergePlan],
-        record: SubmissionRecord,
+        stored: SubmissionRecord,
         tables: Sequence[SubmittedVersions],
         signature: ApprovalSignature,
     ) -> None:
-        text = self._commit_message(record, tables, signature.person)
+        text = self._commit_message(stored, tables, signature.person)
         author = CommitAuthor(signature.person.role, signature.moment)
         allowed = self._reviewers.signers(self._record_roots.main_repository.tip("HEAD"))
         for plan in plans:
@@ -256,16 +263,16 @@ class Approval:
                 )
 
     def _commit_message(
-        self, record: SubmissionRecord, tables: Sequence[SubmittedVersions], person: Person
+        self, stored: SubmissionRecord, tables: Sequence[SubmittedVersions], person: Person
     ) -> str:
         is_correction = any(table.before is not None for table in tables)
         trailers: Mapping[str, str] = {
-            NUMBER: record.number,
-            PREPARED: record.message.get(PREPARED),
+            NUMBER: stored.number,
+            PREPARED: stored.message.get(PREPARED),
             REVIEWED: f"{person.role}（{person.name}）",
-            REASON: record.message.get(REASON),
+            REASON: stored.message.get(REASON),
         }
-        entries = record.message.sheets
+        entries = stored.message.sheets
         return format_message(
             message_subject(RegisterKind.CORRECTED if is_correction else RegisterKind.PUBLISHED, entries),
             entries,
@@ -308,7 +315,7 @@ def require_second_person(role: str, reviewer: Person) -> None:
         raise GitRefusedError(_("编制和审核不能都是{role}，请另一个人来审核").format(role=reviewer.role))
 
 
-def _endangered_files(plan: MergePlan, repository: Repository) -> list[str]:
+def _files_with_changes_at_risk(plan: MergePlan, repository: Repository) -> list[str]:
     """Return the plan's files whose uncommitted changes would be overwritten."""
     names = repository.dirty_paths(list(plan.files))
     return [name for name in names if not _is_same(repository, name, plan.files.get(name))]

@@ -1,4 +1,8 @@
-"""Records in publications.csv when and where a table was posted on the notice board."""
+"""Records in publications.csv when and where a table was posted on the notice board.
+
+That file is the village's register: one line for each publication of a table. A submission's ``number`` is
+the name of its branch.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +30,7 @@ from generator._internal.desk.submissions.submission_status import find_submissi
 from generator._internal.git.repository import CommitAuthor, GitRefusedError
 from generator._internal.messages import _
 
-_FROM, _TO, _PLACE, _ATTEMPT = "张贴起", "张贴止", "地点", "次"
+_POSTED_FROM, _POSTED_TO, _PLACE, _ATTEMPT = "张贴起", "张贴止", "地点", "次"
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,7 +44,11 @@ class Posting:
     def cells(self) -> dict[str, str]:
         """Return the register's cells for this posting."""
         place = validate_cell(self.place, f"「{_PLACE}」") if self.place.strip() else ""
-        return {_FROM: self.first.isoformat(), _TO: self.last.isoformat() if self.last else "", _PLACE: place}
+        return {
+            _POSTED_FROM: self.first.isoformat(),
+            _POSTED_TO: self.last.isoformat() if self.last else "",
+            _PLACE: place,
+        }
 
 
 class Postings:
@@ -55,10 +63,10 @@ class Postings:
         """Return the display paths of recently approved tables that have no posting date yet."""
         paths = set()
         registers: dict[Path, bytes | None] = {}
-        for record in list_finished(self._record_roots.main_repository):
-            if record.submission.state is not SubmissionStatus.LANDED:
+        for stored in list_finished(self._record_roots.main_repository):
+            if stored.submission.state is not SubmissionStatus.LANDED:
                 continue
-            for path in record.message.paths:
+            for path in stored.message.paths:
                 try:
                     location = self._record_roots.locate(path)
                 except GitRefusedError:
@@ -67,18 +75,18 @@ class Postings:
                 if register not in registers:
                     registers[register] = register.read_bytes() if register.is_file() else None
                 content = registers[register]
-                if content is not None and _with_posting(content, location, {_FROM: "x"}) is not None:
+                if content is not None and _with_posting(content, location, {_POSTED_FROM: "x"}) is not None:
                     paths.add(path)
         return frozenset(paths)
 
     def add(self, number: str, posting: Posting, reviewer: str, passphrase: str, moment: datetime) -> None:
         """Fill in an approved submission's posting; raises GitRefusedError if it is already there."""
-        record = find_submission(self._record_roots.main_repository, self._contents_store, number)
-        if record.submission.state is not SubmissionStatus.LANDED:
+        stored = find_submission(self._record_roots.main_repository, self._contents_store, number)
+        if stored.submission.state is not SubmissionStatus.LANDED:
             raise GitRefusedError(_("这一份现在没有公开，不能登记张贴"))
-        locations = [self._record_roots.locate(path) for path in record.message.paths]
+        locations = [self._record_roots.locate(path) for path in stored.message.paths]
         person = self._reviewers.require(reviewer, [location.folder for location in locations])
-        require_second_person(record.submission.role, person)
+        require_second_person(stored.submission.role, person)
         record_root = self._record_roots.of(self._record_roots.register_of(locations[0]))
         repository = record_root.repository
         if repository is None:
@@ -94,8 +102,8 @@ class Postings:
         if not files:
             raise GitRefusedError(_("登记簿里已经写了张贴的日子"))
         require_saved(repository, files)
-        trailers = {PREPARED: record.submission.role, REVIEWED: f"{person.role}（{person.name}）"}
-        text = format_message(message_subject(_("登记张贴"), record.message.sheets), (), trailers)
+        trailers = {PREPARED: stored.submission.role, REVIEWED: f"{person.role}（{person.name}）"}
+        text = format_message(message_subject(_("登记张贴"), stored.message.sheets), (), trailers)
         reject_personal_data(self._record_roots, files, text, moment.date())
         with self._reviewers.opened(reviewer, passphrase, moment) as key:
             author = CommitAuthor(person.role, moment)
@@ -113,12 +121,12 @@ def _with_posting(register: bytes, location: TableLocation, cells: dict[str, str
         return None
     header = next(csv.reader([lines[0].lstrip("\ufeff")]), []) if lines else []
     table_rows = [(number, row) for number, row in _rows(lines, header) if _is_about(row, location)]
-    if not table_rows or _FROM not in header:
+    if not table_rows or _POSTED_FROM not in header:
         return None
     number, row = max(
         table_rows, key=lambda pair: int(pair[1][_ATTEMPT]) if pair[1][_ATTEMPT].isdecimal() else 0
     )
-    if row[_FROM]:
+    if row[_POSTED_FROM]:
         return None
     end = lines[number][len(lines[number].rstrip("\r\n")) :]
     filled = {name: text or cells.get(name, "") for name, text in row.items()}

@@ -47,7 +47,7 @@ def reason_of(text: str, *, is_required: bool = False) -> str:
 
 
 def validate_cell(text: str, what: str, *, longest: int = LONGEST) -> str:
-    """Return a line that goes into the register; raises GitRefusedError for a formula too."""
+    """Return a one-line text for publications.csv; as ``validate_line``, but also refuses a formula."""
     line = validate_line(text, what, longest=longest)
     if FORMULA.match(line):
         problem = _("{what}以「{start}」开头，表格软件会把它当作公式。请去掉开头的这个符号")

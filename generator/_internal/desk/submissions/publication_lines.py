@@ -1,4 +1,8 @@
-"""Generates the lines of publications.csv and the list hashes that an approval commits."""
+"""Generates the lines of publications.csv and the list hashes that an approval commits.
+
+publications.csv is the village's register of what was published when. A commitment is the salted hash of a
+list of persons, which proves the list after it is deleted.
+"""
 
 from __future__ import annotations
 

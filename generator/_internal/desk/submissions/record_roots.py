@@ -126,19 +126,19 @@ class RecordRoots:
             )
             if path is None or ".." in path.parts or self.display_path(path) != display_path:
                 continue
-            record = parse_record_path(path.relative_to(base.parent).as_posix(), config)
-            if record.item is None or not record.has_village or path.suffix not in _SUFFIXES:
+            parsed = parse_record_path(path.relative_to(base.parent).as_posix(), config)
+            if parsed.item is None or not parsed.has_village or path.suffix not in _SUFFIXES:
                 continue
-            if path.parent != base / record.village / record.name or is_outside(path, base):
+            if path.parent != base / parsed.village / parsed.name or is_outside(path, base):
                 continue
-            if record.item.is_private == (base != self.content_roots()[0]) and record.stem == path.stem:
-                return TableLocation(path, base, record.village, record.item, path.stem)
+            if parsed.item.is_private == (base != self.content_roots()[0]) and parsed.stem == path.stem:
+                return TableLocation(path, base, parsed.village, parsed.item, path.stem)
         raise GitRefusedError(_("「{path}」不是本县公开内容的位置，没有收下").format(path=display_path))
 
     def is_mapping(self, path: Path) -> bool:
         """Return whether ``path`` is a mapping file, which stores the confirmed layouts of sheets.
 
-        A village's answers in the private content folder count as one.
+        A village's saved answers to import questions, in the private content folder, count as one.
         """
         for private in self.content_roots()[1:]:
             if path.name == ANSWERS and path.is_relative_to(private):
@@ -147,7 +147,7 @@ class RecordRoots:
         return path.suffix == ".yaml" and path.is_relative_to(base) and not is_outside(path, base)
 
     def register_of(self, location: TableLocation) -> Path:
-        """Return the register in which a table is entered."""
+        """Return the path of the publications.csv in which a table's publications are listed."""
         return self.content_roots()[0] / location.folder / "publications.csv"
 
     def _config_stats(self) -> tuple[int, int]:
@@ -179,9 +179,9 @@ def _find_roots(config: CountyConfig) -> Iterator[RecordRoot]:
         if base is None:
             continue
         folder = Path(os.path.realpath(base))
-        its_top = repository_root(folder)
-        if its_top is None or (its_top in seen and is_ignored(its_top, folder)):
+        folder_repo_root = repository_root(folder)
+        if folder_repo_root is None or (folder_repo_root in seen and is_ignored(folder_repo_root, folder)):
             yield RecordRoot(folder, None)
-        elif its_top not in seen:
-            seen.add(its_top)
-            yield RecordRoot(its_top, Repository(its_top))
+        elif folder_repo_root not in seen:
+            seen.add(folder_repo_root)
+            yield RecordRoot(folder_repo_root, Repository(folder_repo_root))

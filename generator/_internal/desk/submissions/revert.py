@@ -1,4 +1,8 @@
-"""Rejects or withdraws a waiting submission, and reverts an approved one with a new commit."""
+"""Rejects or withdraws a waiting submission, and reverts an approved one with a new commit.
+
+A submission is a clerk's branch of changed tables, and its ``number`` is the branch's name. A record root is
+a repository or folder with data files.
+"""
 
 from __future__ import annotations
 
@@ -59,12 +63,12 @@ class Revert:
     ) -> Submission:
         """Return a submission to the clerk with a reason, by a commit that the reviewer's key signs."""
         reason_text = reason_of(reason, is_required=True)
-        record = self._find_submission(number)
-        tables = self._approval.waiting_tables(record)
+        stored = self._find_submission(number)
+        tables = self._approval.waiting_tables(stored)
         person = self._reviewers.require(reviewer, [table.location.folder for table in tables])
         trailers = {REVIEWED: f"{person.role}（{person.name}）", RETURNED: reason_text}
         with self._reviewers.opened(reviewer, passphrase, moment) as key:
-            self._archive(record, "returned", _("退回"), trailers, CommitAuthor(person.role, moment), key)
+            self._archive(stored, "returned", _("退回"), trailers, CommitAuthor(person.role, moment), key)
         return find_submission(self._record_roots.main_repository, self._contents_store, number).submission
 
     def undo(
@@ -85,12 +89,12 @@ class Revert:
         author, reason_text = CommitAuthor(validate_role(role), moment), reason_of(reason, is_required=True)
         main_repository = self._record_roots.main_repository
         main_repository.branch()
-        record = find_submission(main_repository, self._contents_store, number)
-        if record.submission.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE):
+        stored = find_submission(main_repository, self._contents_store, number)
+        if stored.submission.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE):
             trailers = {WITHDRAWN: reason_text}
-            self._archive(record, "withdrawn", _("撤回"), trailers, author, None)
-        elif record.submission.state is SubmissionStatus.LANDED:
-            self._revert_signed(record, author, reason_text, reviewer, passphrase, is_confirmed=is_confirmed)
+            self._archive(stored, "withdrawn", _("撤回"), trailers, author, None)
+        elif stored.submission.state is SubmissionStatus.LANDED:
+            self._revert_signed(stored, author, reason_text, reviewer, passphrase, is_confirmed=is_confirmed)
         else:
             raise GitRefusedError(_("这份提交已经退回或撤回过了"))
         return find_submission(main_repository, self._contents_store, number).submission
@@ -101,7 +105,7 @@ class Revert:
 
     def _archive(
         self,
-        record: SubmissionRecord,
+        stored: SubmissionRecord,
         kind: str,
         verb: str,
         trailers: Mapping[str, str],
@@ -109,7 +113,7 @@ class Revert:
         key: UnlockedKey | None,
     ) -> None:
         """Archive the submission's branches; in the main repository, add a commit with the reason."""
-        number, message = record.number, record.message
+        number, message = stored.number, stored.message
         lines = {NUMBER: number, PREPARED: message.get(PREPARED), REASON: message.get(REASON), **trailers}
         text = format_message(message_subject(verb, message.sheets), message.sheets, lines)
         reject_personal_data(self._record_roots, {}, text, author.moment.date())
@@ -127,7 +131,7 @@ class Revert:
 
     def _revert_signed(
         self,
-        record: SubmissionRecord,
+        stored: SubmissionRecord,
         author: CommitAuthor,
         reason_text: str,
         reviewer: str,
@@ -138,48 +142,48 @@ class Revert:
         if not reviewer:
             raise GitRefusedError(_("撤回已公开的内容，要有审核人签字。请选审核人，并由本人输入口令。"))
         person = self._reviewers.require(
-            reviewer, [self._record_roots.locate(path).folder for path in record.message.paths]
+            reviewer, [self._record_roots.locate(path).folder for path in stored.message.paths]
         )
         require_second_person(author.role, person)
         with self._reviewers.opened(reviewer, passphrase, author.moment) as key:
             signature = ApprovalSignature(person, key, author.moment)
-            self._revert(record, author, reason_text, signature, is_confirmed=is_confirmed)
+            self._revert(stored, author, reason_text, signature, is_confirmed=is_confirmed)
 
     def _revert(
         self,
-        record: SubmissionRecord,
+        stored: SubmissionRecord,
         author: CommitAuthor,
         reason_text: str,
         signature: ApprovalSignature,
         *,
         is_confirmed: bool,
     ) -> None:
-        number, message, person = record.number, record.message, signature.person
+        number, message, person = stored.number, stored.message, signature.person
         # The message names the roles that requested and signed the revert, not those of the approval.
-        lines = {
+        trailers = {
             NUMBER: number,
             HANDLED: author.role,
             PREPARED: author.role,
             REVIEWED: f"{person.role}（{person.name}）",
             WITHDRAWN: reason_text,
         }
-        text = format_message(message_subject(_("撤回公开"), message.sheets), message.sheets, lines)
+        text = format_message(message_subject(_("撤回公开"), message.sheets), message.sheets, trailers)
         reject_personal_data(self._record_roots, {}, text, author.moment.date())
-        unversioned = self._unversioned_tables(record)
+        unversioned = self._unversioned_tables(stored)
         # Check every repository before changing any.
         plans = [
-            (record_root, *self._files_before_approval(record_root, number, record))
+            (record_root, *self._files_before_approval(record_root, number, stored))
             for record_root in reversed(self._record_roots.all())
             if record_root.repository is not None
         ]
         restored = {root.folder / name: text for root, _tip, files in plans for name, text in files.items()}
         request = RevertRequest(author.role, person.role, author.moment.date(), is_confirmed)
-        following = following_files(self._record_roots, message.paths, restored, request)
+        recomputed = following_files(self._record_roots, message.paths, restored, request)
         for record_root, _tip, files in plans:
             assert record_root.repository is not None
             files.update(
                 (record_root.name(path), content)
-                for path, content in following.items()
+                for path, content in recomputed.items()
                 if self._record_roots.of(path).folder == record_root.folder
             )
             require_saved(record_root.repository, files)
@@ -197,14 +201,14 @@ class Revert:
             _restore_unversioned(table)
 
     def _files_before_approval(
-        self, record_root: RecordRoot, number: str, record: SubmissionRecord
+        self, record_root: RecordRoot, number: str, stored: SubmissionRecord
     ) -> tuple[str, dict[str, bytes | None]]:
         """Return the tip of a root's main branch, and the files as they were before the approval."""
         repository = record_root.repository
         assert repository is not None
         tip = repository.tip(repository.branch())
         is_main_repository = record_root.folder == self._record_roots.main_repository.repo_root
-        merge = record.commit if is_main_repository else merge_commit_of(record_root, number)
+        merge = stored.commit if is_main_repository else merge_commit_of(record_root, number)
         if merge is None:
             return tip, {}
         names = [
@@ -236,14 +240,14 @@ class Revert:
                 files[name] = before
         return tip, files
 
-    def _unversioned_tables(self, record: SubmissionRecord) -> list[SubmittedVersions]:
+    def _unversioned_tables(self, stored: SubmissionRecord) -> list[SubmittedVersions]:
         """Return the approved lists in roots without git; raises GitRefusedError if one has changed."""
-        if not any(entry.is_apart for entry in record.message.sheets):
+        if not any(entry.is_apart for entry in stored.message.sheets):
             return []
-        contents = self._contents_store.read([(record.number, record.commit, record.message)])
-        if record.number not in contents:
+        contents = self._contents_store.read([(stored.number, stored.commit, stored.message)])
+        if stored.number not in contents:
             raise GitRefusedError(_("这次公开的个人名单不在这台电脑上，请在审核的那台电脑上撤回"))
-        unversioned = [table for table in contents[record.number] if table.record_root.repository is None]
+        unversioned = [table for table in contents[stored.number] if table.record_root.repository is None]
         for table in unversioned:
             if table.now != table.ours:
                 raise GitRefusedError(_("{path} 后来又改过，不能撤回这一次").format(path=table.sheet.path))

@@ -1,4 +1,8 @@
-"""Recomputes the balances of later periods when an approved submission is reverted."""
+"""Recomputes the balances of later periods when an approved submission is reverted.
+
+A table "follows" when its balances or totals are derived from a changed table and are recomputed with it. The
+register is a village's publications.csv.
+"""
 
 from __future__ import annotations
 
@@ -42,9 +46,10 @@ def following_files(
     restored: Mapping[Path, bytes | None],
     request: RevertRequest,
 ) -> dict[Path, bytes]:
-    """Return the tables that follow when those at ``paths`` are ``restored``, and their registers.
+    """Return the recomputed tables and their registers, once the tables at ``paths`` are ``restored``.
 
-    Raises GitRefusedError where a later period cannot follow, UnconfirmedRevertError where it would.
+    Raises GitRefusedError if a later period would become invalid, and UnconfirmedRevertError if other tables
+    are affected and the request is not confirmed.
     """
     config = record_roots.open()
     locations = [location for location in map(record_roots.locate, paths) if location.path in restored]
@@ -64,11 +69,11 @@ def following_files(
             for location in in_village
         ]
         package = PackageReader(config).read_package(village)
-        found = consequences_of(package, changes, config, request.day)
-        notices += _notices(found)
+        consequences = consequences_of(package, changes, config, request.day)
+        notices += _notices(consequences)
         register = record_roots.register_of(in_village[0])
         note = following_note(f"{changes[0].period.title}{changes[0].item.title}")
-        for table in found.carried:
+        for table in consequences.carried:
             files[record_roots.locate(table.resource.path).path] = table.content
             cells = _register_cells(table, package, request, note)
             if cells:
@@ -80,21 +85,21 @@ def following_files(
     return files
 
 
-def _notices(found: Consequences) -> Iterator[str]:
-    for broken in found.broken:
-        facts = {"title": broken.resource.title, "problem": broken.finding.message}
+def _notices(consequences: Consequences) -> Iterator[str]:
+    for broken in consequences.broken:
+        placeholders = {"title": broken.resource.title, "problem": broken.finding.message}
         if broken.is_same_item:
             text = _("撤回以后「{title}」就不对了：{problem}。请先撤回那一期，或者提交更正。")
-            raise GitRefusedError(text.format(**facts))
-        yield _("「{title}」会对不上，页面会写「待更正」：{problem}").format(**facts)
-    for table in found.carried:
+            raise GitRefusedError(text.format(**placeholders))
+        yield _("「{title}」会对不上，页面会写「待更正」：{problem}").format(**placeholders)
+    for table in consequences.carried:
         yield _("「{title}」跟着改：{change}").format(title=table.resource.title, change=change_text(table))
 
 
 def _register_cells(
     table: CarriedTable, package: Package, request: RevertRequest, note: str
 ) -> dict[str, str]:
-    """Return the register line of a table that follows; none for one that was never registered."""
+    """Return the register line of a recomputed table; {} for one that was never registered."""
     item, file_stem = table.resource.item, table.resource.stem
     attempts = [
         line.attempt for line in package.publications if (line.item, line.stem) == (item.name, file_stem)

@@ -33,8 +33,8 @@ from generator._internal.programs.locked_keys import (
 )
 from generator._internal.records.find_files import walk_county
 
-_SHORTEST, _LONGEST = 8, 200
-_TRIES, _PAUSE = 5, timedelta(minutes=1)
+_MIN_PASSPHRASE, _MAX_PASSPHRASE = 8, 200
+_MAX_ATTEMPTS, _LOCKOUT = 5, timedelta(minutes=1)
 
 
 class FailedAttempts:
@@ -46,18 +46,18 @@ class FailedAttempts:
     def check(self, name: str, moment: datetime) -> None:
         """Raise GitRefusedError while the key of ``name`` is blocked."""
         count, last = self._failures.get(name, (0, moment))
-        if count >= _TRIES and moment - last < _PAUSE:
-            raise GitRefusedError(_("口令连错 {count} 次，请过一分钟再试").format(count=_TRIES))
-        if count >= _TRIES:
+        if count >= _MAX_ATTEMPTS and moment - last < _LOCKOUT:
+            raise GitRefusedError(_("口令连错 {count} 次，请过一分钟再试").format(count=_MAX_ATTEMPTS))
+        if count >= _MAX_ATTEMPTS:
             self._failures.pop(name, None)
 
     def wrong(self, name: str, moment: datetime) -> GitRefusedError:
         """Count a wrong passphrase and return the error to raise."""
         count = self._failures.get(name, (0, moment))[0] + 1
         self._failures[name] = (count, moment)
-        left = _TRIES - count
+        left = _MAX_ATTEMPTS - count
         if left <= 0:
-            return GitRefusedError(_("口令连错 {count} 次，请过一分钟再试").format(count=_TRIES))
+            return GitRefusedError(_("口令连错 {count} 次，请过一分钟再试").format(count=_MAX_ATTEMPTS))
         return GitRefusedError(_("口令不对，没有签署。还可以试 {count} 次").format(count=left))
 
     def right(self, name: str) -> None:
@@ -124,10 +124,10 @@ class Reviewers:
         """Create a passphrase-protected key for a reviewer, and commit its public key."""
         role = validate_role(role)
         self._require_places(scopes)
-        if not _SHORTEST <= len(passphrase) <= _LONGEST or not _is_typable(passphrase):
+        if not _MIN_PASSPHRASE <= len(passphrase) <= _MAX_PASSPHRASE or not _is_typable(passphrase):
             raise GitRefusedError(
                 _("口令要 {shortest} 到 {longest} 个字符，不能有换行").format(
-                    shortest=_SHORTEST, longest=_LONGEST
+                    shortest=_MIN_PASSPHRASE, longest=_MAX_PASSPHRASE
                 )
             )
         main_repository = self._record_roots.main_repository
@@ -228,7 +228,7 @@ def _commit_reviewer(
 ) -> str:
     """Commit a new reviewer to the main branch, and return the previous tip."""
     text = f"{_('登记审核人')}：{person.role}\n\n{_('名称')}: {person.name}\n"
-    for _try in range(_TRIES):
+    for _try in range(_MAX_ATTEMPTS):
         tip = main_repository.tip(branch)
         people, signers = main_repository.read([f"{tip}:{name}" for name in files])
         after = with_person(people, person)

@@ -16,9 +16,9 @@ from generator._internal.model.village import Village
 class SubmittedTable:
     """One submitted table: its path, its content, and the version that it is based on.
 
-    ``seen`` is the SHA-256 of the file that the clerk saw when the work began ("" where there was none).
+    ``seen`` is the SHA-256 of the target file when the clerk's upload began ("" where there was none).
     ``register`` holds the cells of its line in publications.csv by column, less the reviewer's, or is empty
-    where the register asks for none. ``notes`` show the reviewer what proves it, each a kind and a text.
+    if it needs no line. ``notes`` (kind, text) tell the reviewer how its amounts were reconciled.
     """
 
     village: Village
@@ -49,7 +49,7 @@ class SubmissionStatus(StrEnum):
 
     WAITING = "waiting"  # for a second person
     STALE = "stale"  # its base version has changed, or a newer submission replaces it
-    LANDED = "landed"
+    LANDED = "landed"  # approved and merged
     RETURNED = "returned"  # to the clerk, by a reviewer
     UNDONE = "undone"  # withdrawn before approval, or reverted after it
 

@@ -1,4 +1,8 @@
-"""Reads the base, submitted and current version of each table of a submission."""
+"""Reads the base, submitted and current version of each table of a submission.
+
+A submission's ``number`` is the name of its branch. A record root is a repository or folder with data files.
+A list is a list of persons, which is kept out of the public repository.
+"""
 
 from __future__ import annotations
 
@@ -148,7 +152,10 @@ class SubmissionContents:
     def kept_answers(
         self, number: str, private: RecordRoot, tables: Iterable[SubmittedVersions]
     ) -> dict[str, bytes]:
-        """Return the answers stored with a submission for a root without git, unless others came first."""
+        """Return the import answers stored with a submission for a root without git, by file name.
+
+        A file that has changed since the submission is left out.
+        """
         folder = self.folder_of(number)
         names = {f"{table.location.folder}/{ANSWERS}" for table in tables if private.repository is None}
         kept = {name: _bytes(folder / "new" / name) for name in names}
@@ -167,9 +174,9 @@ class SubmissionContents:
         folder = self.folder_of(number)
         for private in (self._home, self._home / "held"):
             private.mkdir(mode=0o700, parents=True, exist_ok=True)
-        for part, content in (("old", old), ("new", new)):
+        for subfolder, content in (("old", old), ("new", new)):
             if content is not None:
-                path = folder / part / name
+                path = folder / subfolder / name
                 path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
                 write_atomic(path, content)
                 path.chmod(0o600)

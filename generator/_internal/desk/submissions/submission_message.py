@@ -12,7 +12,7 @@ from generator._internal.model.resource import RegisterKind
 TABLE, LIST, TITLE, REGISTER = "表", "名单", "标题", "公开登记"
 NUMBER, PREPARED, REVIEWED, REASON, INSTEAD = "提交编号", "编制", "审核", "更正原因", "代替"
 RETURNED, WITHDRAWN, HANDLED = "退回原因", "撤回原因", "经办"
-# The kinds of notes on a table.
+# Kinds of notes on a table: reconciled, not reconciled, totals, outstanding bank items, rows not imported.
 PROVED, UNPROVED, SUMS, OUTSTANDING, LEFT_OUT = "已核对", "未核对", "数目", "未达账项", "不收"
 NOTES = (PROVED, UNPROVED, SUMS, OUTSTANDING, LEFT_OUT)
 _SEPARATOR = ": "
@@ -20,10 +20,10 @@ _SEPARATOR = ": "
 
 @dataclass(frozen=True, slots=True)
 class SubmittedTableEntry:
-    """One table of a submission: its display path, its title, and its register line ("" for none).
+    """One table of a submission: its display path, title, and line of publications.csv ("" for none).
 
-    ``is_apart`` is true if the table is stored outside the main repository. ``notes`` show the
-    reviewer what proves it, each one of NOTES and a text.
+    ``is_apart`` is true if the table is stored outside the main repository. ``notes`` tell the reviewer how
+    its amounts were reconciled, each one of NOTES and a text.
     """
 
     path: str

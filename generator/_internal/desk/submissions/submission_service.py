@@ -1,4 +1,7 @@
-"""The web app's entry point to submissions: submit, approve, reject, revert and sync."""
+"""The web app's entry point to submissions: submit, approve, reject, revert and sync.
+
+A submission is a branch with a clerk's changed tables; a reviewer approves it with a signed merge.
+"""
 
 from __future__ import annotations
 
@@ -85,7 +88,7 @@ class SubmissionService:
     def hand_in_each(
         self, parts: Sequence[NewSubmission], moment: datetime, *, over: Sequence[str] = ()
     ) -> list[Outcome]:
-        """Submit each part separately, and return the outcome of each."""
+        """Commit each of several submissions on a branch of its own, and return the outcome of each."""
         with self._locked():
             delete_expired_copies(self._record_roots, self._contents_store, self.home)
             return submit_each(self._record_roots, self._contents_store, parts, moment, over)
@@ -95,24 +98,24 @@ class SubmissionService:
         self._record_roots.refresh()
         main_repository = self._record_roots.main_repository
         waiting = list_waiting(main_repository, self._contents_store)
-        return [record.submission for record in (*waiting, *list_finished(main_repository))]
+        return [stored.submission for stored in (*waiting, *list_finished(main_repository))]
 
     def tables_of(self, name: str) -> tuple[tuple[str, bytes | None, bytes], ...]:
         """Return the display path, current content and submitted content of each table of a submission."""
         self._record_roots.refresh()
-        record = find_submission(self._record_roots.main_repository, self._contents_store, name)
-        tables = self._contents_store.read([(record.number, record.commit, record.message)])
+        stored = find_submission(self._record_roots.main_repository, self._contents_store, name)
+        tables = self._contents_store.read([(stored.number, stored.commit, stored.message)])
         return tuple((table.sheet.path, table.now, table.ours) for table in tables.get(name, ()))
 
     def registers_of(self, name: str) -> dict[str, str]:
         """Return a submission's register lines by display path; cells that approval fills are empty."""
-        record = find_submission(self._record_roots.main_repository, self._contents_store, name)
-        return {entry.path: entry.register for entry in record.message.sheets if entry.register}
+        stored = find_submission(self._record_roots.main_repository, self._contents_store, name)
+        return {entry.path: entry.register for entry in stored.message.sheets if entry.register}
 
     def notes_of(self, name: str) -> dict[str, tuple[tuple[str, str], ...]]:
         """Return the notes on a submission's tables by display path; an older submission has none."""
-        record = find_submission(self._record_roots.main_repository, self._contents_store, name)
-        return {entry.path: entry.notes for entry in record.message.sheets if entry.notes}
+        stored = find_submission(self._record_roots.main_repository, self._contents_store, name)
+        return {entry.path: entry.notes for entry in stored.message.sheets if entry.notes}
 
     def reviewers(self) -> list[Reviewer]:
         """Return the county's reviewers."""
@@ -212,8 +215,8 @@ def delete_expired_copies(
         if any((record_root.folder / name).exists() for record_root in unversioned for name in names):
             continue
         try:
-            record = find_submission(record_roots.main_repository, contents_store, f"{BRANCH}{folder.name}")
+            stored = find_submission(record_roots.main_repository, contents_store, f"{BRANCH}{folder.name}")
         except GitRefusedError:
             continue
-        if record.submission.state is SubmissionStatus.LANDED:
+        if stored.submission.state is SubmissionStatus.LANDED:
             shutil.rmtree(folder)

@@ -1,4 +1,8 @@
-"""Commits a clerk's tables on a branch of their own, where they wait for review."""
+"""Commits a clerk's tables on a branch of their own, where they wait for review.
+
+A record root is a repository or folder with data files. The register is a village's publications.csv.
+``over`` holds the paths whose conflicts the clerk has chosen to override.
+"""
 
 from __future__ import annotations
 
@@ -91,16 +95,18 @@ def submit_each(
     moment: datetime,
     over: Collection[str],
 ) -> list[Outcome]:
-    """Submit each part and return its outcome; a refused part does not block the others.
+    """Commit several submissions and return the outcome of each; a refused one does not block the others.
 
-    The current files and the waiting submissions are read once for all parts.
+    The current files and the waiting submissions are read once for all of them.
     """
     main_repository = record_roots.main_repository
     main_repository.branch()
-    roles = [validate_role(part.role) for part in parts]
-    if not all(part.tables for part in parts):
+    roles = [validate_role(submission.role) for submission in parts]
+    if not all(submission.tables for submission in parts):
         raise GitRefusedError(_("没有要提交的表"))
-    tables = [(table, role) for part, role in zip(parts, roles, strict=True) for table in part.tables]
+    tables = [
+        (table, role) for submission, role in zip(parts, roles, strict=True) for table in submission.tables
+    ]
     incoming = {new.table.path: new for new in _incoming_tables(record_roots, tables)}
     paths = {new.entry.path for new in incoming.values()}
     overlapping = [
@@ -109,12 +115,20 @@ def submit_each(
     their_tables = contents_store.read((other.number, other.commit, other.message) for other in overlapping)
     waiting = [(other, their_tables.get(other.number, [])) for other in overlapping]
     outcomes: list[str | tuple[Conflict, ...] | GitRefusedError] = []
-    for part, role in zip(parts, roles, strict=True):
-        part_tables = sorted((incoming[table.path] for table in part.tables), key=lambda new: new.entry.path)
+    for submission, role in zip(parts, roles, strict=True):
+        sorted_tables = sorted(
+            (incoming[table.path] for table in submission.tables), key=lambda new: new.entry.path
+        )
         try:
             outcomes.append(
                 _submit(
-                    record_roots, contents_store, part, part_tables, waiting, CommitAuthor(role, moment), over
+                    record_roots,
+                    contents_store,
+                    submission,
+                    sorted_tables,
+                    waiting,
+                    CommitAuthor(role, moment),
+                    over,
                 )
             )
         except GitRefusedError as refused:
@@ -134,11 +148,11 @@ def _submit(
     author: CommitAuthor,
     over: Collection[str],
 ) -> str | tuple[Conflict, ...]:
-    """Submit one part and return its name, or return its conflicts."""
+    """Commit one submission and return its branch name, or return its conflicts."""
     reason = reason_of(new_submission.reason)
     paths = {new.entry.path for new in incoming}
     waiting = [(record, tables) for record, tables in waiting if paths & set(record.message.paths)]
-    _refuse_same(incoming, [tables for _record, tables in waiting])
+    _refuse_duplicate(incoming, [tables for _record, tables in waiting])
     conflicts = list(_conflicts(incoming))
     replaced = []
     for record, tables in waiting:
@@ -229,11 +243,13 @@ def _register_line(
     return csv_line([cells.get(name, "") for name in columns])
 
 
-def _refuse_same(incoming: Sequence[_IncomingTable], waiting: Sequence[Sequence[SubmittedVersions]]) -> None:
+def _refuse_duplicate(
+    incoming: Sequence[_IncomingTable], waiting: Sequence[Sequence[SubmittedVersions]]
+) -> None:
     ours = {new.entry.path: (new.table.content, new.entry.register) for new in incoming}
     for tables in waiting:
         theirs = {table.sheet.path: (table.ours, table.sheet.register) for table in tables}
-        if all(theirs.get(path) == given for path, given in ours.items()):
+        if all(theirs.get(path) == submitted for path, submitted in ours.items()):
             raise GitRefusedError(_("同样的内容已经提交过，正在等待审核，不用再交"))
     if all(new.committed == new.table.content and not new.entry.register for new in incoming):
         raise GitRefusedError(_("和已经公开的内容完全一样，没有要提交的"))
@@ -273,8 +289,8 @@ def _sha(content: bytes | None) -> str:
 
 def _mapping_files(record_roots: RecordRoots, files: Mapping[Path, bytes]) -> dict[Path, bytes]:
     mappings = {}
-    for given, content in files.items():
-        path = record_roots.real(given)
+    for unresolved, content in files.items():
+        path = record_roots.real(unresolved)
         if not record_roots.is_mapping(path):
             raise GitRefusedError(_("「{path}」不能随表提交").format(path=path.name))
         mappings[path] = content

@@ -1,4 +1,8 @@
-"""Syncs the files that are kept out of the public repository: lists of persons and receipts."""
+"""Syncs the files that are kept out of the public repository: lists of persons and receipts.
+
+Both go through a second, private repository: the lists as commits, the receipts (scans of invoices) as refs.
+A ``Carrier`` runs git against that repository's remote.
+"""
 
 from __future__ import annotations
 
@@ -40,18 +44,18 @@ from generator._internal.records.receipt_store import (
     stored_of,
 )
 
-_ORIGIN, _PASSING = "origin", "cunwu-lists"
+_ORIGIN, _TEMPORARY_REMOTE = "origin", "cunwu-lists"
 _HEADS = "refs/heads/"
-# In the lists' clone: the address of the records for which its own remote is meant, though not beside them.
-_APART = "cunwu.apart"
+# Git setting of the private clone: the public URL for which its remote is deliberately hosted elsewhere.
+_SEPARATE_REMOTE_KEY = "cunwu.apart"
 
 
 class CarryAlong:
-    """What travels with the records of the county at ``root``.
+    """Syncs the private lists and the receipts of the county at ``root``.
 
-    ``address`` is that of the lists' repository, for a clone that has no remote of its own. Afterwards
-    ``notes`` list what did not travel, ``has_sent`` whether anything did, and ``server_output`` is the
-    answer.
+    ``address`` is the URL of the private repository, for a clone that has no remote. Afterwards ``notes`` say
+    what was not synced, ``has_sent`` whether anything was pushed, and ``server_output`` what the server
+    printed.
     """
 
     def __init__(
@@ -71,20 +75,20 @@ class CarryAlong:
         if private is None or private.resolve().is_relative_to(self._root.resolve()):
             return ""
         private = private.resolve()
-        repo_root = self._lists()
+        repo_root = self._private_repo_root()
         if repo_root is not None and git_output(repo_root, "remote"):
-            return self._follow(repo_root)
+            return self._update_remote(repo_root)
         has_lists = any(private.rglob("*.csv"))
         is_missing = not private.parent.exists()
         if repo_root is None and not is_missing:
             why = _("{folder} 不是 git 仓库").format(folder=private.parent)
-        elif not (why := self._obstacle()):
+        elif not (why := self._why_unreachable()):
             self._add_remote(repo_root or private.parent)
         if why and (has_lists or is_missing):
             self.notes.append(_("名单没有传送：{why}").format(why=why))
         return ""
 
-    def _obstacle(self) -> str:
+    def _why_unreachable(self) -> str:
         """Return why lists cannot go to the repository beside the records, or ""."""
         host = host_of(self._address)
         if self._address and host and not is_allowed_host(host, self._settings.private_hosts):
@@ -97,8 +101,8 @@ class CarryAlong:
             )
         return ""
 
-    def _follow(self, top: Path) -> str:
-        """Move the remote of the clone at ``top`` beside the records, or note that it is elsewhere."""
+    def _update_remote(self, top: Path) -> str:
+        """Point the remote of the clone at ``top`` at ``address``, or add a note that it is elsewhere."""
         carrier, public = self._lists_carrier(), push_address(self._root)
         if carrier is None:
             why = _("{folder} 有几个远端，不知道送到哪一个：请在那里运行 git push --set-upstream 远端 main")
@@ -109,22 +113,24 @@ class CarryAlong:
             return ""
         sides = (("get-url",), ("get-url", "--push", "--all"))
         urls = [url for side in sides for url in git_lines(top, "remote", *side, "--", carrier.remote)]
-        others = [url for url in urls if _stem(top, url) != _stem(top, self._address)]
-        if not others or git_output(top, "config", _APART) == without_password(public):
+        others = [
+            url for url in urls if _normalised_address(top, url) != _normalised_address(top, self._address)
+        ]
+        if not others or git_output(top, "config", _SEPARATE_REMOTE_KEY) == without_password(public):
             return ""
-        if why := self._obstacle():
+        if why := self._why_unreachable():
             text = _(
                 "名单和票据送的是 {lists}，不在记录的仓库旁边，不知道网站取不取得到。{why}。"
                 "本来就分开放的，请在 {folder} 里运行 git config {setting} {public}"
             )
             places = {"lists": without_password(others[0]), "public": without_password(public)}
-            self.notes.append(text.format(why=why, folder=top, setting=_APART, **places))
+            self.notes.append(text.format(why=why, folder=top, setting=_SEPARATE_REMOTE_KEY, **places))
             return ""
         set_remote(top, carrier.remote, self._address)
         return without_password(self._address)
 
     def send_lists(self, *, publishes: bool) -> None:
-        """Take in the remote's lists and send ours; raises HaltError where ours cannot go."""
+        """Pull and push the private repository; raises HaltError if the push is not possible."""
         carrier = self._lists_carrier()
         if carrier is None:
             return
@@ -153,7 +159,7 @@ class CarryAlong:
             self.notes.append(message.format(folder=repo_root))
 
     def _catch_up(self, repo_root: Path, tracked: str) -> None:
-        """Take in the remote's lists, and note those that a restored server lacks and so takes from us."""
+        """Pull the lists, and add a note about those deleted because the server's backup lacked them."""
         former = commit_of(repo_root, "HEAD")
         catch_up(repo_root, tracked)
         if former not in (None, commit_of(repo_root, "HEAD")) and (
@@ -169,18 +175,19 @@ class CarryAlong:
     def exchange_receipts(
         self, *, publishes: bool = False, is_publisher: bool = False, repairs: bool = False
     ) -> None:
-        """Send the named receipts that the remote lacks, fetch those that we lack, and drop the erased.
+        """Push and fetch the receipts that tables refer to, and delete those marked as erased.
 
-        Raises HaltError where the remote refuses, unless this ``is_publisher``, which may only read.
-        With ``repairs`` every stored receipt is read, and a damaged one is fetched again.
+        Raises HaltError if the remote refuses, except on the publishing server (``is_publisher``), which may
+        have read access only. With ``repairs`` every stored receipt is read, and a damaged one is fetched
+        again.
         """
         if self._settings.receipts is None:
             return
         store = ReceiptFolder(self._settings.receipts, self._settings.demo_receipts)
         erased = erased_receipts(self._root)
         store.remove(erased)
-        named = named_digests(self._settings.content, with_proposals=not is_publisher) - erased
-        if not named and not erased:
+        referenced = named_digests(self._settings.content, with_proposals=not is_publisher) - erased
+        if not referenced and not erased:
             return
         lists_carrier = self._lists_carrier()
         # A server may follow a remote from before it had a lists' repository of its own.
@@ -189,23 +196,23 @@ class CarryAlong:
             *([self._pass_through_repository()] if is_publisher or lists_carrier is None else []),
         ]
         for carrier in carriers:
-            there = carrier.receipts()
-            if there is not None:
-                blobs = {name: there[name] for name in _among(there, named)}
+            on_remote = carrier.receipts()
+            if on_remote is not None:
+                blobs = {name: on_remote[name] for name in _with_digest_in(on_remote, referenced)}
                 _fetch(carrier, store, blobs, repairs=repairs)
                 try:
-                    self._send(carrier, store, there, named, erased, publishes=publishes)
+                    self._send(carrier, store, on_remote, referenced, erased, publishes=publishes)
                 except HaltError:
                     if not is_publisher:
                         raise
             elif not is_publisher:
                 self.notes.append(_("票据图像没有传送：连不上名单的仓库，或远端旁边没有它"))
-        if lacking := sum(not store.holds(digest) for digest in named):
+        if lacking := sum(not store.holds(digest) for digest in referenced):
             message = _("有 {count} 张票据图像不在这台机器上：请在附票据的那台电脑上运行 cunwu sync")
             self.notes.append(message.format(count=lacking))
 
     def note_arrival(self, public: str) -> None:
-        """Note for later pushes to the address ``public`` that all has arrived, if it has."""
+        """Record for later pushes to the URL ``public`` that lists and receipts are synced, if they are."""
         carrier = self._lists_carrier()
         if not self.notes and (carrier is not None or self._settings.private_content is None):
             note_carried(self._root, public, carrier.repo_root if carrier else None)
@@ -214,15 +221,15 @@ class CarryAlong:
         self,
         carrier: Carrier,
         store: ReceiptFolder,
-        there: Mapping[str, str],
-        named: set[str],
+        on_remote: Mapping[str, str],
+        referenced: set[str],
         erased: set[str],
         *,
         publishes: bool,
     ) -> None:
-        for names in in_batches(_among(there, erased)):
+        for names in in_batches(_with_digest_in(on_remote, erased)):
             carrier.push([f":{RECEIPTS}{name}" for name in names], publishes=False)
-        unsent = [name for name in _among(store.names(), named) if name not in there]
+        unsent = [name for name in _with_digest_in(store.names(), referenced) if name not in on_remote]
         valid = [name for name in unsent if look_up(store, digest_of(name)).is_sound]
         if len(valid) < len(unsent):
             message = _("有 {count} 张票据图像损坏了，没有送出：请重新附上，cunwu check 列出是哪几张")
@@ -233,7 +240,7 @@ class CarryAlong:
             )
             self.has_sent = True
 
-    def _lists(self) -> Path | None:
+    def _private_repo_root(self) -> Path | None:
         """Return the top of the lists' clone; None where they are in no repository of their own."""
         private = self._settings.private_content
         if private is None:
@@ -244,7 +251,7 @@ class CarryAlong:
         return None if repo_root is None or self._root.resolve().is_relative_to(repo_root) else repo_root
 
     def _lists_carrier(self) -> Carrier | None:
-        repo_root = self._lists()
+        repo_root = self._private_repo_root()
         remote = (
             remote_of(repo_root, git_output(repo_root, "symbolic-ref", "HEAD") or "") if repo_root else None
         )
@@ -252,9 +259,9 @@ class CarryAlong:
 
     def _pass_through_repository(self) -> Carrier:
         """Return the lists' repository as reached from the public clone, which keeps nothing of it."""
-        settings = remote_settings(_PASSING, self._address)
+        settings = remote_settings(_TEMPORARY_REMOTE, self._address)
         options = tuple(word for key, value in settings.items() for word in ("-c", f"{key}={value}"))
-        return Carrier(self._root, _PASSING, options, self._extra)
+        return Carrier(self._root, _TEMPORARY_REMOTE, options, self._extra)
 
     def _add_remote(self, repo_root: Path) -> None:
         repo_root.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -267,10 +274,10 @@ class CarryAlong:
 
 def lists_address(root: Path, public: str) -> str:
     """Return the address of the lists' repository beside the public one: county-private.git."""
-    return f"{_stem(root, public)}-private.git"
+    return f"{_normalised_address(root, public)}-private.git"
 
 
-def _stem(top: Path, address: str) -> str:
+def _normalised_address(top: Path, address: str) -> str:
     """Return an address of the clone at ``top`` without .git, and a folder by its full path."""
     address = address.rstrip("/")
     if host_of(address) == "" and "://" not in address:
@@ -278,7 +285,7 @@ def _stem(top: Path, address: str) -> str:
     return address.removesuffix(".git")
 
 
-def _among(names: Iterable[str], digests: set[str]) -> list[str]:
+def _with_digest_in(names: Iterable[str], digests: set[str]) -> list[str]:
     return [name for name in names if digest_of(name) in digests]
 
 

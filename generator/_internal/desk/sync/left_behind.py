@@ -12,13 +12,13 @@ from generator._internal.git.run_git import git_lines, run_git
 from generator._internal.messages import _
 from generator._internal.model.publication_log import PURGES
 
-# Beside the records. A new file anywhere else, such as a clerk's workbook, is not the county's.
+# Checked as well as the content folder. New files elsewhere, such as a clerk's workbook, are ignored.
 _TRACKED = ("site_config", "schemas", "mkdocs.yml", "ci", PURGES, "disclosure-log*")
 _RECORDS = (".csv", ".md", ".yaml", ".json", ".salt", ".txt")
 
 
 def left_behind(root: Path, settings: Settings, remote: str) -> Iterator[str]:
-    """Yield a sentence for each sort of thing of the county at ``root`` that ``remote`` was not sent."""
+    """Yield a message for each kind of local change at ``root`` that was not pushed to ``remote``."""
     root = root.resolve()
     if unsaved := unsaved_files(root, [settings.content, *(root / name for name in _TRACKED)]):
         # A file's name may be a person's, so only its folder is reported.

@@ -1,4 +1,8 @@
-"""Merges another machine's main branch into ours, unless both changed the same table."""
+"""Merges another machine's main branch into ours, unless both changed the same table.
+
+A record root is a repository with data files ("records"). A bundle is a git bundle from a USB stick, and is
+not trusted. A sign-off is a second person's signature on a change.
+"""
 
 from __future__ import annotations
 
@@ -58,7 +62,8 @@ class RemoteMerge:
             commit = theirs
             if base != ours:
                 moment = max(
-                    logged.moment for logged in list_notes(repository.repo_root, "--no-walk", ours, theirs)
+                    log_entry.moment
+                    for log_entry in list_notes(repository.repo_root, "--no-walk", ours, theirs)
                 )
                 text = f"{_('合并')}：{_('两台电脑上的公开内容')}\n"
                 author = CommitAuthor(_("合并"), moment)
@@ -71,13 +76,13 @@ class RemoteMerge:
     def _require_signed(self, repository: Repository, theirs: str, ours: str) -> None:
         """Raise GitRefusedError if a new approval is not signed by the reviewer that it names."""
         is_main_repository = repository.repo_root == self._record_roots.main_repository.repo_root
-        for logged in list_notes(repository.repo_root, "--merges", theirs, f"^{ours}"):
-            message = parse_message(logged.text)
+        for log_entry in list_notes(repository.repo_root, "--merges", theirs, f"^{ours}"):
+            message = parse_message(log_entry.text)
             if not message.get(NUMBER) or message.get(WITHDRAWN):
                 continue
-            signers = self._reviewers.signers(logged.parents[0] if is_main_repository else "HEAD")
+            signers = self._reviewers.signers(log_entry.parents[0] if is_main_repository else "HEAD")
             name = message.reviewer[1]
-            if not name or repository.signer_of(logged.commit, signers) != name:
+            if not name or repository.signer_of(log_entry.commit, signers) != name:
                 raise GitRefusedError(
                     _("「{title}」的审核签名对不上，可能被改动过，没有收下。请和审核人核对。").format(
                         title=message.subject
@@ -125,7 +130,7 @@ class RemoteMerge:
 
     def require_clean(self, repository: Repository, known: str, new: str) -> None:
         """Raise GitRefusedError, naming only the location, if ``known``..``new`` adds personal data."""
-        day = max(logged.moment for logged in list_notes(repository.repo_root, "-n", "1", new)).date()
+        day = max(log_entry.moment for log_entry in list_notes(repository.repo_root, "-n", "1", new)).date()
         leaks = load_allowances(self._record_roots.root).keep(
             scan_range(repository.repo_root, f"{known}..{new}"),
             day,
@@ -161,10 +166,10 @@ class RemoteMerge:
             touched, contents[::3], contents[1::3], contents[2::3], strict=True
         ):
             path = repository.repo_root / name
-            is_list = name.endswith(("/publications.csv", PEOPLE, SIGNERS))
+            is_line_list = name.endswith(("/publications.csv", PEOPLE, SIGNERS))
             if self._record_roots.is_mapping(path):
                 continue
-            if is_list and our_text is not None and their_text is not None:
+            if is_line_list and our_text is not None and their_text is not None:
                 files[name] = both = both_appended(old or b"", our_text, their_text)
                 if name.endswith(PEOPLE):
                     # Parse the result: two valid lists of people may be invalid once joined.

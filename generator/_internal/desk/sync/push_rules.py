@@ -1,4 +1,8 @@
-"""Checks whether a user may push certain commits, according to the county's list of people."""
+"""Checks whether a user may push certain commits, according to the county's list of people.
+
+That list is site_config/people.yaml; a keeper in it is an administrator, who may change the settings. A purge
+rewrites the history to remove leaked personal data, and leaves a signed JSON record of itself.
+"""
 
 from __future__ import annotations
 
@@ -218,18 +222,18 @@ def _read_purge(
 ) -> tuple[PurgeRecord, Verdict]:
     """Return the purge record at ``path`` in ``tip``, and whether one of the ``allowed`` keys signed it."""
     with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
-        directory = Path(folder) / PURGES / Path(path).name
-        directory.parent.mkdir()
+        record_path = Path(folder) / PURGES / Path(path).name
+        record_path.parent.mkdir()
         signers = Path(folder) / "allowed_signers"
         signers.write_bytes(allowed or b"")
         for name, content in zip(
-            (directory, directory.with_name(f"{directory.name}.sig")),
+            (record_path, record_path.with_name(f"{record_path.name}.sig")),
             repository.read([f"{tip}:{path}", f"{tip}:{path}.sig"]),
             strict=True,
         ):
             if content is not None:
                 name.write_bytes(content)
-        return read_purge_record(directory), verify_record(directory, signers)
+        return read_purge_record(record_path), verify_record(record_path, signers)
 
 
 def _why_purge_is_unproved(repository: Repository, tip: str, prefix: str, purges: Sequence[str]) -> str:
@@ -259,14 +263,14 @@ def require_sound_setup(repo_root: Path, old: str, new: str, *, prefix: str = ""
         root = Path(folder).resolve()
         paths = [path for path, (mode, _oid) in listed.items() if mode.startswith("100")]
         for path, content in zip(paths, repository.read([listed[path][1] for path in paths]), strict=True):
-            directory = root / path.removeprefix(prefix)
-            directory.parent.mkdir(parents=True, exist_ok=True)
-            directory.write_bytes(content or b"")
+            destination = root / path.removeprefix(prefix)
+            destination.parent.mkdir(parents=True, exist_ok=True)
+            destination.write_bytes(content or b"")
         content_root = load_section(root / "site_config/county.yaml", root).text("content", "content")
-        directory = (root / content_root).resolve()
-        if directory.is_relative_to(root):
+        destination = (root / content_root).resolve()
+        if destination.is_relative_to(root):
             # Records are checked table by table and never block a push.
-            directory.mkdir(parents=True, exist_ok=True)
+            destination.mkdir(parents=True, exist_ok=True)
             load_config(root, needs_private=False)
 
 

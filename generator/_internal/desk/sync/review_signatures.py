@@ -1,4 +1,7 @@
-"""Checks that a second person signed every change of records on the main branch."""
+"""Checks that a second person signed every change of records on the main branch.
+
+Records are the data files below the content folders; a register is a village's publications.csv.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +38,7 @@ def unsigned_changes(
     for commit in commits:
         if commit.id in reviewed_ids:
             continue
-        changed = _records(repository, commit, permissions)
+        changed = _changed_records(repository, commit, permissions)
         if not changed:
             continue
         reviewer = _reviewer(repository, commit, permissions)
@@ -54,7 +57,9 @@ def unsigned_changes(
             yield Finding.of("sign-off-missing", Place(path), commit=commit.short)
 
 
-def _records(repository: Repository, commit: Commit, permissions: Permissions) -> dict[str, Blob | None]:
+def _changed_records(
+    repository: Repository, commit: Commit, permissions: Permissions
+) -> dict[str, Blob | None]:
     """Return the records that a commit changes against its first parent."""
     if not commit.parents:
         return {
@@ -80,8 +85,8 @@ def _check_reviewed_merge(
 ) -> Iterator[Finding]:
     for path in sorted(changed):
         if folders_without_permission(reviewer.places, [permissions.place_of(path) or "."]):
-            facts = {"commit": commit.short, "reviewer": reviewer.role}
-            yield Finding.of("sign-off-outside", Place(path), **facts)
+            placeholders = {"commit": commit.short, "reviewer": reviewer.role}
+            yield Finding.of("sign-off-outside", Place(path), **placeholders)
             return
     merged = [commits_by_id[name] for name in _merged_ids(repository, commit) if name in commits_by_id]
     signers = (

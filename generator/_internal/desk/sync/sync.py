@@ -1,4 +1,8 @@
-"""Exchanges commits with other machines, over the network or in bundles on a USB stick."""
+"""Exchanges commits with other machines, over the network or in bundles on a USB stick.
+
+A submission is a clerk's branch that awaits review. A record root is a repository or folder with data files.
+``CarryAlong`` syncs what is not public: the lists of persons and the scanned receipts.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +39,7 @@ from generator._internal.privacy.scan.private_folders import require_private_roo
 from generator._internal.system.atomic_write import write_atomic
 
 _HEADS = "refs/heads/"
-_CARRIED = "carried"
+_BUNDLE_REMOTE = "carried"
 # The server's hook prints this first when it does not publish; see git/hooks/templates/.
 _NOT_PUBLISHED = N_("没有发布")
 _UNPUBLISHED, _OUTPUT_LINES = "unpublished.txt", 8
@@ -60,28 +64,28 @@ class Sync:
         """
         require_private_root(self._record_roots.open())
         report: list[str] = []
-        along = self._carry_along()
-        along.connect()
+        private_sync = self._private_sync()
+        private_sync.connect()
         remotes = self._remotes()
         self._server_output.clear()
         for _try in range(_TRIES):
             for record_root, remote in remotes:
                 report += self._fetch(record_root, remote)
             # The server reports on publishing only when the main branch moves.
-            has_news = bool(self.unsent())
+            has_new_commits = bool(self.unsent())
             try:
-                along.send_lists(publishes=not has_news)
-                along.exchange_receipts(publishes=not has_news)
+                private_sync.send_lists(publishes=not has_new_commits)
+                private_sync.exchange_receipts(publishes=not has_new_commits)
             except HaltError as problem:
                 raise GitRefusedError(str(problem)) from None
-            self._server_output += along.server_output
+            self._server_output += private_sync.server_output
             if all(self._send(record_root, remote) for record_root, remote in reversed(remotes)):
                 waiting = len(refs_below(self._record_roots.main_repository.repo_root, f"{WAITING}{BRANCH}"))
                 report.append(_("已送到县里"))
                 if waiting:
                     report.append(_("另有 {count} 份等待审核").format(count=waiting))
-                report += dict.fromkeys(along.notes)
-                if has_news or along.server_output:
+                report += dict.fromkeys(private_sync.notes)
+                if has_new_commits or private_sync.server_output:
                     self._note_publishing()
                 refusal = self.unpublished()
                 if refusal:
@@ -91,7 +95,7 @@ class Sync:
                 return "；".join(report)
         raise GitRefusedError(_("远端一直有新内容进来，没有送成，请过一会儿再按一次推送"))
 
-    def _carry_along(self) -> CarryAlong:
+    def _private_sync(self) -> CarryAlong:
         record_root, _remote = self._remotes()[0]
         public = push_address(record_root.folder)
         settings, address = self._record_roots.open().settings, lists_address(record_root.folder, public)
@@ -155,22 +159,22 @@ class Sync:
         mains = [ref for ref in heads if ref.startswith(_HEADS) and not ref.startswith(f"{WAITING}{BRANCH}")]
         main = branch if branch in mains else (mains[0] if len(mains) == 1 else "")
         wanted = {
-            f"{WAITING}{BRANCH}": f"refs/remotes/{_CARRIED}/{BRANCH}",
-            DONE: f"refs/remotes/cunwu-{_CARRIED}/",
+            f"{WAITING}{BRANCH}": f"refs/remotes/{_BUNDLE_REMOTE}/{BRANCH}",
+            DONE: f"refs/remotes/cunwu-{_BUNDLE_REMOTE}/",
         }
         refspecs = [
             f"+{prefix}*:{location}*"
             for prefix, location in wanted.items()
             if any(ref.startswith(prefix) for ref in heads)
         ]
-        tracked = f"refs/remotes/{_CARRIED}/{branch.removeprefix(_HEADS)}"
+        tracked = f"refs/remotes/{_BUNDLE_REMOTE}/{branch.removeprefix(_HEADS)}"
         if main:
             refspecs.append(f"+{main}:{tracked}")
         if not refspecs:
             raise GitRefusedError(_("这个包里没有能收的内容"))
         if not fetch(repository.repo_root, str(bundle.resolve()), refspecs, is_trusted=False):
             raise GitRefusedError(_("这个包坏了，或检查没有通过，没有收下。请重新做一个再带来。"))
-        report = [self._adopt_submissions(repository, _CARRIED, is_trusted=False)]
+        report = [self._adopt_submissions(repository, _BUNDLE_REMOTE, is_trusted=False)]
         theirs = repository.find(tracked) if main else None
         if theirs is not None:
             try:
@@ -178,7 +182,9 @@ class Sync:
             except GitRefusedError as refusal:
                 raise GitRefusedError("；".join((*report, str(refusal)))) from None
             report.append(_("主线新增 {count} 次提交").format(count=count))
-        self._delete_refs(repository, f"refs/remotes/{_CARRIED}/", f"refs/remotes/cunwu-{_CARRIED}/")
+        self._delete_refs(
+            repository, f"refs/remotes/{_BUNDLE_REMOTE}/", f"refs/remotes/cunwu-{_BUNDLE_REMOTE}/"
+        )
         return "；".join(report)
 
     def _remotes(self) -> list[tuple[RecordRoot, str]]:
@@ -256,14 +262,21 @@ class Sync:
                     moves.append((local_ref, "", waiting.pop(local_ref)))
                 repository.move(moves, source)
                 archived[f"{DONE}{name}"] = commit
-        settled = {f"{WAITING}{BRANCH}{ref.removeprefix(DONE).partition('/')[2]}" for ref in archived}
+        archived_branches = {
+            f"{WAITING}{BRANCH}{ref.removeprefix(DONE).partition('/')[2]}" for ref in archived
+        }
         merged = refs_holding(repository.repo_root, repository.tip("HEAD"), f"refs/remotes/{source}/{BRANCH}")
         report: list[str] = []
         count = 0
         for ref, commit in refs_below(repository.repo_root, f"refs/remotes/{source}/{BRANCH}").items():
             name = ref.removeprefix(f"refs/remotes/{source}/")
             local_ref = _HEADS + name
-            if local_ref in waiting or local_ref in settled or ref in merged or not _NAME.fullmatch(name):
+            if (
+                local_ref in waiting
+                or local_ref in archived_branches
+                or ref in merged
+                or not _NAME.fullmatch(name)
+            ):
                 continue
             if _is_submission(repository, commit):
                 try:
@@ -307,7 +320,7 @@ class Sync:
     def _delete_refs(self, repository: Repository, *prefixes: str) -> None:
         moves = [(ref, "", commit) for ref, commit in refs_below(repository.repo_root, *prefixes).items()]
         if moves:
-            repository.move(moves, _CARRIED)
+            repository.move(moves, _BUNDLE_REMOTE)
 
 
 def _is_submission(repository: Repository, commit: str) -> bool:

@@ -1,4 +1,7 @@
-"""Creates the Flask application: its routes, access checks and error pages."""
+"""Creates the Flask application: its routes, access checks and error pages.
+
+The application is the "desk", on which clerks upload spreadsheets and reviewers approve them.
+"""
 
 from __future__ import annotations
 
@@ -83,7 +86,7 @@ def create_app(context: AppContext) -> Flask:
         done,
     ):
         app.register_blueprint(blueprint)
-    _explain_errors(app)
+    _register_error_handlers(app)
     return app
 
 
@@ -136,12 +139,12 @@ def _error_page(status: int, title: str = "", advice: str = "") -> Response:
     default_title, default_advice = map(
         _, _PROBLEMS.get(status, (N_("出了问题"), N_("请回到首页再来一次。")))
     )
-    words = {"title": title or default_title, "advice": advice or default_advice}
-    page = render_template("problem.html.j2", **words, back=_page_before(status))
+    texts = {"title": title or default_title, "advice": advice or default_advice}
+    page = render_template("problem.html.j2", **texts, back=_page_before(status))
     return Response(page, status, mimetype="text/html")
 
 
-def _explain_errors(app: Flask) -> None:
+def _register_error_handlers(app: Flask) -> None:
     def http(error: Exception) -> Response:
         assert isinstance(error, HTTPException)
         return _error_page(error.code or 500)

@@ -28,7 +28,7 @@ from generator._internal.importer.prove.preview_checks import public_phone_numbe
 from generator._internal.privacy.scan.private_folders import require_private_root
 
 NAME = "cunwu-desk"
-_PENDING = 50
+_MAX_PENDING_FORMS = 50
 
 
 class PendingForms:
@@ -43,7 +43,7 @@ class PendingForms:
         with self._lock:
             name = secrets.token_hex(8)
             self._forms[name] = form
-            while len(self._forms) > _PENDING:
+            while len(self._forms) > _MAX_PENDING_FORMS:
                 self._forms.popitem(last=False)
             return name
 
@@ -55,7 +55,11 @@ class PendingForms:
 
 @dataclass(slots=True)
 class AppContext:
-    """The services of one county's desk; ``clock`` returns the current time with its zone."""
+    """The services of one county's web app (the "desk").
+
+    ``gate`` controls access, ``reader`` imports uploads, and ``office`` handles submissions. ``home`` is the
+    user's data folder, and ``clock`` returns the current time with its zone.
+    """
 
     root: Path
     home: Path

@@ -1,4 +1,8 @@
-"""Builds submissions from an upload's tables and their lines of publications.csv."""
+"""Builds submissions from an upload's tables and their lines of publications.csv.
+
+That file is the "register". A table's ``draft`` is its parsed content, and its ``target`` the file to be
+written. ``following`` are existing tables whose balances are recomputed because of the upload.
+"""
 
 from __future__ import annotations
 
@@ -30,11 +34,11 @@ from generator._internal.messages import _
 from generator._internal.model.resource import Publication, RegisterKind
 from generator._internal.model.village import Village
 
-# The register columns that the reviewer fills in; _FORM has those that the clerk's form may fill.
-_REVIEWER = ("审核", "审核日")
+# The register columns that the reviewer fills in; _FORM_FIELDS has those of the clerk's form.
+_REVIEWER_COLUMNS = ("审核", "审核日")
 # The register cells of a period in which nothing happened.
 NOTHING = {"类型": RegisterKind.NOTHING_TO_REPORT}
-_FORM = {"编制": "role", "张贴起": "posted_from", "张贴止": "posted_to", "地点": "place"}
+_FORM_FIELDS = {"编制": "role", "张贴起": "posted_from", "张贴止": "posted_to", "地点": "place"}
 _LISTED_PLACES = 30
 
 
@@ -52,13 +56,13 @@ def register_of(imported: ImportedTable, form: Mapping[str, str]) -> dict[str, s
     if imported.entry is None:
         return {}
     cells = dict(imported.entry.cells)
-    for column, name in _FORM.items():
+    for column, name in _FORM_FIELDS.items():
         if column in cells and (column == "编制" or not cells[column]):
             cells[column] = form.get(name, "") or cells[column]
     if needs_reason(imported) and "说明" in cells:
-        # A table that only follows another says so itself.
+        # A recomputed table already has a note that says why it changed.
         cells["说明"] = cells["说明"] or form.get("reason", "")
-    return {column: cell for column, cell in cells.items() if cell and column not in _REVIEWER}
+    return {column: cell for column, cell in cells.items() if cell and column not in _REVIEWER_COLUMNS}
 
 
 def build_submissions(imported: ImportedUpload, form: Mapping[str, str]) -> list[NewSubmission]:
@@ -151,17 +155,20 @@ def _day(text: str) -> date | None:
 def open_columns(tables: Iterable[ImportedTable]) -> frozenset[str]:
     """Return the posting fields (posted_from, posted_to, place) that some sheet leaves empty."""
     entries = [imported_table.entry for imported_table in tables if imported_table.entry is not None]
-    wanted = {name: column for column, name in _FORM.items() if name != "role"}
+    wanted = {name: column for column, name in _FORM_FIELDS.items() if name != "role"}
     return frozenset(
         name for name, column in wanted.items() if any(not entry.cells.get(column, "x") for entry in entries)
     )
 
 
 def notes_on(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]]:
-    """Yield kind and text of each note. They stay in the history, so they give places and never contents."""
+    """Yield kind and text of each note for the reviewer: how sums were reconciled, what was left out.
+
+    The notes stay in the git history, so they give row numbers and never a row's contents.
+    """
     if upload.document is not None:
         if upload.left_out:
-            places = _places(_("第 {number} 段").format(number=n) for n in sorted(upload.left_out))
+            places = _joined_locations(_("第 {number} 段").format(number=n) for n in sorted(upload.left_out))
             text = _("原文有 {count} 段，编制的人选了不收：{places}")
             yield LEFT_OUT, text.format(count=len(upload.left_out), places=places)
         return
@@ -172,15 +179,15 @@ def notes_on(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]]:
             yield SUMS, sums.transfers_note()
         if sums.outstanding():
             yield OUTSTANDING, sums.outstanding()
-    made = [choice for sheet in table.sheets for choice in choices_made(upload, *sheet)]
+    choices = [choice for sheet in table.sheets for choice in choices_made(upload, *sheet)]
     for word, title in answer_titles().items():
-        rows = [choice.row for choice in made if choice.title == title]
+        rows = [choice.row for choice in choices if choice.title == title]
         if rows and ANSWERS[word] is not Role.ENTRY:
-            places = _places(_("第 {row} 行").format(row=row) for row in rows)
+            places = _joined_locations(_("第 {row} 行").format(row=row) for row in rows)
             text = _("原表有 {count} 行，编制的人选了「{answer}」：{places}")
             yield LEFT_OUT, text.format(count=len(rows), answer=title, places=places)
 
 
-def _places(locations: Iterable[str]) -> str:
+def _joined_locations(locations: Iterable[str]) -> str:
     listed = list(locations)
     return _("、").join(listed[:_LISTED_PLACES]) + ("…" if len(listed) > _LISTED_PLACES else "")

@@ -1,4 +1,7 @@
-"""Applies a form to an upload without overwriting another person's concurrent edit."""
+"""Applies a form to an upload without overwriting another person's concurrent edit.
+
+An upload is a clerk's files with all edits so far; its ``version`` serves for optimistic locking.
+"""
 
 from __future__ import annotations
 
@@ -73,12 +76,12 @@ def _have_same_content(first: Upload, second: Upload) -> bool:
 def _conflict_page(
     context: AppContext, upload: Upload, changed: Upload, form: MultiDict[str, str]
 ) -> Response:
-    hides = context.hides(context.snapshot())
+    is_personal = context.hides(context.snapshot())
     conflicts = [
         replace(
             conflict,
-            now=HIDDEN if hides(conflict.now) else conflict.now,
-            ours=HIDDEN if hides(conflict.ours) else conflict.ours,
+            now=HIDDEN if is_personal(conflict.now) else conflict.now,
+            ours=HIDDEN if is_personal(conflict.ours) else conflict.ours,
         )
         for conflict in collisions(upload, changed)
     ]
@@ -125,8 +128,10 @@ def _row_texts(upload: Upload) -> dict[str, str]:
 
 def _figure_texts(upload: Upload) -> dict[str, str]:
     return {
-        " ".join(names): f"{money(given.amount)} {given.reason}".strip() if given else _("手边没有，先不核对")
-        for names, given in upload.figures.items()
+        " ".join(names): f"{money(figure.amount)} {figure.reason}".strip()
+        if figure
+        else _("手边没有，先不核对")
+        for names, figure in upload.figures.items()
     }
 
 

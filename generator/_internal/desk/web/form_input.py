@@ -63,7 +63,7 @@ def uploads_of(files: Iterable[FileStorage]) -> list[tuple[str, bytes]]:
 
 
 def parse_table_hints(form: Mapping[str, str], snapshot: CountySnapshot) -> TableHints:
-    """Return the identity that a form gives a sheet; raises BadFormError for an invalid value."""
+    """Return the village, item, period and slug in a form; raises BadFormError for an invalid value."""
     hints = TableHints(*(text_field(form, name, 60) for name in ("village", "item", "period", "slug")))
     if hints.village and snapshot.county.village_named(hints.village) is None:
         raise BadFormError(_("没有这个村，请在单子里选。"))

@@ -1,4 +1,9 @@
-"""Imports an upload without writing, and caches the report until the upload or its villages change."""
+"""Imports an upload without writing, and caches the report until the upload or its villages change.
+
+An upload is a clerk's files with all edits so far. The report's ``placed`` tables are those whose village,
+item and period are known; a table ``is_sound`` if it can be written. A figure is an amount that the clerk
+types in, such as a bank balance, to reconcile a table with.
+"""
 
 from __future__ import annotations
 
@@ -79,7 +84,7 @@ class ImportedUpload:
 
     @property
     def tables(self) -> list[ImportedTable]:
-        """Return the tables that can be submitted: valid, changed, and not given up."""
+        """Return the tables that can be submitted: valid, changed, and not yet submitted or abandoned."""
         given_up = self.upload.given_up
         return [
             table
@@ -91,7 +96,7 @@ class ImportedUpload:
 
     @property
     def following(self) -> list[ImportedTable]:
-        """Return the existing tables that follow from those that can be submitted, and go with them."""
+        """Return the existing tables whose balances are recomputed from ``tables``, and submitted too."""
         causes = {(table.draft.village, sheet) for table in self.tables for sheet in table.sheets}
         return [
             table
@@ -102,7 +107,7 @@ class ImportedUpload:
 
     @property
     def is_all_handed_in(self) -> bool:
-        """Return whether submitting the tables leaves nothing: no error, no table held or given up."""
+        """Return whether submitting the tables leaves nothing: no error, and no other changed table."""
         submitted = {id(table) for table in self.tables}
         rest = (table for table in self.report.placed if id(table) not in submitted)
         return not self.errors and all(table.state == ImportState.SAME for table in rest)
@@ -189,14 +194,15 @@ class ImportCache:
         options = _import_options(upload, snapshot)
         report = import_tables(contents, snapshot.config, options, day, snapshot.county)
         if any(finding.finding.code == "sheet-given-unplaced" for _file, finding in report.all_findings()):
-            # She has given a table another village or period since: its figure must not stop the others.
+            # A table's village or period changed after its figure was typed in: retry without that figure.
             options = replace(
-                options, figures=[figure for figure in options.figures if _has_table(figure, report)]
+                options,
+                figures=[figure for figure in options.figures if _matches_one_account(figure, report)],
             )
             report = import_tables(contents, snapshot.config, options, day, snapshot.county)
         if upload.is_taken_up:
             for table in report.placed:
-                _keep_given_witnesses(table)
+                _reconcile_by_figure_only(table)
         return report
 
     def _with_first_digests(self, upload: Upload, report: ImportReport) -> Upload:
@@ -212,13 +218,13 @@ class ImportCache:
         return self._uploads.note_seen(upload, new)
 
 
-def _has_table(figure: GivenFigure, report: ImportReport) -> bool:
+def _matches_one_account(figure: GivenFigure, report: ImportReport) -> bool:
     accounts = [set(names_of(table, sums)) for table in report.placed for sums in table.verdict.tallies]
     return sum(set(figure.names) <= names for names in accounts) == 1
 
 
-def _keep_given_witnesses(table: ImportedTable) -> None:
-    """Leave only the clerk's figure as a witness: the balances of our own record may be computed."""
+def _reconcile_by_figure_only(table: ImportedTable) -> None:
+    """Count only the clerk's figure as evidence: the balances in a file of ours may be computed ones."""
     tallies = tuple(
         replace(sums, witnesses=tuple(witness for witness in sums.witnesses if witness is Witness.GIVEN))
         for sums in table.verdict.tallies
@@ -263,7 +269,7 @@ def _import_options(upload: Upload, snapshot: CountySnapshot) -> ImportOptions:
 
 
 def given_identity(hints: TableHints, snapshot: CountySnapshot) -> GivenIdentity:
-    """Return the identity in a sheet's hints, ignoring an unknown village, item or period."""
+    """Return the item, village, period and slug in a sheet's hints, ignoring unknown values."""
     item = hints.item if hints.item in snapshot.config.catalogue.versions else ""
     village = snapshot.county.village_named(hints.village) if hints.village else None
     identity = GivenIdentity(item, village, None, hints.slug)

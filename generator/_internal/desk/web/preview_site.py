@@ -33,7 +33,7 @@ _CACHE_SIZE = 4
 
 @dataclass(frozen=True, slots=True)
 class DraftChange:
-    """The new tables and register lines of one village."""
+    """The unpublished tables of one village, and their lines of publications.csv."""
 
     village: Village
     tables: tuple[StagedTable, ...]

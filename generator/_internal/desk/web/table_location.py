@@ -1,4 +1,8 @@
-"""Maps paths to their village, item and period, and documents to their files."""
+"""Maps paths to their village, item and period, and documents to their files.
+
+A document is a disclosure stored as YAML and not as a table. ``TableHints`` hold a village, item, period and
+slug.
+"""
 
 from __future__ import annotations
 
@@ -61,18 +65,18 @@ class TablePath:
 def parse_table_path(display_path: str, snapshot: CountySnapshot) -> TablePath | None:
     """Return where a table or document belongs; None for the register, or a village that is gone."""
     config = snapshot.config
-    record = parse_record_path(display_path, config)
+    parsed = parse_record_path(display_path, config)
     village = next(
-        (village for village in snapshot.county.villages if village.folder == record.village), None
+        (village for village in snapshot.county.villages if village.folder == parsed.village), None
     )
-    if village is None or record.item is None or not display_path.endswith(f".{suffix_of(record.item)}"):
+    if village is None or parsed.item is None or not display_path.endswith(f".{suffix_of(parsed.item)}"):
         return None
     content_roots = (config.settings.content, config.settings.private_content or config.settings.content)
     if display_path.rpartition("/")[0] not in [
-        config.display_path(base / village.folder / record.name) for base in content_roots
+        config.display_path(base / village.folder / parsed.name) for base in content_roots
     ]:
         return None
-    return TablePath(display_path, village, record.item, record.period, record.slug)
+    return TablePath(display_path, village, parsed.item, parsed.period, parsed.slug)
 
 
 def document_items(snapshot: CountySnapshot) -> Iterator[DisclosureItem]:
@@ -128,16 +132,16 @@ def published_documents(
     item: DisclosureItem, village: str, snapshot: CountySnapshot
 ) -> list[PublishedDocument]:
     """Return the documents of an item that a village has made public, the newest first."""
-    place = snapshot.county.village_named(village)
-    if place is None:
+    found_village = snapshot.county.village_named(village)
+    if found_village is None:
         return []
-    folder = snapshot.config.settings.content / place.folder / item.name
+    folder = snapshot.config.settings.content / found_village.folder / item.name
     found = []
     for path in sorted(folder.glob("*.yaml"), reverse=True):
         try:
             period, _slug = read_stem(path.stem)
         except ValueError:
             continue
-        lead = fields_of(item, path.read_bytes()).get(item.schema.name_of("lead") or "", "")
-        found.append(PublishedDocument(path.stem, f"{period.title} {lead}".strip()))
+        heading = fields_of(item, path.read_bytes()).get(item.schema.name_of("lead") or "", "")
+        found.append(PublishedDocument(path.stem, f"{period.title} {heading}".strip()))
     return found

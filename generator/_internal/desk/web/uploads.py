@@ -28,7 +28,7 @@ _STATE = "work.json"
 
 @dataclass(frozen=True, slots=True)
 class TableHints:
-    """The identity that a clerk gives a sheet: a village's slug, an item, a period and a slug."""
+    """What the clerk says a sheet is about: a village's slug, an item, a period and the file's slug."""
 
     village: str = ""
     item: str = ""
@@ -40,15 +40,17 @@ class TableHints:
 class Upload:
     """One upload: its stored files by display name, and all the clerk's edits and answers.
 
-    ``edits`` are cell edits by file, sheet and cell; ``seen`` has the SHA-256 of each target file
-    when it was first seen; ``given_up`` are targets not to submit; ``receipts`` are attached to
-    rows; ``form`` holds the submission form. ``version`` grows by one with every change.
-    ``document`` has the fields of a document, None for an upload of sheets. ``has_compared``
-    confirms that the clerk has compared the OCR result with the pictures. ``left_out`` are the
-    numbers of the lines of a document's text that she does not publish. ``rows`` are her answers
-    about rows, by file, sheet and cell; ``figures`` are hers by account, None where she has none at
-    hand. An upload that ``is_taken_up`` again holds our own records, not her sheet. With
-    ``masks_names`` its tables are submitted in their masked wording.
+    ``version`` grows by one with every change. ``edits`` are cell edits, and ``rows`` the answers about what
+    a row is, by file, sheet and cell. ``columns`` maps headings to columns, ``values`` replaces cell values,
+    and ``constants`` fills missing columns. ``figures`` are amounts to reconcile with, by bank account or
+    list; None where the clerk has none. ``seen`` has the SHA-256 of each target file when it was first read;
+    ``given_up`` are targets not to submit. ``receipts`` are attached to rows; ``form`` holds the submission
+    form.
+
+    ``document`` has the fields of a YAML document, None for an upload of sheets; ``left_out`` are the numbers
+    of its source lines not to publish. ``has_compared`` confirms that the clerk has compared the OCR result
+    with the pictures. An upload that ``is_taken_up`` was begun from files submitted earlier, not from the
+    clerk's spreadsheet. With ``masks_names``, sensitive names are replaced before submission.
     """
 
     key: str
@@ -253,15 +255,15 @@ def _to_json(upload: Upload) -> dict[str, object]:
         "constants": dict(upload.constants),
         "seen": dict(upload.seen),
         "given_up": list(upload.given_up),
-        "receipts": [_receipt_facts(change) for change in upload.receipts],
+        "receipts": [_receipt_as_json(change) for change in upload.receipts],
         "form": dict(upload.form),
         "document": None if upload.document is None else dict(upload.document),
         "compared": upload.has_compared,
         "left_out": list(upload.left_out),
         "rows": [[*key, word] for key, word in upload.rows.items()],
         "figures": [
-            [names, str(given.amount), given.reason] if given else [names, None, ""]
-            for names, given in upload.figures.items()
+            [names, str(figure.amount), figure.reason] if figure else [names, None, ""]
+            for names, figure in upload.figures.items()
         ],
         "taken_up": upload.is_taken_up,
         "masks_names": upload.masks_names,
@@ -272,7 +274,7 @@ def _hint_values(hints: TableHints) -> list[str]:
     return [hints.village, hints.item, hints.period, hints.slug]
 
 
-def _receipt_facts(change: ReceiptChange) -> list[object]:
+def _receipt_as_json(change: ReceiptChange) -> list[object]:
     receipt = change.receipt
     return [
         change.display_path,
@@ -284,33 +286,33 @@ def _receipt_facts(change: ReceiptChange) -> list[object]:
     ]
 
 
-def _from_json(key: str, facts: dict[str, Any]) -> Upload:
+def _from_json(key: str, stored_json: dict[str, Any]) -> Upload:
     return Upload(
         key=key,
-        begun=datetime.fromisoformat(facts["begun"]),
-        files=facts["files"],
-        version=facts["version"],
-        hints=TableHints(*facts["says"]),
-        sheets={(file, sheet): TableHints(*hints) for file, sheet, hints in facts["sheets"]},
-        edits={(file, sheet, cell): text for file, sheet, cell, text in facts["mends"]},
-        columns=facts["columns"],
-        values={(column, spelling): word for column, spelling, word in facts["values"]},
-        constants=facts["constants"],
-        seen=facts["seen"],
-        given_up=tuple(facts["given_up"]),
+        begun=datetime.fromisoformat(stored_json["begun"]),
+        files=stored_json["files"],
+        version=stored_json["version"],
+        hints=TableHints(*stored_json["says"]),
+        sheets={(file, sheet): TableHints(*hints) for file, sheet, hints in stored_json["sheets"]},
+        edits={(file, sheet, cell): text for file, sheet, cell, text in stored_json["mends"]},
+        columns=stored_json["columns"],
+        values={(column, spelling): word for column, spelling, word in stored_json["values"]},
+        constants=stored_json["constants"],
+        seen=stored_json["seen"],
+        given_up=tuple(stored_json["given_up"]),
         receipts=tuple(
-            ReceiptChange(shown, tuple(place), tuple(words), Receipt(caption, sha256), is_taken)
-            for shown, place, words, caption, sha256, is_taken in facts.get("receipts", [])
+            ReceiptChange(display_path, tuple(row_key), tuple(words), Receipt(caption, sha256), is_taken)
+            for display_path, row_key, words, caption, sha256, is_taken in stored_json.get("receipts", [])
         ),
-        form=facts["form"],
-        document=facts.get("document"),
-        has_compared=facts.get("compared", False),
-        left_out=tuple(facts.get("left_out", ())),
-        rows={(file, sheet, cell): word for file, sheet, cell, word in facts.get("rows", ())},
+        form=stored_json["form"],
+        document=stored_json.get("document"),
+        has_compared=stored_json.get("compared", False),
+        left_out=tuple(stored_json.get("left_out", ())),
+        rows={(file, sheet, cell): word for file, sheet, cell, word in stored_json.get("rows", ())},
         figures={
             tuple(names): None if amount is None else GivenFigure(Decimal(amount), tuple(names), reason)
-            for names, amount, reason in facts.get("figures", ())
+            for names, amount, reason in stored_json.get("figures", ())
         },
-        is_taken_up=facts.get("taken_up", False),
-        masks_names=facts.get("masks_names", False),
+        is_taken_up=stored_json.get("taken_up", False),
+        masks_names=stored_json.get("masks_names", False),
     )

@@ -50,12 +50,12 @@ def row(key: str) -> Response:
             rows = {p: w for p, w in rows.items() if (*p[:2], row_of(p[2])) != (file, sheet, number)}
         return replace(upload, rows={**rows, (file, sheet, cell): word})
 
-    return apply_edit(context, key, edit, _onward(key))
+    return apply_edit(context, key, edit, _next_url(key))
 
 
 @answers.post("/works/<key>/figures")
 def figure(key: str) -> Response:
-    """Store the figure that an account or a list is held against, or that the clerk has none at hand."""
+    """Store the amount, such as a bank balance, to reconcile a table with, or that the clerk has none."""
     context = current_context()
 
     def edit(upload: Upload, form: Form) -> Upload:
@@ -64,20 +64,20 @@ def figure(key: str) -> Response:
         names = next((names for names in known if figure_key(names) == form.get("account")), None)
         if names is None:
             raise BadFormError(_("这张表已经变了。请返回，刷新以后再填。"))
-        given = None if form.get("act") == "skip" else _parse_given_figure(form, names)
-        return replace(upload, figures={**upload.figures, names: given})
+        entered_figure = None if form.get("act") == "skip" else _parse_given_figure(form, names)
+        return replace(upload, figures={**upload.figures, names: entered_figure})
 
-    return apply_edit(context, key, edit, _onward(key))
+    return apply_edit(context, key, edit, _next_url(key))
 
 
 @answers.post("/works/<key>/names")
 def names(key: str) -> Response:
-    """Store whether the tables are submitted in their masked wording."""
+    """Store whether persons' names are replaced by 某某 (so-and-so) in the submitted tables."""
 
     def edit(upload: Upload, form: Form) -> Upload:
         return replace(upload, masks_names=form.get("act") == "mask")
 
-    return apply_edit(current_context(), key, edit, _onward(key))
+    return apply_edit(current_context(), key, edit, _next_url(key))
 
 
 def _parse_given_figure(form: Form, names: tuple[str, ...]) -> GivenFigure:
@@ -90,5 +90,5 @@ def _parse_given_figure(form: Form, names: tuple[str, ...]) -> GivenFigure:
         raise BadFormError(str(refused)) from None
 
 
-def _onward(key: str) -> str:
+def _next_url(key: str) -> str:
     return sheet_url(key, request.form.get("file", ""), request.form.get("sheet", ""))

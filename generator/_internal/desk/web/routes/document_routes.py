@@ -1,4 +1,8 @@
-"""Routes for filling in a document field by field until it is submitted."""
+"""Routes for filling in a document field by field until it is submitted.
+
+A document is a disclosure stored as YAML, such as a meeting's decision. Its form can be prefilled from a
+source: a Word file, a sheet or pasted text. ``hints`` are its village, item and period.
+"""
 
 from __future__ import annotations
 
@@ -67,10 +71,10 @@ def document_page(context: AppContext, imported: ImportedUpload) -> str:
     item = _item(context, hints)
     village = snapshot.county.village_named(hints.village)
     source = source_view(context, upload, item)
-    is_begun = bool(fields or source)
-    # Open lines have a card of their own.
+    has_content = bool(fields or source)
+    # Source lines that no field has used are listed separately on the page.
     findings = [
-        r for _file, r in imported.findings if is_begun and not r.finding.code.startswith("document-line")
+        r for _file, r in imported.findings if has_content and not r.finding.code.startswith("document-line")
     ]
     return render_template(
         "document.html.j2",
@@ -78,7 +82,7 @@ def document_page(context: AppContext, imported: ImportedUpload) -> str:
         item=item,
         village=village,
         view=document_view(item, fields, findings, request.args.get("more", "")),
-        is_begun=is_begun,
+        is_begun=has_content,
         has_errors=bool(imported.errors),
         has_names=imported.has_names,
         placed=imported.report.placed[0] if imported.report.placed else None,
@@ -161,27 +165,27 @@ def begin_from_text(
 def _filled_from_source(context: AppContext, upload: Upload) -> Upload:
     snapshot = context.snapshot()
     file, text = blocks_of(context, upload)
-    stated = period_named(file, text)
-    name = item_for_period(upload.hints.item, stated, index_of(snapshot))
+    stated_period = period_named(file, text)
+    name = item_for_period(upload.hints.item, stated_period, index_of(snapshot))
     item = next(candidate for candidate in document_items(snapshot) if candidate.name == name)
-    fields = with_closing_day(item, recognise_document(item, text).fields, stated) if text else {}
+    fields = with_closing_day(item, recognise_document(item, text).fields, stated_period) if text else {}
     hints = _with_stated_period(
-        default_location(item, upload.hints.village, context.day(snapshot)), item, fields, stated
+        default_location(item, upload.hints.village, context.day(snapshot)), item, fields, stated_period
     )
-    begun = replace(upload, hints=hints, document=fields, left_out=())
-    return replace(begun, hints=location_for(begun, item, snapshot, _is_taken_test(context)))
+    filled = replace(upload, hints=hints, document=fields, left_out=())
+    return replace(filled, hints=location_for(filled, item, snapshot, _is_taken_test(context)))
 
 
 def _with_stated_period(
-    hints: TableHints, item: DisclosureItem, fields: Mapping[str, str], stated: Period | None
+    hints: TableHints, item: DisclosureItem, fields: Mapping[str, str], stated_period: Period | None
 ) -> TableHints:
     """Return ``hints`` with the period that a statement names itself."""
     is_statement = item.name in INTERIM or is_interim(item)
-    period = filed_period(item, fields, stated) if is_statement and stated else None
+    period = filed_period(item, fields, stated_period) if is_statement and stated_period else None
     return replace(hints, period=period.text) if period else hints
 
 
-def _with_choices(context: AppContext, upload: Upload, item: DisclosureItem, form: Form) -> Upload:
+def _with_line_choices(context: AppContext, upload: Upload, item: DisclosureItem, form: Form) -> Upload:
     """Return the upload with the ticked lines of its text kept or left out, as the pressed button says."""
     act = form.get("act", "")
     if act == "ask-again":
@@ -243,8 +247,8 @@ def _is_taken_test(context: AppContext) -> Callable[[Path], bool]:
         if submission.state in states
         for path in submission.paths
     }
-    shown = context.snapshot().config.display_path
-    return lambda file: file.exists() or shown(file) in waiting
+    display_path_of = context.snapshot().config.display_path
+    return lambda file: file.exists() or display_path_of(file) in waiting
 
 
 def _store_source(context: AppContext, key: str) -> bool:
@@ -285,7 +289,7 @@ def save(key: str) -> AnyResponse:
             found = recognise_document(item, blocks_of(context, context.uploads.load(key))[1])
             hints = hints if fields else _with_stated_period(hints, item, found.fields, found.period)
             fields = tidy_fields(item, with_fields(item, fields, found.fields))
-        changed = _with_choices(context, replace(upload, hints=hints, document=fields), item, form)
+        changed = _with_line_choices(context, replace(upload, hints=hints, document=fields), item, form)
         changed = replace(changed, hints=location_for(changed, item, snapshot, _is_taken_test(context)))
         draft = document_draft(changed, snapshot) if form.get("act") == "mask" else None
         if draft is None:

@@ -35,7 +35,7 @@ from generator._internal.site.parts.qr_code import qr_svg
 from generator._internal.site.portal.guide_page import guide_url
 
 home = Blueprint("home", __name__)
-_LATEST = 8
+_MAX_LISTED = 8
 
 
 @home.get("/")
@@ -43,7 +43,7 @@ def show() -> str:
     """Return the first page."""
     context = current_context()
     snapshot = context.snapshot()
-    submissions, trouble = context.handed_in()
+    submissions, git_error = context.handed_in()
     unsent = context.office.unsent() if submissions else None
     invitation = context.gate.invitation if context.gate.is_local(request.remote_addr) else ""
     use_models(snapshot.config.settings.ocr_models)
@@ -57,15 +57,15 @@ def show() -> str:
         documents=document_choices(snapshot),
         works=[_upload_summary(upload, snapshot) for upload in context.uploads.listed(context.clock())],
         waiting=_with_slugs(submissions, SubmissionStatus.WAITING, SubmissionStatus.STALE),
-        returned=_with_slugs(submissions, SubmissionStatus.RETURNED)[:_LATEST],
+        returned=_with_slugs(submissions, SubmissionStatus.RETURNED)[:_MAX_LISTED],
         landed=[
             (submission, unsent is not None and submission.commit in unsent)
             for submission in submissions
             if submission.state is SubmissionStatus.LANDED
-        ][:_LATEST],
+        ][:_MAX_LISTED],
         is_unpublished=bool(context.office.unpublished()),
         kept_days=KEPT_DAYS,
-        trouble=trouble,
+        trouble=git_error,
         invitation=invitation,
         code=qr_svg(invitation, _("用手机扫的二维码")) if invitation else "",
     )
@@ -92,8 +92,8 @@ def _document_title(upload: Upload, snapshot: CountySnapshot) -> str:
     item = next(
         (candidate for candidate in document_items(snapshot) if candidate.name == upload.hints.item), None
     )
-    lead = (upload.document or {}).get(item.schema.name_of("lead") or "", "") if item else ""
-    return " ".join(part for part in (village and village.name, item and item.title, lead) if part)
+    heading = (upload.document or {}).get(item.schema.name_of("lead") or "", "") if item else ""
+    return " ".join(part for part in (village and village.name, item and item.title, heading) if part)
 
 
 @home.post("/works")
@@ -117,12 +117,14 @@ def _begin_sheets(context: AppContext, files: Sequence[tuple[str, bytes]], hints
     upload = context.uploads.begin(files, hints, context.clock())
     imported = context.read(upload)
     report, contents = imported.report, context.uploads.contents(upload)
-    taken = {key for table in report.placed for key in table.sheets}
+    table_sheets = {key for table in report.placed for key in table.sheets}
     documents, rest = [], []
     for name, content in contents:
         workbook = report.workbooks.get(name)
         sheets = [
-            sheet for sheet in (statement_sheets(workbook) if workbook else ()) if (name, sheet) not in taken
+            sheet
+            for sheet in (statement_sheets(workbook) if workbook else ())
+            if (name, sheet) not in table_sheets
         ]
         documents += [begin_from_text(context, name, content, hints, sheet) for sheet in sheets]
         grids = [
@@ -132,7 +134,7 @@ def _begin_sheets(context: AppContext, files: Sequence[tuple[str, bytes]], hints
         ]
         if not sheets or len(sheets) < len(grids):
             rest.append((name, content))
-    if not documents and len(files) == 1 and _is_of_document(imported):
+    if not documents and len(files) == 1 and _is_document_sheet(imported):
         # An election's result is a sheet, and fills a form all the same.
         documents, rest = [begin_from_text(context, *files[0], hints)], []
     if len(rest) == len(files):
@@ -141,7 +143,7 @@ def _begin_sheets(context: AppContext, files: Sequence[tuple[str, bytes]], hints
     return [context.uploads.begin(rest, hints, context.clock()), *documents] if rest else documents
 
 
-def _is_of_document(imported: ImportedUpload) -> bool:
+def _is_document_sheet(imported: ImportedUpload) -> bool:
     codes = {finding.finding.code for _file, finding in imported.findings}
     return not imported.report.placed and "sheet-item-document" in codes
 

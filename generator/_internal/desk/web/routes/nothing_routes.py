@@ -1,4 +1,7 @@
-"""Routes for declaring that a period had nothing to report; no data file is written."""
+"""Routes for declaring that a period had nothing to report; no data file is written.
+
+An obligation is one item that a village must disclose for one period; it is open until it is published.
+"""
 
 from __future__ import annotations
 
@@ -49,15 +52,15 @@ def _page(form: Mapping[str, str], problem: str = "") -> str:
     snapshot = context.snapshot()
     name = text_field(form, "village", 60)
     village = snapshot.county.village_named(name) if name else None
-    owed = [] if village is None else _open_periods(context, village)
+    obligations_due = [] if village is None else _open_periods(context, village)
     roles = [entry.role for entry in context.handed_in()[0]]
     return render_template(
         "nothing.html.j2",
         villages=village_choices(snapshot),
         village=village,
         periods=[
-            OpenPeriod(_value(entry), f"{entry.period.title} {entry.item.title}", entry.days_late > 0)
-            for entry in owed[:_MAX_LISTED]
+            OpenPeriod(_form_value(entry), f"{entry.period.title} {entry.item.title}", entry.days_late > 0)
+            for entry in obligations_due[:_MAX_LISTED]
         ],
         chosen=set(request.form.getlist("period")),
         role=form.get("role", "") or next(iter(roles), ""),
@@ -70,7 +73,7 @@ def _open_periods(context: AppContext, village: Village) -> list[Obligation]:
     snapshot = context.snapshot()
     package = PackageReader(snapshot.config).read_package(village)
     waiting = {path for entry in context.handed_in()[0] if not entry.commit for path in entry.paths}
-    shown = snapshot.config.display_path
+    display_path_of = snapshot.config.display_path
     today = context.day(snapshot)
     for day in (today, Period.holding(today, "month").end + timedelta(days=1)):
         obligations = obligations_of(package, snapshot.config, day)
@@ -79,18 +82,18 @@ def _open_periods(context: AppContext, village: Village) -> list[Obligation]:
             for entry in obligations
             if entry.is_open
             and entry.resource is None
-            and shown(_table(village, entry, context).path) not in waiting
+            and display_path_of(_nil_table(village, entry, context).path) not in waiting
         ]
         if unanswered:
             return unanswered
     return []
 
 
-def _value(obligation: Obligation) -> str:
+def _form_value(obligation: Obligation) -> str:
     return f"{obligation.item.name}/{obligation.period.text}"
 
 
-def _table(village: Village, obligation: Obligation, context: AppContext) -> SubmittedTable:
+def _nil_table(village: Village, obligation: Obligation, context: AppContext) -> SubmittedTable:
     settings = context.snapshot().config.settings
     base = (settings.private_content or settings.content) if obligation.item.is_private else settings.content
     path = (
@@ -112,17 +115,17 @@ def hand_in() -> AnyResponse:
             raise BadFormError(_("没有这个村，请在单子里选。"))
         ticked = set(request.form.getlist("period"))
         tables = [
-            _table(village, obligation, context)
+            _nil_table(village, obligation, context)
             for obligation in _open_periods(context, village)
-            if _value(obligation) in ticked
+            if _form_value(obligation) in ticked
         ]
         if not tables:
             raise BadFormError(_("请在没有发生的项目前打勾。"))
         new = NewSubmission(tuple(tables), text_field(request.form, "role"))
-        answer = context.office.hand_in(new, context.clock())
-        if not isinstance(answer, Submission):
+        outcome = context.office.hand_in(new, context.clock())
+        if not isinstance(outcome, Submission):
             raise GitRefusedError(_("其中有的刚刚交了表，请再看一遍。"))
     except (BadFormError, GitRefusedError) as problem:
         return Response(_page(request.form, str(problem)), 422, mimetype="text/html")
-    flash(_("已提交「本期无」，等第二个人审核：{titles}。").format(titles="、".join(answer.titles)))
+    flash(_("已提交「本期无」，等第二个人审核：{titles}。").format(titles="、".join(outcome.titles)))
     return redirect(url_for("home.show"))

@@ -1,4 +1,7 @@
-"""Routes for redacting receipt pictures, and for comparing a photographed table with its cells."""
+"""Routes for redacting receipt pictures, and for comparing a photographed table with its cells.
+
+To "cover" is to redact: a bar is an area of a picture to black out.
+"""
 
 from __future__ import annotations
 
@@ -46,7 +49,7 @@ def cover(key: str) -> AnyResponse:
 
 @covers.get("/works/<key>/pictures/<name>")
 def picture(key: str, name: str) -> Response:
-    """Return a picture or PDF that waits to be looked at."""
+    """Return an uploaded picture or PDF that awaits the clerk's check for personal data."""
     content = current_context().uploads.held_picture(key, name)
     return (
         download(content, f"{name[:8]}.pdf")
@@ -57,7 +60,7 @@ def picture(key: str, name: str) -> Response:
 
 @pictures.get("/works/<key>/piece")
 def piece(key: str) -> Response:
-    """Return the piece of a photograph in which a cell was read."""
+    """Return the crop of a photograph from which OCR read a cell."""
     context = current_context()
     upload = context.uploads.load(key)
     file, sheet = request.args.get("file", ""), request.args.get("sheet", "")

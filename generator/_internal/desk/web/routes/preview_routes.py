@@ -1,4 +1,7 @@
-"""Routes that preview the public pages before they are published."""
+"""Routes that preview the public pages before they are published.
+
+In URLs, "work" stands for an upload: a clerk's files that are not submitted yet.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ from generator._internal.desk.web.views.submission_view import changes_of_submis
 from generator._internal.messages import _
 
 preview = Blueprint("preview", __name__)
-_WORK, _SUBMISSION = "work", "submission"
+_UPLOAD, _SUBMISSION = "work", "submission"
 # The kind and key in the URLs of the guides to filling in.
 GUIDE = ("guide", "all")
 
@@ -30,7 +33,7 @@ def show(key: str) -> AnyResponse:
 
 def work_base(key: str) -> str:
     """Return the base URL of an upload's previewed site."""
-    return f"/preview/{_WORK}/{key}/"
+    return f"/preview/{_UPLOAD}/{key}/"
 
 
 def previewed_pages(context: AppContext, paths: Sequence[str]) -> list[tuple[str, str]]:
@@ -57,7 +60,7 @@ def of_submission(name: str) -> str:
 @preview.get("/preview/<kind>/<key>/")
 def start(kind: str, key: str) -> AnyResponse:
     """Redirect to the page that embeds a preview."""
-    if kind == _WORK:
+    if kind == _UPLOAD:
         return redirect(url_for("submit.show", key=key))
     return redirect(url_for("preview.of_submission", name=key))
 
@@ -87,7 +90,7 @@ def file(kind: str, key: str, path: str) -> Response:
 
 
 def _changes(context: AppContext, kind: str, key: str) -> tuple[Sequence[DraftChange], object]:
-    if kind == _WORK:
+    if kind == _UPLOAD:
         imported = context.read(context.uploads.load(key))
         return changes_of(imported, imported.upload.form), (
             key,

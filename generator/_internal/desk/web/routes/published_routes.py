@@ -1,4 +1,8 @@
-"""Routes for approved submissions: revert, record the posting, push, and exchange git bundles."""
+"""Routes for approved submissions: revert, record the posting, push, and exchange git bundles.
+
+The posting is when and where a table was put on the village's notice board. "Landed" means approved and
+merged. ``following`` confirms a revert that also changes the balances of later tables.
+"""
 
 from __future__ import annotations
 

@@ -89,8 +89,8 @@ def _page(
         entry.target.display_path: view.title
         for entry, view in zip(imported.report.placed, recognised_tables(imported), strict=True)
     }
-    words, first = text_field(request.args, "words", 60), request.args.get("first", "")
-    # This page shows no picture, so it asks nobody to have looked.
+    search_text, first = text_field(request.args, "words", 60), request.args.get("first", "")
+    # This page shows no picture, so it leaves out the reminder to check the pictures.
     found = outcome.findings if outcome else ()
     findings = [(entry, hint_of(entry)) for entry in found if entry.code != "attach-unlooked"]
     display_path = table.target.display_path
@@ -104,8 +104,8 @@ def _page(
             for entry in tables_with(imported)
         ],
         row=row_of(table, store, row) if row else None,
-        page=rows_page(table, words, int(first) if first.isdecimal() and len(first) < 8 else 0),
-        words=words,
+        page=rows_page(table, search_text, int(first) if first.isdecimal() and len(first) < 8 else 0),
+        words=search_text,
         address=lambda entry: _address(imported.upload.key, table, entry.key, "row"),
         whole=_address(imported.upload.key, table),
         findings=findings,
@@ -134,18 +134,18 @@ def asked_row(key: str) -> tuple[AppContext, ImportedUpload, ImportedTable, Rece
 
 @receipts.post("/works/<key>/receipts")
 def attach(key: str) -> AnyResponse:
-    """Show the chosen files for a look; attach those that were looked at already, or show the findings."""
+    """Show the files for redaction; attach them if the clerk has checked them, or show the findings."""
     context, imported, table, row = asked_row(key)
     config = imported.snapshot.config
-    trouble = unavailable_reason(config)
-    if trouble:
-        raise BadFormError(f"{trouble}。")
+    why_unavailable = unavailable_reason(config)
+    if why_unavailable:
+        raise BadFormError(f"{why_unavailable}。")
     captions = [text_field(request.form, f"caption.{number}") for number in range(AT_ONCE)]
     files = _uploaded_files(captions)
     if not files:
         raise BadFormError(_("还没有选照片或 PDF。请返回，拍照或选文件。"))
-    is_first_look = request.form.get("act") == "cover" or not request.form.get("looked")
-    if is_first_look and (page := _cover_page(context, imported, table, row, files)):
+    needs_check = request.form.get("act") == "cover" or not request.form.get("looked")
+    if needs_check and (page := _redaction_page(context, imported, table, row, files)):
         return Response(page, mimetype="text/html")
     outcome = attach_offers(context, imported, table, row, files)
     if outcome.has_errors:
@@ -153,7 +153,7 @@ def attach(key: str) -> AnyResponse:
             finding.code.startswith("private-") and finding.hint == _(IN_PICTURE)
             for finding in outcome.findings
         )
-        page = _cover_page(context, imported, table, row, files, outcome) if has_leak_in_picture else ""
+        page = _redaction_page(context, imported, table, row, files, outcome) if has_leak_in_picture else ""
         page = page or _page(context, imported, table, row.key, outcome, captions)
         return Response(page, 422, mimetype="text/html")
     return show_attached(context, imported, table, row, files, outcome)
@@ -183,7 +183,7 @@ def show_attached(
     return redirect(_address(key, imported_table, row.key, "row"))
 
 
-def _cover_page(
+def _redaction_page(
     context: AppContext,
     imported: ImportedUpload,
     table: ImportedTable,
@@ -191,12 +191,12 @@ def _cover_page(
     files: Sequence[UploadedFile],
     outcome: AttachResult | None = None,
 ) -> str:
-    """Return the page that shows the files; "" when one of them cannot be shown."""
+    """Return the page on which the files are redacted; "" when one of them cannot be shown."""
     snapshot = imported.snapshot
-    offices = public_phone_numbers(table.draft.village, snapshot.county.townships, snapshot.config)
+    office_phones = public_phone_numbers(table.draft.village, snapshot.county.townships, snapshot.config)
     use_models(snapshot.config.settings.ocr_models)
-    pictures = pictures_to_cover(context.uploads, imported.upload.key, files, offices)
-    # In a photograph the proposed bars say what was found.
+    pictures = pictures_to_cover(context.uploads, imported.upload.key, files, office_phones)
+    # Photographs need no findings: the areas proposed for blacking out show what was found.
     reported = outcome if any(picture.is_pdf for picture in pictures) else None
     return cover_page(imported, table, row, pictures, reported) if pictures else ""
 
@@ -236,8 +236,8 @@ def _receipt_target(table: ImportedTable, row: ReceiptRow) -> ReceiptTarget:
     return ReceiptTarget(draft.village, draft.item, draft.stem, row.key)
 
 
-def _change(table: ImportedTable, row: ReceiptRow, receipt: Receipt, is_taken: bool) -> ReceiptChange:
-    return ReceiptChange(table.target.display_path, row.key, row.words, receipt, is_taken)
+def _change(table: ImportedTable, row: ReceiptRow, receipt: Receipt, is_removed: bool) -> ReceiptChange:
+    return ReceiptChange(table.target.display_path, row.key, row.words, receipt, is_removed)
 
 
 @receipts.post("/works/<key>/receipts/remove")

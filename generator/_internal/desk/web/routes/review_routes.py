@@ -30,29 +30,29 @@ from generator._internal.desk.web.views.submission_view import (
 from generator._internal.messages import _
 
 review = Blueprint("review", __name__)
-_LEAST_PASSPHRASE = 8
+_MIN_PASSPHRASE = 8
 
 
 @review.get("/review")
 def show() -> str:
     """Return the list of submissions that wait for a reviewer."""
     context = current_context()
-    office = context.office
+    service = context.office
     waiting = [
         entry
-        for entry in office.submissions()
+        for entry in service.submissions()
         if entry.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE)
     ]
     return render_template(
         "review.html.j2",
         waiting=[(submission_slug(entry.name), entry) for entry in waiting],
-        reviewers=[(entry, _scope_titles(entry.places, context.snapshot())) for entry in office.reviewers()],
+        reviewers=[(entry, _scope_titles(entry.places, context.snapshot())) for entry in service.reviewers()],
     )
 
 
 def _scope_titles(scopes: Sequence[str], snapshot: CountySnapshot) -> str:
     """Return the titles of the places for which a reviewer may sign."""
-    titles = {choice.value: choice.title for group in _places(snapshot) for choice in group.choices}
+    titles = {choice.value: choice.title for group in _scope_choices(snapshot) for choice in group.choices}
     return "、".join(titles.get(scope, scope) for scope in scopes)
 
 
@@ -78,9 +78,9 @@ def _page(name: str, problem: str = "") -> str:
         changes_found=changes_in(context, submission),
         pictures=new_receipts_of(context, submission),
         reviewers=reviewers_for(context, submission),
-        places=_places(context.snapshot()),
+        places=_scope_choices(context.snapshot()),
         folder=next(iter(folders), "") if len(folders) == 1 else "",
-        least=_LEAST_PASSPHRASE,
+        least=_MIN_PASSPHRASE,
         problem=problem,
         posted=request.form,
     )
@@ -130,10 +130,10 @@ def _approve_or_reject(name: str) -> AnyResponse:
         notice.is_barred for notice in review_notices(context, submission)
     ):
         raise GitRefusedError(_("没有通过：这一份和前后各期接不上，见上面的说明。请退回。"))
-    answer = context.office.sign_off(submission.name, reviewer, passphrase, context.clock())
-    if isinstance(answer, Submission):
-        return _show_approved(answer)
-    conflicts = [clash_view(context, conflict) for conflict in answer]
+    outcome = context.office.sign_off(submission.name, reviewer, passphrase, context.clock())
+    if isinstance(outcome, Submission):
+        return _show_approved(outcome)
+    conflicts = [clash_view(context, conflict) for conflict in outcome]
     page = render_template("review_clash.html.j2", name=name, submission=submission, clashes=conflicts)
     return Response(page, 409, mimetype="text/html")
 
@@ -147,14 +147,14 @@ def enrolment() -> str:
 def _enrolment(problem: str = "") -> str:
     return render_template(
         "enrol.html.j2",
-        places=_places(current_context().snapshot()),
-        least=_LEAST_PASSPHRASE,
+        places=_scope_choices(current_context().snapshot()),
+        least=_MIN_PASSPHRASE,
         problem=problem,
         posted=request.form,
     )
 
 
-def _places(snapshot: CountySnapshot) -> list[ChoiceGroup]:
+def _scope_choices(snapshot: CountySnapshot) -> list[ChoiceGroup]:
     """Return what a reviewer may be enrolled for: everything, a township, a village."""
     groups = [ChoiceGroup(_("全县"), (Choice(".", _("所有的村")),))]
     for township in snapshot.county.townships:
@@ -186,6 +186,6 @@ def _enrol_from_form(context: AppContext) -> Reviewer:
         raise BadFormError(_("请选这位审核人管哪些村。"))
     if passphrase != request.form.get("again", ""):
         raise BadFormError(_("两次输入的口令不一样，请再输一次。"))
-    if not _LEAST_PASSPHRASE <= len(passphrase) <= PASSPHRASE_LIMIT:
-        raise BadFormError(_("口令要有 {count} 个字以上。").format(count=_LEAST_PASSPHRASE))
+    if not _MIN_PASSPHRASE <= len(passphrase) <= PASSPHRASE_LIMIT:
+        raise BadFormError(_("口令要有 {count} 个字以上。").format(count=_MIN_PASSPHRASE))
     return context.office.enrol(role, scopes, passphrase, context.clock())

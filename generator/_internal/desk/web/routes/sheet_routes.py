@@ -1,4 +1,7 @@
-"""Routes that show an upload's sheets with their findings, and correct them in place."""
+"""Routes that show an upload's sheets with their findings, and correct them in place.
+
+An upload ("work" in URLs and templates) is a clerk's files with all edits so far, before they are submitted.
+"""
 
 from __future__ import annotations
 
@@ -96,8 +99,8 @@ def show(key: str) -> str:
 def _marked_view(
     imported: ImportedUpload, tab: Tab, grid: Grid, tables: Sequence[ImportedTable]
 ) -> tuple[SheetView, GridMarks]:
-    upload, hides = imported.upload, current_context().hides(imported.snapshot)
-    left_out = {
+    upload, is_personal = imported.upload, current_context().hides(imported.snapshot)
+    skip_reasons = {
         entry.row: entry.why
         for file, entry in imported.report.skipped
         if (file, entry.sheet) == (tab.file, tab.sheet) and entry.row is not None
@@ -105,9 +108,16 @@ def _marked_view(
     viewport = Viewport(_number("rows"), _number("left"), request.args.get("cell", ""), _number("row"))
     edits = {cell: text for (f, s, cell), text in upload.edits.items() if (f, s) == (tab.file, tab.sheet)}
     withheld = withheld_balances(imported, tab.file, tab.sheet)
-    now = without_cells(_grid(upload, tab.file, tab.sheet), withheld)
+    recalculated = without_cells(_grid(upload, tab.file, tab.sheet), withheld)
     view = view_sheet(
-        without_cells(grid, withheld), edits, tab.findings, tables, left_out, viewport, hides, now
+        without_cells(grid, withheld),
+        edits,
+        tab.findings,
+        tables,
+        skip_reasons,
+        viewport,
+        is_personal,
+        recalculated,
     )
     return view, marks_of(imported.report, tab, tables, view, withheld)
 
@@ -182,7 +192,7 @@ def place(key: str) -> AnyResponse:
 
 @sheet.post("/works/<key>/words")
 def words(key: str) -> AnyResponse:
-    """Store the mapping of headings, constants and spellings."""
+    """Store which column each heading is, fixed values for missing columns, and replacement values."""
     context = current_context()
     file, name = request.form.get("file", ""), request.form.get("sheet", "")
 

@@ -1,4 +1,8 @@
-"""Routes that submit an upload for review, and resolve conflicts with other submissions."""
+"""Routes that submit an upload for review, and resolve conflicts with other submissions.
+
+An upload ("work" in URLs and templates) is a clerk's files with all edits so far. ``following`` are existing
+tables whose balances are recomputed because of it. ``over`` are the paths whose conflicts are overridden.
+"""
 
 from __future__ import annotations
 
@@ -87,7 +91,7 @@ def hand_in(key: str) -> AnyResponse:
     except EditConflictError:
         return redirect(url_for("submit.show", key=key))
     imported = context.read(upload)
-    is_all = imported.is_all_handed_in
+    is_complete = imported.is_all_handed_in
     submitted = _submit_each(context, imported, form)
     if submitted.done:
         _mark_submitted(context, key, submitted.done)
@@ -110,7 +114,7 @@ def hand_in(key: str) -> AnyResponse:
     if upload.document is not None:
         context.uploads.drop(key)
         flash(message)
-    elif is_all:
+    elif is_complete:
         context.uploads.drop(key)
         flash(message + _("放进来的原表已从本程序删去。"))
     else:
@@ -134,18 +138,18 @@ class _SubmitResult:
 def _submit_each(context: AppContext, imported: ImportedUpload, form: Mapping[str, str]) -> _SubmitResult:
     result = _SubmitResult()
     try:
-        answers = context.office.hand_in_each(
+        outcomes = context.office.hand_in_each(
             build_submissions(imported, form), context.clock(), over=request.form.getlist("over")
         )
     except GitRefusedError as refused:
-        answers = [refused]
-    for answer in answers:
-        if isinstance(answer, Submission):
-            result.done.append(answer)
-        elif isinstance(answer, GitRefusedError):
-            result.problem = result.problem or str(answer)
+        outcomes = [refused]
+    for outcome in outcomes:
+        if isinstance(outcome, Submission):
+            result.done.append(outcome)
+        elif isinstance(outcome, GitRefusedError):
+            result.problem = result.problem or str(outcome)
         else:
-            result.clashes += answer
+            result.clashes += outcome
     return result
 
 
@@ -204,8 +208,8 @@ def give_up(key: str) -> AnyResponse:
     def edit(upload: Upload, _form: Form) -> Upload:
         return replace(upload, given_up=tuple(dict.fromkeys((*upload.given_up, *paths))))
 
-    answer = apply_edit(context, key, edit, url_for("submit.show", key=key))
+    response = apply_edit(context, key, edit, url_for("submit.show", key=key))
     if not context.read(context.uploads.load(key)).tables:
         flash(_("没有别的要交了。您的表还在首页「没交完的」里，不要了再丢弃。"))
         return redirect(url_for("home.show"))
-    return answer
+    return response

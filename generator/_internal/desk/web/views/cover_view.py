@@ -1,4 +1,8 @@
-"""The page on which a clerk previews and redacts receipts before they are stored."""
+"""The page on which a clerk previews and redacts receipts before they are stored.
+
+To "cover" is to redact: a bar is an area of a picture to black out. ``offices`` are the public telephone
+numbers, which need no redaction.
+"""
 
 from __future__ import annotations
 
@@ -58,24 +62,24 @@ def pictures_to_cover(
     """
     pictures = []
     try:
-        for offer in files:
-            if len(offer.content) > FILE_LIMIT:
+        for uploaded in files:
+            if len(uploaded.content) > FILE_LIMIT:
                 return []
-            kind, content = cleaned(offer.content)
+            kind, content = cleaned(uploaded.content)
             is_pdf = kind == "pdf"
             proposed = [] if is_pdf or ocr_problem() else proposed_bars(content, offices)
-            bars = tuple(BarView(_points(bar), _why(found)) for found, bar in proposed)
+            bars = tuple(BarView(_points(bar), _reason_text(found)) for found, bar in proposed)
             # Named for what it now is, or a PNG would get a finding about its suffix.
-            file = f"{offer.name.rpartition('.')[0] or offer.name}.{kind}"
+            file = f"{uploaded.name.rpartition('.')[0] or uploaded.name}.{kind}"
             pictures.append(
-                PictureToCover(store.hold_picture(key, content), file, offer.caption, bars, is_pdf)
+                PictureToCover(store.hold_picture(key, content), file, uploaded.caption, bars, is_pdf)
             )
     except ReceiptRejectedError:
         return []
     return pictures
 
 
-def _why(kind: str) -> str:
+def _reason_text(kind: str) -> str:
     if kind in REASONS:
         return _(REASONS[kind])
     return _(_UNCLEAR) if kind == "unreadable" else _(KINDS[kind].message)
@@ -85,8 +89,8 @@ def _points(bar: Bar) -> str:
     return " ".join(f"{_thousandth(x)},{_thousandth(y)}" for x, y in bar)
 
 
-def _thousandth(part: float) -> int:
-    return min(_SCALE, max(0, round(part * _SCALE)))
+def _thousandth(fraction: float) -> int:
+    return min(_SCALE, max(0, round(fraction * _SCALE)))
 
 
 def pictures_in(form: MultiDict[str, str], most: int) -> list[PictureToCover]:

@@ -80,10 +80,10 @@ def table_changes(location: TablePath, before: bytes | None, after: bytes) -> Ta
             columns,
             listed,
         )
-    found = describe_diff(
+    changes = describe_diff(
         location.title, location.display_path, location.item, difference(schema, old, new, location.item)
     )
-    return replace(found, totals=totals)
+    return replace(changes, totals=totals)
 
 
 def _new_table_preview(item: DisclosureItem, rows: Sequence[Row]) -> tuple[tuple[str, ...], tuple[Row, ...]]:
@@ -107,7 +107,7 @@ def table_totals(item: DisclosureItem, rows: Sequence[Row]) -> Iterator[tuple[st
     if balances is None:
         return
     for series, balance in balances.closing.items():
-        account = [part for part, is_shown in zip(series, balances.shown, strict=True) if is_shown]
+        account = [label for label, is_shown in zip(series, balances.shown, strict=True) if is_shown]
         name = _("{name}结余").format(name=" ".join(account))
         yield name, _amount(balance, balances.unit)
 
@@ -130,17 +130,18 @@ def _document_changes(location: TablePath, before: bytes | None, after: bytes) -
         for name in (field.name for field in item.schema.fields)
         if old.get(name, "") != new.get(name, "")
     ]
-    for part, schema in item.parts.items():
+    for list_name, schema in item.parts.items():
         names = [field.name for field in schema.fields]
         tables = [
-            [tuple(row.get(name, "") for name in names) for row in rows_of(fields, part)]
+            [tuple(row.get(name, "") for name in names) for row in rows_of(fields, list_name)]
             for fields in (old, new)
         ]
         diff = difference(schema, tables[0], tables[1])
         listed = _rows(replace(item, schema=schema), diff)
         kind = _WHOLE if is_new else ""
         rows += [
-            replace(row, kind=kind or row.kind, label=f"{schema.title or part} {row.label}") for row in listed
+            replace(row, kind=kind or row.kind, label=f"{schema.title or list_name} {row.label}")
+            for row in listed
         ]
     summary = _("新的一份，全文如下") if is_new else _("改了 {count} 处").format(count=len(rows))
     return TableChanges(location.title, location.display_path, summary, tuple(rows), 0, False)
@@ -149,10 +150,10 @@ def _document_changes(location: TablePath, before: bytes | None, after: bytes) -
 def describe_diff(title: str, display_path: str, item: DisclosureItem, found: RowsDiff) -> TableChanges:
     """Return a difference in words."""
     rows = list(_rows(item, found))
-    parts = change_counts(found)
+    phrases = change_counts(found)
     if found.is_reordered:
-        parts.append(_("各行相同，先后不同"))
-    summary = "，".join(parts) or _("内容相同")
+        phrases.append(_("各行相同，先后不同"))
+    summary = "，".join(phrases) or _("内容相同")
     return TableChanges(
         title, display_path, summary, tuple(rows[:SHOWN]), max(0, len(rows) - SHOWN), item.is_private
     )

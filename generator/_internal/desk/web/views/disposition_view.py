@@ -1,4 +1,8 @@
-"""Shows which cells of a sheet were imported or ignored: as counts, lists and grid marks."""
+"""Shows which cells of a sheet were imported or ignored: as counts, lists and grid marks.
+
+A cell's disposition is what the import did with it: imported it (TAKEN), understood it as a heading or total,
+left it out, or could not decide (OPEN). A table's ``draft`` is its parsed content.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +23,7 @@ _LONGEST_TAG = 4
 
 @dataclass(frozen=True, slots=True)
 class DispositionView:
-    """The ``count`` cells that met one disposition; ``reasons`` are (field or reason, cells)."""
+    """The ``count`` cells that have one disposition; ``reasons`` are (field or reason, cells)."""
 
     disposition: str
     title: str
@@ -29,7 +33,7 @@ class DispositionView:
 
 @dataclass(frozen=True, slots=True)
 class RowTag:
-    """The word under a row's number, the whole reason, and whether nothing of the row is taken."""
+    """The label under a row's number, the full reason, and whether the whole row is left out."""
 
     word: str
     why: str
@@ -49,7 +53,7 @@ class GridMarks:
 
 
 def dispositions_of(report: ImportReport, tab: Tab) -> list[DispositionView]:
-    """Return how many cells of a sheet met each disposition, and which."""
+    """Return how many cells of a sheet have each disposition, and which."""
     spans = _spans(report, tab)
     views = []
     for disposition, title in DISPOSITION_WORDS.items():
@@ -125,8 +129,10 @@ def _checked_rows(
     """Return the numbers of the rows whose totals and balances hold; an error leaves them all unsure."""
     if not tables or not all(table.draft.is_sound for table in tables):
         return set()
-    claims = (claim for table in tables for claim in table.draft.claims)
-    balances = {claim.row + 1 for claim in claims if (claim.file, claim.sheet) == (tab.file, tab.sheet)}
+    stated_balances = (stated for table in tables for stated in table.draft.claims)
+    balances = {
+        stated.row + 1 for stated in stated_balances if (stated.file, stated.sheet) == (tab.file, tab.sheet)
+    }
     return {
         row for row, entries in skipped.items() if row in balances or any(entry.amounts for entry in entries)
     }

@@ -1,4 +1,8 @@
-"""Shows the Word file, sheet or pasted text beside the form that was filled from it."""
+"""Shows the Word file, sheet or pasted text beside the form that was filled from it.
+
+A line's disposition is what became of it: used in a field (TAKEN), understood as a title or signature, left
+out, or not yet assigned (OPEN).
+"""
 
 from __future__ import annotations
 
@@ -31,7 +35,7 @@ class SourceView:
     """The source text: each line with the titles of the fields that it filled, "" for none.
 
     ``warnings`` name values that the text lacks and that were inferred. ``line_dispositions`` has each line
-    with its disposition in words; ``keeps_in`` is the title of the field that can take an open line as it is.
+    with its disposition in words; ``keeps_in`` is the title of the field for unassigned lines.
     """
 
     name: str
@@ -56,17 +60,19 @@ def source_view(context: AppContext, upload: Upload, item: DisclosureItem) -> So
     recognised = read_document_source(context.uploads, upload, item)
     if not recognised.lines:
         return None
-    titles = {part: translate_term(schema.title or part) for part, schema in item.parts.items()}
-    went = [
+    titles = {
+        list_name: translate_term(schema.title or list_name) for list_name, schema in item.parts.items()
+    }
+    lines_with_fields = [
         (line, "、".join(titles.get(field, translate_term(field)) for field in line.fields))
         for line in recognised.lines
     ]
     name = next(iter(upload.files))
     return SourceView(
         _("粘贴的文字") if name == PASTED else name,
-        tuple((line.text, fields) for line, fields in went),
+        tuple((line.text, fields) for line, fields in lines_with_fields),
         recognised.notes,
-        tuple((line, _disposition_words(line, fields)) for line, fields in went),
+        tuple((line, _disposition_words(line, fields)) for line, fields in lines_with_fields),
         translate_term(text_field_of(item)),
     )
 
@@ -94,5 +100,5 @@ def identified(
 ) -> TableHints:
     """Return a text's item and village, as given by the clerk or the text; raises SourceError."""
     item, village = identify_document(name, read_source(name, content, sheet), index_of(snapshot))
-    given_item = hints.item if hints.item in {document.name for document in document_items(snapshot)} else ""
-    return TableHints(hints.village or (village.slug if village else ""), given_item or item)
+    chosen_item = hints.item if hints.item in {document.name for document in document_items(snapshot)} else ""
+    return TableHints(hints.village or (village.slug if village else ""), chosen_item or item)

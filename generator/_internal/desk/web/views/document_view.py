@@ -1,4 +1,8 @@
-"""Builds the form of a document from its schema, with each finding beside its field."""
+"""Builds the form of a document from its schema, with each finding beside its field.
+
+A document is a disclosure stored as YAML: top-level fields, and lists (tables inside it, its schema's
+``parts``). A finding is an error or a warning.
+"""
 
 from __future__ import annotations
 
@@ -81,10 +85,10 @@ def document_view(
     }
     lists = tuple(
         replace(
-            _list(part, schema, fields, by_field, _MORE_ROWS if part == more else _BLANK_ROWS),
-            is_needed=part in needed,
+            _list(list_name, schema, fields, by_field, _MORE_ROWS if list_name == more else _BLANK_ROWS),
+            is_needed=list_name in needed,
         )
-        for part, schema in item.parts.items()
+        for list_name, schema in item.parts.items()
     )
     cells = [*head, *(cell for list_view in lists for row in list_view.rows for cell in row)]
     wrong = [(cell.name, cell.title, cell.messages[0]) for cell in cells if cell.is_wrong]
@@ -97,16 +101,18 @@ def document_view(
 
 
 def _list(
-    part: str, schema: TableSchema, fields: Mapping[str, str], by_field: FindingsByField, blank: int
+    list_name: str, schema: TableSchema, fields: Mapping[str, str], by_field: FindingsByField, blank: int
 ) -> ListView:
-    filled = rows_of(fields, part)
+    filled = rows_of(fields, list_name)
     rows = []
     for number, row in enumerate([*filled, *({} for _row in range(blank))]):
-        title = _("{list}第 {number} 行").format(list=translate_term(schema.title or part), number=number + 1)
-        row_findings = by_field.get(f"{part}.{number}", ())
+        title = _("{list}第 {number} 行").format(
+            list=translate_term(schema.title or list_name), number=number + 1
+        )
+        row_findings = by_field.get(f"{list_name}.{number}", ())
         cells = []
         for index, column in enumerate(schema.fields):
-            name = field_name(part, number, column.name)
+            name = field_name(list_name, number, column.name)
             cell_findings = {name: [*(row_findings if index == 0 else ()), *by_field.get(name, ())]}
             cells.append(
                 _field(
@@ -121,10 +127,10 @@ def _list(
     columns = tuple(
         _field(column, column.name, "", {}, translate_term(column.name)) for column in schema.fields
     )
-    messages = tuple(map(_message, by_field.get(part, ())))
-    title = translate_term(schema.title or part)
+    messages = tuple(map(_message, by_field.get(list_name, ())))
+    title = translate_term(schema.title or list_name)
     return ListView(
-        part, title, columns, tuple(rows), len(filled), messages, bool(filled or messages or blank > 1)
+        list_name, title, columns, tuple(rows), len(filled), messages, bool(filled or messages or blank > 1)
     )
 
 
@@ -155,12 +161,12 @@ def _field(field: Field, name: str, text: str, by_field: FindingsByField, title:
 
 
 def _help(field: Field, kind: str) -> str:
-    parts = [translate_term(field.description)] if field.description else []
+    phrases = [translate_term(field.description)] if field.description else []
     if field.unit:
-        parts.append(_("单位：{unit}").format(unit=translate_term(field.unit)))
+        phrases.append(_("单位：{unit}").format(unit=translate_term(field.unit)))
     if field.example and kind in ("text", "number") and not field.description:
-        parts.append(_("例如 {example}").format(example=field.example))
-    return "；".join(parts)
+        phrases.append(_("例如 {example}").format(example=field.example))
+    return "；".join(phrases)
 
 
 def _message(finding: CellFinding) -> str:

@@ -32,7 +32,7 @@ def upload_notices(imported: ImportedUpload) -> list[OtherTableNotice]:
 
 
 def review_notices(context: AppContext, submission: Submission) -> list[OtherTableNotice]:
-    """Return the tables of a submission that only follow, and those that approving it would make wrong.
+    """Return notices on a submission's recomputed tables, and on those that its approval would break.
 
     It is checked against today's records: a later month may have been approved since it was submitted.
     """

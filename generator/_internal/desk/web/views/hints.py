@@ -8,7 +8,7 @@ from generator._internal.importer.excel_output.annotated_workbook import sheet_h
 from generator._internal.messages import N_
 from generator._internal.model.finding import Finding
 
-# {rest} is what the ordinary hint lists after its last colon.
+# By finding code. {rest} is what the command-line hint lists after its last colon.
 _HINTS: Mapping[str, str] = {
     "sheet-hidden": N_("要读的，请在表格软件里取消隐藏，再放进来一次"),
     "sheet-item-unknown": N_("请在「这张表是」里选公开项目；从列名看，像是：{rest}"),

@@ -1,4 +1,9 @@
-"""Shows whether a table's amounts reconcile, its totals, and any figure to be confirmed."""
+"""Shows whether a table's amounts reconcile, its totals, and any figure to be confirmed.
+
+A table is "proved" when its sums agree with a witness: the sheet's own total or balance, or a figure that the
+clerk types in from the bank passbook or payment slip (``given``). ``tallies`` are its sums, one for each bank
+or cash account, or one for a list of payments.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +30,10 @@ _WITNESSES = {
 
 @dataclass(frozen=True, slots=True)
 class SumsView:
-    """One account or list; ``key`` names it in a form. While it ``is_asked``, its sums are not shown."""
+    """The sums of one account or list; ``key`` names it in a form.
+
+    While the clerk ``is_asked`` for a figure, the sums are hidden, so that they cannot be copied.
+    """
 
     key: str
     sums: TableSums
@@ -39,12 +47,12 @@ class SumsView:
     @property
     def difference(self) -> str:
         """Return how far the clerk's figure is from the table's; "" where it is not."""
-        given = self.sums.given
-        return money(abs(given.amount - self.sums.result)) if given and self.sums.differs else ""
+        figure = self.sums.given
+        return money(abs(figure.amount - self.sums.result)) if figure and self.sums.differs else ""
 
     @property
     def is_unexplained(self) -> bool:
-        """Return whether a difference holds the table back."""
+        """Return whether there is a difference without a stated reason, which blocks the submission."""
         return self.sums.differs and not self.sums.outstanding()
 
 
@@ -64,7 +72,7 @@ def proof_of(table: ImportedTable, upload: Upload) -> ProofView:
     if table.state == ImportState.HELD and errors != {FIGURE_DIFFERS}:
         return ProofView(False, _("未核对：先答问题、改错误"), ())
     accounts = tuple(
-        SumsView(figure_key(names_of(table, sums)), sums, _is_asked(table, sums, upload))
+        SumsView(figure_key(names_of(table, sums)), sums, _needs_figure(table, sums, upload))
         for sums in table.verdict.tallies
     )
     categories = "" if any(account.is_asked for account in accounts) else table.verdict.categories_note()
@@ -88,12 +96,10 @@ def figure_key(names: Iterable[str]) -> str:
     return " ".join(names)
 
 
-def _is_asked(table: ImportedTable, sums: TableSums, upload: Upload) -> bool:
-    is_to_hand_in = (
-        table.target.state != ImportState.SAME and table.target.display_path not in upload.given_up
-    )
-    is_open = not sums.witnesses and names_of(table, sums) not in upload.figures
-    return table.verdict.wants_figure and is_to_hand_in and is_open
+def _needs_figure(table: ImportedTable, sums: TableSums, upload: Upload) -> bool:
+    is_to_submit = table.target.state != ImportState.SAME and table.target.display_path not in upload.given_up
+    is_unreconciled = not sums.witnesses and names_of(table, sums) not in upload.figures
+    return table.verdict.wants_figure and is_to_submit and is_unreconciled
 
 
 def headline(imported: ImportedUpload) -> str:
@@ -122,14 +128,14 @@ def headline(imported: ImportedUpload) -> str:
 
 
 def withheld_balances(imported: ImportedUpload, file: str, sheet: str) -> set[tuple[int, int]]:
-    """Return those of our balances that she could copy instead of reading the passbook."""
+    """Return the cells of computed balances to hide, which the clerk could copy instead of the passbook."""
     upload = imported.upload
     positions = set()
     for table, record, position in _computed_balances(imported, file, sheet):
         series = tuple(record.cells[name] for name in series_columns(table.draft.item))
         sums = next((sums for sums in table.verdict.tallies if sums.names == series), None)
         # A table with errors has no sums yet, and may be asked about once it is fixed.
-        if _is_asked(table, sums, upload) if sums else table.state == ImportState.HELD:
+        if _needs_figure(table, sums, upload) if sums else table.state == ImportState.HELD:
             positions.add(position)
     return positions
 

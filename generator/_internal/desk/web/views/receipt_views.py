@@ -1,4 +1,8 @@
-"""The tables that may have receipts, their rows, and each receipt's state in the store."""
+"""The tables that may have receipts, their rows, and each receipt's state in the store.
+
+A receipt is a photograph or PDF of an invoice, attached to a row and kept in a store outside git. A row's
+``words`` are the cells by which a reader recognises it.
+"""
 
 from __future__ import annotations
 
@@ -54,7 +58,7 @@ class ReceiptRow:
 
 def _label(schema: TableSchema, key: Sequence[str]) -> str:
     """Return a key with its columns: rows may say the same and still be different payments."""
-    return "，".join(f"{name} {part}" for name, part in zip(schema.primary_key, key, strict=True))
+    return "，".join(f"{name} {value}" for name, value in zip(schema.primary_key, key, strict=True))
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,8 +129,8 @@ def row_of(imported: ImportedTable, store: ReceiptStore | None, key: Sequence[st
     if len(found) != 1:
         return None
     row_key, cells, receipts = found[0]
-    shown = tuple(ReceiptView(receipt, look_up(store, receipt.sha256)) for receipt in receipts)
-    return ReceiptRow(row_key, _label(schema, row_key), cells, shown)
+    views = tuple(ReceiptView(receipt, look_up(store, receipt.sha256)) for receipt in receipts)
+    return ReceiptRow(row_key, _label(schema, row_key), cells, views)
 
 
 def _rows(
@@ -178,6 +182,6 @@ def new_receipts(
     for key, words, receipts in _rows(schema, after):
         new = [receipt for receipt in receipts if (key, receipt.sha256) not in existing]
         if new:
-            shown = tuple(ReceiptView(receipt, look_up(store, receipt.sha256)) for receipt in new)
-            found.append(ReceiptRow(key, _label(schema, key), words, shown))
+            views = tuple(ReceiptView(receipt, look_up(store, receipt.sha256)) for receipt in new)
+            found.append(ReceiptRow(key, _label(schema, key), words, views))
     return found

@@ -34,8 +34,8 @@ class RowChoice:
 def answer_titles(tables: Sequence[ImportedTable] = ()) -> dict[str, str]:
     """Return the title of each answer by its word; no balances where none of ``tables`` keeps one."""
     has_balance = not tables or any(table.draft.item.has_check(RunningBalance) for table in tables)
-    unfit = () if has_balance else (Role.OPENING, Role.CLOSING)
-    return {word: _(_TITLES[role]) for word, role in ANSWERS.items() if role not in unfit}
+    excluded = () if has_balance else (Role.OPENING, Role.CLOSING)
+    return {word: _(_TITLES[role]) for word, role in ANSWERS.items() if role not in excluded}
 
 
 def row_of(cell: str) -> int:
@@ -47,30 +47,32 @@ def row_of(cell: str) -> int:
 def choices_made(upload: Upload, file: str, sheet: str) -> list[RowChoice]:
     """Return the answers about the rows of one sheet, from the top down."""
     titles = answer_titles()
-    made = [
+    choices = [
         RowChoice(key[2], row_of(key[2]), titles[word])
         for key, word in upload.rows.items()
         if key[:2] == (file, sheet)
     ]
-    return sorted(made, key=lambda choice: (choice.row, choice.cell))
+    return sorted(choices, key=lambda choice: (choice.row, choice.cell))
 
 
 def row_parts(tables: Iterable[ImportedTable], row: int) -> list[tuple[str, str]]:
-    """Return title and cell of each part of a row that can be answered: two lists may stand side by side."""
-    parts: set[tuple[int, int]] = set()
+    """Return a prompt and a cell for each column range of a row: two tables may stand side by side."""
+    column_ranges: set[tuple[int, int]] = set()
     for draft in (table.draft for table in tables):
         added = {column for lacking in draft.added for column in lacking.columns}
-        of_blocks = [set(block.values()) - added for block in draft.columns]
+        block_columns = [set(block.values()) - added for block in draft.columns]
         # A column of dates may serve both blocks, and an answer in it would hold for both.
-        apart = [
-            columns.difference(*(other for other in of_blocks if other is not columns))
-            for columns in of_blocks
+        exclusive = [
+            columns.difference(*(other for other in block_columns if other is not columns))
+            for columns in block_columns
         ]
-        parts |= {(min(columns), max(columns)) for columns in apart if columns and len(of_blocks) > 1}
-    if len(parts) < 2:
+        column_ranges |= {
+            (min(columns), max(columns)) for columns in exclusive if columns and len(block_columns) > 1
+        }
+    if len(column_ranges) < 2:
         return [(_("第 {row} 行是：").format(row=row), str(row))]
     text = _("第 {row} 行的 {first} 至 {last} 列是：")
     return [
         (text.format(row=row, first=column_name(first), last=column_name(last)), cell_name(row - 1, last))
-        for first, last in sorted(parts)
+        for first, last in sorted(column_ranges)
     ]

@@ -19,7 +19,7 @@ PAGE_COLUMNS = 40
 _AROUND_LIMIT = 100
 _HEAD_ROWS = 6
 _PERSONAL_DIGITS = 15
-_UNSHOWN = {
+_PLACEHOLDERS = {
     Kind.UNCOUNTED: N_("（公式没有算出结果）"),
     Kind.LOST: N_("（数字太长，后几位丢了）"),
 }
@@ -30,7 +30,7 @@ class CellView:
     """One cell: ``state`` is error, warning or ""; ``typed`` is the initial value of its input.
 
     ``was`` is the text before the clerk's edit, None without an edit. ``choices`` are its
-    column's enum values. ``followed`` is the former text of a formula that has followed an edit.
+    column's enum values. ``followed`` is the former value of a formula recalculated after an edit.
     """
 
     name: str
@@ -106,12 +106,12 @@ def view_sheet(
     height, width = _extent(grid)
     by_cell, by_row = _by_place(findings)
     personal = _personal_columns(findings)
-    choices = _choices(imported_tables)
+    choices = _enum_values(imported_tables)
     records = {record.row for table in imported_tables for record in table.draft.records}
     opened = parse_cell_name(wanted.cell)
     open_row = wanted.row or (opened[0] + 1 if opened else 0)
     chosen, first, missing = _chosen_rows(height, sorted(by_row), wanted, open_row)
-    shown = range(wanted.left, min(width, wanted.left + PAGE_COLUMNS))
+    visible_columns = range(wanted.left, min(width, wanted.left + PAGE_COLUMNS))
 
     def cell_view(row: int, column: int) -> CellView:
         name = cell_name(row, column)
@@ -127,7 +127,7 @@ def view_sheet(
             is_hidden = is_personal or hides(edits[name])
             text = HIDDEN if is_hidden and edits[name] else edits[name]
             typed, was = "" if is_hidden else edits[name], before
-        state = _worst(cell_findings)
+        state = _worst_severity(cell_findings)
         saved = uploaded.rows[row][column]
         return CellView(
             name=name,
@@ -145,13 +145,13 @@ def view_sheet(
 
     rows, last = [], -1
     for row in chosen:
-        cells = tuple(cell_view(row, column) for column in shown)
+        cells = tuple(cell_view(row, column) for column in visible_columns)
         rows.append(
             RowView(
                 number=row + 1,
                 cells=cells,
                 is_hidden=row in grid.hidden_rows,
-                state=_worst(by_row.get(row, ())),
+                state=_worst_severity(by_row.get(row, ())),
                 left_out=left_out.get(row + 1, ""),
                 before=row - last - 1,
                 is_lone=sum(bool(cell.text) for cell in cells) == 1,
@@ -159,7 +159,7 @@ def view_sheet(
         )
         last = row
     return SheetView(
-        columns=tuple((column_name(column), column in grid.hidden_columns) for column in shown),
+        columns=tuple((column_name(column), column in grid.hidden_columns) for column in visible_columns),
         rows=tuple(rows),
         pages=tuple((start + 1, min(height, start + PAGE_ROWS)) for start in range(0, height, PAGE_ROWS)),
         first=first,
@@ -168,7 +168,9 @@ def view_sheet(
         findings_left=missing,
         wider=tuple(range(0, width, PAGE_COLUMNS)),
         left=wanted.left,
-        words=tuple((column_name(column), choices[column]) for column in shown if column in choices),
+        words=tuple(
+            (column_name(column), choices[column]) for column in visible_columns if column in choices
+        ),
     )
 
 
@@ -186,7 +188,7 @@ def personal_text_filter(offices: frozenset[str]) -> Callable[[str], bool]:
 def _text(cell: Cell) -> str:
     # A digest means nothing to a reader, and its digits look like a personal number.
     captions = "；".join(receipt.caption for receipt in receipts_in(cell.text))
-    return captions or _(_UNSHOWN.get(cell.kind, cell.text))
+    return captions or _(_PLACEHOLDERS.get(cell.kind, cell.text))
 
 
 def _editable_text(cell: Cell) -> str:
@@ -224,7 +226,7 @@ def _personal_columns(findings: Sequence[CellFinding]) -> set[int]:
     return {position[1] for position in positions if position is not None}
 
 
-def _choices(tables: Sequence[ImportedTable]) -> dict[int, tuple[str, ...]]:
+def _enum_values(tables: Sequence[ImportedTable]) -> dict[int, tuple[str, ...]]:
     """Return the values of each enum column, by its index in the sheet."""
     choices: dict[int, tuple[str, ...]] = {}
     for table in tables:
@@ -240,7 +242,7 @@ def allowed_words(column: Field) -> tuple[str, ...]:
     return tuple(str(word) for word in column.constraints.get("enum", ()))
 
 
-def _worst(findings: Sequence[CellFinding]) -> str:
+def _worst_severity(findings: Sequence[CellFinding]) -> str:
     if not findings:
         return ""
     return "error" if any(finding.finding.is_error for finding in findings) else "warning"
@@ -254,8 +256,8 @@ def _chosen_rows(
         return list(range(height)), 1, 0
     if not viewport.first and not open_row and finding_rows:
         listed = list(finding_rows)[:_AROUND_LIMIT]
-        near = {row + step for row in listed for step in (-1, 0, 1)}
-        rows = sorted({*range(_HEAD_ROWS), *near} & set(range(height)))
+        neighbours = {row + step for row in listed for step in (-1, 0, 1)}
+        rows = sorted({*range(_HEAD_ROWS), *neighbours} & set(range(height)))
         return rows, 0, len(finding_rows) - len(listed)
     start = (max(viewport.first or open_row, 1) - 1) // PAGE_ROWS * PAGE_ROWS
     return list(range(min(start, height), min(height, start + PAGE_ROWS))), start + 1, 0

@@ -1,4 +1,8 @@
-"""Reads a document's source text, and tracks which of its lines were used in the form."""
+"""Reads a document's source text, and tracks which of its lines were used in the form.
+
+The source is the Word file, sheet or pasted text from which the form of a YAML document was prefilled. A
+line's disposition says whether it was used, left out, or is still unassigned.
+"""
 
 from __future__ import annotations
 

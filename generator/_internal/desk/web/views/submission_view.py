@@ -1,4 +1,7 @@
-"""Describes and previews the submissions that wait for a reviewer."""
+"""Describes and previews the submissions that wait for a reviewer.
+
+A submission is a branch with a clerk's changed tables. Register lines are lines of publications.csv.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""View models for the upload page: tabs, tables, findings and column-mapping forms."""
+"""View models for the upload page: tabs, tables, findings and column-mapping forms.
+
+An upload is a clerk's files with all edits so far. A finding is an error or a warning about a cell. A table's
+``draft`` is its parsed content; ``read_back`` are notes on the values that the importer filled in by rule.
+"""
 
 from __future__ import annotations
 
@@ -33,9 +37,9 @@ _STATES = {
     ImportState.REPLACED: (N_("要换掉已有的内容"), "replaced"),
     ImportState.HELD: (N_("改好错误才能提交"), "held"),
 }
-# Further findings that mean a sheet's identity must be asked for.
-_PLACING = frozenset({"period-kind", "item-not-applicable", "schema-not-valid", "sheet-twice"})
-_ONLY_ANSWERS = {
+# Further findings after which the clerk is asked for a sheet's village, item and period.
+_IDENTITY_CODES = frozenset({"period-kind", "item-not-applicable", "schema-not-valid", "sheet-twice"})
+_ALLOWED_ANSWERS = {
     "sheet-households": (Role.OTHER,),
     "sheet-month-differs": (Role.ENTRY,),
     "sheet-opening-earlier": (Role.OPENING,),
@@ -140,7 +144,7 @@ class FindingView:
     """One finding with its cell; ``hint`` is "" when the previous finding has the same hint.
 
     ``is_in_picture`` is set when the cell came from a picture, whose crop can be shown. A question
-    ``asks_row``, or asks the sense of the two headings in ``sides``: 借, then 贷. Where only some roles
+    ``asks_row``, or asks the sense of the debit and credit headings in ``sides``. Where only some roles
     can answer it, they are its ``answers``.
     """
 
@@ -170,25 +174,32 @@ def findings_of(imported: ImportedUpload, tab: Tab | None, first: int) -> Findin
     """Return the findings of a sheet from the ``first`` on."""
     findings = sorted(tab.findings, key=_order) if tab else []
     # Both headings are marked in the grid, but they are one question.
-    asked = {_sides(cell_finding): cell_finding for cell_finding in reversed(findings)}
+    first_by_sides = {
+        _debit_credit_headings(cell_finding): cell_finding for cell_finding in reversed(findings)
+    }
     findings = [
         cell_finding
         for cell_finding in findings
-        if not _sides(cell_finding) or asked[_sides(cell_finding)] is cell_finding
+        if not _debit_credit_headings(cell_finding)
+        or first_by_sides[_debit_credit_headings(cell_finding)] is cell_finding
     ]
     first = first if first < len(findings) else 0
     listed, last_hint = [], ""
     for cell_finding in findings[first : first + PAGE_FINDINGS]:
         finding, hint = cell_finding.finding, hint_of(cell_finding.finding)
         # Consecutive findings with the same hint show it once.
-        shown = "" if hint == last_hint else hint
+        new_hint = "" if hint == last_hint else hint
         last_hint = hint
         column = finding.place.column or ""
-        seen = tab.grid.seen if tab is not None and tab.grid is not None else {}
-        is_in_picture = finding.is_error and parse_cell_name(cell_finding.cell) in seen
-        view = FindingView(cell_finding.cell, column, finding.message, shown, finding.is_error, is_in_picture)
-        view = replace(view, answers=tuple(map(answer_word, _ONLY_ANSWERS.get(finding.code, ()))))
-        listed.append(replace(view, asks_row=finding.code in ROW_QUESTIONS, sides=_sides(cell_finding)))
+        ocr_cells = tab.grid.seen if tab is not None and tab.grid is not None else {}
+        is_in_picture = finding.is_error and parse_cell_name(cell_finding.cell) in ocr_cells
+        view = FindingView(
+            cell_finding.cell, column, finding.message, new_hint, finding.is_error, is_in_picture
+        )
+        view = replace(view, answers=tuple(map(answer_word, _ALLOWED_ANSWERS.get(finding.code, ()))))
+        listed.append(
+            replace(view, asks_row=finding.code in ROW_QUESTIONS, sides=_debit_credit_headings(cell_finding))
+        )
     after = first + PAGE_FINDINGS
     return FindingsView(
         tuple(listed),
@@ -199,10 +210,10 @@ def findings_of(imported: ImportedUpload, tab: Tab | None, first: int) -> Findin
     )
 
 
-def _sides(finding: CellFinding) -> tuple[str, ...]:
+def _debit_credit_headings(finding: CellFinding) -> tuple[str, ...]:
     if finding.finding.code != SIDES_QUESTION:
         return ()
-    # The facts are quoted for a shell.
+    # The finding's values are quoted for a shell.
     return tuple(str(finding.finding.facts[side]).strip('"') for side in ("debit", "credit"))
 
 
@@ -223,8 +234,12 @@ class IdentityView:
 def identity_view(imported: ImportedUpload, tab: Tab) -> IdentityView:
     """Return the form for a sheet's village, item and period."""
     codes = {finding.finding.code for finding in tab.findings}
-    asked = any(code.startswith(("sheet-item-", "sheet-village-", "sheet-period-")) for code in codes)
-    return IdentityView(imported.upload.hints_of(tab.file, tab.sheet), asked or bool(codes & _PLACING))
+    is_unidentified = any(
+        code.startswith(("sheet-item-", "sheet-village-", "sheet-period-")) for code in codes
+    )
+    return IdentityView(
+        imported.upload.hints_of(tab.file, tab.sheet), is_unidentified or bool(codes & _IDENTITY_CODES)
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -265,9 +280,13 @@ def mapping_view(
             spellings.setdefault((finding.finding.place.column or "", text), "")
     unsure = {r.finding.place.line for r in tab.read_back if r.finding.code == UNSURE_CATEGORY}
     for draft in (table.draft for table in imported_tables):
-        kind, lead = (draft.item.schema.name_of(role) or "" for role in ("category", "lead"))
-        asked = (r for r in draft.records if r.row + 1 in unsure and r.sheet == tab.sheet)
-        spellings |= {(kind, record.cells[lead]): "" for record in asked if lead}
+        category_column, summary_column = (
+            draft.item.schema.name_of(role) or "" for role in ("category", "lead")
+        )
+        unsure_records = (r for r in draft.records if r.row + 1 in unsure and r.sheet == tab.sheet)
+        spellings |= {
+            (category_column, record.cells[summary_column]): "" for record in unsure_records if summary_column
+        }
     spellings |= upload.values
     if not (headings or names or spellings):
         return None
