@@ -287,3 +287,10 @@ def test_the_unit_is_read_from_a_heading(heading, unit):
 )
 def test_a_foot_gives_offices_and_dates_and_no_names(texts, footer):
     assert read_footer(texts, 2026) == footer
+
+
+@pytest.mark.parametrize("separator", ["至", "-", "~"])
+def test_a_footer_s_days_of_posting_may_be_written_with_dashes(separator: str):
+    footer = read_footer([f"公示时间：2026-03-01{separator}2026-03-07"], 2026)
+
+    assert (footer.posted_from, footer.posted_to) == (date(2026, 3, 1), date(2026, 3, 7))

@@ -164,7 +164,7 @@ def _print_mismatches(
 ) -> None:
     others = [mismatch for mismatch in mismatches if mismatch not in by_lists]
     for mismatch in others[:_MAX_LISTED]:
-        click.echo(f"{mismatch.path}：{_KINDS[mismatch.kind]}")
+        click.echo(f"{mismatch.path}：{_(_KINDS[mismatch.kind])}")
     if len(others) > _MAX_LISTED:
         click.echo(_("还有 {count} 处没有列出").format(count=len(others) - _MAX_LISTED))
     if by_lists:

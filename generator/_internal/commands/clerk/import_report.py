@@ -132,7 +132,7 @@ def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
         words = _DRY_STATES if is_dry and imported.state in _DRY_STATES else _STATES
         draft = imported.draft
         title = f"{draft.village.name} {draft.item.title} {draft.period.title}"
-        text = words[imported.state].format(path=imported.target.display_path, rows=len(draft.records))
+        text = _(words[imported.state]).format(path=imported.target.display_path, rows=len(draft.records))
         yield _("{title}：{text}").format(title=title, text=text)
         if imported.state in ("different", "replaced"):
             yield from _difference_lines(imported)

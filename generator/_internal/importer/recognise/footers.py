@@ -95,12 +95,19 @@ def _with_value(footer: Footer, match: re.Match[str], value: str, year: int | No
     if match["place"]:
         return replace(footer, location=value[:40])
     if match["posted"]:
-        first, _separator, last = (
-            value.partition(found[0]) if (found := _TO.search(value)) else (value, "", "")
-        )
-        start = _day(first, year)
-        return replace(footer, posted_from=start, posted_to=_day(last, start.year if start else year))
+        start, end = _posting_days(value, year)
+        return replace(footer, posted_from=start, posted_to=end)
     return footer
+
+
+def _posting_days(text: str, year: int | None) -> tuple[date | None, date | None]:
+    """Return the first and the last day of a span; a dash may also stand inside either date."""
+    spans = []
+    for separator in _TO.finditer(text):
+        start = _day(text[: separator.start()], year)
+        spans.append((start, _day(text[separator.end() :], start.year if start else year)))
+    spans.insert(0, (_day(text, year), None))
+    return next((span for span in spans if all(span)), max(spans, key=any))
 
 
 def _office(label: str, value: str) -> str:
