@@ -73,8 +73,8 @@ def rows_where(table: Table, where: Mapping[str, Iterable[str]]) -> Sequence[int
     if not where:
         return range(len(table))
     found: Sequence[int] = range(len(table))
-    for name, asked in where.items():
-        column, words = table.column(name), typed_words(table.schema.field_named(name), asked)
+    for name, wanted in where.items():
+        column, words = table.column(name), typed_words(table.schema.field_named(name), wanted)
         found = [i for i in found if column[i] in words]
     return found
 

@@ -66,7 +66,7 @@ def check_village(package: Package, config: CountyConfig, as_of: date) -> Checke
         *line_findings(package, config),
         *calendar_findings(package, obligations, config),
         *_missing_lists(obligations, config),
-        *_endless_lists(package, config),
+        *_lists_without_end_date(package, config),
     )
     next_change = _next_change(package, obligations, config, as_of)
     return CheckedVillage(replace(package, findings=findings), obligations, as_of, next_change)
@@ -78,7 +78,7 @@ def _checked_resources(package: Package, context: CheckContext) -> tuple[Resourc
     checked: list[Resource] = []
     for name, group in groupby(resources, key=lambda resource: resource.item.name):
         checked.extend(_with_sequence_findings(list(group), nil_lines(package, name)))
-    context = replace(context, others=_readable(checked))
+    context = replace(context, others=_usable_by_item(checked))
     return tuple(
         r if r.is_forgotten else _with_findings(r, check_resource(r, context, across=True)) for r in checked
     )
@@ -87,16 +87,16 @@ def _checked_resources(package: Package, context: CheckContext) -> tuple[Resourc
 def _single_table_findings(resource: Resource, context: CheckContext) -> Iterator[Finding]:
     if resource.is_forgotten:
         return
-    is_wrong = resource.is_held_back
+    has_error = resource.is_held_back
     for field in () if resource.item.is_private else resource.item.all_fields:
         if field.privacy in ("surname", "hidden"):
             yield Finding.of("privacy-unused", Place(resource.path, None, field.name))
-    totals = () if is_wrong else stray_total_findings(resource)
+    totals = () if has_error else stray_total_findings(resource)
     for finding in (*form_findings(resource), *totals, *check_resource(resource, context, across=False)):
-        is_wrong |= finding.is_error
+        has_error |= finding.is_error
         yield finding
     # For a list that is already held back, a stale commitment would only repeat the error.
-    if not is_wrong:
+    if not has_error:
         yield from commitment_findings(resource)
 
 
@@ -108,7 +108,7 @@ def _missing_lists(obligations: Iterable[Obligation], config: CountyConfig) -> I
             yield Finding.of("list-missing", Place(resource.path), day=display.end.isoformat())
 
 
-def _endless_lists(package: Package, config: CountyConfig) -> Iterator[Finding]:
+def _lists_without_end_date(package: Package, config: CountyConfig) -> Iterator[Finding]:
     """Yield a warning for each list that is not displayed because its newest posting has no last day."""
     for resource in package.resources:
         item = resource.item
@@ -126,7 +126,7 @@ def _endless_lists(package: Package, config: CountyConfig) -> Iterator[Finding]:
             yield Finding.of("display-endless", place, item=item.title, period=resource.period.title)
 
 
-def _readable(resources: Iterable[Resource]) -> dict[str, list[Resource]]:
+def _usable_by_item(resources: Iterable[Resource]) -> dict[str, list[Resource]]:
     """Return for each item those of its resources that are not held back."""
     by_item: dict[str, list[Resource]] = {}
     for resource in resources:

@@ -61,8 +61,8 @@ class Reference(CrossRule):
         for index, cell in rows.filled(self.column):
             if cell not in targets:
                 value = _("这一格") if is_hidden else _("「{value}」").format(value=cell)
-                facts = {"value": value, "item": self.other_title(rows), "to": self.to}
-                yield Finding.of("reference-missing", rows.place(index, self.column), **facts)
+                message_args = {"value": value, "item": self.other_title(rows), "to": self.to}
+                yield Finding.of("reference-missing", rows.place(index, self.column), **message_args)
 
 
 @dataclass(frozen=True)
@@ -101,22 +101,27 @@ class CrossTotal(CrossRule):
             computed = other_sums.get(key, ZERO if self.other_series is None else stated)
             if stated != computed:
                 what = series_prefix(key, rows.table.schema, self.by)
-                facts = {"what": what, "own": self.of, "item": self.other_title(rows), "other": self.other}
+                message_args = {
+                    "what": what,
+                    "own": self.of,
+                    "item": self.other_title(rows),
+                    "other": self.other,
+                }
                 sums = {"stated": money(stated), "computed": money(computed)}
                 yield Finding.of(
-                    "cross-total", rows.place(index, self.of), period=period.title, **facts, **sums
+                    "cross-total", rows.place(index, self.of), period=period.title, **message_args, **sums
                 )
 
     def other_sums(self, others: Sequence[Resource], period: Period) -> dict[Series, Decimal] | None:
         """Return the sums of the other item's tables, by ``other_by``; None where they leave out a day."""
         if self.other_series is not None:
-            return self._other_balances(_up_to(period.end, others), self.other_series)
+            return self._other_balances(_contiguous_up_to(period.end, others), self.other_series)
         within = [other for other in others if _lies_in(other.period, period)]
         if not _covers(within, period):
             return None
         sums: dict[Series, Decimal] = {}
         for other in within:
-            table, indexes = self._details(other)
+            table, indexes = self._detail_rows(other)
             keys, amounts = table.keys(self.other_by), table.amounts(self.other)
             for index in indexes:
                 sums[keys[index]] = sums.get(keys[index], ZERO) + amounts[index]
@@ -135,7 +140,7 @@ class CrossTotal(CrossRule):
     def _other_balances(self, others: Sequence[Resource], accounts: tuple[str, ...]) -> dict[Series, Decimal]:
         last: dict[tuple[str, Series], tuple[Series, Decimal]] = {}
         for other in others:
-            table, indexes = self._details(other)
+            table, indexes = self._detail_rows(other)
             series, keys, amounts = table.keys(accounts), table.keys(self.other_by), table.amounts(self.other)
             for index in indexes:
                 last[other.slug, series[index]] = (keys[index], amounts[index])
@@ -144,7 +149,7 @@ class CrossTotal(CrossRule):
             sums[key] = sums.get(key, ZERO) + amount
         return sums
 
-    def _details(self, other: Resource) -> tuple[Table, Sequence[int]]:
+    def _detail_rows(self, other: Resource) -> tuple[Table, Sequence[int]]:
         """Return the selected rows of ``other``, without 合计 and 其中 rows unless the rule names them."""
         (table, indexes), total = self.select_other(other), other.item.check(Total)
         if self.other_part or total is None or total.label in self.other_where:
@@ -155,7 +160,7 @@ class CrossTotal(CrossRule):
         ]
 
 
-def _up_to(end: date, others: Sequence[Resource]) -> Sequence[Resource]:
+def _contiguous_up_to(end: date, others: Sequence[Resource]) -> Sequence[Resource]:
     """Return those of ``others`` that reach ``end`` without a gap, oldest first; none where none does."""
     found: list[Resource] = []
     first = end + _ONE_DAY if end < date.max else end
@@ -212,8 +217,8 @@ class Exclusive(Rule):
             lines = {other_keys[index]: table.line_of(index, name) for index in indexes}
             for index in rows.indexes:
                 if keys[index] in lines and None not in keys[index]:
-                    facts = {"scheme": other.scheme, "file": other.path, "line": lines[keys[index]]}
-                    yield Finding.of("exclusive", rows.place(index, name), **facts)
+                    message_args = {"scheme": other.scheme, "file": other.path, "line": lines[keys[index]]}
+                    yield Finding.of("exclusive", rows.place(index, name), **message_args)
 
 
 def _same_month(first: Resource, second: Resource) -> bool:
@@ -243,9 +248,14 @@ class Precedes(CrossRule):
             if day is None or step_day < day or (step_day - day).days > _YEAR:
                 continue
             for article in rows.articles(self.articles, step_day):
-                facts = {"column": self.column, "date": step_day, "other": self.other, "other_date": day}
-                facts |= {"item": self.other_title(rows), "basis": cited(article.citation)}
-                yield Finding.of("too-late", rows.place(index, self.column), **facts)
+                message_args = {
+                    "column": self.column,
+                    "date": step_day,
+                    "other": self.other,
+                    "other_date": day,
+                }
+                message_args |= {"item": self.other_title(rows), "basis": cited(article.citation)}
+                yield Finding.of("too-late", rows.place(index, self.column), **message_args)
 
 
 def nearest(days: Sequence[date], day: date) -> date | None:

@@ -18,7 +18,7 @@ from generator._internal.records.find_files import VillageFiles
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.receipt_store import look_up, store_of
 
-_SHORT = 8
+_SHORT_DIGEST = 8
 
 
 def receipts_of(table: Table) -> dict[int, tuple[Receipt, ...]]:
@@ -47,7 +47,7 @@ def form_findings(resource: Resource) -> Iterator[Finding]:
 
 
 def line_findings(package: Package, config: CountyConfig) -> Iterator[Finding]:
-    """Yield findings about the receipts of whole periods, which appear in the register."""
+    """Yield findings about the receipts of whole periods, which appear in publications.csv."""
     schema = config.catalogue.register.schema
     for line in package.publications:
         if not line.receipts:
@@ -90,7 +90,7 @@ def check_receipts(
             found = stored[receipt.sha256]
             if not found.is_sound:
                 code = "receipt-changed" if found.is_changed else "receipt-missing"
-                yield Finding.of(code, place, digest=receipt.sha256[:_SHORT])
+                yield Finding.of(code, place, digest=receipt.sha256[:_SHORT_DIGEST])
 
     register = config.catalogue.register.schema
     resources = []
@@ -106,7 +106,7 @@ def check_receipts(
         resources.append(
             replace(resource, findings=(*resource.findings, *findings)) if findings else resource
         )
-    of_lines = [
+    register_findings = [
         finding
         for line in package.publications
         if line.receipts and not _refusal_reason(line, config)
@@ -114,8 +114,8 @@ def check_receipts(
     ]
     if not stored:
         return package, {}
-    every = (*package.findings, *of_lines)
-    return replace(package, resources=tuple(resources), findings=every), stored
+    all_findings = (*package.findings, *register_findings)
+    return replace(package, resources=tuple(resources), findings=all_findings), stored
 
 
 def _place_of(package: Package, line: Publication, schema: TableSchema) -> Place:

@@ -82,11 +82,11 @@ class Requires(Rule):
             return _("{column}是 {value}，超过 {limit}").format(
                 column=self.over, value=value, limit=money(limit)
             )
-        cells = (table.column(name)[index] for name in self.where or _lead(table))
+        cells = (table.column(name)[index] for name in self.where or _row_name_columns(table))
         return "、".join(str(cell) for cell in cells if cell is not None) or _("本行")
 
 
-def _lead(table: Table) -> list[str]:
+def _row_name_columns(table: Table) -> list[str]:
     """Return the column that names a row, unless it names a person."""
     return [field.name for field in table.schema.fields if field.role == "lead" and not field.privacy]
 
@@ -136,21 +136,21 @@ class Repeated(Rule):
         for index in self._candidates(rows):
             key = tuple([column[index] for column in columns])
             if None not in key and (first := seen.setdefault(key, index)) != index:
-                facts = {"columns": "、".join(self.columns), "line": table.line_of(first, name)}
-                yield Finding.of("repeated", rows.place(index, name), **facts)
+                message_args = {"columns": "、".join(self.columns), "line": table.line_of(first, name)}
+                yield Finding.of("repeated", rows.place(index, name), **message_args)
 
     def _candidates(self, rows: Rows) -> Sequence[int]:
         """Return the rows whose texts match another's; numbers are slower, and compared only in those."""
         words = tuple(name for name in self.columns if not rows.table.schema.field_named(name).is_numeric)
         if self.where:
-            return _alike(rows.table, words, rows.indexes)
+            return _rows_with_equal_cells(rows.table, words, rows.indexes)
         # Rules that differ only in numeric columns share their candidate rows.
         if (self.part, words) not in rows.shared:
-            rows.shared[self.part, words] = _alike(rows.table, words, rows.indexes)
+            rows.shared[self.part, words] = _rows_with_equal_cells(rows.table, words, rows.indexes)
         return rows.shared[self.part, words]
 
 
-def _alike(table: Table, names: tuple[str, ...], rows: Sequence[int]) -> Sequence[int]:
+def _rows_with_equal_cells(table: Table, names: tuple[str, ...], rows: Sequence[int]) -> Sequence[int]:
     """Return those of ``rows`` that share their cells in ``names`` with another of them."""
     if len(rows) < 2:
         return ()
@@ -240,10 +240,10 @@ class Ascending(Rule):
             above = last.get(by[index])
             last[by[index]] = index
             if above is not None and ranks[index] < ranks[above]:
-                facts = {"column": self.column, "value": column[index], "previous": column[above]}
-                facts["less"] = _("早") if words or isinstance(column[index], date) else _("小")
+                message_args = {"column": self.column, "value": column[index], "previous": column[above]}
+                message_args["less"] = _("早") if words or isinstance(column[index], date) else _("小")
                 line = rows.table.line_of(above, self.column)
-                yield Finding.of("not-ascending", rows.place(index, self.column), line=line, **facts)
+                yield Finding.of("not-ascending", rows.place(index, self.column), line=line, **message_args)
 
 
 @dataclass(frozen=True)
@@ -266,18 +266,18 @@ class Overlaps(Rule):
 
         A span that ends before it starts is left to the date_order check.
         """
-        things = rows.table.keys(self.by)
+        keys = rows.table.keys(self.by)
         spans: dict[Series, list[tuple[date, date, int]]] = {}
         for index, start, end in rows.filled(self.from_, self.to):
-            if None not in things[index] and start <= end:
-                spans.setdefault(things[index], []).append((start, end, index))
+            if None not in keys[index] and start <= end:
+                spans.setdefault(keys[index], []).append((start, end, index))
         for span in spans.values():
             latest = min(span)
             for start, end, index in sorted(span)[1:]:
                 if start <= latest[1]:
                     line = rows.table.line_of(latest[2], self.from_)
-                    thing = series_prefix(things[index], rows.table.schema, self.by)
+                    prefix = series_prefix(keys[index], rows.table.schema, self.by)
                     yield Finding.of(
-                        "overlap", rows.place(index, self.from_), thing=thing, start=start, line=line
+                        "overlap", rows.place(index, self.from_), thing=prefix, start=start, line=line
                     )
                 latest = max(latest, (start, end, index), key=lambda entry: entry[1])

@@ -21,13 +21,13 @@ def successions(villages: Sequence[Village]) -> Iterator[tuple[list[Village], li
     A merger into an existing village is skipped, since the money mixes with that village's own.
     """
     by_slug = {village.slug: village for village in villages}
-    left = [village for village in villages if village.valid_to is not None and village.successors]
-    while left:
-        closed, heirs = [left.pop(0)], set[str]()
+    remaining = [village for village in villages if village.valid_to is not None and village.successors]
+    while remaining:
+        closed, heirs = [remaining.pop(0)], set[str]()
         for village in closed:  # grows while it is gone through
             heirs |= set(village.successors)
-            closed += [other for other in left if heirs & set(other.successors)]
-            left = [other for other in left if other not in closed]
+            closed += [other for other in remaining if heirs & set(other.successors)]
+            remaining = [other for other in remaining if other not in closed]
         new = [by_slug[slug] for slug in sorted(heirs) if slug in by_slug]
         last = min(village.valid_to for village in closed if village.valid_to is not None)
         if len(new) == len(heirs) and all(heir.valid_from and heir.valid_from > last for heir in new):
@@ -39,13 +39,13 @@ def succession_findings(closed: Sequence[Package], heirs: Sequence[Package]) -> 
 
     ``heirs`` are the new villages. An item with a missing or held-back table is skipped.
     """
-    stated = {r.item.name for package in heirs for r in package.resources if r.item.has_check(Continuity)}
-    for name in sorted(stated):
+    item_names = {r.item.name for package in heirs for r in package.resources if r.item.has_check(Continuity)}
+    for name in sorted(item_names):
         last = [_of_one_period(package, name, -1) for package in closed]
         first = [_of_one_period(package, name, 0) for package in heirs]
         # A village that never disclosed the item had nothing to hand on.
         disclosed = [tables for tables in last if tables]
-        if not disclosed or not all(first) or not _follow(disclosed, first):
+        if not disclosed or not all(first) or not _are_consecutive(disclosed, first):
             continue
         closing = sum(
             (flow.closing for tables in disclosed for r in tables for flow in carried_flows(r)), ZERO
@@ -53,8 +53,8 @@ def succession_findings(closed: Sequence[Package], heirs: Sequence[Package]) -> 
         opening = sum((flow.opening for tables in first for r in tables for flow in carried_flows(r)), ZERO)
         if closing != opening:
             names = "、".join(package.village.name for package in closed)
-            facts = {"villages": names, "opening": money(opening), "closing": money(closing)}
-            yield Finding.of("balance-handed-on", Place(first[0][0].path), **facts)
+            message_args = {"villages": names, "opening": money(opening), "closing": money(closing)}
+            yield Finding.of("balance-handed-on", Place(first[0][0].path), **message_args)
 
 
 def _of_one_period(package: Package, item: str, at: int) -> list[Resource]:
@@ -63,7 +63,7 @@ def _of_one_period(package: Package, item: str, at: int) -> list[Resource]:
     return [table for table in tables if table.period == tables[at].period]
 
 
-def _follow(last: Sequence[Sequence[Resource]], first: Sequence[Sequence[Resource]]) -> bool:
+def _are_consecutive(last: Sequence[Sequence[Resource]], first: Sequence[Sequence[Resource]]) -> bool:
     """Return whether no table is held back and the new tables begin where the old ones end."""
     end = min(tables[0].period.end for tables in last)
     begin = max(tables[0].period.start for tables in first)

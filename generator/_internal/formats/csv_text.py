@@ -14,7 +14,7 @@ _SEPARATORS = ",\t;，；|"
 _HEAD_ROWS = 8
 _LONG_NUMBER = re.compile(r"(?:\d[ -]?){6}")
 _MASKED_NUMBER = re.compile(r"\d[ -]?\*|\*[ -]?\d")
-_WORDS = re.compile(r"[^*\s]")
+_UNMASKED_CHAR = re.compile(r"[^*\s]")
 # The library's own limit would end the reading at a long cell.
 csv.field_size_limit(LONGEST_FIELD)
 
@@ -28,8 +28,8 @@ def read_csv_cells(text: str, *, is_tsv: bool = False) -> Iterator[Extracted]:
 def read_masks(text: str, *, is_tsv: bool = False) -> Iterator[Extracted]:
     """Yield the masked values of a table in which the prefilter found nothing else.
 
-    A table with a masked number is yielded whole. Otherwise one masked name per column and shape is enough to
-    compare mask styles, which makes the scan of a county's lists much faster.
+    A table with a masked number is yielded whole. Otherwise one masked name per column and pattern is enough
+    to compare mask styles, which makes the scan of a county's lists much faster.
     """
     rows = _rows(text, is_tsv=is_tsv)
     if rows is None:
@@ -44,12 +44,12 @@ def read_masks(text: str, *, is_tsv: bool = False) -> Iterator[Extracted]:
         if not any("*" in cell for cell in cells):
             continue
         heading = (headings[column] or None) if column < len(headings) else None
-        shapes: set[str] = set()
+        seen_patterns: set[str] = set()
         for number, cell in enumerate(cells, start=1):
             if "*" in cell:
-                shape = _WORDS.sub("w", cell)
-                if shape not in shapes:
-                    shapes.add(shape)
+                pattern = _UNMASKED_CHAR.sub("w", cell)
+                if pattern not in seen_patterns:
+                    seen_patterns.add(pattern)
                     yield Piece(cell, number, heading)
 
 

@@ -15,8 +15,8 @@ _CONTROL = lazy_regex(r"[\x00-\x08\x0e-\x1a\x1c-\x1f]")
 _TEXT_SHARE, _CONTROL_SHARE = 0.85, 0.02
 # Runs of printable ASCII in any ASCII-compatible encoding; a shorter run identifies no person.
 _ASCII_RUN = re.compile(rb"[\x20-\x7e]{6,}")
-_WIDE_RUN = re.compile(rb"(?:[\x20-\x7e]\x00){6,}|(?:\x00[\x20-\x7e]){6,}")
-_WORTH = re.compile(rb"[0-9](?:[^\n]{0,3}[0-9]){5}")
+_UTF16_RUN = re.compile(rb"(?:[\x20-\x7e]\x00){6,}|(?:\x00[\x20-\x7e]){6,}")
+_SIX_DIGITS = re.compile(rb"[0-9](?:[^\n]{0,3}[0-9]){5}")
 
 
 def decode_or_none(content: bytes) -> str | None:
@@ -52,11 +52,11 @@ def decode_damaged(content: bytes) -> str | None:
 def raw_runs(content: bytes) -> Iterator[Piece]:
     """Yield the stretches of plain letters and digits in bytes of any format."""
     for match in _ASCII_RUN.finditer(content):
-        if _WORTH.search(match[0]):
+        if _SIX_DIGITS.search(match[0]):
             yield Piece(match[0].decode("ascii"), where="raw", is_raw=True)
-    for match in _WIDE_RUN.finditer(content):
+    for match in _UTF16_RUN.finditer(content):
         text = match[0].replace(b"\0", b"")
-        if _WORTH.search(text):
+        if _SIX_DIGITS.search(text):
             yield Piece(text.decode("ascii"), where="raw", is_raw=True)
 
 

@@ -7,10 +7,10 @@ from collections.abc import Iterator
 # Segments in which cameras write: APP1 to APP13, APP15 and comments. APP0 and APP14 say how the colours of
 # the picture are meant.
 _METADATA_MARKERS = frozenset({*range(0xE1, 0xEE), 0xEF, 0xFE})
-_ABOUT_COLOURS, _LONGEST_ABOUT_COLOURS = (0xE0, 0xEE), 18
-_START, _PIXELS, _END = b"\xff\xd8", 0xDA, 0xD9
+_COLOUR_MARKERS, _MAX_COLOUR_SEGMENT = (0xE0, 0xEE), 18
+_START, _START_OF_SCAN, _END = b"\xff\xd8", 0xDA, 0xD9
 _WITHOUT_LENGTH = frozenset({0x01, *range(0xD0, 0xD8)})
-_FILLING = 0xFF
+_FILL_BYTE = 0xFF
 # Within pixel data, only these bytes follow 0xFF.
 _AMONG_PIXELS = frozenset({0x00, *range(0xD0, 0xD8)})
 
@@ -34,20 +34,20 @@ def bare_jpeg(content: bytes) -> bytes:
 
 def _is_metadata(marker: int, size: int) -> bool:
     """Return whether a segment may hold metadata, as an overlong colour segment may too."""
-    return marker in _METADATA_MARKERS or (marker in _ABOUT_COLOURS and size > _LONGEST_ABOUT_COLOURS)
+    return marker in _METADATA_MARKERS or (marker in _COLOUR_MARKERS and size > _MAX_COLOUR_SEGMENT)
 
 
 def _segments(content: bytes) -> Iterator[tuple[int, int, int]]:
     """Yield marker, start and end of each segment, pixels included, until the file is malformed."""
     position = 2 if content.startswith(_START) else len(content)
-    while position + 2 <= len(content) and content[position] == _FILLING:
+    while position + 2 <= len(content) and content[position] == _FILL_BYTE:
         marker, end = content[position + 1], position + 2
-        if marker == _FILLING:
+        if marker == _FILL_BYTE:
             position += 1
             continue
         if marker not in _WITHOUT_LENGTH and marker != _END:
             end += int.from_bytes(content[end : end + 2], "big")
-        if marker == _PIXELS:
+        if marker == _START_OF_SCAN:
             end = _end_of_pixels(content, end)
         yield marker, position, min(end, len(content))
         if marker == _END:

@@ -18,7 +18,7 @@ TOO_LARGE = "too-large"
 UNCLEAR = "unclear"
 UNREAD_CODE = "unread-code"
 NO_CODE_READER = "no-code-reader"
-# What a person who looks at the picture can judge, and which therefore holds nothing back.
+# Reasons that are only warnings, because a reviewer can judge the picture by looking at it.
 LEFT_TO_A_PERSON = (UNCLEAR, UNREAD_CODE, NO_CODE_READER)
 # A picture whose text this machine cannot read.
 UNSEEN = "unseen"
@@ -69,7 +69,7 @@ class Row:
 
 @dataclass(frozen=True, slots=True)
 class Notice:
-    """A fact about the file itself: an unreadable part, or the GPS position of a photograph."""
+    """A report about the file itself: an unreadable part, or the GPS position of a photograph."""
 
     kind: str
     where: str

@@ -13,13 +13,13 @@ from generator._internal.privacy.allowlist import Allowlist
 from generator._internal.privacy.leaks import Leak
 
 # The files of the portal that quote records.
-_QUOTING = ("downloads/", "search/", "feed.xml", "corrections/")
-_RECORD_ENDS = (".csv", ".yaml", "*")
+_PORTAL_FILES_WITH_RECORDS = ("downloads/", "search/", "feed.xml", "corrections/")
+_RECORD_SUFFIXES = (".csv", ".yaml", "*")
 
 
 @dataclass(frozen=True, slots=True)
 class PageAllowances:
-    """The kinds of leak that some record of a village may hold, by its slug.
+    """The kinds of leak that the allowlist permits in some record of a village, by the village's slug.
 
     Records are scanned before their pages are made, so any other value of such a kind is stopped there.
     """
@@ -35,7 +35,9 @@ class PageAllowances:
             village_kinds = [self.kinds.get(path.partition("/")[0], frozenset())]
             if not any(
                 leak.kind in kinds
-                for kinds in (self.kinds.values() if path.startswith(_QUOTING) else village_kinds)
+                for kinds in (
+                    self.kinds.values() if path.startswith(_PORTAL_FILES_WITH_RECORDS) else village_kinds
+                )
             ):
                 yield leak
 
@@ -51,20 +53,20 @@ def page_allowances(
     entries = [
         entry
         for entry in allowlist.entries
-        if (entry.until or day) >= day and entry.file.endswith(_RECORD_ENDS)
+        if (entry.until or day) >= day and entry.file.endswith(_RECORD_SUFFIXES)
     ]
     kinds = {
         village.slug: frozenset(
             entry.kind
             for entry in entries
-            if any(_reaches(entry.file, f"{root}/{village.folder}") for root in roots)
+            if any(_can_match_below(entry.file, f"{root}/{village.folder}") for root in roots)
         )
         for village in (villages if entries else ())
     }
     return PageAllowances({slug: allowed for slug, allowed in kinds.items() if allowed}, settings.languages)
 
 
-def _reaches(pattern: str, folder: str) -> bool:
+def _can_match_below(pattern: str, folder: str) -> bool:
     """Return whether ``pattern`` can match a file below ``folder``."""
     parts, names = pattern.split("/"), folder.split("/")
     for position, (part, name) in enumerate(zip(parts, names, strict=False)):

@@ -17,7 +17,7 @@ from generator._internal.model.finding import Severity
 from generator._internal.privacy.leaks import UNUSED, Leak
 
 FILE = "site_config/privacy_allow.yaml"
-_WORD = re.compile(r"[^*?/.]")
+_LITERAL_CHAR = re.compile(r"[^*?/.]")
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +52,7 @@ class Allowlist:
     _used: set[int] = field(default_factory=set)
 
     def keep(self, leaks: Iterable[Leak], day: date, *, named: Callable[[str], str] = str) -> Iterator[Leak]:
-        """Yield the leaks that no entry allows; ``named`` says how the county names a leak's file."""
+        """Yield the leaks that no entry allows; ``named`` maps a leak's file to its path in the county."""
         for leak in leaks:
             file = named(leak.file) if leak.file else ""
             covering = [number for number, entry in enumerate(self.entries) if entry.covers(leak, file, day)]
@@ -82,7 +82,7 @@ def load_allowances(root: Path) -> Allowlist:
     entries = []
     for entry in section.sections("allow"):
         file = entry.text("file")
-        if not _WORD.search(file):
+        if not _LITERAL_CHAR.search(file):
             entry.fail(_("不能放行全部文件，请写明文件夹或文件名"), "file")
         entries.append(
             AllowlistEntry(
@@ -103,8 +103,8 @@ def load_allowances(root: Path) -> Allowlist:
 def _pattern(file: str) -> re.Pattern[str]:
     """Return the expression for a pattern of paths."""
     parts = re.split(r"(\*\*/?|\*|\?)", file)
-    words = {"**/": "(?:.*/)?", "**": ".*", "*": "[^/]*", "?": "[^/]"}
-    return re.compile("".join(words.get(part, re.escape(part)) for part in parts), re.DOTALL)
+    wildcards = {"**/": "(?:.*/)?", "**": ".*", "*": "[^/]*", "?": "[^/]"}
+    return re.compile("".join(wildcards.get(part, re.escape(part)) for part in parts), re.DOTALL)
 
 
 def ruleset_hash(phones: Iterable[str], allowlist: Allowlist, day: date) -> str:

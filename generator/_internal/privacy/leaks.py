@@ -15,9 +15,9 @@ UNUSED = "allowance-unused"
 class Match:
     """A span of a text that looks personal, with its kind and severity.
 
-    A match carries no value, so that no message, log or report can repeat one. ``mask`` is what stands in
-    its place in the masked wording; only a name with an illness, with welfare or with a child has one. It is
-    an error where it comes in, and a warning where it is stored already and shown masked.
+    A match carries no value, so that no message, log or report can repeat one. ``mask`` is its replacement
+    on pages; only a name linked to an illness, welfare or a minor has one. Such a match is an error in
+    newly submitted text, and a warning in text that is already stored. Detectors call a match a "hit".
     """
 
     kind: str
@@ -54,7 +54,7 @@ class Leak:
         return self.severity is Severity.ERROR
 
     def facts(self) -> dict[str, str | int | None]:
-        """Return the leak as reports write it; keys are always the same."""
+        """Return the leak as a dictionary for JSON reports; the keys are always the same."""
         return {
             "file": self.file or None,
             "line": self.line,
@@ -73,7 +73,7 @@ def has_errors(leaks: Iterable[Leak]) -> bool:
 
 
 def error(kind: str, start: int, end: int) -> Match:
-    """Return an identifier's hit."""
+    """Return a match of severity ERROR, as for an identifier."""
     return Match(kind, Severity.ERROR, start, end)
 
 

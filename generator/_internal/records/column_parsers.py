@@ -88,10 +88,10 @@ def _values_of(field: Field) -> _Values | None:
     if field.type == "string":
         return _texts(field)
     if field.type == "date":
-        return _within(field, _dates)
+        return _with_bounds(field, _dates)
     if field.type == "boolean":
         return _booleans
-    return _within(field, _numbers(field))
+    return _with_bounds(field, _numbers(field))
 
 
 def _texts(field: Field) -> _Values:
@@ -164,7 +164,7 @@ def _booleans(texts: Sequence[str]) -> Sequence[bool] | None:
     return [_BOOLEANS[text] for text in texts] if _BOOLEANS.keys() >= set(texts) else None
 
 
-def _within(field: Field, values_of: _Values) -> _Values:
+def _with_bounds(field: Field, values_of: _Values) -> _Values:
     """Wrap ``values_of`` so that it rejects values outside the bounds of ``field``."""
     minimum, maximum = field.constraints.get("minimum"), field.constraints.get("maximum")
     if minimum is None and maximum is None:

@@ -22,7 +22,7 @@ _OPTIONAL_KEYS = {"standard", "groups"}
 # The form that ``commitment_text`` writes; its quoted group names would send it through PyYAML.
 _SUM = re.compile(r'  "?(\w+)"?: "(.*)"\n')
 _SUMS = r'((?:  (?:\w{1,100}|"\w{1,100}"): "-?[0-9]+(?:\.[0-9]+)?"\n)+)'
-_AS_WRITTEN = re.compile(
+_CANONICAL_FORM = re.compile(
     rf'#[\w ，。]*\nrows: "({_COUNT.pattern})"\ntotals:\n{_SUMS}(?:standard:\n{_SUMS})?(?:groups:\n{_SUMS})?'
     rf"root: ({_HEX.pattern})\n"
 )
@@ -35,7 +35,7 @@ def read_commitment(
     text = decode_csv(content, file)
     if isinstance(text, Finding):
         return text
-    commitment = _read_as_written(text, content)
+    commitment = _read_canonical(text, content)
     if commitment is not None:
         return commitment
     document = parse_yaml(text)
@@ -53,9 +53,9 @@ def read_commitment(
     return ListCommitment(int(rows), totals, root, content, standard, groups)
 
 
-def _read_as_written(text: str, content: bytes) -> ListCommitment | None:
+def _read_canonical(text: str, content: bytes) -> ListCommitment | None:
     """Return the commitment of a file in the form that ``commitment_text`` writes, else None."""
-    match = _AS_WRITTEN.fullmatch(text)
+    match = _CANONICAL_FORM.fullmatch(text)
     if match is None:
         return None
     rows, *blocks, root_hash = match.groups("")

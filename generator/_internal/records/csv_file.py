@@ -53,7 +53,7 @@ def _read_rows(text: str, file: str, reader: TableReader) -> tuple[Table, list[F
     findings = list(header_findings(rows[0], reader, file))
     if any(finding.code in _UNREADABLE_HEADERS for finding in findings):
         return empty, findings
-    complete_rows, lines = _whole_rows(rows, file, findings)
+    complete_rows, lines = _complete_rows(rows, file, findings)
     if not complete_rows:
         if not findings:
             findings.append(Finding.of("rows-missing", Place(file, 1)))
@@ -143,30 +143,30 @@ def _header_findings(header: Sequence[str], reader: TableReader, file: str) -> I
         code = "csv-separator" if is_one_cell else "header-absent"
         yield Finding.of(code, Place(file, 1), columns=",".join(names))
         return
-    explained = set(names)
+    recognised = set(names)
     for field in reader.schema.fields:
         written = next((alias for alias in field.aliases if alias in header), None)
         if field.name in header:
             if header.count(field.name) > 1:
                 yield Finding.of("header-duplicate", Place(file, 1, field.name), column=field.name)
         elif written is not None:
-            explained.add(written)
+            recognised.add(written)
             yield Finding.of("header-alias", Place(file, 1, written), written=written, column=field.name)
         elif not field.is_optional:
             yield Finding.of("header-missing", Place(file, 1, field.name), column=field.name)
-    unknown = {name: position for position, name in enumerate(header, start=1) if name not in explained}
+    unknown = {name: position for position, name in enumerate(header, start=1) if name not in recognised}
     for name, position in unknown.items():
         # When the header row is missing, this may be a person's name.
-        shown = reader.heading(name)
-        place = Place(file, 1, None if reader.hides_values else shown or None)
-        facts = {"position": position, "column": shown, "columns": "、".join(names)}
+        quoted_name = reader.heading(name)
+        place = Place(file, 1, None if reader.hides_values else quoted_name or None)
+        message_args = {"position": position, "column": quoted_name, "columns": "、".join(names)}
         personal = personal_heading(name, of_persons=reader.hides_values)
-        yield Finding.of("header-personal" if personal else "header-unknown", place, **facts)
+        yield Finding.of("header-personal" if personal else "header-unknown", place, **message_args)
     if sorted(header) == sorted(names) and list(header) != names:
         yield Finding.of("header-order", Place(file, 1), columns=",".join(names))
 
 
-def _whole_rows(
+def _complete_rows(
     rows: list[list[str]], file: str, findings: list[Finding]
 ) -> tuple[list[list[str]], Sequence[int]]:
     body, width = rows[1:], len(rows[0])

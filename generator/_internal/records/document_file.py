@@ -1,4 +1,7 @@
-"""Parses a YAML document into a one-row table of its fields, and a table for each of its lists."""
+"""Parses a YAML document into a one-row table of its fields, and a table for each of its lists.
+
+The table of fields is the document's "head"; the tables of its lists are its "parts".
+"""
 
 from __future__ import annotations
 
@@ -15,8 +18,8 @@ from generator._internal.model.table import Table
 from generator._internal.records.csv_file import decode_csv
 from generator._internal.records.table_reader import TableReader
 
-# Facts of a YAML problem that hold our own wording, never the file's content.
-_TRANSLATED_FACTS = ("what", "count", "character")
+# Message arguments of a YAML problem that hold our own wording, never the file's content.
+_TRANSLATED_ARGUMENTS = ("what", "count", "character")
 
 
 def read_document(
@@ -45,7 +48,7 @@ def read_document(
     record = document.value
     findings += _unknown_keys(record, [*names, *parts], (), document, file, head)
     lines = {name: document.line_of(name) for name in names}
-    findings += _shape_findings(record, lines, file)
+    findings += _non_scalar_findings(record, lines, file)
     table, cell_findings = head.read([[_scalar(record.get(name))] for name in names], [1], file)
     findings += _unreported([_at_key(finding, lines) for finding in cell_findings], findings)
     tables = {
@@ -57,11 +60,11 @@ def read_document(
 
 def _yaml_finding(problem: YamlProblem, file: str, reader: TableReader, keys: Container[str]) -> Finding:
     """Return a YAML problem as a finding that quotes no personal data."""
-    facts = {
-        name: _(fact) if name in _TRANSLATED_FACTS or fact in keys else reader.shown(fact)
-        for name, fact in problem.facts.items()
+    message_args = {
+        name: _(argument) if name in _TRANSLATED_ARGUMENTS or argument in keys else reader.shown(argument)
+        for name, argument in problem.facts.items()
     }
-    return Finding.of(problem.code, Place(file, problem.line), **facts)
+    return Finding.of(problem.code, Place(file, problem.line), **message_args)
 
 
 def _at_key(finding: Finding, lines: Mapping[str, int]) -> Finding:
@@ -82,16 +85,16 @@ def _unknown_keys(
     for key in record:
         if key in keys:
             continue
-        cause = _colon_of(key, keys, Place(file, document.line_of(*path, key)))
+        cause = _chinese_colon_finding(key, keys, Place(file, document.line_of(*path, key)))
         if cause is not None:
             yield cause
         else:
-            shown = reader.shown(key)
-            place = Place(file, document.line_of(*path, key), None if reader.hides_values else shown)
-            yield Finding.of("key-unknown", place, key=shown, known="、".join(keys))
+            quoted_key = reader.shown(key)
+            place = Place(file, document.line_of(*path, key), None if reader.hides_values else quoted_key)
+            yield Finding.of("key-unknown", place, key=quoted_key, known="、".join(keys))
 
 
-def _colon_of(text: str, keys: Sequence[str], place: Place) -> Finding | None:
+def _chinese_colon_finding(text: str, keys: Sequence[str], place: Place) -> Finding | None:
     """Return a finding when a Chinese colon joined a key and its value into one text, else None."""
     name, colon, _value = text.partition("：")
     if not colon or name.strip() not in keys:
@@ -99,18 +102,20 @@ def _colon_of(text: str, keys: Sequence[str], place: Place) -> Finding | None:
     return Finding.of("yaml-colon", place, key=name.strip(), what=_(CHINESE_COLON))
 
 
-def _colons_of(
+def _chinese_colon_findings(
     rows: object, part: str, keys: Sequence[str], document: YamlText, file: str
 ) -> Iterator[Finding]:
     """Yield a finding for each entry of a part whose key has a Chinese colon."""
     for index, row in enumerate(rows if isinstance(rows, list) else ()):
         if isinstance(row, str):
-            cause = _colon_of(row, keys, Place(file, document.line_of(part, index)))
+            cause = _chinese_colon_finding(row, keys, Place(file, document.line_of(part, index)))
             if cause is not None:
                 yield cause
 
 
-def _shape_findings(record: Mapping[str, object], lines: Mapping[str, int], file: str) -> Iterator[Finding]:
+def _non_scalar_findings(
+    record: Mapping[str, object], lines: Mapping[str, int], file: str
+) -> Iterator[Finding]:
     for name, line in lines.items():
         if not isinstance(record.get(name, ""), str):
             yield Finding.of("value-shape", Place(file, line, name))
@@ -133,8 +138,8 @@ def _read_part(
         return Table.empty(reader.schema)
     names = [field.name for field in reader.schema.fields]
     if not isinstance(value, list) or not all(isinstance(row, dict) for row in value):
-        shape = Finding.of("part-shape", Place(file, document.line_of(name), name), part=name)
-        findings += list(_colons_of(value, name, names, document, file)) or [shape]
+        not_a_table = Finding.of("part-shape", Place(file, document.line_of(name), name), part=name)
+        findings += list(_chinese_colon_findings(value, name, names, document, file)) or [not_a_table]
         return Table.empty(reader.schema)
     keys, texts = frozenset(names), frozenset((str,))
     lines = [document.line_of(name, index) for index in range(len(value))]
@@ -143,7 +148,7 @@ def _read_part(
         if not row.keys() <= keys:
             findings += _unknown_keys(row, names, (name, index), document, file, reader)
         if not texts.issuperset(map(type, row.values())):
-            findings += _shape_findings(row, dict.fromkeys(names, line), file)
+            findings += _non_scalar_findings(row, dict.fromkeys(names, line), file)
             rows[index] = {key: _scalar(cell) for key, cell in row.items()}
     columns = [[row.get(key, "") for row in rows] for key in names]
     table, cell_findings = reader.read(columns, lines, file)

@@ -142,7 +142,7 @@ def _walk_township(
         stand_ins += [config.display_path(path / "township.yaml")] if township else []
     if township is None:
         return
-    if not _FOLDER.fullmatch(path.name) or _is_taken(path.name, config):
+    if not _FOLDER.fullmatch(path.name) or _is_reserved(path.name, config):
         findings.append(
             Finding.of("folder-name", Place(config.display_path(path)), name=mask_digits(path.name))
         )
@@ -179,7 +179,7 @@ def _read_village(
 ) -> Village | Finding:
     village = read_village(folder, config, township, content)
     if isinstance(village, Finding) or (
-        _FOLDER.fullmatch(village.slug) and not _is_taken(village.slug, config)
+        _FOLDER.fullmatch(village.slug) and not _is_reserved(village.slug, config)
     ):
         return village
     return Finding.of(
@@ -312,7 +312,7 @@ def _unique_slugs(
         yield village
 
 
-def _is_taken(name: str, config: CountyConfig) -> bool:
+def _is_reserved(name: str, config: CountyConfig) -> bool:
     """Return whether the site itself has a folder of this name: a page of its own, or a language."""
     return name in RESERVED_SLUGS or name in config.settings.languages
 

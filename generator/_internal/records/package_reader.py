@@ -1,4 +1,7 @@
-"""Reads all data files of one village into a ``Package``."""
+"""Reads all data files of one village into a ``Package``.
+
+The register is the village's publications.csv. A commitment is the salted hash of a list of persons.
+"""
 
 from __future__ import annotations
 
@@ -50,7 +53,7 @@ class PackageReader:
         resources: list[Resource] = []
         seen: dict[tuple[str, str], str] = {}
         # Of two files for one period, the one with the right ending is read.
-        for file in sorted(listing.files, key=self._has_other_ending):
+        for file in sorted(listing.files, key=self._has_wrong_suffix):
             other = seen.setdefault((file.item, file.stem), file.display_path)
             if other != file.display_path:
                 findings.append(Finding.of("period-duplicate", Place(file.display_path), other=other))
@@ -133,7 +136,7 @@ class PackageReader:
         digest = hashlib.sha256(content).hexdigest()
         return replace(found, sha256=digest, committed=content, commitment=commitment, is_forgotten=True)
 
-    def _has_other_ending(self, file: SourceFile) -> bool:
+    def _has_wrong_suffix(self, file: SourceFile) -> bool:
         return file.suffix != suffix_of(self._config.catalogue.versions[file.item][-1])
 
     def _empty_resource(self, village: Village, file: SourceFile, suffix: str) -> Resource | Finding:
@@ -158,7 +161,7 @@ class PackageReader:
         content = file.read()
         if isinstance(content, Finding):
             # The file is there: it is held back, not missing.
-            table, parts, findings = self._unread(item, content)
+            table, parts, findings = self._unreadable_result(item, content)
             content = b""
         else:
             table, parts, findings = self._read_tables(item, content, file)
@@ -211,7 +214,9 @@ class PackageReader:
         return recovered, [resaved_finding, *remaining]
 
     @staticmethod
-    def _unread(item: DisclosureItem, finding: Finding) -> tuple[Table, dict[str, Table], list[Finding]]:
+    def _unreadable_result(
+        item: DisclosureItem, finding: Finding
+    ) -> tuple[Table, dict[str, Table], list[Finding]]:
         return Table.empty(item.schema), {}, [finding]
 
     def _read_tables(
@@ -256,5 +261,5 @@ def _path_findings(
         yield Finding.of("item-not-applicable", place, item=item.title, village=village.name)
     if item.period_kind is not None and period.kind != item.period_kind:
         example = Period.holding(period.start, item.period_kind).text
-        facts = {"item": item.title, "name": mask_digits(file.name), "example": f"{example}.{suffix}"}
-        yield Finding.of("period-kind", place, **facts)
+        message_args = {"item": item.title, "name": mask_digits(file.name), "example": f"{example}.{suffix}"}
+        yield Finding.of("period-kind", place, **message_args)

@@ -19,7 +19,7 @@ from generator._internal.records.table_reader import TableReader
 
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 _MONTH_YEAR = re.compile(rf"({'|'.join(_MONTHS)})-([0-9]{{2}})")
-_OFFICE_PERIOD = re.compile(rf"[/年]|{'|'.join(_MONTHS)}")
+_DATE_LIKE_PERIOD = re.compile(rf"[/年]|{'|'.join(_MONTHS)}")
 PERIOD, KIND, NOTE = "期间", "类型", "说明"
 # The columns that identify a line.
 IDENTITY = ("项目", PERIOD, "次", KIND)
@@ -43,12 +43,12 @@ def kept_register(content: bytes, catalogue: Catalogue) -> bytes:
     # The parsers of spreadsheet cells are slow to load, and a valid register does not need them.
     from generator._internal.records.resaved_values import read_saved_again
 
-    names = _names(catalogue)
+    names = _item_by_name(catalogue)
 
     def repair(cells: dict[str, str]) -> None:
         item = names.get(cells.get("项目", ""))
         if item is not None:
-            cells["期间"] = _stem_before(cells["期间"], catalogue.versions[item][-1])
+            cells["期间"] = _original_stem(cells["期间"], catalogue.versions[item][-1])
 
     saved = read_saved_again(content, catalogue.register.schema, repair)
     is_canonical = saved is None or (saved.has_canonical_form and not saved.changed)
@@ -59,15 +59,15 @@ def _looks_resaved(table: Table, findings: list[Finding]) -> bool:
     """Return whether a spreadsheet may have re-saved a register: it has errors, or dates for periods."""
     if any(finding.is_error for finding in findings):
         return True
-    return any(_OFFICE_PERIOD.search(file_stem) for file_stem in table.texts.get("期间", ()))
+    return any(_DATE_LIKE_PERIOD.search(file_stem) for file_stem in table.texts.get("期间", ()))
 
 
-def _stem_before(text: str, item: DisclosureItem) -> str:
+def _original_stem(text: str, item: DisclosureItem) -> str:
     """Return the period that a spreadsheet took for a date: Oct-25 was 2025-10, 2026/3/5 was 2026-03-05."""
     month = _MONTH_YEAR.fullmatch(text)
     if month is not None:
         return f"20{month[2]}-{_MONTHS.index(month[1]) + 1:02}"
-    if _OFFICE_PERIOD.search(text) is None:
+    if _DATE_LIKE_PERIOD.search(text) is None:
         return text
     try:
         day = read_day(text, None)
@@ -80,7 +80,7 @@ def _publications(
     table: Table, file: str, reader: TableReader, catalogue: Catalogue, findings: list[Finding]
 ) -> Iterator[Publication]:
     broken = {finding.place.line for finding in findings if finding.is_error}
-    names = _names(catalogue)
+    names = _item_by_name(catalogue)
     receipts = reader.schema.name_of(ROLE) or ""
     for record, line in zip(table.records(), table.lines, strict=True):
         if line in broken:
@@ -99,7 +99,7 @@ def _publications(
         yield _publication(record, item, line, receipts)
 
 
-def _names(catalogue: Catalogue) -> Mapping[str, str]:
+def _item_by_name(catalogue: Catalogue) -> Mapping[str, str]:
     """Return the item that each name stands for: its titles, past and present, and its folder."""
     names: dict[str, str] = {}
     for name, versions in catalogue.versions.items():

@@ -19,14 +19,14 @@ from generator._internal.system.atomic_write import write_atomic
 
 # The digests of the receipts that no store may keep, one in each line, and after it why.
 ERASED = "site_config/erased_receipts.txt"
-_LOGGED = re.compile(
+_ERASURE_ENTRY = re.compile(
     rf'{{"number":\d+,"before":"\w+","kind":"{LogKind.RECEIPT_ERASURE}",.*?,"record":"([0-9a-f]{{64}})"'.encode()
 )
 # A line of the log may have megabytes; that of an erasure is short.
-_PIECE = 1 << 16
+_MAX_LINE_BYTES = 1 << 16
 _JPEG, _PDF = b"\xff\xd8\xff", b"%PDF-"
-_FRAMES = frozenset({0xC0, 0xC1, 0xC2})
-_BARE = frozenset({0x01, *range(0xD0, 0xDA)})
+_FRAME_MARKERS = frozenset({0xC0, 0xC1, 0xC2})
+_MARKERS_WITHOUT_LENGTH = frozenset({0x01, *range(0xD0, 0xDA)})
 
 
 class ReceiptStore(Protocol):
@@ -53,14 +53,14 @@ class ReceiptFolder:
 
     def __init__(self, folder: Path, drawn: Path | None = None, erased: Container[str] = ()) -> None:
         self._folder, self._erased = folder, erased
-        self._places = (folder,) if drawn is None else (folder, drawn)
+        self._folders = (folder,) if drawn is None else (folder, drawn)
 
-    def _places_of(self, name: str) -> tuple[Path, ...]:
-        return () if self._erased and digest_of(name) in self._erased else self._places
+    def _folders_for(self, name: str) -> tuple[Path, ...]:
+        return () if self._erased and digest_of(name) in self._erased else self._folders
 
     def get(self, name: str) -> bytes | None:
         """Return the bytes of a file, or None where there is none to be read."""
-        for folder in self._places_of(name):
+        for folder in self._folders_for(name):
             with suppress(OSError):
                 return (folder / name).read_bytes()
         return None
@@ -71,7 +71,7 @@ class ReceiptFolder:
 
     def stat_text(self, name: str) -> str:
         """Return the size and the time of a file."""
-        for folder in self._places_of(name):
+        for folder in self._folders_for(name):
             with suppress(OSError):
                 found = os.stat(f"{folder}/{name}")  # noqa: PTH116 (one for each of a county's receipts)
                 return f"{found.st_size}:{found.st_mtime_ns}"
@@ -119,25 +119,25 @@ def erased_receipts(root: Path) -> set[str]:
         found = (root / LOG).stat()
     except OSError:
         return set(erasure_reasons(root))
-    return {*erasure_reasons(root), *_logged_at(root / LOG, (found.st_size, found.st_mtime_ns))}
+    return {*erasure_reasons(root), *_erasures_in_log(root / LOG, (found.st_size, found.st_mtime_ns))}
 
 
 def erasure_reasons(root: Path) -> dict[str, str]:
-    """Return why each receipt in the county's file ``ERASED`` was erased, by its digest; "" if unsaid."""
+    """Return why each receipt in the county's file ``ERASED`` was erased, by its digest; "" if unknown."""
     path = root / ERASED
     lines = path.read_text("utf-8-sig", "replace").splitlines() if path.is_file() else ()
     return {digest: SHA256.sub("", line).strip() for line in lines for digest in SHA256.findall(line)}
 
 
 @lru_cache(maxsize=1)  # every village asks
-def _logged_at(log: Path, _stat: tuple[int, int]) -> frozenset[str]:
+def _erasures_in_log(log: Path, _stat: tuple[int, int]) -> frozenset[str]:
     with log.open("rb") as file:
-        return logged_erasures(iter(partial(file.readline, _PIECE), b""))
+        return logged_erasures(iter(partial(file.readline, _MAX_LINE_BYTES), b""))
 
 
 def logged_erasures(lines: Iterable[bytes]) -> frozenset[str]:
     """Return the digests of the receipts that ``lines`` of the public log call erased."""
-    return frozenset(match[1].decode() for match in map(_LOGGED.match, lines) if match)
+    return frozenset(match[1].decode() for match in map(_ERASURE_ENTRY.match, lines) if match)
 
 
 def receipt_stat(store: ReceiptStore | None, sha256: str) -> str:
@@ -168,10 +168,10 @@ def picture_size(content: bytes) -> tuple[int, int]:
     position = 2 if content.startswith(_JPEG) else len(content)
     while position + 9 < len(content) and content[position] == 0xFF:
         marker = content[position + 1]
-        if marker in _FRAMES:
+        if marker in _FRAME_MARKERS:
             height, width = content[position + 5 : position + 7], content[position + 7 : position + 9]
             return int.from_bytes(width, "big"), int.from_bytes(height, "big")
-        if marker in _BARE:
+        if marker in _MARKERS_WITHOUT_LENGTH:
             position += 2
         else:
             position += 2 + int.from_bytes(content[position + 2 : position + 4], "big")

@@ -51,7 +51,7 @@ class TableReader:
         self._parsers = [(field, ColumnParser(field)) for field in schema.fields]
         fields = [schema.field_named(name) for name in schema.primary_key]
         # If a key column is required, that constraint already reports a missing key.
-        self._loose_key = [] if any(field.is_required for field in fields) else fields
+        self._optional_key_fields = [] if any(field.is_required for field in fields) else fields
         unique = ((field.name,) for field in schema.fields if field.constraints.get("unique") is True)
         self._unique_keys = dict.fromkeys((schema.primary_key, *unique) if schema.primary_key else unique)
 
@@ -109,8 +109,8 @@ class TableReader:
             if not problems:
                 if text not in verdicts:
                     verdicts[text] = self._read_cell(field, text)
-                value, broken = verdicts[text]
-                problems = [self._finding(name, field, text, place) for name in broken]
+                value, violated = verdicts[text]
+                problems = [self._finding(name, field, text, place) for name in violated]
             if not problems:
                 problems = list(self._number_findings(field, text, value, place))
             findings.extend(problems or self._damage(field, text, place))
@@ -118,59 +118,59 @@ class TableReader:
 
     def _read_cell(self, field: Field, text: str) -> tuple[Any, tuple[str, ...]]:
         """Return a cell's value and the constraints it breaks; an erasure breaks no length and no form."""
-        value, broken = self._validator.read_cell(field.name, text)
-        if not broken or ERASED not in text or field.type != "string":
-            return value, broken
+        value, violated = self._validator.read_cell(field.name, text)
+        if not violated or ERASED not in text or field.type != "string":
+            return value, violated
         # Two characters are the shortest value that can be erased.
         _value, shortened = self._validator.read_cell(field.name, text.replace(ERASED, "xx"))
-        excused = {"minLength", *({"maxLength"} - set(shortened))}
+        waived = {"minLength", *({"maxLength"} - set(shortened))}
         # Pages and other records find a row by its key.
-        excused |= set() if field.name in self.schema.primary_key else {"pattern"}
-        return text, tuple(name for name in broken if name not in excused)
+        waived |= set() if field.name in self.schema.primary_key else {"pattern"}
+        return text, tuple(name for name in violated if name not in waived)
 
     def _damage(self, field: Field, text: str, place: Place) -> Iterator[Finding]:
         """Yield a warning where an office program has damaged a text that is otherwise right."""
         rule = damage_of(text, field) if field.type == "string" and text else None
         if rule is not None:
-            yield Finding.of(rule.code, place, value=self._shown(field, text), column=field.name)
+            yield Finding.of(rule.code, place, value=self._quotable(field, text), column=field.name)
 
     def _number_findings(self, field: Field, text: str, value: Any, place: Place) -> Iterator[Finding]:
         if value is None or not field.is_numeric:
             return
-        facts = {"value": self._shown(field, text), "example": _example(field)}
+        message_args = {"value": self._quotable(field, text), "example": _example(field)}
         if field.step is not None and _PLAIN.fullmatch(text) and Decimal(text) % field.step:
-            yield Finding.of("cell-step", place, step=field.step, **facts)
+            yield Finding.of("cell-step", place, step=field.step, **message_args)
         elif number_form(field).fullmatch(text) is None:
-            yield Finding.of("cell-number-form", place, **facts)
+            yield Finding.of("cell-number-form", place, **message_args)
 
     def _finding(self, constraint: str, field: Field, text: str, place: Place) -> Finding:
         constraints = field.constraints
-        day = _day_meant(text) if constraint == "type" and field.type == "date" else None
-        if day is not None and (value := self._shown(field, text)) != HIDDEN:
+        day = _lenient_date(text) if constraint == "type" and field.type == "date" else None
+        if day is not None and (value := self._quotable(field, text)) != HIDDEN:
             example = _("：{day}，用短横，后面不加标点").format(day=day.isoformat())
             return Finding.of("cell-type", place, value=value, expected=_("规定写法的日期"), example=example)
         return Finding.of(
             _CONSTRAINT_CODES.get(constraint, "cell-type"),
             place,
-            value=self._shown(field, text),
+            value=self._quotable(field, text),
             expected=_expected(field),
             example=_example(field),
             allowed="、".join(constraints.get("enum", ())),
             minimum=constraints.get("minimum", ""),
-            reversal=_reversal(field),
+            reversal=_refund_hint(field),
             maximum=constraints.get("maximum", ""),
             length=len(text),
             limit=_length_limit(constraint, constraints),
         )
 
-    def _shown(self, field: Field, text: str) -> str:
+    def _quotable(self, field: Field, text: str) -> str:
         return HIDDEN if field.privacy else self.shown(text)
 
     def _missing_keys(self, table: Table, file: str, findings: Sequence[Finding]) -> Iterator[Finding]:
         """Yield a finding for each row without a key, when no key column is required."""
-        if not self._loose_key:
+        if not self._optional_key_fields:
             return
-        fields = self._loose_key
+        fields = self._optional_key_fields
         reported = {(finding.place.line, finding.place.column) for finding in findings}
         for line, cells in zip(table.lines, table.keys(self.schema.primary_key), strict=True):
             is_reported = any((line, field.name) in reported for field in fields)
@@ -211,7 +211,7 @@ def _forbidden_text(text: str, place: Place) -> Iterator[Finding]:
         yield Finding.of("cell-unseen", place, character=f"U+{ord(unseen[0]):04X}")
 
 
-def _day_meant(text: str) -> date | None:
+def _lenient_date(text: str) -> date | None:
     """Return the date that a text states in another form than the records', such as 2026/3/5。"""
     try:
         return read_day(text.rstrip(_STOPS), None)
@@ -251,7 +251,7 @@ def _expected(field: Field) -> str:
     }.get(field.type, field.type)
 
 
-def _reversal(field: Field) -> str:
+def _refund_hint(field: Field) -> str:
     """Return the hint that refunds belong in the ledger, for money columns of other tables."""
     is_ledger_side = field.role in ("income", "expense")
     return _("；冲销和退款在财务收支里写成负数") if field.unit == "元" and not is_ledger_side else ""

@@ -41,11 +41,11 @@ def read_village(
             township=township,
             folder=f"{township}/{folder.name}",
             contacts=contacts_of(section),
-            bodies=_parted(section, "bodies"),
-            former_codes=_parted(section, "former_codes"),
+            bodies=_split_texts(section, "bodies"),
+            former_codes=_split_texts(section, "former_codes"),
             valid_from=section.day("valid_from"),
             valid_to=section.day("valid_to"),
-            successors=_parted(section, "successors"),
+            successors=_split_texts(section, "successors"),
             households=section.integer("households", 0) or None,
         )
         section.close()
@@ -75,7 +75,7 @@ def last_readable(path: Path, read: Callable[[bytes], _Place | Finding]) -> _Pla
 
     A typo in one file must not take a whole village or township off the site.
     """
-    # Sound counties never need git here.
+    # Imported late: only a county with a broken file needs git here.
     from generator._internal.git.cat_file import BlobReader
     from generator._internal.git.run_git import git_lines
 
@@ -94,7 +94,7 @@ def _section(path: Path, config: CountyConfig, content: bytes | None) -> Section
     return section_of(*decode_text(config.display_path(path), content))
 
 
-def _parted(section: Section, key: str) -> tuple[str, ...]:
+def _split_texts(section: Section, key: str) -> tuple[str, ...]:
     """Return the names or codes at ``key``, which may stand between Chinese commas: none holds one."""
     return tuple(part.strip() for text in section.texts(key) for part in re.split("[，、]", text))
 
@@ -125,7 +125,7 @@ def neighbour_findings(villages: Sequence[Village], config: CountyConfig) -> Ite
         if village.kind not in ("village", "community"):
             continue
         other = owners.setdefault(village.code, village)
-        if other is not village and _side_by_side(other, village):
+        if other is not village and _coexisted(other, village):
             place = _place(village, config, "code")
             yield Finding.of("code-duplicate", place, number=village.code, other=other.name)
         for successor in village.successors:
@@ -133,7 +133,7 @@ def neighbour_findings(villages: Sequence[Village], config: CountyConfig) -> Ite
                 yield Finding.of("successor-unknown", _place(village, config, "successors"), slug=successor)
 
 
-def _side_by_side(first: Village, second: Village) -> bool:
+def _coexisted(first: Village, second: Village) -> bool:
     """Return whether there was a day on which both existed."""
     ends = [village.valid_to for village in (first, second)]
     starts = [village.valid_from for village in (first, second)]

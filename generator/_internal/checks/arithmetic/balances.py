@@ -1,4 +1,7 @@
-"""Checks the balances of a ledger, and computes income and expense per account."""
+"""Checks the balances of a ledger, and computes income and expense per account.
+
+A "series" is the rows of one account: those with the same cells in a check's ``by`` columns.
+"""
 
 from __future__ import annotations
 
@@ -137,7 +140,7 @@ class RunningBalance(Check):
         for series, rows in ledger.rows.items():
             first, last = rows[0], rows[-1]
             external_rows = [row for row in rows if not is_transfer[row]]
-            moves = (income[row] - expense[row] for row in rows if is_transfer[row])
+            transfer_amounts = (income[row] - expense[row] for row in rows if is_transfer[row])
             flows.append(
                 Flow(
                     series=series,
@@ -148,13 +151,13 @@ class RunningBalance(Check):
                     line=table.lines[last],
                     opening_line=table.lines[first],
                     is_declared=not income[first] and not expense[first],
-                    moved=sum(moves, ZERO),
+                    moved=sum(transfer_amounts, ZERO),
                 )
             )
         return flows
 
 
-_SIDES = ("opening", "income", "expense", "closing")
+_BALANCE_ROLES = ("opening", "income", "expense", "closing")
 
 
 @dataclass(frozen=True)
@@ -167,7 +170,7 @@ class PeriodBalance(Check):
     name = "period_balance"
     title = N_("上期结余 ＋ 收入 － 支出 ＝ 本期结余")
     mistake = N_("上期结余加收入减支出，不等于本期结余：四个数里有一个抄错")
-    needs_with: ClassVar = {"kind": ("amount", "label", "total", *_SIDES)}
+    needs_with: ClassVar = {"kind": ("amount", "label", "total", *_BALANCE_ROLES)}
     rests_on = Total
 
     by: Columns = ()
@@ -183,7 +186,7 @@ class PeriodBalance(Check):
 
     def require_columns(self, item: DisclosureItem) -> None:
         """Require a number column for each of the four figures, unless they appear in rows."""
-        for role in () if self.kind else _SIDES:
+        for role in () if self.kind else _BALANCE_ROLES:
             column_with_role(item.schema, role, is_number=True)
 
     def check(self, rows: Rows) -> Iterator[Finding]:
@@ -207,7 +210,7 @@ class PeriodBalance(Check):
         """Return the flows of a statement: from total rows where it has a kind column, else row by row."""
         keys, lines = table.keys(self.by), table.lines
         if not self.kind:
-            opening, income, expense, closing = (_amounts(table, role) for role in _SIDES)
+            opening, income, expense, closing = (_amounts(table, role) for role in _BALANCE_ROLES)
             return [
                 Flow(series, opening[i], income[i], expense[i], closing[i], lines[i], lines[i], True)
                 for i, series in enumerate(keys)
@@ -270,10 +273,10 @@ def _ledger(table: Table, by: tuple[str, ...]) -> LedgerSeries:
     rows: dict[Series, list[int]] = {series: [] for series in keys}
     for index, series in enumerate(keys):
         rows[series].append(index)
-    return LedgerSeries(income, expense, _carried(table, income, expense, rows), rows)
+    return LedgerSeries(income, expense, _filled_balances(table, income, expense, rows), rows)
 
 
-def _carried(
+def _filled_balances(
     table: Table,
     income: Sequence[Decimal],
     expense: Sequence[Decimal],

@@ -1,4 +1,7 @@
-"""Checks that each account opens with its last closing balance, and that no account disappears."""
+"""Checks that each account opens with its last closing balance, and that no account disappears.
+
+本期无 ("nil") is a village's declaration that it has nothing to report for a period.
+"""
 
 from __future__ import annotations
 
@@ -107,11 +110,11 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
     """
     closings: _Closings = {}
     before: Period | None = None
-    is_whole = True
+    is_period_valid = True
     for period, group in groupby(resources, key=lambda resource: resource.period):
         tables = list(group)
-        knows_all = is_whole and (before is None or reaches(before, period, nil))
-        if not knows_all and _check_of(tables[0]).opening:
+        balances_known = is_period_valid and (before is None or reaches(before, period, nil))
+        if not balances_known and _check_of(tables[0]).opening:
             # An entry of an itemised table may have been used up in the unreadable period.
             closings.clear()
         valid_tables = []
@@ -123,10 +126,10 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
             yield from changed
             if not changed:
                 valid_tables.append(table)
-        is_whole = len(valid_tables) == len(tables)
-        yield from _new_accounts(valid_tables, closings, knows_all=knows_all, before=before)
-        _close(valid_tables, closings)
-        if is_whole:
+        is_period_valid = len(valid_tables) == len(tables)
+        yield from _new_accounts(valid_tables, closings, balances_known=balances_known, before=before)
+        _record_closings(valid_tables, closings)
+        if is_period_valid:
             yield from _missing_accounts(tables, closings, nil)
         before = period
 
@@ -138,18 +141,18 @@ def _wrong_openings(table: Resource, closings: _Closings, nil: Nil) -> Iterator[
         if last_closing is None or last_closing.flow.closing == flow.opening:
             continue
         if reaches(last_closing.until, table.period, nil, table.slug):
-            yield _at_opening("continuity", table, flow, last_closing)
+            yield _opening_finding("continuity", table, flow, last_closing)
 
 
 def _new_accounts(
-    valid_tables: Sequence[Resource], closings: _Closings, *, knows_all: bool, before: Period | None
+    valid_tables: Sequence[Resource], closings: _Closings, *, balances_known: bool, before: Period | None
 ) -> Iterator[Finding]:
     """Yield a warning for each new account that opens with money.
 
     An account that was renamed or moved to another file replaces its old entry in ``closings``.
     """
     present = {(table.slug, flow.series) for table in valid_tables for flow in carried_flows(table)}
-    left = {account: closing for account, closing in closings.items() if account not in present}
+    absent = {account: closing for account, closing in closings.items() if account not in present}
     for table in valid_tables:
         new = [
             flow
@@ -158,25 +161,25 @@ def _new_accounts(
         ]
         carried = carried_lines(table) if new else ()
         for flow in new:
-            old = _same_money(flow, left)
+            old = _account_with_same_balance(flow, absent)
             if old is not None:
                 last_closing = closings.pop(old)
-                del left[old]
+                del absent[old]
                 if old[1] != flow.series:
-                    yield _at_opening("balance-renamed", table, flow, last_closing)
-            elif knows_all and not flow.is_declared:
-                yield _at_opening("opening-undeclared", table, flow)
-            elif knows_all and before is not None and flow.opening_line in carried:
-                yield _at_opening("balance-unknown", table, flow, period=before.title)
+                    yield _opening_finding("balance-renamed", table, flow, last_closing)
+            elif balances_known and not flow.is_declared:
+                yield _opening_finding("opening-undeclared", table, flow)
+            elif balances_known and before is not None and flow.opening_line in carried:
+                yield _opening_finding("balance-unknown", table, flow, period=before.title)
 
 
-def _same_money(flow: Flow, left: Mapping[Account, _Closing]) -> Account | None:
-    """Return the account in ``left`` that closed with the opening of ``flow``, preferring the same name."""
-    found = [account for account, closing in left.items() if closing.flow.closing == flow.opening]
+def _account_with_same_balance(flow: Flow, absent: Mapping[Account, _Closing]) -> Account | None:
+    """Return the account in ``absent`` that closed with the opening of ``flow``, preferring the same name."""
+    found = [account for account, closing in absent.items() if closing.flow.closing == flow.opening]
     return min(found, key=lambda account: account[1] != flow.series, default=None)
 
 
-def _close(valid_tables: Sequence[Resource], closings: _Closings) -> None:
+def _record_closings(valid_tables: Sequence[Resource], closings: _Closings) -> None:
     """Record each account's closing; an account that a valid table omits keeps its balance."""
     for table in valid_tables:
         for account, closing in closings.items():
@@ -209,18 +212,20 @@ def _missing_accounts(tables: Sequence[Resource], closings: _Closings, nil: Nil)
         )
 
 
-def _at_opening(
-    code: str, table: Resource, flow: Flow, last_closing: _Closing | None = None, **facts: object
+def _opening_finding(
+    code: str, table: Resource, flow: Flow, last_closing: _Closing | None = None, **message_args: object
 ) -> Finding:
     """Return a finding at an account's opening, with its last closing if there is one."""
     name_of, statement = table.table.schema.name_of, table.item.check(PeriodBalance)
     amount = statement.amount if statement else ""
     column = _check_of(table).opening or name_of("balance") or name_of("opening") or amount or None
     if last_closing is not None:
-        facts |= {"period": last_closing.table.period.title, "line": last_closing.flow.line}
-        facts |= {"closing": money(last_closing.flow.closing)}
+        message_args |= {"period": last_closing.table.period.title, "line": last_closing.flow.line}
+        message_args |= {"closing": money(last_closing.flow.closing)}
     place = Place(table.path, flow.opening_line, column)
-    return Finding.of(code, place, series=account_prefix(table, flow), opening=money(flow.opening), **facts)
+    return Finding.of(
+        code, place, series=account_prefix(table, flow), opening=money(flow.opening), **message_args
+    )
 
 
 def account_prefix(table: Resource, flow: Flow) -> str:

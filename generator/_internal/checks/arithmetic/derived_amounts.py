@@ -1,4 +1,7 @@
-"""Computes the amounts that follow from other cells of the same table or of other tables."""
+"""Computes the amounts that follow from other cells of the same table or of other tables.
+
+A ledger has a running balance in each row; a statement has an opening and a closing for the whole period.
+"""
 
 from __future__ import annotations
 
@@ -34,10 +37,10 @@ def derive_amounts(resource: Resource, opened: Mapping[Key, Decimal], others: Ot
     """
     item, table = resource.item, resource.table
     if item.has_check(RunningBalance):
-        return _ledger(item, table, opened)
+        return _derive_ledger(item, table, opened)
     if check := statement_by_rows(item):
-        return _statement(resource, check, opened, others)
-    return _rows(item, table, opened)
+        return _derive_statement(resource, check, opened, others)
+    return _derive_account_rows(item, table, opened)
 
 
 def statement_by_rows(item: DisclosureItem) -> PeriodBalance | None:
@@ -83,7 +86,7 @@ def series_columns(item: DisclosureItem) -> tuple[str, ...]:
     return check.by if check else ()
 
 
-def _ledger(item: DisclosureItem, table: Table, opened: Mapping[Key, Decimal]) -> Amounts:
+def _derive_ledger(item: DisclosureItem, table: Table, opened: Mapping[Key, Decimal]) -> Amounts:
     """Each balance is the one before it in its series, plus income, less expense."""
     name_of = item.schema.name_of
     balance = name_of("balance") or ""
@@ -92,30 +95,34 @@ def _ledger(item: DisclosureItem, table: Table, opened: Mapping[Key, Decimal]) -
     last: dict[Key, Decimal | None] = dict(opened)
     for row, series in enumerate(table.keys(series_columns(item))):
         before = last.get(series)
-        follows = None if before is None else before + income[row] - expense[row]
-        found[balance, row] = follows
-        last[series] = follows if stated[row] is None else stated[row]
+        derived = None if before is None else before + income[row] - expense[row]
+        found[balance, row] = derived
+        last[series] = derived if stated[row] is None else stated[row]
     return found
 
 
-def _rows(item: DisclosureItem, table: Table, opened: Mapping[Key, Decimal]) -> Amounts:
+def _derive_account_rows(item: DisclosureItem, table: Table, opened: Mapping[Key, Decimal]) -> Amounts:
     """Each row opens with its account's last closing, and closes after its additions and deductions."""
     opening, closing = _opening_and_closing(item)
-    more, less = _flows(item, opening, closing)
-    moved = [ZERO] * len(table)
-    for name, sign in [*((name, 1) for name in more), *((name, -1) for name in less)]:
-        moved = [sum_ + sign * amount for sum_, amount in zip(moved, table.amounts(name), strict=True)]
+    added, deducted = _movement_columns(item, opening, closing)
+    net_change = [ZERO] * len(table)
+    for name, sign in [*((name, 1) for name in added), *((name, -1) for name in deducted)]:
+        net_change = [
+            sum_ + sign * amount for sum_, amount in zip(net_change, table.amounts(name), strict=True)
+        ]
     found = Amounts()
     for row, (series, stated) in enumerate(
         zip(table.keys(series_columns(item)), table.column(opening), strict=True)
     ):
         found[opening, row] = opened.get(series)
         before = found[opening, row] if stated is None else stated
-        found[closing, row] = None if before is None else before + moved[row]
+        found[closing, row] = None if before is None else before + net_change[row]
     return found
 
 
-def _flows(item: DisclosureItem, opening: str, closing: str) -> tuple[Sequence[str], Sequence[str]]:
+def _movement_columns(
+    item: DisclosureItem, opening: str, closing: str
+) -> tuple[Sequence[str], Sequence[str]]:
     """Return the columns that are added to the opening balance, and those that are taken off."""
     for rule in item.rules(Sums):
         if rule.is_ == closing and opening in rule.of:
@@ -123,7 +130,7 @@ def _flows(item: DisclosureItem, opening: str, closing: str) -> tuple[Sequence[s
     return [item.schema.name_of("income") or ""], [item.schema.name_of("expense") or ""]
 
 
-def _statement(
+def _derive_statement(
     resource: Resource, check: PeriodBalance, opened: Mapping[Key, Decimal], others: Others
 ) -> Amounts:
     """Derive openings from the last closings, then sums from other tables, then the totals."""
@@ -137,15 +144,15 @@ def _statement(
     for row, sum_ in _sums_of_others(resource, amount, others):
         found[amount, row] = sum_
     groups = table.keys((*by, check.kind))
-    parts: dict[Key, list[Decimal | None]] = {}
+    addends: dict[Key, list[Decimal | None]] = {}
     for row, group in enumerate(groups):
         if labels[row] != check.total and not str(labels[row]).startswith(OF_WHICH):
             cell = found[amount, row] if stated[row] is None else stated[row]
-            parts.setdefault(group, []).append(cell)
+            addends.setdefault(group, []).append(cell)
     for row, group in enumerate(groups):
         if labels[row] == check.total:
-            cells = [cell for cell in parts.get(group, ()) if cell is not None]
-            found[amount, row] = sum(cells, ZERO) if len(cells) == len(parts.get(group, ())) else None
+            cells = [cell for cell in addends.get(group, ()) if cell is not None]
+            found[amount, row] = sum(cells, ZERO) if len(cells) == len(addends.get(group, ())) else None
     return found
 
 

@@ -35,32 +35,32 @@ def complete_package(package: Package, held: Container[str] = ()) -> Package:
     A cell that cannot be computed is an error of its table. ``held`` are the paths of the tables that the
     checks hold back.
     """
-    if not any(map(_has_open_cells, package.resources)):
+    if not any(map(_has_empty_derived_cells, package.resources)):
         return package
     completed = {resource.path: resource for resource, _amounts in _complete_in_order(package, held)}
     return replace(package, resources=tuple(completed[resource.path] for resource in package.resources))
 
 
 def complete_without_gaps(resources: Sequence[Resource]) -> list[Resource]:
-    """Return ``resources``, in order of item and period, completed as if each missing period were 本期无."""
-    return [resource for resource, _amounts in _complete_all(resources, lambda _name: _Always())]
+    """Return ``resources``, in order of item and period, completed as if missing periods were empty."""
+    return [resource for resource, _amounts in _complete_all(resources, lambda _name: _AllPeriods())]
 
 
-class _Always:
+class _AllPeriods:
     def __contains__(self, _period: object) -> bool:
         return True
 
 
 def shortened_items(package: Package) -> frozenset[str]:
     """Return the items of which some table leaves derived cells empty."""
-    return frozenset(entry.item.name for entry in package.resources if _has_open_cells(entry))
+    return frozenset(entry.item.name for entry in package.resources if _has_empty_derived_cells(entry))
 
 
 def redundant_cells(package: Package) -> dict[str, frozenset[tuple[str, int]]]:
     """Return by path the cells (column, row) that equal their derived value and could be left empty."""
     found = {}
     for resource, amounts in _complete_in_order(package):
-        fields = {field.name: field for field in _derived(resource.item)}
+        fields = {field.name: field for field in _derived_fields(resource.item)}
         found[resource.path] = frozenset(
             (name, row)
             for (name, row), amount in amounts.items()
@@ -79,12 +79,12 @@ def require_derivable(item: DisclosureItem) -> None:
             raise SetupError(problem.format(key=field.name), file=item.source, key=f"fields.{field.name}")
 
 
-def _derived(item: DisclosureItem) -> list[Field]:
+def _derived_fields(item: DisclosureItem) -> list[Field]:
     return [field for field in item.schema.fields if field.is_derived]
 
 
-def _has_open_cells(resource: Resource) -> bool:
-    return any("" in resource.table.texts.get(field.name, ()) for field in _derived(resource.item))
+def _has_empty_derived_cells(resource: Resource) -> bool:
+    return any("" in resource.table.texts.get(field.name, ()) for field in _derived_fields(resource.item))
 
 
 def _complete_in_order(package: Package, held: Container[str] = ()) -> Iterator[tuple[Resource, Amounts]]:
@@ -105,9 +105,9 @@ def _complete_all(
     for group in sorted(groups, key=lambda group: group[0].item.has_check(CrossTotal)):
         name = group[0].item.name
         done = list(_complete_item(group, nil_of(name), others, held))
-        yield from ((resource, amounts) for resource, amounts, _is_sound in done)
+        yield from ((resource, amounts) for resource, amounts, _is_reliable in done)
         # Without one of a period's tables the period's sum is unknown.
-        unknown = {resource.period for resource, _amounts, is_sound in done if not is_sound}
+        unknown = {resource.period for resource, _amounts, is_reliable in done if not is_reliable}
         others[name] = [resource for resource, *_rest in done if resource.period not in unknown]
 
 
@@ -115,28 +115,32 @@ def _complete_item(
     resources: Sequence[Resource], nil: Nil, others: Others, held: Container[str]
 ) -> Iterator[tuple[Resource, Amounts, bool]]:
     """Yield each completed table, its derived amounts, and whether other tables may build on it."""
-    closed: dict[str, tuple[Period, dict[Key, Decimal]]] = {}
-    last_open = {resource.slug: resource.period for resource in resources if _has_open_cells(resource)}
+    closings_by_slug: dict[str, tuple[Period, dict[Key, Decimal]]] = {}
+    last_period_with_gaps = {
+        resource.slug: resource.period for resource in resources if _has_empty_derived_cells(resource)
+    }
     for resource in resources:
-        if not _derived(resource.item) or resource.is_forgotten:
-            yield resource, {}, _is_countable(resource)
+        if not _derived_fields(resource.item) or resource.is_forgotten:
+            yield resource, {}, _has_readable_numbers(resource)
             continue
-        until, balances = closed.get(resource.slug, (resource.period, {}))
-        is_known = resource.slug in closed and reaches(until, resource.period, nil, resource.slug)
-        opened = balances if is_known else {}
-        amounts = derive_amounts(resource, opened, others)
-        derived = {field.name for field in _derived(resource.item)}
+        until, balances = closings_by_slug.get(resource.slug, (resource.period, {}))
+        is_known = resource.slug in closings_by_slug and reaches(until, resource.period, nil, resource.slug)
+        openings = balances if is_known else {}
+        amounts = derive_amounts(resource, openings, others)
+        derived = {field.name for field in _derived_fields(resource.item)}
         amounts = {cell_key: amount for cell_key, amount in amounts.items() if cell_key[0] in derived}
         completed = _completed(resource, amounts)
         is_held = resource.is_held_back or resource.path in held
-        is_sound = _is_countable(resource) and not (is_held and _is_contradicted(resource, amounts))
-        closing = closing_amounts(completed) if is_sound else {}
-        closed[resource.slug] = resource.period, {**opened, **closing} if is_sound else {}
-        if is_sound and resource.period < last_open.get(resource.slug, resource.period):
-            start = opened if completed.table.is_completed else {}
+        is_reliable = _has_readable_numbers(resource) and not (
+            is_held and _is_contradicted(resource, amounts)
+        )
+        closing = closing_amounts(completed) if is_reliable else {}
+        closings_by_slug[resource.slug] = resource.period, {**openings, **closing} if is_reliable else {}
+        if is_reliable and resource.period < last_period_with_gaps.get(resource.slug, resource.period):
+            start = openings if completed.table.is_completed else {}
             carries = {key: amount - start.get(key, ZERO) for key, amount in closing.items()}
             completed = replace(completed, carries=carries)
-        yield completed, amounts, is_sound and _is_countable(completed)
+        yield completed, amounts, is_reliable and _has_readable_numbers(completed)
 
 
 def _is_contradicted(resource: Resource, amounts: Amounts) -> bool:
@@ -150,7 +154,7 @@ def _is_contradicted(resource: Resource, amounts: Amounts) -> bool:
     )
 
 
-def _is_countable(resource: Resource) -> bool:
+def _has_readable_numbers(resource: Resource) -> bool:
     """Return whether every number of a table could be read; what is wrong in its words does not matter."""
     numbers = {field.name for field in resource.item.schema.fields if field.is_numeric}
     return all(
@@ -161,21 +165,21 @@ def _is_countable(resource: Resource) -> bool:
 
 def _completed(resource: Resource, amounts: Amounts) -> Resource:
     """Return a resource with ``amounts`` in its empty cells, and an error for each unknown amount."""
-    if not _has_open_cells(resource):
+    if not _has_empty_derived_cells(resource):
         return resource
     table = resource.table
     values: dict[str, Sequence[Any]] = dict(table.values)
     texts: dict[str, Sequence[str]] = dict(table.texts)
     findings: list[Finding] = []
-    for field in _derived(resource.item):
+    for field in _derived_fields(resource.item):
         written = table.texts.get(field.name, ())
         found = {row: amounts.get((field.name, row)) for row, text in enumerate(written) if not text}
         cells = {row: _typed(amount, field) for row, amount in found.items() if amount is not None}
         values[field.name] = [cells.get(row, value) for row, value in enumerate(values[field.name])]
         texts[field.name] = [str(cells.get(row, text)) for row, text in enumerate(written)]
         if field.is_required:
-            findings += _unknown(resource, field, [row for row in found if row not in cells])
-        findings += _too_small(resource, field, cells)
+            findings += _underivable_findings(resource, field, [row for row in found if row not in cells])
+        findings += _below_minimum_findings(resource, field, cells)
     completed = replace(table, values=values, texts=texts, is_completed=True)
     return replace(resource, table=completed, findings=(*resource.findings, *findings))
 
@@ -187,7 +191,7 @@ def _typed(amount: Decimal, field: Field) -> Decimal | int:
     return amount if field.step is None or amount % field.step else amount.quantize(field.step)
 
 
-def _unknown(resource: Resource, field: Field, rows: Sequence[int]) -> Iterator[Finding]:
+def _underivable_findings(resource: Resource, field: Field, rows: Sequence[int]) -> Iterator[Finding]:
     """Yield an error for the first underivable cell of each series; the later cells depend on it."""
     keys = resource.table.keys(series_columns(resource.item))
     example = _("，例如 {example}").format(example=field.example) if field.example else ""
@@ -196,7 +200,9 @@ def _unknown(resource: Resource, field: Field, rows: Sequence[int]) -> Iterator[
         yield Finding.of("cell-derived", place, example=example)
 
 
-def _too_small(resource: Resource, field: Field, cells: Mapping[int, Decimal | int]) -> Iterator[Finding]:
+def _below_minimum_findings(
+    resource: Resource, field: Field, cells: Mapping[int, Decimal | int]
+) -> Iterator[Finding]:
     """Yield an error for each derived amount below its column's minimum."""
     least = field.constraints.get("minimum")
     for row, amount in cells.items():

@@ -52,13 +52,13 @@ class Ratios(Rule):
             decimals = max(0, -int(Decimal(stated).as_tuple().exponent))
             computed = rounded((part, Decimal(self.times)), base, decimals)
             if computed != stated:
-                facts = {"target": self.is_, "of_name": self.of, "base_name": self.base}
-                facts |= {
+                message_args = {"target": self.is_, "of_name": self.of, "base_name": self.base}
+                message_args |= {
                     "of": money_or_count(part),
                     "base": money_or_count(base),
                     "computed": f"{computed:f}",
                 }
-                yield Finding.of("ratio", rows.place(index, self.is_), stated=stated, **facts)
+                yield Finding.of("ratio", rows.place(index, self.is_), stated=stated, **message_args)
 
 
 def rounded(factors: Iterable[Decimal | int], divisor: Decimal | int, decimals: int) -> Decimal:
@@ -66,13 +66,13 @@ def rounded(factors: Iterable[Decimal | int], divisor: Decimal | int, decimals: 
 
     Computed with integers, so that no size of the cells makes it inexact.
     """
-    bottom, top = Decimal(divisor).as_integer_ratio()
-    top *= 10**decimals
+    total_denominator, total_numerator = Decimal(divisor).as_integer_ratio()
+    total_numerator *= 10**decimals
     for factor in factors:
         numerator, denominator = Decimal(factor).as_integer_ratio()
-        top, bottom = top * numerator, bottom * denominator
-    sign = "-" if (top < 0) != (bottom < 0) else ""
-    whole = (2 * abs(top) + abs(bottom)) // (2 * abs(bottom))
+        total_numerator, total_denominator = total_numerator * numerator, total_denominator * denominator
+    sign = "-" if (total_numerator < 0) != (total_denominator < 0) else ""
+    whole = (2 * abs(total_numerator) + abs(total_denominator)) // (2 * abs(total_denominator))
     return Decimal(f"{sign}{whole}E-{decimals}")
 
 
@@ -98,19 +98,22 @@ class OfWhich(Rule):
         0, sets no limit.
         """
         table = rows.table
-        for series, top, parts in self._wholes(rows):
+        for series, top, parts in self._rows_with_subrows(rows):
             for name in self.of:
                 whole, amounts = table.column(name)[top], table.amounts(name)
                 sums = list(accumulate(amounts[index] for index in parts))
                 if whole is None or whole < 0 or sums[-1] <= whole:
                     continue
                 index = next(index for index, sum_ in zip(parts, sums, strict=True) if sum_ > whole)
-                facts = {"whole": table.column(self.label)[top] or "", "line": table.line_of(top, name)}
+                message_args = {
+                    "whole": table.column(self.label)[top] or "",
+                    "line": table.line_of(top, name),
+                }
                 values = {"parts": money(sums[-1]), "amount": money(whole)}
                 prefix = series_prefix(series, table.schema, self.by)
-                yield Finding.of("of-which", rows.place(index, name), series=prefix, **facts, **values)
+                yield Finding.of("of-which", rows.place(index, name), series=prefix, **message_args, **values)
 
-    def _wholes(self, rows: Rows) -> Iterator[tuple[Series, int, list[int]]]:
+    def _rows_with_subrows(self, rows: Rows) -> Iterator[tuple[Series, int, list[int]]]:
         """Yield series, row and the rows of its parts for each row that has any."""
         labels, series = rows.table.column(self.label), rows.table.keys(self.by)
         wholes: dict[Series, tuple[int, list[int]]] = {}
@@ -149,8 +152,8 @@ class InWords(Rule):
             if amount is None:
                 yield Finding.of("sum-in-words-form", rows.place(index, self.words))
             elif amount != number:
-                facts = {"target": self.number, "stated": money(number), "read": money(amount)}
-                yield Finding.of("sum-in-words", rows.place(index, self.words), **facts)
+                message_args = {"target": self.number, "stated": money(number), "read": money(amount)}
+                yield Finding.of("sum-in-words", rows.place(index, self.words), **message_args)
 
 
 @dataclass(frozen=True)
@@ -171,9 +174,9 @@ class Budget(Rule):
         """Yield a warning where more was spent than planned."""
         for index, plan, actual in rows.filled(self.plan, self.actual):
             if actual > plan:
-                facts = {"plan_name": self.plan, "actual_name": self.actual}
+                message_args = {"plan_name": self.plan, "actual_name": self.actual}
                 sums = {"plan": money(plan), "actual": money(actual), "more": money(actual - plan)}
-                yield Finding.of("budget-exceeded", rows.place(index, self.actual), **facts, **sums)
+                yield Finding.of("budget-exceeded", rows.place(index, self.actual), **message_args, **sums)
 
 
 @dataclass(frozen=True)
@@ -227,10 +230,10 @@ class Ceilings(Rule):
         for limit, basis in most:
             for index, value in rows.filled(self.column):
                 if value > limit:
-                    facts = {
+                    message_args = {
                         "column": self.column,
                         "value": money_or_count(value),
                         "limit": money_or_count(limit),
                     }
                     place = rows.place(index, self.column)
-                    yield Finding.of("threshold-exceeded", place, basis=cited(basis), **facts)
+                    yield Finding.of("threshold-exceeded", place, basis=cited(basis), **message_args)

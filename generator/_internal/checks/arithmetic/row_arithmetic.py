@@ -1,4 +1,7 @@
-"""Checks arithmetic within one row, and between a document's fields and its tables."""
+"""Checks arithmetic within one row, and between a document's fields and its tables.
+
+The "head" of a YAML document is its top-level fields, and a "part" is one of its tables.
+"""
 
 from __future__ import annotations
 
@@ -50,20 +53,20 @@ class Sums(Rule):
         A row is skipped when the sum is empty, or when all its terms other than derived ones are empty.
         """
         table = rows.table
-        added, taken = ([table.amounts(name) for name in names] for names in (self.of, self.less))
-        parts = [
+        added, subtracted = ([table.amounts(name) for name in names] for names in (self.of, self.less))
+        term_columns = [
             table.column(name)
             for name in (*self.of, *self.less)
             if not table.schema.field_named(name).is_derived
         ]
         for index, stated in rows.filled(self.is_):
-            computed = sum((c[index] for c in added), ZERO) - sum((c[index] for c in taken), ZERO)
-            if stated == computed or all(part[index] is None for part in parts):
+            computed = sum((c[index] for c in added), ZERO) - sum((c[index] for c in subtracted), ZERO)
+            if stated == computed or all(part[index] is None for part in term_columns):
                 continue
             terms = " ＋ ".join(_term(table, name, index) for name in self.of)
             terms += "".join(f" － {_term(table, name, index)}" for name in self.less)
-            facts = {"target": self.is_, "stated": money(stated), "computed": money(computed)}
-            yield Finding.of("sums", rows.place(index, self.is_), terms=terms, **facts)
+            message_args = {"target": self.is_, "stated": money(stated), "computed": money(computed)}
+            yield Finding.of("sums", rows.place(index, self.is_), terms=terms, **message_args)
 
 
 def _term(table: Table, name: str, index: int) -> str:
@@ -150,9 +153,9 @@ class PartTotals(Rule):
         computed = sum((amounts[index] for index in whole), ZERO)
         for stated, place in _head_cells(rows.resource, self.stated):
             if stated != computed:
-                facts = {"target": self.stated, "part": self.rows_title(), "column": self.of}
+                message_args = {"target": self.stated, "part": self.rows_title(), "column": self.of}
                 yield Finding.of(
-                    "part-totals", place, stated=money(stated), computed=money(computed), **facts
+                    "part-totals", place, stated=money(stated), computed=money(computed), **message_args
                 )
 
 

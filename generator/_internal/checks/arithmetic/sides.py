@@ -1,4 +1,7 @@
-"""Checks that income and expense match their category, and that negatives are explained."""
+"""Checks that income and expense match their category, and that negatives are explained.
+
+A "side" is income or expense.
+"""
 
 from __future__ import annotations
 
@@ -39,7 +42,7 @@ class Sides(Rule):
         """Yield a warning for income under a category of expenses, the reverse, and late openings."""
         for where, other_side in ((self.income, "expense"), (self.expense, "income")):
             if where:
-                yield from _crossed(rows.resource, where, other_side)
+                yield from _wrong_side_findings(rows.resource, where, other_side)
         for where in (self.opening, self.carried):
             if where:
                 yield from _late_openings(rows.resource, where)
@@ -53,7 +56,7 @@ def categories_of(
     return frozenset(word for where in listed for words in where.values() for word in words)
 
 
-def _in_balance(resource: Resource, rows: Sequence[int]) -> Sequence[int]:
+def _rows_with_right_balance(resource: Resource, rows: Sequence[int]) -> Sequence[int]:
     """Return those of ``rows`` whose balance is right; the balance check already reports the others."""
     if not rows:
         return rows
@@ -66,16 +69,18 @@ def _in_balance(resource: Resource, rows: Sequence[int]) -> Sequence[int]:
     return [index for index in rows if table.lines[index] not in lines]
 
 
-def _crossed(resource: Resource, where: Where, role: str) -> Iterator[Finding]:
+def _wrong_side_findings(resource: Resource, where: Where, role: str) -> Iterator[Finding]:
     """Yield a warning for each row of ``where`` with an amount in the column that is not for it."""
     table, column = resource.table, resource.table.schema.name_of(role)
     if column is None:
         return
     amounts = table.column(column)
-    for index in _in_balance(resource, [index for index in rows_where(table, where) if amounts[index]]):
+    for index in _rows_with_right_balance(
+        resource, [index for index in rows_where(table, where) if amounts[index]]
+    ):
         place = Place(resource.path, table.lines[index], next(iter(where)))
-        facts = {"amount": money(amounts[index]), "category": _category(resource, where, index)}
-        yield Finding.of("category-side", place, column=column, **facts)
+        message_args = {"amount": money(amounts[index]), "category": _category(resource, where, index)}
+        yield Finding.of("category-side", place, column=column, **message_args)
 
 
 def _late_openings(resource: Resource, where: Where) -> Iterator[Finding]:
@@ -127,10 +132,10 @@ class Reversals(Rule):
         """
         amounts = rows.table.column(self.column)
         negative = [index for index in rows.indexes if amounts[index] is not None and amounts[index] < 0]
-        for index in _in_balance(rows.resource, negative):
+        for index in _rows_with_right_balance(rows.resource, negative):
             explanation = "".join(str(rows.table.column(name)[index] or "") for name in self.told_in)
             if not any(word in explanation for word in self.words):
-                facts = {"amount": money(amounts[index]), "told_in": "、".join(self.told_in)}
+                message_args = {"amount": money(amounts[index]), "told_in": "、".join(self.told_in)}
                 yield Finding.of(
-                    "reversal-untold", rows.place(index, self.column), column=self.column, **facts
+                    "reversal-untold", rows.place(index, self.column), column=self.column, **message_args
                 )

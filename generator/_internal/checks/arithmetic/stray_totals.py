@@ -1,4 +1,8 @@
-"""Finds total rows in tables whose item has none: pages would add them to the rows that they sum."""
+"""Finds total rows in tables whose item has none: pages would add them to the rows that they sum.
+
+A row that begins with 其中 ("of which") breaks down the row above it. The role ``lead`` marks the column that
+names a row. A "bare" label says only "total", and not of what.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +18,7 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import OF_WHICH, Table
 
-_LEAST_ROWS = 3
+_MIN_ROWS = 3
 
 
 def declared_total(item: DisclosureItem) -> tuple[str, str]:
@@ -32,17 +36,17 @@ def stray_total_findings(resource: Resource) -> Iterator[Finding]:
         return
     table = resource.table
     if "of_which" not in resource.item.check_names:
-        yield from _stray_parts(resource)
+        yield from _stray_of_which_rows(resource)
     labels = _total_labels(table)
     if len(table) - 1 not in labels and _ends_with_sum(table):
         yield Finding.of("total-unlabelled", Place(resource.path, table.lines[-1]))
     if not labels or not any(field.is_numeric for field in table.schema.fields):
         return
-    lead = table.texts.get(table.schema.name_of("lead") or "", [""] * len(table))
-    entries = [i for i in range(len(table)) if i not in labels and not lead[i].startswith(OF_WHICH)]
+    row_names = table.texts.get(table.schema.name_of("lead") or "", [""] * len(table))
+    entries = [i for i in range(len(table)) if i not in labels and not row_names[i].startswith(OF_WHICH)]
     bounds = [-1, *sorted(labels), len(table)]
     sections = [
-        [i for i in range(start + 1, end) if not lead[i].startswith(OF_WHICH)]
+        [i for i in range(start + 1, end) if not row_names[i].startswith(OF_WHICH)]
         for start, end in pairwise(bounds)
     ]
     has_stated_balances = table.schema.name_of("balance") is not None and not table.is_completed
@@ -66,7 +70,7 @@ def entry_rows(item: DisclosureItem, table: Table) -> Sequence[int]:
     return [row for row in range(len(table)) if row not in skipped] if skipped else range(len(table))
 
 
-def _stray_parts(resource: Resource) -> Iterator[Finding]:
+def _stray_of_which_rows(resource: Resource) -> Iterator[Finding]:
     """Yield an error for each row 「其中」 with an amount; a stated balance would prove it an entry."""
     table = resource.table
     if table.schema.name_of("balance") and not table.is_completed:
@@ -90,7 +94,7 @@ def _ends_with_sum(table: Table) -> bool:
 
     One figure is often the sum of two others by chance, so that takes more rows or more columns.
     """
-    if len(table) < _LEAST_ROWS or (table.schema.name_of("balance") and not table.is_completed):
+    if len(table) < _MIN_ROWS or (table.schema.name_of("balance") and not table.is_completed):
         return False
     count = 0
     for field in table.schema.fields:
@@ -101,7 +105,7 @@ def _ends_with_sum(table: Table) -> bool:
                 count += len(above) - 1
             elif cells[-1] and set(above) != {cells[-1]}:
                 return False
-    return count > (2 if len(table) == _LEAST_ROWS else 1)
+    return count > (2 if len(table) == _MIN_ROWS else 1)
 
 
 def _total_labels(table: Table) -> dict[int, tuple[str, str]]:

@@ -56,13 +56,13 @@ class Total(Check):
                 elif not str(labels[index]).startswith(OF_WHICH):
                     sums[series] = sums.get(series, ZERO) + amounts[index]
             for series, computed in sums.items():
-                facts = {"series": series_prefix(series, table.schema, self.by), "total": self.total}
+                message_args = {"series": series_prefix(series, table.schema, self.by), "total": self.total}
                 if series not in stated:
-                    yield Finding.of("total-missing", Place(path, table.lines[-1], name), **facts)
+                    yield Finding.of("total-missing", Place(path, table.lines[-1], name), **message_args)
                 for amount, line in stated.get(series, ()):
                     if amount != computed:
                         figures = {"stated": money(amount), "computed": money(computed)}
-                        yield Finding.of("total", Place(path, line, name), **figures, **facts)
+                        yield Finding.of("total", Place(path, line, name), **figures, **message_args)
 
 
 def total_row(item: DisclosureItem) -> tuple[str, str]:

@@ -45,8 +45,13 @@ class DateOrder(Rule):
             days = [(name, day) for name in self.dates if (day := rows.table.column(name)[index]) is not None]
             for (previous, previous_day), (name, day) in pairwise(days):
                 if day < previous_day:
-                    facts = {"stage": name, "date": day, "previous": previous, "previous_date": previous_day}
-                    yield Finding.of("date-order", rows.place(index, name), **facts)
+                    message_args = {
+                        "stage": name,
+                        "date": day,
+                        "previous": previous,
+                        "previous_date": previous_day,
+                    }
+                    yield Finding.of("date-order", rows.place(index, name), **message_args)
 
 
 @dataclass(frozen=True)
@@ -75,9 +80,9 @@ class Gaps(_Span):
             for article in rows.articles(self.articles, end):
                 least, days = article.number("days"), (end - start).days
                 if least and days < least:
-                    facts = {"first": self.from_, "second": self.to, "days": days, "least": least}
+                    message_args = {"first": self.from_, "second": self.to, "days": days, "least": least}
                     yield Finding.of(
-                        "gap-short", rows.place(index, self.from_), basis=article.citation, **facts
+                        "gap-short", rows.place(index, self.from_), basis=article.citation, **message_args
                     )
 
 
@@ -102,10 +107,10 @@ class Within(_Span):
         for index, start, end in rows.filled(self.from_, self.to):
             for article in rows.articles(self.articles, start):
                 place = rows.place(index, self.to)
-                facts = {"first": self.from_, "second": self.to, "basis": article.citation}
+                message_args = {"first": self.from_, "second": self.to, "basis": article.citation}
                 most, days = article.number("most_days"), (end - start).days
                 if most and days > most:
-                    yield Finding.of("gap-long", place, days=days, most=most, **facts)
+                    yield Finding.of("gap-long", place, days=days, most=most, **message_args)
                 most_workdays = article.number("most_workdays")
                 if not most_workdays or end <= start:
                     continue
@@ -113,7 +118,9 @@ class Within(_Span):
                 if workdays is None and days > most_workdays:
                     yield Finding.of("holidays-unknown", place, year=calendar.lacking_year(start, days))
                 elif workdays is not None and workdays > most_workdays:
-                    yield Finding.of("gap-long-workdays", place, days=workdays, most=most_workdays, **facts)
+                    yield Finding.of(
+                        "gap-long-workdays", place, days=workdays, most=most_workdays, **message_args
+                    )
 
 
 @dataclass(frozen=True)
@@ -134,14 +141,16 @@ class Terms(_Span):
                 years = article.number("years")
                 last = _years_after(start, years)
                 if years and last is not None and end > last:
-                    facts = {
+                    message_args = {
                         "first": self.from_,
                         "second": self.to,
                         "start": start,
                         "end": end,
                         "years": years,
                     }
-                    yield Finding.of("term-long", rows.place(index, self.to), basis=article.citation, **facts)
+                    yield Finding.of(
+                        "term-long", rows.place(index, self.to), basis=article.citation, **message_args
+                    )
 
 
 def _years_after(day: date, years: int) -> date | None:
@@ -206,7 +215,7 @@ class Ageing(Rule):
         series = [r for r in rows.context.others.get(resource.item.name, ()) if r.slug == resource.slug]
         if series and series[-1].period != resource.period:
             return
-        day = _day_of_state(resource, rows.context.as_of)
+        day = _reporting_day(resource, rows.context.as_of)
         for index, due in rows.filled(self.due):
             if due < day and self.is_open(rows.table, index):
                 yield Finding.of("row-overdue", rows.place(index, self.due), column=self.due, date=due)
@@ -224,7 +233,7 @@ def ageing_days(resource: Resource) -> set[date]:
     rules = resource.item.rules(Ageing)
     if not rules or resource.is_held_back:
         return days
-    end = _day_of_state(resource, date.max)
+    end = _reporting_day(resource, date.max)
     for rule in rules:
         table, indexes = rule.select(resource)
         dues = (table.column(rule.due)[index] for index in indexes if rule.is_open(table, index))
@@ -232,7 +241,7 @@ def ageing_days(resource: Resource) -> set[date]:
     return days
 
 
-def _day_of_state(resource: Resource, as_of: date) -> date:
+def _reporting_day(resource: Resource, as_of: date) -> date:
     return min(as_of, resource.period.end) if resource.item.period_kind else as_of
 
 

@@ -1,4 +1,7 @@
-"""Works out which periods a village must disclose, and the status of each on a given day."""
+"""Works out which periods a village must disclose, and the status of each on a given day.
+
+The register is the village's publications.csv. 本期无 ("nil") marks a period with nothing to report.
+"""
 
 from __future__ import annotations
 
@@ -88,15 +91,15 @@ def obligations_of(package: Package, config: CountyConfig, as_of: date) -> tuple
     for publication in package.publications:
         register.setdefault((publication.item, publication.stem), []).append(publication)
     obligations = []
-    answered: set[tuple[str, Period]] = set()
+    with_file: set[tuple[str, Period]] = set()
     for resource in package.resources:
-        answered.add((resource.item.name, resource.period))
+        with_file.add((resource.item.name, resource.period))
         lines = register.get((resource.item.name, resource.stem), [])
-        obligations.append(_published(resource, lines, config, as_of))
-    owed = {(item.name, period): item for item, period in _owed(package, config, as_of)}
-    for (_name, period), item in (owed | _declared_nil(package, config)).items():
-        if (item.name, period) not in answered:
-            obligations.append(_unanswered(item, period, package, config, as_of))
+        obligations.append(_obligation_with_file(resource, lines, config, as_of))
+    required = {(item.name, period): item for item, period in _required_periods(package, config, as_of)}
+    for (_name, period), item in (required | _declared_nil(package, config)).items():
+        if (item.name, period) not in with_file:
+            obligations.append(_obligation_without_file(item, period, package, config, as_of))
     obligations.sort(
         key=lambda obligation: (
             obligation.period.end,
@@ -119,7 +122,9 @@ def _declared_nil(package: Package, config: CountyConfig) -> dict[tuple[str, Per
     return declared
 
 
-def _owed(package: Package, config: CountyConfig, as_of: date) -> Iterator[tuple[DisclosureItem, Period]]:
+def _required_periods(
+    package: Package, config: CountyConfig, as_of: date
+) -> Iterator[tuple[DisclosureItem, Period]]:
     village = package.village
     start = max(day for day in (config.settings.disclosure_start, village.valid_from) if day is not None)
     for name, versions in config.kept_items():
@@ -134,7 +139,7 @@ def _owed(package: Package, config: CountyConfig, as_of: date) -> Iterator[tuple
                 period = period.following
 
 
-def _published(
+def _obligation_with_file(
     resource: Resource, lines: Sequence[Publication], config: CountyConfig, as_of: date
 ) -> Obligation:
     item, period = resource.item, resource.period
@@ -156,7 +161,7 @@ def _published(
             return obligation(ObligationStatus.UNPOSTED)
         if due is None or item.period_kind is None or period.start < config.settings.disclosure_start:
             return obligation(ObligationStatus.HELD)
-        state, days = _open_status(due, as_of)
+        state, days = _unpublished_status(due, as_of)
         return obligation(state, days_late=days)
     posted = [
         line
@@ -175,7 +180,7 @@ def _published(
     return obligation(state, display=display, days_late=days, is_posted=True)
 
 
-def _unanswered(
+def _obligation_without_file(
     item: DisclosureItem,
     period: Period,
     package: Package,
@@ -187,11 +192,11 @@ def _unanswered(
     if nil is not None:
         return Obligation(item, period, ObligationStatus.NIL, due, basis, publication=nil)
     assert due is not None  # periodic items always have at least a suggested day
-    state, days = _open_status(due, as_of)
+    state, days = _unpublished_status(due, as_of)
     return Obligation(item, period, state, due, basis, days_late=days)
 
 
-def _open_status(due: DueDate, as_of: date) -> tuple[ObligationStatus, int]:
+def _unpublished_status(due: DueDate, as_of: date) -> tuple[ObligationStatus, int]:
     """Return the status of what is not published on ``as_of``, and by how many days it is overdue."""
     if as_of <= due.day:
         return ObligationStatus.DUE, 0
@@ -245,7 +250,7 @@ def _display_days(article: Article, start: date, config: CountyConfig) -> int:
 
 
 def legal_basis_of(item: DisclosureItem, kind: str, config: CountyConfig, day: date) -> tuple[Article, ...]:
-    """Return the articles that asked a village of ``kind`` for this item on ``day``."""
+    """Return the articles that required this item of a village of ``kind`` on ``day``."""
     return config.law.in_force(item.basis.get(kind, ()), day)
 
 
@@ -258,30 +263,38 @@ def calendar_findings(
     """
     register = package.publications_path
     for obligation in obligations:
-        facts = {"item": obligation.item.title, "period": obligation.period.title, "basis": obligation.basis}
+        message_args = {
+            "item": obligation.item.title,
+            "period": obligation.period.title,
+            "basis": obligation.basis,
+        }
         if obligation.due is not None:
-            facts["due"] = obligation.due.day.isoformat()
+            message_args["due"] = obligation.due.day.isoformat()
         is_past = obligation.state in (ObligationStatus.OVERDUE, ObligationStatus.SUGGESTED)
         if is_past and obligation.resource is None:
             code = "period-overdue" if obligation.state is ObligationStatus.OVERDUE else "period-suggested"
-            yield Finding.of(code, Place(_folder_of(package, obligation.item, config)), **facts)
+            yield Finding.of(code, Place(_folder_of(package, obligation.item, config)), **message_args)
         elif (
             not obligation.is_posted
             and obligation.resource is not None
             and not _is_announced(obligation)
             and not _is_archived(obligation, config)
         ):
-            yield Finding.of("publication-missing", Place(obligation.resource.path), **facts)
+            yield Finding.of("publication-missing", Place(obligation.resource.path), **message_args)
         elif obligation.is_posted and obligation.days_late and obligation.publication is not None:
             place = Place(register, obligation.publication.line, "张贴起")
             posted = obligation.publication.posted_from
-            yield Finding.of("publication-late", place, posted=posted, days=obligation.days_late, **facts)
+            yield Finding.of(
+                "publication-late", place, posted=posted, days=obligation.days_late, **message_args
+            )
         yield from _display_findings(obligation, register)
-        yield from _unjudged_workdays(obligation, package, config)
+        yield from _unknown_holiday_findings(obligation, package, config)
 
 
-def _unjudged_workdays(obligation: Obligation, package: Package, config: CountyConfig) -> Iterator[Finding]:
-    """Yield a warning where a due date or a display counts working days of a year without holidays."""
+def _unknown_holiday_findings(
+    obligation: Obligation, package: Package, config: CountyConfig
+) -> Iterator[Finding]:
+    """Yield a warning where a due date or a display counts working days of a year with unknown holidays."""
     item, kind, display = obligation.item, package.village.kind, obligation.display
     rule = config.profile.rule_for(item.name, item.cadence)
     days = rule.days_after_end if rule and rule.in_workdays and kind in rule.applies_to else 0
@@ -318,8 +331,12 @@ def _display_findings(obligation: Obligation, register: str) -> Iterator[Finding
     if display.days < 1:
         yield Finding.of("display-order", place, start=display.start, end=display.end)
     elif display.is_short:
-        facts = {"item": obligation.item.title, "period": obligation.period.title, "basis": display.basis}
-        yield Finding.of("display-short", place, days=display.days, least=display.least, **facts)
+        message_args = {
+            "item": obligation.item.title,
+            "period": obligation.period.title,
+            "basis": display.basis,
+        }
+        yield Finding.of("display-short", place, days=display.days, least=display.least, **message_args)
 
 
 def nil_lines(package: Package, item: str) -> list[Publication]:

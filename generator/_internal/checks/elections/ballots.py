@@ -1,4 +1,8 @@
-"""Checks that the counts of voters, ballots and votes are consistent."""
+"""Checks that the counts of voters, ballots and votes are consistent.
+
+The "head" of a YAML document is its top-level fields, and a "part" is one of its tables. A ``Race`` is a
+round of voting and a post.
+"""
 
 from __future__ import annotations
 
@@ -20,10 +24,10 @@ Row = dict[str, Any]
 Race = tuple[str, str]
 
 # Ways to vote in a round; each group must add up to the number who voted.
-_CHANNELS = (("self", "proxies"), ("centre", "station", "box"))
+_VOTING_METHODS = (("self", "proxies"), ("centre", "station", "box"))
 # The roles of columns that count persons or ballots.
-_VOTERS = ("registered", "voted", "issued", "returned", "valid", "invalid", "votes", "seats")
-_MEMBERS = ("members", "present", "yes", "no", "abstained", "signers", "eligible")
+_ELECTION_COUNT_ROLES = ("registered", "voted", "issued", "returned", "valid", "invalid", "votes", "seats")
+_MEETING_COUNT_ROLES = ("members", "present", "yes", "no", "abstained", "signers", "eligible")
 
 
 def by_role(table: Table) -> list[tuple[Row, int]]:
@@ -59,14 +63,14 @@ class VoteCheck(Check):
             for column in (column_with_role(item.parts[part], role) for role in roles if part):
                 if not column.is_required:
                     raise OptionError(_("「{key}」这一列要写明 required: true").format(key=column.name))
-                if not _fits(column):
+                if not _has_type_for_role(column):
                     raise OptionError(
                         _("「{key}」这一列的 type 或 enum 不合这条规则").format(key=column.name)
                     )
 
 
-def _fits(column: Field) -> bool:
-    if column.role in (*_VOTERS, *_MEMBERS):
+def _has_type_for_role(column: Field) -> bool:
+    if column.role in (*_ELECTION_COUNT_ROLES, *_MEETING_COUNT_ROLES):
         return column.type == "integer"
     if column.role in ("date", "asked"):
         return column.type == "date"
@@ -103,14 +107,14 @@ class Ballots(VoteCheck):
         valid: dict[str, int] = {}
         for row, line in by_role(rounds):
             valid[row["round"]] = row["valid"]
-            yield from _round_counts(resource, rounds, row, line)
-            yield from _channels(resource, rounds, row, line)
-        yield from _votes(resource, self, valid)
+            yield from _round_findings(resource, rounds, row, line)
+            yield from _voting_method_findings(resource, rounds, row, line)
+        yield from _vote_findings(resource, self, valid)
         if self.roll:
-            yield from _roll(resource, rounds, resource.parts[self.roll])
+            yield from _voter_roll_findings(resource, rounds, resource.parts[self.roll])
 
 
-def _round_counts(resource: Resource, rounds: Table, row: Row, line: int) -> Iterator[Finding]:
+def _round_findings(resource: Resource, rounds: Table, row: Row, line: int) -> Iterator[Finding]:
     names = role_names(rounds)
     limits = (
         ("voted", "registered"),
@@ -125,18 +129,18 @@ def _round_counts(resource: Resource, rounds: Table, row: Row, line: int) -> Ite
         part, whole = row.get(less), row.get(more)
         if part is not None and whole is not None and part > whole:
             place = Place(resource.path, line, names[less])
-            facts = {"less": names[less], "less_count": part, "more": names[more], "more_count": whole}
-            yield Finding.of("ballots-exceed", place, round=row["round"], **facts)
+            message_args = {"less": names[less], "less_count": part, "more": names[more], "more_count": whole}
+            yield Finding.of("ballots-exceed", place, round=row["round"], **message_args)
     if row["valid"] + row["invalid"] != row["returned"]:
         place = Place(resource.path, line, names["valid"])
         counts = {key: row[key] for key in ("round", "valid", "invalid", "returned")}
         yield Finding.of("ballots-split", place, **counts)
 
 
-def _channels(resource: Resource, rounds: Table, row: Row, line: int) -> Iterator[Finding]:
+def _voting_method_findings(resource: Resource, rounds: Table, row: Row, line: int) -> Iterator[Finding]:
     """Check each way to vote; a sum that lacks a part can still be too large."""
     names = role_names(rounds)
-    for roles in _CHANNELS:
+    for roles in _VOTING_METHODS:
         stated_roles = [role for role in roles if row.get(role) is not None]
         if stated_roles == ["proxies"]:
             continue  # ballots-exceed has reported it
@@ -144,20 +148,20 @@ def _channels(resource: Resource, rounds: Table, row: Row, line: int) -> Iterato
         is_whole = len(stated_roles) == len(roles)
         if total > row["voted"] or (is_whole and total != row["voted"]):
             place = Place(resource.path, line, names[stated_roles[0]])
-            facts = {
+            message_args = {
                 "names": "、".join(names[role] for role in stated_roles),
                 "sum": total,
                 "voted": row["voted"],
             }
-            yield Finding.of("ballots-channels", place, round=row["round"], **facts)
+            yield Finding.of("ballots-channels", place, round=row["round"], **message_args)
     proxies, holders, most = (row.get(role) for role in ("proxies", "holders", "most_held"))
     if proxies is not None and holders is not None and most is not None and proxies > holders * most:
         place = Place(resource.path, line, names["proxies"])
-        facts = {"proxies": proxies, "holders": holders, "most": most}
-        yield Finding.of("ballots-proxies", place, round=row["round"], **facts)
+        message_args = {"proxies": proxies, "holders": holders, "most": most}
+        yield Finding.of("ballots-proxies", place, round=row["round"], **message_args)
 
 
-def _votes(resource: Resource, check: Ballots, valid: Mapping[str, int]) -> Iterator[Finding]:
+def _vote_findings(resource: Resource, check: Ballots, valid: Mapping[str, int]) -> Iterator[Finding]:
     results = resource.parts[check.results]
     names = role_names(results)
     seats = {(row["round"], row["post"]): row["seats"] for row, _line in by_role(resource.parts[check.seats])}
@@ -170,22 +174,24 @@ def _votes(resource: Resource, check: Ballots, valid: Mapping[str, int]) -> Iter
         votes[race] = votes.get(race, 0) + row["votes"]
         elected[race] = elected.get(race, 0) + (row["outcome"] == check.elected)
         if row["round"] in valid:
-            yield from _answers(resource, results, row, line, valid[row["round"]])
+            yield from _candidate_vote_findings(resource, results, row, line, valid[row["round"]])
     for race, line in lines.items():
         place = Place(resource.path, line, names["votes"])
         if race not in seats or race[0] not in valid:
             part = check.seats if race not in seats else check.rounds
             yield Finding.of("ballots-reference", place, round=race[0], post=race[1], part=part)
             continue
-        facts = {"post": race[1], "seats": seats[race], "votes": votes[race], "valid": valid[race[0]]}
+        message_args = {"post": race[1], "seats": seats[race], "votes": votes[race], "valid": valid[race[0]]}
         if votes[race] > valid[race[0]] * seats[race]:
-            yield Finding.of("ballots-ceiling", place, **facts)
+            yield Finding.of("ballots-ceiling", place, **message_args)
         if elected[race] > seats[race]:
             place = Place(resource.path, line, names["outcome"])
-            yield Finding.of("ballots-seats", place, elected=elected[race], **facts)
+            yield Finding.of("ballots-seats", place, elected=elected[race], **message_args)
 
 
-def _answers(resource: Resource, results: Table, row: Row, line: int, valid: int) -> Iterator[Finding]:
+def _candidate_vote_findings(
+    resource: Resource, results: Table, row: Row, line: int, valid: int
+) -> Iterator[Finding]:
     """Check the votes for one candidate, and those against and withheld where they were counted too."""
     place = Place(resource.path, line, role_names(results)["votes"])
     if row["votes"] > valid:
@@ -197,7 +203,7 @@ def _answers(resource: Resource, results: Table, row: Row, line: int, valid: int
         yield Finding.of("ballots-answers", place, sum=total, valid=valid)
 
 
-def _roll(resource: Resource, rounds: Table, roll: Table) -> Iterator[Finding]:
+def _voter_roll_findings(resource: Resource, rounds: Table, roll: Table) -> Iterator[Finding]:
     """Check each group's roll against the last one, and their sum where all voters elect."""
     groups, names = by_role(roll), role_names(roll)
     for row, line in groups:
@@ -206,8 +212,12 @@ def _roll(resource: Resource, rounds: Table, roll: Table) -> Iterator[Finding]:
             continue
         place = Place(resource.path, line, names["count"])
         terms = f"{names['before']} {before} ＋ {names['added']} {added} － {names['removed']} {removed}"
-        facts = {"target": names["count"], "stated": row["count"], "computed": before + added - removed}
-        yield Finding.of("sums", place, terms=terms, **facts)
+        message_args = {
+            "target": names["count"],
+            "stated": row["count"],
+            "computed": before + added - removed,
+        }
+        yield Finding.of("sums", place, terms=terms, **message_args)
     counts = [row["count"] for row, _line in groups]
     first = next((row for row, _line in by_role(rounds)), None)
     mode = head_of(resource).get("mode") or EVERYBODY
@@ -215,5 +225,5 @@ def _roll(resource: Resource, rounds: Table, roll: Table) -> Iterator[Finding]:
         return
     if sum(counts) != first["registered"]:
         place = Place(resource.path, groups[0][1], names["count"])
-        facts = {"sum": sum(counts), "registered": first["registered"], "round": first["round"]}
-        yield Finding.of("ballots-roll", place, **facts)
+        message_args = {"sum": sum(counts), "registered": first["registered"], "round": first["round"]}
+        yield Finding.of("ballots-roll", place, **message_args)

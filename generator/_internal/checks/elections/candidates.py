@@ -1,4 +1,7 @@
-"""Checks an election's candidates and winners, its committees, and the dates of its announcements."""
+"""Checks an election's candidates and winners, its committees, and the dates of its announcements.
+
+Rows are keyed by the roles of their columns; ``told`` is the day on which the result was announced.
+"""
 
 from __future__ import annotations
 
@@ -74,12 +77,12 @@ class Contest(VoteCheck):
         races: dict[Race, list[tuple[Row, int]]] = {}
         for row, line in results:
             races.setdefault((row["round"], row["post"]), []).append((row, line))
-        yield from _candidates(resource, self, context, (results, day))
+        yield from _too_few_candidates(resource, self, context, (results, day))
         for race, entries in races.items():
             names = [row["round"] for row, _line in rounds]
             later = names[names.index(race[0]) + 1 :] if race[0] in names else []
-            again = {row["candidate"] for name in later for row, _line in races.get((name, race[1]), ())}
-            yield from _order(resource, self, context, (race, entries, day, again))
+            runs_again = {row["candidate"] for name in later for row, _line in races.get((name, race[1]), ())}
+            yield from _ranking_findings(resource, self, context, (race, entries, day, runs_again))
         yield from _runoff(resource, self, context, (races, rounds))
         yield from committee_findings(resource, self, context, (results, day))
         yield from procedure_findings(resource, self, context, rounds)
@@ -91,35 +94,35 @@ class Contest(VoteCheck):
         ]
 
 
-def _candidates(
-    resource: Resource, check: Contest, context: CheckContext, found: tuple[RoleRows, date]
+def _too_few_candidates(
+    resource: Resource, check: Contest, context: CheckContext, inputs: tuple[RoleRows, date]
 ) -> Iterator[Finding]:
     """Check 差额: more candidates than seats over all posts, unless the election has no nominations."""
-    rows, day = found
+    rows, day = inputs
     head = head_of(resource)
     if head.get("nomination") in check.without:
         return
-    stood = [(row, line) for row, line in rows if row["round"] == check.first]
-    named = [row for row, _line in stood if row.get("nominated") != ADDED_BY_VOTERS]
+    first_round = [(row, line) for row, line in rows if row["round"] == check.first]
+    nominated = [row for row, _line in first_round if row.get("nominated") != ADDED_BY_VOTERS]
     seats = sum(
         row["seats"] for row, _line in by_role(resource.parts[check.seats]) if row["round"] == check.first
     )
-    if not named or not seats or len(named) > seats:
+    if not nominated or not seats or len(nominated) > seats:
         return
     for article in in_force(context, "candidates", resource, day):
-        place = result_place(resource, check.results, stood[0][1], "candidate")
-        facts = {"candidates": len(named), "seats": seats, "basis": cited(article.citation)}
-        yield Finding.of("candidates-few", place, **facts)
+        place = result_place(resource, check.results, first_round[0][1], "candidate")
+        message_args = {"candidates": len(nominated), "seats": seats, "basis": cited(article.citation)}
+        yield Finding.of("candidates-few", place, **message_args)
 
 
-def _order(
+def _ranking_findings(
     resource: Resource,
     check: Contest,
     context: CheckContext,
-    found: tuple[Race, RoleRows, date, set[str]],
+    inputs: tuple[Race, RoleRows, date, set[str]],
 ) -> Iterator[Finding]:
     """Check that winners have the most votes, and that a candidate tied with the last winner runs again."""
-    race, entries, day, again = found
+    race, entries, day, runs_again = inputs
     won = [row["votes"] for row, _line in entries if row["outcome"] == check.elected]
     if not won:
         return
@@ -127,19 +130,22 @@ def _order(
         if row["outcome"] == check.elected or row["votes"] < min(won):
             continue
         place = result_place(resource, check.results, line, "votes")
-        facts = {"post": race[1], "votes": row["votes"], "least": min(won)}
+        message_args = {"post": race[1], "votes": row["votes"], "least": min(won)}
         if row["votes"] > min(won):
-            yield Finding.of("elected-not-top", place, **facts)
-        elif row["candidate"] not in again:
+            yield Finding.of("elected-not-top", place, **message_args)
+        elif row["candidate"] not in runs_again:
             basis = basis_of(context, "tie", resource, day)
-            yield Finding.of("elected-tie", place, basis=basis, **facts)
+            yield Finding.of("elected-tie", place, basis=basis, **message_args)
 
 
 def _runoff(
-    resource: Resource, check: Contest, context: CheckContext, found: tuple[Mapping[Race, RoleRows], RoleRows]
+    resource: Resource,
+    check: Contest,
+    context: CheckContext,
+    inputs: tuple[Mapping[Race, RoleRows], RoleRows],
 ) -> Iterator[Finding]:
     """Check 另行选举: the unelected candidates with the most votes run, within the province's time limit."""
-    races, rounds = found
+    races, rounds = inputs
     first, days = check.first, {row["round"]: row["date"] for row, _line in rounds}
     won = {
         (post, row["candidate"])
@@ -162,9 +168,9 @@ def _runoff(
             and candidate not in running
             and (post, candidate) not in won
         ]
-        strangers = [line for row, line in entries if row["candidate"] not in lost]
-        if passed_over or strangers:
-            line = strangers[0] if strangers else entries[0][1]
+        newcomers = [line for row, line in entries if row["candidate"] not in lost]
+        if passed_over or newcomers:
+            line = newcomers[0] if newcomers else entries[0][1]
             place = result_place(resource, check.results, line, "candidate")
             basis = basis_of(context, "again", resource, days[name])
             yield Finding.of("runoff-candidates", place, post=post, basis=basis)
@@ -182,23 +188,23 @@ def _runoff_in_time(
             most, days = article.number("most_days"), (row["date"] - start).days
             if days > most:
                 place = Place(resource.path, line, role_names(resource.parts[check.rounds])["date"])
-                facts = {"first": check.first, "second": row["round"], "days": days, "most": most}
-                yield Finding.of("gap-long", place, basis=article.citation, **facts)
+                message_args = {"first": check.first, "second": row["round"], "days": days, "most": most}
+                yield Finding.of("gap-long", place, basis=article.citation, **message_args)
 
 
 def committee_findings(
     resource: Resource, check: Contest, context: CheckContext, found: tuple[RoleRows, date]
 ) -> Iterator[Finding]:
     """Yield warnings about the committee elected and the committee that held the election."""
-    yield from _body(resource, check, context, found)
-    yield from _exits(resource, check, context, found)
+    yield from _composition_findings(resource, check, context, found)
+    yield from _withdrawal_findings(resource, check, context, found)
 
 
-def _body(
-    resource: Resource, check: Contest, context: CheckContext, found: tuple[RoleRows, date]
+def _composition_findings(
+    resource: Resource, check: Contest, context: CheckContext, inputs: tuple[RoleRows, date]
 ) -> Iterator[Finding]:
     """Check that a fully elected committee includes a woman and has the statutory minimum size."""
-    rows, day = found
+    rows, day = inputs
     head = head_of(resource)
     won = [(row, line) for row, line in rows if row["outcome"] == check.elected]
     if head.get("kind") != check.whole or not won:
@@ -206,16 +212,18 @@ def _body(
     place = result_place(resource, check.results, won[0][1], "outcome")
     for article in in_force(context, "size", resource, day) if head.get("seats") is not None else ():
         if len(won) < article.number("least"):
-            asked = asked_number(article.number("least"), 0, _("人"))
-            facts = {"part": check.elected, "size": len(won), "unit": _("人")}
-            yield Finding.of("members-number", place, asked=asked, basis=cited(article.citation), **facts)
+            requirement = asked_number(article.number("least"), 0, _("人"))
+            message_args = {"part": check.elected, "size": len(won), "unit": _("人")}
+            yield Finding.of(
+                "members-number", place, asked=requirement, basis=cited(article.citation), **message_args
+            )
     sexes = [row.get("sex") for row, _line in won]
     if None in sexes or check.woman in sexes:
         return
     for article in in_force(context, "women", resource, day):
-        facts = {"part": check.elected, "size": len(won), "held": 0, "words": check.woman}
+        message_args = {"part": check.elected, "size": len(won), "held": 0, "words": check.woman}
         basis = cited(article.citation)
-        yield Finding.of("members-include", place, asked=_("至少 1 人"), basis=basis, **facts)
+        yield Finding.of("members-include", place, asked=_("至少 1 人"), basis=basis, **message_args)
 
 
 def procedure_findings(
@@ -236,22 +244,24 @@ def procedure_findings(
     if voted and max(voted) < announced:
         for article in in_force(context, "result", resource, max(voted)):
             place = Place(resource.path, resource.table.line_of(0, names["told"]), names["told"])
-            facts = {"voted": max(voted), "told": announced, "basis": cited(article.citation)}
-            yield Finding.of("result-late", place, **facts)
+            message_args = {"voted": max(voted), "told": announced, "basis": cited(article.citation)}
+            yield Finding.of("result-late", place, **message_args)
     end, day = head.get("term_before"), rounds[0][0]["date"]
     if end is not None and day > end and head.get("extended") is None:
         for article in in_force(context, "term", resource, day):
             place = Place(resource.path, resource.table.line_of(0, names["term_before"]), names["extended"])
-            facts = {"reason": _("选举晚于{column} {end}").format(column=names["term_before"], end=end)}
+            message_args = {
+                "reason": _("选举晚于{column} {end}").format(column=names["term_before"], end=end)
+            }
             basis = cited(article.citation)
-            yield Finding.of("required-when", place, column=names["extended"], basis=basis, **facts)
+            yield Finding.of("required-when", place, column=names["extended"], basis=basis, **message_args)
 
 
-def _exits(
-    resource: Resource, check: Contest, context: CheckContext, found: tuple[RoleRows, date]
+def _withdrawal_findings(
+    resource: Resource, check: Contest, context: CheckContext, inputs: tuple[RoleRows, date]
 ) -> Iterator[Finding]:
     """Check that candidates left the election committee by the day on which the list was announced."""
-    rows, day = found
+    rows, day = inputs
     if not check.committee:
         return
     part_table = resource.parts[check.committee]

@@ -34,7 +34,7 @@ ARTICLES: Mapping[str, ByKind] = {
 
 
 def in_force(context: CheckContext, question: str, resource: Resource, day: date) -> tuple[Article, ...]:
-    """Return the articles on ``question`` that were in force in this village on ``day``."""
+    """Return the articles under the key ``question`` of ``ARTICLES`` that applied here on ``day``."""
     return context.statutes.in_force(ARTICLES[question].get(resource.village.kind, ()), day)
 
 

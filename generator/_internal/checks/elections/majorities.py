@@ -1,4 +1,7 @@
-"""Checks attendance and majorities against the statutes in force on the day of the vote."""
+"""Checks attendance and majorities against the statutes in force on the day of the vote.
+
+两个过半 is the double majority of an election: of turnout, and of the votes for a winner.
+"""
 
 from __future__ import annotations
 
@@ -80,9 +83,11 @@ def _turnout(resource: Resource, check: Majority, context: CheckContext) -> Iter
         for article in context.statutes.in_force(mode.turnout, row["date"]):
             if not reaches(article, row["voted"], row["registered"]):
                 place = Place(resource.path, line, role_names(rounds)["voted"])
-                facts = {key: row[key] for key in ("round", "voted", "registered")}
+                message_args = {key: row[key] for key in ("round", "voted", "registered")}
                 basis = cited(article.citation)
-                yield Finding.of("majority-turnout", place, share=share_words(article), basis=basis, **facts)
+                yield Finding.of(
+                    "majority-turnout", place, share=share_words(article), basis=basis, **message_args
+                )
 
 
 def _winners(resource: Resource, check: Majority, context: CheckContext) -> Iterator[Finding]:
@@ -95,15 +100,15 @@ def _winners(resource: Resource, check: Majority, context: CheckContext) -> Iter
         if mode is None or count is None or row["outcome"] != check.elected:
             continue
         if row["round"] == check.first:
-            keys, whole, asked = mode.elected, count["voted"], _("参加投票 {whole} 人的{share}")
+            keys, whole, template = mode.elected, count["voted"], _("参加投票 {whole} 人的{share}")
         else:
-            keys, whole, asked = mode.again, count["returned"], _("收回选票 {whole} 张的{share}")
+            keys, whole, template = mode.again, count["returned"], _("收回选票 {whole} 张的{share}")
         for article in context.statutes.in_force(keys, count["date"]):
             if not reaches(article, row["votes"], whole):
                 place = Place(resource.path, line, role_names(results)["votes"])
-                facts = {"votes": row["votes"], "basis": cited(article.citation)}
-                rule = asked.format(whole=whole, share=share_words(article))
-                yield Finding.of("majority-elected", place, rule=rule, **facts)
+                message_args = {"votes": row["votes"], "basis": cited(article.citation)}
+                rule = template.format(whole=whole, share=share_words(article))
+                yield Finding.of("majority-elected", place, rule=rule, **message_args)
 
 
 def _meetings(resource: Resource, check: Majority, context: CheckContext) -> Iterator[Finding]:
@@ -113,10 +118,10 @@ def _meetings(resource: Resource, check: Majority, context: CheckContext) -> Ite
         if row["present"] > row["members"]:
             place = Place(resource.path, line, names["present"])
             yield Finding.of("votes-exceed", place, present=row["present"], members=row["members"])
-        answers = row["yes"] + row["no"] + row["abstained"]
-        if answers != row["present"]:
+        votes_cast = row["yes"] + row["no"] + row["abstained"]
+        if votes_cast != row["present"]:
             place = Place(resource.path, line, names["yes"])
-            yield Finding.of("votes-split", place, sum=answers, present=row["present"])
+            yield Finding.of("votes-split", place, sum=votes_cast, present=row["present"])
         body = BODIES[row["body"]]
         yield from _attendance(resource, check, context, (votes, row, line))
         yield from _agreement(resource, body, context, (votes, row, line))
@@ -150,9 +155,11 @@ def _agreement(
         if not reaches(article, row["yes"], row[base]):
             place = Place(resource.path, line, names["yes"])
             whole = _("全体成员") if body.of_all else _("到会人员")
-            facts = {"of_name": names[base], "of": row[base], "yes": row["yes"], "whole": whole}
+            message_args = {"of_name": names[base], "of": row[base], "yes": row["yes"], "whole": whole}
             basis = cited(article.citation)
-            yield Finding.of("majority-passed", place, share=share_words(article), basis=basis, **facts)
+            yield Finding.of(
+                "majority-passed", place, share=share_words(article), basis=basis, **message_args
+            )
 
 
 def _size(
@@ -162,11 +169,13 @@ def _size(
     place = Place(resource.path, line, role_names(votes)["members"])
     for article in context.statutes.in_force(body.size, row["date"]):
         size, least, most = row["members"], article.number("least"), article.number("most")
-        facts = {"part": row["body"], "size": size, "unit": _("人"), "basis": cited(article.citation)}
+        message_args = {"part": row["body"], "size": size, "unit": _("人"), "basis": cited(article.citation)}
         if size < least or (most and size > most):
-            yield Finding.of("members-number", place, asked=asked_number(least, most, _("人")), **facts)
+            yield Finding.of(
+                "members-number", place, asked=asked_number(least, most, _("人")), **message_args
+            )
         if article.number("odd") and size % 2 == 0:
-            yield Finding.of("members-odd", place, **facts)
+            yield Finding.of("members-odd", place, **message_args)
 
 
 def _notice(
@@ -184,5 +193,5 @@ def _notice(
         least, days = article.number("days"), (row["date"] - notice_day).days
         if days < least:
             place = Place(resource.path, resource.table.line_of(0, check.notice), check.notice)
-            facts = {"first": check.notice, "second": row["body"], "days": days, "least": least}
-            yield Finding.of("gap-short", place, basis=article.citation, **facts)
+            message_args = {"first": check.notice, "second": row["body"], "days": days, "least": least}
+            yield Finding.of("gap-short", place, basis=article.citation, **message_args)

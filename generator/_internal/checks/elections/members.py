@@ -37,9 +37,11 @@ class Shares(Rule):
         ``at_least`` p/q holds when q × votes ≥ p × of, ``more_than`` when it is greater: integers only. The
         share appears in the rule itself with its ``basis`` (a body's own charter), or in its articles.
         """
-        asked = [(a.share, bool(a.number("strict")), a.citation) for a in rows.articles(self.articles)]
+        required_shares = [
+            (a.share, bool(a.number("strict")), a.citation) for a in rows.articles(self.articles)
+        ]
         for share, is_strict, basis in (
-            *asked,
+            *required_shares,
             (self.at_least, False, self.basis),
             (self.more_than, True, self.basis),
         ):
@@ -49,10 +51,15 @@ class Shares(Rule):
             for index, votes, members in rows.filled(self.votes, self.of):
                 margin = denominator * votes - numerator * members
                 if margin < 0 or (margin == 0 and is_strict):
-                    facts = {"votes_name": self.votes, "votes": votes, "of_name": self.of, "of": members}
+                    message_args = {
+                        "votes_name": self.votes,
+                        "votes": votes,
+                        "of_name": self.of,
+                        "of": members,
+                    }
                     code = "share-exceeded" if is_strict else "share-reached"
                     yield Finding.of(
-                        code, rows.place(index, self.votes), share=share, basis=cited(basis), **facts
+                        code, rows.place(index, self.votes), share=share, basis=cited(basis), **message_args
                     )
 
 
@@ -83,7 +90,7 @@ class Sizes(Rule):
         for size, place in self._sizes(rows):
             for article in rows.articles(self.articles):
                 least, most = article.number("least"), article.number("most")
-                facts = {"part": name, "size": size, "basis": cited(article.citation), "unit": unit}
+                message_args = {"part": name, "size": size, "basis": cited(article.citation), "unit": unit}
                 if size < least or (most and size > most):
                     # In a list that is too long, point at the first surplus row.
                     at = (
@@ -91,9 +98,11 @@ class Sizes(Rule):
                         if self.number or size < least
                         else replace(place, line=rows.table.lines[rows.indexes[most]])
                     )
-                    yield Finding.of("members-number", at, asked=asked_number(least, most, unit), **facts)
+                    yield Finding.of(
+                        "members-number", at, asked=asked_number(least, most, unit), **message_args
+                    )
                 if article.number("odd") and size % 2 == 0:
-                    yield Finding.of("members-odd", place, **facts)
+                    yield Finding.of("members-odd", place, **message_args)
 
     def _sizes(self, rows: Rows) -> list[tuple[int, Place]]:
         if self.number:
@@ -138,13 +147,17 @@ class Includes(Rule):
         cells = [rows.table.column(self.column)[index] for index in rows.indexes]
         if not cells or None in cells:
             return
-        held = sum(cell in self.words for cell in cells)
+        matching = sum(cell in self.words for cell in cells)
         for article in rows.articles(self.articles):
             numerator, denominator = map(int, (article.share or f"1/{len(cells)}").split("/"))
-            if denominator * held < numerator * len(cells):
-                facts = {"part": self.rows_title(rows.resource.item.title), "size": len(cells), "held": held}
-                facts |= {"words": "、".join(self.words), "basis": cited(article.citation)}
+            if denominator * matching < numerator * len(cells):
+                message_args = {
+                    "part": self.rows_title(rows.resource.item.title),
+                    "size": len(cells),
+                    "held": matching,
+                }
+                message_args |= {"words": "、".join(self.words), "basis": cited(article.citation)}
                 least = _("达到 {share}").format(share=article.share) if article.share else _("有 1 人以上")
                 yield Finding.of(
-                    "members-include", rows.place(rows.indexes[0], self.column), asked=least, **facts
+                    "members-include", rows.place(rows.indexes[0], self.column), asked=least, **message_args
                 )

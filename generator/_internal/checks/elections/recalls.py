@@ -1,4 +1,7 @@
-"""Checks that a recall had enough petitioners, and that its votes support its result."""
+"""Checks that a recall had enough petitioners, and that its votes support its result.
+
+Rows are keyed by the roles of their columns; ``asked`` is the day of the petition.
+"""
 
 from __future__ import annotations
 
@@ -58,24 +61,28 @@ class Recall(VoteCheck):
             for article in in_force(articles["signed"], row["asked"]):
                 if not reaches(article, row["signers"], row["eligible"]):
                     place = Place(resource.path, line, names["signers"])
-                    facts = {key: row[key] for key in ("by", "signers", "eligible")}
+                    message_args = {key: row[key] for key in ("by", "signers", "eligible")}
                     share, basis = share_words(article), cited(article.citation)
-                    yield Finding.of("petition-few", place, share=share, basis=basis, **facts)
+                    yield Finding.of("petition-few", place, share=share, basis=basis, **message_args)
             is_valid = True
             for article in in_force(articles["turnout"], row["date"]):
                 if not reaches(article, row["voted"], row["registered"]):
                     is_valid = False
                     place = Place(resource.path, line, names["voted"])
-                    facts = {"voted": row["voted"], "registered": row["registered"], "round": self.part}
+                    message_args = {
+                        "voted": row["voted"],
+                        "registered": row["registered"],
+                        "round": self.part,
+                    }
                     share, basis = share_words(article), cited(article.citation)
-                    yield Finding.of("majority-turnout", place, share=share, basis=basis, **facts)
+                    yield Finding.of("majority-turnout", place, share=share, basis=basis, **message_args)
             for article in in_force(articles["passed"], row["date"]):
-                agreed, passed = reaches(article, row["yes"], row["voted"]), row["outcome"] == self.passed
-                if passed != agreed and (passed or is_valid):
+                agreed, is_carried = reaches(article, row["yes"], row["voted"]), row["outcome"] == self.passed
+                if is_carried != agreed and (is_carried or is_valid):
                     place = Place(resource.path, line, names["outcome"])
-                    facts = {key: row[key] for key in ("voted", "yes", "outcome")}
+                    message_args = {key: row[key] for key in ("voted", "yes", "outcome")}
                     share, basis = share_words(article), cited(article.citation)
-                    yield Finding.of("recall-result", place, share=share, basis=basis, **facts)
+                    yield Finding.of("recall-result", place, share=share, basis=basis, **message_args)
 
     def articles_on(self, kind: str, petitioners: str) -> dict[str, tuple[str, ...]]:
         """Return the articles on a recall in a village of ``kind``: signed, turnout and passed."""

@@ -50,13 +50,18 @@ class SameTerm(CrossRule):
         # A day is in the last term begun by then or, if that term has ended, in the longest-lasting one.
         longest = list(accumulate(terms, _longer))
         for index, start, end in rows.filled(self.from_, self.to):
-            held = _term_of(start, terms, longest)
-            if held is None or held[1] == end:
+            containing_term = _term_of(start, terms, longest)
+            if containing_term is None or containing_term[1] == end:
                 continue
             for article in rows.articles(self.articles, start):
-                facts = {"column": self.to, "end": end, "item": held[2], "other_end": held[1]}
+                message_args = {
+                    "column": self.to,
+                    "end": end,
+                    "item": containing_term[2],
+                    "other_end": containing_term[1],
+                }
                 yield Finding.of(
-                    "term-differs", rows.place(index, self.to), basis=cited(article.citation), **facts
+                    "term-differs", rows.place(index, self.to), basis=cited(article.citation), **message_args
                 )
 
 
@@ -69,8 +74,8 @@ def _term_of(day: date, terms: Sequence[Term], longest: Sequence[Term]) -> Term 
     begun = bisect_right(terms, day, key=lambda term: max(term[0], _FIRST) - _EARLY_START)
     if not begun:
         return None
-    held = terms[begun - 1] if terms[begun - 1][1] >= day else longest[begun - 1]
-    return held if held[1] >= day else None
+    containing_term = terms[begun - 1] if terms[begun - 1][1] >= day else longest[begun - 1]
+    return containing_term if containing_term[1] >= day else None
 
 
 @dataclass(frozen=True)
@@ -108,12 +113,12 @@ class Ahead(CrossRule):
                     continue
                 place = rows.place(index, self.column)
                 if between >= 0:
-                    facts = {"first": self.column, "second": self.other, "least": least}
-                    yield Finding.of("gap-short", place, days=between, basis=article.citation, **facts)
+                    message_args = {"first": self.column, "second": self.other, "least": least}
+                    yield Finding.of("gap-short", place, days=between, basis=article.citation, **message_args)
                 else:
-                    facts = {"column": self.column, "date": step_day, "other": self.other}
-                    facts |= {"item": self.other_title(rows), "other_date": other}
-                    yield Finding.of("too-late", place, basis=cited(article.citation), **facts)
+                    message_args = {"column": self.column, "date": step_day, "other": self.other}
+                    message_args |= {"item": self.other_title(rows), "other_date": other}
+                    yield Finding.of("too-late", place, basis=cited(article.citation), **message_args)
 
     def _other_days(self, rows: Rows) -> dict[date, date]:
         """Return each date of the other step, with the day from which the rule no longer applies to it."""
@@ -146,11 +151,11 @@ class EachFor(Rule):
             for article in rows.articles(self.articles) if number else ():
                 least, most = article.number("least"), article.number("most")
                 if base < least * number or base > most * number:
-                    facts = {
+                    message_args = {
                         "number_name": self.number,
                         "number": number,
                         "base_name": self.base,
                         "base": base,
                     }
-                    facts |= {"least": least, "most": most, "basis": cited(article.citation)}
-                    yield Finding.of("each-for", rows.place(index, self.number), **facts)
+                    message_args |= {"least": least, "most": most, "basis": cited(article.citation)}
+                    yield Finding.of("each-for", rows.place(index, self.number), **message_args)

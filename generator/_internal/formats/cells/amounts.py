@@ -21,7 +21,7 @@ _SPACED = re.compile(r"[0-9]\s+[0-9]")
 EXPONENT = re.compile(r"[0-9](?:\.[0-9]+)?[Ee]\+?[0-9]+")
 _WHOLE_EXPONENT = re.compile(r"[-+]?[0-9](?:\.[0-9]+)?[Ee][-+]?[0-9]{1,2}")
 # From here on a spreadsheet shows any number with an exponent, and cuts its digits to fit the cell.
-_SHOWN_CUT = 10**11
+_EXPONENT_DISPLAY_FROM = 10**11
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,10 +41,10 @@ def read_amount(text: str) -> Amount | None:
     """Return the amount that ``text`` states, or None when it states none."""
     if _SPACED.search(text):
         return None
-    words = normalise_label(text)
-    if _WHOLE_EXPONENT.fullmatch(words):
-        return _with_exponent(words)
-    match = _AMOUNT.fullmatch(words)
+    normalised = normalise_label(text)
+    if _WHOLE_EXPONENT.fullmatch(normalised):
+        return _with_exponent(normalised)
+    match = _AMOUNT.fullmatch(normalised)
     if match is None or bool(match["open"]) != bool(match["close"]) or match["unit"] not in _UNITS:
         return None
     signs = [match[name] for name in ("open", "minus", "minus2") if match[name]]
@@ -56,18 +56,18 @@ def read_amount(text: str) -> Amount | None:
     return Amount(-number if signs and signs != ["+"] else number, f"{match['unit']}元" if has_unit else "")
 
 
-def _with_exponent(words: str) -> Amount | None:
+def _with_exponent(normalised: str) -> Amount | None:
     """Return the amount 4.362781E+04, which has all its digits down to the fen; 4.36E+04 has lost some."""
-    number = Decimal(words)
-    is_whole = int(number.as_tuple().exponent) <= -2 and abs(number) < _SHOWN_CUT
-    return Amount(number) if is_whole or not number else None
+    number = Decimal(normalised)
+    has_all_digits = int(number.as_tuple().exponent) <= -2 and abs(number) < _EXPONENT_DISPLAY_FROM
+    return Amount(number) if has_all_digits or not number else None
 
 
 def is_cut_short(text: str) -> bool:
     """Return whether a text is an amount such as 4.36E+04, whose last digits may be lost."""
-    words = normalise_label(text)
-    is_amount = _WHOLE_EXPONENT.fullmatch(words) and abs(Decimal(words)) < _SHOWN_CUT
-    return bool(is_amount) and _with_exponent(words) is None
+    normalised = normalise_label(text)
+    is_amount = _WHOLE_EXPONENT.fullmatch(normalised) and abs(Decimal(normalised)) < _EXPONENT_DISPLAY_FROM
+    return bool(is_amount) and _with_exponent(normalised) is None
 
 
 def is_nothing(text: str) -> bool:

@@ -38,17 +38,17 @@ from generator._internal.messages import _
 from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
 
-_LONG = lazy_regex(r"[0-9]{15}0+")
-_LEAST_LONG = 16
+_TRUNCATED_NUMBER = lazy_regex(r"[0-9]{15}0+")
+_MIN_TRUNCATED_LENGTH = 16
 _TOTALS = ("合计", "小计", "总计", "其中")
-_DAYS_NAMED = lazy_regex("日|期|时间|年月|起止")
+_DATE_HEADING = lazy_regex("日|期|时间|年月|起止")
 _SERIAL = lazy_regex(r"[2-7][0-9]{4}")
 _DAY_LIKE = lazy_regex(r"[12][0-9]{3}-[01][0-9]")
 _DIGITS = lazy_regex(r"[0-9][0-9.,]*")
-_SPREAD = lazy_regex(r"(?<=[\u3400-\u9fff\uf900-\ufaff])\s+(?=[\u3400-\u9fff\uf900-\ufaff])")
+_SPACE_BETWEEN_HAN = lazy_regex(r"(?<=[\u3400-\u9fff\uf900-\ufaff])\s+(?=[\u3400-\u9fff\uf900-\ufaff])")
 _YEAR = lazy_regex(r"[12][0-9]{3}年")
 # A spreadsheet that takes 2024.10 for a number shows 2024.1.
-_FIRST_OR_TENTH = lazy_regex(r"[12][0-9]{3}\.1")
+_JANUARY_OR_OCTOBER = lazy_regex(r"[12][0-9]{3}\.1")
 # An integer column whose minimum is at least this holds years.
 _FIRST_YEAR = 1900
 _ONE = Decimal(1)
@@ -56,7 +56,7 @@ _ONE = Decimal(1)
 
 @dataclass(frozen=True, slots=True)
 class CellProblem:
-    """Why a cell could not be read: the code of the finding, and the facts for its wording.
+    """Why a cell could not be read: the code of the finding, and the values for its message (``facts``).
 
     ``value`` is the cell's content, which must be redacted before it is shown.
     """
@@ -99,8 +99,8 @@ def read_cell(cell: Cell, column: Field, options: ParseOptions, factor: Decimal 
             return CellProblem("sheet-number-lost")
     if cell.kind is Kind.TEXT and not (column.is_numeric and _is_signed_or_scaled(cell.text)):
         if FORMULA.match(cell.text):
-            facts = {"start": cell.text[0].strip() or "Tab"}
-            return CellProblem("cell-formula", facts=facts)
+            message_args = {"start": cell.text[0].strip() or "Tab"}
+            return CellProblem("cell-formula", facts=message_args)
         if column.is_numeric and is_cut_short(cell.text):
             return CellProblem("sheet-exponent", cell.text)
         if is_lost(cell.text):
@@ -110,24 +110,26 @@ def read_cell(cell: Cell, column: Field, options: ParseOptions, factor: Decimal 
             return CellProblem(damage.refusal, cell.text)
         if cell.stored is not None and not cell.text:
             return CellProblem("sheet-number-unseen")
-    answer = _READERS[column.type](cell, column, options, factor)
-    unseen = UNSEEN.search(cell.text) if isinstance(answer, CellProblem) else None
-    if unseen is None:
-        return answer
-    return CellProblem("cell-unseen", facts={"character": f"U+{ord(unseen[0]):04X}"})
+    result = _READERS[column.type](cell, column, options, factor)
+    invisible = UNSEEN.search(cell.text) if isinstance(result, CellProblem) else None
+    if invisible is None:
+        return result
+    return CellProblem("cell-unseen", facts={"character": f"U+{ord(invisible[0]):04X}"})
 
 
 def _is_signed_or_scaled(text: str) -> bool:
     """Return whether a text that looks like a formula or a cut number is an amount: +6000.00, 1.2345E+02."""
     words = normalise_label(text)
     looks_odd = words.startswith("+") or EXPONENT.fullmatch(words)
-    return bool(looks_odd) and not _LONG.search(words) and read_amount(text) is not None
+    return bool(looks_odd) and not _TRUNCATED_NUMBER.search(words) and read_amount(text) is not None
 
 
 def is_lost(text: str) -> bool:
     """Return whether a text is a number that a spreadsheet has cut to 15 digits."""
     words = normalise_label(text)
-    return bool(EXPONENT.fullmatch(words)) or (len(words) >= _LEAST_LONG and bool(_LONG.fullmatch(words)))
+    return bool(EXPONENT.fullmatch(words)) or (
+        len(words) >= _MIN_TRUNCATED_LENGTH and bool(_TRUNCATED_NUMBER.fullmatch(words))
+    )
 
 
 def _read_number(cell: Cell, column: Field, options: ParseOptions, factor: Decimal | None) -> Answer:
@@ -138,7 +140,7 @@ def _read_number(cell: Cell, column: Field, options: ParseOptions, factor: Decim
         return CellProblem("sheet-amount", cell.text)
     if number is None:
         if is_nothing(cell.text):
-            return _nothing(column)
+            return _zero_or_empty(column)
         written_out = cell.exact or cell.text
         # When the schema sets no unit, another column or the heading states it.
         unit = "" if is_money(column) else normalise_label(column.unit) or measure_in(written_out)
@@ -151,8 +153,8 @@ def _read_number(cell: Cell, column: Field, options: ParseOptions, factor: Decim
             return _not_a_number(cell, column)
         expected = _expected_factor(cell, options, factor)
         if amount.has_unit and expected is not None and money_factor(amount.unit) != expected:
-            facts = {"unit": amount.unit, "expected": unit_called(expected)}
-            return CellProblem("sheet-cell-unit", cell.text, facts)
+            message_args = {"unit": amount.unit, "expected": unit_called(expected)}
+            return CellProblem("sheet-cell-unit", cell.text, message_args)
         number, has_unit = amount.number, has_unit or amount.has_unit
     scale = _ONE
     if is_money(column) and not has_unit:
@@ -162,25 +164,25 @@ def _read_number(cell: Cell, column: Field, options: ParseOptions, factor: Decim
         return CellProblem("sheet-shown-otherwise", cell.text)
     if options.keeps_plain and scale == 1 and is_plain_decimal(cell.text.strip()):
         return cell.text.strip()
-    answer = written(number * scale, column)
-    if answer is None and cell.is_rounded:
-        answer = _as_shown(cell, number * scale, scale, column)
-    if answer is None:
+    result = written(number * scale, column)
+    if result is None and cell.is_rounded:
+        result = _as_displayed(cell, number * scale, scale, column)
+    if result is None:
         step = _ONE if column.type == "integer" else column.step
         return CellProblem("sheet-decimals", cell.text, {"step": step})
-    return answer
+    return result
 
 
-def _as_shown(cell: Cell, number: Decimal, scale: Decimal, column: Field) -> str | None:
+def _as_displayed(cell: Cell, number: Decimal, scale: Decimal, column: Field) -> str | None:
     """Return a number that is finer than its column as the cell shows it, if that is to the column's step.
 
     面积×标准 is 607.0035 and shown as 607.00, which is what was posted and paid.
     """
     step = _ONE if column.type == "integer" else column.step
-    shown = read_amount(cell.text)
-    if step is None or shown is None or abs(shown.number * scale - number) * 2 > step:
+    displayed = read_amount(cell.text)
+    if step is None or displayed is None or abs(displayed.number * scale - number) * 2 > step:
         return None
-    return written(shown.number * scale, column)
+    return written(displayed.number * scale, column)
 
 
 def _year_in(cell: Cell, column: Field) -> str:
@@ -214,7 +216,7 @@ def _not_a_number(cell: Cell, column: Field) -> CellProblem:
     return CellProblem("sheet-cell-unit", cell.text, {"unit": unit, "expected": column.unit or _("数字")})
 
 
-def _nothing(column: Field) -> str:
+def _zero_or_empty(column: Field) -> str:
     """Return the cell for 「无」: zero in a required column, else empty."""
     zero = written(Decimal(0), column)
     return zero if column.is_required and zero is not None else ""
@@ -223,8 +225,10 @@ def _nothing(column: Field) -> str:
 def _read_date(cell: Cell, column: Field, options: ParseOptions, factor: Decimal | None) -> Answer:
     if cell.day is not None:
         if cell.is_rounded and options.year is not None and options.year != cell.day.year:
-            shown = _("{month}月{day}日").format(month=cell.day.month, day=cell.day.day)
-            return CellProblem("sheet-year-unseen", shown, {"year": cell.day.year, "stated": options.year})
+            displayed = _("{month}月{day}日").format(month=cell.day.month, day=cell.day.day)
+            return CellProblem(
+                "sheet-year-unseen", displayed, {"year": cell.day.year, "stated": options.year}
+            )
         return cell.day.isoformat()
     try:
         if cell.number is not None:
@@ -253,13 +257,13 @@ def _read_text(cell: Cell, column: Field, options: ParseOptions, factor: Decimal
     if normalise_label(text) in _TOTALS:
         text = normalise_label(text)  # 合 计 is spread only to look well
     if column.role in ("person", "group"):
-        text = _SPREAD.sub("", text)  # so is 王 五
+        text = _SPACE_BETWEEN_HAN.sub("", text)  # so is 王 五
     if "enum" in column.constraints:
         return _read_enum(text, column, options)
     pattern = str(column.constraints.get("pattern", ""))
     if pattern and not re.fullmatch(pattern, text):
-        text = _fitted(cell, text, column, pattern)
-        if cell.kind is Kind.NUMBER and _FIRST_OR_TENTH.fullmatch(cell.text) and text != cell.text:
+        text = _fit_to_pattern(cell, text, column, pattern)
+        if cell.kind is Kind.NUMBER and _JANUARY_OR_OCTOBER.fullmatch(cell.text) and text != cell.text:
             return CellProblem("sheet-month-unsure", cell.text, {"year": cell.text[:4]})
     is_right = re.fullmatch(pattern, text) if pattern else _holds_dates(column)
     if cell.kind is Kind.DAY and not is_right:
@@ -269,11 +273,11 @@ def _read_text(cell: Cell, column: Field, options: ParseOptions, factor: Decimal
 
 def _holds_dates(column: Field) -> bool:
     """Return whether a text column holds dates; in other columns a date is a converted code like 3-5."""
-    is_named = _DAYS_NAMED.search(column.name) or _DAY_LIKE.search(column.example)
+    is_named = _DATE_HEADING.search(column.name) or _DAY_LIKE.search(column.example)
     return bool(is_named) and not holds_numbers(column)
 
 
-def _fitted(cell: Cell, text: str, column: Field, pattern: str) -> str:
+def _fit_to_pattern(cell: Cell, text: str, column: Field, pattern: str) -> str:
     """Return the text in the form that its pattern asks for, where only the form differs."""
     # A spreadsheet turns 2026-01 into the first of the month; any other day came from a code like 1-15.
     is_month = cell.day is not None and (cell.day.day == 1 or not holds_numbers(column))
@@ -301,10 +305,10 @@ def _read_enum(text: str, column: Field, options: ParseOptions) -> Answer:
         return str(alike[0])
     if column.role == "category":
         # 慰问费 is not an allowed category, but can mean only one.
-        meant = {word for part, word in options.suggested.items() if part in words}
-        # 工资 does not say whose, and 工资福利 is no welfare: the cell stays empty, and the summary is asked.
-        if "" in meant or len(meant) == 1:
-            return min(meant)
+        categories = {word for part, word in options.suggested.items() if part in words}
+        # 工资 does not say whose, and 工资福利 is no welfare: the cell stays empty, and the summary decides.
+        if "" in categories or len(categories) == 1:
+            return min(categories)
     if column.role == "entity":
         # 青石村股份经济合作社 is the village's collective.
         spellings = [(part, word) for (name, part), word in options.spellings.items() if name == column.name]

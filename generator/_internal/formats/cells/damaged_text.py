@@ -11,7 +11,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _HAN = "\u3400-\u4dbf\u4e00-\u9fff"
 # The replacement character and the private-use characters.
-_SIGNS = "\ufffd\ue000-\uf8ff\U000f0000-\U0010fffd"
+_LOST_CHARS = "\ufffd\ue000-\uf8ff\U000f0000-\U0010fffd"
 # Replacement characters and uninitialised memory, decoded as GBK.
 _RUBBISH = "锟斤拷|烫烫烫|屯屯屯"
 _QUESTION_WORD = lazy_regex(
@@ -59,22 +59,23 @@ def _chinese_taken_for_gbk() -> str:
     return "".join(sorted({pair.decode("gbk", "ignore") for pair in pairs} - {""}))
 
 
+# The prefilter for ``has_lost_characters``.
 TRACE = (
-    rf"[{_SIGNS}]|{_RUBBISH}|[{_HAN}]\?|\?[{_HAN}]|^\?+$"
+    rf"[{_LOST_CHARS}]|{_RUBBISH}|[{_HAN}]\?|\?[{_HAN}]|^\?+$"
     rf"|[{_chinese_taken_for_gbk()}][{_HAN}]{{2}}|[\u00c0-\u00ff][\u0080-\u00ff\u0152-\u2122]"
 )
-_CERTAIN = lazy_regex(rf"[{_SIGNS}]|{_RUBBISH}")
-_FOREIGN = lazy_regex(r"[^\x00-\x7f]{3,}")
+_CERTAIN = lazy_regex(rf"[{_LOST_CHARS}]|{_RUBBISH}")
+_NON_ASCII_RUN = lazy_regex(r"[^\x00-\x7f]{3,}")
 # Pairs of the wrongly assumed encoding and the real encoding.
-_MISTAKEN = (("gbk", "utf-8"), ("cp1252", "utf-8"), ("latin-1", "utf-8"), ("latin-1", "gbk"))
+_ENCODING_MIXUPS = (("gbk", "utf-8"), ("cp1252", "utf-8"), ("latin-1", "utf-8"), ("latin-1", "gbk"))
 
 
 def has_lost_characters(text: str) -> bool:
     """Return whether ``text`` has lost a character: 田?, 搴忓彿, 锟斤拷 or a private-use character."""
-    return bool(_CERTAIN.search(text)) or _has_stand_in(text) or _is_mojibake(text)
+    return bool(_CERTAIN.search(text)) or _has_substituted_question_mark(text) or _is_mojibake(text)
 
 
-def _has_stand_in(text: str) -> bool:
+def _has_substituted_question_mark(text: str) -> bool:
     """Return whether a ? stands for a character that was lost, and not at the end of a question."""
     if text and not text.strip("?"):
         return True
@@ -87,16 +88,16 @@ def _has_stand_in(text: str) -> bool:
 
 def _is_mojibake(text: str) -> bool:
     """Return whether a part of ``text`` is Chinese once it is read in the encoding it was written in."""
-    for match in _FOREIGN.finditer(text):
-        for taken_for, actual in _MISTAKEN:
+    for match in _NON_ASCII_RUN.finditer(text):
+        for taken_for, actual in _ENCODING_MIXUPS:
             try:
                 content = match[0].encode(taken_for)
             except UnicodeEncodeError:
                 continue
-            meant = content.decode(actual, "ignore")
+            decoded = content.decode(actual, "ignore")
             # The last character may have lost its end.
-            is_whole = len(meant.encode(actual)) >= max(4, len(content) - 2)
-            if is_whole and re.fullmatch(f"[{_HAN}\u3000-\u303f\uff00-\uffef]+", meant):
+            is_whole = len(decoded.encode(actual)) >= max(4, len(content) - 2)
+            if is_whole and re.fullmatch(f"[{_HAN}\u3000-\u303f\uff00-\uffef]+", decoded):
                 return True
     return False
 
@@ -126,7 +127,7 @@ _ERROR = r"#(?:N/A|REF!|VALUE!|DIV/0!|NAME\?|NUM!|NULL!|SPILL!|CALC!)"
 _NARROW = "###+"
 # A spreadsheet keeps 15 digits of a number, and shows a long one with an exponent.
 _CUT_NUMBER = r"[0-9](?:\.[0-9]+)?E\+[0-9]{2}|[0-9]{15}0+"
-_OF_DAYS = lazy_regex("日|期|时间|年月|月份|起止")
+_DATE_HEADING = lazy_regex("日|期|时间|年月|月份|起止")
 _NUMBERED = lazy_regex(r"(?:号|编码|代码|批次|行次|门牌|地块)$")
 _NUMBER_LIKE = lazy_regex(r"[^\W\d_]{0,3}[-A-Z0-9]*[0-9]")
 
@@ -134,10 +135,10 @@ _NUMBER_LIKE = lazy_regex(r"[^\W\d_]{0,3}[-A-Z0-9]*[0-9]")
 def holds_numbers(field: Field) -> bool:
     """Return whether a column of text holds numbers of vouchers, plots or houses, as 3-1 or 记-001."""
     is_numbered = _NUMBERED.search(field.name) or _NUMBER_LIKE.fullmatch(field.example)
-    return bool(is_numbered) and _OF_DAYS.search(field.name) is None
+    return bool(is_numbered) and _DATE_HEADING.search(field.name) is None
 
 
-def _is_turned_date(text: str, field: Field) -> bool:
+def _is_code_turned_into_date(text: str, field: Field) -> bool:
     return field.type == "string" and holds_numbers(field) and re.fullmatch(_DAY, text) is not None
 
 
@@ -158,7 +159,7 @@ def _has_lost_characters(text: str, field: Field) -> bool:
 
 
 RULES: tuple[DamageRule, ...] = (
-    DamageRule("cell-turned-date", "sheet-turned-date", rf"^(?:{_DAY})$", _is_turned_date),
+    DamageRule("cell-turned-date", "sheet-turned-date", rf"^(?:{_DAY})$", _is_code_turned_into_date),
     DamageRule("cell-formula-error", "sheet-formula-error", rf"^{_ERROR}$", _is_error),
     DamageRule("cell-narrow", "sheet-narrow", rf"^{_NARROW}$", _is_too_narrow),
     DamageRule("cell-number-cut", "sheet-number-lost", rf"^(?:{_CUT_NUMBER})$", _is_cut_number),

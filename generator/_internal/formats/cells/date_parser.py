@@ -11,7 +11,7 @@ from generator._internal.formats.cells.damaged_text import without_unseen
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.system.lazy_regex import lazy_regex
 
-# What a clerk's hand puts behind a date, as behind a sentence.
+# Full stops that clerks type after a date.
 STOPS = ".。"
 _FULL = lazy_regex(r"([12][0-9]{3})(?:年([0-9]{1,2})月([0-9]{1,2})[日号]?|([./-])([0-9]{1,2})\4([0-9]{1,2}))")
 _PACKED = lazy_regex(r"([12][0-9]{3})([01][0-9])([0-3][0-9])")
@@ -28,7 +28,7 @@ _TIME = lazy_regex(
     rf"(?:(?:凌晨|早上|上午|中午|下午|傍晚|晚上|[AP]M)\s*)?(?:{_CLOCK})(?:\s*[AP]M|\+08:?00)?)?$",
     re.IGNORECASE,
 )
-_TORN = lazy_regex(r"[0-9]\s+[0-9]")
+_SPACE_BETWEEN_DIGITS = lazy_regex(r"[0-9]\s+[0-9]")
 _THREE_PARTS = lazy_regex(r"[12][0-9]{3}\s+[0-9]{2}\s+[0-9]{2}")
 # 20261012093000, as banks write a day and its time.
 _PACKED_TIME = lazy_regex(
@@ -54,7 +54,7 @@ def read_day(text: str, year: int | None) -> date:
     The time of day and the day of the week may follow it.
     """
     words = _without_time(text)
-    if _TORN.search(words) and not _THREE_PARTS.fullmatch(words):
+    if _SPACE_BETWEEN_DIGITS.search(words) and not _THREE_PARTS.fullmatch(words):
         # 2026-10-1 2 may be the 1st or the 12th.
         raise ValueError
     words = normalise_label(words)
@@ -77,14 +77,14 @@ def _without_time(text: str) -> str:
     if packed is not None:
         return packed[1]
     text = _TIME.sub("", text, count=1)
-    written = _CHINESE_DAY.fullmatch(normalise_label(text))
-    if written is None:
+    chinese_date = _CHINESE_DAY.fullmatch(normalise_label(text))
+    if chinese_date is None:
         return text
-    year = f"{written[1].translate(_DIGITS)}年" if written[1] else ""
-    return f"{year}{_in_figures(written[2])}月{_in_figures(written[3])}日"
+    year = f"{chinese_date[1].translate(_DIGITS)}年" if chinese_date[1] else ""
+    return f"{year}{_numeral_value(chinese_date[2])}月{_numeral_value(chinese_date[3])}日"
 
 
-def _in_figures(words: str) -> int:
+def _numeral_value(words: str) -> int:
     """Return the number from 1 to 39 that 十二, 二十 or 廿一 is."""
     words = words.replace("廿", "二十").replace("卅", "三十")
     tens, ten, ones = words.rpartition("十")

@@ -16,9 +16,9 @@ from generator._internal.formats.cells.number_format import ShownNumber, hides_y
 EXACT_DIGITS = 15
 _TOO_LONG = Decimal(10) ** EXACT_DIGITS
 # Symbols that a format may add to an amount without changing its value.
-_MARKS = re.compile(r"[\s+¥￥]|RMB|CNY|人民币")
+_NEUTRAL_SYMBOLS = re.compile(r"[\s+¥￥]|RMB|CNY|人民币")
 # Words or punctuation among the digits (3角5分, 0123-4567) turn a number into text.
-_PARTED = re.compile(r"[^0-9., /〇零一二三四五六七八九十百千万亿壹贰叁肆伍陆柒捌玖拾佰仟]")
+_NON_NUMERAL = re.compile(r"[^0-9., /〇零一二三四五六七八九十百千万亿壹贰叁肆伍陆柒捌玖拾佰仟]")
 CELL_NAME = re.compile(r"([A-Z]{1,3})([1-9][0-9]{0,6})")
 _MINUS = re.compile(r"[-−(（)）]")
 XML_LIMIT = 128 * 1024 * 1024
@@ -116,7 +116,7 @@ class Grid:
     into such columns. ``seen`` cells were read by OCR and not retyped since. ``widths`` holds the real length
     of each row of a text file, and is empty for a workbook. ``formulas`` are in A1 notation without "=";
     in an .xls their text is "". ``red`` cells are shown in red, by their font or their number format.
-    ``typed`` cells were changed at the desk, ``indented`` cells have a style that moves their text right.
+    ``typed`` cells were edited by the clerk, ``indented`` cells have a style that moves their text right.
     """
 
     name: str
@@ -248,12 +248,12 @@ def shown_cell(number: Decimal, shown: ShownNumber) -> Cell:
         if number:
             return Cell(Kind.TEXT, text, stored=number)
         return Cell(Kind.NUMBER if text else Kind.BLANK, text, number=number)
-    if _PARTED.search(shown.digits):
+    if _NON_NUMERAL.search(shown.digits):
         return Cell(Kind.TEXT, text, stored=number)
     scaled = abs(number * shown.scale)
     digits = f"{scaled.normalize():f}"
     is_rounded = _is_decimal(shown.digits) and Decimal(shown.digits) != scaled
-    before, after = (_MARKS.sub("", part) for part in (shown.before, shown.after))
+    before, after = (_NEUTRAL_SYMBOLS.sub("", part) for part in (shown.before, shown.after))
     is_negative = _MINUS.search(before) is not None
     if shown.scale == 1 and is_negative == (number < 0) and not _MINUS.sub("", before + after):
         return Cell(Kind.NUMBER, text, number=number, is_rounded=is_rounded)
@@ -261,7 +261,7 @@ def shown_cell(number: Decimal, shown: ShownNumber) -> Cell:
 
 
 def unseen_zero(cell: Cell) -> Cell:
-    """Return a cell of a sheet that shows no zeros."""
+    """Return ``cell`` as a sheet that hides zeros displays it."""
     return Cell(Kind.BLANK, number=cell.number) if cell.number == 0 else cell
 
 

@@ -1,4 +1,7 @@
-"""Matches the headings of a clerk's sheet to the columns of a schema."""
+"""Matches the headings of a clerk's sheet to the columns of a schema.
+
+A "side" is income or expense. The role ``lead`` marks the column that names a row, such as 摘要.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ VILLAGE = ("村", "村名", "行政村", "所属村", "村(社区)", "村社区"
 _IDENTIFIERS = ("citizen-id", "account", "phone")
 _AMOUNT = ("金额", "数额", "金额(元)", "发生额", "金额数", "发生金额", "交易金额", "款额")
 # Columns for signatures and filing, which no page shows: dropped without asking the clerk.
-_UNSHOWN = lazy_regex(
+_UNPUBLISHED_HEADING = lazy_regex(
     r"(?:经手|经办|承办|审批|审核|审查|批准|证明|验收|领款|领取|收款|付款|缴款|交款|报账|报销|记账|制单|制表|填表|复核"
     r"|稽核|出纳|会计|监督|监委会|村监会|理财小组|负责|主管|书记|主任|见证|保管|开票|登记|录入)(?:人|员|单位)?"
     r"(?:姓名|签字|签名|签章|意见|盖章|审核|审批|审签|代签)?"
@@ -26,7 +29,7 @@ _UNSHOWN = lazy_regex(
     r"|(?:对方|总账|明细|会计|一级|二级)?科目(?:编码|名称|代码|编号)?|对方(?:户名|名称|单位|账户名)|账页|页码|页数|核对|√|借贷方?向?|借或贷|方向"
     r"|是否(?:已)?(?:公开|审核|入账|核对|到账)|(?:发放|打款|到账)(?:状态|情况|方式)|录入时间|创建时间|更新时间"
 )
-_OF_OTHER_TIMES = lazy_regex("上年|去年|上期|上季|上月|往年|累计|计划|预算|应收|应付|应发|拖欠|尚欠")
+_OTHER_PERIOD_OR_PLAN = lazy_regex("上年|去年|上期|上季|上月|往年|累计|计划|预算|应收|应付|应发|拖欠|尚欠")
 # What may appear in brackets without changing what a column means; (上年) would.
 _NEUTRAL = lazy_regex(
     r"(?:单位:?)?(?:人民币)?(?:[十百千万亿]{0,2}元|[亩个人户月次份件条天时分元]|公顷|平方米|平米|m2|平方公里|小时|人次|工日|公斤|吨|%)"
@@ -40,13 +43,13 @@ _SIDES: Mapping[str, re.Pattern[str]] = {
 }
 # Ledger headings, composed of a few common words: 进账金额, 滚存余额, 登记日期.
 _MONTHLY = "(?:本[月期日次年季]|当[月期日])?"
-_SUM = "(?:金额|数额|款额|数目|数|额|款)?"
+_AMOUNT_SUFFIX = "(?:金额|数额|款额|数目|数|额|款)?"
 _LEDGER = {
     "date": re.compile("(?:发生|业务|经济业务|记账|登记|入账|收支|交易|凭证|支付|报账)(?:日期|时间|日)"),
-    "income": re.compile(f"{_MONTHLY}(?:收入|进账|入账|进款|来款|收款|收到|存入|转入){_SUM}"),
-    "expense": re.compile(f"{_MONTHLY}(?:支出|出账|开支|支付|付款|付出|花费|支取|转出){_SUM}"),
+    "income": re.compile(f"{_MONTHLY}(?:收入|进账|入账|进款|来款|收款|收到|存入|转入){_AMOUNT_SUFFIX}"),
+    "expense": re.compile(f"{_MONTHLY}(?:支出|出账|开支|支付|付款|付出|花费|支取|转出){_AMOUNT_SUFFIX}"),
     "balance": re.compile(
-        f"(?:{_MONTHLY}|期末|月末|当前|账户|账面|滚存|剩余|现有|实际)(?:结余|余额|结存|余款|剩余|余){_SUM}"
+        f"(?:{_MONTHLY}|期末|月末|当前|账户|账面|滚存|剩余|现有|实际)(?:结余|余额|结存|余款|剩余|余){_AMOUNT_SUFFIX}"
     ),
     "voucher": re.compile("(?:凭证|单据|票据|凭单|记账凭证)(?:编?号码?|字号)"),
     "lead": re.compile(
@@ -75,7 +78,7 @@ _SIDE_HEADINGS = (
     "借/贷",
     "收支标志",
 )
-_DIGITS = lazy_regex(r"\[0-9\]\{([0-9]+)(?:,[0-9]+)?\}")
+_DIGIT_COUNT_PATTERN = lazy_regex(r"\[0-9\]\{([0-9]+)(?:,[0-9]+)?\}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,7 +121,7 @@ class Vocabulary:
         """Return the column of running numbers: alone in the key, unique, of digits alone."""
         for column in self.schema.fields:
             is_key = self.schema.primary_key == (column.name,)
-            if is_key and _DIGITS.fullmatch(str(column.constraints.get("pattern", ""))):
+            if is_key and _DIGIT_COUNT_PATTERN.fullmatch(str(column.constraints.get("pattern", ""))):
                 return column
         return None
 
@@ -140,7 +143,7 @@ class Vocabulary:
         # 上年 over 金额 is another amount than the one that is asked for.
         found = (
             self._field_called(lower)
-            if lower and not _OF_OTHER_TIMES.search(normalise_label(upper))
+            if lower and not _OTHER_PERIOD_OR_PLAN.search(normalise_label(upper))
             else None
         )
         if found is not None:
@@ -163,17 +166,17 @@ class Vocabulary:
         )
 
     def is_confirmed(self, upper: str, lower: str) -> bool:
-        """Return whether the clerk has said what the column with this heading is."""
+        """Return whether the clerk has confirmed what the column with this heading is."""
         return any(normalise_label(label) in self._confirmed for label in (upper + lower, lower))
 
     def side_in_brackets(self, label: str) -> Field | None:
-        """Return the side of a heading that says it beside 借 or 贷, in whoever's sense: 借方金额（支出）."""
+        """Return the side that a heading names beside an ambiguous 借 or 贷: 借方金额（支出）."""
         words, notes = without_brackets(label)
         parts = [part for text in (words, *notes) for part in text.split("/") if not _NEUTRAL.fullmatch(part)]
         rest = [part for part in parts if not _DEBIT.fullmatch(part)]
         if not self.sides or len(parts) != 2 or len(rest) != 1:
             return None
-        found = self._names.get(rest[0]) or self._in_ledger(rest[0])
+        found = self._names.get(rest[0]) or self._ledger_field(rest[0])
         return found if found in self.sides.values() else None
 
     def personal_kind(self, upper: str, lower: str) -> str:
@@ -190,7 +193,9 @@ class Vocabulary:
     def is_unshown(self, upper: str, lower: str) -> bool:
         """Return whether this heading is of a signature or filing column, which no page shows."""
         return any(
-            _UNSHOWN.fullmatch(without_brackets(label)[0]) for label in (upper + lower, lower) if label
+            _UNPUBLISHED_HEADING.fullmatch(without_brackets(label)[0])
+            for label in (upper + lower, lower)
+            if label
         )
 
     @cached_property
@@ -224,16 +229,19 @@ class Vocabulary:
             return side
         whole = plain_heading(label)
         stripped, notes = without_brackets(whole)
-        meant = self._names.get(stripped)
+        known_field = self._names.get(stripped)
         # 收入（借方）: what appears in the brackets is another name of the same column.
-        if not all(_NEUTRAL.fullmatch(note) or (meant and self._names.get(note) is meant) for note in notes):
+        if not all(
+            _NEUTRAL.fullmatch(note) or (known_field and self._names.get(note) is known_field)
+            for note in notes
+        ):
             stripped = whole
-        found = self._names.get(whole) or self._names.get(stripped) or self._in_ledger(stripped)
+        found = self._names.get(whole) or self._names.get(stripped) or self._ledger_field(stripped)
         if found is None and stripped in SERIAL:
             return self.serial_field
         return found
 
-    def _in_ledger(self, words: str) -> Field | None:
+    def _ledger_field(self, words: str) -> Field | None:
         """Return the column of a ledger that a heading made of usual words means, or None."""
         if not self.sides:
             return None
@@ -242,8 +250,8 @@ class Vocabulary:
         return self.schema.field_named(name) if name else None
 
     def likely(self, label: str, free: Collection[str]) -> Field | None:
-        """Return the one of the ``free`` columns whose name appears in a longer heading: 资源名称 is 名称."""
-        if _OF_OTHER_TIMES.search(normalise_label(label)):
+        """Return the unmatched (``free``) column whose name is in a longer heading: 资源名称 is 名称."""
+        if _OTHER_PERIOD_OR_PLAN.search(normalise_label(label)):
             return None
         words = without_brackets(label)[0]
         # 月租金 is no 年租金; 本年租金 is.
@@ -254,8 +262,8 @@ class Vocabulary:
             if column.name in free and len(name) > 1 and name in words and spans <= set(column.name)
         ]
         longest = max((length for length, _column in found), default=0)
-        meant = {column.name: column for length, column in found if length == longest}
-        return next(iter(meant.values())) if len(meant) == 1 else None
+        best_matches = {column.name: column for length, column in found if length == longest}
+        return next(iter(best_matches.values())) if len(best_matches) == 1 else None
 
 
 def side_in(text: str) -> str:
@@ -287,5 +295,5 @@ def serial_text(column: Field, number: int, year: int) -> str:
 
 def digits_asked(column: Field) -> int:
     """Return how many digits a column of running numbers asks for at least, 0 for any other column."""
-    match = _DIGITS.fullmatch(str(column.constraints.get("pattern", "")))
+    match = _DIGIT_COUNT_PATTERN.fullmatch(str(column.constraints.get("pattern", "")))
     return int(match[1]) if match else 0

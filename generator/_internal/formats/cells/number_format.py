@@ -22,7 +22,7 @@ _NUMERALS = re.compile(r"DBNum([12])", re.IGNORECASE)
 _CURRENCY = re.compile(r"\$([^-\]]*)")
 _EXACT_PLACES = 15
 # Splits a displayed number into prefix, digits and suffix; Chinese digits are the fallback.
-_SHOWN, _SHOWN_IN_CHINESE = (
+_DISPLAYED, _DISPLAYED_IN_CHINESE = (
     re.compile(rf"(?P<before>[^{digits}.]*)(?P<digits>[.{digits}](?:.*[{digits}])?)(?P<after>[^{digits}]*)")
     for digits in ("0-9", "〇零一二三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟")
 )
@@ -67,7 +67,7 @@ def shown_number(number: Decimal, code: str) -> ShownNumber:
     section, is_signed = _section_for(number, sections)
     if section is None:
         return ShownNumber("", f"{number:f}", "")
-    shown = _filled(abs(number), section)
+    shown = _apply_section(abs(number), section)
     if number < 0 and (is_signed or (section.is_red and not shown.before.strip())):
         # Red ink stands for a minus, as it does in account books.
         return ShownNumber(f"-{shown.before}", shown.digits, shown.after, shown.scale)
@@ -91,7 +91,7 @@ def is_red_colour(colour: str) -> bool:
 
 def shown_in(text: str, number: Decimal) -> ShownNumber:
     """Split ``text``, the display of ``number`` in a file that stores both."""
-    match = _SHOWN.fullmatch(text.strip()) or _SHOWN_IN_CHINESE.fullmatch(text.strip())
+    match = _DISPLAYED.fullmatch(text.strip()) or _DISPLAYED_IN_CHINESE.fullmatch(text.strip())
     if match is None:
         return ShownNumber(text, "", "")
     digits = match["digits"].replace(",", "")
@@ -99,7 +99,7 @@ def shown_in(text: str, number: Decimal) -> ShownNumber:
         return ShownNumber(match["before"], digits, match["after"])
     shown, stored = Decimal(digits), abs(number)
     scale = Decimal(1)
-    if not shown and stored >= _least_seen(digits):
+    if not shown and stored >= _least_visible(digits):
         return ShownNumber(text, "", "")
     if shown and stored:
         # Apart from rounding, the displayed value is the stored value times a power of ten.
@@ -107,7 +107,7 @@ def shown_in(text: str, number: Decimal) -> ShownNumber:
     return ShownNumber(match["before"], digits, match["after"], scale)
 
 
-def _least_seen(digits: str) -> Decimal:
+def _least_visible(digits: str) -> Decimal:
     """Return the least number that would not be shown as zero with as many decimals."""
     return Decimal(5).scaleb(-1 - len(digits.partition(".")[2]))
 
@@ -138,9 +138,11 @@ def plain_places(code: str) -> int | None:
     if not sections:
         return _EXACT_PLACES
     signs = ("", "-") if len(sections) > 1 else ("",)
-    indexes = [_plain_places(section, sign) for section, sign in zip(sections, signs, strict=True)]
+    place_counts = [_plain_places(section, sign) for section, sign in zip(sections, signs, strict=True)]
     return (
-        min((count for count in indexes if count is not None), default=None) if None not in indexes else None
+        min((count for count in place_counts if count is not None), default=None)
+        if None not in place_counts
+        else None
     )
 
 
@@ -156,7 +158,7 @@ def _plain_places(section: _Section, sign: str) -> int | None:
     if "general" in kinds:
         return _EXACT_PLACES
     whole, _point, fraction = "".join(text for kind, text in section.tokens if kind != "word").partition(".")
-    is_whole = whole.count("0") == 1 and not _thousands(section.tokens, digits[-1])
+    is_whole = whole.count("0") == 1 and not _scaling_commas(section.tokens, digits[-1])
     return len(fraction) if is_whole and set(fraction) <= {"0"} else None
 
 
@@ -209,14 +211,14 @@ def _section_for(number: Decimal, sections: Sequence[_Section]) -> tuple[_Sectio
             if section.condition is None or holds_condition(number, *section.condition):
                 return section, True
         return None, False
-    parts = [s for s in sections[:3] if not any(kind == "text" for kind, _text in s.tokens)]
-    if not parts:
+    number_sections = [s for s in sections[:3] if not any(kind == "text" for kind, _text in s.tokens)]
+    if not number_sections:
         return None, False
-    if number < 0 and len(parts) > 1:
-        return parts[1], False
-    if number == 0 and len(parts) > 2:
-        return parts[2], False
-    return parts[0], True
+    if number < 0 and len(number_sections) > 1:
+        return number_sections[1], False
+    if number == 0 and len(number_sections) > 2:
+        return number_sections[2], False
+    return number_sections[0], True
 
 
 def holds_condition(number: Decimal, sign: str, limit: Decimal) -> bool:
@@ -231,7 +233,7 @@ def holds_condition(number: Decimal, sign: str, limit: Decimal) -> bool:
     }[sign]
 
 
-def _filled(number: Decimal, section: _Section) -> ShownNumber:
+def _apply_section(number: Decimal, section: _Section) -> ShownNumber:
     """Return ``number``, which is not negative, as ``section`` shows it."""
     tokens = section.tokens
     if not section.has_digits:
@@ -246,7 +248,7 @@ def _filled(number: Decimal, section: _Section) -> ShownNumber:
     body = tokens[first : last + 1]
     kinds = {kind for kind, _text in body}
     hundreds = sum(kind == "percent" for kind, _text in tokens)
-    scale = Decimal(100) ** hundreds / Decimal(1000) ** _thousands(tokens, last)
+    scale = Decimal(100) ** hundreds / Decimal(1000) ** _scaling_commas(tokens, last)
     if "general" in kinds:
         digits = chinese_number(number, section.numerals) if section.numerals else f"{number.normalize():f}"
         return ShownNumber(before, digits, after, scale)
@@ -254,12 +256,12 @@ def _filled(number: Decimal, section: _Section) -> ShownNumber:
         return ShownNumber(before, _as_fraction(number, body), after, scale)
     if "exponent" in kinds:
         return ShownNumber(before, f"{number.normalize():f}", after, scale)
-    digits, shift = _placed(number * scale, body)
+    digits, shift = _fill_placeholders(number * scale, body)
     digits = chinese_digits(digits, section.numerals) if section.numerals else digits
     return ShownNumber(before, digits, after, scale * shift)
 
 
-def _thousands(tokens: Sequence[tuple[str, str]], last: int) -> int:
+def _scaling_commas(tokens: Sequence[tuple[str, str]], last: int) -> int:
     """Return how many commas scale the number: those right behind its last digit, or before its point."""
     count = 0
     for index, (kind, _text) in enumerate(tokens):
@@ -269,7 +271,7 @@ def _thousands(tokens: Sequence[tuple[str, str]], last: int) -> int:
     return count
 
 
-def _placed(number: Decimal, body: Sequence[tuple[str, str]]) -> tuple[str, Decimal]:
+def _fill_placeholders(number: Decimal, body: Sequence[tuple[str, str]]) -> tuple[str, Decimal]:
     """Return the digits of ``number`` in the places of a format, and how a point among them shifts it."""
     kinds = [kind for kind, _text in body]
     point = kinds.index("point") if "point" in kinds else len(body)
@@ -285,7 +287,9 @@ def _placed(number: Decimal, body: Sequence[tuple[str, str]]) -> tuple[str, Deci
         elif kind == "word":
             shown.append(text)
     text = whole + "".join(reversed(shown))
-    fraction = _shortened(fraction, "".join(text for kind, text in body[point:] if kind == "digit"))
+    fraction = _without_optional_zeros(
+        fraction, "".join(text for kind, text in body[point:] if kind == "digit")
+    )
     literal = [index for index, (kind, word) in enumerate(body[:point]) if (kind, word) == ("word", ".")]
     shift = Decimal(1)
     if literal and point == len(body):
@@ -294,7 +298,7 @@ def _placed(number: Decimal, body: Sequence[tuple[str, str]]) -> tuple[str, Deci
     return f"{text}.{fraction}" if fraction else text, shift
 
 
-def _shortened(fraction: str, places: str) -> str:
+def _without_optional_zeros(fraction: str, places: str) -> str:
     """Return decimals without the zeros that ``places`` leave out."""
     while fraction.endswith("0") and places[len(fraction) - 1 : len(fraction)] in ("#", "?"):
         fraction = fraction[:-1]

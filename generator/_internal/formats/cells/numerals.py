@@ -18,8 +18,8 @@ _VALUES = {
 }
 _DIGIT = "".join(_VALUES)
 # Prefixes that do not change a sum: 人民币（大写）：
-_LEAD = lazy_regex("^(?:人民币|大写|[（）(): ：￥¥])+")
-_ALIKE = str.maketrans("圆圓萬億正〇", "元元万亿整零")
+_PREFIX = lazy_regex("^(?:人民币|大写|[（）(): ：￥¥])+")
+_VARIANTS = str.maketrans("圆圓萬億正〇", "元元万亿整零")
 # Below 万; 拾元 is written for ten, without 壹.
 _SECTION = lazy_regex(f"(?:([{_DIGIT}])[仟千])?(?:([{_DIGIT}])[佰百])?(?:([{_DIGIT}]?)[拾十])?([{_DIGIT}])?")
 _CENTS = lazy_regex(f"零?(?:([{_DIGIT}零])角)?零?(?:([{_DIGIT}零])分)?零?")
@@ -66,15 +66,15 @@ def read_sum(text: str) -> Decimal | None:
 
     A 零 left out is no mistake, digits or units out of order are.
     """
-    text = _LEAD.sub("", text).strip(" ）)").translate(_ALIKE).removesuffix("整")
-    is_owed, text = text.startswith("负"), text.removeprefix("负")
+    text = _PREFIX.sub("", text).strip(" ）)").translate(_VARIANTS).removesuffix("整")
+    is_negative, text = text.startswith("负"), text.removeprefix("负")
     whole, character, rest = text.rpartition("元")
     yuan = _whole(whole) if character else 0
     cents = _cents(rest)
     if yuan is None or cents is None or not (character or rest.strip("零")):
         return None
     amount = Decimal(yuan) + Decimal(cents) / 100
-    return -amount if is_owed else amount
+    return -amount if is_negative else amount
 
 
 def _whole(text: str) -> int | None:
@@ -83,7 +83,7 @@ def _whole(text: str) -> int | None:
     if not written:
         return 0 if text else None
     total = 0
-    for character, worth in (("亿", 10**8), ("万", 10**4), ("", 1)):
+    for character, multiplier in (("亿", 10**8), ("万", 10**4), ("", 1)):
         part, found, rest = written.partition(character) if character else (written, "", "")
         if character and not found:
             continue
@@ -91,7 +91,7 @@ def _whole(text: str) -> int | None:
         section = _section(part)
         if section is None or (character and not section):
             return None
-        total += section * worth
+        total += section * multiplier
         written = rest
     return total
 

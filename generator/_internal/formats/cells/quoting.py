@@ -14,7 +14,7 @@ _PERSONAL_DIGITS = 11
 # A date with a time has as many digits as a telephone number, but begins with a year.
 _DAY = lazy_regex(r"\s*(?:19|20)[0-9]{2}[-/.年]?[01]?[0-9][-/.月]?[0-3]?[0-9]日?[\s:T0-9]{0,10}")
 _NAME_LENGTH = 4
-_OF_SHELLS = lazy_regex(r"[\s()&|;<>*?!$#~^%'`]")
+_SHELL_SPECIAL = lazy_regex(r"[\s()&|;<>*?!$#~^%'`]")
 _HEADING_WORDS = lazy_regex(
     "姓名|名称|金额|数额|数量|单位|标准|面积|日期|时间|月份|年度|编号|序号|号码|备注|说明|类别|类型|项目|合计|累计|地址|电话"
     "|地点|次数|人数|户数|比例|单价|总价|状态|方式|来源|用途|余额|职务|岗位|职业|人口|人员|成员|关系|情况|性别|学历|民族"
@@ -41,7 +41,7 @@ def quoted_heading(text: str) -> str:
 
 def typed(word: str) -> str:
     """Return a word quoted for a shell, if it holds special characters."""
-    return f'"{word}"' if _OF_SHELLS.search(word) else word
+    return f'"{word}"' if _SHELL_SPECIAL.search(word) else word
 
 
 def _shortened(text: str, limit: int) -> str:
@@ -53,9 +53,9 @@ def is_heading(text: str, schema: TableSchema) -> bool:
     """Return whether a text in the first row is a heading rather than a person's name."""
     if len(text.strip()) > _NAME_LENGTH or _HEADING_WORDS.search(text):
         return True
-    schema_pairs = _pairs(word for field in schema.fields for word in (field.name, *field.aliases))
-    return not schema_pairs.isdisjoint(_pairs([text]))
+    schema_bigrams = _bigrams(word for field in schema.fields for word in (field.name, *field.aliases))
+    return not schema_bigrams.isdisjoint(_bigrams([text]))
 
 
-def _pairs(words: Iterable[str]) -> set[str]:
+def _bigrams(words: Iterable[str]) -> set[str]:
     return {word[start : start + 2] for word in words for start in range(len(word) - 1)}

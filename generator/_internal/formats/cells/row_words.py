@@ -8,7 +8,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 
 class Role(StrEnum):
-    """The part that a row with figures plays in its table."""
+    """The function of a row with figures in its table."""
 
     ENTRY = "entry"
     OPENING = "opening"
@@ -40,8 +40,8 @@ _BALANCE = lazy_regex(
     r"余额|结[余存转]|剩|余款|滚存|(?:^|[月期季年页初底末份度账])转来|实存|余$|(?<![转缴取])存$"
     r"|^(?:期|月|年)[初末底]数?$|^[承接]?上[月期季]$"
 )
-# Where money lies: as a summary of its own, it names a balance.
-_HOLDING = lazy_regex(r"(?<!定期)存款$|^(?:库存)?现金$|库存现金$|^存(?:信用社|银行|农商)")
+# Cash or deposits: as a row's whole label, this names a balance.
+_CASH_OR_DEPOSIT = lazy_regex(r"(?<!定期)存款$|^(?:库存)?现金$|库存现金$|^存(?:信用社|银行|农商)")
 _EARLIER = lazy_regex(r"上[个一]?[月期季年]|初|前|原有|^[承接]|转来|去年")
 _LATER = lazy_regex(r"本|末|底|下|当|现有|截")
 _MONTH = lazy_regex(r"([0-9]{1,2})月")
@@ -52,13 +52,13 @@ _TOTAL = lazy_regex(
     r"[小合总共累]计|[月日页]计$|^计$|总[额数共和收支]|总金额|汇总|[月日]结$|一共|发生额"
     r"|^(?:本|当)?[月期]?共?(?:收入|支出|开支)$|^全[村组]$"
 )
-_PART = lazy_regex(r"[(]?(?:其中|内含)")
-_WHOLE = lazy_regex(r"(?:本[月期季表]|全[村月]|总)?(?:收入|支出|收支|发生额)?[合总共]计(?:\(.*\))?:?")
+_OF_WHICH = lazy_regex(r"[(]?(?:其中|内含)")
+_GRAND_TOTAL = lazy_regex(r"(?:本[月期季表]|全[村月]|总)?(?:收入|支出|收支|发生额)?[合总共]计(?:\(.*\))?:?")
 _AROUND_NAME = lazy_regex(
     r"^(?:以[上下]|[一二三四五六七八九十][、.])|(?:金额|余额)?[小合总共]计(?:金额)?|[():]"
 )
 # Words that say which figures or which days are added up, and nothing of the rows.
-_OF_THE_SUM = lazy_regex(
+_SUM_WORDS = lazy_regex(
     r"第?[0-9一二三四五六七八九十.~至-]+(?:月份?|季度?|年度?|[日号页户人笔项名批])|[本当全各][月期季年页日表村组社镇]度?"
     r"|[上中下]旬|发生额?|收[入支款]|支出|开支|付款|金额|[余总]额|结余|面积|补[贴助]|[实已]?发放?|人民币|[大小]写|累计"
     r"|[零壹贰叁肆伍陆柒捌玖拾佰仟万亿元圆角分整共及和的计月¥￥0-9.,—/-]"
@@ -78,7 +78,7 @@ def total_name(text: str) -> str:
 
 def without_sum_words(name: str) -> str:
     """Return a total's name without the words for its figures and days: 现金 of 10月现金收入."""
-    return _OF_THE_SUM.sub("", name)
+    return _SUM_WORDS.sub("", name)
 
 
 def answer_word(role: Role) -> str:
@@ -88,11 +88,11 @@ def answer_word(role: Role) -> str:
 
 def proposed_role(label: str, month: int | None = None) -> Role | None:
     """Return the role that a label's words suggest in a table of ``month``; None for an entry's words."""
-    if _PART.match(label):
+    if _OF_WHICH.match(label):
         return Role.PART
     if len(label) > _LONGEST_LABEL or _VERB.match(label):
         return None
-    if _BALANCE.search(label) or (_HOLDING.search(label) and not label.startswith(("转", "取"))):
+    if _BALANCE.search(label) or (_CASH_OR_DEPOSIT.search(label) and not label.startswith(("转", "取"))):
         return _balance_role(label, month)
     if _YEAR_TO_DATE.search(label):
         return Role.OTHER
@@ -120,4 +120,4 @@ def side_by_verb(label: str) -> str:
 
 def speaks_of_all(label: str) -> bool:
     """Return whether a total's label claims the whole table, as 本月合计 does and 小计 does not."""
-    return _WHOLE.fullmatch(label) is not None
+    return _GRAND_TOTAL.fullmatch(label) is not None

@@ -25,7 +25,7 @@ _NULL_SHARE = 50
 
 @dataclass(frozen=True, slots=True)
 class TextProblem(Exception):
-    """A text that cannot be read: the wording's ``code``, the ``line`` (from 1) and the ``facts``."""
+    """A text that cannot be read: the finding's ``code``, ``line`` (from 1) and message values, ``facts``."""
 
     code: str
     line: int | None = None
@@ -67,11 +67,11 @@ def detect_and_decode(content: bytes) -> tuple[str, str]:
     """
     for bom, encoding in ((_UTF8_BOM, "utf-8"), (_UTF16_LE, "utf-16-le"), (_UTF16_BE, "utf-16-be")):
         if content.startswith(bom):
-            return encoding, _strictly(content.removeprefix(bom), encoding)
+            return encoding, _decode_strictly(content.removeprefix(bom), encoding)
     if content.count(0) * _NULL_SHARE >= len(content):
         evens, odds = content[::2].count(0), content[1::2].count(0)
         encoding = "utf-16-le" if odds > evens else "utf-16-be"
-        return encoding, _strictly(content, encoding)
+        return encoding, _decode_strictly(content, encoding)
     if 0 in content:
         raise TextProblem("file-nul", content[: content.index(0)].count(b"\n") + 1)
     try:
@@ -79,13 +79,13 @@ def detect_and_decode(content: bytes) -> tuple[str, str]:
     except UnicodeDecodeError:
         pass
     _refuse_mixture(content)
-    text = _strictly(content, "gb18030")
+    text = _decode_strictly(content, "gb18030")
     if not is_plausible(text):
         raise TextProblem("sheet-encoding", 1)
     return "gb18030", text
 
 
-def _strictly(content: bytes, encoding: str) -> str:
+def _decode_strictly(content: bytes, encoding: str) -> str:
     try:
         return content.decode(encoding)
     except UnicodeDecodeError as error:
@@ -119,11 +119,11 @@ def _encoding_of(line: bytes) -> str:
 
 def is_plausible(text: str) -> bool:
     """Return whether most characters are common ones, which is false of Big5 decoded as GB18030."""
-    written = [character for character in text if not character.isascii()][:10_000]
-    if not written:
+    non_ascii = [character for character in text if not character.isascii()][:10_000]
+    if not non_ascii:
         return True
-    common = sum(1 for character in written if _is_common(character))
-    return common >= _COMMON_SHARE * len(written)
+    common = sum(1 for character in non_ascii if _is_common(character))
+    return common >= _COMMON_SHARE * len(non_ascii)
 
 
 def _is_common(character: str) -> bool:

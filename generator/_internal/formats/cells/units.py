@@ -23,7 +23,7 @@ MEASURES = (
     *("月", "次", "袋", "个", "台", "件", "间", "处", "座", "口", "栋", "套", "辆"),
 )
 # Other ways to write a unit.
-_SAME = {"m2": "平方米", "平米": "平方米", "平方": "平方米", "hm2": "公顷", "km2": "平方公里"}
+_UNIT_ALIASES = {"m2": "平方米", "平米": "平方米", "平方": "平方米", "hm2": "公顷", "km2": "平方公里"}
 _MONEY = re.compile(r"(?:人民币)?([十百千万亿]{0,2}元)")
 _UNIT = (
     "(?<![0-9零一二两三四五六七八九十百千万亿几数余多])"
@@ -31,7 +31,7 @@ _UNIT = (
 )
 _UNITS = re.compile(_UNIT)
 # 万元 is a unit wherever no number appears before it; 元 also ends words, so it needs 单位 or brackets.
-_PLAIN = re.compile(r"(?<![制报填工算])单位[^。;]{0,24}|\((?:人民币)?[元万]\)|^万$")
+_UNIT_STATEMENT = re.compile(r"(?<![制报填工算])单位[^。;]{0,24}|\((?:人民币)?[元万]\)|^万$")
 _ENDS_IN_UNIT = re.compile("(?<![0-9])([十百千万亿]{1,2}元)$")
 _AMOUNT = re.compile(
     r"[0-9零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟][0-9,.零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟]*"
@@ -42,9 +42,9 @@ _AMOUNT = re.compile(
 def measure_in(text: str) -> str:
     """Return the non-monetary unit after a number: 亩 of 5.20亩; "" for none."""
     text = normalise_label(text)
-    written = (unit for unit in (*_SAME, *MEASURES) if text.endswith(unit))
+    written = (unit for unit in (*_UNIT_ALIASES, *MEASURES) if text.endswith(unit))
     found = next((unit for unit in written if text.removesuffix(unit)[-1:].isdigit()), "")
-    return _SAME.get(found, found)
+    return _UNIT_ALIASES.get(found, found)
 
 
 @lru_cache(maxsize=256)  # asked for every column of every record
@@ -69,7 +69,7 @@ def unit_called(factor: Decimal) -> str:
 def stated_factors(text: str) -> list[Decimal]:
     """Return the factor of each unit of money that a text states: 单位：亩、万元."""
     words = normalise_label(text)
-    plain = {unit for match in _PLAIN.finditer(words) for unit in _UNITS.findall(match[0])}
+    plain = {unit for match in _UNIT_STATEMENT.finditer(words) for unit in _UNITS.findall(match[0])}
     units = (unit for unit in _UNITS.findall(words) if len(unit) > 1 or unit in plain)
     return list(dict.fromkeys(filter(None, map(money_factor, units))))
 
@@ -93,4 +93,4 @@ def unit_of_heading(heading: str) -> str:
         return ending[1] if ending else ""
     money = [unit for bracket in brackets for unit in _UNITS.findall(bracket) if money_factor(unit) != 1]
     unit = money[0] if money else brackets[-1].removeprefix("单位").lstrip(":")
-    return _SAME.get(unit, unit)
+    return _UNIT_ALIASES.get(unit, unit)

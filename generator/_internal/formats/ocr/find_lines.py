@@ -1,4 +1,7 @@
-"""Groups the pixels that the detection model marks as text into oriented boxes."""
+"""Groups the pixels that the detection model marks as text into oriented boxes.
+
+A "stretch" is a connected component of such pixels, and a "run" is a horizontal sequence of them in one row.
+"""
 
 from __future__ import annotations
 
@@ -16,8 +19,8 @@ _PIXEL_THRESHOLD, _LINE_THRESHOLD = 0.3, 0.5
 _GROWTH = 1.6
 _MIN_SIDE, _MAX_STRETCHES = 3, 3_000
 _MIN_ASPECT = 4
-_ASLANT = math.radians(2.5)
-_MOST_RUNS = 300_000
+_SLANT_TOLERANCE = math.radians(2.5)
+_MAX_RUNS = 300_000
 Numbers = NDArray[np.float64]
 
 
@@ -26,7 +29,7 @@ class Stretches:
     """Connected stretches of text on a map of ``width`` and ``height``, as their runs of pixels row by row.
 
     ``slant`` is the angle by which lines descend to the right, in radians; ``stands`` is
-    set for vertical lines.
+    set for vertical lines. ``owner`` holds the number of each run's stretch.
     """
 
     owner: NDArray[np.int64]
@@ -48,12 +51,12 @@ class Stretches:
         if not len(self.owner):
             return
         angles, lengths, is_long = _axes(self.owner, self.rows, self.starts, self.ends)
-        off = (angles - self.slant + math.pi / 4) % (math.pi / 2) - math.pi / 4
-        is_left = is_long & (np.abs(off) > _ASLANT)
-        while is_left.any():
-            slant = float(angles[np.argmax(lengths * is_left)])
-            is_alike = is_left & (np.abs(angles - slant) <= _ASLANT)
-            is_left &= ~is_alike
+        deviation = (angles - self.slant + math.pi / 4) % (math.pi / 2) - math.pi / 4
+        is_remaining = is_long & (np.abs(deviation) > _SLANT_TOLERANCE)
+        while is_remaining.any():
+            slant = float(angles[np.argmax(lengths * is_remaining)])
+            is_alike = is_remaining & (np.abs(angles - slant) <= _SLANT_TOLERANCE)
+            is_remaining &= ~is_alike
             runs = is_alike[self.owner]
             owner = (np.cumsum(is_alike) - 1)[self.owner[runs]]
             rows, starts, ends = self.rows[runs], self.starts[runs], self.ends[runs]
@@ -111,9 +114,9 @@ def find_stretches(likely: NDArray[np.float32]) -> Stretches:
 
 
 def blots_of(ink: NDArray[np.bool_]) -> Numbers:
-    """Return left, top, right and bottom of each connected blot of ink; none in a picture of noise."""
+    """Return left, top, right and bottom of each connected component of ink; none in a picture of noise."""
     rows, starts, ends = _runs(ink)
-    if not 0 < len(rows) <= _MOST_RUNS:
+    if not 0 < len(rows) <= _MAX_RUNS:
         return np.zeros((0, 4))
     owner = _connected(rows, starts, ends)
     order = np.argsort(owner, kind="stable")

@@ -12,12 +12,12 @@ from PIL import Image, ImageDraw, ImageFilter, ImageOps
 from generator._internal.formats.ocr.text_lines import Box, Code, Corner, Shape
 
 _FORMAT = zxingcpp.BarcodeFormat
-# The corners that the library gives lie on the outermost modules; a bar must reach beyond them.
-_MARGIN, _LEAST_MARGIN = 0.06, 8.0
-_TINY, _TIMES, _ENLARGED_SIDE = 400, 4, 3_000
+# The corners that the library gives lie on the outermost modules; a redaction must reach beyond them.
+_MARGIN, _MIN_MARGIN = 0.06, 8.0
+_TINY_SIDE, _UPSCALE, _ENLARGED_SIDE = 400, 4, 3_000
 _TILTS = (-22.5, 22.5, 45)
-_LEAST_SIDE, _PATCH = 20, 16
-_SQUARE = (_FORMAT.QRCode, _FORMAT.DataMatrix, _FORMAT.Aztec, _FORMAT.PDF417, _FORMAT.MaxiCode)
+_MIN_SIDE, _PATCH = 20, 16
+_TWO_DIMENSIONAL = (_FORMAT.QRCode, _FORMAT.DataMatrix, _FORMAT.Aztec, _FORMAT.PDF417, _FORMAT.MaxiCode)
 
 
 def read_codes(picture: Image.Image, slant: float) -> tuple[Code, ...]:
@@ -26,10 +26,10 @@ def read_codes(picture: Image.Image, slant: float) -> tuple[Code, ...]:
     for grey, degrees, scale, formats in _attempts(picture, math.degrees(slant)):
         wanted = zxingcpp.BarcodeFormats(formats)
         for found in zxingcpp.read_barcodes(grey, wanted, try_invert=not degrees, return_errors=True):
-            at, is_linear = found.position, found.symbology not in _SQUARE
+            at, is_linear = found.position, found.symbology not in _TWO_DIMENSIONAL
             points = (at.top_left, at.top_right, at.bottom_right, at.bottom_left)
             positions = [(point.x, point.y) for point in points]
-            # Rules and print often look like a broken barcode, seldom like a QR code's three corners.
+            # Ruled lines and print often look like a broken barcode, seldom like a QR code's three corners.
             if not found.valid and not (found.format == _FORMAT.QRCode and _is_square(positions)):
                 continue
             widened = _widened(
@@ -68,12 +68,12 @@ def _attempts(
     picture: Image.Image, degrees: float
 ) -> Iterator[tuple[Image.Image, float, float, zxingcpp.BarcodeFormat]]:
     """Yield the picture straightened, sharpened and without a stamp's red, then as it is, then tilted."""
-    if max(picture.size) < _TINY:
+    if max(picture.size) < _TINY_SIDE:
         # In a PDF or a workbook a code may have one pixel to a module, and no white around it.
         large = picture.convert("L").resize(
-            (picture.width * _TIMES, picture.height * _TIMES), Image.Resampling.NEAREST
+            (picture.width * _UPSCALE, picture.height * _UPSCALE), Image.Resampling.NEAREST
         )
-        yield ImageOps.expand(large, 10 * _TIMES, 255), 0, _TIMES, _FORMAT.AllReadable
+        yield ImageOps.expand(large, 10 * _UPSCALE, 255), 0, _UPSCALE, _FORMAT.AllReadable
     scale = max(1.0, min(2.0, _ENLARGED_SIDE / max(picture.size)))
     red = _evenly_lit(picture.getchannel("R"))
     straight = red.rotate(degrees, Image.Resampling.BICUBIC, expand=True, fillcolor=255)
@@ -89,14 +89,16 @@ def _attempts(
 
 def _evenly_lit(grey: Image.Image) -> Image.Image:
     """Return a picture whose paper is white everywhere: barcodes are read with one threshold for a row."""
-    paper = grey.reduce(_PATCH).filter(ImageFilter.MaxFilter(5)).resize(grey.size, Image.Resampling.BILINEAR)
-    light = np.asarray(grey, np.float32) * 255 / np.maximum(np.asarray(paper, np.float32), 1)
+    background = (
+        grey.reduce(_PATCH).filter(ImageFilter.MaxFilter(5)).resize(grey.size, Image.Resampling.BILINEAR)
+    )
+    light = np.asarray(grey, np.float32) * 255 / np.maximum(np.asarray(background, np.float32), 1)
     return ImageOps.autocontrast(Image.fromarray(np.minimum(light, 255).astype(np.uint8)))
 
 
 def _is_square(positions: list[tuple[int, int]]) -> bool:
     sides = [math.dist(position, positions[index - 1]) for index, position in enumerate(positions)]
-    return min(sides) > max(_LEAST_SIDE, max(sides) / 2)
+    return min(sides) > max(_MIN_SIDE, max(sides) / 2)
 
 
 def _text(found: zxingcpp.Barcode) -> str:
@@ -135,7 +137,7 @@ def _widened(positions: list[tuple[int, int]]) -> Iterator[Corner]:
     for index, position in enumerate(positions):
         x, y = float(position[0]), float(position[1])
         for other in (positions[index - 1], positions[(index + 1) % len(positions)]):
-            share = max(_MARGIN, _LEAST_MARGIN / max(1.0, math.dist(position, other)))
+            share = max(_MARGIN, _MIN_MARGIN / max(1.0, math.dist(position, other)))
             x, y = x + (position[0] - other[0]) * share, y + (position[1] - other[1]) * share
         yield x, y
 

@@ -24,7 +24,7 @@ from generator._internal.formats.ocr.text_lines import Box, PictureText, TextLin
 Pixels = NDArray[np.float32]
 # How the models were trained: sides in multiples of 32, lines 48 pixels high.
 _STEP, _LINE_HEIGHT, _WIDEST, _NARROWEST = 32, 48, 2_400, 48
-_LEAST_SIDE, _LONGEST_SIDE = 640, 1_280
+_MIN_SIDE, _LONGEST_SIDE = 640, 1_280
 _BAND, _OVERLAP = 256, 64
 _STRAIGHT = math.radians(0.15)
 _MIN_CONFIDENCE, _SAMPLES = 0.85, 4
@@ -32,15 +32,15 @@ _BATCH, _BATCH_WIDTH_RATIO = 2, 1.15
 # Grow the memory arena only as requested: doubling it each time would take more than 300 MB.
 _PROVIDERS = [("CPUExecutionProvider", {"arena_extend_strategy": "kSameAsRequested"})]
 # In a stamp's ink red exceeds green by this much, and a stamp covers at least this share of a page.
-_RED, _STAMPED = 40, 0.002
+_RED_EXCESS, _MIN_STAMP_SHARE = 40, 0.002
 # A line with a character below the first confidence is tried in other directions; there it needs the second.
 _CERTAIN, _LEGIBLE = 0.9, 0.6
-_WELL_READ, _CLOSE, _INKED = 0.96, 0.56, 200
-_OBLONG, _MOST_SLANTS, _LONE_MARKS = 1.3, 6, 6
+_WELL_READ, _CLOSE_SPACING, _INK_THRESHOLD = 0.96, 0.56, 200
+_OBLONG, _MAX_SLANTS, _MIN_SINGLE_CHARS = 1.3, 6, 6
 
 
 class TextReader:
-    """Reads pictures with the models ``finder`` and ``reader``, on ``threads`` cores."""
+    """Reads pictures on ``threads`` cores: the model ``finder`` detects lines, ``reader`` recognises them."""
 
     def __init__(self, finder: Path, reader: Path, threads: int = 1) -> None:
         options = onnx.SessionOptions()
@@ -73,37 +73,37 @@ class TextReader:
         black = without_red(straight)
         lines = list(self._read_boxes(black, boxes))
         # Beside the straight view, each set of stretches with the picture on which it is read.
-        further = [(without_red(picture), aslant) for aslant in islice(stretches.aslant(), _MOST_SLANTS)]
+        extra_passes = [(without_red(picture), aslant) for aslant in islice(stretches.aslant(), _MAX_SLANTS)]
         ink = None
         if black is not straight:
             ink = _only_red(picture)
             red = replace(self._find(ink, is_sparse=True), slant=slant)
             # The edge of the paper is often taken for one huge line, which must not hide what it encloses.
-            taken = [line.box for line in lines if not _is_edge(line, straight)]
+            taken = [line.box for line in lines if not _is_page_edge(line, straight)]
             free = [
                 box
                 for box in red.boxes(picture.size, straight.size, slant)
                 if not any(map(box.overlaps, taken))
             ]
             lines += (replace(line, is_red=True) for line in self._read_boxes(straight, free))
-            further += ((ink, part) for part in (red, *islice(red.aslant(), _MOST_SLANTS)))
+            extra_passes += ((ink, group) for group in (red, *islice(red.aslant(), _MAX_SLANTS)))
         text = PictureText(tuple(lines), width, height, quarters, slant, straight.size)
-        upright, *turned = self._read_around(text, black)
-        for shown, part in further:
-            turned += self._read_aslant(text, shown, part, is_red=shown is ink)
+        upright, *turned = self._read_all_rotations(text, black)
+        for source, group in extra_passes:
+            turned += self._read_aslant(text, source, group, is_red=source is ink)
         return replace(upright, turned=tuple(view for view in turned if view.lines or view.spaced))
 
-    def _read_around(self, text: PictureText, black: Image.Image) -> list[PictureText]:
+    def _read_all_rotations(self, text: PictureText, black: Image.Image) -> list[PictureText]:
         """Return the text of a straightened picture as it is, and after one, two and three quarter turns."""
         lines: list[list[TextLine]] = [list(text.lines), [], [], []]
         spaced: list[list[TextLine]] = [[], [], [], []]
         for line in text.lines:
-            if not line.is_red and not _is_edge(line, black):
+            if not line.is_red and not _is_page_edge(line, black):
                 turn, best = self._best_turn(black, line)
                 if turn and best.sureness >= _LEGIBLE:
                     lines[turn].append(best)
         found = list(self._spaced_lines(text, black))
-        if not found and sum(len(line.text) == 1 for line in text.lines) >= _LONE_MARKS:
+        if not found and sum(len(line.text) == 1 for line in text.lines) >= _MIN_SINGLE_CHARS:
             # A screen may show them light on dark.
             found = list(self._spaced_lines(text, ImageChops.invert(black)))
         for turn, line in found:
@@ -131,8 +131,8 @@ class TextReader:
         box, readings = line.box, [(0, line)]
         is_doubtful = box.width > _OBLONG * box.height and min(line.sure, default=0) < _CERTAIN
         for turn in (1, 3) if box.height > _OBLONG * box.width else (2,) if is_doubtful else ():
-            part = _turned(straight.crop((box.left, box.top, box.right, box.bottom)), turn)
-            (read,) = self._read_boxes(part, [Box(0, 0, *part.size)])
+            crop = _turned(straight.crop((box.left, box.top, box.right, box.bottom)), turn)
+            (read,) = self._read_boxes(crop, [Box(0, 0, *crop.size)])
             place = box.turned(straight.size, turn)
             readings.append(
                 (turn, replace(read, box=place, centres=tuple(place.left + at for at in read.centres)))
@@ -142,7 +142,7 @@ class TextReader:
     def _spaced_lines(self, text: PictureText, picture: Image.Image) -> Iterator[tuple[int, TextLine]]:
         """Yield each line of digits that stand apart, with the quarter turns that set them upright."""
         for spaced in find_spaced(picture):
-            if any(_is_print(line, Box.around(spaced.boxes)) for line in text.lines):
+            if any(_is_ordinary_text(line, Box.around(spaced.boxes)) for line in text.lines):
                 continue
             readings = [(turn, self._read_spaced(picture, spaced.boxes, turn)) for turn in spaced.turns]
             turn, best = max(readings, key=lambda reading: _weight(reading[1]))
@@ -155,7 +155,7 @@ class TextReader:
 
     def _find(self, picture: Image.Image, *, is_sparse: bool = False) -> Stretches:
         longest, least = max(picture.size), min(picture.size)
-        scale = min(max(1.0, _LEAST_SIDE / least), _LONGEST_SIDE / longest)
+        scale = min(max(1.0, _MIN_SIDE / least), _LONGEST_SIDE / longest)
         size = tuple(max(_STEP, round(side * scale / _STEP) * _STEP) for side in picture.size)
         small = picture.resize((size[0], size[1]), Image.Resampling.BILINEAR)
         probabilities = np.zeros((size[1], size[0]), np.float32)
@@ -178,12 +178,12 @@ class TextReader:
         """Return whether the longest lines are read with more confidence after a rotation by 180 degrees."""
         boxes = stretches.boxes(picture.size, picture.size, 0.0)
         longest = sorted(boxes, key=lambda box: -box.width)[:_SAMPLES]
-        pieces = [_piece(picture, box) for box in longest]
-        upright = [_mean(self._read_pieces([piece])[0][2]) for piece in pieces]
+        crops = [_line_crop(picture, box) for box in longest]
+        upright = [_mean(self._read_crops([crop])[0][2]) for crop in crops]
         if not upright or sum(upright) / len(upright) >= _MIN_CONFIDENCE:
             return False
-        turned = (piece.transpose(Image.Transpose.ROTATE_180) for piece in pieces)
-        return sum(_mean(self._read_pieces([piece])[0][2]) for piece in turned) > sum(upright)
+        turned = (crop.transpose(Image.Transpose.ROTATE_180) for crop in crops)
+        return sum(_mean(self._read_crops([crop])[0][2]) for crop in turned) > sum(upright)
 
     def _read_boxes(self, straight: Image.Image, boxes: Sequence[Box]) -> Iterator[TextLine]:
         """Yield the text in each box; boxes of similar width are read in one batch."""
@@ -197,17 +197,17 @@ class TextReader:
             ):
                 end += 1
             batch = ordered[start:end]
-            answers = self._read_pieces([_piece(straight, box) for box in batch])
-            for box, (text, centres, confidences) in zip(batch, answers, strict=True):
+            results = self._read_crops([_line_crop(straight, box) for box in batch])
+            for box, (text, centres, confidences) in zip(batch, results, strict=True):
                 places = tuple(box.left + centre * box.height / _LINE_HEIGHT for centre in centres)
                 yield TextLine(text, box, places, tuple(confidences))
             start = end
 
-    def _read_pieces(self, pieces: Sequence[Image.Image]) -> list[tuple[str, list[float], list[float]]]:
-        width = max(piece.width for piece in pieces)
-        block = np.zeros((len(pieces), 3, _LINE_HEIGHT, width), np.float32)
-        for number, piece in enumerate(pieces):
-            block[number, :, :, : piece.width] = _pixels(piece)
+    def _read_crops(self, crops: Sequence[Image.Image]) -> list[tuple[str, list[float], list[float]]]:
+        width = max(crop.width for crop in crops)
+        block = np.zeros((len(crops), 3, _LINE_HEIGHT, width), np.float32)
+        for number, crop in enumerate(crops):
+            block[number, :, :, : crop.width] = _pixels(crop)
         (output,) = self._reader.run(None, {"x": block})
         return [self._decoded(steps, width / len(steps)) for steps in output]
 
@@ -221,8 +221,8 @@ class TextReader:
 
 def without_red(picture: Image.Image) -> Image.Image:
     """Return a picture without the red ink of stamps; the same object if it has no stamp."""
-    red, green, _blue = (np.asarray(part, np.int16) for part in picture.reduce(4).split())
-    if np.mean(red - green > _RED) < _STAMPED:
+    red, green, _blue = (np.asarray(channel, np.int16) for channel in picture.reduce(4).split())
+    if np.mean(red - green > _RED_EXCESS) < _MIN_STAMP_SHARE:
         return picture
     # A stamp is almost white in the red channel; lighten its remains to match the paper.
     faint = ImageChops.subtract(picture.getchannel("R"), picture.getchannel("G"), scale=4)
@@ -233,21 +233,21 @@ def without_red(picture: Image.Image) -> Image.Image:
 def _only_red(picture: Image.Image) -> Image.Image:
     """Return the red ink of a picture as black on white, without the print that it lies on."""
     red = ImageChops.subtract(picture.getchannel("R"), picture.getchannel("G"))
-    paper = float(np.median(np.asarray(red.reduce(4)))) + _RED / 4
+    paper = float(np.median(np.asarray(red.reduce(4)))) + _RED_EXCESS / 4
     return red.point(lambda excess: 255 - min(255, max(0, 3 * (excess - paper)))).convert("RGB")
 
 
 def _inked(band: Image.Image) -> tuple[int, int]:
     """Return the columns between which a band that is mostly white has ink, in the model's steps."""
-    columns = np.flatnonzero(np.asarray(band.convert("L")).min(axis=0) < _INKED) // _STEP
+    columns = np.flatnonzero(np.asarray(band.convert("L")).min(axis=0) < _INK_THRESHOLD) // _STEP
     if not len(columns):
         return 0, 0
     return max(0, int(columns[0]) - 1) * _STEP, min(band.width, (int(columns[-1]) + 2) * _STEP)
 
 
-def _is_print(line: TextLine, spaced: Box) -> bool:
+def _is_ordinary_text(line: TextLine, spaced: Box) -> bool:
     """Return whether spaced characters are only part of a line that is set close and was read well."""
-    is_close = len(line.centres) > 5 and np.median(np.diff(line.centres)) < _CLOSE * line.box.height
+    is_close = len(line.centres) > 5 and np.median(np.diff(line.centres)) < _CLOSE_SPACING * line.box.height
     is_inside = line.box.top < spaced.middle < line.box.bottom and spaced.height < line.box.height
     shared = min(line.box.right, spaced.right) - max(line.box.left, spaced.left)
     return bool(is_close and is_inside and line.sureness > _WELL_READ and shared > spaced.width / 2)
@@ -271,20 +271,22 @@ def _view(text: PictureText, lines: Sequence[TextLine], turn: int) -> PictureTex
     return replace(text, lines=tuple(filled), quarters=(text.quarters + turn) % 4, straight=size)
 
 
-def _is_edge(line: TextLine, picture: Image.Image) -> bool:
+def _is_page_edge(line: TextLine, picture: Image.Image) -> bool:
     return line.sureness < _LEGIBLE and min(line.box.width, line.box.height) > max(picture.size) / 4
 
 
 def _weight(line: TextLine) -> float:
     """Return the summed confidence of a line: text in the wrong direction gives little, and doubtful."""
-    return sum(sure**4 for char, sure in zip(line.text, line.sure, strict=True) if not char.isspace())
+    return sum(
+        confidence**4 for char, confidence in zip(line.text, line.sure, strict=True) if not char.isspace()
+    )
 
 
 def _mean(confidences: Sequence[float]) -> float:
     return sum(confidences) / len(confidences) if confidences else 0.0
 
 
-def _piece(straight: Image.Image, box: Box) -> Image.Image:
+def _line_crop(straight: Image.Image, box: Box) -> Image.Image:
     """Return the crop of a box, scaled to the height that the recognition model takes."""
     width = round(box.width / box.height * _LINE_HEIGHT)
     size = (min(_WIDEST, max(_NARROWEST, width)), _LINE_HEIGHT)

@@ -2,6 +2,8 @@
 
 The detection model drops some of them, and the recognition model reads the boxes' sides as ones. So they are
 found by their ink, and set close together for reading.
+
+A "blot" is the bounding box of a connected component of ink, and a "chain" is a row of similar blots.
 """
 
 from __future__ import annotations
@@ -20,10 +22,10 @@ Mask = NDArray[np.bool_]
 Numbers = NDArray[np.float64]
 # Ink is darker than its paper by this share, and by this share of the darkest ink near it.
 _FAINTEST, _OF_DARKEST = 0.1, 0.36
-_SMALLEST, _LARGEST, _MOST_BLOTS = 9, 120, 6_000
-_LEAST_WHOLE, _LEAST_MARKS, _MOST_MARKS = 4, 6, 60
+_SMALLEST, _LARGEST, _MAX_BLOTS = 9, 120, 6_000
+_MIN_CHAIN_LENGTH, _MIN_CHARACTERS, _MAX_CHARACTERS = 4, 6, 60
 # In heights of a character: the least space and step between two, the widest step, and how much they differ.
-_APART, _STEP, _REACH, _UNLIKE = 0.15, 1.05, 7.0, 0.24
+_MIN_GAP, _MIN_STEP, _MAX_STEP, _SIZE_TOLERANCE = 0.15, 1.05, 7.0, 0.24
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,53 +41,53 @@ def find_spaced(picture: Image.Image) -> Iterator[SpacedCharacters]:
     ink = _ink(picture)
     blots = blots_of(ink)
     longer = (blots[:, 2:] - blots[:, :2]).max(axis=1)
-    blots = blots[(longer >= _SMALLEST) & (longer <= _LARGEST)][:_MOST_BLOTS]
+    blots = blots[(longer >= _SMALLEST) & (longer <= _LARGEST)][:_MAX_BLOTS]
     for is_column in (False, True):
         along = blots[:, [1, 0, 3, 2]] if is_column else blots
-        for lies in (False, True):
-            for chain in _chains(along, lies=lies):
+        for is_sideways in (False, True):
+            for chain in _chains(along, is_sideways=is_sideways):
                 boxes = _character_boxes(ink.T if is_column else ink, chain)
                 if is_column:
                     boxes = [Box(box.top, box.left, box.bottom, box.right) for box in boxes]
-                if _LEAST_MARKS <= len(boxes) <= _MOST_MARKS:
-                    yield SpacedCharacters(tuple(boxes), (0, 2) if is_column == lies else (1, 3))
+                if _MIN_CHARACTERS <= len(boxes) <= _MAX_CHARACTERS:
+                    yield SpacedCharacters(tuple(boxes), (0, 2) if is_column == is_sideways else (1, 3))
 
 
 def _ink(picture: Image.Image) -> Mask:
     grey = picture.convert("L")
-    paper = np.asarray(_greatest_near(grey, 8), np.float32) + 1
-    depth = np.clip(1 - np.asarray(grey, np.float32) / paper, 0, 1)
-    darkest = np.asarray(_greatest_near(Image.fromarray((depth * 255).astype(np.uint8)), 2), np.float32) / 255
+    background = np.asarray(_local_maximum(grey, 8), np.float32) + 1
+    depth = np.clip(1 - np.asarray(grey, np.float32) / background, 0, 1)
+    darkest = np.asarray(_local_maximum(Image.fromarray((depth * 255).astype(np.uint8)), 2), np.float32) / 255
     return np.asarray(depth > np.maximum(_FAINTEST, darkest * _OF_DARKEST))
 
 
-def _greatest_near(grey: Image.Image, step: int) -> Image.Image:
+def _local_maximum(grey: Image.Image, step: int) -> Image.Image:
     return grey.reduce(step).filter(ImageFilter.MaxFilter(3)).resize(grey.size, Image.Resampling.BILINEAR)
 
 
-def _chains(blots: Numbers, *, lies: bool) -> Iterator[Numbers]:
-    """Yield the blots of each row of like shapes at even steps; digits that lie are wider than high."""
+def _chains(blots: Numbers, *, is_sideways: bool) -> Iterator[Numbers]:
+    """Yield the blots of each row of like shapes at even steps; sideways digits are wider than high."""
     wide, high = blots[:, 2] - blots[:, 0], blots[:, 3] - blots[:, 1]
-    breadth, size = (high, wide) if lies else (wide, high)
+    breadth, size = (high, wide) if is_sideways else (wide, high)
     middle, centre = (blots[:, 1] + blots[:, 3]) / 2, (blots[:, 0] + blots[:, 2]) / 2
-    is_free = (breadth < size) & (breadth > 0.3 * size)
+    is_unused = (breadth < size) & (breadth > 0.3 * size)
     for first in np.argsort(centre, kind="stable").tolist():
-        if not is_free[first]:
+        if not is_unused[first]:
             continue
-        chain, slack = [first], _UNLIKE * size[first]
-        is_like = is_free & (np.abs(size - size[first]) <= slack) & (centre > centre[first])
+        chain, slack = [first], _SIZE_TOLERANCE * size[first]
+        is_like = is_unused & (np.abs(size - size[first]) <= slack) & (centre > centre[first])
         like = np.flatnonzero(is_like & (np.abs(middle - middle[first]) < size[first]))
         for other in like[np.argsort(centre[like], kind="stable")].tolist():
-            if centre[other] - centre[chain[-1]] > _REACH * size[first]:
+            if centre[other] - centre[chain[-1]] > _MAX_STEP * size[first]:
                 break
             if abs(middle[other] - middle[chain[-1]]) <= 1.3 * slack:
                 chain.append(other)
-        if len(chain) < _LEAST_WHOLE:
+        if len(chain) < _MIN_CHAIN_LENGTH:
             continue
-        is_free[chain] = False
+        is_unused[chain] = False
         height = float(np.median(size[chain]))
         gaps = blots[chain[1:], 0] - blots[chain[:-1], 2]
-        is_apart = np.quantile(gaps, 0.3) >= _APART * height and _pitch(centre[chain]) >= _STEP * height
+        is_apart = np.quantile(gaps, 0.3) >= _MIN_GAP * height and _pitch(centre[chain]) >= _MIN_STEP * height
         # Chinese characters are about square.
         if not is_apart or np.median(breadth[chain]) > 0.85 * height:
             continue
@@ -114,7 +116,7 @@ def _stands_alone(blots: Numbers, chain: Numbers, height: float) -> bool:
 
 
 def _character_boxes(ink: Mask, chain: Numbers) -> list[Box]:
-    """Return the boxes of all characters along a chain, also of those that are broken or touch a rule."""
+    """Return the boxes of all characters along a chain, also of those that are broken or touch a line."""
     centres = (chain[:, 0] + chain[:, 2]) / 2
     pitch, height = _pitch(centres), float(np.quantile(chain[:, 3] - chain[:, 1], 0.7))
     width = float(np.quantile(chain[:, 2] - chain[:, 0], 0.7))
@@ -140,13 +142,13 @@ def _character_boxes(ink: Mask, chain: Numbers) -> list[Box]:
     boxes = [box for box in map(mark_at, places) if box is not None]
     for step, end in ((-pitch, centres[0]), (pitch, centres[-1])):
         place = float(end)
-        while len(boxes) <= _MOST_MARKS and (box := mark_at(place := place + step)) is not None:
+        while len(boxes) <= _MAX_CHARACTERS and (box := mark_at(place := place + step)) is not None:
             boxes.append(box)
     return sorted(boxes, key=lambda box: box.left)
 
 
 def _character_in(ink: Mask, cell: Box) -> Box | None:
-    """Return the box of the ink in a cell without the rules that pass it; None when it is empty."""
+    """Return the box of the ink in a cell without the ruled lines that cross it; None when it is empty."""
     margin = max(3, round(0.2 * cell.height))
     left, top = round(cell.left), round(cell.top) - margin
     if left < 0 or top < 0:
@@ -220,5 +222,5 @@ def _cut_out(picture: Image.Image, box: Box) -> Image.Image:
     """Return one character as black on white, however its part of the paper is lit."""
     area = (box.left - 1, box.top - 1, box.right + 1, box.bottom + 1)
     grey = np.asarray(picture.crop(area).convert("L"), np.float32)
-    dark, paper = float(grey.min()), float(np.quantile(grey, 0.85))
-    return Image.fromarray((np.clip((grey - dark) / max(paper - dark, 1), 0, 1) * 255).astype(np.uint8))
+    dark, background = float(grey.min()), float(np.quantile(grey, 0.85))
+    return Image.fromarray((np.clip((grey - dark) / max(background - dark, 1), 0, 1) * 255).astype(np.uint8))

@@ -13,9 +13,9 @@ from generator._internal.formats.ocr.text_lines import Box, PictureText, TextLin
 # A table row has at least this many texts; fewer make a title or a footer.
 _MIN_CELLS = 3
 # A row closer than this share of the usual row distance is the second line of a cell.
-_CLOSE = 0.66
+_SECOND_LINE_SHARE = 0.66
 _MARGIN = 0.25
-_ROWS, _HEADING_ROWS = 2, 3
+_MIN_SEPARATED_ROWS, _HEADING_ROWS = 2, 3
 
 
 _AMOUNT = re.compile(r"[-−(（¥￥]*[0-9][0-9,，. ]*[)）]?")
@@ -94,7 +94,9 @@ def _separating_borders(borders: Sequence[float], rows: Sequence[Sequence[TextLi
             middles = [sum(_span(line)) / 2 for line in row]
             if any(left < at < border for at in middles) and any(border < at < right for at in middles):
                 separated_rows.append(number)
-        if len(separated_rows) < _ROWS and not (separated_rows and separated_rows[0] < _HEADING_ROWS):
+        if len(separated_rows) < _MIN_SEPARATED_ROWS and not (
+            separated_rows and separated_rows[0] < _HEADING_ROWS
+        ):
             separating.remove(border)
     return separating
 
@@ -112,7 +114,7 @@ def _with_second_lines(
     full_ids = {id(row) for row in full}
     for row in rows:
         nearest = min(full, key=lambda other: abs(heights[id(other)] - heights[id(row)]))
-        if id(row) in full_ids or abs(heights[id(nearest)] - heights[id(row)]) > _CLOSE * step:
+        if id(row) in full_ids or abs(heights[id(nearest)] - heights[id(row)]) > _SECOND_LINE_SHARE * step:
             merged.append(row)
         else:
             nearest.extend(row)
@@ -125,7 +127,7 @@ def _cells(lines: Sequence[TextLine], borders: Sequence[float]) -> Cells:
     for line in sorted(
         lines, key=lambda line: (line.box.top > lines[0].box.bottom, line.box.top, line.box.left)
     ):
-        for start, end in _parts(line, borders if len(lines) >= _MIN_CELLS else ()):
+        for start, end in _split_at_borders(line, borders if len(lines) >= _MIN_CELLS else ()):
             box = line.part(start, end)
             column = sum(border < (line.centres[start] + line.centres[end - 1]) / 2 for border in borders)
             part = ReadCell(line.text[start:end].strip(), min(line.sure[start:end]), box)
@@ -134,7 +136,7 @@ def _cells(lines: Sequence[TextLine], borders: Sequence[float]) -> Cells:
     return {column: _joined(parts) for column, parts in found.items()}
 
 
-def _parts(line: TextLine, borders: Sequence[float]) -> list[tuple[int, int]]:
+def _split_at_borders(line: TextLine, borders: Sequence[float]) -> list[tuple[int, int]]:
     """Return a line's character ranges between the borders; a border inside a word is ignored."""
     cuts = [0]
     for border in borders:

@@ -166,20 +166,24 @@ def picture_text_facts(text: PictureText) -> dict[str, object]:
 def picture_text_from(facts: Mapping[str, Any]) -> PictureText:
     """Return the recognised text that ``picture_text_facts`` stored."""
     codes = facts.get("codes", ())
-    parts = {
+    converted = {
         "lines": tuple(map(_line_from, facts["lines"])),
         "straight": tuple(facts["straight"]),
         "spaced": tuple(map(_line_from, facts.get("spaced", ()))),
         "turned": tuple(map(picture_text_from, facts.get("turned", ()))),
         "codes": None if codes is None else tuple(map(_code_from, codes)),
     }
-    return PictureText(**{**facts, **parts})
+    return PictureText(**{**facts, **converted})
 
 
-def _line_from(facts: Mapping[str, Any]) -> TextLine:
-    parts = {"box": Box(**facts["box"]), "centres": tuple(facts["centres"]), "sure": tuple(facts["sure"])}
-    return TextLine(**{**facts, **parts})
+def _line_from(stored: Mapping[str, Any]) -> TextLine:
+    converted = {
+        "box": Box(**stored["box"]),
+        "centres": tuple(stored["centres"]),
+        "sure": tuple(stored["sure"]),
+    }
+    return TextLine(**{**stored, **converted})
 
 
-def _code_from(facts: Mapping[str, Any]) -> Code:
-    return Code(facts["text"], tuple((x, y) for x, y in facts["corners"]), facts["is_linear"])
+def _code_from(stored: Mapping[str, Any]) -> Code:
+    return Code(stored["text"], tuple((x, y) for x, y in stored["corners"]), stored["is_linear"])

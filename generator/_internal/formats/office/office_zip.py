@@ -1,4 +1,7 @@
-"""Extracts the text of zip files, and of Office documents that are zip files."""
+"""Extracts the text of zip files, and of Office documents that are zip files.
+
+A "part" is a file inside an Office document. A ``Piece`` is an extracted text with its position.
+"""
 
 from __future__ import annotations
 
@@ -36,12 +39,12 @@ def read_package(content: bytes, limits: Limits, read_member: ReadMember) -> Ite
         yield from _read_office(package, read_member)
     else:
         for name, member in package.members():
-            shown = package.shown(name)
-            yield Piece(shown, where="member-name")
+            display_name = package.shown(name)
+            yield Piece(display_name, where="member-name")
             if isinstance(member, str):
-                yield from with_location(f"member:{shown}", [unreadable(member)])
+                yield from with_location(f"member:{display_name}", [unreadable(member)])
             else:
-                yield from with_location(f"member:{shown}", read_member(shown, member))
+                yield from with_location(f"member:{display_name}", read_member(display_name, member))
 
 
 def _read_office(package: ZipMembers, read_member: ReadMember) -> Iterator[Extracted]:
@@ -90,25 +93,25 @@ def read_properties(content: bytes) -> Iterator[Extracted]:
     """Yield each property of docProps/core.xml, app.xml or custom.xml under its own name."""
     found: list[Piece] = []
     path: list[str] = []
-    parts: list[str] = []
+    chunks: list[str] = []
     custom = ""
 
     def start(name: str, attributes: dict[str, str]) -> None:
         nonlocal custom
         path.append(name)
-        parts.clear()
+        chunks.clear()
         if name == "property":
             custom = attributes.get("name", "")
             found.append(Piece(custom, where="property"))
 
     def end(name: str) -> None:
-        value = "".join(parts).strip()
-        parts.clear()
+        value = "".join(chunks).strip()
+        chunks.clear()
         path.pop()
         if value:
             # Lists (the titles of sheets, say) are named after the property that holds them.
             inside = path[1] if len(path) > 1 else name
             found.append(Piece(value, where=f"property:{custom or inside}"))
 
-    parse_xml(content, start, end, parts.append)
+    parse_xml(content, start, end, chunks.append)
     yield from found

@@ -1,4 +1,7 @@
-"""Reads the paragraphs and tables of a Word file, for the privacy scan and for the importer."""
+"""Reads the paragraphs and tables of a Word file, for the privacy scan and for the importer.
+
+A "part" is an XML file inside the document's zip file.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +15,7 @@ from generator._internal.formats.office.zip_reader import ZipMembers
 from generator._internal.formats.text_piece import Extracted, Piece, Row
 
 _PART = re.compile(r"word/(document|header|footer|comments|footnotes|endnotes)[^/]*\.xml")
-_PLACES = {"document": None, "comments": "comment"}
+_LOCATION_BY_PART = {"document": None, "comments": "comment"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,7 +40,7 @@ def read_word(package: ZipMembers) -> Iterator[Extracted]:
     for name in sorted(package.names, key=lambda name: (not name.startswith("word/document"), name)):
         if match := _PART.fullmatch(name):
             for block in parse_word_part(package.read(name), as_printed=False):
-                yield from _pieces(block, _PLACES.get(match[1], match[1]))
+                yield from _pieces(block, _LOCATION_BY_PART.get(match[1], match[1]))
 
 
 def _pieces(block: WordParagraph | WordTable, where: str | None) -> Iterator[Extracted]:

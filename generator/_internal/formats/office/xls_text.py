@@ -26,24 +26,24 @@ def open_xls(content: bytes) -> Book:
 
 
 def read_biff(content: bytes) -> Iterator[Extracted]:
-    """Yield the pieces of every sheet, hidden ones too, then the texts that no cell uses."""
+    """Yield the texts of every sheet, hidden ones too, then the texts that no cell uses."""
     try:
         workbook = open_xls(content)
     except UnpackError as problem:
         yield unreadable(problem.reason)
         return
     used: set[str] = set()
-    for old in workbook.sheets():
-        sheet = _sheet(old)
+    for xlrd_sheet in workbook.sheets():
+        sheet = _sheet(xlrd_sheet)
         used.update(text for row in sheet.rows.values() for _cell, text in row)
         yield Piece(sheet.name, sheet=sheet.name, where="sheet-name")
         yield from sheet_pieces(sheet)
-        for (row, column), note in sorted(old.cell_note_map.items()):
+        for (row, column), note in sorted(xlrd_sheet.cell_note_map.items()):
             address = xlrd.cellname(row, column)
             for text in (note.text, note.author):
                 if text:
                     yield Piece(text, row + 1, cell=address, sheet=sheet.name, where="comment")
-        for (row, column), link in sorted(getattr(old, "hyperlink_map", {}).items()):
+        for (row, column), link in sorted(getattr(xlrd_sheet, "hyperlink_map", {}).items()):
             for text in (link.url_or_path, link.desc, link.textmark):
                 if isinstance(text, str) and text:
                     yield Piece(
@@ -59,11 +59,11 @@ def read_biff(content: bytes) -> Iterator[Extracted]:
             yield Piece(text, where="deleted-text")
 
 
-def _sheet(old: OldSheet) -> XlsxSheet:
-    sheet = XlsxSheet(old.name)
-    for row in range(old.nrows):
+def _sheet(xlrd_sheet: OldSheet) -> XlsxSheet:
+    sheet = XlsxSheet(xlrd_sheet.name)
+    for row in range(xlrd_sheet.nrows):
         cells = []
-        for column, value in enumerate(old.row_values(row)):
+        for column, value in enumerate(xlrd_sheet.row_values(row)):
             text = number_text(str(value))
             if text.strip():
                 cells.append((xlrd.cellname(row, column), text))

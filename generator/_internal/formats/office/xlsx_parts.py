@@ -1,4 +1,7 @@
-"""Reads the relations, the list of sheets and the cell notes of an .xlsx."""
+"""Reads the relations, the list of sheets and the cell notes of an .xlsx.
+
+A "part" is a file inside the workbook's zip file.
+"""
 
 from __future__ import annotations
 

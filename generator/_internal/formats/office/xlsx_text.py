@@ -1,4 +1,7 @@
-"""Extracts every sheet, note, name and property of an .xlsx, shown or hidden."""
+"""Extracts every sheet, note, name and property of an .xlsx, shown or hidden.
+
+A "part" is a file inside the workbook's zip file. A ``Piece`` is an extracted text with its position.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +22,7 @@ _HEADER_PARTS = frozenset(
     f"{kind}{part}" for kind in ("odd", "even", "first") for part in ("Header", "Footer")
 )
 # Tags at which a new text begins; runs of one text (t) belong together.
-_OPENING = _HEADER_PARTS | {"c", "v", "f", "is", "formula1", "formula2"}
+_TEXT_START_TAGS = _HEADER_PARTS | {"c", "v", "f", "is", "formula1", "formula2"}
 
 
 @dataclass(slots=True)
@@ -99,21 +102,21 @@ def _shared_strings(package: ZipMembers, done: set[str]) -> list[str]:
         return []
     done.add("xl/sharedStrings.xml")
     strings: list[str] = []
-    parts: list[str] = []
+    chunks: list[str] = []
 
     def end(name: str) -> None:
         if name == "si":
-            strings.append("".join(parts))
-            parts.clear()
+            strings.append("".join(chunks))
+            chunks.clear()
 
-    parse_xml(content, lambda _name, _attributes: None, end, parts.append)
+    parse_xml(content, lambda _name, _attributes: None, end, chunks.append)
     return strings
 
 
 def _read_sheet(content: bytes, name: str, strings: list[str], used: set[int]) -> XlsxSheet:
     sheet = XlsxSheet(name)
     address = kind = ""
-    parts: list[str] = []
+    chunks: list[str] = []
     line = 0
 
     def start(tag: str, attributes: dict[str, str]) -> None:
@@ -125,28 +128,28 @@ def _read_sheet(content: bytes, name: str, strings: list[str], used: set[int]) -
         elif tag in ("dataValidation", "hyperlink"):
             cell = attributes.get("sqref", attributes.get("ref", "")).split(":")[0].split(" ")[0]
             sheet.others.extend((cell, value) for value in attributes.values() if len(value) > 1)
-        if tag in _OPENING:
-            parts.clear()
+        if tag in _TEXT_START_TAGS:
+            chunks.clear()
 
     def end(tag: str) -> None:
-        text = "".join(parts)
+        text = "".join(chunks)
         if tag in ("v", "is") and text:
-            shown = _shown(text, kind, strings, used)
-            if shown:
-                sheet.rows.setdefault(row_of_address(address) or line, []).append((address, shown))
+            cell_text = _cell_text(text, kind, strings, used)
+            if cell_text:
+                sheet.rows.setdefault(row_of_address(address) or line, []).append((address, cell_text))
         elif tag in ("f", "formula1", "formula2") and text:
             sheet.others.append((address, text))
         elif tag in _HEADER_PARTS and text:
             sheet.margins.append(text)
         else:
             return
-        parts.clear()
+        chunks.clear()
 
-    parse_xml(content, start, end, parts.append)
+    parse_xml(content, start, end, chunks.append)
     return sheet
 
 
-def _shown(text: str, kind: str, strings: list[str], used: set[int]) -> str:
+def _cell_text(text: str, kind: str, strings: list[str], used: set[int]) -> str:
     if kind == "s":
         number = int(text) if text.isdecimal() else -1
         if not 0 <= number < len(strings):

@@ -9,7 +9,7 @@ from generator._internal.formats.office.zip_reader import UnpackError
 from generator._internal.formats.text_piece import DAMAGED, Extracted, Piece
 
 # Elements that hold one stretch of text, in the formats of Office, OpenDocument and drawings.
-_STRETCHES = frozenset(("p", "h", "si", "text", "li", "title", "desc", "comment", "threadedComment"))
+_TEXT_BLOCK_TAGS = frozenset(("p", "h", "si", "text", "li", "title", "desc", "comment", "threadedComment"))
 
 # The parser keeps every open element: deep nesting takes a hundred times the file's size in memory.
 _DEPTH_LIMIT = 512
@@ -67,15 +67,15 @@ def parse_xml(
 
 
 def read_xml(content: bytes, where: str | None = None) -> Iterator[Extracted]:
-    """Yield every stretch of text and every attribute of an XML file, as places of ``where``."""
+    """Yield every block of text and every attribute of an XML file, each with the location ``where``."""
     pieces: list[Piece] = []
-    parts: list[str] = []
+    chunks: list[str] = []
     depth = 0
     seen: set[str] = set()
 
     def flush() -> None:
-        joined = "".join(parts).strip()
-        parts.clear()
+        joined = "".join(chunks).strip()
+        chunks.clear()
         if joined:
             pieces.append(Piece(joined, where=where))
 
@@ -83,7 +83,7 @@ def read_xml(content: bytes, where: str | None = None) -> Iterator[Extracted]:
         nonlocal depth
         if depth == 0:
             flush()
-        if name in _STRETCHES:
+        if name in _TEXT_BLOCK_TAGS:
             depth += 1
         for value in attributes.values():
             if len(value) > 1 and value not in seen:
@@ -92,12 +92,12 @@ def read_xml(content: bytes, where: str | None = None) -> Iterator[Extracted]:
 
     def end(name: str) -> None:
         nonlocal depth
-        if name in _STRETCHES:
+        if name in _TEXT_BLOCK_TAGS:
             depth -= 1
         if depth == 0:
             flush()
         elif name in ("tab", "br", "cr"):
-            parts.append(" ")
+            chunks.append(" ")
 
-    parse_xml(content, start, end, parts.append)
+    parse_xml(content, start, end, chunks.append)
     yield from pieces

@@ -18,7 +18,7 @@ Address = tuple[str, int, int]
 CellValue = Decimal | str | bool | None
 Lookup = Callable[[Address], CellValue]
 
-_LONGEST = 2_000
+_MAX_LENGTH = 2_000
 _TOKEN = lazy_regex(
     r"""\s*(?:(?:(?:'(?P<quoted>(?:[^']|'')+)'|(?P<sheet>[\w.]+))!)?"""
     r"""(?P<first>\$?[A-Z]{1,3}\$?[0-9]+)(?::(?P<last>\$?[A-Z]{1,3}\$?[0-9]+))?(?![\w(])"""
@@ -33,7 +33,7 @@ _COMPARISONS = {
     ">=": operator.ge,
 }
 _ARITHMETIC = {"+": operator.add, "-": operator.sub, "*": operator.mul, "/": operator.truediv}
-_LEVELS = (tuple(_COMPARISONS), ("+", "-"), ("*", "/"))
+_PRECEDENCE_LEVELS = (tuple(_COMPARISONS), ("+", "-"), ("*", "/"))
 _ROUNDINGS = {"ROUND": ROUND_HALF_UP, "ROUNDDOWN": ROUND_DOWN, "ROUNDUP": ROUND_UP}
 _ZERO = Decimal(0)
 
@@ -70,7 +70,7 @@ Term = FormulaCall | CellArea | Decimal | str
 
 def parse_formula(text: str, sheet: str) -> Term:
     """Return the formula ``text`` of a cell in ``sheet``; raises FormulaError."""
-    if len(text) > _LONGEST:
+    if len(text) > _MAX_LENGTH:
         raise FormulaError
     tokens, position, text = [], 0, text.rstrip()
     while position < len(text):
@@ -91,11 +91,11 @@ def _take(tokens: list[re.Match[str]], *signs: str) -> str:
 
 
 def _operation(tokens: list[re.Match[str]], sheet: str, level: int) -> Term:
-    if level == len(_LEVELS):
+    if level == len(_PRECEDENCE_LEVELS):
         term = _operand(tokens, sheet)
         return FormulaCall("/", (term, Decimal(100))) if _take(tokens, "%") else term
     term = _operation(tokens, sheet, level + 1)
-    while sign := _take(tokens, *_LEVELS[level]):
+    while sign := _take(tokens, *_PRECEDENCE_LEVELS[level]):
         term = FormulaCall(sign, (term, _operation(tokens, sheet, level + 1)))
     return term
 

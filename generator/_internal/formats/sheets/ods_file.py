@@ -65,7 +65,7 @@ class _Sheet(SheetDetails):
 
 
 def read_ods_grids(parts: Iterable[bytes]) -> tuple[Grid, ...]:
-    """Return the sheets of an .ods from its ``parts`` with styles and content; a flat one has a single part.
+    """Return the sheets of an .ods from its XML files (``parts``) of styles and content; a flat one has one.
 
     Raises UnpackError or WorkbookTooLargeError.
     """
@@ -268,10 +268,10 @@ class OdsColours:
     """Gathers the colours of cell styles and of number styles, which have names of their own."""
 
     def __init__(self) -> None:
-        self._red: dict[tuple[bool, str], bool] = {}
+        self._is_red_by_style: dict[tuple[bool, str], bool] = {}
         self._parents: dict[str, str] = {}
         self._formats: dict[str, str] = {}
-        self._parts: dict[str, list[tuple[str, Decimal, str]]] = {}
+        self._conditional_styles: dict[str, list[tuple[str, Decimal, str]]] = {}
         # Whether the style being read is a number style, and its name.
         self._current: tuple[bool, str] | None = None
 
@@ -291,24 +291,24 @@ class OdsColours:
                 self._parents[style] = attributes.get("parent-style-name", "")
                 self._formats[style] = attributes.get("data-style-name", "")
         elif self._current and name == "text-properties" and "color" in attributes:
-            self._red[self._current] = is_red_colour(attributes["color"])
+            self._is_red_by_style[self._current] = is_red_colour(attributes["color"])
         elif self._current and name == "map" and (rule := _CONDITION.match(attributes.get("condition", ""))):
             part = (rule[1].replace("!=", "<>"), Decimal(rule[2]), attributes.get("apply-style-name", ""))
-            self._parts.setdefault(self._current[1], []).append(part)
+            self._conditional_styles.setdefault(self._current[1], []).append(part)
 
     def is_red(self, style: str, number: Decimal | None) -> bool:
         """Return whether a cell of ``style`` that holds ``number`` is red; a format's colour comes first."""
-        line: list[str] = []
-        while style in self._parents and style not in line:
-            line.append(style)
+        ancestry: list[str] = []
+        while style in self._parents and style not in ancestry:
+            ancestry.append(style)
             style = self._parents[style]
-        form = next(filter(None, map(self._formats.get, line)), "") if number is not None else ""
-        for sign, limit, part in self._parts.get(form, ()):
+        number_style = next(filter(None, map(self._formats.get, ancestry)), "") if number is not None else ""
+        for sign, limit, branch in self._conditional_styles.get(number_style, ()):
             if number is not None and holds_condition(number, sign, limit):
-                form = part
+                number_style = branch
                 break
-        places = ((True, form), *((False, name) for name in line))
-        return next((self._red[key] for key in places if key in self._red), False)
+        keys = ((True, number_style), *((False, name) for name in ancestry))
+        return next((self._is_red_by_style[key] for key in keys if key in self._is_red_by_style), False)
 
 
 @dataclass(slots=True)

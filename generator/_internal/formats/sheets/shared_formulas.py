@@ -10,8 +10,8 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 # Quoted texts and sheet names come first, so that nothing inside them is taken for a reference.
 _REFERENCE = lazy_regex(r""""[^"]*"|'[^']*'|(?<![\w.$])(\$?)([A-Z]{1,3})(\$?)([1-9][0-9]{0,6})(?![\w(!])""")
-_OPEN_PART = lazy_regex(r'"[^"]*"|\[([^\[\]]*)\]|;')
-_OPEN_PREFIX = lazy_regex(r"^(?:\w+:)?=")
+_ODF_TOKEN = lazy_regex(r'"[^"]*"|\[([^\[\]]*)\]|;')
+_ODF_PREFIX = lazy_regex(r"^(?:\w+:)?=")
 
 
 class SheetFormulas(Mapping[tuple[int, int], str]):
@@ -59,10 +59,10 @@ def _shifted(text: str, down: int, across: int) -> str:
 
 def in_a1_notation(formula: str) -> str:
     """Return SUM(D3:D9) for OpenDocument's of:=SUM([.D3:.D9])."""
-    return _OPEN_PART.sub(_a1_part, _OPEN_PREFIX.sub("", formula))
+    return _ODF_TOKEN.sub(_a1_token, _ODF_PREFIX.sub("", formula))
 
 
-def _a1_part(match: re.Match[str]) -> str:
+def _a1_token(match: re.Match[str]) -> str:
     if match[1] is None:
         return "," if match[0] == ";" else match[0]
     ends = [end.rpartition(".") for end in match[1].split(":")]

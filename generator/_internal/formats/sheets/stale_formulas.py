@@ -18,11 +18,11 @@ from generator._internal.formats.sheets.formula_values import (
 )
 
 _READ_LIMIT = 1_000_000
-_SLACK = Decimal("0.006")
+_TOLERANCE = Decimal("0.006")
 
 
 def without_stale_results(grids: tuple[Grid, ...], *, awaits_computing: bool = False) -> tuple[Grid, ...]:
-    """Return the sheets with every result withdrawn that its own formula contradicts.
+    """Return the sheets with each saved result that its formula contradicts set to NOT_CALCULATED.
 
     Only zeros are doubted, unless the file itself says that it ``awaits_computing``.
     """
@@ -46,14 +46,16 @@ class _ResultChecker:
             if (number := _number(_cell(grid, *position))) is not None
         }
         zeros = {position for position, number in saved.items() if not number}
-        doubted = saved if awaits_computing else zeros
-        holds = {position: self._holds(grid, position, saved[position]) for position in sorted(doubted)}
-        stale = {position for position, verdict in holds.items() if verdict is False}
-        is_blind = awaits_computing and len(zeros) == len(saved) and None in holds.values()
+        to_verify = saved if awaits_computing else zeros
+        verdicts = {
+            position: self._matches_saved(grid, position, saved[position]) for position in sorted(to_verify)
+        }
+        stale = {position for position, verdict in verdicts.items() if verdict is False}
+        is_unverifiable = awaits_computing and len(zeros) == len(saved) and None in verdicts.values()
         # A sum of results that were never computed is 0 too, and seems right.
-        return stale | zeros if is_blind or stale & zeros else stale
+        return stale | zeros if is_unverifiable or stale & zeros else stale
 
-    def _holds(self, grid: Grid, position: tuple[int, int], saved: Decimal) -> bool | None:
+    def _matches_saved(self, grid: Grid, position: tuple[int, int], saved: Decimal) -> bool | None:
         """Return whether a formula gives its saved result; None for one that cannot be computed here."""
         if self._reads_left < 0:
             return None
@@ -65,7 +67,7 @@ class _ResultChecker:
             return None
         if isinstance(value, bool | str):
             return None
-        return abs((value or 0) - saved) < _SLACK
+        return abs((value or 0) - saved) < _TOLERANCE
 
     def _value(self, address: Address) -> CellValue:
         grid = self._grids.get(address[0])

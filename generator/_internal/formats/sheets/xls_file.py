@@ -38,11 +38,20 @@ _SECONDS = 24 * 60 * 60
 _EXCEL_97 = 80
 Position = tuple[int, int]
 
+# BIFF record types; then the types of formula tokens.
 _BEGIN, _END, _FORMULA, _SHARED = 0x0809, 0x000A, 0x0006, 0x04BC
-_REPEATS, _PLUS, _MINUS, _PERCENT, _BRACKETS, _TEXT, _ATTRIBUTE = 0x01, 0x12, 0x13, 0x14, 0x15, 0x17, 0x19
-_INTEGER, _NUMBER, _CALL, _CALL_COUNTED = 0x1E, 0x1F, 0x21, 0x22
+_SHARED_FORMULA_TOKEN, _PLUS, _MINUS, _PERCENT, _BRACKETS, _TEXT, _ATTRIBUTE = (
+    0x01,
+    0x12,
+    0x13,
+    0x14,
+    0x15,
+    0x17,
+    0x19,
+)
+_INTEGER, _NUMBER, _CALL, _CALL_VARIADIC = 0x1E, 0x1F, 0x21, 0x22
 _OPERATORS = {3: "+", 4: "-", 5: "*", 6: "/", 9: "<", 10: "<=", 11: "=", 12: ">=", 13: ">", 14: "<>"}
-_AROUND = {_PLUS: "+{}", _MINUS: "-{}", _PERCENT: "{}%", _BRACKETS: "({})"}
+_UNARY_TEMPLATES = {_PLUS: "+{}", _MINUS: "-{}", _PERCENT: "{}%", _BRACKETS: "({})"}
 # Of a reference: its corners, whether they count from the formula's cell, and whether it names a sheet.
 _REFERENCES = {
     0x24: (1, False, False),
@@ -67,7 +76,7 @@ _FUNCTIONS = {
 _SUM_BIT, _CHOOSE_BIT = 0x10, 0x04
 _ROW_RELATIVE, _COLUMN_RELATIVE = 0x8000, 0x4000
 # A formula that is filled down is written out for each cell, so a long one must not fill the memory.
-_LONGEST = 256
+_MAX_FORMULA_BYTES = 256
 
 
 def read_old_grids(content: bytes) -> tuple[Grid, ...]:
@@ -86,7 +95,7 @@ def _grid(workbook: Any, index: int) -> Grid:
     if sheet.nrows * sheet.ncols > CELL_LIMIT:
         raise WorkbookTooLargeError(sheet.name, CELL_LIMIT)
     rows = [[BLANK] * sheet.ncols for _row in range(sheet.nrows)]
-    struck, unseen, red, indented = set(), set(), set(), set()
+    struck, white_on_white, red, indented = set(), set(), set(), set()
     for row in range(sheet.nrows):
         for column, cell in enumerate(sheet.row(row)):
             rows[row][column] = _cell(cell, workbook)
@@ -102,7 +111,7 @@ def _grid(workbook: Any, index: int) -> Grid:
                 workbook.font_list[style.font_index].colour_index in _WHITE
                 and not style.background.fill_pattern
             ):
-                unseen.add((row, column))
+                white_on_white.add((row, column))
             if _is_red(cell, workbook):
                 red.add((row, column))
             if style.alignment.indent_level:
@@ -121,7 +130,7 @@ def _grid(workbook: Any, index: int) -> Grid:
         is_hidden=bool(sheet.visibility),
         is_filtered=False,
         struck=frozenset(struck),
-        unseen=frozenset(unseen),
+        unseen=frozenset(white_on_white),
         counts_from_1904=workbook.datemode == 1,
         noted_rows=frozenset(row for row, _column in sheet.cell_note_map),
         formulas=_formulas(workbook, index),
@@ -204,9 +213,9 @@ def formula_texts(stream: bytes, start: int, sheets: Sequence[str] | None) -> di
     texts = dict.fromkeys(tokens, "")
     for position, cell_tokens in tokens.items() if sheets is not None else ():
         try:
-            is_shared = cell_tokens[0] == _REPEATS
+            is_shared = cell_tokens[0] == _SHARED_FORMULA_TOKEN
             formula = shared[struct.unpack_from("<2H", cell_tokens, 1)] if is_shared else cell_tokens
-            if len(formula) <= _LONGEST:
+            if len(formula) <= _MAX_FORMULA_BYTES:
                 texts[position] = _text(formula, position, sheets or (), is_shared=is_shared)
         except (LookupError, ValueError, struct.error):
             continue
@@ -246,8 +255,8 @@ def _text(tokens: bytes, place: Position, sheets: Sequence[str], *, is_shared: b
 
 def _apply(kind: int, rest: bytes, stack: list[str]) -> int:
     """Put the result of a token that is no reference on ``stack``, and return how many bytes follow it."""
-    if kind in _AROUND:
-        stack.append(_AROUND[kind].format(stack.pop()))
+    if kind in _UNARY_TEMPLATES:
+        stack.append(_UNARY_TEMPLATES[kind].format(stack.pop()))
         return 0
     if kind in (_INTEGER, _NUMBER):
         form = "<H" if kind == _INTEGER else "<d"
@@ -262,12 +271,12 @@ def _apply(kind: int, rest: bytes, stack: list[str]) -> int:
         if rest[0] & _SUM_BIT:
             stack.append(f"SUM({stack.pop()})")
         return 3
-    if kind in (_CALL, _CALL_COUNTED):
-        is_counted = kind == _CALL_COUNTED
-        name, count = _FUNCTIONS[struct.unpack_from("<H", rest, is_counted)[0]]
-        arguments = [stack.pop() for _argument in range(rest[0] if is_counted else count)]
+    if kind in (_CALL, _CALL_VARIADIC):
+        is_variadic = kind == _CALL_VARIADIC
+        name, count = _FUNCTIONS[struct.unpack_from("<H", rest, is_variadic)[0]]
+        arguments = [stack.pop() for _argument in range(rest[0] if is_variadic else count)]
         stack.append(f"{name}({','.join(reversed(arguments))})")
-        return 2 + is_counted
+        return 2 + is_variadic
     sign, right = _OPERATORS[kind], stack.pop()
     stack.append(f"{stack.pop()}{sign}{right}")
     return 0

@@ -1,4 +1,7 @@
-"""Streams what an .xlsx holds besides values (hidden rows, merges, formats), within the cell limit."""
+"""Streams what an .xlsx holds besides values (hidden rows, merges, formats), within the cell limit.
+
+A "part" is a file inside the workbook's zip file.
+"""
 
 from __future__ import annotations
 
@@ -40,6 +43,7 @@ class SheetStructure(SheetDetails):
     """The details of a sheet that calamine does not report; rows and columns count from 0.
 
     ``formats`` has the number formats that change what a cell shows: by a unit, a scale, rounding or hiding.
+    ``uncounted`` are the formulas without a saved result.
     """
 
     uncounted: set[tuple[int, int]] = field(default_factory=set)

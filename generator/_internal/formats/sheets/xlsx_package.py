@@ -1,4 +1,7 @@
-"""Moves the parts of an .xlsx to the standard paths at which readers look for them."""
+"""Moves the parts of an .xlsx to the standard paths at which readers look for them.
+
+A "part" is a file inside the workbook's zip file.
+"""
 
 from __future__ import annotations
 

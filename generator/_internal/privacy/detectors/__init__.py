@@ -1,1 +1,1 @@
-"""Recognises personal data in a text or a row: numbers, names, and the facts that go with them."""
+"""Detects personal data in a text or a row: numbers, names, and sensitive details about persons."""

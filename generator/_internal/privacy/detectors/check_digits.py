@@ -17,16 +17,16 @@ PROVINCES = frozenset(
 _PERMIT_REGIONS = ("81", "82", "83")
 _YEARS = range(1900, 2051)
 _MOD_11_2 = (7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2)
-_ORGANISATION = (3, 7, 9, 10, 5, 8, 4, 2)
+_ORGANISATION_WEIGHTS = (3, 7, 9, 10, 5, 8, 4, 2)
 _CREDIT_PREFIX = lazy_regex("1[1239]|2[19]|3[1-59]|4[19]|5[1-59]|6[129]|7[129]|8[19]|9[123]|A[19]|N[1239]|Y1")
 # For these issuers the check digit suffices; the others also need the absence of a document label.
-_OWN_ISSUER = lazy_regex("62|9558|60|685800|690755|966666|984301|940")
+_DOMESTIC_ISSUER = lazy_regex("62|9558|60|685800|690755|966666|984301|940")
 _OTHER_ISSUER = lazy_regex("4.{15}$|(?:5[1-5]|22|35).{14}$|(?:6[89]|9[08]).{14,17}$")
 _SHORT_AREA = lazy_regex("010|02[0-5789]")
 _LONG_AREA = lazy_regex("0[3-9]")
 _SUBSCRIBERS = frozenset("2345678")
-# The states from which almost all foreign residents come, as the permit of before 2023 printed them.
-_STATE = lazy_regex(
+# The countries from which almost all foreign residents come, as the permit of before 2023 printed them.
+_COUNTRY_CODE = lazy_regex(
     "A(?:FG|RE|RG|US|UT)|B(?:EL|GD|RA)|C(?:AN|HE|HN|UB)|D(?:EU|NK)|E(?:GY|SP)|F(?:IN|RA)|G(?:BR|RC)|"
     "I(?:DN|ND|RL|RN|SR|TA)|JPN|K(?:AZ|HM|OR)|L(?:AO|KA)|M(?:MR|NG|YS)|N(?:GA|LD|OR|PL|ZL)|P(?:AK|HL|OL|RK|RT)|"
     "RUS|S(?:AU|GP|WE)|T(?:HA|UR)|U(?:KR|SA|ZB)|VNM|ZAF"
@@ -64,13 +64,15 @@ def is_permit_region(number: str) -> bool:
 
 
 def is_foreign_permit(number: str) -> bool:
-    """Return whether 18 digits are a foreigner's permit of 2023: 9, province, state, day, check digit."""
+    """Return whether 18 digits are a foreigner's permit of 2023: 9, province, country, day, check digit."""
     return number[0] == "9" and number[1:3] in PROVINCES and is_day(number[6:14]) and has_check_digit(number)
 
 
 def is_old_foreign_permit(number: str) -> bool:
     """Return whether three letters and twelve digits are a permanent resident's number of before 2023."""
-    return _STATE.match(number) is not None and number[3:5] in PROVINCES and is_day(f"19{number[7:13]}")
+    return (
+        _COUNTRY_CODE.match(number) is not None and number[3:5] in PROVINCES and is_day(f"19{number[7:13]}")
+    )
 
 
 def is_old_citizen_id(digits: str) -> bool:
@@ -86,7 +88,7 @@ def is_luhn(digits: str) -> bool:
 
 def is_domestic_card(digits: str) -> bool:
     """Return whether 16 to 19 digits are a card that a bank of this country issued."""
-    return 16 <= len(digits) <= 19 and _OWN_ISSUER.match(digits) is not None and is_luhn(digits)
+    return 16 <= len(digits) <= 19 and _DOMESTIC_ISSUER.match(digits) is not None and is_luhn(digits)
 
 
 def is_card(digits: str) -> bool:
@@ -115,5 +117,7 @@ def is_credit_code(code: str) -> bool:
 
 def has_organisation(code: str) -> bool:
     """Return whether places 9 to 17 of a unified credit code end in the check digit of GB 11714."""
-    weighted = sum(int(char, 36) * weight for char, weight in zip(code[8:16], _ORGANISATION, strict=True))
+    weighted = sum(
+        int(char, 36) * weight for char, weight in zip(code[8:16], _ORGANISATION_WEIGHTS, strict=True)
+    )
     return "0123456789X0"[11 - weighted % 11] == code[16]

@@ -1,4 +1,7 @@
-"""Runs all detectors of personal data on a text or on a row of cells."""
+"""Runs all detectors of personal data on a text or on a row of cells.
+
+A hit is a ``Match``. A heading is the column name or YAML key under which a text appears.
+"""
 
 from __future__ import annotations
 
@@ -32,22 +35,22 @@ from generator._internal.privacy.leaks import Match, error
 
 __all__ = ["MaskStyles", "Match", "detect", "detect_row", "office_lines"]
 
-_CLAIMS: tuple[Callable[[Numbers, int], bool], ...] = (
+_NUMBER_DETECTORS: tuple[Callable[[Numbers, int], bool], ...] = (
     claim_identity,
     claim_card,
     claim_mobile,
     claim_landline,
     claim_account,
 )
-_LABELLED = frozenset(
+_PERSONAL_LABELS = frozenset(
     {NumberLabel.ID, NumberLabel.SOCIAL, NumberLabel.ACCOUNT, NumberLabel.PASSPORT, NumberLabel.PHONE}
 )
 _DIGITS = re.compile(r"(?:\d\D{0,4}){3}[\dXx]|[*＊]")
 _SENSITIVE_HEADING = re.compile(
     "出生|(?<![产发])生日|出世|年龄|岁数|班级|年级|就读|学校|住址|家庭|现住|居住|户籍|门牌|地址"
 )
-_MOBILE_SHAPES = ((3, 4, 4), (3, 8), (7, 4))
-_CARD_SHAPES = frozenset(
+_MOBILE_GROUPINGS = ((3, 4, 4), (3, 8), (7, 4))
+_CARD_GROUPINGS = frozenset(
     {
         (4, 4, 4, 4),
         (4, 4, 4, 4, 1),
@@ -64,7 +67,7 @@ _CARD_SHAPES = frozenset(
         (6, 6, 7),
     }
 )
-_PIECES = re.compile(r"[0-9][ \x1f]+[0-9Xx×]")
+_SPLIT_DIGITS = re.compile(r"[0-9][ \x1f]+[0-9Xx×]")
 Row = Sequence[tuple[str, str]]
 
 
@@ -81,13 +84,15 @@ def detect(
     ``heading`` is its column or key; ``offices`` are public telephones, as :func:`office_lines` puts them.
     ``beside`` are the other fields of its record.
     """
-    named = hits_beside(text, heading, beside)
+    name_hits = hits_beside(text, heading, beside)
     if not _needs_detectors(heading, text):
-        return named
+        return name_hits
     hits = _detect(text, heading, offices, has_person=is_person_heading(heading))
-    if not named:
+    if not name_hits:
         return hits
-    return sorted([*named, *(hit for hit in hits if hit.kind not in NAMED_KINDS)], key=lambda hit: hit.start)
+    return sorted(
+        [*name_hits, *(hit for hit in hits if hit.kind not in NAMED_KINDS)], key=lambda hit: hit.start
+    )
 
 
 def detect_row(
@@ -99,35 +104,35 @@ def detect_row(
     """
     row = CELL.join(text for _, text in cells)
     is_sensitive = any(_is_sensitive_by_heading(heading, text) for heading, text in cells)
-    named = named_hits(cells)
+    name_hits = named_hits(cells)
     if not is_sensitive and not may_match(row):
-        return named
+        return name_hits
     has_person = any(is_person_heading(heading) and is_person(text) for heading, text in cells)
     found: list[tuple[int, Match]] = []
     for index, (heading, text) in enumerate(cells):
         if (has_person and text) or _needs_detectors(heading, text):
             hits = _detect(text, heading, offices, has_person=has_person or is_person_heading(heading))
             found.extend((index, hit) for hit in hits)
-    named_cells = {index for index, _hit in named}
+    named_cells = {index for index, _hit in name_hits}
     found = [
-        *named,
+        *name_hits,
         *(pair for pair in found if pair[0] not in named_cells or pair[1].kind not in NAMED_KINDS),
     ]
-    whole = {index for index, hit in found if hit.is_error}
-    found.extend((index, hit) for index, hit in split_hits(cells, offices) if index not in whole)
+    cells_with_error = {index for index, hit in found if hit.is_error}
+    found.extend((index, hit) for index, hit in split_hits(cells, offices) if index not in cells_with_error)
     return sorted(found, key=lambda key: (key[0], key[1].start))
 
 
 @lru_cache(maxsize=4096)
 def _heading_sensitivity(heading: str) -> tuple[bool, bool]:
     """Return whether a heading makes the numbers below it personal, and whether it makes any text so."""
-    return label_of_heading(heading) in _LABELLED, bool(_SENSITIVE_HEADING.search(heading))
+    return label_of_heading(heading) in _PERSONAL_LABELS, bool(_SENSITIVE_HEADING.search(heading))
 
 
 def _is_sensitive_by_heading(heading: str, text: str) -> bool:
     """Return whether the column alone is reason enough to look at a text."""
-    of_numbers, of_all = _heading_sensitivity(heading)
-    return (of_all and bool(text)) or (of_numbers and bool(_DIGITS.search(text)))
+    for_numbers, for_any_text = _heading_sensitivity(heading)
+    return (for_any_text and bool(text)) or (for_numbers and bool(_DIGITS.search(text)))
 
 
 def _needs_detectors(heading: str, text: str) -> bool:
@@ -147,7 +152,7 @@ def _all_hits(
     normalised: str, heading: str, label: NumberLabel, offices: frozenset[str], *, has_person: bool
 ) -> Iterator[Match]:
     numbers = Numbers.of(normalised, label, offices)
-    for claim in _CLAIMS:
+    for claim in _NUMBER_DETECTORS:
         numbers.claim(claim)
     yield from numbers.hits
     yield from paper_hits(normalised, label)
@@ -171,14 +176,14 @@ def _without_overlaps(hits: Iterator[Match]) -> list[Match]:
 
 
 def split_hits(cells: Row, offices: frozenset[str]) -> Iterator[tuple[int, Match]]:
-    """Yield, for each piece of a number that neighbouring cells make up, its cell and its hit there."""
+    """Yield (cell index, hit) for each fragment of a number that is split over neighbouring cells."""
     starts = [0, *accumulate(len(text) + 1 for _, text in cells)]
     row = without_codes(normalise(CELL.join(text for _, text in cells)))
-    if not _PIECES.search(row):
+    if not _SPLIT_DIGITS.search(row):
         return
     numbers = Numbers.of(row, NumberLabel.NONE, offices)
     headings = [label_of_heading(heading) for heading, _ in cells]
-    is_free = [bool(FREE_HEADING.fullmatch(heading.strip().upper())) for heading, _ in cells]
+    is_generic_column = [bool(FREE_HEADING.fullmatch(heading.strip().upper())) for heading, _ in cells]
     for at in numbers.joined.starts:
         found = _split_at(numbers, at)
         if found is None:
@@ -194,7 +199,9 @@ def split_hits(cells: Row, offices: frozenset[str]) -> Iterator[tuple[int, Match
             }[kind]
             labels = {numbers.near(at), *(headings[index] for index in indexes)}
             has_zero = any(numbers.joined.digits[run.at] == "0" for run in runs[1:])
-            is_likely = kind != "citizen-id-15" and (has_zero or all(is_free[index] for index in indexes))
+            is_likely = kind != "citizen-id-15" and (
+                has_zero or all(is_generic_column[index] for index in indexes)
+            )
             if wanted not in labels and not is_likely:
                 continue
         numbers.release(at, length)
@@ -208,33 +215,38 @@ def _split_at(numbers: Numbers, at: int) -> tuple[str, int] | None:
     if numbers.taken[at]:
         return None
     for length in (18, 11, 19, 17, 16, 15):
-        if numbers.gap(at, length) != WIDE or not _crosses(numbers, at, length):
+        if numbers.gap(at, length) != WIDE or not _is_split_only_by_cells(numbers, at, length):
             continue
-        digits, shape = numbers.digits_at(at, length), numbers.joined.shape(at, length)
+        digits, group_lengths = numbers.digits_at(at, length), numbers.joined.shape(at, length)
         if (
             length == 18
             and digits[:17].isdigit()
-            and max(shape) >= 6
-            and len(shape) <= 5
+            and max(group_lengths) >= 6
+            and len(group_lengths) <= 5
             and is_citizen_id(digits)
         ):
             return "citizen-id", length
-        if length == 11 and shape in _MOBILE_SHAPES and is_mobile(digits) and digits not in numbers.offices:
+        if (
+            length == 11
+            and group_lengths in _MOBILE_GROUPINGS
+            and is_mobile(digits)
+            and digits not in numbers.offices
+        ):
             return "mobile", length
-        if digits.isdigit() and shape in _CARD_SHAPES and is_domestic_card(digits):
+        if digits.isdigit() and group_lengths in _CARD_GROUPINGS and is_domestic_card(digits):
             return "bank-card", length
         if (
             length == 15
             and digits.isdigit()
-            and shape in ((6, 6, 3), (6, 9), (12, 3))
+            and group_lengths in ((6, 6, 3), (6, 9), (12, 3))
             and is_old_citizen_id(digits)
         ):
             return "citizen-id-15", length
     return None
 
 
-def _crosses(numbers: Numbers, at: int, length: int) -> bool:
-    """Return whether the only wide gaps are borders of cells, and no piece is a date or an amount."""
+def _is_split_only_by_cells(numbers: Numbers, at: int, length: int) -> bool:
+    """Return whether the only wide gaps are borders of cells, and no digit group is a date or an amount."""
     joined, text = numbers.joined, numbers.text
     runs = joined.runs_within(at, length)
     for before, after in pairwise(runs):

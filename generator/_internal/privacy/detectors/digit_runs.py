@@ -1,4 +1,7 @@
-"""Joins the digits of a text across separators, keeping the position of each digit."""
+"""Joins the digits of a text across separators, keeping the position of each digit.
+
+``at`` is always an index into the joined digits; ``start`` and ``end`` are offsets in the text.
+"""
 
 from __future__ import annotations
 
@@ -8,9 +11,10 @@ from dataclasses import dataclass
 from itertools import pairwise
 
 CELL = "\x1f"
-# The gap before a digit: none, a separator within a number, words or a cell border, or too wide to join.
+# The gap before a digit: NEAR is none, WEAK a separator within a number, WIDE words or a cell border,
+# FAR too wide to join.
 NEAR, WEAK, WIDE, FAR = 0, 1, 2, 3
-_REACH = 12
+_MAX_GAP = 12
 _RUN = re.compile(r"[0-9]+|(?<=[0-9]{17})[X×](?![X×*])|(?<![A-Z×*])[X×](?![0-9A-Z×*])")
 _SEPARATORS = frozenset(" -._/\\()·+\n\r\u200b'\"")
 
@@ -45,7 +49,7 @@ class JoinedDigits:
         return self.gaps[at] != NEAR or at == len(self.digits)
 
     def shape(self, at: int, length: int) -> tuple[int, ...]:
-        """Return the lengths of the pieces into which gaps cut ``length`` digits from ``at``."""
+        """Return the lengths of the groups into which gaps cut ``length`` digits from ``at``."""
         cuts = [at, *(i for i in range(at + 1, at + length) if self.gaps[i] != NEAR), at + length]
         return tuple(after - before for before, after in pairwise(cuts))
 
@@ -65,30 +69,30 @@ class JoinedDigits:
 
 def join_digits(text: str) -> JoinedDigits:
     """Return the joined digits of a normalised ``text``."""
-    pieces: list[str] = []
+    chunks: list[str] = []
     gaps = bytearray()
     runs: list[DigitRun] = []
     at = previous_end = 0
     for match in _RUN.finditer(text):
         start, end = match.span()
         gap = _gap(text, previous_end, start) if runs else FAR
-        piece = match[0].replace("×", "X")
-        if gap == NEAR and piece != "X":
+        chunk = match[0].replace("×", "X")
+        if gap == NEAR and chunk != "X":
             gap = WEAK
-        pieces.append(piece)
+        chunks.append(chunk)
         gaps.append(gap)
         gaps.extend(bytes(end - start - 1))
         runs.append(DigitRun(at, start, end))
         at += end - start
         previous_end = end
     gaps.append(FAR)
-    return JoinedDigits(text, "".join(pieces), bytes(gaps), tuple(runs), tuple(run.at for run in runs))
+    return JoinedDigits(text, "".join(chunks), bytes(gaps), tuple(runs), tuple(run.at for run in runs))
 
 
 def _gap(text: str, start: int, end: int) -> int:
     if start == end:
         return NEAR
-    if end - start > _REACH:
+    if end - start > _MAX_GAP:
         return FAR
     between = text[start:end]
     if CELL in between:

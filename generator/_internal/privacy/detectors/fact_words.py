@@ -1,4 +1,7 @@
-"""Keywords that indicate sensitive facts: an illness, welfare status, or being a minor."""
+"""Keywords that indicate sensitive facts: an illness, welfare status, or being a minor.
+
+In the names of this module, a "fact" is one occurrence of such a keyword.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +13,7 @@ from generator._internal.privacy.leaks import Match, warning
 from generator._internal.system.lazy_regex import lazy_regex
 
 HEALTH, MINOR, WELFARE = "health", "minor", "welfare"
-# Where a name stands with several, the first of these is reported.
+# The kinds of leak that link a name to a keyword. Where several apply, the first is reported.
 NAMED_KINDS = (HEALTH, MINOR, WELFARE)
 
 _CHILD_AGE = "(?:1[0-7]|[0-9]|十[一二三四五六七]?|[一二两三四五六七八九])"
@@ -36,8 +39,8 @@ _WORDS = {
         "(?<!克服|用水|资金|出行|实际|施工|交通|存在)困难|救助|救济|供养|孤寡|优抚|抚恤|两项补贴|高龄[补津]贴|帮扶对象|兜底|危房改造"
     ),
 }
-_FACT = lazy_regex("|".join(f"(?P<{kind}>{words})" for kind, words in _WORDS.items()))
-# Each of those words holds one of these, which are searched far faster.
+_KEYWORD = lazy_regex("|".join(f"(?P<{kind}>{words})" for kind, words in _WORDS.items()))
+# The prefilter: each keyword contains one of these substrings, which are searched far faster.
 _TRACES = (
     "病 癌 瘤 症 患 瘫 残 聋 哑 盲 痴 癫 抑 艾 肝 炎 肺 哮 梗 栓 尿 衰 疗 肢 伤 椅 障 疮 亢 "
     "痛 椎 脏 贫 疾 孕 孤 童 孩 婴 娃 岁 辍 困 救 抚 寡 兜 殘 傷 療 癱 聾 貧 歲 難 術 腦 腎 "
@@ -50,8 +53,8 @@ _TRACES = (
     "两项补 高龄 帮扶对 危房改 "
 )
 _TRACE = lazy_regex(by_rare_char(_TRACES.split()))
-# What is done for everybody, or a place: the word before it is then said of nobody.
-_PUBLIC = lazy_regex(
+# A public programme or a place (防治, 之家): a keyword before it does not describe a person.
+_PUBLIC_CONTEXT = lazy_regex(
     "[^,;。 ()]{0,3}?(?:防治|预防|防控|筛查|宣传|宣讲|知识|讲座|义诊|体检|科普|培训|疫苗|接种|政策|保险|比例|"
     "公示[栏表牌]|之家|乐园|活动|工作|专干|协理|咨询|保护|教育|车间|项目|资产|基地|坡道|滑梯|辅导员|接送|工程)"
     "|节|园(?!.{0,3}(?:费|补助|[大中小]班))"
@@ -60,18 +63,18 @@ _PERSONAL_PAYMENT = lazy_regex(".{0,8}(?:报销|理赔|赔付|阳性)")
 
 
 def may_state_facts(text: str) -> bool:
-    """Return whether a text, be it a whole file, may hold one of the words."""
+    """Return whether a text, even a whole file, may contain a keyword."""
     return _TRACE.search(text) is not None
 
 
 def rows_with_facts(columns: Iterable[Sequence[str]]) -> list[int]:
-    """Return the rows of a table that may hold one of the words; most columns are ruled out whole."""
+    """Return the rows of a table that may contain a keyword; most columns are ruled out whole."""
     likely = [column for column in columns if may_state_facts("\n".join(set(column)))]
     return sorted({row for column in likely for row, text in enumerate(column) if may_state_facts(text)})
 
 
 def lines_with_facts(text: str) -> Iterator[str]:
-    """Yield the lines of a file that may hold one of the words."""
+    """Yield the lines of a file that may contain a keyword."""
     end = 0
     while match := _TRACE.search(text, end):
         start, end = text.rfind("\n", 0, match.start()) + 1, text.find("\n", match.end()) + 1 or len(text)
@@ -79,11 +82,11 @@ def lines_with_facts(text: str) -> Iterator[str]:
 
 
 def stated_facts(text: str) -> Iterator[Match]:
-    """Yield the words in a normalised text that can be said of a person."""
-    for match in _FACT.finditer(text):
+    """Yield a match for each keyword in a normalised text that may describe a person."""
+    for match in _KEYWORD.finditer(text):
         if _is_personal(text, match):
             yield warning(match.lastgroup or "", *match.span())
 
 
 def _is_personal(text: str, match: re.Match[str]) -> bool:
-    return not _PUBLIC.match(text, match.end()) or bool(_PERSONAL_PAYMENT.match(text, match.end()))
+    return not _PUBLIC_CONTEXT.match(text, match.end()) or bool(_PERSONAL_PAYMENT.match(text, match.end()))

@@ -24,7 +24,7 @@ _CODE = lazy_regex(
 _QUANTITY = lazy_regex(
     r"\.[0-9]{1,2}(?![0-9])| ?(?:元|万|亩|户|人|年|月|笔|张|公里|米|平方)|,[0-9]{3}(?![0-9])"
 )
-_FAR_DECIMAL = lazy_regex(r"[0-9]{1,3}\.[0-9]{5,}")
+_LONG_DECIMAL = lazy_regex(r"[0-9]{1,3}\.[0-9]{5,}")
 
 
 def without_codes(text: str) -> str:
@@ -75,7 +75,7 @@ def is_coordinate(text: str, start: int, end: int, label: NumberLabel) -> bool:
     if not re.search(r"(?<![0-9])[0-9]{1,3}\.$", text[max(0, start - 4) : start]):
         return False
     context = text[max(0, start - 48) : end + 48]
-    return label is NumberLabel.PLACE or len(_FAR_DECIMAL.findall(context)) > 1
+    return label is NumberLabel.PLACE or len(_LONG_DECIMAL.findall(context)) > 1
 
 
 def is_quantity(text: str, start: int, end: int) -> bool:

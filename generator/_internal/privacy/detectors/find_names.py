@@ -12,21 +12,23 @@ from generator._internal.system.lazy_regex import lazy_regex
 Span = tuple[int, int]
 
 # Surnames that seldom begin another word, those that often do, and those that nearly always do.
-_PLAIN = frozenset(
+_CLEAR_SURNAMES = frozenset(
     "王李张刘陈杨赵吴徐孙朱胡郭何罗郑梁谢宋唐韩冯邓曹彭曾肖董袁潘蒋蔡杜苏魏吕丁沈姚卢姜崔钟谭陆汪范廖贾韦"
     "邹孟熊秦邱尹薛闫阎侯陶黎郝龚邵覃莫孔冉牟殷滕傅鲁詹翁蒲穆柯阮邢倪葛岳樊霍裴翟祁鲍娄俞褚窦聂庞佟瞿靳"
 )
-_COMMON = frozenset("黄周马高林许田于余叶程任金石夏方白江段雷龙史贺顾毛万钱严武戴向汤牛赖柳甘温康乔兰")
-_WORDLIKE = frozenset("付文安常包路时车成全明申关单管危解农水党房门花麦谷官海税植查储")
-_SELDOM_SURNAMES = frozenset(
+_AMBIGUOUS_SURNAMES = frozenset(
+    "黄周马高林许田于余叶程任金石夏方白江段雷龙史贺顾毛万钱严武戴向汤牛赖柳甘温康乔兰"
+)
+_WORDLIKE_SURNAMES = frozenset("付文安常包路时车成全明申关单管危解农水党房门花麦谷官海税植查储")
+_RARE_SURNAMES = frozenset(
     "辜涂耿邝岑庹蹇卿冼邬邸苑亢揭盘蒙饶喻阙缑邰隋逢鄢郗郄谌蒿邴茆苌蔺蔚雒冀訾宿初国丛栗商银刁卜亓兀湛滑"
     "麻候母代豆普刀岩仵伦况励区南原厉呼奉姒宇寸展帅干平庾弋徭战扎承敬昂明智朴来楼漆游满濮牧玉琚"
     "禹禤竹粟红练羿胥臧舒艾芦花荚莱菅蒯衣补裘訚计诸贡资赫越邹郇鄞阿雍青革鹿黑"
 )
-_NOTHING_ELSE = frozenset("邝岑庹蹇冼邬邸亢缑邰隋鄢郗郄谌邴茆蔺雒訾亓仵禤琚臧裘郇佘仝逯昝缪晏栾")
-_SURNAMES = frozenset(SURNAMES) | _PLAIN | _COMMON | _WORDLIKE | _SELDOM_SURNAMES
+_SURNAME_ONLY_CHARS = frozenset("邝岑庹蹇冼邬邸亢缑邰隋鄢郗郄谌邴茆蔺雒訾亓仵禤琚臧裘郇佘仝逯昝缪晏栾")
+_SURNAMES = frozenset(SURNAMES) | _CLEAR_SURNAMES | _AMBIGUOUS_SURNAMES | _WORDLIKE_SURNAMES | _RARE_SURNAMES
 _SURNAME = lazy_regex("[{}]".format("".join(sorted(_SURNAMES | {name[0] for name in COMPOUND_SURNAMES}))))
-_GIVEN = frozenset(
+_GIVEN_NAME_CHARS = frozenset(
     "文国靖明华大家志子德建小平生军永光玉祥云春晓东英海金成元天林敏宝保新庆民忠长正世立学一士俊秀老龙道义"
     "昌山中丽伟安振三良仁贵兴清杰二荣芳福刚君先和宇克思宗武祖兵树飞继维强宏少守廷松美顺峰瑞兰康敬权亚凤玲"
     "景梅红方书广才心如诚若仲健南汉鹏鸿孝勇斌承铁嘉进章达奇贤燕珍胜辉宁恩洪真连波智利卫彦朝启应远锡希江耀"
@@ -44,7 +46,7 @@ _GIVEN = frozenset(
     "作通理直举注源甫乃念恭声鼎则掌尔伯太师公叔哥姐儿女娘爷郎田何李杨周林罗唐韩苏楼堆根苟牙旦头岐彬柯占"
 )
 # Characters that no given name has: grammar, and the words of ledgers.
-_NEVER = frozenset(
+_NON_NAME_CHARS = frozenset(
     "某的了等及与或在是为因患系被给把对于由将已未不无没各每该此这那些户组村镇乡县市区社队局所院校店厂站"
     "款费额补助救贴慰问病症残困孤低购买卖支收缴领转退票账单表册份个名位次笔件批岁级班号日员们委办部"
     "室馆场库池路街桥沟湾坝塘渠房屋车机料品物资券卡证税息薪酬租护疗医药工务项目活动议训查核评审报销"
@@ -78,8 +80,8 @@ _INSTITUTION = lazy_regex("医院|[小中大]学(?![生0-9一二三四五六])|�
 _CLAN_PLACE = lazy_regex("家[村镇乡庄屯寨湾坝沟坪岭坡洼院祠河山桥塘冲堡营店台嘴垭岗]")
 _LISTED_BEFORE = lazy_regex(r"\w{2,3}、$")
 _LISTED_AFTER = lazy_regex(r"、\w{2,3}")
-_FOREIGN = lazy_regex("[\u4e00-\u9fff]{2,5}(?:·[\u4e00-\u9fff]{2,5}){1,2}")
-# 张某甲 is how papers tell one 张某 from another: it singles a person out.
+_DOTTED_NAME = lazy_regex("[\u4e00-\u9fff]{2,5}(?:·[\u4e00-\u9fff]{2,5}){1,2}")
+# 张某甲 is how newspapers tell one 张某 from another: it singles a person out.
 _ONE_OF_SEVERAL = frozenset(f"某{stem}" for stem in STEMS)
 # Everyday words that the dictionary takes for names, or lacks.
 _MORE_WORDS = (
@@ -95,28 +97,32 @@ _GOODS = lazy_regex(
     "丁香|胡[萝椒麻]|马铃|罗[非汉]|沙田|高粱|夏[玉粮]|鲁西|安全|全家)[苗树花园木果薯卜鱼柚米菜种月福]?"
 )
 # What neighbours call each other.
-_FAMILIAR = lazy_regex(
-    "[老小][{0}]|[{0}](?:奶奶|爷爷|婆婆|大[爷妈娘婶叔伯]|老[汉太])".format("".join(sorted(_PLAIN)) + "黄周马")
+_NICKNAME = lazy_regex(
+    "[老小][{0}]|[{0}](?:奶奶|爷爷|婆婆|大[爷妈娘婶叔伯]|老[汉太])".format(
+        "".join(sorted(_CLEAR_SURNAMES)) + "黄周马"
+    )
 )
-_ENOUGH, _FAMILIAR_ENOUGH = 7, 4
-# The most that one side can add: a word for a person stands there.
-_PERSON = 4
+_MIN_WEIGHT, _MIN_NICKNAME_WEIGHT = 7, 4
+# The most that the context on one side can add: a word for a person, such as 村民 or 同志.
+_PERSON_WORD_WEIGHT = 4
 
 
 def find_names(text: str, fact_spans: Sequence[Span] = ()) -> list[Span]:
     """Return the names in a normalised text; 张某 and 张** are masked already, and are none.
 
-    ``fact_spans`` are words that are said of persons: a name is likelier beside them, and is no part of one.
+    ``fact_spans`` are the spans of sensitive keywords: a name is likelier beside one, and never overlaps it.
     """
     starts, ends = {start for start, _end in fact_spans}, {end for _start, end in fact_spans}
     weighed = sorted(_candidates(text, starts, ends), key=lambda pair: (-pair[0], pair[1][0] - pair[1][1]))
-    taken: list[Span] = [_without_cue(text, m.span(), starts, ends) for m in _FOREIGN.finditer(text)]
-    used = {index for start, end in (*taken, *fact_spans) for index in range(start, end)}
+    accepted: list[Span] = [
+        _trim_dotted_name(text, m.span(), starts, ends) for m in _DOTTED_NAME.finditer(text)
+    ]
+    used = {index for start, end in (*accepted, *fact_spans) for index in range(start, end)}
     for _weight, (start, end) in weighed:
         if used.isdisjoint(range(start, end)):
             used.update(range(start, end))
-            taken.append((start, end))
-    return sorted({*taken, *_listed_with(text, taken, used)})
+            accepted.append((start, end))
+    return sorted({*accepted, *_listed_with(text, accepted, used)})
 
 
 def _listed_with(text: str, names: list[Span], used: set[int]) -> Iterator[Span]:
@@ -140,7 +146,7 @@ def _listed_with(text: str, names: list[Span], used: set[int]) -> Iterator[Span]
                 yield first, last
 
 
-def _without_cue(text: str, span: Span, starts: Container[int], ends: Container[int]) -> Span:
+def _trim_dotted_name(text: str, span: Span, starts: Container[int], ends: Container[int]) -> Span:
     """Return a name with a dot, less the words around it that are surely no part of it."""
     start, end = span
     first, last = text.index("·", start), text.rindex("·", start, end)
@@ -150,12 +156,12 @@ def _without_cue(text: str, span: Span, starts: Container[int], ends: Container[
 
 
 def _candidates(text: str, starts: Container[int], ends: Container[int]) -> Iterator[tuple[int, Span]]:
-    for match in _FAMILIAR.finditer(text):
+    for match in _NICKNAME.finditer(text):
         if (
             _left_weight(text, match.start(), ends) + _right_weight(text, match.end(), starts)
-            >= _FAMILIAR_ENOUGH
+            >= _MIN_NICKNAME_WEIGHT
         ):
-            yield _ENOUGH, match.span()
+            yield _MIN_WEIGHT, match.span()
     for match in _SURNAME.finditer(text):
         start = match.start()
         is_compound = text[start : start + 2] in COMPOUND_SURNAMES and text[start] != "百"
@@ -168,44 +174,49 @@ def _candidates(text: str, starts: Container[int], ends: Container[int]) -> Iter
                 name_weight = _name_weight(text[start:first], text[first + gap : end])
                 if (
                     name_weight is None
-                    or (weight := name_weight + _right_weight(text, end, starts)) < _ENOUGH - _PERSON
+                    or (weight := name_weight + _right_weight(text, end, starts))
+                    < _MIN_WEIGHT - _PERSON_WORD_WEIGHT
                 ):
                     continue
-                if (weight := weight + _left_weight(text, start, ends)) >= _ENOUGH:
+                if (weight := weight + _left_weight(text, start, ends)) >= _MIN_WEIGHT:
                     yield weight, (start, end)
 
 
-def _name_weight(surname: str, given: str) -> int | None:
+def _name_weight(surname: str, given_name: str) -> int | None:
     """Return how much the characters alone look like a name; None where they are none."""
-    weight = 4 if len(surname) > 1 or surname in _PLAIN else 3 if surname in _COMMON else 1
-    weight += surname in _NOTHING_ELSE
+    weight = (
+        4 if len(surname) > 1 or surname in _CLEAR_SURNAMES else 3 if surname in _AMBIGUOUS_SURNAMES else 1
+    )
+    weight += surname in _SURNAME_ONLY_CHARS
     is_wordlike = weight == 1
-    if len(given) == 2 and (given in _ONE_OF_SEVERAL or (given[0] in "*某" and given[1] in _GIVEN)):
+    if len(given_name) == 2 and (
+        given_name in _ONE_OF_SEVERAL or (given_name[0] in "*某" and given_name[1] in _GIVEN_NAME_CHARS)
+    ):
         return weight + 2
-    if not _NEVER.isdisjoint(given) or not all(map(_is_han, given)):
+    if not _NON_NAME_CHARS.isdisjoint(given_name) or not all(map(_is_han, given_name)):
         return None
-    if given == "家" or _GOODS.fullmatch(surname + given):
+    if given_name == "家" or _GOODS.fullmatch(surname + given_name):
         return None
-    known = sum(char in _GIVEN or _is_rare(char) for char in given)
-    weight += (-1, 1)[known] if len(given) == 1 else (-2, 0, 3)[known]
-    if _is_word(surname[-1] + given[0]):
-        weight -= 4 if len(given) == 1 else 1 if known == 2 else 3
-    elif len(given) == 2 and (known < 2 or is_wordlike) and _is_word(given):
-        weight -= 1 if surname in _PLAIN else 2
+    known = sum(char in _GIVEN_NAME_CHARS or _is_rare(char) for char in given_name)
+    weight += (-1, 1)[known] if len(given_name) == 1 else (-2, 0, 3)[known]
+    if _is_word(surname[-1] + given_name[0]):
+        weight -= 4 if len(given_name) == 1 else 1 if known == 2 else 3
+    elif len(given_name) == 2 and (known < 2 or is_wordlike) and _is_word(given_name):
+        weight -= 1 if surname in _CLEAR_SURNAMES else 2
     return weight
 
 
 def _left_weight(text: str, start: int, ends: Container[int]) -> int:
     if _PERSON_BEFORE.search(text, max(0, start - 5), start):
-        return _PERSON
+        return _PERSON_WORD_WEIGHT
     if not start or not _is_han(text[start - 1]):
         return 2
     is_in_word = _is_word(text[start - 1 : start + 1])
     if start in ends or _has_cue(text, start):
-        # 低保金, 救助金: the cue goes on.
+        # 低保金, 救助金: this 金 ends the keyword and is not a surname.
         if text[start] == "金" and start in ends:
             return -3
-        return 2 if not is_in_word else -1 if text[start] in _WORDLIKE else 1
+        return 2 if not is_in_word else -1 if text[start] in _WORDLIKE_SURNAMES else 1
     return -3 if is_in_word else 0
 
 
@@ -217,7 +228,7 @@ def _right_weight(text: str, end: int, starts: Container[int]) -> int:
     if _PLACE.match(text, end) and not text.startswith(("村里", "路费", "组织"), end):
         return -6
     if _PERSON_AFTER.match(text, end):
-        return _PERSON
+        return _PERSON_WORD_WEIGHT
     if _INSTITUTION.match(text, end):
         return -1
     if end == len(text) or not _is_han(text[end]) or end in starts:

@@ -22,7 +22,11 @@ _PLATE = re.compile(
     r"(?![0-9A-Z])|WJ[·. -]?[0-9]{2}[·. -]?[0-9]{4}[0-9A-Z](?![0-9A-Z])|(?:使|领)[0-9]{6}(?![0-9])"
 )
 _DAY = re.compile("(?:19|20)[0-9]{2}(?:0[1-9]|1[0-2])")
-_PAPERS = {NumberLabel.PASSPORT: "passport", NumberLabel.ID: "passport", NumberLabel.SOCIAL: "social-card"}
+_KIND_BY_LABEL = {
+    NumberLabel.PASSPORT: "passport",
+    NumberLabel.ID: "passport",
+    NumberLabel.SOCIAL: "social-card",
+}
 
 
 def paper_hits(text: str, heading: NumberLabel) -> Iterator[Match]:
@@ -38,9 +42,11 @@ def paper_hits(text: str, heading: NumberLabel) -> Iterator[Match]:
             label = previous
         previous, end = label, match.end()
         label = heading if label is NumberLabel.NONE else label
-        is_bare = match[0].isdigit()
-        if label in _PAPERS and not (is_bare and (label is not NumberLabel.PASSPORT or _DAY.match(match[0]))):
-            yield error(_PAPERS[label], *match.span())
+        is_all_digits = match[0].isdigit()
+        if label in _KIND_BY_LABEL and not (
+            is_all_digits and (label is not NumberLabel.PASSPORT or _DAY.match(match[0]))
+        ):
+            yield error(_KIND_BY_LABEL[label], *match.span())
 
 
 def plate_hits(text: str) -> Iterator[Match]:

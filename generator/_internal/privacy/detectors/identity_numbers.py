@@ -23,13 +23,18 @@ from generator._internal.privacy.detectors.number_labels import NumberLabel, lab
 from generator._internal.privacy.leaks import Match, error
 
 _LIST_MARKS = re.compile("[、,;/和及与]{1,2} ?")
-_OLD_SHAPES = ((6, 6, 3), (6, 9), (12, 3))
-_NO_IDENTITY = (NumberLabel.DOCUMENT, NumberLabel.CREDIT, NumberLabel.PLACE)
+_OLD_ID_GROUPINGS = ((6, 6, 3), (6, 9), (12, 3))
+_NON_ID_LABELS = (NumberLabel.DOCUMENT, NumberLabel.CREDIT, NumberLabel.PLACE)
 
 
 @dataclass(slots=True)
 class Numbers:
-    """The digits of one normalised text, their labels, and which digits are claimed."""
+    """The digits of one normalised text, their labels, and which digits are claimed.
+
+    A detector claims digits so that later detectors skip them; ``taken`` flags those. A label is the word
+    that says what a number is, and ``heading`` is the label of the column. ``offices`` are the public
+    telephone numbers. ``at`` is an index in the joined digits.
+    """
 
     joined: JoinedDigits
     heading: NumberLabel
@@ -60,10 +65,10 @@ class Numbers:
         gap = self.joined.gap_within(at, length)
         if gap == FAR or not self.joined.is_edge(at + length):
             return FAR
-        return WIDE if gap == WEAK and not self._is_even(at, length) else gap
+        return WIDE if gap == WEAK and not self._is_plausibly_grouped(at, length) else gap
 
-    def _is_even(self, at: int, length: int) -> bool:
-        """Return whether one separator parts the pieces, or else none of them is a date or an amount."""
+    def _is_plausibly_grouped(self, at: int, length: int) -> bool:
+        """Return whether all groups have the same separator, or else none is a date or an amount."""
         runs = self.joined.runs_within(at, length)
         between = {self.text[before.end : after.start] for before, after in pairwise(runs)} - {""}
         return len(between) == 1 or not is_part_of_date_or_amount(self.text, runs)
@@ -74,8 +79,8 @@ class Numbers:
 
     def label(self, at: int) -> NumberLabel:
         """Return the label before the run at ``at``, or else the label of its column."""
-        near = self.near(at)
-        return self.heading if near is NumberLabel.NONE else near
+        preceding_label = self.near(at)
+        return self.heading if preceding_label is NumberLabel.NONE else preceding_label
 
     def run_length(self, at: int) -> int:
         """Return the length of the run at ``at``."""
@@ -93,7 +98,7 @@ class Numbers:
         return True
 
     def claim(self, claim: Callable[[Numbers, int], bool]) -> None:
-        """Offer every run that is still free to ``claim``."""
+        """Call the detector ``claim`` on every run of digits that is still unclaimed."""
         digits = self.joined.digits
         for at in self.joined.starts:
             if not self.taken[at] and digits[at] != "X":
@@ -104,14 +109,14 @@ def _labels(joined: JoinedDigits) -> list[NumberLabel]:
     labels: list[NumberLabel] = []
     end = 0
     for run in joined.runs:
-        near = label_before(joined.text, run.start)
+        preceding_label = label_before(joined.text, run.start)
         if (
-            near is NumberLabel.NONE
+            preceding_label is NumberLabel.NONE
             and labels
             and _LIST_MARKS.fullmatch(joined.text, end, min(run.start, end + 4))
         ):
-            near = labels[-1] if run.start - end <= 4 else near
-        labels.append(near)
+            preceding_label = labels[-1] if run.start - end <= 4 else preceding_label
+        labels.append(preceding_label)
         end = run.end
     return labels
 
@@ -139,9 +144,9 @@ def _is_credit_code(numbers: Numbers, at: int, digits: str) -> bool:
 def _claim_inside(numbers: Numbers, at: int, length: int) -> bool:
     """Claim an identity number that begins or ends a longer run, as where columns have run together."""
     digits = numbers.digits_at(at, length)
-    if "citizen-id" in _parts(digits):
+    if "citizen-id" in _concatenated_kinds(digits):
         return numbers.take("citizen-id", at, length)
-    if numbers.label(at) in _NO_IDENTITY or length > 60:
+    if numbers.label(at) in _NON_ID_LABELS or length > 60:
         return False
     for start in (0, length - 18):
         if is_citizen_id(digits[start : start + 18]):
@@ -158,12 +163,12 @@ def _kind(digits: str) -> str:
 
 
 def _is_one_number(numbers: Numbers, at: int) -> bool:
-    """Return whether 18 digits separated by words come in few and long enough pieces to be one number."""
+    """Return whether 18 digits separated by words come in few and long enough groups to be one number."""
     joined = numbers.joined
-    shape = joined.shape(at, 18)
+    group_lengths = joined.shape(at, 18)
     if numbers.label(at) is NumberLabel.ID:
-        return len(shape) <= 8
-    if len(shape) > 4 or max(shape) < 6:
+        return len(group_lengths) <= 8
+    if len(group_lengths) > 4 or max(group_lengths) < 6:
         return False
     return not is_part_of_date_or_amount(joined.text, joined.runs_within(at, 18))
 
@@ -173,12 +178,12 @@ def _claim_old(numbers: Numbers, at: int) -> bool:
     if len(digits) < 15 or not digits.isdigit() or not is_old_citizen_id(digits):
         return False
     gap, label = numbers.gap(at, 15), numbers.label(at)
-    if gap == FAR or label in _NO_IDENTITY:
+    if gap == FAR or label in _NON_ID_LABELS:
         return False
     if (
         label is not NumberLabel.ID
         and gap != NEAR
-        and (gap == WIDE or numbers.joined.shape(at, 15) not in _OLD_SHAPES)
+        and (gap == WIDE or numbers.joined.shape(at, 15) not in _OLD_ID_GROUPINGS)
     ):
         return False
     start, _ = numbers.joined.span(at, 15)
@@ -197,7 +202,7 @@ def _claim_labelled(numbers: Numbers, at: int) -> bool:
     return 14 <= size <= 20 and numbers.gap(at, size) == NEAR and numbers.take("citizen-id", at, size)
 
 
-def _parts(digits: str) -> list[str]:
+def _concatenated_kinds(digits: str) -> list[str]:
     """Return the kinds of the numbers that an overlong run concatenates; [] when it does not split."""
     if not digits:
         return ["end"]
@@ -207,15 +212,15 @@ def _parts(digits: str) -> list[str]:
         return []
     if len(digits) == 2:  # a 残疾人证 adds kind and grade to the citizen's number
         return ["grade"] if digits[0] in "1234567" and digits[1] in "1234" else []
-    for length, kind, is_part in _PARTS:
-        piece = digits[:length]
-        is_whole = len(piece) == length and (piece.isdigit() or kind == "citizen-id")
-        if is_whole and is_part(piece) and (rest := _parts(digits[length:])):
+    for length, kind, is_valid in _CONCATENABLE_NUMBERS:
+        prefix = digits[:length]
+        is_whole = len(prefix) == length and (prefix.isdigit() or kind == "citizen-id")
+        if is_whole and is_valid(prefix) and (rest := _concatenated_kinds(digits[length:])):
             return [kind, *rest]
     return []
 
 
-_PARTS: tuple[tuple[int, str, Callable[[str], bool]], ...] = (
+_CONCATENABLE_NUMBERS: tuple[tuple[int, str, Callable[[str], bool]], ...] = (
     (18, "citizen-id", is_citizen_id),
     (11, "mobile", is_mobile),
     (19, "bank-card", is_domestic_card),

@@ -17,8 +17,8 @@ from generator._internal.system.lazy_regex import lazy_regex
 Where = TypeVar("Where", bound=Hashable)
 
 _TOKEN = lazy_regex(r"(?<![0-9A-Z*×])[0-9X*×](?:[ -]?[0-9X*×]){5,35}(?![0-9A-Z])")
-_SEEN = "[\u3400-\u4dbf\u4e00-\u9fff\U00020000-\U000323af]{0,2}"
-_NAME = lazy_regex(rf"\s*({_SEEN})(\*{{1,4}}|[×X]{{2,3}})({_SEEN})\s*")
+_VISIBLE_HAN = "[\u3400-\u4dbf\u4e00-\u9fff\U00020000-\U000323af]{0,2}"
+_NAME = lazy_regex(rf"\s*({_VISIBLE_HAN})(\*{{1,4}}|[×X]{{2,3}})({_VISIBLE_HAN})\s*")
 _HIDDEN = lazy_regex(r"[*×X]{2}|\*")
 _MASK_CHARS = frozenset("*＊×xX" + MASK_MARKS)
 _TAIL_WORD = "(?:身份证|证件|身份)(?:号码?)?(?:的)?(?:后|末|最后|尾)(?:[四五六4-6])?(?:位数?|号|数)?"
@@ -29,12 +29,12 @@ _BLANKED = lazy_regex(
     r"[0-9]{8})?([._#?-])\2{3,13}[0-9]{1,3}[0-9X])"
     r"(?![0-9])"
 )
-_TOO_FEW = {"mobile": 4, "card": 6}
+_MIN_HIDDEN_DIGITS = {"mobile": 4, "card": 6}
 
 
 @dataclass(frozen=True, slots=True)
 class MaskedValue:
-    """A partly masked number: its family, its visible characters and its span."""
+    """A partly masked number: ``family`` is id, mobile or card; ``seen`` has * for each hidden character."""
 
     family: str
     seen: str
@@ -60,35 +60,35 @@ def masked_values(text: str, heading: NumberLabel) -> Iterator[MaskedValue]:
         if not _HIDDEN.search(token) or sum(char.isdigit() for char in token) < 3:
             continue
         body, last = token[:-1], token[-1]
-        seen = re.sub("[×X]", "*", body) + (
+        pattern = re.sub("[×X]", "*", body) + (
             "*" if last == "×" or (last == "X" and body.endswith("X")) else last
         )
-        if "*" not in seen or ("**" not in seen and len(seen) not in (11, 15, 16, 17, 18, 19)):
+        if "*" not in pattern or ("**" not in pattern and len(pattern) not in (11, 15, 16, 17, 18, 19)):
             continue
         label = label_before(text, match.start())
-        family = _family(seen, heading if label is NumberLabel.NONE else label)
+        family = _number_type(pattern, heading if label is NumberLabel.NONE else label)
         if family:
-            yield MaskedValue(family, seen, *match.span())
+            yield MaskedValue(family, pattern, *match.span())
 
 
-def _family(seen: str, label: NumberLabel) -> str:
+def _number_type(pattern: str, label: NumberLabel) -> str:
     if label is NumberLabel.ID:
         return "id"
     if label in (NumberLabel.ACCOUNT, NumberLabel.SOCIAL):
         return "card"
     if label is NumberLabel.PHONE:
         return "mobile"
-    before = re.match("[0-9]*", seen)
+    before = re.match("[0-9]*", pattern)
     prefix = before[0] if before else ""
-    if len(seen) == 11 and re.match("1[3-9*]", seen):
+    if len(pattern) == 11 and re.match("1[3-9*]", pattern):
         return "mobile"
     if label in (NumberLabel.DOCUMENT, NumberLabel.CREDIT, NumberLabel.PLACE):
         return ""
-    if re.fullmatch(r"1[3-9][0-9]\*{3,8}[0-9]{2,4}", seen):
+    if re.fullmatch(r"1[3-9][0-9]\*{3,8}[0-9]{2,4}", pattern):
         return "mobile"
-    if len(seen) in (15, 18) and (prefix[:2] in PROVINCES or len(prefix) < 2):
+    if len(pattern) in (15, 18) and (prefix[:2] in PROVINCES or len(prefix) < 2):
         return "id"
-    if len(seen) in (16, 17, 19) or (prefix.startswith("62") and len(prefix) <= 4):
+    if len(pattern) in (16, 17, 19) or (prefix.startswith("62") and len(prefix) <= 4):
         return "card"
     if len(prefix) in (6, 8, 10, 14) and prefix[:2] in PROVINCES:
         return "id"
@@ -109,15 +109,15 @@ def mask_hits(text: str, column: str, heading: NumberLabel) -> Iterator[Match]:
     for value in masked_values(text, heading):
         if value.family == "id":
             yield error("masked-id", value.start, value.end)
-        elif value.hidden < _TOO_FEW[value.family]:
+        elif value.hidden < _MIN_HIDDEN_DIGITS[value.family]:
             yield error("masked-thin", value.start, value.end)
     yield from _tail_hits(text, column)
 
 
 class MaskStyles(Generic[Where]):
-    """The half-masked names, telephones and cards of a whole scan, each with where it stood.
+    """The half-masked names, telephones and cards of a whole scan, each with its position.
 
-    ``where`` is whatever the caller calls a place; ``person`` is the full name beside the value, if any.
+    ``where`` is the caller's own type of position; ``person`` is the full name beside the value, if any.
     """
 
     def __init__(self) -> None:

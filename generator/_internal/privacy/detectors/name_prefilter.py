@@ -17,15 +17,15 @@ _ENTRY = re.compile(r"\n(?= {0,2}- )")
 
 @lru_cache(maxsize=512)
 def may_name(text: str, *, is_table: bool) -> bool:
-    """Return whether a whole file may hold a fact and a name, so that its cells need a scan.
+    """Return whether a whole file may hold a sensitive keyword and a name, so that its cells need a scan.
 
-    The answer is kept: a build asks when it scans a village, and again when it masks it.
+    The result is cached: a build asks when it scans a village, and again when it masks it.
     """
     lines = list(lines_with_facts(text))
     if not lines:
         return False
     if not is_table:
-        return any(_has_both(record) for record in _records(text) if may_state_facts(record))
+        return any(_has_name_and_keyword(record) for record in _records(text) if may_state_facts(record))
     head = text[: text.find("\n") + 1]
     # A quoted cell may go on in the next line.
     if head in ("", lines[0]) or any(line.count('"') % 2 for line in lines):
@@ -46,7 +46,7 @@ def _records(text: str) -> list[str]:
     return ["\n".join(block for block in blocks if not _LIST_KEY.match(block)), *entries]
 
 
-def _has_both(record: str) -> bool:
+def _has_name_and_keyword(record: str) -> bool:
     folded = plain_text(" ".join(record.split()))
-    fact_spans = [(fact.start, fact.end) for fact in stated_facts(folded)]
-    return bool(fact_spans) and (bool(find_names(folded, fact_spans)) or "姓名" in folded)
+    keyword_spans = [(keyword.start, keyword.end) for keyword in stated_facts(folded)]
+    return bool(keyword_spans) and (bool(find_names(folded, keyword_spans)) or "姓名" in folded)

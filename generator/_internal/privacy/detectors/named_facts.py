@@ -1,4 +1,8 @@
-"""Finds names linked to a sensitive fact (illness, welfare, a minor), and masks them."""
+"""Finds names linked to a sensitive fact (illness, welfare, a minor), and masks them.
+
+A "fact" is one occurrence of a keyword of ``fact_words``. A column of fixed words holds categories; all
+other columns are free text.
+"""
 
 from __future__ import annotations
 
@@ -28,21 +32,21 @@ Cells = Sequence[tuple[str, str]]
 IsAllowed = Callable[[str, str], bool]
 
 # Columns of fixed words, and columns that say who acted in office.
-_FIXED = lazy_regex("(?:类别|类型|种类|方式|形式|渠道|途径|状态|主体|账户|组|项目|期间)$")
-_IN_OFFICE = lazy_regex(
+_CATEGORY_HEADING = lazy_regex("(?:类别|类型|种类|方式|形式|渠道|途径|状态|主体|账户|组|项目|期间)$")
+_OFFICIAL_HEADING = lazy_regex(
     "经办|经手|批准|审[核批定计]|复核|核[实对]|编制|制表|保管|主[持讲任办]|讲课|召集|牵头|承办|责任|负责|联系|"
     "调解员|网格长|候选人|书记|领导|干部|代表人|捐赠方|提[出议]|发布|监督|担任|施工|咨询"
 )
-_OFFICE = (
+_JOB_TITLES = (
     "主任|书记|支书|委员|会计|出纳|文书|[组站所镇乡县村校院局队]长|干部|医生|村医|大夫|护士|老师|律师|警官|"
     "民警|师傅|老板|经理|网格员|社工|志愿者"
 )
-_OFFICE_BEFORE = lazy_regex(
-    rf"(?:{_OFFICE}|(?:经办|经手|审核|审批|批准|联系|负责|责任|主持|记录|证明|监督|制表|捐[款赠]|主讲)[人员]?|"
+_OFFICIAL_BEFORE = lazy_regex(
+    rf"(?:{_JOB_TITLES}|(?:经办|经手|审核|审批|批准|联系|负责|责任|主持|记录|证明|监督|制表|捐[款赠]|主讲)[人员]?|"
     r"[家商]|乡贤|爱心人士|由)[: (]{0,2}$"
 )
-_OFFICE_AFTER = lazy_regex(
-    f"{_OFFICE}|等?(?:带队|带领|一行|陪同|入户|上门)|"
+_OFFICIAL_AFTER = lazy_regex(
+    f"{_JOB_TITLES}|等?(?:带队|带领|一行|陪同|入户|上门)|"
     # Who goes somewhere is on duty only if they go to see somebody: 到医院治疗 is said of the patient.
     r"等?(?:到|赴|前往)[^,;。]{0,12}?(?:走访|[看探]望|慰问|入户|调研|检查工作|核[实查]|宣[传讲]|送|家[中里]?)|"
     r"等?(?:走访|看望|探望|慰问|资助|帮扶|照[顾料护])"
@@ -60,15 +64,17 @@ _JOINER = lazy_regex(r"(?:\([^()]{0,12}\))?[、,和与及 \n]{1,3}")
 _AFTER_NAME = lazy_regex("[(、,/0-9]")
 _LONG_NAME = lazy_regex("[\u3400-\u9fff]{4,6}(?<![村组社会户民司厂场店站所心校院])")
 # Paid to everybody of an age, by a list that has no column for it.
-_FOR_ALL = {(WELFARE, "高龄补贴"), (WELFARE, "高龄津贴")}
-_STOP = lazy_regex("[。;!?\n]")
-_GOES_ON = lazy_regex(r"\s*(?:[其该他她因患系现属是为]|家|本人|身患|确诊|长期|目前|今年|[0-9]{1,2}周?岁)")
+_UNIVERSAL_BENEFITS = {(WELFARE, "高龄补贴"), (WELFARE, "高龄津贴")}
+_SENTENCE_END = lazy_regex("[。;!?\n]")
+_SAME_SUBJECT = lazy_regex(
+    r"\s*(?:[其该他她因患系现属是为]|家|本人|身患|确诊|长期|目前|今年|[0-9]{1,2}周?岁)"
+)
 _LIST_FOLLOWS = lazy_regex(r"(?::|如下[:。]?|名单[:。]?)\s*(?:[0-9]{1,2}[.、] ?)?$")
 # A word within this many characters of a name, in its sentence, is taken to be about that person.
-_BESIDE = 40
+_MAX_DISTANCE = 40
 # A cell up to this length is one statement, which its neighbours complete.
-_SHORT = 40
-_ATTACHED = 2
+_SHORT_CELL = 40
+_ADJACENT_DISTANCE = 2
 # The traditional forms of the commonest characters of these words, and of names.
 _SIMPLIFIED = str.maketrans(
     "殘傷療癱聾貧兒歲難術癲結腎腦發級學養對問戶領張劉陳楊黃趙吳孫馬羅鄭謝許"
@@ -79,8 +85,8 @@ _SIMPLIFIED = str.maketrans(
 
 
 @dataclass(frozen=True, slots=True)
-class _Statement:
-    """What a text holds: its facts, each name with the kind that the text gives it or ""."""
+class _TextAnalysis:
+    """The keywords in a text, and the span of each name with the kind of fact linked to it, or ""."""
 
     facts: tuple[Match, ...]
     names: tuple[tuple[Span, str], ...]
@@ -93,31 +99,33 @@ def named_hits(cells: Cells) -> list[tuple[int, Match]]:
     the whole cell that states the fact, except welfare that the row's own category states: the statute
     requires that to be displayed.
     """
-    if not any(may_state_facts(text) and _is_free(heading, text) for heading, text in cells):
+    if not any(may_state_facts(text) and _is_free_text(heading, text) for heading, text in cells):
         return []
-    is_listed = any(_lists(heading, text) for heading, text in cells)
-    free = [
-        (index, heading, text, _read(text))
+    is_listed = any(_is_listed_person(heading, text) for heading, text in cells)
+    free_texts = [
+        (index, heading, text, _analyse(text))
         for index, (heading, text) in enumerate(cells)
-        if not text.isascii() and _is_free(heading, text, is_listed) and not _lists(heading, text)
+        if not text.isascii()
+        and _is_free_text(heading, text, is_listed)
+        and not _is_listed_person(heading, text)
     ]
-    subject = _subject(cells) if is_listed else set()
+    category_welfare = _category_welfare(cells) if is_listed else set()
     found: list[tuple[int, Match]] = []
-    for index, heading, text, reading in free:
+    for index, heading, text, analysis in free_texts:
         cell_facts = _fact_words(text) if is_listed else set()
-        if kind := _first([kind for kind, _word in cell_facts - subject]):
+        if kind := _most_sensitive([kind for kind, _word in cell_facts - category_welfare]):
             found.append((index, _hit(kind, (0, len(text)), NO_FACT)))
             continue
-        beside = [
+        neighbour_kinds = [
             fact.kind
-            for other, _heading, other_text, other_reading in free
+            for other, _heading, other_text, other_analysis in free_texts
             if other != index
-            and not _IN_OFFICE.search(heading)
-            and _completes(other_text, other_reading, text)
-            for fact in other_reading.facts
+            and not _OFFICIAL_HEADING.search(heading)
+            and _applies_to_neighbour(other_text, other_analysis, text)
+            for fact in other_analysis.facts
         ]
-        for span, stated_kind in reading.names:
-            if kind := stated_kind or _first(beside):
+        for span, stated_kind in analysis.names:
+            if kind := stated_kind or _most_sensitive(neighbour_kinds):
                 found.append((index, _hit(kind, span, NO_NAME)))
     return found
 
@@ -128,9 +136,9 @@ def hits_beside(text: str, heading: str, beside: Cells = ()) -> list[Match]:
 
 
 def masked_cells(cells: Cells, is_allowed: IsAllowed = lambda heading, kind: False) -> list[str]:
-    """Return the texts of a row in their masked wording, but for what ``is_allowed`` in a column."""
+    """Return the texts of a row with their hits masked, except those that ``is_allowed`` in their column."""
     texts = [text for _heading, text in cells]
-    # From the right, so that the places of the others stay true.
+    # From the right, so that the offsets of the other hits stay valid.
     for index, hit in reversed(named_hits(cells)):
         if not is_allowed(cells[index][0], hit.kind):
             texts[index] = texts[index][: hit.start] + hit.mask + texts[index][hit.end :]
@@ -138,7 +146,7 @@ def masked_cells(cells: Cells, is_allowed: IsAllowed = lambda heading, kind: Fal
 
 
 def masked_text(text: str) -> str:
-    """Return a text that stands alone, such as a reason, in its masked wording."""
+    """Return a text that is not part of a row, such as a reason, with its hits masked."""
     return masked_cells([("", text)])[0]
 
 
@@ -146,15 +154,17 @@ def revealing_cells(cells: Cells) -> set[int]:
     """Return the cells of a row that hold either half, the name or the fact, of what must be masked."""
     named = {index for index, _hit in named_hits(cells)}
     return named and named | {
-        index for index, (heading, text) in enumerate(cells) if _is_free(heading, text) and _read(text).facts
+        index
+        for index, (heading, text) in enumerate(cells)
+        if _is_free_text(heading, text) and _analyse(text).facts
     }
 
 
 def names_and_facts(cells: Collection[tuple[str, str]]) -> set[str]:
     """Return the free texts among ``cells`` that hold a name or a fact; none unless both occur."""
-    free = {text for heading, text in cells if not text.isascii() and _is_free(heading, text)}
-    facts = {text for text in free if may_state_facts(text) and _read(text).facts}
-    names = facts and {text for text in free if _read(text).names}
+    free_texts = {text for heading, text in cells if not text.isascii() and _is_free_text(heading, text)}
+    facts = {text for text in free_texts if may_state_facts(text) and _analyse(text).facts}
+    names = facts and {text for text in free_texts if _analyse(text).names}
     return names and names | facts
 
 
@@ -167,22 +177,22 @@ def _hit(kind: str, span: Span, mask: str) -> Match:
     return Match(kind, Severity.WARNING, *span, mask)
 
 
-def _first(kinds: Sequence[str]) -> str:
+def _most_sensitive(kinds: Sequence[str]) -> str:
     return next((kind for kind in NAMED_KINDS if kind in kinds), "")
 
 
 def _fact_words(text: str) -> set[tuple[str, str]]:
     plain = plain_text(text)
-    return {(fact.kind, plain[fact.start : fact.end]) for fact in _read(text).facts}
+    return {(fact.kind, plain[fact.start : fact.end]) for fact in _analyse(text).facts}
 
 
-def _subject(cells: Cells) -> set[tuple[str, str]]:
+def _category_welfare(cells: Cells) -> set[tuple[str, str]]:
     """Return the welfare that a row of a list is about: what its columns of fixed words state."""
     fixed = (text for heading, text in cells if _is_fixed(heading, is_listed=True))
-    return _FOR_ALL | {fact for text in fixed for fact in _fact_words(text) if fact[0] == WELFARE}
+    return _UNIVERSAL_BENEFITS | {fact for text in fixed for fact in _fact_words(text) if fact[0] == WELFARE}
 
 
-def _lists(heading: str, text: str) -> bool:
+def _is_listed_person(heading: str, text: str) -> bool:
     """Return whether a cell is the whole name of the person that its row is about."""
     return is_person_heading(heading) and _is_name(text) and "*" not in text and not text.endswith("某")
 
@@ -191,30 +201,30 @@ def _is_name(text: str) -> bool:
     """Return whether a cell below a heading of persons is a name, also a spread, long or annotated one."""
     first = _AFTER_NAME.split("".join(plain_text(text).split()))[0]
     return is_person(text) or (
-        (is_person(first) or bool(_LONG_NAME.fullmatch(first))) and not _read(text).facts
+        (is_person(first) or bool(_LONG_NAME.fullmatch(first))) and not _analyse(text).facts
     )
 
 
-def _is_free(heading: str, text: str, is_listed: bool = False) -> bool:
+def _is_free_text(heading: str, text: str, is_listed: bool = False) -> bool:
     """Return whether a cell is free text; any is that links a name to a fact, whatever its heading."""
     return not _is_fixed(heading, is_listed) or (
-        may_state_facts(text) and any(kind for _span, kind in _read(text).names)
+        may_state_facts(text) and any(kind for _span, kind in _analyse(text).names)
     )
 
 
 @lru_cache(maxsize=4_096)
 def _is_fixed(heading: str, is_listed: bool = False) -> bool:
     # 项目 is a free text in most tables; in a list it names the scheme.
-    return bool(_FIXED.search(heading)) and (is_listed or not heading.endswith("项目"))
+    return bool(_CATEGORY_HEADING.search(heading)) and (is_listed or not heading.endswith("项目"))
 
 
-def _completes(fact_text: str, reading: _Statement, text: str) -> bool:
+def _applies_to_neighbour(fact_text: str, analysis: _TextAnalysis, text: str) -> bool:
     """Return whether the facts in ``fact_text`` are about those whom its neighbour ``text`` names."""
-    return bool(reading.facts) and min(len(fact_text), len(text)) <= _SHORT
+    return bool(analysis.facts) and min(len(fact_text), len(text)) <= _SHORT_CELL
 
 
 @lru_cache(maxsize=8_192)
-def _read(original: str) -> _Statement:
+def _analyse(original: str) -> _TextAnalysis:
     text = plain_text(original)
     facts = tuple(stated_facts(text))
     starts = [fact.start for fact in facts]
@@ -222,21 +232,25 @@ def _read(original: str) -> _Statement:
     names: list[tuple[Span, str]] = []
     for group in _groups(text, spans):
         start, end = group[0][0], group[-1][1]
-        near = facts[bisect_left(starts, start - 2 * _BESIDE) : bisect_left(starts, end + _BESIDE)]
-        acts = _OFFICE_AFTER.match(text, end) and not _is_helped(text, start, end)
-        if acts or _OFFICE_BEFORE.search(text, max(0, start - 8), start):
-            near = tuple(fact for fact in near if _is_about_official(text, start, end, fact))
-            if not near:
+        nearby = facts[
+            bisect_left(starts, start - 2 * _MAX_DISTANCE) : bisect_left(starts, end + _MAX_DISTANCE)
+        ]
+        acts_officially = _OFFICIAL_AFTER.match(text, end) and not _is_helped(text, start, end)
+        if acts_officially or _OFFICIAL_BEFORE.search(text, max(0, start - 8), start):
+            nearby = tuple(fact for fact in nearby if _is_about_official(text, start, end, fact))
+            if not nearby:
                 continue
-        kind = _first([fact.kind for fact in near if _is_about(text, start, end, fact)])
+        kind = _most_sensitive([fact.kind for fact in nearby if _is_about(text, start, end, fact)])
         names += [(span, kind) for span in group]
-    # Who is named once with a fact is the same person in the next sentence.
+    # A name that is linked to a fact once is linked to it wherever it recurs in the text.
     kinds = {text[start:end]: kind for (start, end), kind in names if kind}
-    return _Statement(facts, tuple((span, kind or kinds.get(text[slice(*span)], "")) for span, kind in names))
+    return _TextAnalysis(
+        facts, tuple((span, kind or kinds.get(text[slice(*span)], "")) for span, kind in names)
+    )
 
 
 def _groups(text: str, spans: Sequence[Span]) -> Iterator[list[Span]]:
-    """Yield the names that are listed one after the other: what is said of one is said of all."""
+    """Yield the names that are listed one after the other: a fact about one is about all."""
     group: list[Span] = []
     for span in spans:
         if group and not _JOINER.fullmatch(text, group[-1][1], span[0]):
@@ -253,21 +267,27 @@ def _is_helped(text: str, start: int, end: int) -> bool:
 
 
 def _is_about_official(text: str, start: int, end: int, fact: Match) -> bool:
-    """Return whether a fact is said of somebody in office, and not of those whom they look after."""
+    """Return whether a fact is about an official, and not of those whom they look after."""
     if fact.end <= start:
-        return start - fact.end <= _ATTACHED and not _OFFICE_BEFORE.search(text, max(0, start - 8), start)
+        return start - fact.end <= _ADJACENT_DISTANCE and not _OFFICIAL_BEFORE.search(
+            text, max(0, start - 8), start
+        )
     between = text[end : fact.start]
     if _OF_SAME_PERSON.fullmatch(between):
         return True
-    return (len(between) <= _ATTACHED + 2 and not _OFFICE_AFTER.match(text, end)) or between[-1:] == "因"
+    return (len(between) <= _ADJACENT_DISTANCE + 2 and not _OFFICIAL_AFTER.match(text, end)) or between[
+        -1:
+    ] == "因"
 
 
 def _is_about(text: str, start: int, end: int, fact: Match) -> bool:
     if fact.start >= start:
-        stops = list(_STOP.finditer(text, end, max(end, fact.start)))
+        stops = list(_SENTENCE_END.finditer(text, end, max(end, fact.start)))
         is_served = _SERVES.fullmatch(text, end, fact.start)
         if is_served or (text[end : fact.start] in ("为", "给", "向") and _SERVICE.match(text, fact.end)):
             return False
-        return all(_GOES_ON.match(text, stop.end()) for stop in stops)
+        return all(_SAME_SUBJECT.match(text, stop.end()) for stop in stops)
     between = text[fact.end : start]
-    return bool(_LIST_FOLLOWS.search(between)) or (len(between) <= _BESIDE and not _STOP.search(between))
+    return bool(_LIST_FOLLOWS.search(between)) or (
+        len(between) <= _MAX_DISTANCE and not _SENTENCE_END.search(between)
+    )

@@ -8,9 +8,12 @@ from __future__ import annotations
 import unicodedata
 from collections.abc import Iterator
 
+# What every invisible character is mapped to.
 UNSEEN = "\u200b"
 _SPACES = (*"\t\u00a0\u1680\u202f\u205f\u3000\u2800", *map(chr, range(0x2000, 0x200B)))
-_UNSEEN = "\u00ad\u034f\u180e\u200b\u200c\u200d\u200e\u200f\u2060\u2061\u2062\u2063\ufe0e\ufe0f\ufeff\u20e3"
+_INVISIBLE_CHARS = (
+    "\u00ad\u034f\u180e\u200b\u200c\u200d\u200e\u200f\u2060\u2061\u2062\u2063\ufe0e\ufe0f\ufeff\u20e3"
+)
 _DASHES = "\u2010\u2011\u2012\u2013\u2014\u2015\u2043\u2212\u2796\ufe58\ufe63"
 _DOTS = "\u00b7\u2027\u2219\u22c5\u30fb\uff65"
 MASK_MARKS = "\u2022\u2217\u2588\u25a0\u25cf\u2605\u2731\u2732\u203b\u25aa\u2b1b\u26ab"
@@ -40,7 +43,7 @@ _TABLE: dict[int, str] = {
     **dict(_full_width()),
     **dict(_rare_digits()),
     **dict.fromkeys(map(ord, _SPACES), " "),
-    **dict.fromkeys(map(ord, _UNSEEN), UNSEEN),
+    **dict.fromkeys(map(ord, _INVISIBLE_CHARS), UNSEEN),
     **dict.fromkeys(map(ord, _DASHES), "-"),
     **dict.fromkeys(map(ord, _DOTS), "·"),
     **dict.fromkeys(map(ord, MASK_MARKS), "*"),

@@ -24,7 +24,7 @@ class NumberLabel(Enum):
     NONE = auto()
 
 
-_TAIL = r"(?:的?(?:号码|编号|代码|号|NO))?"
+_LABEL_SUFFIX = r"(?:的?(?:号码|编号|代码|号|NO))?"
 _WORDS: dict[NumberLabel, str] = {
     NumberLabel.ID: (
         "身份证件?|公民身份|身份号|证件号|身份编号|居住证|居留证|居留身份|残疾人?证|户口簿|IDCARD|ID CARD|SFZ"
@@ -52,14 +52,17 @@ _WORDS: dict[NumberLabel, str] = {
     ),
     NumberLabel.PLACE: "经度|纬度|坐标|经纬|GPS|LATITUDE|LONGITUDE|LAT|LON|LNG",
 }
-_ANY = lazy_regex("|".join(f"(?P<{label.name}>(?:{words}){_TAIL})" for label, words in _WORDS.items()))
+_ANY_LABEL = lazy_regex(
+    "|".join(f"(?P<{label.name}>(?:{words}){_LABEL_SUFFIX})" for label, words in _WORDS.items())
+)
 _IN_HEADING = {label: lazy_regex(words) for label, words in _WORDS.items()}
+# A heading that does not say what its column holds: 备注, 列3, or none.
 FREE_HEADING = re.compile(
     r"(?:备注|说明|摘要|内容|其他|附注|正文|列|栏|第)?[0-9一二三四五六七八九十A-Z]{0,2}列?"
 )
 _NEXT_TO = re.compile(r"[A-Z号码为是第:：#.\s(\[（\-/'\"]{0,6}")
 # How many characters before a number are searched for a label.
-_REACH = 24
+_WINDOW_LENGTH = 24
 
 
 @lru_cache(maxsize=4096)
@@ -73,11 +76,11 @@ def label_of_heading(heading: str) -> NumberLabel:
 
 def label_before(text: str, start: int) -> NumberLabel:
     """Return the last label between the previous number and ``start``, in a normalised text."""
-    reach = text[max(0, start - _REACH) : start]
+    window = text[max(0, start - _WINDOW_LENGTH) : start]
     found = NumberLabel.NONE
-    since = _since_last_number(reach)
+    since = _since_last_number(window)
     end = 0
-    for match in _ANY.finditer(since):
+    for match in _ANY_LABEL.finditer(since):
         found, end = NumberLabel[match.lastgroup or "NONE"], match.end()
     # 项目合同负责人张三 before a number does not make it the contract's.
     if found is NumberLabel.DOCUMENT and not _NEXT_TO.fullmatch(since, end):
@@ -85,8 +88,8 @@ def label_before(text: str, start: int) -> NumberLabel:
     return found
 
 
-def _since_last_number(reach: str) -> str:
-    for index in range(len(reach) - 1, -1, -1):
-        if reach[index].isdigit():
-            return reach[index + 1 :]
-    return reach
+def _since_last_number(window: str) -> str:
+    for index in range(len(window) - 1, -1, -1):
+        if window[index].isdigit():
+            return window[index + 1 :]
+    return window

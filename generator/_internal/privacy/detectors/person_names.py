@@ -19,13 +19,14 @@ SURNAMES = (
     "瞿阎慕连茹习宦艾鱼古易慎戈暨衡耿匡寇阙殴殳沃蔚越夔隆巩厍聂晁勾融冷訾阚毋沙乜鞠丰巢蒯荆竺逯盖益桓"
     "佟占苟楚闾佘符仝仉迟沐"
 )
-_DOUBLE = "欧阳|司马|上官|诸葛|东方|皇甫|尉迟|公孙|慕容|令狐|司徒|夏侯|长孙|端木|百里|呼延|南宫"
-_RARE_DOUBLE = "独孤|闻人|赫连|澹台|申屠|钟离|宇文|鲜于|司空|闾丘|亓官|拓跋|轩辕|东郭|西门|完颜|纳兰|耶律"
-COMPOUND_SURNAMES = frozenset(f"{_DOUBLE}|{_RARE_DOUBLE}".split("|"))
+_COMPOUND = "欧阳|司马|上官|诸葛|东方|皇甫|尉迟|公孙|慕容|令狐|司徒|夏侯|长孙|端木|百里|呼延|南宫"
+_RARE_COMPOUND = "独孤|闻人|赫连|澹台|申屠|钟离|宇文|鲜于|司空|闾丘|亓官|拓跋|轩辕|东郭|西门|完颜|纳兰|耶律"
+COMPOUND_SURNAMES = frozenset(f"{_COMPOUND}|{_RARE_COMPOUND}".split("|"))
+# The heavenly stems and earthly branches, which number anonymous persons: 张某甲.
 STEMS = "甲乙丙丁戊己庚辛壬癸子丑寅卯辰巳午未申酉戌亥"
-_GIVEN = rf"某[某{STEMS}]?|[*]{{1,3}}[{_HAN}]?|[{_HAN}]{{1,2}}?"
+_GIVEN_NAME = rf"某[某{STEMS}]?|[*]{{1,3}}[{_HAN}]?|[{_HAN}]{{1,2}}?"
 # Words that begin like a name.
-_WORDS = (
+_NAME_LIKE_WORDS = (
     "周[一二三四五六日末边期转报]|方[案式向便法面]|金[额融属]|高[龄中效温压速]|白[云天]|江边|余[额款粮]|"
     "马[路上]|毛[竹利]|万元|施[工肥]|"
     "石[料桥]|田[间块地]|任[务期何]|时[间限]|包[括村]|路[面灯]|安[全装置]|文[化明书件]|党[员委]|简[易章]|"
@@ -47,10 +48,10 @@ _AFTER = (
     "癌|肿瘤|糖尿|高血压|白血|尿毒|心脏|残疾|重病|大病|住院|手术|脑|肺|肝|肾|瘫|失明|聋|精神|肢体|视力|听力"
 )
 _PERSON = lazy_regex(
-    rf"(?:^|(?<=[\s,;:。、()\x1f0-9])|(?:{_ROLES}) ?)(?!{_WORDS})"
-    rf"(?P<name>(?:{_DOUBLE}|[{SURNAMES}])(?:{_GIVEN}))(?<![村镇乡县市组社区队会局站所院校店厂])(?={_AFTER})"
+    rf"(?:^|(?<=[\s,;:。、()\x1f0-9])|(?:{_ROLES}) ?)(?!{_NAME_LIKE_WORDS})"
+    rf"(?P<name>(?:{_COMPOUND}|[{SURNAMES}])(?:{_GIVEN_NAME}))(?<![村镇乡县市组社区队会局站所院校店厂])(?={_AFTER})"
 )
-_CELL = lazy_regex(rf"(?:(?:{_DOUBLE}|[{_HAN}])(?:{_GIVEN})|[{_HAN}]{{2,8}}·[{_HAN}·]{{2,12}})")
+_CELL = lazy_regex(rf"(?:(?:{_COMPOUND}|[{_HAN}])(?:{_GIVEN_NAME})|[{_HAN}]{{2,8}}·[{_HAN}·]{{2,12}})")
 _NOT_NAMES = lazy_regex(
     "[合小总]计|全村|全体|各[组户]|无|[村居]民|农户|老人|儿童|学生|其他|本村|(?:村)?集体|[村居]委会|户主|姓名"
 )
@@ -59,11 +60,11 @@ _HEADING = lazy_regex(
     "被救助|被帮扶|"
     "(?:补助|救助|保障|帮扶|慰问|补贴|发放|资助)(?:对象|人)$|^村民$|^居民$|^名字$"
 )
-_SURNAME = f"(?:{_DOUBLE}|[{SURNAMES}])"
-_OFFICE = "主任|书记|支书|会计|出纳|文书|组长|站长|所长|师傅|同志|先生|女士"
+_SURNAME = f"(?:{_COMPOUND}|[{SURNAMES}])"
+_JOB_TITLES = "主任|书记|支书|会计|出纳|文书|组长|站长|所长|师傅|同志|先生|女士"
 _SIGNATURE = lazy_regex(
-    rf"(?:.*(?:员|长|{_OFFICE}|干部|代表)[\s:、]*)?(?!{_WORDS})"
-    rf"(?:{_SURNAME}(?:{_OFFICE})|{_SURNAME}[{_HAN}]{{1,2}}(?<![员会站所处室部组队村镇乡县市区委局院校店厂]))"
+    rf"(?:.*(?:员|长|{_JOB_TITLES}|干部|代表)[\s:、]*)?(?!{_NAME_LIKE_WORDS})"
+    rf"(?:{_SURNAME}(?:{_JOB_TITLES})|{_SURNAME}[{_HAN}]{{1,2}}(?<![员会站所处室部组队村镇乡县市区委局院校店厂]))"
 )
 _NUMBER_HEADING = lazy_regex("人数|数量|金额|电话|号|证|数$")
 

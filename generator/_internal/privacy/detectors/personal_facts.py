@@ -57,7 +57,7 @@ _PUBLIC_PLACE = lazy_regex(
     "阅览|大厅|仓库|门面"
 )
 # A word within this many characters of a name is taken to be about that person.
-_BESIDE = 40
+_MAX_DISTANCE = 40
 
 
 def has_house_number(text: str) -> bool:
@@ -83,23 +83,23 @@ class _Persons:
             return True
         index = bisect_right(self.places, start)
         return any(
-            abs(position - start) <= _BESIDE
+            abs(position - start) <= _MAX_DISTANCE
             and "\n" not in self.text[min(position, start) : max(position, start)]
             for position in self.places[max(0, index - 1) : index + 1]
         )
 
 
 def people_hits(text: str, heading: str, *, has_person: bool) -> Iterator[Match]:
-    """Yield the personal facts in a normalised text; ``has_person`` when its row or column names a person."""
-    # Unless its row or column gives it a meaning, every such fact takes a Chinese word.
+    """Yield the personal details in a normalised text; ``has_person`` if its row or column names a person."""
+    # Unless its row or column gives it a meaning, every such detail needs a Chinese word.
     if text.isascii() and not has_person and not _BIRTH_HEADING.search(heading):
         return
     yield from _birth_hits(text, heading)
     persons = _Persons.of(text, everywhere=has_person)
     yield from _address_hits(text, heading, persons)
-    # What running text says of those whom it names is found by named_facts.
+    # Keywords about a person who is named in the text itself are found by named_facts.
     if has_person:
-        yield from (fact for fact in stated_facts(text) if fact.kind != WELFARE)
+        yield from (keyword for keyword in stated_facts(text) if keyword.kind != WELFARE)
         yield from _pupil_hits(text, heading)
 
 
@@ -116,13 +116,13 @@ def _birth_hits(text: str, heading: str) -> Iterator[Match]:
 
 def _address_hits(text: str, heading: str, persons: _Persons) -> Iterator[Match]:
     is_home_column = bool(_HOME_HEADING.search(heading))
-    for pattern, needs_reason in ((_ROOM, False), (_HOUSE_NUMBER, True)):
+    for pattern, needs_home_context in ((_ROOM, False), (_HOUSE_NUMBER, True)):
         for match in pattern.finditer(text):
-            before = text[max(0, match.start() - _BESIDE) : match.start()]
+            before = text[max(0, match.start() - _MAX_DISTANCE) : match.start()]
             is_home = is_home_column or bool(_HOME.search(before)) or persons.are_beside(match.start())
             place = text[max(0, match.start() - 16) : match.end() + 8]
-            is_public = bool(_PUBLIC_PLACE.search(place)) and (needs_reason or not is_home)
-            if not is_public and (is_home or not needs_reason):
+            is_public = bool(_PUBLIC_PLACE.search(place)) and (needs_home_context or not is_home)
+            if not is_public and (is_home or not needs_home_context):
                 yield warning("address", *match.span())
 
 

@@ -9,7 +9,7 @@ from generator._internal.privacy.detectors.id_documents import PLATE_PROVINCES
 from generator._internal.privacy.detectors.personal_facts import has_house_number
 from generator._internal.privacy.detectors.word_search import by_rare_char
 
-# Every label and every personal fact that the detectors know contains one of these words.
+# Every label and every sensitive keyword that the detectors know contains one of these words.
 _WORDS = (
     "身份 证件号 居住证 居留 残疾 户口簿 社保 医保卡 医保号 医疗证 社会保障 账号 帐号 卡号 一卡通 一折通 "
     "存折 银行卡 储蓄卡 借记卡 护照 通行证 回乡证 "
@@ -64,7 +64,7 @@ _NUMBERED = re.compile("号(?<=[0-9一二三四五六七八九十 ]号)")
 _LETTERS = bytes(range(65, 91)) + bytes(range(97, 123))
 
 
-def _table(unchanged: bytes) -> bytes:
+def _byte_class_table(unchanged: bytes) -> bytes:
     """Return a table that maps each byte outside ``unchanged`` to its class: digits to 0, letters to A."""
     table = bytearray(b"~" * 128 + b"H" * 128)
     for code in _LETTERS:
@@ -81,18 +81,18 @@ def _table(unchanged: bytes) -> bytes:
 
 # A text is searched twice: as written, with commas between cells, and with all separators of a number
 # deleted. Deleting the bytes of rare dashes and spaces damages other characters, which only lengthens runs.
-_AS_WRITTEN = _table(b".*-")
+_AS_WRITTEN = _byte_class_table(b".*-")
 _QUOTES = b" \"'\r"
-_TOGETHER = _table(b"").replace(b"X", b"0")
+_WITHOUT_SEPARATORS = _byte_class_table(b"").replace(b"X", b"0")
 _SEPARATORS = b" \t-._/\\()+\r" + bytes.fromhex(
     "80 88 89 8b 8c 8d 8e 8f 90 91 92 93 94 95 a0 b7 bb bc bf c2 e2 e3 ef"
 )
 _LONG_RUN = re.compile(rb"000000(?!0{0,3}\.)")
 # The second pattern also matches a number in four cells of four digits.
-_CELLS = (b"000-0000", b"000,0000,0000")
-_STARS = (b"0**", b"**0", b"0*0")
-_CROSSES = (b"0XX", b"XX0")
-_STAR, _LETTER, _CROSS = b"*AX"
+_SPLIT_NUMBERS = (b"000-0000", b"000,0000,0000")
+_STAR_MASKS = (b"0**", b"**0", b"0*0")
+_X_MASKS = (b"0XX", b"XX0")
+_STAR, _LETTER, _LETTER_X = b"*AX"
 
 
 def may_match(text: str) -> bool:
@@ -126,15 +126,17 @@ def _has_number(raw: bytes) -> bool:
     written = raw.translate(_AS_WRITTEN, _QUOTES)
     if b"000000" in written and _LONG_RUN.search(written):
         return True
-    if any(cells in written for cells in _CELLS) or b"0000000000" in raw.translate(_TOGETHER, _SEPARATORS):
+    if any(cells in written for cells in _SPLIT_NUMBERS) or b"0000000000" in raw.translate(
+        _WITHOUT_SEPARATORS, _SEPARATORS
+    ):
         return True
-    if _STAR in written and any(stars in written for stars in _STARS):
+    if _STAR in written and any(stars in written for stars in _STAR_MASKS):
         return True
     # Most tables hold no Latin letter, and searching for one byte is much faster than searching for two.
-    has_letter, has_cross = _LETTER in written, _CROSS in written
-    if has_cross and any(crosses in written for crosses in _CROSSES):
+    has_letter, has_x = _LETTER in written, _LETTER_X in written
+    if has_x and any(x_mask in written for x_mask in _X_MASKS):
         return True
-    may_be_plate = (has_letter and b"HA" in written) or (has_cross and b"HX" in written)
+    may_be_plate = (has_letter and b"HA" in written) or (has_x and b"HX" in written)
     return may_be_plate and _PLATE.search(raw.decode("utf-8", "surrogatepass")) is not None
 
 

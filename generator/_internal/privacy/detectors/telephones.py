@@ -1,4 +1,7 @@
-"""Detects mobile and landline numbers, other than those of offices."""
+"""Detects mobile and landline numbers, other than those of offices.
+
+The ``claim_*`` functions are detectors that ``Numbers.claim`` runs; ``at`` is an index in the joined digits.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +18,7 @@ from generator._internal.privacy.detectors.number_labels import NumberLabel
 from generator._internal.privacy.leaks import warning
 from generator._internal.system.lazy_regex import lazy_regex
 
-_MOBILE_SHAPES = frozenset(
+_MOBILE_GROUPINGS = frozenset(
     {
         (11,),
         (3, 4, 4),
@@ -32,7 +35,7 @@ _MOBILE_SHAPES = frozenset(
     }
     | {(1,) * 11, (3, 2, 2, 2, 2), (3, 2, 3, 3), (3, 3, 2, 3), (3, 4, 2, 2), (1, 3, 3, 4), (4, 7)}
 )
-_CLEAR_SHAPES = frozenset({(3, 4, 4), (3, 8), (7, 4), (3, 3, 5), (1, 10)})
+_USUAL_GROUPINGS = frozenset({(3, 4, 4), (3, 8), (7, 4), (3, 3, 5), (1, 10)})
 _COUNTRY = (("0086", 15), ("86", 13), ("0", 12), ("", 11))
 _CENTS = lazy_regex(r"\.[0-9]{2}(?![0-9])")
 _LETTERS_BEFORE = lazy_regex("[A-Z]{0,9}$")
@@ -44,9 +47,9 @@ _OFFICE = lazy_regex(
     "合作社|学校|村委|居委|咨询|报名"
 )
 _HOME = lazy_regex("宅电|家庭|家中|家里|本人|个人|户主|家属|亲属|先生|女士|同志")
-_REACH = 24
+_CONTEXT_LENGTH = 24
 _OTHER_LABELS = (NumberLabel.ACCOUNT, NumberLabel.PASSPORT, NumberLabel.ID, NumberLabel.SOCIAL)
-_NO_LINE = (NumberLabel.DOCUMENT, NumberLabel.CREDIT, NumberLabel.PLACE)
+_NON_PHONE_LABELS = (NumberLabel.DOCUMENT, NumberLabel.CREDIT, NumberLabel.PLACE)
 
 
 def claim_mobile(numbers: Numbers, at: int) -> bool:
@@ -63,7 +66,7 @@ def claim_mobile(numbers: Numbers, at: int) -> bool:
         ):
             continue
         gap = numbers.gap(at, length)
-        if gap == FAR or not _is_mobile_here(numbers, at, subscriber, gap):
+        if gap == FAR or not _is_mobile_in_context(numbers, at, subscriber, gap):
             continue
         if digits in numbers.offices:
             numbers.release(at, length)
@@ -78,20 +81,20 @@ def _is_decimal(numbers: Numbers, at: int) -> bool:
     return numbers.text[end : end + 1] == "."
 
 
-def _is_dialled(numbers: Numbers, at: int) -> bool:
+def _is_country_code(numbers: Numbers, at: int) -> bool:
     """Return whether the run at ``at`` is written as the code of a country."""
     start = numbers.joined.span(at, 1)[0]
     is_code = numbers.joined.digits[at] == "0" or numbers.text[max(0, start - 1) : start] == "+"
     return is_code and not _is_decimal(numbers, at)
 
 
-def _is_mobile_here(numbers: Numbers, at: int, subscriber: int, gap: int) -> bool:
+def _is_mobile_in_context(numbers: Numbers, at: int, subscriber: int, gap: int) -> bool:
     joined, text = numbers.joined, numbers.text
     start, end = joined.span(at, subscriber + 11 - at)
     label = numbers.label(at)
     if gap == WIDE:
         return label is NumberLabel.PHONE and min(joined.shape(subscriber, 11)) >= 3
-    if gap == WEAK and not _is_mobile_shape(numbers, at, subscriber, label):
+    if gap == WEAK and not _is_mobile_grouping(numbers, at, subscriber, label):
         return False
     if (
         numbers.near(at) is NumberLabel.DOCUMENT
@@ -107,24 +110,24 @@ def _is_mobile_here(numbers: Numbers, at: int, subscriber: int, gap: int) -> boo
     )
 
 
-def _is_mobile_shape(numbers: Numbers, begin: int, at: int, label: NumberLabel) -> bool:
+def _is_mobile_grouping(numbers: Numbers, begin: int, at: int, label: NumberLabel) -> bool:
     joined = numbers.joined
-    shape = joined.shape(at, 11)
-    if shape not in _MOBILE_SHAPES:
+    group_lengths = joined.shape(at, 11)
+    if group_lengths not in _MOBILE_GROUPINGS:
         return False
-    if len(shape) == 11:
+    if len(group_lengths) == 11:
         return joined.gaps[at] >= WIDE and joined.gaps[at + 11] >= WIDE
-    if label is NumberLabel.PHONE or len(shape) == 1 or at - begin > 1:
+    if label is NumberLabel.PHONE or len(group_lengths) == 1 or at - begin > 1:
         return True
     return (
-        shape in _CLEAR_SHAPES
+        group_lengths in _USUAL_GROUPINGS
         and not is_in_hyphens(numbers.text, joined.span(at, 11)[0])
         and _is_apart(numbers, at)
     )
 
 
 def _is_apart(numbers: Numbers, at: int) -> bool:
-    """Return whether the pieces of a mobile number are not part of a longer list of figures."""
+    """Return whether the digit groups of a mobile number are not part of a longer list of figures."""
     joined, text = numbers.joined, numbers.text
     start, end = joined.span(at, 11)
     inner = text[joined.runs[joined.run_index(at)].end]
@@ -135,7 +138,7 @@ def _is_apart(numbers: Numbers, at: int) -> bool:
 
 
 def claim_landline(numbers: Numbers, at: int) -> bool:
-    """Claim a line with its area code, or without one where the words or the column say telephone."""
+    """Claim a landline with its area code, or without one where the words or the column say telephone."""
     for length in (12, 11, 10) if numbers.joined.digits[at] == "0" else ():
         if not is_landline(numbers.digits_at(at, length)):
             continue
@@ -143,12 +146,12 @@ def claim_landline(numbers: Numbers, at: int) -> bool:
         if gap <= WEAK:
             is_area = gap == NEAR or numbers.joined.shape(at, length)[0] in (3, 4)
             return is_area and _claim_unless_office(numbers, at, length, gap)
-    return _claim_abroad(numbers, at) or _claim_local(numbers, at)
+    return _claim_with_country_code(numbers, at) or _claim_local(numbers, at)
 
 
-def _claim_abroad(numbers: Numbers, at: int) -> bool:
+def _claim_with_country_code(numbers: Numbers, at: int) -> bool:
     for code in ("0086", "86"):
-        if not numbers.joined.digits.startswith(code, at) or not _is_dialled(numbers, at):
+        if not numbers.joined.digits.startswith(code, at) or not _is_country_code(numbers, at):
             continue
         for length in (len(code) + 11, len(code) + 10, len(code) + 9):
             line = "0" + numbers.digits_at(at + len(code), length - len(code))
@@ -186,7 +189,7 @@ def _claim_unless_office(numbers: Numbers, at: int, length: int, gap: int, code:
     start, end = numbers.joined.span(at, length)
     before = text[max(0, start - 1) : start]
     if (
-        (gap == NEAR and label in _NO_LINE)
+        (gap == NEAR and label in _NON_PHONE_LABELS)
         or is_coordinate(text, start, end, label)
         or (before.isascii() and before.isalpha())
     ):
@@ -196,7 +199,7 @@ def _claim_unless_office(numbers: Numbers, at: int, length: int, gap: int, code:
     ):
         return False
     numbers.take("landline", at, length)
-    beside = text[max(0, start - _REACH) : start]
+    beside = text[max(0, start - _CONTEXT_LENGTH) : start]
     if _OFFICE.search(beside) and not _HOME.search(beside):
         # Probably an office missing from the contacts: a warning, so that nothing is held back.
         numbers.hits[-1] = warning("landline", start, end)

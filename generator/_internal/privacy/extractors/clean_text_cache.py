@@ -14,7 +14,7 @@ _FRAGMENT_START = lazy_regex(
     r"(?=<(?:tr|p|li|h[1-6]|nav|aside|section|header|footer|table|thead|tbody|div|ul|ol|dl|dt|dd|figure|main"
     r"|head|body|meta|link|script|details|summary|label|form|svg|g|text)\b)"
 )
-_OPEN_ROW, _LINES = re.compile(r"<(?:tr|td|th)\b[^>]*>\s*\n"), 20
+_MULTILINE_ROW, _MIN_LINES = re.compile(r"<(?:tr|td|th)\b[^>]*>\s*\n"), 20
 _IN_TABLE = re.compile("</?t[dr]", re.IGNORECASE)
 # Each page carries its own digest, which is no personal number. A manifest's digests have no label; four
 # letters distinguish them from a run of digits.
@@ -28,12 +28,12 @@ class CleanTextCache:
     """The hashes of the markup fragments and whole texts that were found clean.
 
     Table headings are scanned with any of their cells, to which they give meaning. ``prefilter`` is the
-    prefilter for a fragment; ``is_clean`` knows the single values that the scan has passed.
+    prefilter for a fragment; ``is_clean`` knows the single values already found clean.
     """
 
     def __init__(self, prefilter: Callable[[str], bool], is_clean: IsClean = never_clean) -> None:
         self._prefilter = prefilter
-        self._has_passed = is_clean
+        self._is_known_clean = is_clean
         self._clean: set[int] = set()
         self._pending: list[int] = []
 
@@ -50,25 +50,25 @@ class CleanTextCache:
         return self._prefilter(_BARE_DIGEST.sub("", _DIGEST.sub("", text)))
 
     def is_clean(self, column: str | None, text: str) -> bool:
-        """Return whether a value needs no scan: it has passed one, or is a data package's hash of a table."""
-        return self._has_passed(column, text) or (column == "hash" and bool(_TABLE_HASH.fullmatch(text)))
+        """Return whether a value needs no scan: it is known to be clean, or is a table's hash."""
+        return self._is_known_clean(column, text) or (column == "hash" and bool(_TABLE_HASH.fullmatch(text)))
 
     def unscanned(self, text: str) -> str:
         """Return the text without cached and ruled-out fragments, keeping its line numbers."""
         text = _DIGEST.sub("", text)
         # Where every row of a table has a line of its own, lines are found many times faster.
-        is_by_line = text.count("\n") > _LINES and _OPEN_ROW.search(text) is None
+        is_by_line = text.count("\n") > _MIN_LINES and _MULTILINE_ROW.search(text) is None
         fragments = text.splitlines(keepends=True) if is_by_line else _FRAGMENT_START.split(text)
         hashes = list(map(hash, fragments))
-        fresh = [number for number, fragment_hash in enumerate(hashes) if fragment_hash not in self._clean]
-        self._pending += [hashes[number] for number in fresh]
+        uncached = [number for number, fragment_hash in enumerate(hashes) if fragment_hash not in self._clean]
+        self._pending += [hashes[number] for number in uncached]
         headings, below = self._tables(fragments) if "<t" in text else (set(), set())
-        rest = [number for number in fresh if number not in headings and number not in below]
+        rest = [number for number in uncached if number not in headings and number not in below]
         to_scan = below.union(self._suspicious(fragments, rest))
         has_cells = any(_IN_TABLE.search(fragments[number]) for number in to_scan)
         if (
             has_cells
-            or not headings.isdisjoint(fresh)
+            or not headings.isdisjoint(uncached)
             or any("<td" in fragments[heading] for heading in headings)
         ):
             to_scan |= headings

@@ -1,4 +1,7 @@
-"""Picks the extractor for a file by its content, whatever its name claims."""
+"""Picks the extractor for a file by its content, whatever its name claims.
+
+Extractors yield ``Piece`` (a text with its position), ``Row`` and ``Notice``: see ``formats/text_piece.py``.
+"""
 
 from __future__ import annotations
 
@@ -39,7 +42,7 @@ _ZIP = (b"PK\x03\x04", b"PK\x05\x06", b"PK\x07\x08")
 _GZIP = b"\x1f\x8b"
 _SQLITE, _CHANGE_COUNTER = b"SQLite format 3\0", slice(24, 28)
 _IMAGES = (b"\xff\xd8\xff", b"\x89PNG\r\n\x1a\n", b"GIF8", b"II*\0", b"MM\0*", b"BM")
-_PHOTO_BOX, _READABLE_BRANDS = b"ftyp", (b"avif", b"avis")
+_FILE_TYPE_BOX, _READABLE_BRANDS = b"ftyp", (b"avif", b"avis")
 # Fonts, which hold no personal data.
 _FONTS = (b"wOF2", b"wOFF", b"OTTO", b"\0\1\0\0\0", b"true\0")
 _PDF, _PDF_WINDOW = b"%PDF-", 1_024
@@ -63,10 +66,10 @@ def read_file(
 
     Text that the cache ``clean_texts`` knows to be clean is skipped.
     """
-    yield from _Reading(limits or Limits(), clean_texts, parse_yaml).read(name, content, 0)
+    yield from _FileExtractor(limits or Limits(), clean_texts, parse_yaml).read(name, content, 0)
 
 
-class _Reading:
+class _FileExtractor:
     """Extracts a file and the files nested inside it, to a limited depth."""
 
     def __init__(
@@ -102,7 +105,7 @@ class _Reading:
             from generator._internal.privacy.extractors.image_metadata import read_image
 
             yield from read_image(content, limits)
-        elif _is_fresh_database(content):
+        elif _is_unmodified_database(content):
             from generator._internal.privacy.extractors.sqlite_text import read_database
 
             yield from read_database(content)
@@ -154,16 +157,18 @@ def extract_text(
             yield from read_markup(text) if is_markup else read_markdown(text)
         return
     is_table = suffix in ("csv", "tsv")
-    hits = may_match(text if is_table else _without_digests(text)) or may_name(text, is_table=is_table)
+    may_hold_leak = may_match(text if is_table else _without_digests(text)) or may_name(
+        text, is_table=is_table
+    )
     if suffix in ("yaml", "yml"):
-        if hits or "\\" in text:
+        if may_hold_leak or "\\" in text:
             yield from read_yaml_text(text, parse_yaml)
         elif "*" in text:
             yield from read_yaml_masks(text)
     elif is_table:
-        if hits or "*" in text:
-            yield from (read_csv_cells if hits else read_masks)(text, is_tsv=suffix == "tsv")
-    elif hits or "*" in text:
+        if may_hold_leak or "*" in text:
+            yield from (read_csv_cells if may_hold_leak else read_masks)(text, is_tsv=suffix == "tsv")
+    elif may_hold_leak or "*" in text:
         yield from lines_of(text)
 
 
@@ -172,7 +177,7 @@ def _without_digests(text: str) -> str:
     return _DIGEST.sub("\x1e", text)
 
 
-def _is_fresh_database(content: bytes) -> bool:
+def _is_unmodified_database(content: bytes) -> bool:
     """Return whether this is an SQLite file that was written once; in others deleted rows may linger."""
     return content.startswith(_SQLITE) and int.from_bytes(content[_CHANGE_COUNTER]) == 1
 
@@ -200,4 +205,4 @@ def _is_worth_reading(text: str) -> bool:
 def _is_image(content: bytes) -> bool:
     if content.startswith(_IMAGES) or (content.startswith(b"RIFF") and content[8:12] == b"WEBP"):
         return not content.startswith(b"BM") or content[6:10] == b"\0\0\0\0"
-    return content[4:8] == _PHOTO_BOX and content[8:12] in _READABLE_BRANDS
+    return content[4:8] == _FILE_TYPE_BOX and content[8:12] in _READABLE_BRANDS

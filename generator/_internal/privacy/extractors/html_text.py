@@ -23,18 +23,18 @@ _NAME = lazy_regex(r"[^\s/>]+")
 _ATTRIBUTE = lazy_regex(r"""(?<![^\s=<>"'/])([^\s=<>"'/]++)\s*+=\s*+(?:"([^"]*)"|'([^']*)'|([^\s"'>]++))""")
 _TABLE_TAGS = ("table", "tr", "td", "th")
 _SHORT_TAG = 200
-_OPAQUE = ("script", "style")
-_FIGURE = lazy_regex(r"[\d&*]")
+_RAW_TEXT_TAGS = ("script", "style")
+_DIGIT_OR_MARK = lazy_regex(r"[\d&*]")
 _DIGITS = lazy_regex(r"\d[\d -]{5}")
 _WITHIN_LINE = rf"(?:/?(?:{'|'.join(_INLINE_NAMES.split())})\b[^<>]*>|!--[^<>]*-->)"
 # Digits on both sides of such tags; a pattern that begins with a fixed character is found much faster.
 _SPLIT = lazy_regex(rf"<(?<=\d<){_WITHIN_LINE}(?:<{_WITHIN_LINE})*[\s-]?\d")
-_WRITTEN_DIGIT = lazy_regex(r"&#0*(?:x0*3\d|4[89]|5[0-7]|x0*ff1\d|6530[0-5]|6529[6-9])", re.IGNORECASE)
+_DIGIT_REFERENCE = lazy_regex(r"&#0*(?:x0*3\d|4[89]|5[0-7]|x0*ff1\d|6530[0-5]|6529[6-9])", re.IGNORECASE)
 
 
 def hides_numbers(text: str) -> bool:
     """Return whether tags or character references may hide a number in ``text``."""
-    return _SPLIT.search(text) is not None or ("&#" in text and _WRITTEN_DIGIT.search(text) is not None)
+    return _SPLIT.search(text) is not None or ("&#" in text and _DIGIT_REFERENCE.search(text) is not None)
 
 
 def read_markup(text: str) -> Iterator[Extracted]:
@@ -59,7 +59,7 @@ def _read_tag(inside: str) -> _Tag:
         for match in _ATTRIBUTE.finditer(inside):
             value = match[2] or match[3] or match[4]
             # ASCII without digits is a class or a file name, not personal data.
-            if value and not (value.isascii() and _FIGURE.search(value) is None):
+            if value and not (value.isascii() and _DIGIT_OR_MARK.search(value) is None):
                 texts.append((unescape(value), match.start(), f"attribute:{match[1]}"))
         rest = _ATTRIBUTE.sub(" ", inside)
     if _DIGITS.search(rest):
@@ -88,14 +88,14 @@ class _MarkupReader:
     def __init__(self, text: str) -> None:
         self._text = text
         self._breaks = [match.start() for match in re.finditer("\n", text)]
-        self._parts: list[str] = []
+        self._text_chunks: list[str] = []
         self._starts: list[tuple[int, int]] = []
         self._length = 0
         self._tables: list[_HtmlTable] = []
 
     def read(self) -> Iterator[Extracted]:
         text, position, end = self._text, 0, len(self._text)
-        ends: dict[str, int] = {}
+        missing_from: dict[str, int] = {}
         while position < end:
             opening = text.find("<", position)
             if opening < 0:
@@ -105,48 +105,48 @@ class _MarkupReader:
             if opening == end:
                 break
             if text.startswith("<!--", opening):
-                position = self._end_of("-->", opening + 4, ends)
+                position = self._end_of("-->", opening + 4, missing_from)
                 yield self._piece(text[opening + 4 : position].removesuffix("-->"), opening + 4, "comment")
             elif text.startswith("<![CDATA[", opening):
-                position = self._end_of("]]>", opening + 9, ends)
+                position = self._end_of("]]>", opening + 9, missing_from)
                 self._add(text[opening + 9 : position].removesuffix("]]>"), opening + 9, is_plain=True)
             elif text[opening + 1 : opening + 2] in "/!?" or text[opening + 1 : opening + 2].isalpha():
-                position = self._tag_end(opening, ends)
+                position = self._tag_end(opening, missing_from)
                 yield from self._tag(opening, position)
-                position = self._after_opaque(opening, position, ends)
+                position = self._after_raw_text(opening, position, missing_from)
             else:
                 self._add("<", opening)
                 position = opening + 1
         yield from self._flush()
         yield from self._close_row()
 
-    def _tag_end(self, opening: int, ends: dict[str, int]) -> int:
+    def _tag_end(self, opening: int, missing_from: dict[str, int]) -> int:
         """Return where the tag ends: at the first bracket after it that no quotation marks hold."""
-        closing = self._end_of(">", opening, ends)
+        closing = self._end_of(">", opening, missing_from)
         quoted = self._text[opening:closing]
         for quote in "\"'":
             if quoted.count(quote) % 2:
-                after = self._end_of(quote, closing, ends)
-                return self._end_of(">", after, ends)
+                after = self._end_of(quote, closing, missing_from)
+                return self._end_of(">", after, missing_from)
         return closing
 
-    def _after_opaque(self, opening: int, position: int, ends: dict[str, int]) -> int:
+    def _after_raw_text(self, opening: int, position: int, missing_from: dict[str, int]) -> int:
         """Add the content of a script or style element as plain text; return where markup resumes."""
-        for name in _OPAQUE if self._text[opening + 1 : opening + 2] in "sS" else ():
+        for name in _RAW_TEXT_TAGS if self._text[opening + 1 : opening + 2] in "sS" else ():
             if self._text[opening + 1 : opening + 1 + len(name)].lower() == name:
-                closing = self._end_of(f"</{name}", position, ends)
+                closing = self._end_of(f"</{name}", position, missing_from)
                 inner = self._text[position:closing]
                 self._add(inner.removesuffix(f"</{name}"), position, is_plain=True)
                 return closing if closing == len(self._text) else closing - len(name) - 2
         return position
 
-    def _end_of(self, terminator: str, position: int, ends: dict[str, int]) -> int:
+    def _end_of(self, terminator: str, position: int, missing_from: dict[str, int]) -> int:
         """Return the offset after the next ``terminator``; failures are cached, to keep the time linear."""
-        if ends.get(terminator, len(self._text)) <= position:
+        if missing_from.get(terminator, len(self._text)) <= position:
             return len(self._text)
         found = self._text.find(terminator, position)
         if found < 0:
-            ends[terminator] = position
+            missing_from[terminator] = position
             return len(self._text)
         return found + len(terminator)
 
@@ -154,7 +154,7 @@ class _MarkupReader:
         inside = self._text[opening + 1 : closing].removesuffix(">")
         tag = _read_short_tag(inside) if len(inside) <= _SHORT_TAG else _read_tag(inside)
         if tag.name not in _INLINE:
-            if self._parts:
+            if self._text_chunks:
                 yield from self._flush()
             if tag.name in _TABLE_TAGS:
                 yield from self._structure(tag.name, tag.is_end)
@@ -187,28 +187,28 @@ class _MarkupReader:
         table.column = -1
 
     def _add(self, text: str, offset: int, *, is_plain: bool = False) -> None:
-        if not self._parts and text.isspace():
+        if not self._text_chunks and text.isspace():
             return
         position = 0
         for line in text.split("\n"):
             self._starts.append((self._length, self._line(offset + position)))
-            shown = (line if is_plain or "&" not in line else unescape(line)) + "\n"
-            self._parts.append(shown)
-            self._length += len(shown)
+            decoded = (line if is_plain or "&" not in line else unescape(line)) + "\n"
+            self._text_chunks.append(decoded)
+            self._length += len(decoded)
             position += len(line) + 1
         # The last line goes on behind the next tag.
-        self._parts[-1] = self._parts[-1][:-1]
+        self._text_chunks[-1] = self._text_chunks[-1][:-1]
         self._length -= 1
 
     def _flush(self) -> Iterator[Extracted]:
-        if not self._parts:
+        if not self._text_chunks:
             return
-        text, starts = "".join(self._parts), self._starts
-        self._parts, self._starts, self._length = [], [], 0
+        text, starts = "".join(self._text_chunks), self._starts
+        self._text_chunks, self._starts, self._length = [], [], 0
         if not text or text.isspace():
             return
-        lead = len(text) - len(text.lstrip())
-        starts = [(max(0, offset - lead), line) for offset, line in starts]
+        indent = len(text) - len(text.lstrip())
+        starts = [(max(0, offset - indent), line) for offset, line in starts]
         first = starts[bisect_right([offset for offset, _line in starts], 0) - 1][1]
         table = self._tables[-1] if self._tables else None
         column = None

@@ -30,9 +30,18 @@ from generator._internal.privacy.extractors.picture_text import read_shown_text
 logging.getLogger("PIL").setLevel(logging.CRITICAL)
 _FORMATS = ("JPEG", "PNG", "WEBP", "TIFF", "GIF", "BMP", "AVIF")
 _LATITUDE, _LONGITUDE = 2, 4
-_WIDE_TAGS = range(0x9C9B, 0x9CA0)  # what Windows writes: XPTitle, XPComment, XPAuthor, XPKeywords, XPSubject
+_UTF16_TAGS = range(
+    0x9C9B, 0x9CA0
+)  # what Windows writes: XPTitle, XPComment, XPAuthor, XPKeywords, XPSubject
 _COMMENT_TAG = 0x9286
-_PACKED_TAGS = {0x02BC, 0x83BB, 0x8649, 0x8769, 0x8773, 0x8825}  # XMP, IPTC, pictures inside, further lists
+_CONTAINER_TAGS = {
+    0x02BC,
+    0x83BB,
+    0x8649,
+    0x8769,
+    0x8773,
+    0x8825,
+}  # XMP, IPTC, pictures inside, further lists
 _COMMENT_CODES = {b"UNICODE\0": "utf-16", b"JIS\0\0\0\0\0": "iso2022_jp"}
 _PNG_MAGIC = b"\x89PNG\r\n\x1a\n"
 
@@ -58,8 +67,8 @@ def read_image(content: bytes, limits: Limits) -> Iterator[Extracted]:
 def _metadata(image: Image.Image) -> Iterator[Extracted]:
     exif = image.getexif()
     yield from _tags(exif.items(), ExifTags.TAGS)
-    for part in (ExifTags.IFD.Exif, ExifTags.IFD.IFD1, ExifTags.IFD.Interop):
-        yield from _tags(exif.get_ifd(part).items(), ExifTags.TAGS)
+    for directory in (ExifTags.IFD.Exif, ExifTags.IFD.IFD1, ExifTags.IFD.Interop):
+        yield from _tags(exif.get_ifd(directory).items(), ExifTags.TAGS)
     position = exif.get_ifd(ExifTags.IFD.GPSInfo)
     yield from _tags(position.items(), ExifTags.GPSTAGS)
     has_position = bool(position.get(_LATITUDE) and position.get(_LONGITUDE))
@@ -71,8 +80,8 @@ def _metadata(image: Image.Image) -> Iterator[Extracted]:
         packet = xmp.encode() if isinstance(xmp, str) else xmp
         has_position = has_position or b"GPSLatitude" in packet
         yield from read_packet(packet)
-    stated = IptcImagePlugin.getiptcinfo(image) if isinstance(image, ImageFile.ImageFile) else None
-    for number, value in (stated or {}).items():
+    iptc = IptcImagePlugin.getiptcinfo(image) if isinstance(image, ImageFile.ImageFile) else None
+    for number, value in (iptc or {}).items():
         for entry in value if isinstance(value, list) else [value]:
             yield from _value(entry, f"property:IPTC {number[0]}:{number[1]}")
     if has_position:
@@ -89,10 +98,10 @@ def read_packet(packet: bytes) -> Iterator[Extracted]:
 
 def _tags(tags: Iterable[tuple[int, Any]], names: dict[int, str]) -> Iterator[Extracted]:
     for number, value in tags:
-        if number in _PACKED_TAGS:
+        if number in _CONTAINER_TAGS:
             continue
         location = f"property:{names.get(number, f'{number:#06x}')}"
-        if number in _WIDE_TAGS:
+        if number in _UTF16_TAGS:
             packed = value if isinstance(value, bytes) else bytes(value)
             yield Piece(packed.decode("utf-16-le", "replace").rstrip("\0"), where=location)
         elif number == _COMMENT_TAG and isinstance(value, bytes):
@@ -122,7 +131,7 @@ def _value(value: Any, location: str) -> Iterator[Extracted]:
 
 def _png_texts(content: bytes, limits: Limits) -> Iterator[Extracted]:
     """Yield the text chunks of a PNG, those behind the pixels too, which Pillow reads only with them."""
-    position, left = len(_PNG_MAGIC), limits.unpacked_bytes
+    position, bytes_left = len(_PNG_MAGIC), limits.unpacked_bytes
     while position + 8 <= len(content):
         length = int.from_bytes(content[position : position + 4], "big")
         kind = content[position + 4 : position + 8]
@@ -131,19 +140,19 @@ def _png_texts(content: bytes, limits: Limits) -> Iterator[Extracted]:
         if kind not in (b"tEXt", b"zTXt", b"iTXt"):
             continue
         name, _separator, rest = body.partition(b"\0")
-        is_packed = kind == b"zTXt" or (kind == b"iTXt" and rest[:1] == b"\1")
+        is_compressed = kind == b"zTXt" or (kind == b"iTXt" and rest[:1] == b"\1")
         if kind == b"iTXt":
             rest = rest[2:].split(b"\0", 2)[-1]
         elif kind == b"zTXt":
             rest = rest[1:]
-        if is_packed:
+        if is_compressed:
             try:
-                rest = zlib.decompressobj().decompress(rest, left + 1)
+                rest = zlib.decompressobj().decompress(rest, bytes_left + 1)
             except zlib.error:
                 yield unreadable(DAMAGED)
                 continue
-            left -= len(rest)
-            if left < 0:
+            bytes_left -= len(rest)
+            if bytes_left < 0:
                 yield unreadable(TOO_LARGE)
                 return
         location = decode_or_none(name) or "PNG"

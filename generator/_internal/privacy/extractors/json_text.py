@@ -13,24 +13,24 @@ from generator._internal.system.lazy_regex import lazy_regex
 # A string that is never closed reaches to the end, so that no text is read twice.
 _TOKEN = lazy_regex(r'"((?:[^"\\]|\\.|\\\Z)*+)(?:"|\Z)(\s*+:)?|(-?\d[\d.eE+-]*)|([^\s"{}\[\],:]+)', re.DOTALL)
 _ESCAPE = lazy_regex(r'\\(?:u([0-9a-fA-F]{4})|(["\\/bfnrt]))')
-_SHORT = {"b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t"}
-_WRITTEN = lazy_regex(r"\\u[0-9a-fA-F]{4}")
+_SHORT_ESCAPES = {"b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t"}
+_UNICODE_ESCAPE = lazy_regex(r"\\u[0-9a-fA-F]{4}")
 # In valid JSON this is never inside a string, and what follows it does not depend on an earlier key.
 _OBJECT_START = lazy_regex(r'\{(?="[A-Za-z]+":)')
 
 
 def hides_letters(text: str) -> bool:
     """Return whether letters or digits in ``text`` are written as escapes."""
-    return "\\" in text and _WRITTEN.search(text) is not None
+    return "\\" in text and _UNICODE_ESCAPE.search(text) is not None
 
 
 def unescaped(text: str) -> str:
     """Return the text that a JSON string stands for."""
-    return _ESCAPE.sub(_letter, text) if "\\" in text else text
+    return _ESCAPE.sub(_unescape_match, text) if "\\" in text else text
 
 
 def without_repeats(text: str, is_suspicious: Callable[[str], bool]) -> str:
-    """Return JSON without the harmless objects that stood in it before, keeping its line numbers.
+    """Return JSON without the repeats of harmless objects, keeping its line numbers.
 
     A data package repeats a schema for each of its tables.
     """
@@ -66,9 +66,9 @@ def read_json(text: str, is_clean: IsClean = never_clean) -> Iterator[Extracted]
             yield Piece(value, line + 1, where="key") if is_key else Piece(value, line + 1, column)
 
 
-def _letter(match: re.Match[str]) -> str:
+def _unescape_match(match: re.Match[str]) -> str:
     if match[1]:
         code = int(match[1], 16)
         # A lone surrogate becomes the replacement character, which keeps the text printable.
         return "\ufffd" if 0xD800 <= code <= 0xDFFF else chr(code)
-    return _SHORT.get(match[2], match[2])
+    return _SHORT_ESCAPES.get(match[2], match[2])

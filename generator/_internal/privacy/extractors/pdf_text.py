@@ -36,7 +36,7 @@ from generator._internal.privacy.extractors.picture_text import code_pieces, rea
 from generator._internal.privacy.scan.joined_numbers import rejoined_lines
 
 _GARBLED_SHARE = 0.3
-_CORNERS_OF_CODE = 80
+_MIN_BARCODE_CORNERS = 80
 # Many fonts give a character as the radical that looks the same, which no label would match.
 _RADICALS = {code: unicodedata.normalize("NFKC", chr(code)) for code in range(0x2F00, 0x2FD6)} | {
     0x2EA0: "民"
@@ -45,7 +45,7 @@ _ANNOTATION_KEYS = ("/Contents", "/T", "/V", "/DV", "/RC", "/Subj", "/TU", "/NM"
 _FILLS = (b"f", b"F", b"f*", b"B", b"B*", b"b", b"b*")
 _STROKES = (b"S", b"s")
 _COLOURS = (b"g", b"rg", b"k", b"sc", b"scn")
-_MOST_SHAPES = 50_000
+_MAX_SHAPES = 50_000
 # pypdf logs every oddity of a file to the terminal, values included.
 logging.getLogger("pypdf").setLevel(logging.CRITICAL)
 
@@ -53,7 +53,7 @@ logging.getLogger("pypdf").setLevel(logging.CRITICAL)
 def read_pdf(
     content: bytes, limits: Limits, read_member: Callable[[str, bytes], Iterator[Extracted]]
 ) -> Iterator[Extracted]:
-    """Yield the pieces of a PDF; a page whose text cannot be read is named."""
+    """Yield the texts of a PDF, and a notice for each page whose text cannot be read."""
     try:
         reader = PdfReader(io.BytesIO(content), strict=False)
         if reader.is_encrypted and not reader.decrypt(""):
@@ -62,7 +62,7 @@ def read_pdf(
         yield from _document(reader, limits, read_member)
     except SetupError:
         raise  # a broken model is no fault of the file
-    except Exception as error:  # pypdf meets a broken file with whatever exception its part runs into
+    except Exception as error:  # pypdf may raise any exception on a broken file
         yield unreadable(ENCRYPTED if "crypt" in f"{type(error).__name__} {error}".lower() else DAMAGED)
     yield from raw_runs(content)
 
@@ -78,14 +78,14 @@ def _document(
     pages = len(reader.pages)
     for number, page in enumerate(reader.pages[: limits.pages], start=1):
         location = f"page:{number}"
-        drawn = PageShapes()
-        text = page.extract_text(visitor_operand_before=None if ocr_problem() else drawn.visit)
+        page_shapes = PageShapes()
+        text = page.extract_text(visitor_operand_before=None if ocr_problem() else page_shapes.visit)
         is_readable = _is_readable(text)
         if is_readable:
             lines = rejoined_lines(text.translate(_RADICALS))
             yield from (Piece(line, line_number, where=location) for line_number, line in lines)
-        yield from with_location(location, _shown(page, is_readable=is_readable))
-        yield from with_location(location, _drawn_codes(page, drawn.shapes))
+        yield from with_location(location, _picture_texts(page, is_readable=is_readable))
+        yield from with_location(location, _vector_barcodes(page, page_shapes.shapes))
         for note in _resolved(page.get("/Annots")) or ():
             yield from with_location(location, _annotation(_resolved(note)))
     if pages > limits.pages:
@@ -100,7 +100,7 @@ def _document(
             yield from with_location(f"member:{name}", read_member(name, attached))
 
 
-def _shown(page: PageObject, *, is_readable: bool) -> Iterator[Extracted]:
+def _picture_texts(page: PageObject, *, is_readable: bool) -> Iterator[Extracted]:
     """Yield the text in the pictures of a page; on a scanned one there is nothing else."""
     is_scan = not is_readable and "/Contents" in page
     pictures = list(page.images.keys())
@@ -113,16 +113,16 @@ def _shown(page: PageObject, *, is_readable: bool) -> Iterator[Extracted]:
     for name in pictures:
         try:
             content = page.images[name].data
-        except Exception:  # pypdf meets an odd picture with whatever exception its part runs into
+        except Exception:  # pypdf may raise any exception on an unusual picture
             yield unreadable(FORMAT)
         else:
             yield from read_shown_text(content)
 
 
-def _drawn_codes(page: PageObject, shapes: Sequence[Shape]) -> Iterator[Extracted]:
+def _vector_barcodes(page: PageObject, shapes: Sequence[Shape]) -> Iterator[Extracted]:
     box = Box(*map(float, page.mediabox))
     corners = sum(len(outline) for shape in shapes for outline in shape.outlines)
-    if corners >= _CORNERS_OF_CODE and min(box.width, box.height) > 0:
+    if corners >= _MIN_BARCODE_CORNERS and min(box.width, box.height) > 0:
         yield from code_pieces(codes_drawn(shapes, box), lambda _code: "")
 
 
@@ -134,17 +134,17 @@ def scanned_pages(content: bytes, most: int) -> list[bytes]:
             return []
         pictures = ([image.data for image in page.images] for page in reader.pages[:most])
         return [max(found, key=len) for found in pictures if found]
-    except Exception:  # pypdf meets a broken file with whatever exception its part runs into
+    except Exception:  # pypdf may raise any exception on a broken file
         return []
 
 
 def _is_readable(text: str) -> bool:
     """Return whether a page's text is text, and not what a font without a table of characters leaves."""
-    solid = text.strip()
-    if not solid:
+    stripped = text.strip()
+    if not stripped:
         return False
-    garbled = sum(1 for char in solid if char == "\ufffd" or "\ue000" <= char <= "\uf8ff" or char < "\t")
-    return garbled <= _GARBLED_SHARE * len(solid)
+    garbled = sum(1 for char in stripped if char == "\ufffd" or "\ue000" <= char <= "\uf8ff" or char < "\t")
+    return garbled <= _GARBLED_SHARE * len(stripped)
 
 
 def _annotation(note: Any) -> Iterator[Extracted]:
@@ -200,18 +200,20 @@ class PageShapes:
         elif operator == b"re" and len(numbers) == 4:
             x, y, wide, high = numbers
             corners = ((x, y), (x + wide, y), (x + wide, y + high), (x, y + high))
-            self._path.append([_placed(corner, matrix) for corner in corners])
+            self._path.append([_transformed(corner, matrix) for corner in corners])
         elif operator == b"m" and len(numbers) == 2:
-            self._path.append([_placed(numbers, matrix)])
+            self._path.append([_transformed(numbers, matrix)])
         elif operator in (b"l", b"c", b"v", b"y") and self._path and len(numbers) >= 2:
-            self._path[-1].append(_placed(numbers[-2:], matrix))
+            self._path[-1].append(_transformed(numbers[-2:], matrix))
         elif operator in (*_FILLS, *_STROKES, b"n"):
-            if operator in _FILLS and len(self.shapes) < _MOST_SHAPES:
-                self.shapes.append(Shape(tuple(tuple(part) for part in self._path if len(part) > 2), fill))
-            elif operator in _STROKES and len(self.shapes) < _MOST_SHAPES:
+            if operator in _FILLS and len(self.shapes) < _MAX_SHAPES:
+                self.shapes.append(
+                    Shape(tuple(tuple(subpath) for subpath in self._path if len(subpath) > 2), fill)
+                )
+            elif operator in _STROKES and len(self.shapes) < _MAX_SHAPES:
                 half = width * math.hypot(matrix[0], matrix[1]) / 2
-                lines = (line for part in self._path for line in pairwise(part) if line[0] != line[1])
-                self.shapes += (Shape((_stroked(*line, half),), stroke) for line in lines)
+                lines = (line for subpath in self._path for line in pairwise(subpath) if line[0] != line[1])
+                self.shapes += (Shape((_stroke_outline(*line, half),), stroke) for line in lines)
             self._path = []
 
 
@@ -221,12 +223,12 @@ def _is_dark(colour: Sequence[float]) -> bool:
     return sum(colour) / len(colour) < 0.6
 
 
-def _placed(point: Sequence[float], matrix: Sequence[float]) -> Corner:
+def _transformed(point: Sequence[float], matrix: Sequence[float]) -> Corner:
     x, y = point
     return x * matrix[0] + y * matrix[2] + matrix[4], x * matrix[1] + y * matrix[3] + matrix[5]
 
 
-def _stroked(start: Corner, end: Corner, half: float) -> tuple[Corner, ...]:
+def _stroke_outline(start: Corner, end: Corner, half: float) -> tuple[Corner, ...]:
     share = half / math.dist(start, end)
     x, y = (start[1] - end[1]) * share, (end[0] - start[0]) * share
     return (

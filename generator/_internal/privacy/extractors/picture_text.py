@@ -1,4 +1,7 @@
-"""Extracts the text in a picture by OCR, with its position."""
+"""Extracts the text in a picture by OCR, with its position.
+
+A "code" is a QR code or a barcode. A "view" is the picture as read in one direction.
+"""
 
 from __future__ import annotations
 
@@ -28,15 +31,21 @@ from generator._internal.privacy.scan.picture_numbers import blanked, shown_rows
 
 Area = tuple[Corner, ...]
 # Below these confidences, a line with digits may have been misread.
-_UNSURE, _DOUBTFUL, _FIGURES, _DIGITS = 0.7, 0.5, 6, 4
-_SURE = 0.9
+_MIN_LINE_CONFIDENCE, _MIN_CHAR_CONFIDENCE, _NUMBER_LENGTH, _MIN_DIGITS = 0.7, 0.5, 6, 4
+_HIGH_CONFIDENCE = 0.9
 _BROKEN_OFF = re.compile(r"(?:手机|电话|身份证|账号|卡号)(?:号码|号)?[:：\s]*(?:[0-9][ -]?){1,6}(?![0-9 -])")
 # What is left of a mobile, a citizen's or a card's number whose middle a stamp hides.
 _INCOMPLETE = re.compile(
     r"(?:(?:手机|电话)(?:号码|号)?[:：\s]*1[3-9][0-9]{5,8}|身份证(?:号码|号)?[:：\s]*[0-9]{7,16}"
     r"|(?:账号|卡号)[:：\s]*62[0-9]{5,13})(?![ -]?[0-9*＊xX×])"
 )
-_PERSONAL = (NumberLabel.ID, NumberLabel.SOCIAL, NumberLabel.ACCOUNT, NumberLabel.PASSPORT, NumberLabel.PHONE)
+_PERSONAL_LABELS = (
+    NumberLabel.ID,
+    NumberLabel.SOCIAL,
+    NumberLabel.ACCOUNT,
+    NumberLabel.PASSPORT,
+    NumberLabel.PHONE,
+)
 
 
 def read_shown_text(content: bytes) -> Iterator[Extracted]:
@@ -56,7 +65,7 @@ def read_shown_text(content: bytes) -> Iterator[Extracted]:
 
 
 def pieces_of(text: PictureText) -> Iterator[Extracted]:
-    """Yield the rows, laid-out numbers and codes of a picture, and notices of what could not be read."""
+    """Yield the rows, rejoined numbers and codes of a picture, and notices of what could not be read."""
     reported: list[Area] = []
     unclear: list[str] = []
     for row in shown_rows(text):
@@ -64,14 +73,14 @@ def pieces_of(text: PictureText) -> Iterator[Extracted]:
         for index, hit, boxes in row.numbers(frozenset()):
             areas = [row.view.corners(box) for box in boxes]
             # One number is reported once, however many readings show it.
-            if all(any(_lies_on(area, known) for known in reported) for area in areas):
+            if all(any(_is_centred_in(area, known) for known in reported) for area in areas):
                 lines[index] = blanked(lines[index], hit.start, hit.end)
             reported += areas
         pieces = tuple(Piece(line.text, where=_place(row.view, line)) for line in lines)
         yield Row(pieces) if len(pieces) > 1 else pieces[0]
         for line in filter(is_unclear if row.view is text else holds_doubtful_number, lines):
             area = row.view.corners(line.box)
-            is_reported = any(_lies_on(area, known) for known in reported)
+            is_reported = any(_is_centred_in(area, known) for known in reported)
             if not is_reported and not (row.view is text and _is_read_turned(text, area)):
                 unclear.append(_place(row.view, line))
     if unclear:
@@ -93,14 +102,14 @@ def code_pieces(codes: Sequence[Code] | None, place_of: Callable[[Code], str]) -
 def _is_read_turned(text: PictureText, area: Area) -> bool:
     """Return whether a line that made no sense was read with confidence in another direction."""
     return any(
-        line.sureness > _SURE
+        line.sureness > _HIGH_CONFIDENCE
         and all(min(math.dist(at, coordinate) for coordinate in area) < 1 for at in view.corners(line.box))
         for view in text.turned
         for line in view.lines
     )
 
 
-def _lies_on(area: Area, other: Area) -> bool:
+def _is_centred_in(area: Area, other: Area) -> bool:
     """Return whether the centre of an area is inside another."""
     x, y = (sum(axis) / len(area) for axis in zip(*area, strict=True))
     edges = zip(other, (*other[1:], other[0]), strict=True)
@@ -109,19 +118,23 @@ def _lies_on(area: Area, other: Area) -> bool:
 
 def is_unclear(line: TextLine) -> bool:
     """Return whether a line may hold an unread number: the line is faint, or its number is doubtful."""
-    return (len(line.text) >= _FIGURES and line.sureness < _UNSURE) or holds_doubtful_number(line)
+    return (
+        len(line.text) >= _NUMBER_LENGTH and line.sureness < _MIN_LINE_CONFIDENCE
+    ) or holds_doubtful_number(line)
 
 
 def holds_doubtful_number(line: TextLine) -> bool:
     """Return whether a line has a labelled or stamped number whose digits are cut off or uncertain."""
     if _BROKEN_OFF.search(line.text) or _INCOMPLETE.search(line.text):
         return True
-    digits = [sure for character, sure in zip(line.text, line.sure, strict=True) if character.isdigit()]
+    digits = [
+        confidence for character, confidence in zip(line.text, line.sure, strict=True) if character.isdigit()
+    ]
     # A stamp's own number has no label, and the print beneath takes digits out of it.
-    if line.is_red and len(digits) > _FIGURES and min(line.sure) < _SURE:
+    if line.is_red and len(digits) > _NUMBER_LENGTH and min(line.sure) < _HIGH_CONFIDENCE:
         return True
-    is_doubtful = len(digits) >= _DIGITS and min(line.sure) < _DOUBTFUL
-    return is_doubtful and label_of_heading(line.text) in _PERSONAL
+    is_doubtful = len(digits) >= _MIN_DIGITS and min(line.sure) < _MIN_CHAR_CONFIDENCE
+    return is_doubtful and label_of_heading(line.text) in _PERSONAL_LABELS
 
 
 def _place(text: PictureText, line: TextLine) -> str:

@@ -14,10 +14,10 @@ from generator._internal.formats.text_piece import Extracted, Piece, lines_of
 from generator._internal.privacy.detectors.fact_words import may_state_facts
 
 # A mapping with more fields is no record, and comparing each with all others would take long.
-_MOST_FIELDS = 60
+_MAX_FIELDS = 60
 _QUOTED = re.compile(r"""(?<![^\s\[{,:-])(?:"(?:[^"\\]|\\.)*+"|'(?:[^']|'')*+')""")
 _COMMENT = re.compile(r"(?:^|\s)#")
-_WORDS, _DIGIT = re.compile(r"[^*\s]"), re.compile(r"\d")
+_UNMASKED_CHAR, _DIGIT = re.compile(r"[^*\s]"), re.compile(r"\d")
 _BLOCK = re.compile(r"[|>][+-]?\d?[+-]?\s*(?:#.*)?$")
 _KEY = re.compile(r"\s*+(?:- ++)*+([^\s:#\[{][^:#\[{]*+):(?:\s|$)")
 
@@ -26,29 +26,29 @@ def read_yaml_text(text: str, parse_yaml: Callable[[str], YamlText] = read_yaml)
     """Yield the pieces of a YAML file; a value's column is its key."""
     lines = text.split("\n")
     document = parse_yaml(text)
-    blocks: set[int] = set()
+    block_lines: set[int] = set()
     if document.problems:
         for number, line in enumerate(lines, start=1):
             plain = line[: comment_start(line)]
             if plain.strip():
                 yield Piece(plain, number, column_of(plain))
     else:
-        yield from _values(document.value, (), None, document, lines, blocks)
+        yield from _values(document.value, (), None, document, lines, block_lines)
     for number, line in enumerate(lines, start=1):
         start = comment_start(line)
-        if start < len(line) and number not in blocks:
+        if start < len(line) and number not in block_lines:
             yield Piece(line[start:], number, where="comment")
 
 
 def read_yaml_masks(text: str) -> Iterator[Extracted]:
-    """Yield one masked value of each shape from a YAML file in which the prefilter found nothing else."""
-    shapes: set[str] = set()
+    """Yield one masked value of each pattern from a YAML file in which the prefilter found nothing else."""
+    seen_patterns: set[str] = set()
     for piece in lines_of(text):
         if "*" in piece.text:
             key, _colon, value = piece.text.rpartition(": ")
-            shape = _WORDS.sub("w", piece.text) if not _DIGIT.search(value) else piece.text
-            if shape not in shapes:
-                shapes.add(shape)
+            pattern = _UNMASKED_CHAR.sub("w", piece.text) if not _DIGIT.search(value) else piece.text
+            if pattern not in seen_patterns:
+                seen_patterns.add(pattern)
                 yield Piece(value.strip(" \"'[]{},-"), piece.line, column_of(f"{key}: "))
 
 
@@ -74,28 +74,28 @@ def _values(
     column: str | None,
     document: YamlText,
     lines: list[str],
-    blocks: set[int],
+    block_lines: set[int],
 ) -> Iterator[Extracted]:
     if isinstance(value, dict):
         texts = [(key, inner) for key, inner in value.items() if isinstance(inner, str)]
         # A name in one field and an illness in the next are one statement.
-        may_state = len(texts) <= _MOST_FIELDS and any(may_state_facts(inner) for _key, inner in texts)
+        may_have_keyword = len(texts) <= _MAX_FIELDS and any(may_state_facts(inner) for _key, inner in texts)
         for key, inner in value.items():
             yield Piece(key, document.line_of(*path, key), where="key")
-            if may_state and isinstance(inner, str) and inner:
-                piece = _scalar(inner, document.line_of(*path, key), key, lines, blocks)
+            if may_have_keyword and isinstance(inner, str) and inner:
+                piece = _scalar(inner, document.line_of(*path, key), key, lines, block_lines)
                 yield replace(piece, beside=tuple(other for other in texts if other[0] != key))
             else:
-                yield from _values(inner, (*path, key), key, document, lines, blocks)
+                yield from _values(inner, (*path, key), key, document, lines, block_lines)
     elif isinstance(value, list):
         for number, inner in enumerate(value):
-            yield from _values(inner, (*path, number), column, document, lines, blocks)
+            yield from _values(inner, (*path, number), column, document, lines, block_lines)
     elif value:
-        yield _scalar(value, document.line_of(*path), column, lines, blocks)
+        yield _scalar(value, document.line_of(*path), column, lines, block_lines)
 
 
-def _scalar(value: str, line: int, column: str | None, lines: list[str], blocks: set[int]) -> Piece:
-    """Return a value as a piece with the source line of each part; a long text may span several lines."""
+def _scalar(value: str, line: int, column: str | None, lines: list[str], block_lines: set[int]) -> Piece:
+    """Return a value as a ``Piece`` that knows its source lines; a long text may span several."""
     source = lines[line - 1] if line <= len(lines) else ""
     is_block = _BLOCK.search(source[: comment_start(source)].rstrip()) is not None
     offset, starts, current = 0, [], line if is_block else line - 1
@@ -103,12 +103,12 @@ def _scalar(value: str, line: int, column: str | None, lines: list[str], blocks:
         part = lines[current].strip()
         if not is_block and current == line - 1:
             # The first line holds the key as well.
-            part = value[: _shared(value, source)]
+            part = value[: _length_on_first_line(value, source)]
         found = value.find(part, offset) if part else -1
         if part and (found < 0 or found > offset + 2):
             break
         if is_block:
-            blocks.add(current + 1)
+            block_lines.add(current + 1)
         if part:
             starts.append((found, current + 1))
             offset = found + len(part)
@@ -116,7 +116,7 @@ def _scalar(value: str, line: int, column: str | None, lines: list[str], blocks:
     return Piece(value, line, column, starts=tuple(starts))
 
 
-def _shared(value: str, source: str) -> int:
+def _length_on_first_line(value: str, source: str) -> int:
     """Return how many characters of a value appear on its first source line."""
     words = value.split(maxsplit=1)
     start = source.find(words[0]) if words else -1

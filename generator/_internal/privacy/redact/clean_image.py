@@ -1,4 +1,7 @@
-"""Re-encodes a picture upright, small enough for a phone, and without metadata."""
+"""Re-encodes a picture upright, small enough for a phone, and without metadata.
+
+A ``Bar`` is a black polygon that redacts a part of the picture.
+"""
 
 from __future__ import annotations
 
@@ -34,21 +37,21 @@ def clean_image(content: bytes, bars: Sequence[Bar] = ()) -> bytes:
             warnings.simplefilter("ignore")
             with Image.open(io.BytesIO(content), formats=_FORMATS) as image:
                 if image.width * image.height > PIXEL_LIMIT:
-                    raise _too_many(image.width * image.height)
-                return _encoded(_covered(_drawn(image), bars))
+                    raise _too_many_pixels(image.width * image.height)
+                return _encoded(_blacked_out(_normalised(image), bars))
     except Image.DecompressionBombError:
-        raise _too_many(2 * PIXEL_LIMIT) from None
+        raise _too_many_pixels(2 * PIXEL_LIMIT) from None
     except ReceiptRejectedError:
         raise
     except Exception as error:  # what Pillow raises on a broken file depends on the format
         raise ReceiptRejectedError("attach-damaged") from error
 
 
-def _too_many(pixels: int) -> ReceiptRejectedError:
+def _too_many_pixels(pixels: int) -> ReceiptRejectedError:
     return ReceiptRejectedError("attach-pixels", count=pixels // 10_000, limit=PIXEL_LIMIT // 10_000)
 
 
-def _drawn(image: Image.Image) -> Image.Image:
+def _normalised(image: Image.Image) -> Image.Image:
     """Return the picture in sRGB, upright and shrunk; what was transparent is white."""
     image.draft("RGB", (LONGEST_SIDE, LONGEST_SIDE))  # a JPEG is unpacked no larger than is needed
     image.load()
@@ -61,10 +64,10 @@ def _drawn(image: Image.Image) -> Image.Image:
 
 def covered_copy(image: Image.Image, bars: Sequence[Bar]) -> Image.Image:
     """Return a picture of a PDF in its own size, with the pixels under ``bars`` black."""
-    return _covered(_in_srgb(image), bars)
+    return _blacked_out(_in_srgb(image), bars)
 
 
-def _covered(image: Image.Image, bars: Sequence[Bar]) -> Image.Image:
+def _blacked_out(image: Image.Image, bars: Sequence[Bar]) -> Image.Image:
     draw = ImageDraw.Draw(image)
     for bar in bars:
         draw.polygon([(x * image.width, y * image.height) for x, y in bar], fill="black")
@@ -97,12 +100,14 @@ def _in_srgb(image: Image.Image) -> Image.Image:
 def _encoded(image: Image.Image) -> bytes:
     """Return the JPEG at the best quality within the target size, else at the lowest quality."""
     # Copied into a new image, because Pillow would save the metadata in ``info``.
-    bare = Image.new("RGB", image.size)
-    bare.paste(image)
+    pixels_only = Image.new("RGB", image.size)
+    pixels_only.paste(image)
     content = b""
     for quality in _QUALITIES:
         buffer = io.BytesIO()
-        bare.save(buffer, "JPEG", quality=quality, optimize=True, progressive=True, subsampling="4:2:0")
+        pixels_only.save(
+            buffer, "JPEG", quality=quality, optimize=True, progressive=True, subsampling="4:2:0"
+        )
         content = buffer.getvalue()
         if len(content) <= _TARGET_BYTES:
             break

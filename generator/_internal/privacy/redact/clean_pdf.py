@@ -17,7 +17,7 @@ PAGE_LIMIT = 20
 SIZE_LIMIT = 5_000_000
 # The keys needed to draw a page. Notes, forms, scripts and attachments are under other keys or belong to the
 # document, which is not copied.
-_DRAWN = frozenset(
+_PAGE_CONTENT_KEYS = frozenset(
     ("/Type", "/Parent", "/Contents", "/Resources", "/MediaBox", "/CropBox", "/Rotate", "/UserUnit", "/Group")
 )
 _METADATA_KEYS = (
@@ -29,7 +29,7 @@ _METADATA_KEYS = (
     "/StructParent",
     "/StructParents",
 )
-_MASKS, _QUALITY = frozenset(("/SMask", "/Mask", "/ImageMask")), 75
+_TRANSPARENCY_KEYS, _QUALITY = frozenset(("/SMask", "/Mask", "/ImageMask")), 75
 _JPEG, _JPEG_FILTER = b"\xff\xd8\xff", "/DCTDecode"
 
 
@@ -45,10 +45,10 @@ def clean_pdf(content: bytes) -> bytes:
         pages = len(reader.pages)
         if pages > PAGE_LIMIT:
             raise ReceiptRejectedError("attach-pages", count=pages, limit=PAGE_LIMIT)
-        cleaned = _written(reader) if pages else b""
+        cleaned = _copy_pages(reader) if pages else b""
     except ReceiptRejectedError:
         raise
-    except Exception as error:  # pypdf meets a broken file with whatever exception its part runs into
+    except Exception as error:  # pypdf may raise any exception on a broken file
         is_locked = "crypt" in f"{type(error).__name__} {error}".lower()
         raise ReceiptRejectedError("attach-encrypted" if is_locked else "attach-damaged") from error
     if not cleaned:
@@ -59,7 +59,7 @@ def clean_pdf(content: bytes) -> bytes:
 
 
 def covered_pdf(content: bytes, bars_on: Callable[[bytes], Sequence[Bar]]) -> tuple[bytes, int]:
-    """Return a cleaned PDF with the bars that ``bars_on`` gives for each picture, and how many they are.
+    """Return a cleaned PDF with the areas from ``bars_on`` blacked out in each picture, and their count.
 
     A picture through which the page shows stays as it is: an opaque copy would hide what is under it.
     """
@@ -71,7 +71,11 @@ def covered_pdf(content: bytes, bars_on: Callable[[bytes], Sequence[Bar]]) -> tu
             try:
                 picture = page.images[name]
                 stream = picture.indirect_reference and picture.indirect_reference.get_object()
-                if not isinstance(stream, StreamObject) or picture.image is None or _MASKS & stream.keys():
+                if (
+                    not isinstance(stream, StreamObject)
+                    or picture.image is None
+                    or _TRANSPARENCY_KEYS & stream.keys()
+                ):
                     continue
                 if bars := bars_on(picture.data):
                     picture.replace(covered_copy(picture.image, bars), quality=_QUALITY)
@@ -83,7 +87,7 @@ def covered_pdf(content: bytes, bars_on: Callable[[bytes], Sequence[Bar]]) -> tu
     return (clean_pdf(buffer.getvalue()) if count else content), count
 
 
-def _written(reader: PdfReader) -> bytes:
+def _copy_pages(reader: PdfReader) -> bytes:
     writer = PdfWriter()
     writer.metadata = None
     for page in reader.pages:
@@ -96,24 +100,24 @@ def _written(reader: PdfReader) -> bytes:
 
 def _strip(page: PageObject) -> None:
     """Take out of a page, before it is copied, all that is not drawn."""
-    for key in [key for key in page if key not in _DRAWN]:
+    for key in [key for key in page if key not in _PAGE_CONTENT_KEYS]:
         del page[key]
     seen: set[int] = set()
-    waiting: list[Any] = [page[key] for key in page if key != "/Parent"]
-    while waiting:
-        value = waiting.pop()
+    pending: list[Any] = [page[key] for key in page if key != "/Parent"]
+    while pending:
+        value = pending.pop()
         value = value.get_object() if isinstance(value, IndirectObject) else value
         if not isinstance(value, DictionaryObject | ArrayObject) or id(value) in seen:
             continue
         seen.add(id(value))
         if isinstance(value, ArrayObject):
-            waiting += value
+            pending += value
             continue
         for key in [key for key in value if _is_metadata(value, key)]:
             del value[key]
         if isinstance(value, StreamObject):
             _strip_picture(value)
-        waiting += [inner for key, inner in value.items() if key != "/Parent"]
+        pending += [inner for key, inner in value.items() if key != "/Parent"]
 
 
 def _is_metadata(owner: DictionaryObject, key: str) -> bool:

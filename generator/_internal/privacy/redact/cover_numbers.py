@@ -22,12 +22,12 @@ def proposed_bars(content: bytes, offices: frozenset[str]) -> list[tuple[str, Ba
     PictureUnreadableError.
     """
     text = read_picture(content)
-    indexes: dict[int, list[tuple[str, Box]]] = {}
+    boxes_by_view: dict[int, list[tuple[str, Box]]] = {}
     for row in shown_rows(text):
-        indexes.setdefault(id(row.view), []).extend(_places(row, offices))
+        boxes_by_view.setdefault(id(row.view), []).extend(_boxes_to_cover(row, offices))
     bars: list[tuple[str, Sequence[Corner]]] = []
     for view in (text, *text.turned):
-        bars += ((kind, view.corners(box)) for kind, box in _merged(indexes.get(id(view), ())))
+        bars += ((kind, view.corners(box)) for kind, box in _merged(boxes_by_view.get(id(view), ())))
     for code in text.codes or ():
         kinds = [hit.kind for hit in detect(text_in(code), offices=offices) if hit.is_error]
         if kinds or not code.text:
@@ -35,7 +35,7 @@ def proposed_bars(content: bytes, offices: frozenset[str]) -> list[tuple[str, Ba
     return [(kind, tuple((x / text.width, y / text.height) for x, y in corners)) for kind, corners in bars]
 
 
-def _places(row: ShownRow, offices: frozenset[str]) -> Iterator[tuple[str, Box]]:
+def _boxes_to_cover(row: ShownRow, offices: frozenset[str]) -> Iterator[tuple[str, Box]]:
     covered = set()
     for index, hit, boxes in row.numbers(offices):
         covered.add(index)
@@ -45,10 +45,10 @@ def _places(row: ShownRow, offices: frozenset[str]) -> Iterator[tuple[str, Box]]
             yield UNREADABLE, line.box
 
 
-def _merged(places: Iterable[tuple[str, Box]]) -> list[tuple[str, Box]]:
+def _merged(kinds_and_boxes: Iterable[tuple[str, Box]]) -> list[tuple[str, Box]]:
     """Return one box for the groups and readings of a number that appear in one row."""
     merged: list[tuple[str, Box]] = []
-    for kind, box in sorted(places, key=lambda key: key[1].left):
+    for kind, box in sorted(kinds_and_boxes, key=lambda key: key[1].left):
         for index, (known, other) in enumerate(merged):
             height = min(box.height, other.height, max(box.width, other.width))
             is_near = box.left - other.right < (2 * height if kind == known else -height)

@@ -1,4 +1,7 @@
-"""Stores a salted hash of each list of persons, and deletes the list after its display period."""
+"""Stores a salted hash of each list of persons, and deletes the list after its display period.
+
+The hash is the list's commitment. The register is the village's publications.csv.
+"""
 
 from __future__ import annotations
 
@@ -87,8 +90,8 @@ def expire_lists(
     for village in county.villages:
         package = check_village(package_reader.read_package(village), config, as_of).package
         for resource in package.resources:
-            until = _shown_until(package, resource, as_of)
-            if until is None or not _may_be_dropped(resource):
+            until = _last_display_day(package, resource, as_of)
+            if until is None or not _may_be_deleted(resource):
                 continue
             for suffix in () if keeps_files else (".csv", SALT_SUFFIX):
                 _private_file(config, village, resource, suffix).unlink()
@@ -101,8 +104,8 @@ def last_days_of_files(config: CountyConfig, county: County) -> Iterator[tuple[P
     package_reader = PackageReader(config)
     for village in county.villages:
         package = package_reader.read_package(village)
-        for resource in filter(_may_be_dropped, package.resources):
-            until = _shown_until(package, resource, date.max)
+        for resource in filter(_may_be_deleted, package.resources):
+            until = _last_display_day(package, resource, date.max)
             if (
                 until is not None
                 and resource.commitment
@@ -112,13 +115,13 @@ def last_days_of_files(config: CountyConfig, county: County) -> Iterator[tuple[P
                     yield _private_file(config, village, resource, suffix), until
 
 
-def _may_be_dropped(resource: Resource) -> bool:
+def _may_be_deleted(resource: Resource) -> bool:
     expires = resource.item.is_private and resource.item.names_after == "totals"
-    is_bound = resource.commitment is not None and bool(resource.salt) and not resource.is_held_back
-    return expires and is_bound and not resource.is_forgotten
+    has_commitment = resource.commitment is not None and bool(resource.salt) and not resource.is_held_back
+    return expires and has_commitment and not resource.is_forgotten
 
 
-def _shown_until(package: Package, resource: Resource, as_of: date) -> date | None:
+def _last_display_day(package: Package, resource: Resource, as_of: date) -> date | None:
     """Return a list's last day of display, if the register shows that all its displays have ended."""
     lines = [
         line

@@ -16,39 +16,41 @@ _BOM = "\ufeff"
 
 
 def masked_file(name: str, content: bytes, is_allowed: IsAllowed) -> bytes | None:
-    """Return a table or a document in its masked wording; None where it cannot be rewritten safely."""
+    """Return a CSV or YAML file with its names masked; None if it cannot be rewritten safely."""
     text = decode_or_none(content)
     if text is None:
         return None
     text = text.removeprefix(_BOM)
-    masked = _table(text, is_allowed) if name.lower().endswith(".csv") else _document(text, is_allowed)
+    masked = (
+        _masked_csv(text, is_allowed) if name.lower().endswith(".csv") else _masked_yaml(text, is_allowed)
+    )
     if masked is None or masked == text:
         return None if masked is None else content
     return ((_BOM if content.startswith(_BOM.encode()) else "") + masked).encode()
 
 
-def _table(text: str, is_allowed: IsAllowed) -> str | None:
+def _masked_csv(text: str, is_allowed: IsAllowed) -> str | None:
     lines = list(io.StringIO(text, newline=""))
-    reader, written = csv.reader(lines, strict=True), io.StringIO(newline="")
+    reader, output = csv.reader(lines, strict=True), io.StringIO(newline="")
     headings: list[str] = []
-    done = 0
+    lines_done = 0
     try:
         for row in reader:
-            source, done = "".join(lines[done : reader.line_num]), reader.line_num
+            source, lines_done = "".join(lines[lines_done : reader.line_num]), reader.line_num
             headings = headings or row
             cells = [(headings[n] if n < len(headings) else "", cell) for n, cell in enumerate(row)]
             if (masked := masked_cells(cells, is_allowed)) == row:
-                written.write(source)
+                output.write(source)
                 continue
             line = io.StringIO(newline="")
             csv.writer(line).writerow(masked)
-            written.write(line.getvalue().removesuffix("\r\n") + source[len(source.rstrip("\r\n")) :])
+            output.write(line.getvalue().removesuffix("\r\n") + source[len(source.rstrip("\r\n")) :])
     except csv.Error:
         return None
-    return written.getvalue()
+    return output.getvalue()
 
 
-def _document(text: str, is_allowed: IsAllowed) -> str | None:
+def _masked_yaml(text: str, is_allowed: IsAllowed) -> str | None:
     lines = text.split("\n")
     for piece, hit in _hits(text, is_allowed):
         value, first = piece.text[hit.start : hit.end], (piece.line_at(hit.start) or 1) - 1

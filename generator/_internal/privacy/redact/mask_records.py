@@ -66,12 +66,12 @@ def masked_village(checked_village: CheckedVillage, root: Path) -> CheckedVillag
 
 
 class _VillageMasker:
-    """Masks the parts of one village; the allowlist is read only where there is something to allow."""
+    """Masks the data of one village; the allowlist is read only if there is something to mask."""
 
     def __init__(self, root: Path, day: date) -> None:
         self._root, self._day = root, day
         self.has_hits = False
-        self._masked: set[str] = set()
+        self._masked_values: set[str] = set()
 
     @cached_property
     def _allowlist(self) -> Allowlist:
@@ -85,7 +85,7 @@ class _VillageMasker:
         return is_allowed
 
     def days_of_change(self) -> list[date]:
-        """Return the later days on which an allowance has ended, so that the same records show less."""
+        """Return the future days on which an allowlist entry has just expired, so that more is masked."""
         entries = self._allowlist.entries if self.has_hits else ()
         ends = [entry.until for entry in entries if entry.kind in NAMED_KINDS and entry.until is not None]
         return [end + timedelta(days=1) for end in ends if self._day <= end < date.max]
@@ -125,11 +125,11 @@ class _VillageMasker:
 
     def _cells(self, cells: list[tuple[str, str]], is_allowed: IsAllowed) -> list[str]:
         hits = named_hits(cells)
-        self._masked.update(cells[index][1][hit.start : hit.end] for index, hit in hits)
+        self._masked_values.update(cells[index][1][hit.start : hit.end] for index, hit in hits)
         return masked_cells(cells, is_allowed) if hits else [text for _name, text in cells]
 
     def line(self, line: Publication, path: str) -> Publication:
-        """Return a line of the register with its free texts masked."""
+        """Return a line of publications.csv with its free texts masked."""
         texts = [line.prepared_by, line.reviewed_by, line.location, line.note, line.receipts]
         if not may_state_facts("".join(texts)):
             return line
@@ -144,15 +144,21 @@ class _VillageMasker:
         return tuple(map(self._finding, findings))
 
     def _finding(self, finding: Finding) -> Finding:
-        message, hint, facts = finding.message, finding.hint, dict(finding.facts)
-        for name, fact in finding.facts.items():
-            if isinstance(fact, str) and (masked := self._quote(fact)) != fact:
-                message, hint, facts[name] = message.replace(fact, masked), hint.replace(fact, masked), masked
+        message, hint, arguments = finding.message, finding.hint, dict(finding.facts)
+        for name, argument in finding.facts.items():
+            if isinstance(argument, str) and (masked := self._mask_quotation(argument)) != argument:
+                message, hint, arguments[name] = (
+                    message.replace(argument, masked),
+                    hint.replace(argument, masked),
+                    masked,
+                )
         return (
-            finding if facts == finding.facts else replace(finding, message=message, hint=hint, facts=facts)
+            finding
+            if arguments == finding.facts
+            else replace(finding, message=message, hint=hint, facts=arguments)
         )
 
-    def _quote(self, text: str) -> str:
-        for value in sorted(self._masked, key=lambda value: (-len(value), value)):
+    def _mask_quotation(self, text: str) -> str:
+        for value in sorted(self._masked_values, key=lambda value: (-len(value), value)):
             text = text.replace(value, NO_NAME) if value in text else text
         return masked_text(text) if may_state_facts(text) else text

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from generator._internal.model.finding import FindingError
 
-# A black bar: its corners, as parts of the upright picture's width and height.
+# A black redaction bar: its corners, as fractions of the upright picture's width and height.
 Bar = tuple[tuple[float, float], ...]
 _JPEG, _PNG, _GIF, _WEBP, PDF = "JPEG", "PNG", "GIF", "WebP", "PDF"
 _SUFFIXES: Mapping[str, tuple[str, ...]] = {

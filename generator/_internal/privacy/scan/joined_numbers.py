@@ -31,14 +31,14 @@ _LABEL_WORDS = {
     NumberLabel.PHONE: "电话",
 }
 NOT_PERSONAL = (NumberLabel.DOCUMENT, NumberLabel.CREDIT)
-_NARROWEST_CELL = 6
+_MIN_DIGITS_PER_CELL = 6
 _SHORTEST_ACCOUNT, _LONGEST_LABEL = 12, 14
 _LABEL_END = lazy_regex(r"(?:[号码证卡折]|电话|手机|方式|[账帐]户|TEL|NO)[\s:.)为是]*$")
 _DAY = lazy_regex("20[2-4][0-9]-?[01][0-9]-?[0-3][0-9]")
 
 
 def is_proven(digits: str) -> bool:
-    """Return whether its check digit shows a number to be somebody's, whatever appears beside it."""
+    """Return whether digits are an identity number or a domestic card with a valid check digit."""
     return _is_identity(digits) or (digits.isdigit() and is_domestic_card(digits))
 
 
@@ -61,7 +61,7 @@ def joined_number(
     if "X" in digits[:-1] or len(digits) > MOST_DIGITS:
         return ""
     is_whole = len(groups) == 1 or is_running or set(map(len, groups)) == {1}
-    is_cell = not is_column and all(len(group) >= _NARROWEST_CELL for group in groups[:-1])
+    is_cell = not is_column and all(len(group) >= _MIN_DIGITS_PER_CELL for group in groups[:-1])
     # One run of figures in ten has a card's check digit, so a card must also be written like one.
     is_card = digits.startswith("62") and len(digits) in (16, 19) and (is_whole or is_cell)
     if _is_identity(digits) or (is_proven(digits) and (is_card or label in _LABEL_WORDS)):
@@ -94,31 +94,31 @@ def label_alone(text: str) -> NumberLabel:
 
 
 def rejoined_lines(text: str) -> Iterator[tuple[int, str]]:
-    """Yield the numbered lines of a page's text, and the personal numbers that line breaks have parted."""
+    """Yield the numbered lines of a page's text, and the personal numbers that line breaks have split."""
     lines = [(number, line) for number, line in enumerate(text.split("\n"), 1) if line.strip()]
     texts = [normalise(line).strip() for _number, line in lines]
-    reached, has_phones = -1, False
+    last_joined, has_phones = -1, False
     for index, (number, line) in enumerate(lines):
         # Vertical text has a line for each character.
         above = label_alone("".join(texts[max(0, index - _LONGEST_LABEL) : index]))
         if not is_serial(line, above):
             yield number, line
         has_phones = has_phones or label_of_heading(line) is NumberLabel.PHONE
-        if index > reached and texts[index][-1:].isdigit():
+        if index > last_joined and texts[index][-1:].isdigit():
             found, count = _wrapped(texts, index, above, has_phones=has_phones)
             if found and (count > 1 or not any(hit.is_error for hit in detect(line))):
-                reached = index + count - 2
+                last_joined = index + count - 2
                 yield number, found
 
 
 def _wrapped(lines: Sequence[str], at: int, above: NumberLabel, *, has_phones: bool) -> tuple[str, int]:
     """Return the personal number that begins at the end of line ``at``, and how many lines it takes."""
-    words = lines[at].rstrip("0123456789 -")
-    label = label_alone(words) if words else above
-    parts = lines[at][len(words) :].replace("-", " ").split()
+    prefix = lines[at].rstrip("0123456789 -")
+    label = label_alone(prefix) if prefix else above
+    digit_groups = lines[at][len(prefix) :].replace("-", " ").split()
     follows_figure = at > 0 and lines[at - 1].isdigit()
     # The figures of the cells before it may appear on the same line.
-    for tail in dict.fromkeys(("".join(parts), parts[-1])):
+    for tail in dict.fromkeys(("".join(digit_groups), digit_groups[-1])):
         groups = [tail]
         for end, line in enumerate(lines[at + 1 : at + MOST_DIGITS], at + 2):
             packed = re.sub("(?<=[0-9])[ -]+(?=[0-9X]{1,4}(?![0-9.]))", "", line)
@@ -129,12 +129,12 @@ def _wrapped(lines: Sequence[str], at: int, above: NumberLabel, *, has_phones: b
             around = (*lines[max(0, at - 1) : at], *lines[end : end + 1])
             is_column = any(other.isdigit() and len(other) == len(tail) for other in around)
             is_cell = has_phones and not follows_figure and _is_phone_in_cell(groups)
-            is_prose = bool(words) and bool(packed[head.end() :].strip())
+            is_prose = bool(prefix) and bool(packed[head.end() :].strip())
             if found := joined_number(groups, label, is_running=is_cell or is_prose, is_column=is_column):
                 return found, len(groups)
             if head.end() < len(packed):
                 break
-    return ("" if words else joined_number(["".join(parts)], label, is_running=False)), 1
+    return ("" if prefix else joined_number(["".join(digit_groups)], label, is_running=False)), 1
 
 
 def _is_phone_in_cell(groups: Sequence[str]) -> bool:

@@ -1,4 +1,7 @@
-"""Turns extracted text into leaks, and compares mask styles across all files of one scan."""
+"""Turns extracted text into leaks, and compares mask styles across all files of one scan.
+
+A ``Piece`` is a text with its position. A mask is the stars in a partly hidden value, as in 138****1234.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +37,7 @@ class LeakScanner:
         self._styles: MaskStyles[Leak] = MaskStyles()
         self._clean_hashes = set() if clean is None else clean
         # Every file repeats the same headings.
-        self._shown = lru_cache(maxsize=4_096)(self._redacted)
+        self._redacted_cached = lru_cache(maxsize=4_096)(self._redacted)
 
     @property
     def has_masks(self) -> bool:
@@ -42,7 +45,7 @@ class LeakScanner:
         return bool(self._styles)
 
     def is_clean(self, column: str | None, text: str) -> bool:
-        """Return whether ``scan`` would pass over this piece, so that it need not be made."""
+        """Return whether ``scan`` would skip this text, so that no ``Piece`` need be made of it."""
         return hash((column, text, ())) in self._clean_hashes
 
     def scan(
@@ -53,7 +56,7 @@ class LeakScanner:
         An unreadable part is an error in the county's records and a warning elsewhere. A name that can be
         masked is an error in a text that ``is_new``, since git would never forget it.
         """
-        shown = self.shown(file)
+        redacted_path = self.shown(file)
         found: list[Leak] = []
         reported: set[tuple[str, str]] = set()
         raw: list[Piece] = []
@@ -66,14 +69,18 @@ class LeakScanner:
                     is_content and not extracted.where.endswith(LEFT_TO_A_PERSON)
                 )
                 severity = Severity.ERROR if is_error else Severity.WARNING
-                found.append(Leak(shown, extracted.kind, severity, where=self._shown(extracted.where)))
+                found.append(
+                    Leak(
+                        redacted_path, extracted.kind, severity, where=self._redacted_cached(extracted.where)
+                    )
+                )
             elif isinstance(extracted, Piece) and extracted.is_raw:
                 raw.append(extracted)
             else:
                 # Clean texts are remembered: a schema's texts and headings recur in a hundred tables.
                 text_hash = _hash_of(extracted)
-                if text_hash not in self._clean_hashes and not self._scan_part(
-                    extracted, shown, found, reported, is_new
+                if text_hash not in self._clean_hashes and not self._scan_piece_or_row(
+                    extracted, redacted_path, found, reported, is_new
                 ):
                     self._clean_hashes.add(text_hash)
         if len(self._clean_hashes) > _MAX_CLEAN_HASHES:
@@ -84,7 +91,7 @@ class LeakScanner:
                 # In raw bytes words occur by chance, so only whole identifiers count.
                 if hit.is_error and key not in reported:
                     reported.add(key)
-                    found.append(self._leak(shown, piece, hit))
+                    found.append(self._leak(redacted_path, piece, hit))
         return found
 
     def scan_name(self, file: str, where: str | None = None) -> Iterator[Leak]:
@@ -96,7 +103,7 @@ class LeakScanner:
 
     def shown(self, file: str) -> str:
         """Return a path with its personal data redacted."""
-        return "/".join(map(self._shown, file.split("/")))
+        return "/".join(map(self._redacted_cached, file.split("/")))
 
     def scan_mask_styles(self) -> Iterator[Leak]:
         """Yield the masks that differ from the usual style, or that combine to reveal more of a value."""
@@ -105,10 +112,10 @@ class LeakScanner:
                 leak.file, hit.kind, hit.severity, leak.line, leak.column, leak.cell, leak.sheet, leak.where
             )
 
-    def _scan_part(
+    def _scan_piece_or_row(
         self,
         extracted: Piece | Row,
-        shown: str,
+        redacted_path: str,
         found: list[Leak],
         reported: set[tuple[str, str]],
         is_new: IsNew,
@@ -117,13 +124,15 @@ class LeakScanner:
         before = len(found)
         for piece, hit in self._hits(extracted):
             reported.add((hit.kind, _matched_value(piece, hit)))
-            leak = self._leak(shown, piece, hit)
+            leak = self._leak(redacted_path, piece, hit)
             if hit.mask and is_new(piece.text):
                 leak = replace(leak, severity=Severity.ERROR)
             # The names of one cell are masked together.
             if not hit.mask or found[-1:] != [leak]:
                 found.append(leak)
-        is_masked = self._collect(shown, extracted.pieces if isinstance(extracted, Row) else (extracted,))
+        is_masked = self._collect_masks(
+            redacted_path, extracted.pieces if isinstance(extracted, Row) else (extracted,)
+        )
         return is_masked or len(found) > before
 
     def _hits(self, extracted: Piece | Row) -> Iterator[tuple[Piece, Match]]:
@@ -137,7 +146,7 @@ class LeakScanner:
         for index, hit in detect_row(cells, offices=self._offices):
             yield extracted.pieces[index], hit
 
-    def _collect(self, file: str, pieces: Sequence[Piece]) -> bool:
+    def _collect_masks(self, file: str, pieces: Sequence[Piece]) -> bool:
         """Collect the masked values of ``pieces`` for comparison; return whether there are any."""
         person: str | None = None
         is_masked = False
@@ -156,10 +165,10 @@ class LeakScanner:
             hit.kind if hit else "",
             hit.severity if hit else Severity.ERROR,
             piece.line_at(hit.start if hit else 0),
-            self._shown(piece.column) if piece.column else None,
+            self._redacted_cached(piece.column) if piece.column else None,
             piece.cell,
-            self._shown(piece.sheet) if piece.sheet else None,
-            self._shown(piece.where) if piece.where else None,
+            self._redacted_cached(piece.sheet) if piece.sheet else None,
+            self._redacted_cached(piece.where) if piece.where else None,
         )
 
     def _redacted(self, text: str) -> str:

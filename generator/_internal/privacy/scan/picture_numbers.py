@@ -1,4 +1,8 @@
-"""Reads the numbers on a picture by its layout: beside or below their labels, in pieces, or in codes."""
+"""Reads the numbers on a picture by its layout: beside or below their labels, in pieces, or in codes.
+
+A "code" is a QR code or a barcode, a "view" is the picture as read in one direction, and a ``Phrase`` is a
+sequence of neighbouring digit groups in one row.
+"""
 
 from __future__ import annotations
 
@@ -25,12 +29,12 @@ from generator._internal.privacy.scan.joined_numbers import (
 from generator._internal.system.lazy_regex import lazy_regex
 
 # In heights of a line: the widest gap between groups of one number, and the farthest next line.
-_BESIDE, _BELOW, _RULED = 2.5, 2.4, 4.0
-_MOST_LINES, _MOST_WAYS, _FULL_LINE, _LEAST_ALONE = 5, 4, 4, 7
-_LEGIBLE = 0.6
+_MAX_GAP, _MAX_LINE_STEP, _MAX_RULED_LINE_STEP = 2.5, 2.4, 4.0
+_MAX_LINES, _MAX_CONTINUATIONS, _FULL_LINE, _MIN_SERIAL_LENGTH = 5, 4, 4, 7
+_MIN_CONFIDENCE = 0.6
 _MISREAD = lazy_regex(r"(?<=[0-9]{2})[OIL](?=[0-9]{2})")
 _NUMERALS = str.maketrans("〇○零一二三四五六七八九壹贰叁肆伍陆柒捌玖", "000123456789123456789")
-_SPELT = lazy_regex(f"[{''.join(map(chr, _NUMERALS))}]{{11,}}")
+_CHINESE_DIGITS = lazy_regex(f"[{''.join(map(chr, _NUMERALS))}]{{11,}}")
 # An invoice's own code: version, kind, code, number, amount, day, check code, checksum.
 _INVOICE = lazy_regex(
     r"01,[0-9]{2},(?:[0-9]{10}|[0-9]{12})?,(?:[0-9]{8}|[0-9]{20}),-?[0-9]{0,10}\.?[0-9]{0,2},20[0-9]{6},"
@@ -84,12 +88,12 @@ def shown_rows(text: PictureText) -> list[ShownRow]:
     plain: list[ShownRow] = []
     for view in (text, *text.turned):
         rows = [*([line] for line in view.spaced), *view.rows()]
-        numbers = list(_laid_out(view, rows))
+        numbers = list(_numbers_by_layout(view, rows))
         joined += numbers
         groups = [group for number in numbers for group in number.groups]
         for row in rows:
             if not row[0].stands:
-                lines = (_without_serials(view, _without(line, groups)) for line in row)
+                lines = (_without_serials(view, _without_groups(line, groups)) for line in row)
                 plain.append(ShownRow(view, tuple(lines)))
     return [*sorted(joined, key=lambda row: not row.lines[0].text[0].isdigit()), *plain]
 
@@ -99,7 +103,7 @@ def blanked(line: TextLine, start: int, end: int) -> TextLine:
     return replace(line, text=line.text[:start] + " " * (end - start) + line.text[end:])
 
 
-def _without(line: TextLine, groups: Sequence[Group]) -> TextLine:
+def _without_groups(line: TextLine, groups: Sequence[Group]) -> TextLine:
     for group in groups:
         if group.line.box == line.box:
             line = blanked(line, group.start, group.end)
@@ -109,12 +113,12 @@ def _without(line: TextLine, groups: Sequence[Group]) -> TextLine:
 def _without_serials(view: PictureText, line: TextLine) -> TextLine:
     """Return a line without its number if a neighbouring label calls that a document's."""
     # Most lines are ruled out without a search for their label.
-    if len(line.text) < _LEAST_ALONE or not is_serial(line.text, NumberLabel.DOCUMENT):
+    if len(line.text) < _MIN_SERIAL_LENGTH or not is_serial(line.text, NumberLabel.DOCUMENT):
         return line
     return blanked(line, 0, len(line.text)) if is_serial(line.text, _label_near(view, line)) else line
 
 
-def _laid_out(view: PictureText, rows: Sequence[Sequence[TextLine]]) -> Iterator[ShownRow]:
+def _numbers_by_layout(view: PictureText, rows: Sequence[Sequence[TextLine]]) -> Iterator[ShownRow]:
     """Yield the personal numbers in a view whose digits or labels appear on several lines."""
     phrases = [phrase for row in rows for phrase in _phrases(row)]
     edges = {row[0].box for row in rows}, {row[-1].box for row in rows}
@@ -127,16 +131,16 @@ def _laid_out(view: PictureText, rows: Sequence[Sequence[TextLine]]) -> Iterator
         label = label_alone(words)
         if label is NumberLabel.NONE and not any(map(str.isdigit, words)):
             label = _label_near(view, first.line)
-        for lines in _continued((phrase,), below):
+        for lines in _continuations((phrase,), below):
             groups = tuple(group for part in lines for group in part)
             is_prose = bool(words.strip()) and len(lines) == 2 and lines[1][0].box.right < first.box.left
             is_running = is_prose or (first.line in view.spaced and len(lines) == 1)
-            # A whole number behind its label is the detectors' own business, with all the words around it.
+            # A whole number behind its label is left to the detectors, which see the words around it.
             if len(groups) == 1 and words.strip() and first.line not in view.spaced and first.is_as_read:
                 continue
             digits = [_digits(part) for part in lines]
             if first.line in view.spaced and len(lines) == 1:
-                digits = [_without_sides(digits[0])]
+                digits = [_without_box_edges(digits[0])]
             around = (*above.get(id(phrase), ()), *below[id(lines[-1])])
             is_column = any(len(_digits(other)) == len(digits[0]) for other in around)
             if text := joined_number(digits, label, is_running=is_running, is_column=is_column):
@@ -150,7 +154,7 @@ def _laid_out(view: PictureText, rows: Sequence[Sequence[TextLine]]) -> Iterator
             yield ShownRow(view, (TextLine(text, groups[0].line.box, (), (1.0,) * len(text)),), groups)
 
 
-def _without_sides(digits: str) -> str:
+def _without_box_edges(digits: str) -> str:
     """Return digits read in boxes without a first or last 1 that can only be the side of a box."""
     first, last = digits.removeprefix("1"), digits.removesuffix("1")
     readings = (digits, first, last, first.removesuffix("1"))
@@ -166,7 +170,7 @@ def _phrases(row: Sequence[TextLine]) -> Iterator[Phrase]:
     sequences: list[list[Group]] = []
     for line in row:
         text = _MISREAD.sub(lambda letter: "0" if letter[0] == "O" else "1", normalise(line.text))
-        text = _SPELT.sub(lambda run: run[0].translate(_NUMERALS), text)
+        text = _CHINESE_DIGITS.sub(lambda run: run[0].translate(_NUMERALS), text)
         for match in GROUP.finditer(text):
             group = Group(line, *match.span(), match[0], line.part(*match.span()))
             if sequences and _follows(sequences[-1][-1], group):
@@ -186,10 +190,10 @@ def _follows(before: Group, group: Group) -> bool:
     if before.line is group.line:
         return not normalise(group.line.text[before.end : group.start]).strip(" -|[]·")
     between = normalise(before.line.text[before.end :] + group.line.text[: group.start])
-    return not between.strip(" -|[]·") and group.box.left - before.box.right < _BESIDE * group.box.height
+    return not between.strip(" -|[]·") and group.box.left - before.box.right < _MAX_GAP * group.box.height
 
 
-def _continued(
+def _continuations(
     lines: tuple[Phrase, ...], below: Mapping[int, Sequence[Phrase]]
 ) -> Iterator[tuple[Phrase, ...]]:
     """Yield ``lines``, and ``lines`` with each way in which they may go on."""
@@ -197,9 +201,9 @@ def _continued(
         return
     yield lines
     # Only the first line and the last are partly filled.
-    if len(lines) == 1 or (len(lines) < _MOST_LINES and len(_digits(lines[-1])) >= _FULL_LINE):
+    if len(lines) == 1 or (len(lines) < _MAX_LINES and len(_digits(lines[-1])) >= _FULL_LINE):
         for phrase in below[id(lines[-1])]:
-            yield from _continued((*lines, phrase), below)
+            yield from _continuations((*lines, phrase), below)
 
 
 def _below(
@@ -210,7 +214,7 @@ def _below(
     middle, height = last.box.middle, last.box.height
     # The lines of a ruled form lie far apart; there words lead up to the number.
     has_words = bool(first.line.text[: first.start].strip())
-    reach = (_RULED if has_words or len(phrase) > _FULL_LINE else _BELOW) * height
+    reach = (_MAX_RULED_LINE_STEP if has_words or len(phrase) > _FULL_LINE else _MAX_LINE_STEP) * height
     near = [other for other in phrases if 0.5 * height < other[0].box.middle - middle < reach]
     near = [other for other in near if not (first.line.stands or other[0].line.stands)]
     under = [
@@ -227,14 +231,16 @@ def _below(
     ]
     for others in (under, [other for other in wrapped if other not in under]):
         nearest = min((other[0].box.middle for other in others), default=0)
-        yield from [other for other in others if other[0].box.middle < nearest + height / 2][:_MOST_WAYS]
+        yield from [other for other in others if other[0].box.middle < nearest + height / 2][
+            :_MAX_CONTINUATIONS
+        ]
 
 
 def _label_near(view: PictureText, line: TextLine) -> NumberLabel:
     """Return the label on the left of a line, or else the one that heads its column."""
     box = line.box
     size = box.width if line.stands else box.height
-    others = [other for other in view.lines if other.box != box and other.sureness > _LEGIBLE]
+    others = [other for other in view.lines if other.box != box and other.sureness > _MIN_CONFIDENCE]
     # The label of a cell of two lines stands between them.
     left = [
         other
@@ -254,7 +260,7 @@ def _label_near(view: PictureText, line: TextLine) -> NumberLabel:
             return label
     top = box.top
     for other in sorted(above, key=lambda other: -other.box.bottom):
-        if top - other.box.bottom > _BELOW * size:
+        if top - other.box.bottom > _MAX_LINE_STEP * size:
             break
         if (label := label_alone(other.text)) is not NumberLabel.NONE:
             return label

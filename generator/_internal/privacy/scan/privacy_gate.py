@@ -29,19 +29,19 @@ from generator._internal.privacy.scan.scan_folder import scan_entries
 from generator._internal.records.find_files import County, VillageFiles
 from generator._internal.records.receipt_store import ReceiptFolder
 
-_SETUP = ("site_config", "schemas")
+_SETUP_FOLDERS = ("site_config", "schemas")
 # In our own output no tag splits a number, so any identifier shows as a long run of digits or as full-width
 # digits. Files of other types always get the full scan.
 _GENERATED_SUFFIXES = (".html", ".csv", ".json", ".yaml", ".ics", ".xml")
 _RUN = b"0" * 11
-_DIGITS = bytes(48 if 48 <= code <= 57 else code for code in range(256))
+_DIGITS_TO_ZERO = bytes(48 if 48 <= code <= 57 else code for code in range(256))
 # A mobile number, or as many digits as the shortest old identity number, not inside a hash.
 _LONG_RUN = re.compile(
     rb"(?<![0-9A-Fa-f.])(?:1[ -]?[3-9](?:[ -]?[0-9]){9}(?![0-9])|[0-9](?:[ -]?[0-9]){13,})(?![0-9A-Fa-f])"
 )
 # Maps digits and their separators to one byte, so that candidates are found by length alone.
-_PLACES = bytes(48 if 48 <= code <= 57 or code in b" -" else 126 for code in range(256))
-_PLACE = re.compile(_RUN + b"0*")
+_CANDIDATE_TABLE = bytes(48 if 48 <= code <= 57 or code in b" -" else 126 for code in range(256))
+_CANDIDATE = re.compile(_RUN + b"0*")
 _WIDE_DIGIT = re.compile(rb"\xef\xbc[\x90-\x99]")
 
 
@@ -64,20 +64,20 @@ class PrivacyGate:
 
     def leaks_of_setup(self) -> list[Leak]:
         """Return the leaks in the county's settings, theme and schemas."""
-        folders = [self._config.root / name for name in _SETUP]
+        folders = [self._config.root / name for name in _SETUP_FOLDERS]
         return self._scan_paths([folder for folder in folders if folder.is_dir()], self._offices(None))
 
     def leaks_beside(self, county: County) -> list[Leak]:
         """Return the leaks in files that lie in the content roots but in no village."""
         village_folders = {village.folder for village in county.villages}
-        beside: list[Path] = []
+        stray_paths: list[Path] = []
         for root in self._roots():
             for path in sorted(root.glob("*")):
                 if path.name == ".git":
                     continue
                 if path.is_dir():
                     inner = path.relative_to(root).as_posix()
-                    beside += (
+                    stray_paths += (
                         []
                         if inner in village_folders
                         else sorted(
@@ -85,8 +85,8 @@ class PrivacyGate:
                         )
                     )
                 else:
-                    beside.append(path)
-        return self._scan_paths(beside, self._offices(None))
+                    stray_paths.append(path)
+        return self._scan_paths(stray_paths, self._offices(None))
 
     def leaks_of_receipts(
         self, villages: Iterable[Village], progress: Callable[[int, int], None]
@@ -101,10 +101,10 @@ class PrivacyGate:
         offices = office_lines([contact.phone for contact in contacts])
         paths = [folder / name for name in ReceiptFolder(folder).names()]
         pictures = [Picture(str(path), is_content=True, sha256=path.stem) for path in paths]
-        seen = scan_pictures(pictures, offices, progress)
+        leaks_by_path = scan_pictures(pictures, offices, progress)
         return self._not_allowed(
             replace(leak, file=self._config.display_path(Path(path)))
-            for path, leaks in seen.items()
+            for path, leaks in leaks_by_path.items()
             for leak in leaks
         )
 
@@ -179,21 +179,21 @@ def _may_leak(path: str, content: bytes, links: Mapping[bytes, int]) -> bool:
         if not runs:
             break
         runs -= content.count(link) * runs_in_link
-    if runs and _has_long_run(_without(content, links)):
+    if runs and _has_long_run(_without_links(content, links)):
         return True
     return _WIDE_DIGIT.search(content) is not None
 
 
 def _count_runs(content: bytes) -> int:
-    return content.translate(_DIGITS, b" -").count(_RUN)
+    return content.translate(_DIGITS_TO_ZERO, b" -").count(_RUN)
 
 
 def _has_long_run(content: bytes) -> bool:
-    places = _PLACE.finditer(content.translate(_PLACES))
-    return any(_LONG_RUN.search(content, place.start(), place.end() + 1) for place in places)
+    candidates = _CANDIDATE.finditer(content.translate(_CANDIDATE_TABLE))
+    return any(_LONG_RUN.search(content, candidate.start(), candidate.end() + 1) for candidate in candidates)
 
 
-def _without(content: bytes, links: Iterable[bytes]) -> bytes:
+def _without_links(content: bytes, links: Iterable[bytes]) -> bytes:
     for link in links:
         content = content.replace(link, b"")
     return content

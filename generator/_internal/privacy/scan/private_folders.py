@@ -32,10 +32,10 @@ def require_private_root(config: CountyConfig) -> None:
     if private_repository not in public:
         require_known_hosts(private_repository, settings.private_hosts)
     elif not settings.is_demo:
-        _require_left_out(private_repository, private)
+        _require_git_ignored(private_repository, private)
 
 
-def _require_left_out(repo_root: Path, private: Path) -> None:
+def _require_git_ignored(repo_root: Path, private: Path) -> None:
     """Raise SetupError when the public repository tracks the private content folder or does not ignore it."""
     from generator._internal.git.remote.remotes import count_tracked, is_ignored
 
@@ -108,8 +108,8 @@ def require_receipt_store(config: CountyConfig, *, is_needed: bool = False) -> N
         return
     from generator._internal.git.remote.remotes import count_tracked, is_ignored, repository_root
 
-    near = next(parent for parent in (folder, *folder.parents) if parent.is_dir())
-    repo_root = repository_root(near)
+    existing_folder = next(parent for parent in (folder, *folder.parents) if parent.is_dir())
+    repo_root = repository_root(existing_folder)
     if repo_root is None:
         return
     tracked = count_tracked(repo_root, folder)

@@ -53,7 +53,7 @@ class CountyContext:
 
 @dataclass(slots=True)
 class Tally:
-    """Counts of a scan: files or file versions read, partly unreadable files, and unread pictures."""
+    """Counts of ``files`` read, ``unchecked`` (partly unreadable) files, ``unseen`` pictures."""
 
     files: int = 0
     unchecked: int = 0
@@ -92,8 +92,8 @@ def scan_path(
         for entry in entries
         if not entry.problem and _name(entry.path) in NAMES and os.access(entry.path, os.R_OK)
     )
-    seen = _scanned_pictures(entries, context, limits, progress)
-    yield from _scan(entries, context, tally or Tally(), limits or Limits(), seen=seen)
+    picture_leaks = _scanned_pictures(entries, context, limits, progress)
+    yield from _scan(entries, context, tally or Tally(), limits or Limits(), picture_leaks=picture_leaks)
 
 
 def _scanned_pictures(
@@ -119,7 +119,7 @@ def scan_entries(
     tally: Tally | None = None,
     listing: VillageFiles | None = None,
 ) -> list[Leak]:
-    """Return the leaks in a county's own folders and files; ``named`` pairs each path with its shown name.
+    """Return the leaks in a county's own folders and files; ``named`` pairs each path with its display name.
 
     They are records, so an unreadable part is an error. The folders and files of a village's ``listing`` are
     not opened a second time; any other file among them is read from the disk.
@@ -127,7 +127,7 @@ def scan_entries(
     entries: list[_Entry] = []
     for path, display_path in named:
         if path.is_dir() and not path.is_symlink():
-            entries += _below(os.fspath(path), f"{display_path}/", (), listing.folders if listing else {})
+            entries += _walk(os.fspath(path), f"{display_path}/", (), listing.folders if listing else {})
         else:
             entries.append(replace(_entry(path), display_path=display_path))
     sources = {file.path: file for file in listing.all_files} if listing else {}
@@ -162,7 +162,7 @@ def scan_output(
 
 @lru_cache(maxsize=1)
 def _clean_output(_offices: frozenset[str]) -> set[int]:
-    """Return the texts that this process found clean in sites: all villages' pages share most of theirs."""
+    """Return the hashes of the texts that this process found clean in sites; villages share most texts."""
     return set()
 
 
@@ -173,15 +173,17 @@ def _scan(
     limits: Limits,
     *,
     is_site: bool = False,
-    seen: Mapping[str, Sequence[Leak]] = MappingProxyType({}),
+    picture_leaks: Mapping[str, Sequence[Leak]] = MappingProxyType({}),
     sources: Mapping[str, SourceFile] = MappingProxyType({}),
 ) -> Iterator[Leak]:
     scanner = LeakScanner(context.offices, _clean_output(context.offices) if is_site else None)
     clean_cache = CleanTextCache(may_hold_personal_data, scanner.is_clean) if is_site else None
     for entry in entries:
         leaks = [*scanner.scan_name(entry.display_path)]
-        if entry.path in seen:
-            leaks += (replace(leak, file=scanner.shown(entry.display_path)) for leak in seen[entry.path])
+        if entry.path in picture_leaks:
+            leaks += (
+                replace(leak, file=scanner.shown(entry.display_path)) for leak in picture_leaks[entry.path]
+            )
         else:
             pieces = _extract(entry, sources.get(entry.path), limits, clean_cache)
             leaks += scanner.scan(entry.display_path, pieces, is_content=context.holds(entry.display_path))
@@ -215,12 +217,12 @@ def _extract(
 
 def _entries(path: Path, exclude: Sequence[str]) -> Iterator[_Entry]:
     if path.is_dir() and not path.is_symlink():
-        yield from _below(os.fspath(path), "", exclude, {})
+        yield from _walk(os.fspath(path), "", exclude, {})
     else:
         yield _entry(path)
 
 
-def _below(folder: str, prefix: str, exclude: Sequence[str], listed: FolderEntries) -> Iterator[_Entry]:
+def _walk(folder: str, prefix: str, exclude: Sequence[str], listed: FolderEntries) -> Iterator[_Entry]:
     try:
         entries = listed[folder] if folder in listed else sorted_entries(folder)
     except OSError:
@@ -230,7 +232,7 @@ def _below(folder: str, prefix: str, exclude: Sequence[str], listed: FolderEntri
         display_path = prefix + printable(entry.name)
         if entry.is_dir(follow_symlinks=False):
             if entry.name != _GIT_FOLDER and not any(fnmatchcase(entry.name, name) for name in exclude):
-                yield from _below(entry.path, f"{display_path}/", exclude, listed)
+                yield from _walk(entry.path, f"{display_path}/", exclude, listed)
         elif entry.is_file(follow_symlinks=False):
             yield _Entry(entry.path, display_path)
         else:

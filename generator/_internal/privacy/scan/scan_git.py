@@ -36,13 +36,13 @@ from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.scan_folder import NAMES, CountyContext, Tally, read_county_context
 from generator._internal.privacy.scan.stored_names import IsNew, always_new, never_new, new_against
 
-_SHORT = 7
+_SHORT_HASH = 7
 # With more files than this, scanning them twice would cost more than reading the context first.
 _FEW_FILES = 50
 _MESSAGE, _REF = "commit-message", "ref-name"
 _EVERYTHING = ("--all",)
-# Whether a commit is coming in now; "" is the one about to be made.
-_IsComing = Callable[[str], bool]
+# Whether a commit is being pushed or made now, and is not yet stored history; "" is the one about to be made.
+_IsIncoming = Callable[[str], bool]
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,7 +53,7 @@ class _Additions:
     changes: Sequence[AddedBlob]
     messages: Sequence[GitMessage] = ()
     scanned_logs: Mapping[str, bytes] = field(default_factory=dict)
-    is_coming: _IsComing = never_new
+    is_coming: _IsIncoming = never_new
 
 
 def scan_history(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
@@ -99,7 +99,7 @@ def scan_range(
     excluded = [base] if base else refs_without(root, tip)
     revisions = [tip, *(f"^{commit}" for commit in excluded)]
     changes = list_changes(root, revisions)
-    seen = _logs_at(root, base, changes) if base else {}
+    scanned_logs = _logs_at(root, base, changes) if base else {}
 
     @cache
     def coming() -> frozenset[str]:
@@ -107,7 +107,9 @@ def scan_range(
         return list_commits(root, [tip, *(f"^{commit}" for commit in known)]) if known else frozenset()
 
     messages = list(list_messages(root, revisions))
-    additions = _Additions(root, changes, messages, seen, lambda commit: is_push and commit in coming())
+    additions = _Additions(
+        root, changes, messages, scanned_logs, lambda commit: is_push and commit in coming()
+    )
     yield from _scan_additions(additions, tip, tally or Tally())
 
 
@@ -194,11 +196,11 @@ def _logs_at(root: Path, commit: str, changes: Iterable[AddedBlob]) -> dict[str,
     return {path: content for (path, _blob), content in zip(logs, contents, strict=True) if content}
 
 
-def _blank_scanned_lines(content: bytes, seen: bytes) -> bytes:
-    """Blank the leading lines of ``content`` that equal ``seen``, keeping the line numbers."""
-    if not (seen.endswith(b"\n") and content.startswith(seen)):
+def _blank_scanned_lines(content: bytes, scanned: bytes) -> bytes:
+    """Blank the leading lines of ``content`` that equal ``scanned``, keeping the line numbers."""
+    if not (scanned.endswith(b"\n") and content.startswith(scanned)):
         return content
-    return b"\n" * seen.count(b"\n") + content[len(seen) :]
+    return b"\n" * scanned.count(b"\n") + content[len(scanned) :]
 
 
 def _scan_files(
@@ -209,10 +211,10 @@ def _scan_files(
     for change in changes:
         names.setdefault(printable(change.path), change)
     for name, change in names.items():
-        yield from scanner.scan_name(name, _place("commit", change.commit))
+        yield from scanner.scan_name(name, _location("commit", change.commit))
     limits = Limits()
     for change, content in _contents(root, changes):
-        name, location = printable(change.path), _place("commit", change.commit)
+        name, location = printable(change.path), _location("commit", change.commit)
         extracted = read_file(
             name, _blank_scanned_lines(content, additions.scanned_logs.get(change.path, b"")), limits
         )
@@ -228,7 +230,7 @@ def _scan_files(
     yield from scanner.scan_mask_styles()
 
 
-def _new_in(root: Path, change: AddedBlob, is_coming: _IsComing) -> IsNew:
+def _new_in(root: Path, change: AddedBlob, is_coming: _IsIncoming) -> IsNew:
     is_new = new_against(change.path, lambda: filter(None, _bytes_of(root, blobs_before(root, change))))
     return lambda text: is_coming(change.commit) and is_new(text)
 
@@ -236,19 +238,19 @@ def _new_in(root: Path, change: AddedBlob, is_coming: _IsComing) -> IsNew:
 def _scan_messages(
     messages: Iterable[GitMessage],
     scanner: LeakScanner,
-    of: str,
+    object_type: str,
     kind: str,
-    is_coming: _IsComing = never_new,
+    is_coming: _IsIncoming = never_new,
 ) -> Iterator[Leak]:
     for message in messages:
-        location = joined(_place(of, message.commit) or of, kind)
+        location = joined(_location(object_type, message.commit) or object_type, kind)
         is_new = partial(_is_new_message, message.commit, is_coming)
         yield from scanner.scan("", lines_of(message.text, location), is_content=False, is_new=is_new)
 
 
-def _is_new_message(commit: str, is_coming: _IsComing, _text: str) -> bool:
+def _is_new_message(commit: str, is_coming: _IsIncoming, _text: str) -> bool:
     return is_coming(commit)
 
 
-def _place(of: str, commit: str) -> str | None:
-    return f"{of}:{commit[:_SHORT]}" if commit else None
+def _location(object_type: str, commit: str) -> str | None:
+    return f"{object_type}:{commit[:_SHORT_HASH]}" if commit else None

@@ -25,7 +25,10 @@ from generator._internal.system.parallel_map import parallel_map
 
 @dataclass(frozen=True, slots=True)
 class Picture:
-    """A picture or scanned PDF to scan; ``sha256`` is set when the file is named by its digest."""
+    """A picture or scanned PDF to scan; ``sha256`` is set when the file is named by its digest.
+
+    ``is_content`` marks one of the county's records or receipts, where an unreadable part is an error.
+    """
 
     path: str
     is_content: bool
@@ -101,5 +104,5 @@ def _cached_leaks(folder: Path, picture: Picture, sha256: str) -> list[Leak] | N
 
 
 def _leaks_from(serialised: bytes) -> Iterator[Leak]:
-    for facts in json.loads(serialised):
-        yield Leak(**(facts | {"file": "", "severity": Severity(facts["severity"])}))
+    for fields in json.loads(serialised):
+        yield Leak(**(fields | {"file": "", "severity": Severity(fields["severity"])}))

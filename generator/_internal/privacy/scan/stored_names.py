@@ -27,17 +27,19 @@ def always_new(_text: str) -> bool:
 
 
 def new_against(name: str, earlier: Callable[[], Iterable[bytes]]) -> IsNew:
-    """Return the test for the file ``name``; its ``earlier`` versions are read only if a name is found."""
-    stored = cache(lambda: {text for content in earlier() for text in _named_texts(name, content)})
+    """Return the ``IsNew`` test for the file ``name``; its ``earlier`` versions are read only on demand."""
+    stored = cache(
+        lambda: {text for content in earlier() for text in _texts_with_sensitive_names(name, content)}
+    )
     return (lambda text: text not in stored()) if name.lower().endswith(_REWORDABLE) else never_new
 
 
 def new_against_file(path: Path) -> IsNew:
-    """Return the test for what is about to take the place of the file at ``path``."""
+    """Return the ``IsNew`` test for content that is about to replace the file at ``path``."""
     return new_against(path.name, lambda: [path.read_bytes()] if path.is_file() else [])
 
 
-def _named_texts(name: str, content: bytes) -> Iterator[str]:
+def _texts_with_sensitive_names(name: str, content: bytes) -> Iterator[str]:
     for extracted in read_file(name, content):
         if isinstance(extracted, Row):
             cells = [(piece.column or "", piece.text) for piece in extracted.pieces]
