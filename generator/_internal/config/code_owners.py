@@ -15,9 +15,10 @@ FORMS = ("github", "gitlab", "gitea", "gitlab-rules")
 def code_owners(everybody: People, content: str, form: str, titles: dict[str, str] | None = None) -> str:
     """Return who must agree to a change of which files, for the code host that ``form`` names.
 
-    Reviewers own the places that they review, and keepers own the rest. Only people with an account on the
-    host are listed. ``content`` is the content root's path in the repository, ``titles`` the names of places.
-    "gitlab-rules" gives one approval rule per place, in the form of GitLab's API.
+    Reviewers own the folders ("places") that they review; administrators (``keepers``) own the rest. Only
+    people with an account on the host are listed. ``content`` is the content root's path in the repository,
+    ``titles`` the names of places. "gitlab-rules" gives one approval rule per place, in the form of GitLab's
+    API.
     """
     place_titles = titles or {}
     if form == "gitlab-rules":

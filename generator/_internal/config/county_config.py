@@ -23,9 +23,10 @@ from generator._internal.model.item import DisclosureItem
 
 @dataclass(frozen=True, slots=True)
 class Institution:
-    """One institution: its row in the list, the items that serve it, the question that their page answers.
+    """One institution of village governance, such as a meeting or an audit, from institutions.yaml.
 
-    ``checks`` are the codes of the findings that guard it; an institution without arithmetic has none.
+    ``row`` is its number in that list, ``items`` disclose it, and ``question`` is what their page answers.
+    ``checks`` are the codes of the related findings; an institution without arithmetic has none.
     """
 
     row: int
@@ -146,7 +147,7 @@ def load_config(root: Path, *, needs_private: bool = True) -> CountyConfig:
             raise SetupError(_("没有公开项目「{item}」").format(item=name), file=profile.source, key="items")
     for key, names in (("items", settings.items), ("doors", settings.doors)):
         for name in names:
-            # The default doors may name items that this county does not have.
+            # The default featured items (``doors``) may name items that this county does not have.
             if name not in catalogue.versions and names is not DOORS:
                 raise SetupError(
                     _("没有公开项目「{item}」").format(item=name), file="site_config/county.yaml", key=key

@@ -91,7 +91,7 @@ def people_in(content: bytes) -> tuple[Person, ...]:
 def _staff(section: Section) -> People:
     lists = {name: tuple(_people(section, name)) for name in (_EDITORS, _KEEPERS, _REVIEWERS)}
     if _REVIEWERS in section and section.names()[-1] != _REVIEWERS:
-        # Enrolling at the desk adds a line at the end of the file.
+        # Enrolling a reviewer in the web app adds a line at the end of the file.
         section.fail(_("请把 reviewers 移到文件的最后，填报台登记审核人时接着往下写"), _REVIEWERS)
     section.close()
     return People(lists[_REVIEWERS], lists[_EDITORS], lists[_KEEPERS])

@@ -44,16 +44,18 @@ def asking_of(section: Section, contacts: Iterable[Contact]) -> ContactChannels:
 
     The SMS number must be one of ``contacts``, since pages show only office telephones.
     """
-    asking = ContactChannels(section.text("form_url", ""), section.text("email", ""), section.text("sms", ""))
+    channels = ContactChannels(
+        section.text("form_url", ""), section.text("email", ""), section.text("sms", "")
+    )
     section.close()
-    is_url = _URL.fullmatch(asking.form_url) and asking.form_url.count(REF) == 1
-    if asking.form_url and not (is_url and not set("<>\"'") & set(asking.form_url)):
+    is_url = _URL.fullmatch(channels.form_url) and channels.form_url.count(REF) == 1
+    if channels.form_url and not (is_url and not set("<>\"'") & set(channels.form_url)):
         section.fail(_("应当是 https:// 开头的网址，并且写上 {ref}，问询编号会填在那里"), "form_url")
-    if asking.email and not _EMAIL.fullmatch(asking.email):
+    if channels.email and not _EMAIL.fullmatch(channels.email):
         section.fail(_("应当是一个邮箱地址"), "email")
-    if asking.sms and _digits(asking.sms) not in {_digits(contact.phone) for contact in contacts}:
+    if channels.sms and _digits(channels.sms) not in {_digits(contact.phone) for contact in contacts}:
         section.fail(_("这个号码要先写进 contacts：网页上只放办公电话"), "sms")
-    return asking
+    return channels
 
 
 def _digits(phone: str) -> str:
@@ -90,14 +92,14 @@ class Settings:
     ``lacks_lists`` means that the folder of ``private_content`` is missing; that field is then None,
     and only ``lists_folder`` names it.
     ``private_hosts`` are the only hosts to which the repository of ``private_content`` may be connected.
-    ``demo_receipts`` holds pictures drawn for a made-up county, which lie in git;
+    ``demo_receipts`` is the folder of a demo county's made-up receipts, which are in git;
     ``receipts`` is the folder (absolute) that keeps the pictures of receipts, outside git;
     ``ocr_models`` that of the models by which the text in pictures is read.
     ``languages`` are tags (BCP 47) of the languages of the pages, the main one first; none: Chinese alone.
     ``requires_signatures`` means that every new line of the publication log must be signed,
     ``requires_signed_commits`` that every commit must be, and ``requires_sign_off`` that what reaches the
     main branch must be signed off by a second person's key;
-    ``doors`` are the items that villagers come for, ``items`` those that villages keep (none: all);
+    ``doors`` are the items featured on home pages, ``items`` those that villages must disclose (none: all);
     ``has_downloads`` that the portal offers the whole county's records as files for analysis.
     """
 

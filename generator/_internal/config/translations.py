@@ -24,13 +24,13 @@ MESSAGES, TERMS = "cunwu", "schemas"
 COUNTY = "site_config/locale"
 # In a county's file, entries with this context translate only terms of schemas and settings.
 TERM_CONTEXT = "schemas"
-_RULES_TRIED = 400
+_PLURAL_TABLE_SIZE = 400
 # The lang attribute of pages in the source language.
 _CHINA = "zh-CN"
 _PAGE_LANGUAGE = re.compile(rb'<html lang="([A-Za-z-]+)"')
 _X_HEADER = re.compile(r'^"(X-[A-Za-z-]+): (.*?)\\n"$', re.MULTILINE)
 _NAMED = re.compile(r"%\((\w+)\)s")
-_BARE = re.compile(r"%(?!\(\w+\)s)")
+_BARE_PERCENT = re.compile(r"%(?!\(\w+\)s)")
 _TAG = re.compile(r"</?[a-zA-Z][^>]*>")
 
 
@@ -173,7 +173,7 @@ def _read(code: str, root: Path, file_stats: tuple[tuple[Path, int, int], ...]) 
 def _plural_table(catalogue: Catalog, file_name: str) -> tuple[int, ...]:
     try:
         rule = gettext.c2py(catalogue.plural_expr)
-        return tuple(int(rule(number)) for number in range(_RULES_TRIED))
+        return tuple(int(rule(number)) for number in range(_PLURAL_TABLE_SIZE))
     except (ValueError, ZeroDivisionError) as error:
         raise SetupError(_("文件头里的 Plural-Forms 看不懂"), file=file_name, key="Plural-Forms") from error
 
@@ -194,7 +194,7 @@ def placeholder_problem(message: str, translation: str) -> str:
         return problem.format(names=names)
     if sorted(set(_NAMED.findall(message))) != sorted(set(_NAMED.findall(translation))):
         return _("译文里的 %(…)s 和原文不同")
-    if len(_BARE.findall(message)) != len(_BARE.findall(translation)):
+    if len(_BARE_PERCENT.findall(message)) != len(_BARE_PERCENT.findall(translation)):
         return _("译文里的百分号和原文不同")
     if sorted(_TAG.findall(message)) != sorted(_TAG.findall(translation)):
         return _("译文里的网页标签和原文不同")

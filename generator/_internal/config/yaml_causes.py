@@ -25,7 +25,7 @@ _VALUE = re.compile(r"(\s*(?:- +)*(?:([^\s:#\"'\[{-][^:]{0,60}?): +)?)(\S(?:.*\S
 # The lookbehind avoids retrying inside a run of blanks, which may be thousands long.
 _COMMA, _COLON = re.compile(r"(?<!\s)\s*，\s*"), re.compile(r"(?<!\s)\s*：\s*")
 _BLOCK = re.compile(r"[|>][-+0-9]{0,2}\s*(?:#.*)?$")
-_WHOLE = re.compile(r"\"(?:[^\"\\]|\\.)*\"|'(?:[^']|'')*'|[|>][-+0-9]{0,2}")
+_COMPLETE_SCALAR = re.compile(r"\"(?:[^\"\\]|\\.)*\"|'(?:[^']|'')*'|[|>][-+0-9]{0,2}")
 _SPECIAL = "[]{}&*!|>%@`,?\"'#-"
 
 
@@ -44,40 +44,48 @@ def causes_in(
         return first_break("\n".join(lines) + "\n")
 
     causes: list[YamlProblem] = []
-    broken = reach()
-    while broken is not None:
-        new_causes = _next_cause(lines, broken, reach, known, tries_left)
+    error_position = reach()
+    while error_position is not None:
+        new_causes = _next_cause(lines, error_position, reach, known, tries_left)
         if new_causes is None:
-            causes.append(YamlProblem("yaml-syntax", min(broken[0], len(lines) - 1) + 1))
+            causes.append(YamlProblem("yaml-syntax", min(error_position[0], len(lines) - 1) + 1))
             break
         causes += new_causes
-        broken = reach()
+        error_position = reach()
     return sorted(causes, key=lambda cause: cause.line)
 
 
 def _next_cause(
     lines: list[str],
-    broken: Spot,
+    error_position: Spot,
     reach: Callable[[], Spot | None],
     keys: Container[str] | None,
     tries_left: Iterator[int],
 ) -> list[YamlProblem] | None:
-    """Repair the line that makes parsing stop at ``broken``, and return its mistakes, or None."""
-    last = min(broken[0], len(lines) - 1)
-    near = [number for number in range(last, max(-1, last - _LINES_BACK), -1) if lines[number].strip()]
+    """Repair the line that makes parsing stop at ``error_position``, and return its mistakes, or None."""
+    last = min(error_position[0], len(lines) - 1)
+    candidates = [number for number in range(last, max(-1, last - _LINES_BACK), -1) if lines[number].strip()]
     # A quote that is never closed breaks the text far below.
-    near += [number for number in range(last, -1, -1) if number not in near and _is_open(lines[number])][:1]
+    candidates += [
+        number
+        for number in range(last, -1, -1)
+        if number not in candidates and _has_open_quote(lines[number])
+    ][:1]
     for repair in _repairs(keys):
-        for number in near:
+        for number in candidates:
             before, causes = lines[number], []
-            for code, facts, repaired in repair(lines, number):
+            for code, details, repaired in repair(lines, number):
                 if next(tries_left, None) is None:
                     lines[number] = before
                     return None
-                causes.append(YamlProblem(code, number + 1, facts))
+                causes.append(YamlProblem(code, number + 1, details))
                 lines[number] = repaired
                 now = reach()
-                if now is None or now[0] > broken[0] or (number < broken[0] and now > broken):
+                if (
+                    now is None
+                    or now[0] > error_position[0]
+                    or (number < error_position[0] and now > error_position)
+                ):
                     return causes
                 if code == "yaml-indent":
                     causes.pop()
@@ -106,11 +114,11 @@ def _punctuation(line: str, keys: Container[str] | None) -> Iterator[_Step]:
     if line.strip() in ("...", "---"):
         yield "yaml-documents", {}, ""
         return
-    seen = seen_part(line)
-    if seen != line:
-        unseen = next(char for char in line if not seen_part(char))
-        line = seen
-        yield "cell-unseen", {"character": f"U+{ord(unseen):04X}"}, line
+    visible = seen_part(line)
+    if visible != line:
+        invisible = next(char for char in line if not seen_part(char))
+        line = visible
+        yield "cell-unseen", {"character": f"U+{ord(invisible):04X}"}, line
     dash = _DASH.match(line)
     if dash is not None:
         line = f"{dash[1]}- {line[dash.end() :]}"
@@ -121,7 +129,7 @@ def _punctuation(line: str, keys: Container[str] | None) -> Iterator[_Step]:
         line = f"{key[1]}{key[2]}: {key[4]}"
         yield "yaml-colon", {"key": key[2], "what": what}, line
     value = _VALUE.fullmatch(line)
-    if value is None or _WHOLE.fullmatch(value[3]):
+    if value is None or _COMPLETE_SCALAR.fullmatch(value[3]):
         return
     if value[3][0] in "[{" and re.search("[，：]", value[3]):
         line = value[1] + _COLON.sub(": ", _COMMA.sub(", ", value[3]))
@@ -199,10 +207,10 @@ def _is_in_block(lines: Sequence[str], number: int) -> bool:
     return False
 
 
-def _is_open(line: str) -> bool:
+def _has_open_quote(line: str) -> bool:
     """Return whether the value of a line begins with a quote that does not end there."""
     value = _VALUE.fullmatch(line)
-    return value is not None and value[3][0] in "\"'" and _WHOLE.fullmatch(value[3]) is None
+    return value is not None and value[3][0] in "\"'" and _COMPLETE_SCALAR.fullmatch(value[3]) is None
 
 
 def _indent(line: str) -> str:

@@ -64,8 +64,8 @@ def read_plain(text: str) -> tuple[dict[str, Any], Lines] | None:
     level = _Level(0, (), root, None)
     levels = [level]
     open_key: str | None = None  # the key of the line before, when its value is still to come
-    for number, (spaces, dash, key, written, alone) in enumerate(matches, start=1):
-        if not (key or dash or alone):
+    for number, (spaces, dash, key, value_text, bare_value) in enumerate(matches, start=1):
+        if not (key or dash or bare_value):
             continue
         indent = len(spaces)
         if dash:
@@ -85,9 +85,9 @@ def read_plain(text: str) -> tuple[dict[str, Any], Lines] | None:
             lines[path] = number
             open_key = None
             if not key:
-                if not alone:
+                if not bare_value:
                     return None
-                level.items.append(_value(alone))
+                level.items.append(_value(bare_value))
                 continue
             record: dict[str, Any] = {}
             level.items.append(record)
@@ -109,10 +109,10 @@ def read_plain(text: str) -> tuple[dict[str, Any], Lines] | None:
         if len(levels) > _DEPTH:
             return None
         lines[(*level.path, key)] = number
-        level.record[key] = _value(written) if written else ""
-        open_key = None if written else key
+        level.record[key] = _value(value_text) if value_text else ""
+        open_key = None if value_text else key
     return (root, lines) if root else None
 
 
-def _value(written: str) -> str:
-    return written[1:-1] if written[0] in "\"'" else written.rstrip(" ")
+def _value(value_text: str) -> str:
+    return value_text[1:-1] if value_text[0] in "\"'" else value_text.rstrip(" ")

@@ -10,7 +10,7 @@ Lines = dict[tuple[str | int, ...], int]
 
 @dataclass(frozen=True, slots=True)
 class YamlProblem:
-    """Something that strict YAML does not allow: ``code`` names the wording, ``facts`` fill it."""
+    """Something that strict YAML does not allow: ``code`` selects the message, ``facts`` are its values."""
 
     code: str
     line: int

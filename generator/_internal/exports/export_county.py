@@ -104,18 +104,18 @@ def export_county(
     config = load_config(root, needs_private=False)
     require_valid_checks(config.catalogue)
     require_private_root(config)
-    draft = target.with_name(f".{target.name}.part-{os.getpid()}")
-    draft.mkdir(parents=True)
+    temp_folder = target.with_name(f".{target.name}.part-{os.getpid()}")
+    temp_folder.mkdir(parents=True)
     try:
-        open_tables = _OpenTables(_writer(form, draft, config), config)
+        open_tables = _OpenTables(_writer(form, temp_folder, config), config)
         if form == "sqlite":
-            _add_queries(draft, open_tables)
-        done = _fill(config, open_tables, as_of, progress)
+            _add_queries(temp_folder, open_tables)
+        done = _export_villages(config, open_tables, as_of, progress)
         if target.exists():
             target.rmdir()
-        draft.rename(target)
+        temp_folder.rename(target)
     finally:
-        shutil.rmtree(draft, ignore_errors=True)
+        shutil.rmtree(temp_folder, ignore_errors=True)
     return done
 
 
@@ -176,7 +176,7 @@ class _OpenTables:
         self._writer.open_table(table)
 
 
-def _fill(
+def _export_villages(
     config: CountyConfig, open_tables: _OpenTables, as_of: date, progress: Callable[[int, int], None]
 ) -> ExportResult:
     result = ExportResult()

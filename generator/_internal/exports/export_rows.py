@@ -53,43 +53,43 @@ def village_data_rows(village_data: VillageData, tables: _Tables) -> Iterator[tu
 
     A held-back table appears among the periods but has no rows; lists of persons appear in neither.
     """
-    owner = _owner(village_data.village)
+    village_cells = _village_cells(village_data.village)
     for resource in village_data.checked_village.package.resources:
         if (resource.item.name, "") not in tables:
             continue
-        yield PERIODS, (*owner, *_period(village_data, resource))
+        yield PERIODS, (*village_cells, *_period(village_data, resource))
         if resource.is_held_back:
             continue
         parts = {"": resource.table, **resource.parts}
         for part, rows in parts.items():
             table = tables[resource.item.name, part]
-            before = (*owner, resource.period.text, resource.slug)
+            before = (*village_cells, resource.period.text, resource.slug)
             for row in _record_rows(rows, table, numbered=resource.item.is_document):
                 yield table.name, (*before, *row)
     for line in village_data.checked_village.package.publications:
         yield (
             PUBLICATIONS,
             (
-                *(*owner, line.item, *_split(line.stem), line.line, line.attempt, line.kind),
+                *(*village_cells, line.item, *_split(line.stem), line.line, line.attempt, line.kind),
                 *(line.prepared_by, line.reviewed_by, line.reviewed_on, line.posted_from, line.posted_to),
                 *(line.location, line.note),
             ),
         )
-    yield from _correction_rows(village_data, tables, owner)
+    yield from _correction_rows(village_data, tables, village_cells)
 
 
 def log_rows(entries: Iterable[LogEntry]) -> Iterator[tuple[str, Row]]:
     """Yield the lines of the publication log and what each registered."""
     for entry in entries:
         moment = entry.moment.strftime("%Y-%m-%dT%H:%M:%SZ")
-        facts = (entry.engine, entry.site, entry.before, entry.digest, entry.record)
-        yield LOG, (entry.number, entry.kind, moment, entry.as_of, *facts)
+        details = (entry.engine, entry.site, entry.before, entry.digest, entry.record)
+        yield LOG, (entry.number, entry.kind, moment, entry.as_of, *details)
         for path, digest in sorted(entry.changes.items()):
             # A cell must be UTF-8 but a file name need not be: escape other bytes as the log does.
             yield LOG_CHANGES, (entry.number, path.encode("utf-8", "backslashreplace").decode(), digest)
 
 
-def _owner(village: Village) -> tuple[str, str, str]:
+def _village_cells(village: Village) -> tuple[str, str, str]:
     return village.slug, village.code, village.name
 
 
@@ -137,27 +137,29 @@ def _cell(value: Any, kind: str) -> Cell:
     return value.isoformat() if isinstance(value, date) else str(value)
 
 
-def _correction_rows(village_data: VillageData, tables: _Tables, owner: Row) -> Iterator[tuple[str, Row]]:
-    offices = office_lines([contact.phone for contact in village_data.village.contacts])
-    words = kind_titles()
-    shown = {r.path for r in village_data.checked_village.package.resources if not r.is_held_back}
+def _correction_rows(
+    village_data: VillageData, tables: _Tables, village_cells: Row
+) -> Iterator[tuple[str, Row]]:
+    office_phones = office_lines([contact.phone for contact in village_data.village.contacts])
+    kind_labels = kind_titles()
+    published_paths = {r.path for r in village_data.checked_village.package.resources if not r.is_held_back}
     number = 0
     for correction in village_data.corrections.entries:
         subject = correction.subject
         if (subject.name, "") not in tables:
             continue
         trailers = (correction.role, correction.reviewed, correction.reason)
-        redacted = (redact_text(text, "", offices) for text in trailers)
-        facts: Row = (correction.since, words[correction.kind], *redacted)
+        redacted = (redact_text(text, "", office_phones) for text in trailers)
+        details: Row = (correction.since, kind_labels[correction.kind], *redacted)
         # If the table may not be shown today, list the correction without its cells.
-        cells = list(_cells_of(correction)) if correction.path in shown else []
+        cells = list(_cells_of(correction)) if correction.path in published_paths else []
         for part, line, kind, column, old, new in cells or [("", None, "", "", "", "")]:
             number += 1
-            before, after = (redact_text(text, column, offices) for text in (old, new))
+            before, after = (redact_text(text, column, office_phones) for text in (old, new))
             yield (
                 CORRECTIONS,
                 (
-                    *(*owner, subject.name, *_split(subject.stem), number, *facts),
+                    *(*village_cells, subject.name, *_split(subject.stem), number, *details),
                     *(correction.commit, correction.path, part, line, kind, column, before, after),
                     int(not correction.is_waiting),
                 ),
@@ -168,15 +170,15 @@ _Change = tuple[str, int | None, str, str, str, str]
 
 
 def _cells_of(correction: Correction) -> Iterator[_Change]:
-    """Yield part, line, kind of change, column, old and new text of every cell that was entered."""
+    """Yield part, line, kind of change, column, old and new text of every directly edited cell."""
     for table in correction.changes.tables:
-        entered, names = table.entered, table.difference.columns.names
-        for removed in entered.removed:
+        edits, names = table.entered, table.difference.columns.names
+        for removed in edits.removed:
             for name, text in zip(names, removed.cells, strict=True):
                 yield table.part, removed.line, _("删去"), name, text, ""
-        for change in entered.changed:
+        for change in edits.changed:
             for cell in change.cells:
                 yield table.part, change.after.line, _("改动"), cell.column, cell.before, cell.after
-        for new in entered.added:
+        for new in edits.added:
             for name, text in zip(names, new.cells, strict=True):
                 yield table.part, new.line, _("新增"), name, "", text

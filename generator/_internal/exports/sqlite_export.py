@@ -18,15 +18,15 @@ from generator._internal.exports.export_tables import INTEGER, NUMBER, ExportCol
 NAME = "county.sqlite"
 _BATCH = 500
 _YUAN, _FEN, _MONEY_PLACES = "元", "_分", 2
-_LARGEST = 2**63
+_INTEGER_LIMIT = 2**63
 
 
 class SqliteWriter:
     """Writes ``county.sqlite`` below a folder."""
 
     def __init__(self, folder: Path) -> None:
-        self._target, self._draft = folder / NAME, folder / f".{NAME}"
-        self._database = sqlite3.connect(self._draft, isolation_level=None)
+        self._target, self._temp_path = folder / NAME, folder / f".{NAME}"
+        self._database = sqlite3.connect(self._temp_path, isolation_level=None)
         for pragma in ("page_size = 4096", "encoding = 'UTF-8'", "journal_mode = OFF", "synchronous = OFF"):
             self._database.execute(f"PRAGMA {pragma}")
         self._database.execute("BEGIN")
@@ -71,7 +71,7 @@ class SqliteWriter:
                 raise
             raise OSError(errno.ENOSPC, str(error), str(self._target)) from None
         self._database.close()
-        self._draft.unlink()
+        self._temp_path.unlink()
 
     def _flush(self, name: str) -> None:
         self._database.executemany(self._inserts[name], self._pending[name])
@@ -99,4 +99,4 @@ def _stored(cell: Cell) -> str | int | None:
         return format(cell, "f")
     if isinstance(cell, date):
         return cell.isoformat()
-    return str(cell) if isinstance(cell, int) and abs(cell) >= _LARGEST else cell
+    return str(cell) if isinstance(cell, int) and abs(cell) >= _INTEGER_LIMIT else cell

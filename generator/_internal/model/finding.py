@@ -18,7 +18,7 @@ class Severity(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """A spot in a content file: path below the root, line as a spreadsheet counts it, Chinese column.
+    """A position in a content file: path below the root, line as a spreadsheet counts it, column name.
 
     ``label`` is printed instead of the line where a reader finds the spot otherwise: by sheet and cell.
     """
@@ -38,7 +38,7 @@ class Place:
 class Finding:
     """One thing that is wrong with the records, in words that a clerk understands.
 
-    ``facts`` are the values filled into the wording; they allow translating the finding later.
+    ``facts`` are the values of the message's placeholders; they allow translating the finding later.
     """
 
     code: str
@@ -50,7 +50,7 @@ class Finding:
 
     @classmethod
     def of(cls, code: str, place: Place, **facts: object) -> Finding:
-        """Return the finding ``code`` at ``place``, its wording filled with ``facts``."""
+        """Return the finding ``code`` at ``place``; ``facts`` fill the placeholders of its texts."""
         wording = WORDING[code]
         return cls(
             code=code,
@@ -76,7 +76,7 @@ class Finding:
 
 
 class FindingError(Exception):
-    """Raised for unacceptable input, with the ``code`` and ``facts`` of the finding that explains it."""
+    """Raised for unacceptable input, with the ``code`` and message values (``facts``) of its finding."""
 
     def __init__(self, code: str, **facts: object) -> None:
         super().__init__(code)

@@ -33,9 +33,10 @@ CADENCE_KINDS = {"monthly": "month", "quarterly": "quarter", "half_yearly": "hal
 class Field:
     """One column: the Table Schema field, with what it means (``role``) and in which ``unit``.
 
-    ``descriptor`` is the plain Table Schema descriptor, as a stock validator would be given it. A file
-    need not have a column that ``is_optional``; it then reads as empty. A cell of one that ``is_derived`` may
-    be left empty in the file: it follows from others, and is filled in when it is read.
+    ``descriptor`` is the plain Table Schema descriptor, as a stock validator would be given it. A file need
+    not have a column that ``is_optional``; it then reads as empty. A cell of one that ``is_derived`` may be
+    left empty in the file: it follows from others, and is filled in when it is read. The role "lead" marks
+    the column that names a row.
     """
 
     name: str
@@ -103,7 +104,7 @@ class Reminder:
     """An upcoming date in a record, and the text with which the village's home page announces it.
 
     ``kind`` says whether ``column`` holds the day itself (on), the first (from) or the last (until); without
-    a column it is the last day on which the record is on display. ``part`` names the list of a document.
+    a column it is the last day on which the record is on display. ``part`` names a table in a document.
     """
 
     kind: str
@@ -114,7 +115,7 @@ class Reminder:
 
 @dataclass(frozen=True, slots=True)
 class ThingRule:
-    """How an item's rows describe lasting things, such as a road, that each get a permanent page.
+    """How an item's rows describe lasting subjects ("things"), such as roads, that each get a permanent page.
 
     The column ``key`` identifies a thing across periods. 「（项目 2026-02）」 in another record refers to the
     thing 2026-02 of the item that is ``cited`` as 项目. The columns ``now`` give its current state, and
@@ -147,11 +148,12 @@ _Check = TypeVar("_Check", bound=CheckType)
 class DisclosureItem:
     """One version of one disclosure item, valid for periods that end from ``valid_from`` to ``valid_to``.
 
-    ``schema`` describes the rows of a table item or the head of a document item; ``parts`` the lists of
-    a document. ``written_checks`` is the YAML of its checks; ``check`` and ``rules`` return them typed.
-    A private item shows names in ``names_during`` the display (full or mask) and ``names_after`` it (mask or
+    ``schema`` describes the rows of a table item or the head of a document item; ``parts`` the lists of a
+    document. ``written_checks`` is the YAML of its checks; ``check`` and ``rules`` return them typed. A
+    private item shows names in ``names_during`` the display (full or mask) and ``names_after`` it (mask or
     totals). ``called`` are other titles of its forms; ``suggested`` are the words of a summary that suggest
-    the category of an income or an expense: {"income": {"利息": ("结息",)}}.
+    the category of an income or an expense: {"income": {"利息": ("结息",)}}. ``things`` is set if its rows
+    describe lasting subjects, such as roads.
     """
 
     name: str

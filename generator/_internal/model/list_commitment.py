@@ -37,8 +37,8 @@ class ListCommitment:
 
     def binds(self, table: Table, salt: str) -> bool:
         """Return whether this commits to ``table`` under ``salt``, in the current format or that of 0.1."""
-        whole = commitment_of(table, salt)
-        return self in (whole, replace(whole, standard={}, groups={}))
+        expected = commitment_of(table, salt)
+        return self in (expected, replace(expected, standard={}, groups={}))
 
 
 def commitment_of(table: Table, salt: str) -> ListCommitment:
@@ -110,9 +110,9 @@ def _leaves(salt: bytes, rows: Iterable[bytes]) -> Iterator[bytes]:
 def _json_rows(rows: Sequence[Sequence[str]]) -> list[bytes]:
     """Return each row as the compact JSON that json.dumps would write, but faster."""
     joined = list(map('","'.join, rows))
-    whole = "".join(joined)
+    all_text = "".join(joined)
     # Among printable characters, JSON escapes only the backslash and the quote.
     quotes = 2 * sum(map(len, rows)) - 2 * len(rows)
-    if whole.isprintable() and "\\" not in whole and whole.count('"') == quotes:
+    if all_text.isprintable() and "\\" not in all_text and all_text.count('"') == quotes:
         return [f'["{text}"]'.encode() for text in joined]
     return [f"[{','.join(map(encode_basestring, row))}]".encode() for row in rows]

@@ -53,8 +53,8 @@ def _read_line(line: bytes) -> LogSignature | None:
         fields = json.loads(line)
         signature = LogSignature(fields["number"], fields["digest"], fields["signer"], fields["signature"])
         texts = (signature.digest, signature.signer, signature.signature)
-        is_sound = type(signature.number) is int and all(isinstance(text, str) for text in texts)
+        is_valid = type(signature.number) is int and all(isinstance(text, str) for text in texts)
         # Require an exact round trip, so that a line cannot carry hidden extra data.
-        return signature if is_sound and signature.line() == line else None
+        return signature if is_valid and signature.line() == line else None
     except (ValueError, KeyError, TypeError):
         return None

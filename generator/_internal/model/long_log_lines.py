@@ -1,4 +1,8 @@
-"""Parses very long lines of the publication log in chunks, to limit memory use."""
+"""Parses very long lines of the publication log in chunks, to limit memory use.
+
+A "table" is one of a line's large JSON objects (``changes``, ``shown``, ``by``). A "piece" is a chunk of its
+items, of about ``PIECE`` bytes.
+"""
 
 from __future__ import annotations
 
@@ -13,8 +17,8 @@ from typing import Any
 from generator._internal.model.publication_log import LogEntry, read_line
 
 PIECE = 1 << 15
-# Of each table of a line, in their order: what begins it, what parts two of its items, and what ends it.
-# A quotation mark in a text is escaped, so these hardly stand anywhere else.
+# For each table, in line order: its opening bytes, the separator of its items, and its possible endings.
+# A quotation mark in a text is escaped, so these rarely occur anywhere else.
 _TABLES = {
     "changes": (b',"changes":{', b',"', (b'},"record":"', b'},"shown":{', b'},"by":{', b'},"reason":"')),
     "shown": (b',"shown":{', b'},"', (b'},"by":{', b'},"reason":"')),
@@ -25,10 +29,10 @@ _Span = tuple[int, int]
 
 
 class _Table(Mapping[str, Any]):
-    """A sorted table that stays in the log's ``content``; one of its ``pieces`` is parsed at a time."""
+    """A sorted table that stays in the log's ``content``; one of its ``chunks`` is parsed at a time."""
 
-    def __init__(self, content: bytes, pieces: list[_Span], firsts: list[str], count: int) -> None:
-        self._pieces, self._firsts, self._count = pieces, firsts, count
+    def __init__(self, content: bytes, chunks: list[_Span], firsts: list[str], count: int) -> None:
+        self._chunk_spans, self._firsts, self._count = chunks, firsts, count
         self._parsed = lru_cache(maxsize=1)(lambda start, end: json.loads(b"{%b}" % content[start:end]))
 
     def __len__(self) -> int:
@@ -38,14 +42,14 @@ class _Table(Mapping[str, Any]):
         return (key for key, _value in self.pairs())
 
     def __getitem__(self, key: str) -> Any:
-        return self._parsed(*self._pieces[max(0, bisect_right(self._firsts, key) - 1)])[key]
+        return self._parsed(*self._chunk_spans[max(0, bisect_right(self._firsts, key) - 1)])[key]
 
     def items(self) -> ItemsView[str, Any]:
         return _Items(self)
 
     def pairs(self) -> Iterator[tuple[str, Any]]:
-        for piece in self._pieces:
-            yield from self._parsed(*piece).items()
+        for chunk in self._chunk_spans:
+            yield from self._parsed(*chunk).items()
 
 
 class _Items(ItemsView[str, Any]):
@@ -73,35 +77,35 @@ def read_long_line(content: bytes, start: int, end: int, piece: int = PIECE) -> 
     The line is valid if it is so with each piece of a table in place of the whole, and the keys ascend.
     Wherever that cannot be shown, ``read_line`` decides on the whole line.
     """
-    entry = _read_in_pieces(content, start, end, piece) if end - start > piece else None
+    entry = _read_in_chunks(content, start, end, piece) if end - start > piece else None
     return entry or read_line(content, start, end)
 
 
-def _read_in_pieces(content: bytes, start: int, end: int, size: int) -> LogEntry | None:
-    pieces = dict(_pieces(content, start, end, size))
+def _read_in_chunks(content: bytes, start: int, end: int, size: int) -> LogEntry | None:
+    chunks = dict(_chunk_spans(content, start, end, size))
 
     def read(chosen: Mapping[str, _Span]) -> LogEntry | None:
         line, position = b"", start
-        for name, spans in pieces.items():
+        for name, spans in chunks.items():
             line += content[position : spans[0][0]] + content[slice(*chosen[name])]
             position = spans[-1][1]
         line += content[position:end]
         return read_line(line, 0, len(line))
 
-    firsts = {name: spans[0] for name, spans in pieces.items()}
-    frame = read(firsts)
-    if frame is None:
+    firsts = {name: spans[0] for name, spans in chunks.items()}
+    skeleton = read(firsts)
+    if skeleton is None:
         return None
     tables: dict[str, Any] = {}
-    for name, spans in pieces.items():
+    for name, spans in chunks.items():
         keys: list[str] = []
         last, count = None, 0
         for span in spans:
             entry = read(firsts | {name: span})
             table = getattr(entry, name, None)
-            if not table or _as_written(table) != content[slice(*span)]:
+            if not table or _items_json(table) != content[slice(*span)]:
                 return None
-            if replace(entry or frame, **{name: getattr(frame, name)}) != frame:
+            if replace(entry or skeleton, **{name: getattr(skeleton, name)}) != skeleton:
                 return None
             names = list(table)
             if names != sorted(names) or (last is not None and last >= names[0]):
@@ -109,18 +113,18 @@ def _read_in_pieces(content: bytes, start: int, end: int, size: int) -> LogEntry
             keys.append(names[0])
             last, count = names[-1], count + len(names)
         tables[name] = _Table(content, spans, keys, count)
-    values = {field.name: getattr(frame, field.name) for field in fields(frame)}
+    values = {field.name: getattr(skeleton, field.name) for field in fields(skeleton)}
     return _LongEntry(**values | tables, written=memoryview(content)[start:end])
 
 
-def _as_written(table: Mapping[str, Any]) -> bytes:
+def _items_json(table: Mapping[str, Any]) -> bytes:
     return json.dumps(table, ensure_ascii=False, separators=(",", ":")).encode("utf-8", "backslashreplace")[
         1:-1
     ]
 
 
-def _pieces(content: bytes, start: int, end: int, size: int) -> Iterator[tuple[str, list[_Span]]]:
-    """Yield each table of a line in pieces of about ``size``, cut at commas that seem to part its items."""
+def _chunk_spans(content: bytes, start: int, end: int, size: int) -> Iterator[tuple[str, list[_Span]]]:
+    """Yield each table of a line in chunks of about ``size``, cut at commas that seem to separate items."""
     for name, (opening, comma, closings) in _TABLES.items():
         found = content.find(opening, start, end)
         if found < 0:

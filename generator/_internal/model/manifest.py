@@ -1,4 +1,8 @@
-"""Manifests: the SHA-256 of every published file, and a root hash over all of them."""
+"""Manifests: the SHA-256 of every published file, and a root hash over all of them.
+
+A site has one manifest for each of its sections ("parts"), such as a village. A manifest's "facts" are its
+metadata, as text keys and values.
+"""
 
 from __future__ import annotations
 
@@ -11,12 +15,12 @@ from generator._internal.model.merkle import leaf_of, root_over
 from generator._internal.model.site import File
 
 NAME = "manifest.json"
-# The fact by which a site says that its corrections come from a history that was cut off.
+# The metadata key and value that mark a site whose corrections come from a shallow git history.
 HISTORY, SHALLOW = "history", "shallow"
-# Facts that list names: the villages that a build could not make, what a release keeps from the one before
+# Metadata keys that list names: the villages that failed to build, what a release keeps from the one before
 # because of an error, and the folders of the villages that a rollback holds.
 UNBUILT, KEPT, HELD = "unbuilt", "kept", "held"
-_FORM = 1
+_FORMAT_VERSION = 1
 
 
 class ManifestError(ValueError):
@@ -50,7 +54,7 @@ class Manifest:
     def content(self, root_hash: str = "") -> bytes:
         """Return the bytes of the manifest file; pass ``root_hash`` where it is already computed."""
         fields = {
-            "form": str(_FORM),
+            "form": str(_FORMAT_VERSION),
             **({"made": _lines(self.facts)} if self.facts else {}),
             "root": json.dumps(root_hash or self.root),
             **({"parts": _lines(self.parts)} if self.parts else {}),
@@ -80,7 +84,9 @@ def read_manifest(content: bytes) -> Manifest:
     except (ValueError, KeyError, TypeError, AttributeError):
         raise ManifestError from None
     tables = (manifest.files, manifest.parts, manifest.facts)
-    if form != _FORM or not all(isinstance(table, dict) and _has_only_text(table) for table in tables):
+    if form != _FORMAT_VERSION or not all(
+        isinstance(table, dict) and _has_only_text(table) for table in tables
+    ):
         raise ManifestError
     if manifest.root != stated:
         raise ManifestError

@@ -1,4 +1,7 @@
-"""The publication log: an append-only hash chain with one line per release."""
+"""The publication log: an append-only hash chain with one line per release.
+
+Here a "record" is one data file. A "purge" removes data from the repository's history.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +22,7 @@ PURGES = "purges"
 # Where the time stamps of its lines lie, beside it: NNNNNN.tsr.
 TIMESTAMPS = "disclosure-log.tsr"
 START = "0" * 64
-# Stands in a line's authors for every file of the set-up: schemas, settings, look.
+# The key, among a line's authors, for all configuration files: schemas, settings, theme.
 SET_UP = "site_config"
 SET_UP_PATHS = (SET_UP, "schemas", "mkdocs.yml")
 # Days are counted in the villagers' time zone.
@@ -46,16 +49,16 @@ ERASURES = (LogKind.PURGE, LogKind.LISTS_PURGE, LogKind.RECEIPT_ERASURE)
 class LogEntry:
     """One line. ``before`` is the SHA-256 of the line before it, without its line break.
 
-    ``moment`` is the time of publication (UTC), ``as_of`` the site's day of judgement, ``site`` the root of
-    its manifest. ``changes`` are the records that are new, changed (their SHA-256) or gone (None) since the
-    line before: content digests, never commit ids, so that a purge leaves the chain intact. A list of persons
-    is logged by its list commitment. ``record`` is a SHA-256: for a purge of records or lists that of the
-    purge record, for an erased receipt that of the picture, and for a rollback that of the line whose release
-    is served again without its expired lists.
+    ``moment`` is the time of publication (UTC), ``as_of`` the date as of which the site was checked, ``site``
+    the root of its manifest. ``changes`` are the records that are new, changed (their SHA-256) or gone (None)
+    since the line before: content digests, never commit ids, so that a purge leaves the chain intact. A list
+    of persons is logged by its list commitment. ``record`` is a SHA-256: for a purge of records or lists that
+    of the purge record, for an erased receipt that of the picture, and for a rollback that of the line whose
+    release is served again without its expired lists.
 
-    ``shown`` is how the aspects of the records on the pages changed since the line before. ``by`` names for a
-    changed path who pushed or signed it: "account:name" or "key:name", and "?" for somebody unknown.
-    An erasure names its signer or pusher there, and gives its ``reason``.
+    ``shown`` holds the page fingerprints (see ``shown_records``) that changed since the line before. ``by``
+    names for a changed path who pushed or signed it: "account:name" or "key:name", and "?" for somebody
+    unknown. An erasure names its signer or pusher there, and gives its ``reason``.
     """
 
     number: int
@@ -155,12 +158,12 @@ def read_line(content: bytes, start: int, end: int) -> LogEntry | None:
             reason=str(fields.get("reason", "")),
         )
         # Serialising the entry must give the same bytes, so that a line can hide no extra content.
-        return entry if _is_sound(entry) and entry.line() == line else None
+        return entry if _is_valid(entry) and entry.line() == line else None
     except (ValueError, KeyError, TypeError, AttributeError):
         return None
 
 
-def _is_sound(entry: LogEntry) -> bool:
+def _is_valid(entry: LogEntry) -> bool:
     hashes = [value for value in entry.changes.values() if value is not None] + [entry.before, entry.site]
     # All hashes at once: the first line has one for every record of the county.
     is_hex = not "".join(hashes).encode().translate(None, _HEX_DIGITS)
@@ -209,8 +212,8 @@ def record_changes(before: Mapping[str, str], after: Mapping[str, str]) -> dict[
 
 def is_append_only(older: bytes, newer: bytes) -> bool:
     """Return whether ``newer`` is ``older`` with nothing but whole lines added."""
-    whole = older.endswith(b"\n") or not older
-    return whole and newer.startswith(older)
+    ends_with_full_line = older.endswith(b"\n") or not older
+    return ends_with_full_line and newer.startswith(older)
 
 
 def timestamp_path(number: int) -> str:

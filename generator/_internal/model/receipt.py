@@ -40,7 +40,7 @@ class Stored:
 
     @property
     def is_sound(self) -> bool:
-        """Return whether this receipt can be shown."""
+        """Return whether the file exists and matches its digest, so that it can be published."""
         return bool(self.kind) and not self.is_changed
 
     @property

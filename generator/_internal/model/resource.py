@@ -17,12 +17,12 @@ from generator._internal.model.period import Period
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 
-# In the register, for who prepared or reviewed an old table whose sheet names nobody.
+# Written in publications.csv as the preparer or reviewer of an old table that names nobody.
 UNSTATED = "原表未注明"
 
 
 class RegisterKind(StrEnum):
-    """What a line of a village's register declares, as its column 类型 spells it."""
+    """What a line of a village's publications.csv declares, as its column 类型 spells it."""
 
     PUBLISHED = "公开"
     CORRECTED = "更正"
@@ -33,7 +33,7 @@ class RegisterKind(StrEnum):
 class Resource:
     """One file of records, read and checked.
 
-    ``path`` is relative to the root folder. ``table`` holds the rows (for a document, its head as one row),
+    ``path`` is relative to the root folder. ``table`` holds the rows (a document's header as one row),
     ``parts`` a document's lists. ``committed`` is None for a private resource, whose bytes never leave the
     private content folder; its list commitment (``commitment``) is stored in the public content folder, its
     ``salt`` beside its rows. Of an expired list (``is_forgotten``) only the commitment remains. Of one that

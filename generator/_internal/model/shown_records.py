@@ -1,8 +1,9 @@
 """A compact fingerprint of what each published page shows, stored in the publication log.
 
-A record is described by its aspects, "money=0/1000.00/0,rules=kcbhpaadmmfe". They are taken from the values
-that the page is drawn from and not from its HTML, so that neither a new day nor a new version of the
-program's templates changes them. Cells and names appear only as digests.
+Each data file (here a "record") is described by named values, its "aspects":
+"money=0/1000.00/0,rules=kcbhpaadmmfe". They are computed from the page's data and not from its HTML, so that
+neither a new day nor a new version of the program's templates changes them. Cells and names appear only as
+digests.
 """
 
 from __future__ import annotations
@@ -16,7 +17,7 @@ from enum import StrEnum
 NAME = "shown.json"
 # Stands for the village itself among its records: for what all of its pages have in common.
 VILLAGE = "."
-# The aspect, and the suffix of the name, of a period that the register declares to have nothing (本期无).
+# The aspect, and the suffix of the name, of a period that publications.csv declares to have nothing (本期无).
 NIL = "nil"
 # The aspect of a list that is shown without a commitment.
 UNSEALED = "unsealed"
@@ -33,15 +34,15 @@ ShownChanges = Mapping[str, Mapping[str, str | None]]
 
 
 class ShownState(StrEnum):
-    """Why a record is not shown whole; one that is has no state."""
+    """Why a data file is not published in full; one that is has no state."""
 
     # Held back by an error.
     HELD = "held"
-    # Cut by a county's template.
+    # A county's template omits some of its content.
     CUT = "cut"
-    # A list outside its days of display.
+    # A list of persons outside its display period.
     CLOSED = "closed"
-    # A list on display that the machine lacks.
+    # A list of persons in its display period, whose file is missing on the building machine.
     MISSING = "missing"
     # A list that was taken from kept pages, because the register has ended its display early since.
     ENDED = "ended"
@@ -97,8 +98,8 @@ def shown_after(changes: Iterable[ShownChanges]) -> dict[str, dict[str, str]]:
     for change in changes:
         for folder, records in change.items():
             state.setdefault(folder, {}).update(records)
-    shown = {
+    current = {
         folder: {record: text for record, text in records.items() if text is not None}
         for folder, records in state.items()
     }
-    return {folder: records for folder, records in shown.items() if records}
+    return {folder: records for folder, records in current.items() if records}

@@ -22,8 +22,8 @@ class Page:
     """One page: ``url`` below the output folder, ending in "/" (or "" or "404.html"), finished ``content``.
 
     ``title``, ``description`` and headings are plain text; ``content`` is safe HTML. ``section`` is the
-    url of the menu entry to be marked as current. A page that ``is_passing`` shows persons for the days of
-    a display: no search engine, cache, feed, index or export may keep it.
+    url of the menu entry to be marked as current. A page that ``is_passing`` names persons during a limited
+    display period: no search engine, cache, feed, index or export may keep it.
     """
 
     url: str
@@ -70,7 +70,7 @@ class Edition:
 class Site:
     """A village's site or the portal: the pages below ``url``, which share one menu.
 
-    A site that is not public (the audit board) has no address on the web. Where a county has several
+    A site that is not public (the audit site) has no address on the web. Where a county has several
     languages each of them is a site of its own: ``edition`` is this one, ``editions`` are all of them.
     """
 

@@ -23,7 +23,7 @@ class Table:
 
     ``values[column][i]`` is the typed cell (None when empty or unreadable), ``texts[column][i]`` the
     text as committed, ``lines[i]`` the line that a spreadsheet shows. An optional column that the file
-    does not have appears in ``values`` alone. The head of a document has each cell on a line of its own:
+    does not have appears in ``values`` alone. A document's header has each cell on a line of its own:
     ``cell_lines``. One that ``is_completed`` has cells that the file leaves empty, since they follow from
     others.
     """

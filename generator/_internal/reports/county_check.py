@@ -88,8 +88,8 @@ def check_county(
     villages = [village for village in county.villages if not below or _touches(village, roots, below)]
     job = CheckJob(config, county.townships, as_of, current_language(), below)
     leaks = map(finding_of, _leaks_outside_villages(county, job, below, progress))
-    handed_on = _succession_findings(county, villages, job)
-    findings, rows = _store((*county.findings, *leaks, *handed_on), below), 0
+    succession = _succession_findings(county, villages, job)
+    findings, rows = _store((*county.findings, *leaks, *succession), below), 0
     results = parallel_map(_village_findings, villages, workers=workers, make_state=partial(CheckWorker, job))
     for found, village_rows in results:
         findings.merge(found)
@@ -114,14 +114,18 @@ def _leaks_outside_villages(
     return [*gate.leaks_of_setup(), *gate.leaks_beside(county), *receipts]
 
 
-def _succession_findings(county: County, asked: Sequence[Village], job: CheckJob) -> Iterator[Finding]:
-    """Yield findings on the balances handed on in mergers and splits that involve the villages ``asked``."""
-    slugs = {village.slug for village in asked}
-    for closed, heirs in successions(county.villages):
-        if slugs.isdisjoint(village.slug for village in (*closed, *heirs)):
+def _succession_findings(
+    county: County, villages_to_check: Sequence[Village], job: CheckJob
+) -> Iterator[Finding]:
+    """Yield findings on the balances transferred in mergers and splits that involve ``villages_to_check``."""
+    slugs = {village.slug for village in villages_to_check}
+    for dissolved, successors in successions(county.villages):
+        if slugs.isdisjoint(village.slug for village in (*dissolved, *successors)):
             continue
         worker = CheckWorker(job)
-        packages = [[_package(village, worker) for village in villages] for villages in (closed, heirs)]
+        packages = [
+            [_package(village, worker) for village in villages] for villages in (dissolved, successors)
+        ]
         yield from succession_findings(*packages)
         clear_balance_cache()
 

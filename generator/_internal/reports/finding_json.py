@@ -21,7 +21,7 @@ class FindingDict(TypedDict):
 
 
 def masked(finding: Finding) -> Finding:
-    """Return a finding for a report: long numbers in its file name are masked, and its facts are dropped."""
+    """Return a finding for a report: long numbers in its file name masked, its message values dropped."""
     place = Place(mask_digits(finding.place.file), finding.place.line, finding.place.column)
     return Finding(finding.code, place, finding.message, finding.hint, finding.severity)
 
@@ -40,6 +40,6 @@ def finding_as_dict(finding: Finding) -> FindingDict:
 
 
 def finding_from_dict(fields: FindingDict) -> Finding:
-    """Return the finding that ``finding_as_dict`` was given, without its facts."""
+    """Return the finding that ``finding_as_dict`` was given, without its message values (``facts``)."""
     place = Place(fields["file"], fields["line"], fields["column"])
     return Finding(fields["code"], place, fields["message"], fields["hint"], Severity(fields["severity"]))

@@ -39,7 +39,7 @@ class FindingStore(Collection[Finding]):
     def by_file(self) -> Iterator[tuple[str, list[Finding]]]:
         """Yield each file with its findings."""
         for file in sorted(self._packed):
-            dicts = (fields for part in self._packed[file] for fields in json.loads(unpack_text(part)))
+            dicts = (fields for chunk in self._packed[file] for fields in json.loads(unpack_text(chunk)))
             yield file, sorted(map(finding_from_dict, dicts), key=_reading_order)
 
     def __iter__(self) -> Iterator[Finding]:

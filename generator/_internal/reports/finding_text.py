@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding
 
-SHOWN_ALIKE = 20
+SHOWN_ALIKE = 20  # findings listed per file and code; the rest are only counted
 
 
 def severity_word(finding: Finding) -> str:
@@ -40,12 +40,12 @@ def line_with_file(finding: Finding) -> str:
 
 def finding_lines(findings: Iterable[Finding], rest: str, limit: int | None) -> Iterator[str]:
     """Yield the lines for one file; findings of one code beyond ``limit`` are counted in a ``rest`` line."""
-    alike: Counter[str] = Counter()
+    count_by_code: Counter[str] = Counter()
     for finding in findings:
-        alike[finding.code] += 1
-        if limit is None or alike[finding.code] <= limit:
+        count_by_code[finding.code] += 1
+        if limit is None or count_by_code[finding.code] <= limit:
             yield f"  {finding_line(finding)}"
-    for code, count in alike.items():
+    for code, count in count_by_code.items():
         if limit is not None and count > limit:
             yield "  " + rest.format(count=count - limit, code=code)
 

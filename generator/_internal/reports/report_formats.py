@@ -30,7 +30,7 @@ def markdown_report(findings: Findings, title: str, summary: str) -> str:
     lines = [MARKER, f"## {sign} {quoted(title)}", "", quoted(summary), ""]
     length = sum(map(len, lines))
     file = None
-    for shown, finding in enumerate(findings):
+    for listed_count, finding in enumerate(findings):
         entry = []
         if finding.place.file != file:
             file = finding.place.file
@@ -41,7 +41,7 @@ def markdown_report(findings: Findings, title: str, summary: str) -> str:
         entry.append(f"- {word} {where} {text} `{finding.code}`")
         length += sum(len(line) + 1 for line in entry)
         if length > _MOST_IN_MARKDOWN:
-            rest = len(findings) - shown
+            rest = len(findings) - listed_count
             lines += ["", _("还有 {count} 处没有列出，请运行 cunwu check 查看").format(count=rest)]
             break
         lines += entry

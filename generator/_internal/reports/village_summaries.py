@@ -15,9 +15,9 @@ from generator._internal.model.village import Village
 from generator._internal.system.packed_text import digest_of, pack_text, unpack_text
 
 # The keys of the packed JSON that come from village.yaml.
-_FACTS = ("slug", "name", "kind", "township", "closed", "households")
+_BASIC_KEYS = ("slug", "name", "kind", "township", "closed", "households")
 _Facts = tuple[str, str, str, str, bool, int | None]
-_LARGE_TOWNSHIP = 64
+_CACHE_SIZE = 64
 
 
 class LateRecord(NamedTuple):
@@ -97,7 +97,7 @@ _LISTS = {
 def pack_summary(village: Village, details: SummaryDetails) -> bytes:
     """Return a village's summary as compressed JSON, the form in which the cache keeps it."""
     fields = details._asdict()
-    fields.update(zip(_FACTS, _facts_of(village), strict=True))
+    fields.update(zip(_BASIC_KEYS, _basic_fields(village), strict=True))
     fields |= {key: [entry._asdict() for entry in getattr(details, key)] for key in _LISTS}
     return pack_text(json.dumps(fields, ensure_ascii=False, sort_keys=True, default=dict))
 
@@ -108,11 +108,11 @@ def _unpack_details(content: bytes) -> SummaryDetails:
     return SummaryDetails(**{key: fields[key] for key in SummaryDetails._fields if key in fields})
 
 
-def _unpack_facts(content: bytes) -> _Facts:
-    return cast("_Facts", itemgetter(*_FACTS)(json.loads(unpack_text(content))))
+def _unpack_basic_fields(content: bytes) -> _Facts:
+    return cast("_Facts", itemgetter(*_BASIC_KEYS)(json.loads(unpack_text(content))))
 
 
-def _facts_of(village: Village) -> _Facts:
+def _basic_fields(village: Village) -> _Facts:
     is_closed = village.valid_to is not None
     return village.slug, village.name, village.kind, village.township, is_closed, village.households
 
@@ -121,11 +121,11 @@ class SummaryCache:
     """Unpacks summaries and keeps the latest, since the portal goes through a township several times."""
 
     def __init__(self) -> None:
-        self.details = lru_cache(_LARGE_TOWNSHIP)(_unpack_details)
+        self.details = lru_cache(_CACHE_SIZE)(_unpack_details)
 
 
 class VillageSummary:
-    """One village's summary: the small facts stay in memory, the ``details`` are unpacked on each use.
+    """One village's summary: its name and other basic fields stay in memory; ``details`` are unpacked on use.
 
     ``digest`` covers the summary and ``leftovers`` (see PortalVillage). Passing the ``village`` that the
     summary was made from spares unpacking it.
@@ -138,8 +138,8 @@ class VillageSummary:
     ) -> None:
         self.content, self._cache = content, cache
         self.digest = hashlib.blake2b(content, digest_size=16).digest() + leftovers.encode()
-        facts = _unpack_facts(content) if village is None else _facts_of(village)
-        self.slug, self.name, kind, township, self.is_closed, self.households = facts
+        basic_fields = _unpack_basic_fields(content) if village is None else _basic_fields(village)
+        self.slug, self.name, kind, township, self.is_closed, self.households = basic_fields
         self.kind, self.township = sys.intern(kind), sys.intern(township)
 
     @property

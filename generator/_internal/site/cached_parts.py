@@ -23,8 +23,8 @@ Remember: TypeAlias = Callable[
 class CachedPageGroup:
     """Pages and files that are rebuilt only when their inputs change.
 
-    They depend on the set-up, the summaries in ``villages``, and the ``repr`` of ``inputs``. Within a site,
-    each ``name`` and each output path belongs to one part only.
+    They depend on the configuration, the summaries in ``villages``, and the ``repr`` of ``inputs``. Within a
+    site, each ``name`` and each output path belongs to one group only.
     """
 
     name: str
@@ -43,10 +43,10 @@ def without_cache(
 def made_of(pages: Iterable[Page]) -> Iterator[LazyPage]:
     """Yield finished pages as lazy pages."""
     for page in pages:
-        yield page.url, partial(_itself, page)
+        yield page.url, partial(_identity, page)
 
 
-def _itself(page: Page) -> Page:
+def _identity(page: Page) -> Page:
     return page
 
 

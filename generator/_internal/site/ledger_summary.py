@@ -22,7 +22,7 @@ from generator._internal.model.table import ZERO
 
 @dataclass(frozen=True, slots=True)
 class EntityTotals:
-    """One entity over one stretch of time: opening + income − expense + moved = closing."""
+    """The totals of one accounting entity: opening + income − expense + moved (net transfers) = closing."""
 
     entity: str
     opening: Decimal
@@ -34,7 +34,7 @@ class EntityTotals:
 
 @dataclass(frozen=True, slots=True)
 class LargestExpense:
-    """One row of a ledger, as a sentence needs it."""
+    """The label, date and amount of a ledger's largest expense."""
 
     label: str
     day: date | None
@@ -46,6 +46,7 @@ class LedgerSummary:
     """The totals of one money table per entity, and per category without transfers.
 
     ``income`` and ``expense`` are what the table itself calls its two sides: 收入 and 支出, 存入 and 支取.
+    ``accounts`` has one entry per accounting entity (a body that keeps its own books).
     """
 
     resource: Resource
@@ -88,7 +89,7 @@ def unit_of(resource: Resource) -> str:
 
 
 def sides_of(resource: Resource) -> tuple[str, str]:
-    """Return what a money table calls what comes in and what goes out."""
+    """Return a money table's labels for income and expense."""
     schema = resource.item.schema
     check = resource.item.check(PeriodBalance) or PeriodBalance()
     income = schema.name_of("income") or check.income or _("收入")
@@ -100,7 +101,7 @@ def summarise(resource: Resource) -> LedgerSummary:
     """Return the summary of a money table; rows are visited once."""
     schema = resource.item.schema
     entity_name = schema.name_of("entity")
-    accounts = _accounts(resource, entity_name)
+    accounts = _entity_totals(resource, entity_name)
     income_by: dict[tuple[str, str], Decimal] = {}
     expense_by: dict[tuple[str, str], Decimal] = {}
     largest: dict[str, LargestExpense] = {}
@@ -168,7 +169,7 @@ def _column(resource: Resource, role: str, default: list[Any]) -> Any:
     return default if name is None else resource.table.column(name)
 
 
-def _accounts(resource: Resource, entity_name: str | None) -> tuple[EntityTotals, ...]:
+def _entity_totals(resource: Resource, entity_name: str | None) -> tuple[EntityTotals, ...]:
     check = balance_check(resource.item)
     by = check.by if check else ()
     position = by.index(entity_name) if entity_name and entity_name in by else None
@@ -182,21 +183,21 @@ def _accounts(resource: Resource, entity_name: str | None) -> tuple[EntityTotals
 
 
 def sum_periods(summaries: Iterable[LedgerSummary]) -> tuple[EntityTotals, ...]:
-    """Return per entity the account over several periods of one item, oldest first."""
+    """Return each entity's totals over several periods of one item; ``summaries`` are oldest first."""
     joined: dict[str, EntityTotals] = {}
     for summary in summaries:
-        for account in summary.accounts:
-            earlier = joined.get(account.entity)
+        for entity_totals in summary.accounts:
+            earlier = joined.get(entity_totals.entity)
             if earlier is None:
-                joined[account.entity] = account
+                joined[entity_totals.entity] = entity_totals
                 continue
-            joined[account.entity] = EntityTotals(
-                account.entity,
+            joined[entity_totals.entity] = EntityTotals(
+                entity_totals.entity,
                 earlier.opening,
-                earlier.income + account.income,
-                earlier.expense + account.expense,
-                earlier.moved + account.moved,
-                account.closing,
+                earlier.income + entity_totals.income,
+                earlier.expense + entity_totals.expense,
+                earlier.moved + entity_totals.moved,
+                entity_totals.closing,
             )
     return tuple(joined.values())
 

@@ -29,7 +29,7 @@ def language_argument(language: Language) -> Language | None:
 def build_per_language(
     languages: Sequence[Language], make: Callable[[str], Site]
 ) -> tuple[tuple[Language | None, Site], ...]:
-    """Return the site in each of ``languages`` with the language to print it in; the first holds the files.
+    """Return the site in each of ``languages`` paired with its language; the first has the downloads.
 
     ``make`` is called in each language with that language's address prefix. Outside the main language
     it returns only the files that contain translated text. A county with one language has one site,

@@ -1,4 +1,7 @@
-"""Decides what a list of persons may show on a given day, and masks its names."""
+"""Decides what a list of persons may show on a given day, and masks its names.
+
+A list is "on display" during its public notice period; it is "closed" when only totals may be published.
+"""
 
 from __future__ import annotations
 
@@ -36,10 +39,10 @@ def public_table(resource: Resource, obligation: Obligation | None) -> Table | N
     item, table = resource.item, resource.table
     if not item.is_private:
         return table
-    shown = item.names_during if is_on_display(obligation) else item.names_after
-    if resource.is_forgotten or shown == "totals":
+    name_mode = item.names_during if is_on_display(obligation) else item.names_after
+    if resource.is_forgotten or name_mode == "totals":
         return None
-    return table if shown == "full" else masked(table)
+    return table if name_mode == "full" else masked(table)
 
 
 @dataclass(frozen=True, slots=True)

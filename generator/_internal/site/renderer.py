@@ -1,4 +1,9 @@
-"""Renders views into page content through Jinja templates."""
+"""Renders views into page content through Jinja templates.
+
+A view is the data that one template reads. In templates, the filter ``said`` translates a term, ``anchor``
+makes a tel: link, ``spoken`` drops a row number's leading zeros, ``whole`` prevents line breaks in figures,
+and ``aside`` sets a trailing note in small type.
+"""
 
 from __future__ import annotations
 
@@ -42,7 +47,7 @@ class _PackageLoader(jinja2.FileSystemLoader):
 
 
 class Renderer:
-    """Turns views into HTML; made once per process. Every template knows ``parts`` and ``corrections``.
+    """Turns views into HTML; made once per process. ``parts`` and ``corrections`` are global macros.
 
     ``theme`` may hold ``items/<item>.html.j2`` of the county's own; ``cache`` is a folder for compiled
     templates.

@@ -41,7 +41,8 @@ class VillageData:
 
     A list that may not be shown today has no table; its totals are in ``closed``. ``receipts`` are the stored
     receipts by SHA-256, ``replies`` the published answers by path. ``prefix`` is the folder of the current
-    language ("en/"); the addresses returned here do not include it.
+    language ("en/"); the addresses returned here do not include it. ``things`` indexes the subjects, such as
+    roads, that have a page of their own. ``shown`` is the fingerprint of the pages for the publication log.
     """
 
     checked_village: CheckedVillage
@@ -58,7 +59,7 @@ class VillageData:
     prefix: str = ""
     things: Things = field(default_factory=lambda: Things((), {}))
     shown: ShownVillage | None = None
-    # The real day, where the village is judged as on another.
+    # Today's date, if the village is checked as of another date.
     today: date | None = None
 
     @property
@@ -93,9 +94,9 @@ class VillageData:
         return self.config.catalogue.versions[name][-1]
 
     def shown_items(self) -> list[DisclosureItem]:
-        """Return the items that this village discloses or owes by law.
+        """Return the items that have a page: those that this village discloses or must disclose by law.
 
-        They are sorted by category; within one, the county's featured items lead, then the most frequent.
+        They are sorted by category; within one, featured items come first, then the most frequent.
         """
         order, featured = list(self.config.settings.categories), self.config.settings.doors
         owed = {
@@ -127,8 +128,8 @@ def village_data(
 ) -> VillageData:
     """Return the data of a checked village; ``receipts`` are the stored receipts by SHA-256.
 
-    The corrections in the village's register are added to ``corrections``. Here, for everything that is
-    shown, names with an illness, with welfare or with a child are masked.
+    The corrections declared in publications.csv are added to ``corrections``. Names that appear together with
+    an illness, welfare or a child are masked here, for all pages and exports.
     """
     checked_village = masked_village(checked_village, config.root)
     resources = checked_village.package.resources
@@ -140,8 +141,10 @@ def village_data(
     items: dict[str, list[Resource]] = {}
     for resource in resources:
         items.setdefault(resource.item.name, []).append(resource)
-    projected = {r.path: public_table(r, obligations.get(r.path)) for r in resources if not r.is_held_back}
-    tables = {path: table for path, table in projected.items() if table is not None}
+    public_tables = {
+        r.path: public_table(r, obligations.get(r.path)) for r in resources if not r.is_held_back
+    }
+    tables = {path: table for path, table in public_tables.items() if table is not None}
     return VillageData(
         checked_village=checked_village,
         config=config,
@@ -150,7 +153,7 @@ def village_data(
         summaries={r.path: summarise(r) for r in resources if is_money_table(r)},
         tables=tables,
         closed={
-            r.path: totals_of_closed(r) for r in resources if r.path in projected and r.path not in tables
+            r.path: totals_of_closed(r) for r in resources if r.path in public_tables and r.path not in tables
         },
         items={name: tuple(item_resources) for name, item_resources in items.items()},
         receipts=receipts or {},
@@ -163,8 +166,8 @@ def village_data(
 def _for_readers(corrections: CorrectionHistory, package: Package, config: CountyConfig) -> CorrectionHistory:
     """Return the corrections with their names masked, and with those of the masked ``package``'s register."""
     masked = replace(corrections, entries=tuple(map(_without_names, corrections.entries)))
-    whole = with_register(masked, corrected_lines(package, config))
-    return replace(whole, entries=without_named_facts(whole.entries))
+    combined = with_register(masked, corrected_lines(package, config))
+    return replace(combined, entries=without_named_facts(combined.entries))
 
 
 def _without_names(correction: Correction) -> Correction:
@@ -180,11 +183,11 @@ def load_village(
     describe: Callable[[VillageData], ShownVillage] | None = None,
     today: date | None = None,
 ) -> VillageData:
-    """Return what pages and exports show of a village, judged as on ``as_of``.
+    """Return the data for a village's pages and exports, checked as of ``as_of``.
 
-    ``records`` are its package and what is stored of its receipts, as ``read_with_receipts`` returns them.
-    With ``describe``, which says what the pages will show, the corrections include how that is new.
-    Outside a demonstration a list shows its names only if it is on display on the real day ``today`` too.
+    ``records`` are its package and stored receipts, as ``read_with_receipts`` returns them. ``describe``
+    computes the fingerprint of the pages; with it, changes since the logged fingerprint count as corrections.
+    Outside a demo county, a list of persons shows names only if ``today`` is within its display period too.
     """
     package, stored = records
     versions, timeline = history
@@ -197,11 +200,11 @@ def load_village(
         )
         checked_village = replace(checked_village, obligations=obligations)
     loaded = village_data(checked_village, config, versions, stored, corrections)
-    shown = describe(loaded) if describe is not None else None
-    whole = with_shown(corrections, timeline.logged, checked_village, config, shown)
-    if whole.entries != corrections.entries:
-        loaded = replace(loaded, corrections=_for_readers(whole, loaded.checked_village.package, config))
-    return replace(loaded, shown=shown, today=today)
+    fingerprint = describe(loaded) if describe is not None else None
+    combined = with_shown(corrections, timeline.logged, checked_village, config, fingerprint)
+    if combined.entries != corrections.entries:
+        loaded = replace(loaded, corrections=_for_readers(combined, loaded.checked_village.package, config))
+    return replace(loaded, shown=fingerprint, today=today)
 
 
 def _closed_unless_displayed(obligation: Obligation, today: date) -> Obligation:

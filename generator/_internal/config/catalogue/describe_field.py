@@ -29,7 +29,7 @@ def is_form_comment(text: str) -> bool:
 
 
 def kind_of(field: Field) -> str:
-    """Return what kind of thing is written in a column, with its unit."""
+    """Return the name of a column's data type, with its unit."""
     kinds = {
         "string": _("文字"),
         "number": _("数字"),

@@ -85,7 +85,7 @@ class DueDate:
 
 @dataclass(frozen=True, slots=True)
 class Profile:
-    """A province's due-date rules, by cadence and by item.
+    """A province's due-date rules, by cadence (how often an item is disclosed) and by item.
 
     ``national`` holds the national rules by item; the province's rule for an item takes precedence.
     ``suggested_days`` is the county's suggestion where no rule applies.
@@ -104,7 +104,7 @@ class Profile:
         return self.items.get(item) or self.national.get(item) or self.due.get(cadence)
 
     def due_date(self, item: str, cadence: str, period: Period, kind: str) -> DueDate | None:
-        """Return when ``period`` is due from a village of ``kind``; None for standing texts."""
+        """Return when ``period`` is due from a village of ``kind``; None for permanently displayed texts."""
         rule = self.rule_for(item, cadence)
         if rule is not None and kind in rule.applies_to:
             day = self._day_of(rule, period.end)

@@ -15,7 +15,7 @@ _parser: Any = import_module("re._parser")
 _REPEATS = frozenset(("MAX_REPEAT", "MIN_REPEAT"))
 _LEAVES = frozenset(("LITERAL", "NOT_LITERAL", "IN", "ANY"))
 # Two adjacent repeats that are bounded below this count backtrack quickly enough.
-_MANY = 100
+_LONG_REPEAT = 100
 _SAMPLE_CHARS = string.printable + "中村〔〕（）、，。·—０Ａａ"
 
 
@@ -64,7 +64,7 @@ def _items(tree: Any) -> list[tuple[str, Any]]:
 
 
 def _is_quick(items: Sequence[tuple[str, Any]], alphabet: frozenset[str]) -> bool:
-    run: frozenset[str] | None = None
+    previous_repeat: frozenset[str] | None = None
     for name, argument in items:
         if name == "BRANCH":
             if not all(_is_quick(_items(branch), alphabet) for branch in argument[1]):
@@ -76,18 +76,20 @@ def _is_quick(items: Sequence[tuple[str, Any]], alphabet: frozenset[str]) -> boo
             if not _is_quick(inner, alphabet):
                 return False
         chars = _chars([(name, argument)], alphabet)
-        if name in _REPEATS and int(argument[1]) >= _MANY:
+        if name in _REPEATS and int(argument[1]) >= _LONG_REPEAT:
             inner = _items(argument[2])
             start = (
                 _chars(inner[:1], alphabet)
                 if _has_distinct_start(inner, alphabet) and len(inner) > 1
                 else chars
             )
-            if run is not None and run & start:
+            if previous_repeat is not None and previous_repeat & start:
                 return False
-            run = chars
-        elif run is not None and not run & chars and not _may_be_empty(name, argument):
-            run = None
+            previous_repeat = chars
+        elif (
+            previous_repeat is not None and not previous_repeat & chars and not _may_be_empty(name, argument)
+        ):
+            previous_repeat = None
     return True
 
 

@@ -80,7 +80,7 @@ class Catalogue:
         return None
 
     def governing(self, name: str, period: Period) -> DisclosureItem | None:
-        """Return the version of item ``name`` that a period is judged by: the one valid at its end."""
+        """Return the version of item ``name`` that applies to a period: the one valid at its end."""
         return self.version(name, period.end)
 
     def latest(self) -> tuple[DisclosureItem, ...]:
@@ -340,7 +340,10 @@ def _descriptor(name: str, kind: str, constraints: Mapping[str, Any], section: S
 
 
 def load_things(disclosure: Section, schema: TableSchema, *, is_private: bool) -> ThingRule | None:
-    """Return an item's ``things`` rule; raises SetupError if it names an unknown column."""
+    """Return an item's ``things`` rule; raises SetupError if it names an unknown column.
+
+    The rule says which rows describe a lasting subject, such as a road, that gets its own page.
+    """
     if "things" not in disclosure:
         return None
     if is_private:

@@ -13,7 +13,7 @@ from generator._internal.messages import _, translate_term
 from generator._internal.model.finding import SetupError
 
 # What an article may set: the shortest display in days or working days; the least and the most days or
-# working days between two steps; the longest term in years; the fewest and the most people or things, and
+# working days between two steps; the longest term in years; the fewest and the most people or objects, and
 # whether their number must be odd; whether a share must be exceeded and not only reached.
 NUMBERS = (
     *("display_days", "display_workdays", "days", "most_days", "most_workdays"),

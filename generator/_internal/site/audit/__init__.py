@@ -1,1 +1,1 @@
-"""Pages for supervisors: lateness, open items, suspicious corrections."""
+"""Pages for supervisors: late and missing disclosures, and suspicious corrections."""

@@ -1,4 +1,7 @@
-"""The audit pages on timeliness and on the status of each item, for a county or a township."""
+"""The audit pages on timeliness and on the status of each item, for a county or a township.
+
+A "board" is one table page of the audit site.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +22,7 @@ BOARD = "items/"
 class AuditScope:
     """The address and menu section of an audit page; ``title`` is put before its heading.
 
-    ``doors`` link to the related pages: title, address, and whether it is the current page.
+    ``doors`` are links to related pages, as (title, URL, whether it is the current page).
     """
 
     url: str
@@ -35,14 +38,14 @@ def timeliness_board(
     renderer: Renderer,
     place: AuditScope,
 ) -> Page:
-    """Return who was on time and what was late; ``names`` are those of the townships, by folder."""
+    """Return the page of on-time and late disclosures; ``names`` are the townships' names by folder."""
     content = renderer.content(
         "audit.html.j2",
         place.url,
         place=place,
         as_of=as_of,
-        rows=[_row(summary, names) for summary in villages],
-        late=[_late(summary, entry) for summary in villages for entry in summary.details.late],
+        rows=[_village_row(summary, names) for summary in villages],
+        late=[_late_row(summary, entry) for summary in villages for entry in summary.details.late],
     )
     title = _("公开时效（内部）")
     return Page(place.url, f"{place.title}{title}", title, content, section=place.section)
@@ -51,7 +54,7 @@ def timeliness_board(
 def items_board(
     villages: Sequence[VillageSummary], titles: Mapping[str, str], renderer: Renderer, place: AuditScope
 ) -> Page:
-    """Return villages by items: the newest period of each, and how it stands; ``titles`` by item's name."""
+    """Return a table of villages by items, with each newest period and its status; ``titles`` by item."""
     states = state_titles()
     items = sorted({item for summary in villages for item in summary.details.newest})
     rows = []
@@ -61,13 +64,13 @@ def items_board(
             period, state = newest.get(item, ("", ""))
             cells.append((titles.get(item, item), f"{period} {states[state]}" if state else ""))
         rows.append((summary.name, cells))
-    heads = [titles.get(item, item) for item in items]
-    content = renderer.content("audit_board.html.j2", place.url, place=place, items=heads, rows=rows)
+    column_titles = [titles.get(item, item) for item in items]
+    content = renderer.content("audit_board.html.j2", place.url, place=place, items=column_titles, rows=rows)
     title = _("各项公开情况")
     return Page(place.url, f"{place.title}{title}", title, content, section=place.section)
 
 
-def _row(summary: VillageSummary, names: Mapping[str, str]) -> dict[str, object]:
+def _village_row(summary: VillageSummary, names: Mapping[str, str]) -> dict[str, object]:
     details = summary.details
     counts = details.counts
     return {
@@ -86,6 +89,6 @@ def _row(summary: VillageSummary, names: Mapping[str, str]) -> dict[str, object]
     }
 
 
-def _late(summary: VillageSummary, entry: LateRecord) -> dict[str, str]:
+def _late_row(summary: VillageSummary, entry: LateRecord) -> dict[str, str]:
     state = _("迟 {days} 天").format(days=entry.days) if entry.posted else _("逾期未公开")
     return {"name": summary.name, "state": state, **entry._asdict()}

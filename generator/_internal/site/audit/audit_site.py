@@ -28,7 +28,7 @@ ALLOWED = "allowed/"
 class AuditPlan:
     """The audit site before rendering, so that only one page at a time has to be in memory.
 
-    ``site`` has no pages; the ``parts`` render them.
+    ``site`` has no pages; ``parts`` are the groups of pages, which render them on demand.
     """
 
     site: Site
@@ -44,10 +44,10 @@ def audit_plan(
     allowances: Sequence[AllowlistEntry] = (),
     remember: Remember = without_cache,
 ) -> AuditPlan:
-    """Return the boards; villages appear in order of folder, never of merit.
+    """Return the plan of the audit site; villages are ordered by folder and never ranked.
 
-    ``titles`` are the items' titles by name, ``allowances`` the allowlist; both come from the set-up. With
-    many villages, each township gets its own boards.
+    ``titles`` are the items' titles by name. ``allowances`` are the entries of the privacy allowlist. With
+    many villages, each township gets its own pages.
     """
     villages = villages_of(summaries)
     nav = (
@@ -60,13 +60,13 @@ def audit_plan(
     if is_paged(summaries):
         boards = tuple(township_boards(townships, villages, as_of, renderer, titles, remember))
     else:
-        make = partial(_boards, townships, villages, as_of, renderer, titles)
+        make = partial(_county_pages, townships, villages, as_of, renderer, titles)
         boards = (CachedPageGroup("boards", (as_of.isoformat(), townships), make, villages),)
     allowed = CachedPageGroup(ALLOWED, allowances, partial(_allowlist_page, allowances, renderer))
     return AuditPlan(Site(_("公开时效（内部）"), "", nav, (), is_public=False), (*boards, allowed))
 
 
-def _boards(
+def _county_pages(
     townships: Sequence[Township],
     villages: Sequence[VillageSummary],
     as_of: date,

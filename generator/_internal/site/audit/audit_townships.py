@@ -29,12 +29,12 @@ from generator._internal.site.parts.status_badges import state_titles
 from generator._internal.site.renderer import Renderer
 
 TIMELINESS = "townships/"
-# The number of longest overdue records on the front page.
+# The number of longest overdue disclosures listed on the front page.
 FIRST = 50
 # The size limit of a page, and the estimated size of each kind of row, in bytes; for phones, every cell
 # repeats its heading.
 _MAX_PAGE_BYTES = 120_000
-_ROW, _LATE, _CELL, _CORRECTION, _SUMS = 1_000, 450, 90, 900, 450
+_ROW_BYTES, _LATE_BYTES, _CELL_BYTES, _CORRECTION_BYTES, _SUMS_BYTES = 1_000, 450, 90, 900, 450
 
 
 class TownshipSums(TypedDict):
@@ -46,7 +46,7 @@ class TownshipSums(TypedDict):
     count: int
     counts: Mapping[str, int]
     newest: Mapping[str, Mapping[str, int]]
-    # The due date of each record, the index of its village, and its index among the village's late ones.
+    # Per overdue disclosure: its due date, its village's index, and its index in the village's ``late``.
     overdue: Sequence[tuple[str, int, int]]
     flags: Mapping[str, int]
     flagged: int
@@ -64,7 +64,7 @@ def township_boards(
     titles: Mapping[str, str],
     remember: Remember,
 ) -> Iterator[CachedPageGroup]:
-    """Yield the boards: the county's sums, then those of each township's villages."""
+    """Yield the groups of audit pages: the county's overviews, then the pages of each township."""
     names = township_titles(townships)
     grouped = by_township(villages)
     present = [
@@ -75,18 +75,20 @@ def township_boards(
         [totals for _folder, totals in sums], [members for _folder, members in present], names
     )
     inputs = (as_of.isoformat(), names, sums)
-    yield CachedPageGroup(TIMELINESS, (inputs, late), partial(_fronts, sums, late, names, as_of, renderer))
-    yield CachedPageGroup(BOARD, inputs, partial(_items_front, sums, names, titles, renderer))
-    yield CachedPageGroup(CORRECTIONS, inputs, partial(_corrections_front, sums, names, renderer))
+    yield CachedPageGroup(
+        TIMELINESS, (inputs, late), partial(_timeliness_overviews, sums, late, names, as_of, renderer)
+    )
+    yield CachedPageGroup(BOARD, inputs, partial(_items_overview, sums, names, titles, renderer))
+    yield CachedPageGroup(CORRECTIONS, inputs, partial(_corrections_overview, sums, names, renderer))
     for folder, members in present:
-        make = partial(_boards_of, folder, members, names, as_of, renderer, titles)
+        make = partial(_township_pages, folder, members, names, as_of, renderer, titles)
         yield CachedPageGroup(f"{TIMELINESS}{folder}/", (inputs[0], names[folder]), make, members)
     digests = [remember(f"households {folder}", members, households_digest) for folder, members in present]
     yield CachedPageGroup(HOUSEHOLDS, digests, partial(household_pages, villages, renderer))
 
 
 def township_sums(villages: Sequence[VillageSummary]) -> TownshipSums:
-    """Return a township's totals for the county's boards, and the indexes of its longest overdue records."""
+    """Return a township's totals for the overviews, and the indexes of its longest overdue disclosures."""
     counts: Counter[str] = Counter()
     newest: dict[str, Counter[str]] = {}
     all_details = [village.details for village in villages]
@@ -113,7 +115,7 @@ def township_sums(villages: Sequence[VillageSummary]) -> TownshipSums:
 def _longest_overdue(
     sums: Sequence[TownshipSums], villages: Sequence[Sequence[VillageSummary]], names: Mapping[str, str]
 ) -> list[dict[str, str]]:
-    """Return the records that are overdue longest in the whole county; ``villages`` are by township."""
+    """Return the county's longest overdue disclosures; ``villages`` are grouped by township."""
     overdue = (
         (day, township, position, number)
         for township, totals in enumerate(sums)
@@ -127,7 +129,7 @@ def _longest_overdue(
     return records
 
 
-def _boards_of(
+def _township_pages(
     folder: str,
     villages: Sequence[VillageSummary],
     names: Mapping[str, str],
@@ -141,23 +143,25 @@ def _boards_of(
     def boards(
         base: str, weight: Callable[[VillageSummary], int]
     ) -> Iterator[tuple[list[VillageSummary], AuditScope]]:
-        parts = list(parts_of(((village, weight(village)) for village in villages), _MAX_PAGE_BYTES))
-        urls = [part_url(f"{base}{folder}/", number) for number in range(1, len(parts) + 1)]
-        for part, url in zip(parts, urls, strict=True):
+        chunks = list(parts_of(((village, weight(village)) for village in villages), _MAX_PAGE_BYTES))
+        urls = [part_url(f"{base}{folder}/", number) for number in range(1, len(chunks) + 1)]
+        for chunk, url in zip(chunks, urls, strict=True):
             links = [*_related_links(folder, base)]
             links += [(str(n), other, other == url) for n, other in enumerate(urls, 1) if len(urls) > 1]
             section = "" if base == TIMELINESS else base
             yield (
-                part,
+                chunk,
                 AuditScope(url, section, _("{township}：").format(township=names[folder]), tuple(links)),
             )
 
-    for part, scope in boards(TIMELINESS, lambda village: _ROW + _LATE * len(village.details.late)):
-        yield scope.url, partial(timeliness_board, part, township_name, as_of, renderer, scope)
-    for part, scope in boards(BOARD, lambda village: _CELL * (items + 1)):
-        yield scope.url, partial(items_board, part, titles, renderer, scope)
-    for part, scope in boards(CORRECTIONS, lambda village: _CORRECTION * len(village.details.flagged)):
-        yield scope.url, partial(corrections_board, part, township_name, renderer, scope)
+    for chunk, scope in boards(
+        TIMELINESS, lambda village: _ROW_BYTES + _LATE_BYTES * len(village.details.late)
+    ):
+        yield scope.url, partial(timeliness_board, chunk, township_name, as_of, renderer, scope)
+    for chunk, scope in boards(BOARD, lambda village: _CELL_BYTES * (items + 1)):
+        yield scope.url, partial(items_board, chunk, titles, renderer, scope)
+    for chunk, scope in boards(CORRECTIONS, lambda village: _CORRECTION_BYTES * len(village.details.flagged)):
+        yield scope.url, partial(corrections_board, chunk, township_name, renderer, scope)
 
 
 def _related_links(folder: str, here: str) -> Iterator[tuple[str, str, bool]]:
@@ -165,37 +169,37 @@ def _related_links(folder: str, here: str) -> Iterator[tuple[str, str, bool]]:
     yield from ((title, f"{base}{folder}/", base == here) for base, title in boards.items())
 
 
-def _fronts(
+def _timeliness_overviews(
     sums: Sequence[Sums],
     late: Sequence[Mapping[str, str]],
     names: Mapping[str, str],
     as_of: date,
     renderer: Renderer,
 ) -> Iterator[LazyPage]:
-    """Yield the county's sums, township by township, below what is overdue longest."""
-    parts = list(parts_of(((township, _SUMS) for township in sums), _MAX_PAGE_BYTES))
-    urls = ["", *(part_url(TIMELINESS, number) for number in range(2, len(parts) + 1))]
-    links = [(_range_title(part, names), url) for part, url in zip(parts, urls, strict=True)]
+    """Yield the county's overview pages, with one row per township; the first lists the longest overdue."""
+    chunks = list(parts_of(((township, _SUMS_BYTES) for township in sums), _MAX_PAGE_BYTES))
+    urls = ["", *(part_url(TIMELINESS, number) for number in range(2, len(chunks) + 1))]
+    links = [(_range_title(chunk, names), url) for chunk, url in zip(chunks, urls, strict=True)]
     county_totals = {
         "as_of": as_of,
         "count": sum(totals["count"] for _folder, totals in sums),
         "overdue": sum(totals["counts"]["overdue"] for _folder, totals in sums),
     }
-    for part, url in zip(parts, urls, strict=True):
-        facts = county_totals | {
+    for chunk, url in zip(chunks, urls, strict=True):
+        context = county_totals | {
             "late": () if url else late,
-            "rows": [_row(folder, totals, names) for folder, totals in part],
+            "rows": [_row(folder, totals, names) for folder, totals in chunk],
             "doors": [(title, other, other == url) for title, other in links],
         }
-        yield url, partial(_front, url, facts, renderer)
+        yield url, partial(_timeliness_overview, url, context, renderer)
 
 
-def _range_title(part: Sequence[Sums], names: Mapping[str, str]) -> str:
-    return _("{first}到{last}").format(first=names[part[0][0]], last=names[part[-1][0]])
+def _range_title(chunk: Sequence[Sums], names: Mapping[str, str]) -> str:
+    return _("{first}到{last}").format(first=names[chunk[0][0]], last=names[chunk[-1][0]])
 
 
-def _front(url: str, facts: Mapping[str, object], renderer: Renderer) -> Page:
-    content = renderer.content("audit_townships.html.j2", url, **facts)
+def _timeliness_overview(url: str, context: Mapping[str, object], renderer: Renderer) -> Page:
+    content = renderer.content("audit_townships.html.j2", url, **context)
     title = _("公开时效（内部）")
     return Page(url, title, title, content, section="")
 
@@ -216,7 +220,7 @@ def _row(folder: str, totals: TownshipSums, names: Mapping[str, str]) -> dict[st
     }
 
 
-def _items_front(
+def _items_overview(
     sums: Sequence[Sums], names: Mapping[str, str], titles: Mapping[str, str], renderer: Renderer
 ) -> Iterator[LazyPage]:
     """Yield the page that counts, per item, the villages in each status, and links to the townships."""
@@ -240,7 +244,7 @@ def _items_front(
     yield BOARD, make
 
 
-def _corrections_front(
+def _corrections_overview(
     sums: Sequence[Sums], names: Mapping[str, str], renderer: Renderer
 ) -> Iterator[LazyPage]:
     """Yield the page that counts each flag in the county, and links to the townships with flags."""

@@ -1,4 +1,8 @@
-"""Flags the corrections that need an explanation, and shows supervisors the rule behind each flag."""
+"""Flags the corrections that need an explanation, and shows supervisors the rule behind each flag.
+
+``correction.shown`` is set if a page changed although its file did not. ``table.entered`` holds the rows that
+were edited directly.
+"""
 
 from __future__ import annotations
 
@@ -47,27 +51,27 @@ def flag_rules() -> dict[str, tuple[str, str]]:
 
 
 def correction_facts(village_data: VillageData) -> list[FlaggedCorrection]:
-    """Return the corrections of a village that ask for an explanation, as the audit board shows them."""
+    """Return a village's corrections that have at least one flag, as the audit site lists them."""
     times = Counter(
         correction.path for correction in village_data.corrections.entries if correction.shown is None
     )
-    facts = []
+    flagged = []
     for correction in village_data.corrections.entries:
         obligation = village_data.obligations.get(correction.path)
         flags = list(_flags(village_data, correction, obligation, times[correction.path]))
         if flags:
             view = correction_view(village_data, correction)
             source = _("；").join(filter(None, (view.source, _unpublished(correction))))
-            facts.append(
+            flagged.append(
                 FlaggedCorrection(
                     view.title, view.heading, view.reason, view.sums, view.commit, flags, source
                 )
             )
-    return facts
+    return flagged
 
 
 def _unpublished(correction: Correction) -> str:
-    """Return a note where only this build knows a correction: the publication may keep the old pages."""
+    """Return a note for a correction that is not in the publication log yet, else ""."""
     return _("生成这一页时还没有发布；是否发布了、是谁改的，以公开日志为准") if correction.is_waiting else ""
 
 
@@ -78,10 +82,18 @@ def _flags(
         yield "indirect"
         yield from ("vanished",) if correction.kind == CorrectionKind.REMOVED else ()
         return
-    line = obligation.publication if obligation is not None else None
-    if line is not None and line.posted_to is not None and correction.day > line.posted_to:
+    publication = obligation.publication if obligation is not None else None
+    if (
+        publication is not None
+        and publication.posted_to is not None
+        and correction.day > publication.posted_to
+    ):
         yield "late"
-    if line is not None and line.posted_from is not None and _adds_older(correction, line.posted_from):
+    if (
+        publication is not None
+        and publication.posted_from is not None
+        and _adds_older(correction, publication.posted_from)
+    ):
         yield "back-dated"
     if obligation is not None and _is_closed(village_data, obligation, correction.day):
         yield "closed"
@@ -111,31 +123,31 @@ def _is_closed(village_data: VillageData, obligation: Obligation, day: date) -> 
     """Return whether the next period of the same item was posted before ``day``."""
     slug = obligation.resource.slug if obligation.resource is not None else ""
     for other in village_data.checked_village.obligations:
-        line = other.publication
+        publication = other.publication
         is_next = other.item.name == obligation.item.name and other.period == obligation.period.following
         has_slug = other.resource is not None and other.resource.slug == slug
-        if is_next and has_slug and line is not None and line.posted_from is not None:
-            return line.posted_from < day
+        if is_next and has_slug and publication is not None and publication.posted_from is not None:
+            return publication.posted_from < day
     return False
 
 
 def corrections_board(
     villages: Sequence[VillageSummary], names: Mapping[str, str], renderer: Renderer, place: AuditScope
 ) -> Page:
-    """Return the board of corrections; villages appear in order of folder, never of merit.
+    """Return the audit page of flagged corrections; villages are ordered by folder and never ranked.
 
-    ``names`` are those of the townships, by folder.
+    ``names`` are the townships' names by folder.
     """
     rules = flag_rules()
     rows = [
         {
             "village": village.name,
             "township": names.get(village.township, ""),
-            **fact._asdict(),
-            "flags": [rules[flag][0] for flag in fact.flags],
+            **entry._asdict(),
+            "flags": [rules[flag][0] for flag in entry.flags],
         }
         for village in villages
-        for fact in village.details.flagged
+        for entry in village.details.flagged
     ]
     counts = flag_counts(villages)
     content = renderer.content("audit_corrections.html.j2", place.url, place=place, rules=counts, rows=rows)
@@ -150,7 +162,7 @@ def flag_counts(villages: Sequence[VillageSummary]) -> list[tuple[str, str, int]
 
 def count_flags(villages: Sequence[VillageSummary]) -> Counter[str]:
     """Return how many corrections have each flag."""
-    return Counter(flag for village in villages for fact in village.details.flagged for flag in fact.flags)
+    return Counter(flag for village in villages for entry in village.details.flagged for flag in entry.flags)
 
 
 def flag_lines(counts: Mapping[str, int]) -> list[tuple[str, str, int]]:

@@ -33,7 +33,7 @@ _SCHEMA_JSON: dict[tuple[int, tuple[str, ...]], tuple[TableSchema, str]] = {}
 
 @dataclass(frozen=True, slots=True)
 class PackageEntry:
-    """One resource of a Data Package: its properties, and the ``schema`` (JSON) of its own columns.
+    """One resource of a Data Package: its properties (``described``), and its ``schema`` as JSON.
 
     ``schema_name`` is the same for all resources with that schema.
     """
@@ -45,9 +45,10 @@ class PackageEntry:
 
 @dataclass(frozen=True, slots=True)
 class ResourceFiles:
-    """The files of one resource: ``download`` is what a reader is offered, ``digest`` its SHA-256.
+    """The downloadable files of one resource.
 
-    ``copy`` has the same rows for spreadsheets, where ``download`` is as it was committed.
+    ``download`` is the path that its page links to, ``digest`` the SHA-256 of that file. ``copy`` is the same
+    CSV with a byte order mark, for spreadsheets; None if there is no such copy.
     """
 
     files: tuple[File, ...]
@@ -58,7 +59,10 @@ class ResourceFiles:
 
 
 def publish_resource(village_data: VillageData, resource: Resource) -> ResourceFiles:
-    """Return a resource's downloads: none if held back; of a list its totals, and later its commitment."""
+    """Return a resource's downloads; none if it is held back.
+
+    A list of persons gets only its totals and, once its names are hidden, its salted hash (commitment).
+    """
     table = village_data.tables.get(resource.path)
     folder = f"{village_data.url}data/"
     name = file_name(resource.item.name, resource.stem)
@@ -74,10 +78,10 @@ def publish_resource(village_data: VillageData, resource: Resource) -> ResourceF
     elif table.is_completed:
         has_bom = content.startswith(UTF8_BOM)
         content = csv_for_spreadsheets(csv_bytes(table)) if has_bom else csv_bytes(table)
-    file = _hashed(f"{folder}{name}.csv", content)
+    file = _file_with_digest(f"{folder}{name}.csv", content)
     entry = _entry(resource.item, name, file, resource.title, table)
     readable = csv_for_spreadsheets(content)
-    copy = _hashed(f"{folder}{name}{COPY_SUFFIX}", readable) if readable != content else None
+    copy = _file_with_digest(f"{folder}{name}{COPY_SUFFIX}", readable) if readable != content else None
     return ResourceFiles((file,), (entry,), file.path, file.sha256, copy)
 
 
@@ -94,12 +98,16 @@ def download_link(
     return _("下载表格（CSV）") if is_rows else _("下载原文件"), published.download
 
 
-def _publish_list(resource: Resource, folder: str, name: str, closed: Totals | None) -> ResourceFiles:
-    file = _hashed(f"{folder}{name}.csv", totals_csv(closed or totals_of_closed(resource)))
-    entry = PackageEntry(_described(name, file, resource.title), _TOTALS_SCHEMA, "schema-list-totals")
-    if closed is None or resource.commitment is None:
+def _publish_list(resource: Resource, folder: str, name: str, closed_totals: Totals | None) -> ResourceFiles:
+    file = _file_with_digest(f"{folder}{name}.csv", totals_csv(closed_totals or totals_of_closed(resource)))
+    entry = PackageEntry(
+        _resource_properties(name, file, resource.title), _TOTALS_SCHEMA, "schema-list-totals"
+    )
+    if closed_totals is None or resource.commitment is None:
         return ResourceFiles((file,), (entry,), file.path, file.sha256)
-    commitment = _hashed(f"{folder}{name}{COMMITMENT_SUFFIX}", commitment_bytes(resource.commitment))
+    commitment = _file_with_digest(
+        f"{folder}{name}{COMMITMENT_SUFFIX}", commitment_bytes(resource.commitment)
+    )
     return ResourceFiles((file, commitment), (entry,), commitment.path, commitment.sha256)
 
 
@@ -110,11 +118,11 @@ def _publish_document(resource: Resource, folder: str, name: str) -> ResourceFil
         if part and not len(table):
             continue
         part_name = f"{name}-{number}" if part else name
-        file = _hashed(f"{folder}{part_name}.csv", csv_bytes(table))
+        file = _file_with_digest(f"{folder}{part_name}.csv", csv_bytes(table))
         title = f"{resource.title} {table.schema.title or part}".strip()
         files.append(file)
         entries.append(_entry(resource.item, part_name, file, title, table, number))
-    original = _hashed(f"{folder}{name}.yaml", resource.committed or b"")
+    original = _file_with_digest(f"{folder}{name}.yaml", resource.committed or b"")
     if original.content:
         files.append(original)
     return ResourceFiles(
@@ -122,7 +130,7 @@ def _publish_document(resource: Resource, folder: str, name: str) -> ResourceFil
     )
 
 
-def _hashed(path: str, content: bytes) -> File:
+def _file_with_digest(path: str, content: bytes) -> File:
     return File(path, content, hashlib.sha256(content).hexdigest())
 
 
@@ -137,18 +145,20 @@ def _schema_name(item: DisclosureItem, table: Table, number: int) -> str:
         for position, field in enumerate(table.schema.fields, start=1)
         if field.is_optional and field.name in table.texts
     ]
-    more = f"-with-{'-'.join(chosen)}" if chosen else ""
-    return f"schema-{item.name}{since}{f'-{number}' if number else ''}{more}".replace("_", "-")
+    suffix = f"-with-{'-'.join(chosen)}" if chosen else ""
+    return f"schema-{item.name}{since}{f'-{number}' if number else ''}{suffix}".replace("_", "-")
 
 
 def _entry(
     item: DisclosureItem, name: str, file: File, title: str, table: Table, number: int = 0
 ) -> PackageEntry:
-    schema = _schema_of(table.schema, tuple(table.texts))
-    return PackageEntry(_described(name, file, title), schema, _schema_name(item, table, number))
+    schema_json = _schema_of(table.schema, tuple(table.texts))
+    return PackageEntry(
+        _resource_properties(name, file, title), schema_json, _schema_name(item, table, number)
+    )
 
 
-def _described(name: str, file: File, title: str) -> dict[str, object]:
+def _resource_properties(name: str, file: File, title: str) -> dict[str, object]:
     return {
         "name": name,
         "title": title,
@@ -222,7 +232,7 @@ def package_file(
     schemas = (f'"{entry.schema_name}.json"' if has_schema_files else entry.schema for entry in entries)
     lines = (entry_line(entry.described, schema) for entry, schema in zip(entries, schemas, strict=True))
     text = package_text(package, lines)
-    return _hashed(f"{village_data.url}data/datapackage.json", text.encode("utf-8"))
+    return _file_with_digest(f"{village_data.url}data/datapackage.json", text.encode("utf-8"))
 
 
 def entries_of(published: Iterable[ResourceFiles]) -> list[PackageEntry]:

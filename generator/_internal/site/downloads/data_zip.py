@@ -11,16 +11,16 @@ from generator._internal.site.downloads.data_package import ResourceFiles, entri
 from generator._internal.site.village_data import VillageData
 
 NAME = "datapackage.zip"
-# The parts of a ZIP (PKWARE's APPNOTE 4.3.7, 4.3.12, 4.3.16), less their names and contents.
+# The fixed-size headers of a ZIP (PKWARE's APPNOTE 4.3.7, 4.3.12, 4.3.16).
 _LOCAL, _CENTRAL, _END = struct.Struct("<4s5H3L2H"), struct.Struct("<4s6H3L5H2L"), struct.Struct("<4s4H2LH")
 _VERSION, _UNIX = 20, 3 << 8
-# 1 January 1980: a ZIP knows no day before, and the day of a build would change the bytes.
-_DAY = 1 << 5 | 1
-_READABLE = 0o100644 << 16
+# 1 January 1980: the earliest date in a ZIP; the date of the build would change the bytes.
+_DOS_DATE = 1 << 5 | 1
+_FILE_MODE = 0o100644 << 16
 
 
 def zipped_package(village_data: VillageData, published: Mapping[str, ResourceFiles]) -> File:
-    """Return all that a village publishes as data, less every list of persons, in one ZIP.
+    """Return one ZIP of a village's published data, without the lists of persons.
 
     Each schema is a separate file: inline, the uncompressed ZIP would repeat it for every table.
     """
@@ -47,16 +47,16 @@ def uncompressed_zip(files: Iterable[tuple[str, bytes]]) -> bytes:
     reproducible. ``zipfile`` would take ten times as long, for every village of a build.
     """
     chunks: list[bytes] = []
-    listing: list[bytes] = []
+    directory_chunks: list[bytes] = []
     offset = 0
     for path, content in files:
         name, size, crc = path.encode("ascii"), len(content), zlib.crc32(content)
-        local = _LOCAL.pack(b"PK\3\4", _VERSION, 0, 0, 0, _DAY, crc, size, size, len(name), 0)
-        about = (_VERSION | _UNIX, _VERSION, 0, 0, 0, _DAY, crc, size, size, len(name), 0, 0, 0, 0)
-        listing += (_CENTRAL.pack(b"PK\1\2", *about, _READABLE, offset), name)
+        local = _LOCAL.pack(b"PK\3\4", _VERSION, 0, 0, 0, _DOS_DATE, crc, size, size, len(name), 0)
+        meta = (_VERSION | _UNIX, _VERSION, 0, 0, 0, _DOS_DATE, crc, size, size, len(name), 0, 0, 0, 0)
+        directory_chunks += (_CENTRAL.pack(b"PK\1\2", *meta, _FILE_MODE, offset), name)
         chunks += (local, name, content)
         offset += len(local) + len(name) + size
-    listed = b"".join(listing)
-    count = len(listing) // 2
-    end = _END.pack(b"PK\5\6", 0, 0, count, count, len(listed), offset, 0)
-    return b"".join((*chunks, listed, end))
+    directory = b"".join(directory_chunks)
+    count = len(directory_chunks) // 2
+    end = _END.pack(b"PK\5\6", 0, 0, count, count, len(directory), offset, 0)
+    return b"".join((*chunks, directory, end))

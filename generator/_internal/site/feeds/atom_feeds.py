@@ -51,7 +51,7 @@ def feed_url(home: str) -> str:
 def feed_files(village_data: VillageData, pages: Sequence[Page]) -> Iterator[File]:
     """Yield the village's feed and one for each item of which something was disclosed.
 
-    Feeds leave out lists of persons and held-back records. Dates are those of the register and of
+    Feeds leave out lists of persons and held-back records. Dates come from publications.csv and
     corrections, so that the same records give the same bytes on every day.
     """
     page_by_url = {page.url: page for page in pages if not page.is_passing}
@@ -65,7 +65,7 @@ def feed_files(village_data: VillageData, pages: Sequence[Page]) -> Iterator[Fil
     settings, village = village_data.config.settings, village_data.village
     absolute = f"{settings.site_url.rstrip('/')}/{village_data.url}" if settings.site_url else ""
     since = settings.disclosure_start.isoformat()
-    head = FeedHeader(
+    header = FeedHeader(
         feed_title(village.name, _("公开")),
         village.name,
         feed_id(settings, village_data.url),
@@ -73,15 +73,17 @@ def feed_files(village_data: VillageData, pages: Sequence[Page]) -> Iterator[Fil
         "",
         "",
     )
-    yield feed_file(feed_url(village_data.url), head, entries, since)
+    yield feed_file(feed_url(village_data.url), header, entries, since)
     for item in village_data.shown_items():
         url = village_data.item_url(item.name)
         item_entries = [entry for entry in entries if entry[1].startswith(url)]
         if item_entries:
-            below = f"{item.name}/"
+            relative_url = f"{item.name}/"
             title = feed_title(village.name, item.title)
-            head = FeedHeader(title, village.name, feed_id(settings, url), absolute or "../", below, below)
-            yield feed_file(feed_url(url), head, item_entries, since)
+            header = FeedHeader(
+                title, village.name, feed_id(settings, url), absolute or "../", relative_url, relative_url
+            )
+            yield feed_file(feed_url(url), header, item_entries, since)
 
 
 def newest_posted(titles: Iterable[tuple[str, Mapping[str, Any]]]) -> list[Posted]:
@@ -97,8 +99,8 @@ def county_feed(config: CountyConfig, posted: Iterable[Posted]) -> File:
         text = feed_entry(feed_id(settings, address), name, address, day, day, "")
         entries.append((day, address, text))
     base = f"{settings.site_url.rstrip('/')}/" if settings.site_url else "./"
-    head = FeedHeader(settings.title, settings.county_name, feed_id(settings, ""), base, "", "")
-    return feed_file(feed_url(""), head, entries, settings.disclosure_start.isoformat(), NEWEST_OF_COUNTY)
+    header = FeedHeader(settings.title, settings.county_name, feed_id(settings, ""), base, "", "")
+    return feed_file(feed_url(""), header, entries, settings.disclosure_start.isoformat(), NEWEST_OF_COUNTY)
 
 
 def _posted(titles: Iterable[tuple[str, Mapping[str, Any]]]) -> Iterator[Posted]:
@@ -122,13 +124,17 @@ def _entry_of(village_data: VillageData, resource: Resource, page: Page) -> tupl
     """Return when a resource was last posted, and its entry."""
     obligation = village_data.obligations.get(resource.path)
     as_of = village_data.checked_village.as_of
-    lines = (
+    publications = (
         [obligation.publication, *obligation.corrections]
         if obligation is not None and obligation.publication is not None
         else []
     )
     corrected = village_data.corrections.of(resource.path)
-    days = [line.posted_from for line in lines if line is not None and line.posted_from is not None]
+    days = [
+        publication.posted_from
+        for publication in publications
+        if publication is not None and publication.posted_from is not None
+    ]
     posted = [day for day in days if day <= as_of]
     # An unregistered record is dated to the first day of its period, which is never in the future.
     published = (posted[0] if posted else resource.period.start).isoformat()

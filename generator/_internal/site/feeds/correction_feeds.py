@@ -27,7 +27,7 @@ from generator._internal.site.village_data import VillageData
 
 # A correction's day, its id and its entry.
 Corrected: TypeAlias = tuple[str, str, str]
-# Where the county's feed stands.
+# The folder of the county's feed of corrections.
 CORRECTIONS = "corrections/"
 
 
@@ -46,7 +46,7 @@ def correction_news(village_data: VillageData) -> list[CorrectionNews]:
                 record=f"{correction.subject.name}/{correction.subject.stem}",
                 title=view.title,
                 day=correction.since.isoformat(),
-                commit=correction.commit or _identity(correction),
+                commit=correction.commit or _fallback_id(correction),
                 text=_("；").join(sentences),
             )
         )
@@ -55,7 +55,7 @@ def correction_news(village_data: VillageData) -> list[CorrectionNews]:
     return news
 
 
-def _identity(correction: Correction) -> str:
+def _fallback_id(correction: Correction) -> str:
     """Return what distinguishes the corrections of a record that have no commit."""
     change = correction.shown
     if change is not None:
@@ -70,19 +70,19 @@ def correction_feed(village_data: VillageData) -> Iterator[File]:
         return
     settings, village, url = village_data.config.settings, village_data.village, corrections_url(village_data)
     base = f"{settings.site_url.rstrip('/')}/{village_data.url}" if settings.site_url else "../"
-    below = url.removeprefix(village_data.url)
+    relative_url = url.removeprefix(village_data.url)
     title = feed_title(village.name, _("更正"))
-    head = FeedHeader(title, village.name, feed_id(settings, url), base, below, below)
+    header = FeedHeader(title, village.name, feed_id(settings, url), base, relative_url, relative_url)
     entries = [
-        _entry(village_data.config, village_data.url, "", news, below)
+        _entry(village_data.config, village_data.url, "", news, relative_url)
         for news in correction_news(village_data)
     ]
     since = settings.disclosure_start.isoformat()
-    yield feed_file(feed_url(url), head, entries, since, subtitle=_subtitle(NEWEST))
+    yield feed_file(feed_url(url), header, entries, since, subtitle=_subtitle(NEWEST))
 
 
 def newest_corrections(config: CountyConfig, summaries: Iterable[VillageSummary]) -> list[Corrected]:
-    """Return the entries of what was corrected last."""
+    """Return the feed entries of the newest corrections among ``summaries``."""
     entries = (
         _entry(config, f"{summary.slug}/", f"{summary.name} ", news, "")
         for summary in summaries
@@ -97,20 +97,22 @@ def county_correction_feed(config: CountyConfig, corrected: Iterable[Corrected])
     base = f"{settings.site_url.rstrip('/')}/" if settings.site_url else "../"
     entries = nlargest(NEWEST_OF_COUNTY, corrected)
     title = feed_title(settings.title, _("更正"))
-    head = FeedHeader(title, settings.county_name, feed_id(settings, CORRECTIONS), base, "", CORRECTIONS)
+    header = FeedHeader(title, settings.county_name, feed_id(settings, CORRECTIONS), base, "", CORRECTIONS)
     since = settings.disclosure_start.isoformat()
     subtitle = _subtitle(NEWEST_OF_COUNTY)
-    return feed_file(feed_url(CORRECTIONS), head, entries, since, NEWEST_OF_COUNTY, subtitle=subtitle)
+    return feed_file(feed_url(CORRECTIONS), header, entries, since, NEWEST_OF_COUNTY, subtitle=subtitle)
 
 
 def _subtitle(most: int) -> str:
     return _("公开以后改过的，最多 {count} 条；名单不在里面").format(count=most)
 
 
-def _entry(config: CountyConfig, home: str, owner: str, news: CorrectionNews, fallback_url: str) -> Corrected:
+def _entry(
+    config: CountyConfig, home: str, village_label: str, news: CorrectionNews, fallback_url: str
+) -> Corrected:
     """Return one correction's day, id and XML; it links to ``fallback_url`` if the record's page is gone."""
     entry_id = feed_id(config.settings, f"{home}{news.record}/{news.commit}")
-    below = news.url or (CORRECTIONS if owner else fallback_url)
-    address = f"{home}{below}" if owner else below
-    title = _("{title} 更正").format(title=f"{owner}{news.title}")
+    relative_url = news.url or (CORRECTIONS if village_label else fallback_url)
+    address = f"{home}{relative_url}" if village_label else relative_url
+    title = _("{title} 更正").format(title=f"{village_label}{news.title}")
     return news.day, entry_id, feed_entry(entry_id, title, address, news.day, news.day, news.text)

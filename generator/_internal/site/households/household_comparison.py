@@ -54,12 +54,12 @@ class ComparisonGroup:
 
 
 def size_class(households: int) -> int:
-    """Return the class of a village by its number of households, counted from 0."""
+    """Return the size class of a village: the index of its range of households in ``CLASSES``."""
     return sum(households >= start for start in CLASSES) - 1
 
 
 def class_title(size: int) -> str:
-    """Return a class in words: 300–599 户."""
+    """Return the label of a size class: 300–599 户."""
     start, following = CLASSES[size], CLASSES[size + 1 : size + 2]
     if not following:
         return _("{start} 户以上").format(start=start)
@@ -69,19 +69,19 @@ def class_title(size: int) -> str:
 
 
 def per_household(amount: Decimal, households: int) -> Decimal:
-    """Return a sum divided by the households, to the 分."""
+    """Return an amount divided by the number of households, rounded to 0.01."""
     return (amount / households).quantize(_CENT, ROUND_HALF_UP)
 
 
 def household_facts(village_data: VillageData) -> list[HouseholdFigure]:
-    """Return the sums of a village that can be compared: money by quarter, payments list by list.
+    """Return a village's comparable totals: income and expense per quarter, and payments per list.
 
-    A quarter counts only when every month of it is published; each list gives its total, never a row.
+    A quarter counts only when every month of it is published. A list of persons gives only its total.
     """
-    return [*_money(village_data), *_payments(village_data)]
+    return [*_quarterly_totals(village_data), *_list_totals(village_data)]
 
 
-def _money(village_data: VillageData) -> Iterator[HouseholdFigure]:
+def _quarterly_totals(village_data: VillageData) -> Iterator[HouseholdFigure]:
     name = main_ledger_item(village_data)
     summaries = [
         village_data.summaries[resource.path]
@@ -96,9 +96,9 @@ def _money(village_data: VillageData) -> Iterator[HouseholdFigure]:
     ]
     complete = [(quarter, group) for quarter, group in quarters if _is_complete(quarter, group)]
     for quarter, group in complete[-_MAX_PERIODS:]:
-        for account in sum_periods(group):
-            for figure, amount in ((_("收入"), account.income), (_("支出"), account.expense)):
-                yield _fact(figure, account.entity, quarter, amount)
+        for entity_totals in sum_periods(group):
+            for figure, amount in ((_("收入"), entity_totals.income), (_("支出"), entity_totals.expense)):
+                yield _household_figure(figure, entity_totals.entity, quarter, amount)
 
 
 def _is_complete(quarter: Period, group: Sequence[LedgerSummary]) -> bool:
@@ -108,7 +108,7 @@ def _is_complete(quarter: Period, group: Sequence[LedgerSummary]) -> bool:
     return is_quarterly or (len(months) == len(periods) == _MONTHS)
 
 
-def _payments(village_data: VillageData) -> Iterator[HouseholdFigure]:
+def _list_totals(village_data: VillageData) -> Iterator[HouseholdFigure]:
     lists = [
         resource
         for resource in village_data.checked_village.package.resources
@@ -120,13 +120,15 @@ def _payments(village_data: VillageData) -> Iterator[HouseholdFigure]:
     for resources in by_scheme.values():
         for resource in resources[-_MAX_PERIODS:]:
             column = resource.item.schema.name_of("amount")
-            closed = village_data.closed.get(resource.path)
-            sums = closed.sums if closed is not None else totals_of(resource.table)
+            closed_totals = village_data.closed.get(resource.path)
+            sums = closed_totals.sums if closed_totals is not None else totals_of(resource.table)
             if column is not None and column in sums:
-                yield _fact(resource.scheme or resource.item.title, "", resource.period, sums[column])
+                yield _household_figure(
+                    resource.scheme or resource.item.title, "", resource.period, sums[column]
+                )
 
 
-def _fact(figure: str, entity: str, period: Period, amount: Decimal) -> HouseholdFigure:
+def _household_figure(figure: str, entity: str, period: Period, amount: Decimal) -> HouseholdFigure:
     return HouseholdFigure(figure, entity, str(amount), period.start.isoformat(), period.title)
 
 
@@ -147,20 +149,20 @@ def households_digest(summaries: Sequence[VillageSummary]) -> str:
 
 
 def comparison_groups(summaries: Sequence[VillageSummary]) -> list[ComparisonGroup]:
-    """Return what can be compared in the county: of each figure the newest period that enough villages have.
+    """Return one group per kind of village, size class and figure.
 
-    Where no period has enough of them, the one that most have, the newest of these.
+    Each uses the newest period that at least ``LEAST`` villages have, or else the period that most have.
     """
     amounts_by_group: dict[tuple[str, int, str, str], dict[tuple[str, str], list[tuple[str, Decimal]]]] = {}
     for summary in summaries:
         if not summary.households or summary.is_closed:
             continue
         households = summary.households
-        for fact in summary.details.per_household:
-            key = (summary.kind, size_class(households), fact.figure, fact.entity)
-            amount = per_household(Decimal(fact.amount), households)
+        for total in summary.details.per_household:
+            key = (summary.kind, size_class(households), total.figure, total.entity)
+            amount = per_household(Decimal(total.amount), households)
             periods = amounts_by_group.setdefault(key, {})
-            periods.setdefault((fact.since, fact.period), []).append((summary.name, amount))
+            periods.setdefault((total.since, total.period), []).append((summary.name, amount))
     groups = []
     for (kind, size, figure, entity), periods in sorted(amounts_by_group.items()):
         enough = [period for period in sorted(periods) if len(periods[period]) >= LEAST]

@@ -26,9 +26,9 @@ from generator._internal.site.renderer import Renderer
 from generator._internal.site.village_data import VillageData
 
 HOUSEHOLDS = "households/"
-_WIDTH, _HEIGHT, _EDGE, _DOT = 320, 28, 8, 5
+_WIDTH, _HEIGHT, _MARGIN, _DOT_RADIUS = 320, 28, 8, 5
 # Above DOTS villages a histogram replaces the dots; the width of its columns, and its height.
-DOTS, _COLUMN, _TALL = 60, 4, 48
+DOTS, _COLUMN, _BAR_HEIGHT = 60, 4, 48
 # Rows per audit page, and the address of the villages without a number of households.
 _ROWS_PER_PAGE, _UNKNOWN = 500, f"{HOUSEHOLDS}unknown/"
 _KINDS = {"village": N_("村"), "community": N_("社区")}
@@ -40,15 +40,15 @@ def household_lines(village_data: VillageData) -> tuple[str, ...]:
     if not households:
         return ()
     newest: dict[tuple[str, str], HouseholdFigure] = {}
-    for fact in household_facts(village_data):
-        newest[fact.figure, fact.entity] = fact
+    for total in household_facts(village_data):
+        newest[total.figure, total.entity] = total
     return tuple(
         _("{period} {what}每户 {amount} 元").format(
-            period=fact.period,
-            what=f"{fact.entity}{fact.figure}",
-            amount=amount(per_household(Decimal(fact.amount), households)),
+            period=total.period,
+            what=f"{total.entity}{total.figure}",
+            amount=amount(per_household(Decimal(total.amount), households)),
         )
-        for fact in newest.values()
+        for total in newest.values()
     )
 
 
@@ -58,16 +58,16 @@ def households_page(summaries: Sequence[VillageSummary], renderer: Renderer) -> 
     The comparison is on the portal, so that a change in one village rebuilds no other village.
     """
     groups = comparison_groups(summaries)
-    shown = [
-        {"title": _title(group), "text": _text(group), "strip": _strip(group)}
+    group_views = [
+        {"title": _title(group), "text": _range_sentence(group), "strip": _dot_plot(group)}
         for group in groups
         if len(group.values) >= LEAST
     ]
     content = renderer.content(
         "households.html.j2",
         HOUSEHOLDS,
-        shown=shown,
-        few=len(groups) - len(shown),
+        shown=group_views,
+        few=len(groups) - len(group_views),
         least=LEAST,
         crowded=DOTS if any(is_crowded(group) for group in groups) else 0,
     )
@@ -76,17 +76,17 @@ def households_page(summaries: Sequence[VillageSummary], renderer: Renderer) -> 
 
 
 def households_board(summaries: Sequence[VillageSummary], renderer: Renderer) -> Page:
-    """Return the audit board's page, with names; villages appear in order of folder, never of merit."""
+    """Return the audit site's page, with names; villages are ordered by folder and never ranked."""
     groups = comparison_groups(summaries)
-    shown = [
-        (_title(group), _text(group), [(name, amount(value)) for name, value in group.values])
+    group_views = [
+        (_title(group), _range_sentence(group), [(name, amount(value)) for name, value in group.values])
         for group in groups
         if len(group.values) >= LEAST
     ]
     few = [(_title(group), len(group.values)) for group in groups if len(group.values) < LEAST]
     unknown = [summary.name for summary in summaries if not summary.households]
     content = renderer.content(
-        "audit_households.html.j2", HOUSEHOLDS, shown=shown, few=few, unknown=unknown, least=LEAST
+        "audit_households.html.j2", HOUSEHOLDS, shown=group_views, few=few, unknown=unknown, least=LEAST
     )
     return Page(HOUSEHOLDS, _("每户比较"), _("每户比较"), content, section=HOUSEHOLDS)
 
@@ -94,7 +94,7 @@ def households_board(summaries: Sequence[VillageSummary], renderer: Renderer) ->
 def household_pages(
     summaries: Sequence[VillageSummary], renderer: Renderer
 ) -> Iterator[tuple[str, Callable[[], Page]]]:
-    """Yield the board's pages of many villages, by address: the groups, then each with its villages."""
+    """Yield the audit pages of a large county with their URLs: an index of groups, then each group."""
     all_groups = comparison_groups(summaries)
     groups = [group for group in all_groups if len(group.values) >= LEAST]
     few = [(_title(group), len(group.values)) for group in all_groups if len(group.values) < LEAST]
@@ -103,21 +103,24 @@ def household_pages(
         (group, list(parts_of(((value, 1) for value in group.values), _ROWS_PER_PAGE))) for group in groups
     ]
     bases = [f"{HOUSEHOLDS}{number}/" for number in range(1, len(paged) + 1)]
-    shown = [(_title(group), _text(group), base) for (group, _parts), base in zip(paged, bases, strict=True)]
+    group_views = [
+        (_title(group), _range_sentence(group), base)
+        for (group, _parts), base in zip(paged, bases, strict=True)
+    ]
     missing = list(parts_of(((name, 1) for name in unknown), _ROWS_PER_PAGE))
     front = partial(
         renderer.content,
         "audit_household_groups.html.j2",
         HOUSEHOLDS,
-        shown=shown,
+        shown=group_views,
         few=few,
         unknown=(len(unknown), _UNKNOWN),
         least=LEAST,
     )
     title = _("每户比较")
     yield HOUSEHOLDS, lambda: Page(HOUSEHOLDS, title, title, front(), section=HOUSEHOLDS)
-    for (group, parts), base in zip(paged, bases, strict=True):
-        yield from _group_pages(_title(group), _text(group), parts, base, renderer)
+    for (group, chunks), base in zip(paged, bases, strict=True):
+        yield from _group_pages(_title(group), _range_sentence(group), chunks, base, renderer)
     if missing:
         named = [[(name, None) for name in part] for part in missing]
         yield from _group_pages(_("没有填户数的"), "", named, _UNKNOWN, renderer)
@@ -126,11 +129,11 @@ def household_pages(
 def _group_pages(
     title: str,
     text: str,
-    parts: Sequence[Sequence[tuple[str, Decimal | None]]],
+    chunks: Sequence[Sequence[tuple[str, Decimal | None]]],
     base: str,
     renderer: Renderer,
 ) -> Iterator[tuple[str, Callable[[], Page]]]:
-    urls = [part_url(base, number) for number in range(1, len(parts) + 1)]
+    urls = [part_url(base, number) for number in range(1, len(chunks) + 1)]
 
     def make(url: str, part: Sequence[tuple[str, Decimal | None]]) -> Page:
         values = [(name, amount(value) if value is not None else "") for name, value in part]
@@ -140,7 +143,7 @@ def _group_pages(
         )
         return Page(url, title, title, content, section=HOUSEHOLDS)
 
-    for url, part in zip(urls, parts, strict=True):
+    for url, part in zip(urls, chunks, strict=True):
         yield url, partial(make, url, part)
 
 
@@ -153,7 +156,7 @@ def _title(group: ComparisonGroup) -> str:
     )
 
 
-def _text(group: ComparisonGroup) -> str:
+def _range_sentence(group: ComparisonGroup) -> str:
     amounts = group.amounts
     return _("全县 {count} 个户数相近的{kind}：每户最少 {least} 元，中间 {middle} 元，最多 {most} 元").format(
         count=len(amounts),
@@ -164,22 +167,22 @@ def _text(group: ComparisonGroup) -> str:
     )
 
 
-def _strip(group: ComparisonGroup) -> Markup:
+def _dot_plot(group: ComparisonGroup) -> Markup:
     """Return an axis with one anonymous dot per village, or a histogram if there are many villages."""
     amounts = group.amounts
     first, span = amounts[0], amounts[-1] - amounts[0]
-    width = _WIDTH - 2 * _EDGE
-    positions = [_EDGE + (int((value - first) * width / span) if span else width // 2) for value in amounts]
+    width = _WIDTH - 2 * _MARGIN
+    positions = [_MARGIN + (int((value - first) * width / span) if span else width // 2) for value in amounts]
     if is_crowded(group):
         return _histogram(Counter(position - position % _COLUMN for position in positions))
     middle = _HEIGHT // 2
     dots = "".join(
-        f'<circle cx="{position}" cy="{middle}" r="{_DOT}" fill="currentColor" fill-opacity="0.45"/>'
+        f'<circle cx="{position}" cy="{middle}" r="{_DOT_RADIUS}" fill="currentColor" fill-opacity="0.45"/>'
         for position in positions
     )
     return Markup(  # noqa: S704 (nothing but numbers is put in)
         f'<svg viewBox="0 0 {_WIDTH} {_HEIGHT}" width="100%" height="{_HEIGHT}" aria-hidden="true">'
-        f'<line x1="{_EDGE}" y1="{middle}" x2="{_WIDTH - _EDGE}" y2="{middle}" stroke="currentColor"/>'
+        f'<line x1="{_MARGIN}" y1="{middle}" x2="{_WIDTH - _MARGIN}" y2="{middle}" stroke="currentColor"/>'
         f"{dots}</svg>"
     )
 
@@ -191,13 +194,13 @@ def is_crowded(group: ComparisonGroup) -> bool:
 
 def _histogram(counts: Mapping[int, int]) -> Markup:
     most = max(counts.values())
-    foot = _TALL - 1
+    baseline = _BAR_HEIGHT - 1
     columns = "".join(
-        f"M{position + _COLUMN // 2} {foot}v-{max(1, counts[position] * (_TALL - 2) // most)}"
+        f"M{position + _COLUMN // 2} {baseline}v-{max(1, counts[position] * (_BAR_HEIGHT - 2) // most)}"
         for position in sorted(counts)
     )
     return Markup(  # noqa: S704 (nothing but numbers)
-        f'<svg viewBox="0 0 {_WIDTH} {_TALL}" width="100%" height="{_TALL}" aria-hidden="true">'
-        f'<path d="M{_EDGE} {foot}H{_WIDTH - _EDGE}" stroke="currentColor"/>'
+        f'<svg viewBox="0 0 {_WIDTH} {_BAR_HEIGHT}" width="100%" height="{_BAR_HEIGHT}" aria-hidden="true">'
+        f'<path d="M{_MARGIN} {baseline}H{_WIDTH - _MARGIN}" stroke="currentColor"/>'
         f'<path d="{columns}" stroke="currentColor" stroke-width="{_COLUMN - 1}" opacity="0.6"/></svg>'
     )

@@ -18,7 +18,7 @@ _RIGHT_TO_LEFT = "[dir=rtl]"
 # A build trims the same style sheet twice, and the web app does so for each preview.
 @lru_cache(maxsize=8)
 def trim(css: str, page: str, other_css: str = "") -> str:
-    """Return the rules of ``css`` that can match ``page`` whatever its content, and the variables they want.
+    """Return the rules of ``css`` that can match ``page`` whatever its content, and the variables they use.
 
     Rules for plain elements stay; rules for classes stay when ``page`` has them. ``other_css`` is the
     rest of the page's style, which may use the variables too.

@@ -23,10 +23,10 @@ from generator._internal.site.village_data import load_village, read_history
 
 
 def load_site(root: Path, village: str | None, today: date | None = None) -> Site:
-    """Return the site of ``village`` (slug, code or name; None: the first), judged on the county's own day.
+    """Return the site of ``village`` (slug, code or name; None for the first village).
 
-    Without an ``as_of`` in the settings the day is that of the newest record, so that no clock is read.
-    Outside a demonstration lists show names only if the real day ``today`` is given, and allows it.
+    It is checked as of the setting ``as_of``, or else the end of its newest period, so that no clock is read.
+    Outside a demo county, lists of persons show names only if ``today`` is within their display period.
     """
     config = load_config(root)
     require_valid_checks(config.catalogue)

@@ -69,7 +69,7 @@ _PLAIN = str.maketrans("\n", " ", "`*")
 
 
 def manual_files(root: Path, settings: Settings, references: Mapping[str, str]) -> list[File]:
-    """Return the manual as a site of its own; ``root`` lends the base configuration, ``settings`` the rest.
+    """Return the manual as a site of its own, with the mkdocs.yml in ``root`` and the given ``settings``.
 
     ``references`` hold the Markdown for each ``<!-- generated: name -->``; a missing one raises KeyError.
     """
@@ -147,7 +147,9 @@ def read_chapter(name: str, references: Mapping[str, str]) -> Chapter:
 def with_references(text: str, references: Mapping[str, str]) -> str:
     """Return a chapter's Markdown with its generated parts written anew, as the repository keeps it."""
     return _GENERATED.sub(
-        lambda part: f"<!-- generated: {part[1]} -->\n\n{references[part[1]].strip()}\n\n<!-- /generated -->",
+        lambda marker: (
+            f"<!-- generated: {marker[1]} -->\n\n{references[marker[1]].strip()}\n\n<!-- /generated -->"
+        ),
         text,
     )
 

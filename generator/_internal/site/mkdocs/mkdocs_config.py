@@ -96,7 +96,7 @@ def site_address(settings: Settings) -> str:
 
 
 def county_facts(settings: Settings) -> dict[str, object]:
-    """Return the county's variables for the theme's templates."""
+    """Return the county's template variables for the theme."""
     return {
         "county": settings.county_name,
         "portal": settings.title,

@@ -36,7 +36,7 @@ def write_docs_tree(site: Site, settings: Settings, target: Path, *, root: Path)
 
 
 def document_of(site: Site, page: Page) -> str:
-    """Return the page's Markdown file: its head, and its content as one block of HTML."""
+    """Return the page's Markdown file: its front matter, and its content as one block of HTML."""
     return f"{front_matter(site, page)}\n<div>\n{page.content.translate(_FENCES)}\n</div>\n"
 
 
@@ -89,13 +89,13 @@ def document_path(url: str) -> str:
 
 
 def front_matter(site: Site, page: Page) -> str:
-    """Return the head of a page's Markdown file."""
-    head = {"title": page.title, "description": page.description or page.title}
+    """Return the YAML front matter of a page's Markdown file."""
+    metadata = {"title": page.title, "description": page.description or page.title}
     if page.section or not site.url:
-        head["section"] = page.section
+        metadata["section"] = page.section
     if page.is_passing:
-        head["robots"] = PASSING_ROBOTS
-    return f"---\n{yaml.safe_dump(head, allow_unicode=True, sort_keys=False, width=10**6)}---\n"
+        metadata["robots"] = PASSING_ROBOTS
+    return f"---\n{yaml.safe_dump(metadata, allow_unicode=True, sort_keys=False, width=10**6)}---\n"
 
 
 def document_nav(site: Site) -> list[object]:

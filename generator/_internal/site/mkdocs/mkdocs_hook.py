@@ -27,7 +27,7 @@ from generator._internal.site.mkdocs.mkdocs_export import (
 
 
 class OneVillage:
-    """The village being rendered: read once from the records, then handed to MkDocs piece by piece."""
+    """The MkDocs event handlers for one village, whose site is built once in ``on_config``."""
 
     site: Site
     contents: dict[str, str]
@@ -53,8 +53,8 @@ class OneVillage:
         for file in [file for file in files if file.src_uri.endswith(".j2")]:
             files.remove(file)
         for page in document_pages(self.site):
-            head = front_matter(self.site, page)
-            files.append(MkDocsFile.generated(config, document_path(page.url), content=head))
+            header = front_matter(self.site, page)
+            files.append(MkDocsFile.generated(config, document_path(page.url), content=header))
         names = [*config.extra_css, *map(str, config.extra_javascript), config.theme["favicon"]]
         names.append(config.extra["code_script"])
         for site_file in (*self.site.files, *linked_files(config.theme, names)):
@@ -67,8 +67,8 @@ class OneVillage:
         for slug in slugs:
             page = Page(f"{slug}/", title, title, content)
             self.contents[document_path(page.url)] = content
-            head = front_matter(self.site, page)
-            files.append(MkDocsFile.generated(config, document_path(page.url), content=head))
+            header = front_matter(self.site, page)
+            files.append(MkDocsFile.generated(config, document_path(page.url), content=header))
 
     def on_page_content(self, html: str, page: MkDocsPage, **_others: object) -> str:
         """Return the finished content, whatever Markdown made of the empty document."""

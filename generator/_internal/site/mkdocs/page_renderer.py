@@ -36,7 +36,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class PageFrame:
-    """A rendered layout: finished ``parts`` (UTF-8) with one named gap between each two."""
+    """A rendered layout: static ``parts`` (UTF-8), with one named placeholder (``gaps``) between each two."""
 
     parts: tuple[bytes, ...]
     gaps: tuple[str, ...]
@@ -44,8 +44,8 @@ class PageFrame:
     @classmethod
     def of(cls, rendered: str) -> PageFrame:
         """Return the frame of a page that was rendered with placeholders."""
-        pieces = PLACEHOLDER.split(rendered)
-        return cls.of_texts(pieces[::2], pieces[1::2])
+        segments = PLACEHOLDER.split(rendered)
+        return cls.of_texts(segments[::2], segments[1::2])
 
     @classmethod
     def of_texts(cls, texts: Iterable[str], gaps: Iterable[str]) -> PageFrame:
@@ -55,17 +55,17 @@ class PageFrame:
     def fill(self, values: Mapping[str, str]) -> bytes:
         """Return the page (UTF-8); ``values`` are finished HTML and are inserted unchanged."""
         encoded = {gap: value.encode() for gap, value in values.items()}
-        pieces = [b""] * (2 * len(self.parts) - 1)
-        pieces[::2] = self.parts
-        pieces[1::2] = [encoded[gap] for gap in self.gaps]
-        return b"".join(pieces)
+        segments = [b""] * (2 * len(self.parts) - 1)
+        segments[::2] = self.parts
+        segments[1::2] = [encoded[gap] for gap in self.gaps]
+        return b"".join(segments)
 
 
 _FIELDS = tuple(key_field.name for key_field in fields(FrameKey))
 
 
 class PageFrameCache:
-    """Stores page frames in ``folder``, one file per menu; ``setup_digest`` is the digest of the set-up."""
+    """Stores page frames in ``folder``, one file per menu; ``setup_digest`` hashes the configuration."""
 
     def __init__(self, folder: Path, setup_digest: str) -> None:
         self._folder, self._setup = folder, setup_digest
@@ -118,8 +118,8 @@ class _SiteState:
 class PageRenderer:
     """Puts pages into Material's templates; one per process.
 
-    ``cache`` is a folder for compiled templates: compiling them takes longer than printing a village. With
-    ``setup_digest``, the digest of the set-up, page frames are cached there too, and MkDocs is loaded only
+    ``cache`` is a folder for compiled templates: compiling them takes longer than rendering a village. With
+    ``setup_digest``, a hash of the configuration, page frames are cached there too, and MkDocs is loaded only
     for a frame that is not in the cache.
     """
 
@@ -181,7 +181,10 @@ class PageRenderer:
     def _language_variables(
         self, edition: Edition | None, editions: Sequence[Edition], plain: str
     ) -> Mapping[str, object]:
-        """Return the template variables of a page that exists in several languages."""
+        """Return the template variables of a page that exists in several languages.
+
+        ``plain`` is the page's URL in the main language.
+        """
         if edition is None:
             return NOTHING
         if edition.code not in self._translation_files:
@@ -227,7 +230,7 @@ class PageRenderer:
     def _render_frame(self, menu: Menu, key: FrameKey) -> PageFrame:
         heading = placeholder("heading")
         page = Page(
-            url=_stand_in_url(menu, key),
+            url=_frame_url(menu, key),
             title=heading if key.repeats_heading else placeholder("title"),
             description=placeholder("description"),
             content=placeholder("content"),
@@ -266,7 +269,7 @@ def main_language_url(page: Page, edition: Edition | None) -> str:
     return page.url.removeprefix(edition.prefix) if edition is not None else page.url
 
 
-def _stand_in_url(menu: Menu, key: FrameKey) -> str:
+def _frame_url(menu: Menu, key: FrameKey) -> str:
     if key.is_lost:
         return NOT_FOUND_PAGE
     if key.is_home:

@@ -58,7 +58,10 @@ class Menu:
 
 @dataclass(frozen=True, slots=True)
 class FrameKey:
-    """Everything that makes one page's frame differ from other frames with the same menu."""
+    """Everything that makes one page's frame differ from other frames with the same menu.
+
+    ``is_lost`` marks the 404 page, ``is_passing`` a page that names persons for a limited time.
+    """
 
     section: str | None
     is_section: bool

@@ -56,7 +56,7 @@ def content_of(theme: Theme, name: str) -> bytes:
 
 @lru_cache(maxsize=32)
 def compact(content: bytes, suffix: str) -> bytes:
-    """Return a style sheet or script of this package without its comments and indents, for slow lines."""
+    """Return a style sheet or script of this package without its comments and indents, to save bytes."""
     if suffix == ".css":
         content = re.sub(rb"/\*.*?\*/", b"", content, flags=re.DOTALL)
         return re.sub(rb"\s*([{};])\s*", rb"\1", content).strip()
@@ -84,8 +84,8 @@ def script_messages(theme: Theme) -> tuple[str, ...]:
 
 def words_file(theme: Theme, code: str) -> File:
     """Return the script with the translated messages of the current language, whose tag is ``code``."""
-    words = {
+    translations = {
         message: translation for message in script_messages(theme) if (translation := _(message)) != message
     }
-    content = f"self.cunwuWords = {json.dumps(words, ensure_ascii=False, indent=0)};\n".encode()
+    content = f"self.cunwuWords = {json.dumps(translations, ensure_ascii=False, indent=0)};\n".encode()
     return File(with_digest(f"assets/words.{code}.js", content), content)

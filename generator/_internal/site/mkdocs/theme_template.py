@@ -61,7 +61,8 @@ _MAIN = "main.html"
 class ThemeTemplate:
     """Material's template with the county's configuration and the trimmed style sheets.
 
-    ``custom_theme`` is the folder of the county's own templates.
+    ``custom_theme`` is the folder of the county's own templates, ``tongues`` the published name of the style
+    sheet for sites in several languages.
     """
 
     config: MkDocsConfig
@@ -149,11 +150,11 @@ def context_of(
         meta["section"] = section
     if page.is_passing:
         meta["robots"] = PASSING_ROBOTS
-    stand_in = SimpleNamespace(
+    page_stub = SimpleNamespace(
         url=page.url, title=page.title, content=page.content, meta=meta, canonical_url=address, toc=()
     )
     nav_items = SimpleNamespace(items=nav)
-    return {"config": config, "nav": nav_items, "page": stand_in, "base_url": base, "home_url": home_url}
+    return {"config": config, "nav": nav_items, "page": page_stub, "base_url": base, "home_url": home_url}
 
 
 def sample_site(settings: Settings) -> Site:

@@ -22,7 +22,7 @@ class Bar:
 
 @dataclass(frozen=True, slots=True)
 class BarChart:
-    """A titled list of bars; ``tone`` is "in", "out" or "plain".
+    """A titled list of bars; ``tone`` selects the style: "in" (income), "out" (expense) or "plain".
 
     ``tone`` is "pairs" if every second bar is compared with the bar before it.
     """

@@ -1,4 +1,7 @@
-"""Renders rows as HTML that shows as cards on a phone and as a table on a wide screen."""
+"""Renders rows as HTML that shows as cards on a phone and as a table on a wide screen.
+
+A "folded" row is collapsed to one line on a phone until it is tapped. The "lead" column names a row.
+"""
 
 from __future__ import annotations
 
@@ -19,20 +22,19 @@ from generator._internal.model.table import Table
 from generator._internal.site.templating.escaping import escape_html, needs_escaping
 
 # The columns that a folded row shows beside its name: the date, and an amount or a status.
-_LINE_ROLES = {"date": "line day", "income": "line in", "expense": "line out", "balance": "line left"}
-_SUMS = ("amount", "closing", "votes", "count")
-_STATES = ("post", "outcome", "stage", "category")
+_SUMMARY_CLASSES = {"date": "line day", "income": "line in", "expense": "line out", "balance": "line left"}
+_AMOUNT_ROLES = ("amount", "closing", "votes", "count")
+_STATUS_ROLES = ("post", "outcome", "stage", "category")
 # A row is folded only if that hides at least this many columns.
-_WORTH_FOLDING = 3
+_MIN_HIDDEN_COLUMNS = 3
 _LEADING_ROLES = ("lead", "person", "candidate", "stage", "round", "body", "series")
 
 
 @dataclass(frozen=True, slots=True)
 class TableLayout:
-    """How the rows of one schema are set: the order of columns and the HTML around their cells.
+    """The order of one schema's columns, and the HTML around their cells.
 
-    ``opens`` appears before each cell, after what opens the row. On a phone a folded row is one line
-    until it is tapped.
+    ``head`` is the HTML of the header cells. ``opens`` has, for each column, the HTML that precedes its cell.
     """
 
     fields: tuple[Field, ...]
@@ -41,7 +43,7 @@ class TableLayout:
 
     @property
     def is_folded(self) -> bool:
-        """Return whether the cell that names a row opens it, and so can hold no link."""
+        """Return whether rows are collapsed; the first cell is then the toggle, and cannot hold a link."""
         return "<summary>" in self.opens[0]
 
     @classmethod
@@ -51,17 +53,17 @@ class TableLayout:
         Where rows are ``folded`` and have enough columns, a phone shows a line of each: name, day and sum.
         """
         visible = [field for field in schema.fields if field.name not in hidden]
-        lead = next((f for role in _LEADING_ROLES for f in visible if f.role == role), visible[0])
-        fields = (lead, *(field for field in visible if field is not lead))
+        name_field = next((f for role in _LEADING_ROLES for f in visible if f.role == role), visible[0])
+        fields = (name_field, *(field for field in visible if field is not name_field))
         head = "".join(f'<th scope="col"{_classes(field)}>{escape(heading(field))}</th>' for field in fields)
-        line = _summary_columns(fields[1:]) if folded else {}
-        if len(fields) - 1 - len(line) < _WORTH_FOLDING:
-            line = {}
+        summary = _summary_columns(fields[1:]) if folded else {}
+        if len(fields) - 1 - len(summary) < _MIN_HIDDEN_COLUMNS:
+            summary = {}
         labels = [
-            f'</td><td{_classes(field, line.get(field.name, ""))} data-label="{escape(heading(field))}">'
+            f'</td><td{_classes(field, summary.get(field.name, ""))} data-label="{escape(heading(field))}">'
             for field in fields[1:]
         ]
-        if not line:
+        if not summary:
             return cls(fields, head, ('<td class="lead">', *labels))
         labels[0] = f"</summary></details>{labels[0]}"
         return cls(fields, head, ('<td class="lead"><details><summary>', *labels))
@@ -95,35 +97,37 @@ def _summary_columns(fields: Sequence[Field]) -> dict[str, str]:
     if "closing" in by_role:
         # The closing balance is more useful than income and expense, which are often zero.
         by_role = {role: name for role, name in by_role.items() if role not in ("income", "expense")}
-    line = {by_role[role]: classes for role, classes in _LINE_ROLES.items() if role in by_role}
+    summary = {by_role[role]: classes for role, classes in _SUMMARY_CLASSES.items() if role in by_role}
     if "income" in by_role:
-        return line
-    sums = [field.name for field in fields if field.is_numeric and field.unit == "元"]
-    named = (by_role[role] for role in (*_SUMS, *_STATES) if role in by_role)
+        return summary
+    money_columns = [field.name for field in fields if field.is_numeric and field.unit == "元"]
+    named = (by_role[role] for role in (*_AMOUNT_ROLES, *_STATUS_ROLES) if role in by_role)
     # Without an amount or a status, the last money column shows the progress: 已完成.
-    rest = next(named, sums[-1] if sums else None)
-    if rest is not None:
-        line[rest] = _LINE_ROLES["balance"] if rest == by_role.get("closing") else "line"
+    main_column = next(named, money_columns[-1] if money_columns else None)
+    if main_column is not None:
+        summary[main_column] = (
+            _SUMMARY_CLASSES["balance"] if main_column == by_role.get("closing") else "line"
+        )
     if "date" not in by_role:
         kinds = ("group",) if "balance" in by_role else ("group", "category", "entity")
-        kind = next((by_role[role] for role in kinds if by_role.get(role, rest) != rest), None)
-        line |= {kind: _LINE_ROLES["date"]} if kind is not None else {}
-    return line
+        kind = next((by_role[role] for role in kinds if by_role.get(role, main_column) != main_column), None)
+        summary |= {kind: _SUMMARY_CLASSES["date"]} if kind is not None else {}
+    return summary
 
 
-def _classes(field: Field, further: str = "") -> str:
-    """Return the class attribute of a column's cells, with ``further`` classes."""
-    classes = " ".join(name for name in (_kind_of(field), further) if name)
+def _classes(field: Field, extra_classes: str = "") -> str:
+    """Return the class attribute of a column's cells, with ``extra_classes``."""
+    classes = " ".join(name for name in (_css_class(field), extra_classes) if name)
     return f' class="{classes}"' if classes else ""
 
 
-def _kind_of(field: Field) -> str:
+def _css_class(field: Field) -> str:
     if field.is_numeric:
         # Quantity and rate are secondary; the amount keeps a line of its own.
         return "num rate" if field.role in ("quantity", "standard") else "num"
     if field.role == ROLE:
         return "papers"
-    # Dates, codes and words from a list are read in one piece.
+    # Dates, codes and words from a list must not wrap.
     is_short = field.type == "date" or field.role in ("voucher", "number") or "enum" in field.constraints
     return "short" if is_short else ""
 
@@ -137,10 +141,10 @@ def rows_html(
     drawn: Mapping[str, Sequence[str]] | None = None,
     keys: Sequence[str] = (),
 ) -> Markup:
-    """Return the whole table; an empty table says so.
+    """Return the whole table as HTML, laid out by ``form``; an empty table says so.
 
-    ``total`` is the column and the word that mark a total row; ``drawn`` are columns whose cells are finished
-    HTML; ``keys`` give the rows their anchors.
+    ``total`` is the column and the word that mark a total row. ``drawn`` maps column names to cells that are
+    already HTML. ``keys`` give the rows their anchors.
     """
     caption = caption or ngettext("共 {count} 条，全部列出", len(table)).format(count=len(table))
     drawn = drawn or {}
@@ -150,20 +154,22 @@ def rows_html(
         else format_column(field, table.column(field.name), table.texts.get(field.name, ()))
         for field in form.fields
     ]
-    pieces: list[str | Sequence[str]] = list(_openings(table, total, keys))
+    fragments: list[str | Sequence[str]] = list(_row_start_tags(table, total, keys))
     for opening, column in zip(form.opens, columns, strict=True):
-        pieces += (opening, column)
-    rows = _interleave((*pieces, "</td></tr>\n"), len(table))
+        fragments += (opening, column)
+    rows = _interleave((*fragments, "</td></tr>\n"), len(table))
     if not len(table):
         nothing = escape(_("没有记录"))
         rows = [f'<tr><td class="lead" colspan="{len(form.fields)}">{nothing}</td></tr>\n']
     head = f"<caption>{escape_html(caption)}</caption><thead><tr>{form.head}</tr></thead>"
-    whole = "".join((f'<table class="rows">{head}<tbody>\n', *rows, "</tbody></table>"))
-    return Markup(whole)  # noqa: S704 (every cell is escaped where its column is drawn)
+    html = "".join((f'<table class="rows">{head}<tbody>\n', *rows, "</tbody></table>"))
+    return Markup(html)  # noqa: S704 (every cell is escaped when its column is formatted)
 
 
-def _openings(table: Table, total: tuple[str, str], keys: Sequence[str]) -> Iterator[str | Sequence[str]]:
-    """Yield the pieces of the rows' opening tags; a total row gets the class "sum"."""
+def _row_start_tags(
+    table: Table, total: tuple[str, str], keys: Sequence[str]
+) -> Iterator[str | Sequence[str]]:
+    """Yield the fragments of the rows' opening tags; a total row gets the class "sum"."""
     label, word = total
     tag, end = ('<tr id="n', '">') if keys else ("<tr", ">")
     yield tag
@@ -176,15 +182,15 @@ def _openings(table: Table, total: tuple[str, str], keys: Sequence[str]) -> Iter
         yield end
 
 
-def _interleave(pieces: Sequence[str | Sequence[str]], count: int) -> list[str]:
-    """Return the pieces of ``count`` rows in order; a piece is one text for all rows, or one per row.
+def _interleave(fragments: Sequence[str | Sequence[str]], count: int) -> list[str]:
+    """Return the fragments of ``count`` rows in order; each is one text for all rows, or one per row.
 
     The list is filled column by column, so that the caller joins the whole table once.
     """
-    width = len(pieces)
+    width = len(fragments)
     interleaved = [""] * (width * count)
-    for position, piece in enumerate(pieces):
-        interleaved[position::width] = [piece] * count if isinstance(piece, str) else piece
+    for position, fragment in enumerate(fragments):
+        interleaved[position::width] = [fragment] * count if isinstance(fragment, str) else fragment
     return interleaved
 
 
@@ -207,10 +213,10 @@ def format_column(field: Field, values: Sequence[Any], texts: Sequence[str] = ()
         if field.type == "integer" and not field.unit:
             return ["" if value is None else str(value) for value in values]
         decimals = places_of(field)
-        if texts and (written := _format_from_texts(values, texts, decimals)) is not None:
-            return written
-        form = ",f" if decimals is None else f",.{decimals}f"
-        return ["" if value is None else format(value, form) for value in values]
+        if texts and (from_texts := _format_from_texts(values, texts, decimals)) is not None:
+            return from_texts
+        format_spec = ",f" if decimals is None else f",.{decimals}f"
+        return ["" if value is None else format(value, format_spec) for value in values]
     is_enum = "enum" in field.constraints
     if field.type == "string" and not is_enum:
         cells = ["" if value is None else value for value in values]

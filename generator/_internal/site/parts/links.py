@@ -9,7 +9,7 @@ from generator._internal.site.parts.status_badges import Badge
 
 @dataclass(frozen=True, slots=True)
 class ListLink:
-    """One line of a list: where it leads, a note below it, a state beside it."""
+    """One link in a list, with a note below it and a status badge (``chip``) beside it."""
 
     title: str
     note: str

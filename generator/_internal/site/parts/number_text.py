@@ -33,7 +33,7 @@ def join_sentences(first: str, second: str) -> str:
 
 
 def rounded_amount(value: Decimal, unit: str = YUAN) -> str:
-    """Return a number as one says it: 12.3 万元 from ten thousand up, else to the unit's own places.
+    """Return a number in everyday form: 12.3 万元 from ten thousand up, else unrounded.
 
     Rounding is the same in every language: in a language without 万, 12.3 万元 is ¥123,000.
     """

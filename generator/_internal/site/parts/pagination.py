@@ -27,21 +27,21 @@ def is_paged(summaries: Sequence[VillageSummary]) -> bool:
 
 
 def parts_of(entries: Iterable[tuple[T, int]], most: int) -> Iterator[list[T]]:
-    """Yield weighted entries in parts that weigh at most ``most``; a heavier entry gets its own part."""
-    part: list[T] = []
+    """Yield (entry, weight) pairs as chunks that weigh at most ``most``; a heavier entry stands alone."""
+    chunk: list[T] = []
     size = 0
     for entry, weight in entries:
-        if part and size + weight > most:
-            yield part
-            part, size = [], 0
-        part.append(entry)
+        if chunk and size + weight > most:
+            yield chunk
+            chunk, size = [], 0
+        chunk.append(entry)
         size += weight
-    if part:
-        yield part
+    if chunk:
+        yield chunk
 
 
 def part_url(base: str, number: int) -> str:
-    """Return the address of a part, counted from 1: the first one is at ``base`` itself."""
+    """Return the URL of page ``number`` of a paginated list; page 1 is at ``base`` itself."""
     return base if number == 1 else f"{base}{number}/"
 
 

@@ -44,7 +44,7 @@ def spelling(name: str) -> str:
 
 
 def typed(name: str) -> str:
-    """Return what a reader types for ``name``: all of its usual reading, and the first letters of it."""
+    """Return the search keys of ``name``: its usual pinyin and its initials, "qingshicun qsc"."""
     usual = [_readings_or_itself(character)[0] for character in name if not character.isspace()]
     return f"{''.join(usual)} {''.join(syllable[0] for syllable in usual)}"
 

@@ -6,11 +6,11 @@ from markupsafe import Markup, escape
 
 
 def qr_svg(address: str, title: str) -> Markup:
-    """Return the QR code of ``address`` as SVG, black on white with the quiet border that readers want.
+    """Return the QR code of ``address`` as SVG, black on white with the quiet zone that scanners need.
 
     Level M repairs 15 % of the code: what rain and drawing pins do to a sheet on a wall.
     """
-    # Only pages with a code pay for segno: drawing takes 3.8 ms, printing a whole page 1 ms.
+    # Only pages with a code pay for segno: drawing takes 3.8 ms, rendering a whole page 1 ms.
     import segno
 
     code = segno.make(address, error="m", micro=False)

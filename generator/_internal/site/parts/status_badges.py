@@ -24,9 +24,9 @@ class Tone(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Badge:
-    """A state on a coloured ground.
+    """A status label with a background colour.
 
-    ``due`` is the day that a script may count to; the words do not change from one day to the next.
+    ``due`` is the date to which the page's script may count days; ``text`` does not depend on today's date.
     """
 
     text: str

@@ -46,14 +46,14 @@ _NOT_COLUMNS = (
     "schemes",
 )
 # Further such keys, in a rule that names another item.
-_OF_THE_OTHER = ("item", "to", "other", "total")
+_OTHER_ITEM_KEYS = ("item", "to", "other", "total")
 
 
 def dictionary_pages(config: CountyConfig, renderer: Renderer) -> Iterator[Page]:
-    """Yield the front of the dictionary, and a page for each item and for the register."""
+    """Yield the dictionary's index, and a page for each item and for the register (publications.csv)."""
     items = config.catalogue.latest()
-    yield _front(config, items, renderer)
-    yield from (_item(config, item, renderer) for item in (*items, config.catalogue.register))
+    yield _index_page(config, items, renderer)
+    yield from (_item_page(config, item, renderer) for item in (*items, config.catalogue.register))
 
 
 def dictionary_files(config: CountyConfig) -> Iterator[File]:
@@ -63,7 +63,7 @@ def dictionary_files(config: CountyConfig) -> Iterator[File]:
         yield File(f"{DICTIONARY}{item.name}.json", f"{descriptor}\n".encode())
 
 
-def _front(config: CountyConfig, items: Sequence[DisclosureItem], renderer: Renderer) -> Page:
+def _index_page(config: CountyConfig, items: Sequence[DisclosureItem], renderer: Renderer) -> Page:
     groups = config.item_groups((*items, config.catalogue.register))
     content = renderer.content(
         "dictionary.html.j2", DICTIONARY, categories=groups, door=codes_link(config.codes)
@@ -71,7 +71,7 @@ def _front(config: CountyConfig, items: Sequence[DisclosureItem], renderer: Rend
     return Page(DICTIONARY, _("数据字典"), _("公开项目和各列的说明"), content, section=DICTIONARY)
 
 
-def _item(config: CountyConfig, item: DisclosureItem, renderer: Renderer) -> Page:
+def _item_page(config: CountyConfig, item: DisclosureItem, renderer: Renderer) -> Page:
     url = f"{DICTIONARY}{item.name}/"
     keys = dict.fromkeys(key for keys in item.basis.values() for key in keys)
     articles = [config.law.articles[key] for key in keys]
@@ -133,7 +133,7 @@ def _rows(schema: TableSchema) -> Iterator[dict[str, str]]:
 
 
 def privacy_lines(item: DisclosureItem) -> Iterator[tuple[str, str]]:
-    """Yield name and value of each fact about ``item`` and persons."""
+    """Yield (label, text) pairs that describe how ``item`` treats personal data."""
     if not item.is_private:
         yield _("是否列受益人"), _("不列")
     else:
@@ -156,7 +156,7 @@ def privacy_lines(item: DisclosureItem) -> Iterator[tuple[str, str]]:
 
 
 def check_descriptions(item: DisclosureItem, statutes: Statutes) -> Iterator[str]:
-    """Yield each check of ``item`` once: what it asks, of which columns, by which articles."""
+    """Yield one line per check of ``item``: its title, its columns and the articles that it cites."""
     for name, options in item.written_checks.items():
         # Rules as written: their columns are listed in the schema's order.
         title, rules = _(CHECK_BY_NAME[name].title), written_rules(options)
@@ -176,15 +176,15 @@ def _detail(rule: Mapping[str, Any], statutes: Statutes) -> str:
             isinstance(value, dict)
             or key in _NOT_COLUMNS
             or key.startswith("other_")
-            or ("item" in rule and key in _OF_THE_OTHER)
+            or ("item" in rule and key in _OTHER_ITEM_KEYS)
         ):
             continue
         columns.update(dict.fromkeys(value if isinstance(value, list) else [value]))
     keys = dict.fromkeys(key for keys in rule.get("articles", {}).values() for key in keys)
     sources = [statutes.articles[key].citation for key in keys] or [rule.get("basis", "")]
-    shown = _("、").join(map(translate_term, columns))
+    column_names = _("、").join(map(translate_term, columns))
     basis = _("、").join(dict.fromkeys(translate_term(source) for source in sources if source))
-    return _("{columns}（{basis}）").format(columns=shown, basis=basis) if basis else shown
+    return _("{columns}（{basis}）").format(columns=column_names, basis=basis) if basis else column_names
 
 
 def cited_by(item: DisclosureItem, name: str) -> tuple[str, ...]:

@@ -13,8 +13,8 @@ from generator._internal.model.item import DisclosureItem, Field, TableSchema
 from generator._internal.model.site import Page
 from generator._internal.site.renderer import Renderer
 
-_EXAMPLES = {"month": "2026-03", "quarter": "2026Q1", "half": "2026H1", "year": "2026", None: "2026-03-15"}
-_ENDS = {
+_PERIODS = {"month": "2026-03", "quarter": "2026Q1", "half": "2026H1", "year": "2026", None: "2026-03-15"}
+_DEADLINE_MESSAGES = {
     "monthly": N_("每月一次，月底以后 {days} {unit}内公开"),
     "quarterly": N_("每季度一次，季末以后 {days} {unit}内公开"),
     "half_yearly": N_("每半年一次，半年末以后 {days} {unit}内公开"),
@@ -35,7 +35,7 @@ def guide_page(
 
     ``kinds`` are the titles of those who disclose: village, community and so on.
     """
-    # Guides change only with the set-up, so most builds need not load the importer.
+    # Guides change only with the configuration, so most builds need not load the importer.
     from generator._internal.importer.excel_output.example_rows import example_rows
 
     title = _("{item}填报指南").format(item=item.title)
@@ -49,7 +49,7 @@ def guide_page(
         "question": translate_term(item.question),
         "item_title": translate_term(item.title),
         "item_url": f"dictionary/{item.name}/",
-        "when": list(_when(config, item, kinds)),
+        "when": list(_deadline_lines(config, item, kinds)),
         "tables": tables,
         "names": [translate_term(field.name) for field in item.schema.filled_in],
         "examples": []
@@ -63,12 +63,12 @@ def guide_page(
     return Page(url, title, _("怎样填、什么时候填、常见的错误"), content, section=section)
 
 
-def _when(config: CountyConfig, item: DisclosureItem, kinds: Mapping[str, str]) -> Iterator[str]:
+def _deadline_lines(config: CountyConfig, item: DisclosureItem, kinds: Mapping[str, str]) -> Iterator[str]:
     """Yield when an item is due: by statute, or as a suggestion."""
     if item.cadence == "standing":
         yield _("长期公开：有变化时更新，没有规定的日子")
         return
-    text = _(_ENDS[item.cadence])
+    text = _(_DEADLINE_MESSAGES[item.cadence])
     rule = config.profile.rule_for(item.name, item.cadence)
     if rule is not None:
         yield _("{text}（{basis}）").format(
@@ -107,7 +107,7 @@ def _example_cells(row: dict[str, str], schema: TableSchema) -> list[dict[str, s
 
 def _steps(item: DisclosureItem) -> Iterator[tuple[str, str]]:
     """Yield what to do in order, each with the command that does it ("" for none)."""
-    period = _EXAMPLES[item.period_kind]
+    period = _PERIODS[item.period_kind]
     if item.is_document:
         yield (
             _("取空白文书（村名、日期换成自己的）："),

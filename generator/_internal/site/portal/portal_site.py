@@ -87,7 +87,7 @@ def portal_site(
     downloads: Downloads = NO_DOWNLOADS,
     readings: Mapping[str, Page] = MappingProxyType({}),
 ) -> Site:
-    """Return the portal, all of it, in one language; ``titles`` are the villages' own lists, by address."""
+    """Return the whole portal in one language; ``titles`` are the villages' lists of page titles, by slug."""
     site, page_groups = portal_plan(config, townships, summaries, renderer, titles.get, downloads, readings)
     outputs = [output for page_group in page_groups for output in page_group.make()]
     pages = tuple(output[1]() for output in outputs if not isinstance(output, File))
@@ -105,7 +105,7 @@ def portal_plan(
     remember: Remember = without_cache,
     main: TitlesOf | None = None,
 ) -> tuple[Site, tuple[CachedPageGroup, ...]]:
-    """Return the portal without pages, with empty feeds, and the parts that make all of it.
+    """Return the portal without pages and with empty feeds, and the page groups that render its content.
 
     ``summaries`` cover all villages and offices, in order of folder. ``titles`` returns a village's list of
     titles (``titles_file``). ``main`` is given outside the main language and returns the main language's
@@ -140,7 +140,7 @@ def portal_plan(
     site = Site(translate_term(config.settings.title), "", nav, ())
     if main is not None:
         return site, tuple(page_groups)
-    feeds = _feed_parts(config, by_township(summaries), titles, remember)
+    feeds = _feed_groups(config, by_township(summaries), titles, remember)
     page_groups += [CachedPageGroup("files", "", partial(_static_files, config)), *feeds]
     return replace(site, files=tuple(File(feed.name, b"") for feed in feeds)), tuple(page_groups)
 
@@ -171,17 +171,18 @@ def portal_plans(
             config, townships, summaries, localised, titles(prefix), downloads, readings, remembered, main
         )
         page_groups.append(
-            tuple(_prefixed_part(page_group, prefix) for page_group in planned) if prefix else planned
+            tuple(_prefixed_group(page_group, prefix) for page_group in planned) if prefix else planned
         )
         return site
 
     sites = build_per_language(config.languages, plan)
     return tuple(
-        (language, site, site_parts) for (language, site), site_parts in zip(sites, page_groups, strict=True)
+        (language, site, site_groups)
+        for (language, site), site_groups in zip(sites, page_groups, strict=True)
     )
 
 
-def _prefixed_part(page_group: CachedPageGroup, prefix: str) -> CachedPageGroup:
+def _prefixed_group(page_group: CachedPageGroup, prefix: str) -> CachedPageGroup:
     """Return ``page_group`` with a language's ``prefix`` before its name and all its paths."""
 
     def make() -> Iterator[LazyPage | File]:
@@ -251,7 +252,7 @@ def _static_files(config: CountyConfig) -> tuple[File, ...]:
     return (*dictionary_files(config), *how_pictures())
 
 
-def _feed_parts(
+def _feed_groups(
     config: CountyConfig,
     grouped: Mapping[str, Sequence[VillageSummary]],
     titles: TitlesOf,
@@ -344,7 +345,7 @@ def _home(
 
 
 def about_code_page(settings: Settings, renderer: Renderer) -> Page:
-    """Return the page; without an address on the web it shows no code."""
+    """Return the page that explains QR codes; without a ``site_url`` it shows no code."""
     site = f"{settings.site_url.rstrip('/')}/" if settings.site_url else ""
     content = renderer.content(
         "about_code.html.j2",
@@ -358,14 +359,14 @@ def about_code_page(settings: Settings, renderer: Renderer) -> Page:
 
 
 def offline_page(renderer: Renderer) -> Page:
-    """Return the page that stands in for one that is not on the phone."""
+    """Return the page that is displayed offline in place of a page that is not cached."""
     content = renderer.content("offline.html.j2", OFFLINE)
     return Page(OFFLINE, _("没有网络时怎么看"), _("打开过的页，没有网络也能看"), content, section="")
 
 
 @dataclass(frozen=True, slots=True)
 class TownshipLink:
-    """One township: how many villages it has and what is typed for its name.
+    """A link to a township, with its number of villages and its pinyin search keys (``typed``).
 
     ``villages`` are listed here only where the township has no page that lists them.
     """

@@ -20,7 +20,7 @@ from generator._internal.site.renderer import Renderer
 from generator._internal.site.search.village_names import NamesPart, names_digest, names_files, names_index
 from generator._internal.site.search.village_search import by_letter, compact, search_url, search_words
 
-# Returns the list of titles that the site at an address holds (``titles_file``); None where it has none.
+# Takes a village's slug and returns its list of page titles (``titles_file``), or None.
 TitlesOf: TypeAlias = Callable[[str], Mapping[str, Any] | None]
 VILLAGES = "villages.json"
 
@@ -52,7 +52,7 @@ def county_search_page(
         url,
         label=description,
         how=_("村名可以打汉字，也可以打拼音或者拼音首字母，例如 qsc；也可以打要找的事，例如 道路硬化。"),
-        words=search_words() | (_more_words() if names else {}),
+        words=search_words() | (_paged_messages() if names else {}),
         meant=config.everyday_words,
         townships=[
             (township.folder, titles[township.folder])
@@ -67,7 +67,7 @@ def county_search_page(
     return Page(url, _("搜索"), description, content, section=url)
 
 
-def _more_words() -> dict[str, str]:
+def _paged_messages() -> dict[str, str]:
     """Return the script's additional messages for a county whose index is loaded in parts."""
     return {
         "common": _("「{query}」很多村名里都有，请再打一个字。"),
@@ -82,7 +82,7 @@ def search_parts(
     main: TitlesOf | None = None,
     remember: Remember = without_cache,
 ) -> Iterator[CachedPageGroup]:
-    """Yield the list of all villages, and for each township a file of its villages' ``titles``.
+    """Yield the search files as cached groups: all villages, and per township its villages' ``titles``.
 
     The list gives each township file's compressed size in kB, so that a phone can show it before loading.
     With many villages the names are in files by letter instead. In another language each title is paired with

@@ -17,10 +17,10 @@ from generator._internal.site.parts.html_tables import format_cell, format_colum
 from generator._internal.site.parts.number_text import YUAN, day
 from generator._internal.site.village.period.article_jumps import is_rule_book
 
-# Where a line stands: nowhere in particular, or in the n-th table row, article or step of the page.
+# The kinds of anchor of a line: none, or the n-th table row, article or step of the page.
 PLAIN, ROW, ARTICLE, STEP = "", "r", "a", "s"
 CELL = "\t"  # no blank between cells: two numbers side by side would look like one long one
-Group = tuple[str, int, list[str]]
+Group = tuple[str, int, list[str]]  # kind of anchor, index of the first line, lines
 
 _SENTENCE_START, _SENTENCE_END = '<p class="say">', "</p>"
 _TAG = re.compile(r"<[^>]*>")
@@ -28,7 +28,7 @@ _OFFICIALS = ("candidate", "member")
 _OFFICIAL_HEADING = re.compile("(?:候选|当选|法定代表|负责|联系)人$|书记$|主任$|[组站所]长$")
 _ROLE_ORDER = ("date", "lead", "income", "expense", "amount")
 _UNINDEXED_ROLES = ("balance", "receipts")
-_SHOWN_NAMES = ("", "public")
+_UNMASKED_PRIVACIES = ("", "public")
 _ORDINAL = "[0-9]"
 _COLUMNS: dict[int, tuple[TableSchema, tuple[Field, ...]]] = {}
 
@@ -36,7 +36,7 @@ _COLUMNS: dict[int, tuple[TableSchema, tuple[Field, ...]]] = {}
 def lists_persons(schema: TableSchema) -> bool:
     """Return whether the rows of a table are about persons who are no officials, be they named or coded."""
     return any(
-        field.role == "person" or field.privacy not in _SHOWN_NAMES or is_person_heading(field.name)
+        field.role == "person" or field.privacy not in _UNMASKED_PRIVACIES or is_person_heading(field.name)
         for field in schema.fields
     )
 
@@ -60,10 +60,10 @@ def _sentence_html(content: str) -> Iterator[str]:
 
 
 def document_texts(resource: Resource) -> Iterator[Group]:
-    """Yield what a document says outside tables: its text, its facts, its articles and steps."""
+    """Yield what a document says outside tables: its text, its header fields, its articles and steps."""
     if not resource.item.is_document or not len(resource.table):
         return
-    yield PLAIN, 0, list(_head_lines(resource.table))
+    yield PLAIN, 0, list(_header_lines(resource.table))
     articles = steps = 0
     for table in resource.parts.values():
         if not len(table):
@@ -146,12 +146,12 @@ def _is_steps(schema: TableSchema) -> bool:
 
 
 def _article_lines(table: Table) -> Iterator[str]:
-    number, lead_column, text = (table.schema.name_of(role) for role in ("number", "lead", "text"))
+    number, title_column, text = (table.schema.name_of(role) for role in ("number", "lead", "text"))
     for record in table.records():
         article_number = record[number or ""]
-        parts = [_("第 {number} 条").format(number=article_number) if article_number is not None else ""]
-        parts += [str(record[lead_column] or "")] if lead_column else []
-        yield one_line(" ".join((*parts, str(record[text or ""] or ""))))
+        words = [_("第 {number} 条").format(number=article_number) if article_number is not None else ""]
+        words += [str(record[title_column] or "")] if title_column else []
+        yield one_line(" ".join((*words, str(record[text or ""] or ""))))
 
 
 def _step_lines(table: Table) -> Iterator[str]:
@@ -160,7 +160,7 @@ def _step_lines(table: Table) -> Iterator[str]:
         yield CELL.join(_value(field, record[field.name]) for field in fields if field.name in record)
 
 
-def _head_lines(table: Table) -> Iterator[str]:
+def _header_lines(table: Table) -> Iterator[str]:
     if lists_persons(table.schema):
         return
     record = next(table.records())

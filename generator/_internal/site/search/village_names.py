@@ -28,7 +28,7 @@ _OTHER = "other"
 
 @dataclass(frozen=True, slots=True)
 class NamesPart:
-    """One page of names: those that begin with ``letter``, cut into parts where there are many."""
+    """One page of the village names that begin with one letter."""
 
     title: str
     url: str
@@ -46,7 +46,7 @@ def names_digest(summaries: Sequence[VillageSummary]) -> str:
 
 
 def names_parts(townships: Sequence[Township], summaries: Sequence[VillageSummary]) -> tuple[NamesPart, ...]:
-    """Return all villages and offices in order of their spelling, in parts that a phone can scroll."""
+    """Return all villages and offices in pinyin order, split into pages of at most ``MOST`` names."""
     titles = township_titles(townships)
     by_name = sorted(summaries, key=lambda summary: order_of(summary.name))
     parts = []
@@ -64,14 +64,16 @@ def names_parts(townships: Sequence[Township], summaries: Sequence[VillageSummar
 
 
 def names_pages(parts: Sequence[NamesPart], renderer: Renderer) -> Iterator[Page]:
-    """Yield a page for each part, which leads to those before and after it."""
-    for position, part in enumerate(parts):
+    """Yield a page for each of ``parts``, with links to the previous and the next."""
+    for position, name_list in enumerate(parts):
         neighbours = [(_("前一页"), parts[position - 1])] if position else []
         neighbours += [(_("后一页"), parts[position + 1])] if position + 1 < len(parts) else []
         links = tuple(ListLink(word, other.title, None, other.url) for word, other in neighbours)
-        title = _("村和单位：{letter}").format(letter=part.title)
-        content = renderer.content("search_names.html.j2", part.url, title=title, part=part, doors=links)
-        yield Page(part.url, title, title, content, section=search_url(""))
+        title = _("村和单位：{letter}").format(letter=name_list.title)
+        content = renderer.content(
+            "search_names.html.j2", name_list.url, title=title, part=name_list, doors=links
+        )
+        yield Page(name_list.url, title, title, content, section=search_url(""))
 
 
 def names_files(townships: Sequence[Township], summaries: Sequence[VillageSummary]) -> tuple[File, ...]:

@@ -28,7 +28,7 @@ from generator._internal.site.village_data import VillageData
 LIMIT = 250_000
 TITLES = "titles.json"
 _ENTRY_OVERHEAD = 100  # bytes that a page's entry takes beside its lines
-_STEP = 400  # lines that are kept together
+_BATCH_LINES = 400  # lines that are kept together
 _Entry = tuple[str, str, str, list[Group]]
 
 
@@ -63,8 +63,8 @@ def search_page(village_data: VillageData, renderer: Renderer) -> Page:
     return Page(url, _("搜索"), description, content, section=url)
 
 
-def _spelt_titles(items: Iterable[DisclosureItem]) -> dict[str, list[str]]:
-    """Return titles of items and of their lists by what a reader types for them in pinyin."""
+def _titles_by_pinyin(items: Iterable[DisclosureItem]) -> dict[str, list[str]]:
+    """Return the titles of items and of their schemes, keyed by their pinyin search keys."""
     titles = (translate_term(title) for item in items for title in (item.title, *item.schemes.values()))
     return {typed(title): [title] for title in titles if not title.isascii()}
 
@@ -104,13 +104,13 @@ def searchable(village_data: VillageData) -> list[Resource]:
 def index_files(village_data: VillageData, pages: Sequence[Page]) -> Iterator[File]:
     """Yield the files of the index: all text outside tables first, then rows, the newest first."""
     folder = search_url(village_data.url)
-    chunks = list(_chunks(_heads(village_data, pages), _rows(village_data, pages)))
+    chunks = list(_chunks(_page_entries(village_data, pages), _rows(village_data, pages)))
     for number, entries in enumerate(chunks):
         index: dict[str, Any] = {"pages": entries, "more": len(chunks) - 1 - number}
         if not number:
             index["meant"] = {
                 **village_data.config.everyday_words,
-                **_spelt_titles(village_data.shown_items()),
+                **_titles_by_pinyin(village_data.shown_items()),
             }
         yield File(f"{folder}{number}.json", compact(index))
 
@@ -118,7 +118,7 @@ def index_files(village_data: VillageData, pages: Sequence[Page]) -> Iterator[Fi
 def titles_file(village_data: VillageData, digests: Mapping[str, str]) -> File:
     """Return the village's list of titles, read by the county's search and feed and by readers' phones.
 
-    Each page stands with its address below the village, its title, the day it was posted or "", and the
+    Each entry has the page's address below the village, its title, the day it was posted or "", and the
     beginning of the SHA-256 of its download or "" (``digests`` by path).
     """
     return _titles(village_data, _title_entries(village_data, digests))
@@ -193,7 +193,7 @@ def compact(value: object) -> bytes:
     return json.dumps(value, ensure_ascii=False, separators=(",", ":")).encode("utf-8")
 
 
-def _heads(village_data: VillageData, pages: Sequence[Page]) -> Iterator[_Entry]:
+def _page_entries(village_data: VillageData, pages: Sequence[Page]) -> Iterator[_Entry]:
     page_by_url = {page.url: page for page in _searchable_pages(village_data, pages)}
     items = {village_data.item_url(name): name for name in village_data.items}
     resources = {village_data.resource_url(resource): resource for resource in searchable(village_data)}
@@ -238,29 +238,29 @@ def _rows(village_data: VillageData, pages: Sequence[Page]) -> Iterator[tuple[st
                 yield _relative_url(village_data, url), group
 
 
-def _chunks(heads: Iterable[_Entry], rows: Iterable[tuple[str, Group]]) -> Iterator[list[_Entry]]:
+def _chunks(page_entries: Iterable[_Entry], rows: Iterable[tuple[str, Group]]) -> Iterator[list[_Entry]]:
     """Yield entries in chunks below the size limit; a long page continues in the next chunk."""
-    chunk = list(heads)
+    chunk = list(page_entries)
     entry_by_url = {url: entry for entry in chunk for url in entry[:1]}
     size = sum(_ENTRY_OVERHEAD + _size(group) for entry in chunk for group in entry[3])
     for url, (kind, first, lines) in rows:
-        for start, portion in _portions(lines):
-            more = _ENTRY_OVERHEAD + sum(map(len, portion)) * 3
-            if size + more > LIMIT and size:
+        for start, batch in _batches(lines):
+            batch_size = _ENTRY_OVERHEAD + sum(map(len, batch)) * 3
+            if size + batch_size > LIMIT and size:
                 yield chunk
                 chunk, entry_by_url, size = [], {}, 0
             if url not in entry_by_url:
                 entry_by_url[url] = (url, "", "", [])
                 chunk.append(entry_by_url[url])
-            entry_by_url[url][3].append((kind, first + start, portion))
-            size += more
+            entry_by_url[url][3].append((kind, first + start, batch))
+            size += batch_size
     yield chunk
 
 
-def _portions(lines: list[str]) -> Iterator[tuple[int, list[str]]]:
-    """Yield lines in pieces of which each is well below the limit, with the place of its first line."""
-    for start in range(0, len(lines), _STEP):
-        yield start, lines[start : start + _STEP]
+def _batches(lines: list[str]) -> Iterator[tuple[int, list[str]]]:
+    """Yield ``lines`` in batches well below the size limit, each with the index of its first line."""
+    for start in range(0, len(lines), _BATCH_LINES):
+        yield start, lines[start : start + _BATCH_LINES]
 
 
 def _size(group: Group) -> int:

@@ -45,7 +45,7 @@ def no_break(text: str) -> Markup:
 
 
 def small_suffix(text: str) -> Markup:
-    """Return ``text`` as HTML with the note in brackets at its end set small and in one piece."""
+    """Return ``text`` as HTML with the note in brackets at its end wrapped in ``<small>``."""
     small = _TRAILING_NOTE.sub(lambda match: f"<small>{match.group()}</small>", escape_html(text))
     return Markup(small)  # noqa: S704 (escaped first)
 

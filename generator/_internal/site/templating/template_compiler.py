@@ -22,7 +22,7 @@ from generator._internal.system.cache_file import read_cache, write_cache
 # Increase when the generated code changes, to invalidate cached templates.
 _CODE_VERSION = "4"
 _CALL = re.compile(r"""\b_\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')""")
-_PART = re.compile(r"%(?:(%)|\(([A-Za-z_]+)\)s)")
+_PLACEHOLDER = re.compile(r"%(?:(%)|\(([A-Za-z_]+)\)s)")
 _PACKAGE_TEMPLATES = str(Path(__file__).parents[1])
 # Templates that are rendered for every village and get only views, never mappings: attribute access suffices.
 _VIEW_TEMPLATES = re.compile(r"layouts/.+|(?:_\w+|calendar|category|corrections|home|item|search)\.html\.j2")
@@ -138,8 +138,8 @@ class LocalisedBytecodeCache(HashedBytecodeCache):
 
     def get_source_checksum(self, source: str) -> str:
         """Return a hash of a template and of the translations that it uses."""
-        words = [_(text[1:-1]) for text in _CALL.findall(source)]
-        return hashlib.sha256("\0".join((_CODE_VERSION, source, *words)).encode("utf-8")).hexdigest()
+        translations = [_(text[1:-1]) for text in _CALL.findall(source)]
+        return hashlib.sha256("\0".join((_CODE_VERSION, source, *translations)).encode("utf-8")).hexdigest()
 
 
 def _memory_key(bucket: Bucket) -> tuple[type[Environment], str, str]:
@@ -154,8 +154,8 @@ def _remember(bucket: Bucket) -> None:
 def _translated_nodes(child: nodes.Expr) -> Iterator[nodes.Expr]:
     """Yield the translated text and the values of a call of ``_``; any other ``child`` unchanged."""
     message = _message_of(child)
-    parts = None if message is None else _parts_of(*message)
-    yield from (child,) if parts is None else parts
+    fragments = None if message is None else _split_message(*message)
+    yield from (child,) if fragments is None else fragments
 
 
 def _message_of(child: nodes.Expr) -> tuple[str, dict[str, nodes.Expr]] | None:
@@ -169,24 +169,26 @@ def _message_of(child: nodes.Expr) -> tuple[str, dict[str, nodes.Expr]] | None:
     return _(text.value), {keyword.key: keyword.value for keyword in child.kwargs}
 
 
-def _parts_of(text: str, values: dict[str, nodes.Expr]) -> list[nodes.Expr] | None:
+def _split_message(text: str, values: dict[str, nodes.Expr]) -> list[nodes.Expr] | None:
     """Return ``text`` split at each ``%(name)s``; None if it is malformed, so that the call reports it."""
-    parts: list[nodes.Expr] = []
+    fragments: list[nodes.Expr] = []
     named: set[str] = set()
     start = 0
-    for match in _PART.finditer(text):
+    for match in _PLACEHOLDER.finditer(text):
         percent, name = match.groups()
         if name is not None and name not in values:
             return None
         before = text[start : match.start()]
         if "%" in before:
             return None
-        parts.append(nodes.TemplateData(before + (percent or "")))
+        fragments.append(nodes.TemplateData(before + (percent or "")))
         if name is not None:
             named.add(name)
-            parts.append(values[name])
+            fragments.append(values[name])
         start = match.end()
     if "%" in text[start:] or named != values.keys():
         return None
-    parts.append(nodes.TemplateData(text[start:]))
-    return [part for part in parts if not isinstance(part, nodes.TemplateData) or part.data]
+    fragments.append(nodes.TemplateData(text[start:]))
+    return [
+        fragment for fragment in fragments if not isinstance(fragment, nodes.TemplateData) or fragment.data
+    ]

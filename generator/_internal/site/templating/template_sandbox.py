@@ -44,7 +44,7 @@ _ERROR_MESSAGES: dict[type[Exception], str] = {
 SECONDS = 20.0
 # Size limits for the numbers and texts that a template computes.
 _MAX_BITS, _MAX_LENGTH, _MAX_DECIMALS = 100_000, 10_000_000, 100
-_ROUNDS = "_rounds"
+_LOOP_CHECK_FILTER = "_rounds"
 _CHECK_INTERVAL = 256
 
 
@@ -184,7 +184,7 @@ def cache_for(cache: Path, kind: type[jinja2.Environment]) -> Path:
 def template_error(error: Exception, template: str, theme: Path) -> SetupError | None:
     """Return the SetupError for a failed ``template``, with file and line if it is the county's.
 
-    None if the county's templates are not involved: a bug of the program is not a set-up error.
+    None if the county's templates are not involved: a bug of the program is not a configuration error.
     """
     if isinstance(error, SetupError):
         return None
@@ -200,7 +200,7 @@ def template_error(error: Exception, template: str, theme: Path) -> SetupError |
 
 
 def _error_location(error: Exception, template: str, theme: Path) -> tuple[str, int | None]:
-    """Return file and line in the county's own template where ``error`` arose, "" where none had a part."""
+    """Return file and line in the county's own template where ``error`` arose, "" if none is involved."""
     positions = [(frame.f_code.co_filename, line) for frame, line in walk_tb(error.__traceback__)]
     if isinstance(error, jinja2.TemplateSyntaxError):
         positions.append((error.filename or "", error.lineno))
@@ -224,13 +224,13 @@ def _describe_error(error: Exception) -> str:
 def with_loop_checks(template: nodes.Template) -> nodes.Template:
     """Return ``template`` with a check of the time limit in every loop."""
     for loop in template.find_all(nodes.For):
-        loop.iter = nodes.Filter(loop.iter, _ROUNDS, [], [], None, None, lineno=loop.lineno)
+        loop.iter = nodes.Filter(loop.iter, _LOOP_CHECK_FILTER, [], [], None, None, lineno=loop.lineno)
     return template
 
 
 def limited_filters(time_limit: TimeLimit) -> dict[str, Any]:
     """Return the loop check, and size-limited versions of Jinja's unbounded filters."""
-    return {_ROUNDS: time_limit.rounds, "batch": _batch, "round": _round, "slice": _slice}
+    return {_LOOP_CHECK_FILTER: time_limit.rounds, "batch": _batch, "round": _round, "slice": _slice}
 
 
 def result_of(operator: str, left: Any, right: Any) -> Any:

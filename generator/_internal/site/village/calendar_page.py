@@ -19,14 +19,15 @@ from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.home_page import expected_items, missing_disclosures, obligation_line
 from generator._internal.site.village_data import VillageData
 
-_FOLD = 73  # octets a line, below the 75 of RFC 5545
+_MAX_LINE_OCTETS = 73  # octets a line, below the 75 of RFC 5545
 
 
 @dataclass(frozen=True, slots=True)
 class CalendarView:
-    """A village's calendar, in the order in which a reader asks.
+    """The sections of a village's calendar, and the URL of its iCalendar ``file``.
 
-    The page may be read long after it was made: its lines name days, and never say what is so today.
+    ``open`` lists missing disclosures, ``nil`` those declared to have nothing to report. The page may be read
+    long after it was built, so its lines give dates and never refer to today.
     """
 
     on_display: tuple[ListLink, ...]
@@ -56,9 +57,9 @@ def calendar_url(village_data: VillageData) -> str:
 
 
 def calendar_view(village_data: VillageData) -> CalendarView:
-    """Return the calendar of one village on its day of judgement."""
+    """Return the calendar of one village, as of the date on which it was checked."""
     obligations = village_data.checked_village.obligations
-    shown = _shown_item_names(village_data)
+    items_with_pages = _shown_item_names(village_data)
     return CalendarView(
         # The badge already shows the last day of display.
         on_display=tuple(
@@ -67,7 +68,9 @@ def calendar_view(village_data: VillageData) -> CalendarView:
             if _is_on_display(obligation)
         ),
         open=tuple(missing_disclosures(village_data)),
-        coming=tuple(_coming_line(village_data, coming, shown) for coming in _upcoming_periods(village_data)),
+        coming=tuple(
+            _coming_line(village_data, coming, items_with_pages) for coming in _upcoming_periods(village_data)
+        ),
         nil=tuple(
             replace(obligation_line(village_data, obligation), chip=None)
             for obligation in obligations
@@ -92,10 +95,12 @@ def _is_on_display(obligation: Obligation) -> bool:
     return obligation.display is not None and obligation.display.is_running
 
 
-def _coming_line(village_data: VillageData, coming: UpcomingPeriod, shown: Container[str]) -> ListLink:
+def _coming_line(
+    village_data: VillageData, coming: UpcomingPeriod, items_with_pages: Container[str]
+) -> ListLink:
     """Return the link for an upcoming period; an item without a page links to the data dictionary."""
     name = coming.item.name
-    url = village_data.item_url(name) if name in shown else f"dictionary/{name}/"
+    url = village_data.item_url(name) if name in items_with_pages else f"dictionary/{name}/"
     return ListLink(_title(coming), _note(coming), None, url)
 
 
@@ -162,15 +167,15 @@ def _escape_ics(text: str) -> str:
 
 def _folded(line: str) -> Iterator[str]:
     """Yield a content line folded to the length that RFC 5545 allows, never inside a character."""
-    if len(line.encode("utf-8")) <= _FOLD:
+    if len(line.encode("utf-8")) <= _MAX_LINE_OCTETS:
         yield line
         return
-    piece, size = "", 0
+    segment, size = "", 0
     for character in line:
         width = len(character.encode("utf-8"))
-        if size + width > _FOLD:
-            yield piece
-            piece, size = " ", 1
-        piece += character
+        if size + width > _MAX_LINE_OCTETS:
+            yield segment
+            segment, size = " ", 1
+        segment += character
         size += width
-    yield piece
+    yield segment

@@ -1,4 +1,8 @@
-"""Shows corrections on the page of each record and on the village's page of corrections."""
+"""Shows corrections on the page of each record and on the village's page of corrections.
+
+Here a "record" is one data file. ``correction.shown`` is set if a page changed although its file did not.
+``table.entered`` holds the directly edited rows, and its ``effects`` the resulting changes of balances.
+"""
 
 from __future__ import annotations
 
@@ -47,7 +51,7 @@ NAME = "corrections/replaced.json"
 
 @dataclass(frozen=True, slots=True)
 class CorrectionView:
-    """One correction: a heading, why it was made, what it came to, and row by row old and new.
+    """One correction: a heading, its reason, summary lines (``sums``), and the old and new values by row.
 
     ``title`` and ``url`` lead to the record's page; ``is_unexplained`` means that no reason was stated.
     ``source`` says who is proved to have made it.
@@ -136,10 +140,10 @@ def correction_view(village_data: VillageData, correction: Correction, most: int
     resource = next(
         (r for r in village_data.checked_village.package.resources if r.path == correction.path), None
     )
-    is_closed = resource is None or resource.is_held_back
-    offices = offices_of(village_data)
-    changed = [] if is_closed or not most else _changed_rows(correction)
-    rows = [_row(row, order, table, offices) for _line, order, row, table in changed[:most]]
+    hides_cells = resource is None or resource.is_held_back
+    office_phones = offices_of(village_data)
+    changed = [] if hides_cells or not most else _changed_rows(correction)
+    rows = [_row(row, order, table, office_phones) for _line, order, row, table in changed[:most]]
     if len(changed) > most:
         more = (
             _("还有 {count} 行，在这一份的网页上")
@@ -147,18 +151,18 @@ def correction_view(village_data: VillageData, correction: Correction, most: int
             else _("还有 {count} 行，用 cunwu diff 看全")
         )
         rows.append(more.format(count=len(changed) - most))
-    reason = redact_text(correction.reason, "", offices)
+    reason = redact_text(correction.reason, "", office_phones)
     return CorrectionView(
         title=_title(village_data, correction) if resource is None else resource.title,
         url=village_data.resource_url(resource) if resource is not None else "",
-        heading=_heading(correction, offices),
+        heading=_heading(correction, office_phones),
         reason=reason or no_reason_text(correction),
         is_unexplained=not reason and correction.shown is None,
         sums=(
             *_log_evidence(village_data, correction),
             *shown_lines(correction.shown),
             *_withdrawn(correction),
-            *(() if is_closed else _sums(correction, offices)),
+            *(() if hides_cells else _summary_lines(correction, office_phones)),
         ),
         rows=tuple(rows),
         commit=correction.commit,
@@ -169,18 +173,18 @@ def correction_view(village_data: VillageData, correction: Correction, most: int
 def _title(village_data: VillageData, correction: Correction) -> str:
     """Return the title of a deleted record, with its village's folder if that was another one."""
     subject = correction.subject
-    is_own = subject.village.endswith(village_data.village.folder) or subject.item is None
-    return record_title(correction) if is_own else f"{subject.village} {subject.title}"
+    is_same_village = subject.village.endswith(village_data.village.folder) or subject.item is None
+    return record_title(correction) if is_same_village else f"{subject.village} {subject.title}"
 
 
-def _heading(correction: Correction, offices: frozenset[str]) -> str:
+def _heading(correction: Correction, office_phones: frozenset[str]) -> str:
     kind = kind_titles()[correction.kind]
-    parts = [day(correction.day), translate_term(redact_text(correction.role, "", offices)), kind]
+    phrases = [day(correction.day), translate_term(redact_text(correction.role, "", office_phones)), kind]
     if correction.reviewed:
-        parts.append(
-            _("{role}审核").format(role=translate_term(redact_text(correction.reviewed, "", offices)))
+        phrases.append(
+            _("{role}审核").format(role=translate_term(redact_text(correction.reviewed, "", office_phones)))
         )
-    return " · ".join(part for part in parts if part)
+    return " · ".join(phrase for phrase in phrases if phrase)
 
 
 def _source(correction: Correction) -> str:
@@ -188,7 +192,7 @@ def _source(correction: Correction) -> str:
     author = author_text(correction)
     proved = _("公开日志：{author}").format(author=author) if author else ""
     claim = _("上面的身份是提交里自己写的") if correction.commit and correction.role else ""
-    return _("；").join(part for part in (proved, claim) if part)
+    return _("；").join(phrase for phrase in (proved, claim) if phrase)
 
 
 def _log_evidence(village_data: VillageData, correction: Correction) -> Iterator[str]:
@@ -207,13 +211,13 @@ def _log_evidence(village_data: VillageData, correction: Correction) -> Iterator
 
 
 def _withdrawn(correction: Correction) -> Iterator[str]:
-    """Yield how much money stood in a file that was deleted."""
+    """Yield a line with the amount of money in a deleted file, if it had any."""
     is_deleted = correction.kind == CorrectionKind.REMOVED and correction.shown is None
     if is_deleted and (money := moved_money(correction)):
         yield withdrawn_text(money)
 
 
-def _sums(correction: Correction, offices: frozenset[str]) -> Iterator[str]:
+def _summary_lines(correction: Correction, office_phones: frozenset[str]) -> Iterator[str]:
     """Yield the summary of a correction: rows, money, balances."""
     refusal = correction.changes.refusal
     if refusal is not None and correction.lost is None:
@@ -221,53 +225,53 @@ def _sums(correction: Correction, offices: frozenset[str]) -> Iterator[str]:
             reason=refusal_text(refusal, correction.changes.unread)
         )
     for table in correction.changes.tables:
-        entered = table.entered
-        counts = counts_text(len(entered.added), len(entered.removed), len(entered.changed))
-        summary = _("；").join(part for part in (counts, moves_text(entered.moves)) if part)
+        edits = table.entered
+        counts = counts_text(len(edits.added), len(edits.removed), len(edits.changed))
+        summary = _("；").join(phrase for phrase in (counts, moves_text(edits.moves)) if phrase)
         if summary:
             yield f"{table.part} {summary}".strip()
-        elif entered.effects:
+        elif edits.effects:
             yield _("没有直接改动，余额变了")
         for line in column_lines(table.difference.columns):
-            yield redact_text(line, "", offices)
-        for effect in entered.effects:
-            yield effect_text(effect, correction.followed_by if entered else 0)
+            yield redact_text(line, "", office_phones)
+        for balance_change in edits.effects:
+            yield effect_text(balance_change, correction.followed_by if edits else 0)
 
 
 def _changed_rows(correction: Correction) -> list[_ChangedRow]:
-    """Return the rows that were entered, table by table in order of line: gone 0, changed 1, new 2."""
+    """Return the directly edited rows by table and line, tagged 0 (removed), 1 (changed) or 2 (added)."""
     changed: list[_ChangedRow] = []
     for table in correction.changes.tables:
-        entered = table.entered
-        rows: list[_ChangedRow] = [(row.line, 0, row, table) for row in entered.removed]
-        rows += [(change.after.line, 1, change, table) for change in entered.changed]
-        rows += [(row.line, 2, row, table) for row in entered.added]
+        edits = table.entered
+        rows: list[_ChangedRow] = [(row.line, 0, row, table) for row in edits.removed]
+        rows += [(change.after.line, 1, change, table) for change in edits.changed]
+        rows += [(row.line, 2, row, table) for row in edits.added]
         changed += sorted(rows, key=lambda entry: entry[:2])
     return changed
 
 
-def _row(row: RowAt | RowChange, order: int, table: TableChange, offices: frozenset[str]) -> str:
+def _row(row: RowAt | RowChange, order: int, table: TableChange, office_phones: frozenset[str]) -> str:
     if isinstance(row, RowAt):
-        row_text = _whole_row(row, table, offices)
+        row_text = _whole_row(row, table, office_phones)
         return _("新增 {row}").format(row=row_text) if order else _("删去 {row}").format(row=row_text)
-    label = redact_text(row_label(row.after, table.difference, table.schema), "", offices)
-    cells = _("；").join(cell_text(_redacted_cell(cell, offices)) for cell in row.cells)
+    label = redact_text(row_label(row.after, table.difference, table.schema), "", office_phones)
+    cells = _("；").join(cell_text(_redacted_cell(cell, office_phones)) for cell in row.cells)
     return _("{row}：{cells}").format(row=label, cells=cells)
 
 
-def _whole_row(row: RowAt, table: TableChange, offices: frozenset[str]) -> str:
+def _whole_row(row: RowAt, table: TableChange, office_phones: frozenset[str]) -> str:
     names = table.difference.columns.names
     location = _("第 {line} 行").format(line=row.line) if row.line else _("一条")
     cells = (
-        f"{translate_term(name)} {redact_text(cell, name, offices)}"
+        f"{translate_term(name)} {redact_text(cell, name, office_phones)}"
         for name, cell in zip(names, row.cells, strict=True)
         if cell
     )
     return _("{row}：{cells}").format(row=location, cells=_("，").join(cells))
 
 
-def _redacted_cell(cell: CellChange, offices: frozenset[str]) -> CellChange:
-    before, after = (redact_text(text, cell.column, offices) for text in (cell.before, cell.after))
+def _redacted_cell(cell: CellChange, office_phones: frozenset[str]) -> CellChange:
+    before, after = (redact_text(text, cell.column, office_phones) for text in (cell.before, cell.after))
     return CellChange(cell.column, before, after)
 
 
@@ -276,7 +280,7 @@ def _redacted_cell(cell: CellChange, offices: frozenset[str]) -> CellChange:
 
 
 def replaced_file(village_data: VillageData) -> Iterator[File]:
-    """Yield the village's list, if its corrections are known."""
+    """Yield the file that lists the village's replaced versions, if its corrections are known."""
     if village_data.corrections.is_known or village_data.corrections.replaced:
         versions = [
             {"record": version.path, "sha256": version.digest, "line": version.line}

@@ -11,7 +11,7 @@ from generator._internal.site.village_data import VillageData
 
 
 def offices_of(village_data: VillageData) -> frozenset[str]:
-    """Return the telephones of the village that are published anyway."""
+    """Return the village's office phone numbers, which are public and need no redaction."""
     return office_lines([contact.phone for contact in village_data.village.contacts])
 
 

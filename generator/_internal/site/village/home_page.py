@@ -33,7 +33,7 @@ _MAX_NAMED_ITEMS = 3
 # Together with the telephone link these fill two rows of three.
 _MAX_FEATURED = 5
 # A date is announced two weeks ahead; a start date stays for one week after.
-_AHEAD, _AFTER = timedelta(days=14), timedelta(days=7)
+_NOTICE_BEFORE, _NOTICE_AFTER = timedelta(days=14), timedelta(days=7)
 # This many corrections and overdue periods are named; a last line counts the others.
 _MAX_NAMED = 3
 
@@ -55,7 +55,8 @@ class HomeView:
 
     ``week`` lists current dates and notices, ``largest`` is the newest ledger's largest expense. ``doors``
     are the entries of ``menu`` that are always visible; the others are folded away. ``is_silent`` means that
-    the village has no record at all; ``names_missing`` that ``open`` stands where its money would.
+    the village has no record at all; ``names_missing`` that the missing disclosures (``open``) replace the
+    money cards. ``closed`` is the notice of a dissolved village.
     """
 
     name: str
@@ -111,7 +112,7 @@ def home_view(
     with figures per household.
     """
     checked_village, village = village_data.checked_village, village_data.village
-    summaries, year, held = _year(village_data)
+    summaries, year, held_back = _latest_year(village_data)
     newest = summaries[-1].resource if summaries else None
     last = covered_until(newest, checked_village.as_of) if newest is not None else None
     cards = tuple(_cards(year, summaries))
@@ -124,7 +125,7 @@ def home_view(
         ledger=ListLink(_("看每一笔"), newest.title, None, village_data.resource_url(newest))
         if newest
         else None,
-        remarks=tuple(_remarks(village_data, held, summaries, year)),
+        remarks=tuple(_remarks(village_data, held_back, summaries, year)),
         recent=tuple(_recent(village_data)),
         open=tuple(missing_disclosures(village_data)),
         menu=tuple(menu_entries(village_data)),
@@ -144,7 +145,7 @@ def home_view(
         is_silent=village.kind in ("village", "community")
         and not village_data.items
         and not checked_village.package.publications,
-        names_missing=not cards and not held and not _has_overdue(village_data),
+        names_missing=not cards and not held_back and not _has_overdue(village_data),
     )
 
 
@@ -155,10 +156,12 @@ def _has_overdue(village_data: VillageData) -> bool:
 def _featured_entries(village_data: VillageData) -> Iterator[MenuEntry]:
     """Yield the featured categories, then others; the ledger's category already has a link above."""
     ledger = main_ledger_item(village_data)
-    money = village_data.category_url(village_data.latest_item(ledger).category) if ledger else ""
-    shown = {item.name: village_data.category_url(item.category) for item in village_data.shown_items()}
-    wanted = [shown[name] for name in village_data.config.settings.doors if name in shown]
-    entries = {entry.url: entry for entry in menu_entries(village_data) if entry.url != money}
+    ledger_url = village_data.category_url(village_data.latest_item(ledger).category) if ledger else ""
+    category_urls = {
+        item.name: village_data.category_url(item.category) for item in village_data.shown_items()
+    }
+    wanted = [category_urls[name] for name in village_data.config.settings.doors if name in category_urls]
+    entries = {entry.url: entry for entry in menu_entries(village_data) if entry.url != ledger_url}
     urls = dict.fromkeys(url for url in (*wanted, *entries) if url in entries)
     yield from (entries[url] for url in list(urls)[:_MAX_FEATURED])
 
@@ -188,42 +191,44 @@ def main_ledger_item(village_data: VillageData) -> str | None:
     return None
 
 
-def _year(village_data: VillageData) -> tuple[list[LedgerSummary], int, list[Resource]]:
+def _latest_year(village_data: VillageData) -> tuple[list[LedgerSummary], int, list[Resource]]:
     """Return the summaries of the newest year with figures, that year, and what is held back in it."""
     name = main_ledger_item(village_data)
     resources = village_data.items.get(name, ()) if name else ()
     summarised = [r for r in resources if r.path in village_data.summaries]
-    held = [r for r in resources if r.is_held_back]
+    held_back = [r for r in resources if r.is_held_back]
     if not summarised:
-        return [], village_data.checked_village.as_of.year, held
+        return [], village_data.checked_village.as_of.year, held_back
     year = summarised[-1].period.end.year
     summaries = [village_data.summaries[r.path] for r in summarised if r.period.end.year == year]
-    return summaries, year, [r for r in held if r.period.end.year >= year]
+    return summaries, year, [r for r in held_back if r.period.end.year >= year]
 
 
 def _cards(year: int, summaries: list[LedgerSummary]) -> Iterator[MoneyCard]:
-    for account in sum_periods(summaries):
+    for entity_totals in sum_periods(summaries):
         yield MoneyCard(
-            entity=translate_term(account.entity),
-            income=amount(account.income),
-            expense=amount(account.expense),
-            closing=amount(account.closing),
-            sentence=year_sentence(year, account, summaries),
+            entity=translate_term(entity_totals.entity),
+            income=amount(entity_totals.income),
+            expense=amount(entity_totals.expense),
+            closing=amount(entity_totals.closing),
+            sentence=year_sentence(year, entity_totals, summaries),
         )
 
 
 def _remarks(
-    village_data: VillageData, held: list[Resource], summaries: list[LedgerSummary], year: int
+    village_data: VillageData, held_back: list[Resource], summaries: list[LedgerSummary], year: int
 ) -> Iterator[str]:
     if not summaries:
-        yield from (_("{title}待更正，更正前不公布数字").format(title=resource.title) for resource in held)
+        yield from (
+            _("{title}待更正，更正前不公布数字").format(title=resource.title) for resource in held_back
+        )
         return
     ledger, last = summaries[0].resource.item.name, summaries[-1].resource.period
     # The latest balance includes every period before it, shown or not.
-    but_balance = _("（结余除外）")
-    for resource in held:
+    balance_note = _("（结余除外）")
+    for resource in held_back:
         remark = _("{title}待更正，没有计入上面的数").format(title=resource.title)
-        yield remark + but_balance * (resource.period < last)
+        yield remark + balance_note * (resource.period < last)
     gaps = [
         obligation.period
         for obligation in reversed(village_data.checked_village.obligations)
@@ -237,7 +242,7 @@ def _remarks(
         remark = _("{period}还没有公开，没有计入上面的数").format(
             period=_("、").join(gap.title for gap in gaps)
         )
-        yield remark + but_balance * (min(gaps) < last)
+        yield remark + balance_note * (min(gaps) < last)
 
 
 def _recent(village_data: VillageData) -> Iterator[ListLink]:
@@ -247,13 +252,13 @@ def _recent(village_data: VillageData) -> Iterator[ListLink]:
         for obligation in village_data.checked_village.obligations
         if obligation.resource is not None and not obligation.resource.is_held_back
     ]
-    published.sort(key=_shown_on, reverse=True)
+    published.sort(key=_posting_date, reverse=True)
     for obligation in published[:_MAX_RECENT]:
         assert obligation.resource is not None
         yield obligation_line(village_data, obligation)
 
 
-def _shown_on(obligation: Obligation) -> str:
+def _posting_date(obligation: Obligation) -> str:
     posted = obligation.publication.posted_from if obligation.publication and obligation.is_posted else None
     return (posted or obligation.period.start).isoformat()
 
@@ -287,20 +292,23 @@ def resource_title(resource: Resource) -> str:
 
 
 def expected_items(village_data: VillageData) -> frozenset[str]:
-    """Return the items whose missing periods the pages name: those with a page, and those that are asked for.
+    """Return the items whose missing periods are listed: those with a page, and those the county requires.
 
-    Where a county has chosen none, a village without a ledger is asked for the basic ones: silence must not
-    look cleaner than a late month.
+    If the county has chosen none, a village without a ledger is expected to have ``BASIC_ITEMS``: disclosing
+    nothing must not look better than disclosing late.
     """
-    asked = village_data.config.settings.items or (
+    required = village_data.config.settings.items or (
         BASIC_ITEMS if main_ledger_item(village_data) is None else ()
     )
-    return frozenset((*asked, *(item.name for item in village_data.shown_items())))
+    return frozenset((*required, *(item.name for item in village_data.shown_items())))
 
 
 def missing_disclosures(village_data: VillageData) -> Iterator[ListLink]:
-    """Yield the open obligations of the expected items, the longest overdue first."""
-    shown, expected = {item.name for item in village_data.shown_items()}, expected_items(village_data)
+    """Yield a link for each unmet obligation of the expected items, the earliest due date first."""
+    items_with_pages, expected = (
+        {item.name for item in village_data.shown_items()},
+        expected_items(village_data),
+    )
     obligations = village_data.checked_village.obligations
     missing = [
         obligation for obligation in obligations if obligation.is_open and obligation.item.name in expected
@@ -313,7 +321,7 @@ def missing_disclosures(village_data: VillageData) -> Iterator[ListLink]:
     )
     for obligation in missing:
         line, name = obligation_line(village_data, obligation), obligation.item.name
-        yield line if name in shown else replace(line, url=f"dictionary/{name}/")
+        yield line if name in items_with_pages else replace(line, url=f"dictionary/{name}/")
 
 
 def menu_entries(village_data: VillageData) -> Iterator[MenuEntry]:
@@ -340,22 +348,22 @@ def dissolved_village_notice(village_data: VillageData) -> str:
 
 
 def week_lines(village_data: VillageData) -> tuple[ListLink, ...]:
-    """Return what matters now: days to come in their order, then what is overdue, then corrections."""
-    dated = sorted(_days(village_data), key=lambda entry: (entry[0], entry[1].title))
+    """Return the home page's notices: upcoming dates, then overdue disclosures, then recent corrections."""
+    dated = sorted(_reminder_links(village_data), key=lambda entry: (entry[0], entry[1].title))
     days = dict.fromkeys(line for _day, line in dated)
     return (*days, *_overdue(village_data), *_corrections(village_data))
 
 
-def _days(village_data: VillageData) -> Iterator[tuple[date, ListLink]]:
+def _reminder_links(village_data: VillageData) -> Iterator[tuple[date, ListLink]]:
     for resource in village_data.checked_village.package.resources:
         # The display period of a hidden list is public, but the dates in its rows are not.
-        is_shown = resource.path in village_data.tables
+        has_public_table = resource.path in village_data.tables
         for reminder in (
-            candidate for candidate in resource.item.reminders if is_shown or not candidate.column
+            candidate for candidate in resource.item.reminders if has_public_table or not candidate.column
         ):
             for due, table, record in _reminder_days(village_data, resource, reminder):
-                if _is_now(reminder.kind, due, village_data.checked_village.as_of):
-                    text = _text(resource, reminder, table, record)
+                if _is_current(reminder.kind, due, village_data.checked_village.as_of):
+                    text = _reminder_text(resource, reminder, table, record)
                     yield (
                         due,
                         ListLink(text, _when(reminder.kind, due), None, village_data.resource_url(resource)),
@@ -378,15 +386,15 @@ def _reminder_days(
             yield day, table, record
 
 
-def _text(resource: Resource, reminder: Reminder, table: Table, record: Mapping[str, object]) -> str:
+def _reminder_text(resource: Resource, reminder: Reminder, table: Table, record: Mapping[str, object]) -> str:
     cells = {name: format_cell(table.schema.field_named(name), value) for name, value in record.items()}
     title = resource.scheme or translate_term(resource.item.title)
     return translate_term(reminder.text).format_map({**cells, TITLE: title})
 
 
-def _is_now(kind: str, day: date, as_of: date) -> bool:
-    first = as_of - _AFTER if kind == "from" else as_of
-    return first <= day <= as_of + _AHEAD
+def _is_current(kind: str, day: date, as_of: date) -> bool:
+    first = as_of - _NOTICE_AFTER if kind == "from" else as_of
+    return first <= day <= as_of + _NOTICE_BEFORE
 
 
 def _when(kind: str, day: date) -> str:
@@ -396,7 +404,7 @@ def _when(kind: str, day: date) -> str:
 
 
 def _corrections(village_data: VillageData) -> Iterator[ListLink]:
-    since = village_data.checked_village.as_of - _AHEAD
+    since = village_data.checked_village.as_of - _NOTICE_BEFORE
     recent = [entry for entry in village_data.corrections.entries if entry.since >= since]
     url = f"{village_data.url}corrections/"
     for correction in recent[:_MAX_NAMED]:

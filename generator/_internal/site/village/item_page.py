@@ -28,8 +28,8 @@ from generator._internal.site.village_data import VillageData
 
 _CHARTED_PERIODS = 12
 # This many elections, meetings or notices are named on the page of their category.
-_EVENTS = 3
-_Sides = tuple[Decimal, Decimal]
+_MAX_EVENTS = 3
+_IncomeExpense = tuple[Decimal, Decimal]
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,9 +46,10 @@ class ChartGroup:
 
 @dataclass(frozen=True, slots=True)
 class ItemView:
-    """One item's page: what it answers, its periods, how it went over time.
+    """One item's page: the question that it answers, links to its periods, and charts over time.
 
-    ``remarks`` say which periods the charts leave out.
+    ``remarks`` say which periods the charts leave out. ``asking`` is the panel for readers' questions.
+    ``things`` link to the pages of the item's subjects, such as a road or a contract.
     """
 
     title: str
@@ -134,7 +135,9 @@ def _charts(village_data: VillageData, obligations: list[Obligation]) -> Iterato
     summaries = list(reversed(newest_first[:_CHARTED_PERIODS]))
     if len(summaries) < 2:
         return
-    entities = dict.fromkeys(account.entity for summary in summaries for account in summary.accounts)
+    entities = dict.fromkeys(
+        entity_totals.entity for summary in summaries for entity_totals in summary.accounts
+    )
     newest = summaries[-1]
     for entity in entities:
         charts = tuple(_entity_charts(summaries, entity))
@@ -176,9 +179,9 @@ def _entity_charts(summaries: list[LedgerSummary], entity: str) -> Iterator[BarC
 
 def _series(summaries: list[LedgerSummary], entity: str, figure: str) -> Iterator[tuple[str, Decimal]]:
     for summary in summaries:
-        for account in summary.accounts:
-            if account.entity == entity:
-                yield summary.resource.period.title, getattr(account, figure)
+        for entity_totals in summary.accounts:
+            if entity_totals.entity == entity:
+                yield summary.resource.period.title, getattr(entity_totals, figure)
 
 
 def category_lines(
@@ -195,9 +198,9 @@ def category_lines(
                 for obligation in village_data.checked_village.obligations
                 if obligation.item.name == item.name
             ]
-            shown = obligations[:_EVENTS] if item.cadence == "event" else _newest(obligations)
-            lines = tuple(obligation_line(village_data, obligation) for obligation in shown)
-            yield item, lines, len(obligations) > len(shown)
+            listed = obligations[:_MAX_EVENTS] if item.cadence == "event" else _newest(obligations)
+            lines = tuple(obligation_line(village_data, obligation) for obligation in listed)
+            yield item, lines, len(obligations) > len(listed)
 
 
 def _newest(obligations: list[Obligation]) -> list[Obligation]:
@@ -209,40 +212,40 @@ def _newest(obligations: list[Obligation]) -> list[Obligation]:
 
 
 def rule_book_jumps(village_data: VillageData, item: DisclosureItem) -> tuple[tuple[str, str, str], ...]:
-    """Return address, title and everyday words of each article of an item's newest rule book."""
-    shown = [
+    """Return URL, title and everyday keywords of each article in an item's newest set of rules."""
+    published = [
         resource for resource in village_data.items.get(item.name, ()) if resource.path in village_data.tables
     ]
-    for table in shown[-1].parts.values() if shown else ():
+    for table in published[-1].parts.values() if published else ():
         if is_rule_book(table):
-            url = village_data.resource_url(shown[-1])
+            url = village_data.resource_url(published[-1])
             jumps = jumps_to(articles_of(table), village_data.config)
             return tuple((f"{url}#a{number}", title, words) for number, title, words in jumps)
     return ()
 
 
 def comparison_table(summaries: Sequence[LedgerSummary], entity: str, most: int) -> Markup | None:
-    """Return the newest ``most`` periods of one entity with their two sides; None where no money moved.
+    """Return one entity's income and expense in the newest ``most`` periods; None if all are zero.
 
     Each bar has its figure as text, for print and screen readers. ``summaries`` are oldest first; if they
     include the same periods of the year before, the sums of both years follow.
     """
-    sides = {
-        summary.resource.period: (account.income, account.expense)
+    amounts = {
+        summary.resource.period: (entity_totals.income, entity_totals.expense)
         for summary in summaries
-        for account in summary.accounts
-        if account.entity == entity
+        for entity_totals in summary.accounts
+        if entity_totals.entity == entity
     }
-    shown = list(sides.items())[-most:]
-    longest = max((abs(value) for _period, pair in shown for value in pair), default=ZERO)
+    recent = list(amounts.items())[-most:]
+    longest = max((abs(value) for _period, pair in recent for value in pair), default=ZERO)
     if not longest:
         return None
     newest = summaries[-1]
     unit, income, expense = (
         escape_html(translate_term(term)) for term in (newest.unit, newest.income, newest.expense)
     )
-    rows = "".join(_row(period.title, pair, longest) for period, pair in reversed(shown))
-    years = list(_years(sides))
+    rows = "".join(_row(period.title, pair, longest) for period, pair in reversed(recent))
+    years = list(_year_totals(amounts))
     most_of_years = max((abs(value) for _title, pair in years for value in pair), default=ZERO) or longest
     sums = "".join(_row(title, pair, most_of_years) for title, pair in years)
     return Markup(  # noqa: S704 (headings and titles are escaped, the rest is numbers)
@@ -252,24 +255,24 @@ def comparison_table(summaries: Sequence[LedgerSummary], entity: str, most: int)
     )
 
 
-def _years(sides: dict[Period, _Sides]) -> Iterator[tuple[str, _Sides]]:
+def _year_totals(amounts: dict[Period, _IncomeExpense]) -> Iterator[tuple[str, _IncomeExpense]]:
     """Yield the sums of the newest year and of the same periods a year before, if all are published."""
-    year = max(period.end.year for period in sides)
-    this_year = [period for period in sides if period.end.year == year]
+    year = max(period.end.year for period in amounts)
+    this_year = [period for period in amounts if period.end.year == year]
     before = {
-        (period.start.month, period.end.month): period for period in sides if period.end.year == year - 1
+        (period.start.month, period.end.month): period for period in amounts if period.end.year == year - 1
     }
     last_year = [before.get((period.start.month, period.end.month)) for period in this_year]
     if None in last_year:
         return
     last = max(period.end.month for period in this_year)
     for row_year, periods in ((year, this_year), (year - 1, last_year)):
-        pairs = [sides[period] for period in periods if period is not None]
+        pairs = [amounts[period] for period in periods if period is not None]
         title = _("{year} 年到 {month} 月").format(year=row_year, month=last)
         yield title, (sum((pair[0] for pair in pairs), ZERO), sum((pair[1] for pair in pairs), ZERO))
 
 
-def _row(title: str, pair: _Sides, longest: Decimal) -> str:
+def _row(title: str, pair: _IncomeExpense, longest: Decimal) -> str:
     income, expense = pair
     cells = _cell("in", income, longest) + _cell("out", expense, longest)
     return f'<tr><th scope="row">{escape_html(title)}</th>{cells}</tr>'

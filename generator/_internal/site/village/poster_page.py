@@ -26,10 +26,10 @@ from generator._internal.site.village.home_page import site_name
 from generator._internal.site.village.period.period_page import PeriodView, period_view
 from generator._internal.site.village_data import VillageData
 
-PAPERS = ("a4", "a3")
+PAPERS = ("a4", "a3")  # paper sizes
 # About five A4 pages: readable on a wall, and printed in under two seconds.
 MOST_ROWS = 120
-_WIDE = 8
+_MAX_NARROW_COLUMNS = 8
 # Enough digits to identify a line of the log, and few enough to copy by hand.
 _HEAD_DIGITS = 16
 
@@ -53,10 +53,11 @@ class DigestText:
 
 @dataclass(frozen=True, slots=True)
 class PosterView:
-    """One sheet, or several: the page's own view, cut down to what hangs on a wall.
+    """A poster: the web page's view, reduced to what is printed.
 
-    ``left_out`` says what is not printed and where it is; ``address`` and ``code`` are "" in a county
-    without an address on the web. ``log_head`` begins the hash of the log's line before this sheet.
+    ``left_out`` says what is not printed and where it is; ``address`` and ``code`` are "" in a county without
+    an address on the web. ``log_head`` is the start of the hash of the publication log's newest line.
+    ``code`` is the QR code as SVG, ``explained`` the URL of the page that explains it.
     """
 
     page: PeriodView
@@ -112,7 +113,7 @@ def poster_view(
     published = publish_resource(village_data, resource)
     page = period_view(village_data, resource, published)
     table = village_data.tables.get(resource.path)
-    rows = _rows_of(resource) if table is not None else 0
+    rows = _row_count(resource) if table is not None else 0
     fits = rows <= most_rows
     listed = None if resource.item.is_document else table
     layout = TableLayout.of_filled(listed) if listed is not None and fits else None
@@ -123,18 +124,20 @@ def poster_view(
     return PosterView(
         page=replace(
             page,
-            table=_printed(resource, listed, layout) if listed is not None and layout is not None else None,
+            table=_table_html(resource, listed, layout)
+            if listed is not None and layout is not None
+            else None,
             blocks=page.blocks if fits else (),
         ),
         heading=site_name(village_data),
         foot=f"{village_data.village.name} {page.title}",
         is_demo=settings.is_demo,
-        is_wide=layout is not None and len(layout.fields) > _WIDE,
+        is_wide=layout is not None and len(layout.fields) > _MAX_NARROW_COLUMNS,
         totals=tuple(_totals(resource, listed)) if listed is not None else (),
         left_out="" if fits else _left_out(rows, address),
         signatures=tuple(_signatures(village_data.obligations.get(resource.path))),
         display=_display_notice(village_data, resource),
-        proof=_proof(published.digest),
+        proof=_digest_text(published.digest),
         address=address,
         explained=f"{site}about-qr/" if site else "",
         code=qr_svg(address, _("本页网址的二维码")) if address else Markup(""),
@@ -149,13 +152,13 @@ def poster_html(view: PosterView, renderer: Renderer, paper: str) -> str:
     return renderer.content("poster.html.j2", "", view=view, paper=paper)
 
 
-def _rows_of(resource: Resource) -> int:
+def _row_count(resource: Resource) -> int:
     if resource.item.is_document:
         return sum(len(part_table) for part_table in resource.parts.values())
     return len(resource.table)
 
 
-def _printed(resource: Resource, table: Table, layout: TableLayout) -> Markup:
+def _table_html(resource: Resource, table: Table, layout: TableLayout) -> Markup:
     return rows_html(table, layout, total=total_row(resource.item))
 
 
@@ -177,13 +180,13 @@ def _totals(resource: Resource, table: Table) -> Iterator[str]:
     for field in schema.fields:
         if field.role == "amount" and field.is_numeric and set(table.column(field.name)) != {None}:
             total = sum(map(Decimal, table.amounts(field.name)), ZERO)
-            shown = _("{name}合计 {total} {unit}").format(
+            sentence = _("{name}合计 {total} {unit}").format(
                 name=field.name, total=amount(total), unit=field.unit or _("元")
             )
-            yield shown
+            yield sentence
 
 
-def _newest(obligation: Obligation | None) -> Publication | None:
+def _latest_publication(obligation: Obligation | None) -> Publication | None:
     """Return the register line that the poster shows: the last correction, else the first posting."""
     if obligation is None:
         return None
@@ -192,7 +195,7 @@ def _newest(obligation: Obligation | None) -> Publication | None:
 
 
 def _signatures(obligation: Obligation | None) -> Iterator[Signature]:
-    line = _newest(obligation)
+    line = _latest_publication(obligation)
     prepared = line.prepared_by if line else ""
     reviewed = f"{line.reviewed_by} {day(line.reviewed_on)}".strip() if line else ""
     start = day(line.posted_from) if line else ""
@@ -213,7 +216,7 @@ def _display_notice(village_data: VillageData, resource: Resource) -> str:
     return _("本名单公示到 {end}，到期揭下收回，不得拍照转发。").format(end=day(obligation.display.end))
 
 
-def _proof(digest: str) -> DigestText | None:
+def _digest_text(digest: str) -> DigestText | None:
     if not digest:
         return None
     return DigestText(digest, _grouped(digest[:12]))

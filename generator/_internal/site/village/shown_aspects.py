@@ -1,4 +1,8 @@
-"""Computes the fingerprint of what each page of a village shows, for the publication log."""
+"""Computes the fingerprint of what each page of a village shows, for the publication log.
+
+The fingerprint consists of named "aspects", such as a page's money totals or a digest of its rules (see
+``model/shown_records.py``). Here a "record" is one data file, and the "register" is publications.csv.
+"""
 
 from __future__ import annotations
 
@@ -38,14 +42,14 @@ from generator._internal.site.village_data import VillageData
 
 _FIGURE = re.compile("[0-9]+")
 # The checks whose options decide which figures a page prints or derives; the others only accept or refuse.
-_DRAWING_CHECKS = ("total", "running_balance", "continuity", "cross_total", "ballots")
+_DISPLAY_CHECKS = ("total", "running_balance", "continuity", "cross_total", "ballots")
 
 
 @dataclass(frozen=True, slots=True)
 class CountyAppearance:
     """Digests of a county's own files: ``setup`` of all, ``frame`` of those that reach every page.
 
-    ``templates`` has one for each template that may draw a record, by its name.
+    ``templates`` has one for each template that may render a data file's page, by its name.
     """
 
     setup: str
@@ -54,14 +58,14 @@ class CountyAppearance:
 
 
 class ShownAspects:
-    """Describes villages; made once per process. Only ``county_renderer`` uses the county's templates."""
+    """Computes villages' aspects; one per process. Only ``county_renderer`` uses the county's templates."""
 
     def __init__(self, look: CountyAppearance, county_renderer: Renderer, stock: Renderer) -> None:
-        self._look, self._county_renderer, self._stock = look, county_renderer, stock
+        self._appearance, self._county_renderer, self._stock = look, county_renderer, stock
         self._rules: dict[tuple[object, ...], str] = {}
 
     def of(self, village_data: VillageData) -> ShownVillage:
-        """Return what the site of ``village_data`` shows."""
+        """Return the aspects of the village and of each of its data files."""
         lines: dict[tuple[str, str], list[Publication]] = {}
         for line in village_data.checked_village.package.publications:
             lines.setdefault((line.item, line.stem), []).append(line)
@@ -92,10 +96,10 @@ class ShownAspects:
         languages = settings.languages or (SOURCE,)
         rules = (settings.profile, sorted(settings.thresholds.items()), settings.suggested_days)
         return aspects_text(
-            setup=aspect_digest(self._look.setup, rules),
+            setup=aspect_digest(self._appearance.setup, rules),
             village=aspect_digest(names, phones[0], village.valid_to, village.successors),
             settings=aspect_digest(county, asking, phones[1], categories, languages),
-            look=self._look.frame,
+            look=self._appearance.frame,
         )
 
     def _record(self, village_data: VillageData, resource: Resource, lines: Sequence[Publication]) -> str:
@@ -115,14 +119,14 @@ class ShownAspects:
             ),
         )
         if resource.is_held_back:
-            held = aspects_text(state=ShownState.HELD, carries=_carries(resource))
+            held = aspects_text(state=ShownState.HELD, carries=_carried_forward(resource))
             return ",".join(filter(None, (held, register)))
-        look, is_cut = self._drawn(village_data, resource)
+        look, omits_content = self._template_effect(village_data, resource)
         aspects = aspects_text(
-            state=ShownState.CUT if is_cut else _list_state(resource, obligation),
+            state=ShownState.CUT if omits_content else _list_state(resource, obligation),
             money=_money(village_data, resource),
-            whole=_whole(resource),
-            carries=_carries(resource),
+            whole=_gross_amount(resource),
+            carries=_carried_forward(resource),
             rules=self._rules_of(village_data, resource),
             cells=_cells(village_data, resource, obligation),
             order=_order(resource),
@@ -150,17 +154,17 @@ class ShownAspects:
             names = (item.names_during, item.names_after) if item.is_private else ()
             # As written in YAML: the publication log holds this digest, whatever becomes of the classes.
             written = item.written_checks
-            checks = [(name, written[name]) for name in _DRAWING_CHECKS if name in written]
+            checks = [(name, written[name]) for name in _DISPLAY_CHECKS if name in written]
             columns = list(_columns(item, {name for names in hidden for name in names}))
             self._rules[key] = aspect_digest(titles, question, columns, checks, names, basis)
         return self._rules[key]
 
-    def _drawn(self, village_data: VillageData, resource: Resource) -> tuple[str, bool]:
-        """Return a digest of the county's templates if they change the page, and whether they cut it."""
+    def _template_effect(self, village_data: VillageData, resource: Resource) -> tuple[str, bool]:
+        """Return a digest of the county's templates if they change the page, and if they omit content."""
         template = self._county_renderer.template_for(resource.item)
         used = [
             entry
-            for entry in self._look.templates
+            for entry in self._appearance.templates
             if entry[0] == template or not entry[0].startswith("items/")
         ]
         if not used:
@@ -169,12 +173,16 @@ class ShownAspects:
             village_data.resource_url(resource),
             period_view(village_data, resource, publish_resource(village_data, resource)),
         )
-        drawn = "".join(self._county_renderer.content(template, url, view=view).split())
-        plain = "".join(self._stock.content(self._stock.template_for(resource.item), url, view=view).split())
-        if drawn == plain:
+        custom_html = "".join(self._county_renderer.content(template, url, view=view).split())
+        stock_html = "".join(
+            self._stock.content(self._stock.template_for(resource.item), url, view=view).split()
+        )
+        if custom_html == stock_html:
             return "", False
-        pieces = ("".join(piece.split()) for piece in _contents(view))
-        return aspect_digest(used), any(piece in plain and piece not in drawn for piece in pieces)
+        fragments = ("".join(fragment.split()) for fragment in _contents(view))
+        return aspect_digest(used), any(
+            fragment in stock_html and fragment not in custom_html for fragment in fragments
+        )
 
 
 def _contents(view: PeriodView) -> Iterator[str]:
@@ -182,7 +190,9 @@ def _contents(view: PeriodView) -> Iterator[str]:
     tables = (view.table, *(block.table for block in view.blocks))
     yield from (str(table) for table in tables if table)
     articles = (text for block in view.blocks for *_head, texts in block.articles for text in texts)
-    yield from (str(escape(text)) for text in (*view.texts, *articles, *(fact for _name, fact in view.facts)))
+    yield from (
+        str(escape(text)) for text in (*view.texts, *articles, *(value for _name, value in view.facts))
+    )
 
 
 def _columns(item: DisclosureItem, hidden: set[str]) -> Iterator[object]:
@@ -212,11 +222,11 @@ def _money(village_data: VillageData, resource: Resource) -> str:
     Balances are left out: they follow a correction elsewhere, which is reported there.
     """
     totals = dict.fromkeys(MONEY_ROLES, ZERO)
-    summary, closed = village_data.summaries.get(resource.path), village_data.closed.get(resource.path)
+    summary, closed_totals = village_data.summaries.get(resource.path), village_data.closed.get(resource.path)
     if summary is not None:
         factor = money_factor(summary.unit) or ZERO
-        totals["income"] = factor * sum((account.income for account in summary.accounts), ZERO)
-        totals["expense"] = factor * sum((account.expense for account in summary.accounts), ZERO)
+        totals["income"] = factor * sum((entity_totals.income for entity_totals in summary.accounts), ZERO)
+        totals["expense"] = factor * sum((entity_totals.expense for entity_totals in summary.accounts), ZERO)
     for table in (resource.table, *resource.parts.values()) if summary is None else ():
         columns = [
             f for f in table.schema.fields if f.is_numeric and not f.is_derived and money_factor(f.unit)
@@ -224,7 +234,11 @@ def _money(village_data: VillageData, resource: Resource) -> str:
         roles = ("amount",) if resource.item.is_private else MONEY_ROLES
         counted = [field for field in columns if field.role in roles]
         for field in counted or (() if resource.item.is_private else columns[-1:]):
-            total = closed.sums.get(field.name, ZERO) if closed is not None else _sum(table, field.name)
+            total = (
+                closed_totals.sums.get(field.name, ZERO)
+                if closed_totals is not None
+                else _sum(table, field.name)
+            )
             factor = money_factor(field.unit) or ZERO
             totals[field.role if field.role in totals else "amount"] += factor * total
     if not any(totals.values()):
@@ -232,7 +246,7 @@ def _money(village_data: VillageData, resource: Resource) -> str:
     return "/".join(f"{total:.2f}" if total else "0" for total in totals.values())
 
 
-def _whole(resource: Resource) -> str:
+def _gross_amount(resource: Resource) -> str:
     """Return the sum of each row's largest amount in 元, of a table such as debts; "" of any other."""
     fields = [f for f in resource.table.schema.fields if f.is_numeric and money_factor(f.unit)]
     if resource.item.is_private or len(fields) < 2 or any(field.role in MONEY_ROLES for field in fields):
@@ -244,7 +258,7 @@ def _whole(resource: Resource) -> str:
     return f"{sum(map(max, *columns), ZERO):.2f}"
 
 
-def _carries(resource: Resource) -> str:
+def _carried_forward(resource: Resource) -> str:
     """Return how many 元 a table adds to the balances of later ones, and a digest of that by account."""
     if resource.carries is None:
         return ""
@@ -259,14 +273,14 @@ def _sum(table: Table, name: str) -> Decimal:
 
 
 def _cells(village_data: VillageData, resource: Resource, obligation: Obligation | None) -> str:
-    """Return a digest of what rules add to the cells or take from them: masks, warnings, lateness."""
+    """Return a digest of what rules add to the cells or take from them: masking, warnings, lateness."""
     if resource.item.is_private:
         # A commitment vouches for a list. Without one there is no salt, so names are not digested.
         public = [field.name for field in resource.item.schema.fields if not field.privacy]
-        unsealed = (
+        public_columns = (
             [resource.table.texts.get(name, ()) for name in public] if resource.commitment is None else []
         )
-        return aspect_digest(*map("\n".join, unsealed))
+        return aspect_digest(*map("\n".join, public_columns))
     # Other cells are printed as their file has them, and the log has the digest of that.
     masked = (resource.table, *resource.parts.values()) if resource.is_masked else ()
     columns = [

@@ -23,8 +23,8 @@ from generator._internal.site.parts.number_text import (
 def ledger_sentence(summary: LedgerSummary, account: EntityTotals, before: EntityTotals | None) -> str:
     """Return what one entity received and spent in a period, against the period before."""
     unit = summary.unit
-    income = _side(summary.income, account.income, before.income if before else None, unit)
-    expense = _side(summary.expense, account.expense, before.expense if before else None, unit)
+    income = _compared_amount(summary.income, account.income, before.income if before else None, unit)
+    expense = _compared_amount(summary.expense, account.expense, before.expense if before else None, unit)
     if account.entity:
         sentence = _("{entity}这一期{income}；{expense}。").format(
             entity=translate_term(account.entity), income=income, expense=expense
@@ -34,28 +34,28 @@ def ledger_sentence(summary: LedgerSummary, account: EntityTotals, before: Entit
     largest = summary.largest.get(account.entity)
     if largest is None or unit != "元":
         return sentence
-    facts = {"expense": translate_term(summary.expense), "label": translate_term(largest.label)}
+    placeholders = {"expense": translate_term(summary.expense), "label": translate_term(largest.label)}
     figure = in_unit(amount(largest.amount), unit)
     if largest.day:
         largest_sentence = _("最大一笔{expense}是 {day}「{label}」{amount}。").format(
-            day=month_day(largest.day), amount=figure, **facts
+            day=month_day(largest.day), amount=figure, **placeholders
         )
     else:
-        largest_sentence = _("最大一笔{expense}是「{label}」{amount}。").format(amount=figure, **facts)
+        largest_sentence = _("最大一笔{expense}是「{label}」{amount}。").format(amount=figure, **placeholders)
     return join_sentences(sentence, largest_sentence)
 
 
-def _side(name: str, now: Decimal, before: Decimal | None, unit: str) -> str:
+def _compared_amount(name: str, now: Decimal, before: Decimal | None, unit: str) -> str:
     """Return the phrase for income or expense, compared with the period before."""
-    facts = {"side": translate_term(name), "amount": rounded_amount(now, unit)}
+    placeholders = {"side": translate_term(name), "amount": rounded_amount(now, unit)}
     if before is None:
-        return _("{side} {amount}").format(**facts)
+        return _("{side} {amount}").format(**placeholders)
     if now == before:
-        return _("{side} {amount}，和上期一样").format(**facts)
+        return _("{side} {amount}，和上期一样").format(**placeholders)
     difference = rounded_amount(abs(now - before), unit)
     if now > before:
-        return _("{side} {amount}，比上期多 {difference}").format(difference=difference, **facts)
-    return _("{side} {amount}，比上期少 {difference}").format(difference=difference, **facts)
+        return _("{side} {amount}，比上期多 {difference}").format(difference=difference, **placeholders)
+    return _("{side} {amount}，比上期少 {difference}").format(difference=difference, **placeholders)
 
 
 def year_sentence(year: int, account: EntityTotals, summaries: list[LedgerSummary]) -> str:
@@ -73,11 +73,11 @@ def year_sentence(year: int, account: EntityTotals, summaries: list[LedgerSummar
     )
 
 
-def _with_largest_category(total: str, parts: list[tuple[str, Decimal]]) -> str:
-    if not parts or not parts[0][1]:
+def _with_largest_category(total: str, categories: list[tuple[str, Decimal]]) -> str:
+    if not categories or not categories[0][1]:
         return total
     return _("{total}，最多的是{category}（{amount}）").format(
-        total=total, category=translate_term(parts[0][0]), amount=rounded_amount(parts[0][1])
+        total=total, category=translate_term(categories[0][0]), amount=rounded_amount(categories[0][1])
     )
 
 
@@ -97,7 +97,7 @@ def list_sentence(resource: Resource, table: Table) -> str:
         opening = ngettext("{title}共 {count} 户（人），合计 {total}", count)
     else:
         opening = ngettext("{title}共 {count} 笔，合计 {total}", count)
-    parts = [
+    phrases = [
         opening.format(
             title=resource.scheme or translate_term(resource.item.title),
             count=count,
@@ -105,9 +105,9 @@ def list_sentence(resource: Resource, table: Table) -> str:
         )
     ]
     if blank := sum(value is None for value in cells):
-        parts.append(_("其中 {count} 行没有写金额，不在合计里").format(count=blank))
-    parts += standard_words(standard_of(table))
-    text = _("，").join(parts)
+        phrases.append(_("其中 {count} 行没有写金额，不在合计里").format(count=blank))
+    phrases += standard_words(standard_of(table))
+    text = _("，").join(phrases)
     smallest, largest = min(amounts), max(amounts)
     if smallest == largest:
         return _("{text}。").format(text=text)

@@ -20,7 +20,7 @@ ThingId: TypeAlias = tuple[str, str]
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """A row, or the head of a document, that concerns a thing; ``row`` is its key on the page."""
+    """A row, or the header of a document, that concerns a thing; ``row`` is its key on the page."""
 
     resource: Resource
     table: Table
@@ -38,7 +38,7 @@ class Entry:
 
 @dataclass(frozen=True, slots=True)
 class Thing:
-    """A thing with its ``own`` rows, oldest first, and the ``others`` that name it by its key."""
+    """One subject: the rows that define it (``own``), oldest first, and those that cite it (``others``)."""
 
     id: ThingId
     own: tuple[Entry, ...]
@@ -63,11 +63,11 @@ class Thing:
 
 
 class Things:
-    """The things of a village's shown tables; a list of persons holds none and names none."""
+    """An index of the subjects in a village's public tables; lists of persons are ignored."""
 
     def __init__(self, resources: Iterable[Resource], tables: Mapping[str, Table]) -> None:
         public = [resource for resource in resources if not resource.item.is_private]
-        self._shown = [(r, tables[r.path]) for r in public if r.path in tables]
+        self._public_tables = [(r, tables[r.path]) for r in public if r.path in tables]
         self._held_back = [r for r in public if r.is_held_back and r.item.things is not None]
 
     @cached_property
@@ -75,13 +75,13 @@ class Things:
         """Return each thing by its item and key, in order of the first row that lists it."""
         defining_rows: dict[ThingId, list[Entry]] = {}
         citing_rows: dict[ThingId, list[Entry]] = {}
-        for resource, table in self._shown:
+        for resource, table in self._public_tables:
             rule = resource.item.things
             if rule is not None:
                 for entry, key in zip(_entries(resource, table), table.texts.get(rule.key, ()), strict=False):
                     if is_sayable(key):
                         defining_rows.setdefault((resource.item.name, key), []).append(entry)
-        for resource, table in self._shown if defining_rows else ():
+        for resource, table in self._public_tables if defining_rows else ():
             entries: Sequence[Entry] = ()
             citations = {(thing, index) for _column, index, thing in self._citations(resource.item, table)}
             for thing, index in sorted(citations):
@@ -119,7 +119,7 @@ class Things:
     @cached_property
     def _item_by_word(self) -> Mapping[str, str]:
         """Return the name of each item with things, by the word with which texts cite them."""
-        items = {resource.item.name: resource.item for resource, _table in self._shown}
+        items = {resource.item.name: resource.item for resource, _table in self._public_tables}
         return {item.things.cited: name for name, item in items.items() if item.things and item.things.cited}
 
     def _citations(self, item: DisclosureItem, table: Table) -> Iterator[tuple[str, int, ThingId]]:
@@ -141,7 +141,7 @@ class Things:
                     yield field.name, index, (self._item_by_word[match[1]], match[2])
 
     def _is_key(self, item: str, column: str) -> bool:
-        rules = (r.item.things for r, _table in self._shown if r.item.name == item)
+        rules = (r.item.things for r, _table in self._public_tables if r.item.name == item)
         return any(rule is not None and rule.key == column for rule in rules)
 
 

@@ -28,15 +28,15 @@ def linked_cells(
         return {}
     link = relative_link_function(village_data.resource_url(resource), village_data.prefix)
     things_by_column: dict[str, dict[int, dict[ThingId, Thing]]] = {}
-    rule, lead_column = resource.item.things, table.schema.name_of("lead")
-    if rule is not None and lead_column is not None:
+    rule, label_column = resource.item.things, table.schema.name_of("lead")
+    if rule is not None and label_column is not None:
         for index, key in enumerate(table.texts.get(rule.key, ())):
             if thing := village_data.things.by_id.get((resource.item.name, key)):
-                things_by_column.setdefault(lead_column, {})[index] = {thing.id: thing}
+                things_by_column.setdefault(label_column, {})[index] = {thing.id: thing}
     for column, index, thing in village_data.things.named_in(resource, table):
         things_by_column.setdefault(column, {}).setdefault(index, {})[thing.id] = thing
-    if folded and lead_column is not None and lead_column in things_by_column:
-        rows = things_by_column.pop(lead_column)
+    if folded and label_column is not None and label_column in things_by_column:
+        rows = things_by_column.pop(label_column)
         beside = rule.key if rule is not None else table.schema.name_of("category")
         if beside is not None:
             things_by_column[beside] = {**rows, **things_by_column.get(beside, {})}
@@ -77,8 +77,8 @@ def item_things(village_data: VillageData, item: str) -> tuple[ListLink, ...]:
     """Return the things in an item's newest record with their status, unfinished ones first."""
     things = [thing for thing in village_data.things.by_id.values() if thing.id[0] == item]
     newest = max((thing.newest.resource.period for thing in things), default=None)
-    shown = [thing for thing in things if thing.newest.resource.period == newest]
-    return tuple(thing_line(village_data, thing) for thing in sorted(shown, key=_is_finished))
+    current = [thing for thing in things if thing.newest.resource.period == newest]
+    return tuple(thing_line(village_data, thing) for thing in sorted(current, key=_is_finished))
 
 
 def _is_finished(thing: Thing) -> bool:
@@ -88,7 +88,7 @@ def _is_finished(thing: Thing) -> bool:
 
 def thing_line(village_data: VillageData, thing: Thing) -> ListLink:
     """Return a link to a thing, with its name, its status, and the amounts paid and agreed."""
-    note = _("，").join((*states_of(thing)[:1], *_sums(thing)))
+    note = _("，").join((*states_of(thing)[:1], *_progress_text(thing)))
     return ListLink(thing.title, note, None, village_data.thing_url(thing.id))
 
 
@@ -99,9 +99,9 @@ def states_of(thing: Thing) -> tuple[str, ...]:
     return tuple(cell for cell in cells if cell)
 
 
-def _sums(thing: Thing) -> Iterator[str]:
-    done, whole = (thing.newest.cell(name) for name in (thing.rule.done, thing.rule.of))
-    if done is not None and whole:
+def _progress_text(thing: Thing) -> Iterator[str]:
+    paid, agreed = (thing.newest.cell(name) for name in (thing.rule.done, thing.rule.of))
+    if paid is not None and agreed:
         yield _("{done} {sum} / {whole}").format(
-            done=translate_term(thing.rule.done), sum=plain_amount(done), whole=plain_amount(whole)
+            done=translate_term(thing.rule.done), sum=plain_amount(paid), whole=plain_amount(agreed)
         )

@@ -30,7 +30,7 @@ from generator._internal.site.village_data import VillageData
 # Events beyond this number are folded away.
 _MAX_UNFOLDED = 20
 # The roles of the columns that hold a row's amounts.
-_SUMS = ("income", "expense", "amount", "closing")
+_AMOUNT_ROLES = ("income", "expense", "amount", "closing")
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,7 +49,8 @@ class ThingView:
     """One thing: its status, the amounts paid and agreed, its events, and other records that name it.
 
     ``latest`` is what happened last; ``ahead`` are the steps that are still to come; ``earlier`` events are
-    folded away.
+    folded away. ``says`` is the sentence on progress, ``facts`` the newest row as (label, value), and
+    ``listed`` links to the rows that define the thing. ``asking`` is the panel for readers' questions.
     """
 
     title: str
@@ -108,11 +109,11 @@ def thing_view(village_data: VillageData, thing: Thing) -> ThingView:
         latest=next((event for event in reversed(happened) if not event.is_ahead), None),
         events=happened[-_MAX_UNFOLDED:],
         earlier=happened[:-_MAX_UNFOLDED],
-        ahead=tuple(_ahead(thing)),
-        records=tuple(_records(village_data, thing)),
+        ahead=tuple(_remaining_steps(thing)),
+        records=tuple(_undated_links(village_data, thing)),
         receipts=_pictures(village_data, tuple(dict.fromkeys(receipts)), url) if receipts else None,
         corrections=tuple(_corrections(village_data, thing)),
-        facts=tuple(_facts(newest)),
+        facts=tuple(_field_values(newest)),
         listed=tuple(
             ListLink(resource_title(entry.resource), _amounts_text(entry), None, _url(village_data, entry))
             for entry in reversed(thing.own)
@@ -124,7 +125,7 @@ def thing_view(village_data: VillageData, thing: Thing) -> ThingView:
 
 
 def _pictures(village_data: VillageData, receipts: Sequence[Receipt], url: str) -> Markup:
-    """Return the photographs of a work and the receipts of its payments."""
+    """Return the photographs of a project and the receipts of its payments."""
     counted = ngettext("照片和票据 {count} 张", len(receipts)).format(count=len(receipts))
     return receipts_html(village_data, receipts, url, counted)
 
@@ -132,21 +133,21 @@ def _pictures(village_data: VillageData, receipts: Sequence[Receipt], url: str) 
 def _progress(thing: Thing) -> tuple[str, BarChart | None]:
     """Return what was paid of what was agreed as a sentence, and as two bars where the two differ."""
     rule, entry = thing.rule, thing.newest
-    done, whole = entry.cell(rule.done), entry.cell(rule.of)
-    if done is None or not whole:
+    paid, agreed = entry.cell(rule.done), entry.cell(rule.of)
+    if paid is None or not agreed:
         return "", None
     names = [translate_term(name) for name in (rule.done, rule.of)]
     unit = entry.table.schema.field_named(rule.done).unit
-    percent = int(done * 100 / whole)
+    percent = int(paid * 100 / agreed)
     sentence = _("{done} {sum}，是{whole}的 {percent}%").format(
-        done=names[0], sum=in_unit(plain_amount(done), unit), whole=names[1], percent=percent
+        done=names[0], sum=in_unit(plain_amount(paid), unit), whole=names[1], percent=percent
     )
     # Two bars of one length show nothing.
-    return sentence, None if done == whole else bar_chart("", [(names[1], whole), (names[0], done)])
+    return sentence, None if paid == agreed else bar_chart("", [(names[1], agreed), (names[0], paid)])
 
 
 def _events(village_data: VillageData, thing: Thing) -> tuple[ThingEvent, ...]:
-    """Return what happened in order of days: steps of its own row, and rows and documents that name it."""
+    """Return the events by date: the steps in the defining row, and the rows and documents that cite it."""
     dated: list[tuple[date, int, str, str, str]] = []
     documents = [entry for entry in thing.others if _is_document(entry)]
     for order, (when, word, note) in enumerate(_steps(thing)):
@@ -198,7 +199,7 @@ def _steps(thing: Thing) -> Iterator[tuple[date | None, str, str]]:
             yield cell, translate_term(word), ""
 
 
-def _ahead(thing: Thing) -> Iterator[str]:
+def _remaining_steps(thing: Thing) -> Iterator[str]:
     """Yield the steps after the last one that was taken, where any was."""
     steps = list(_steps(thing))
     taken = [index for index, (when, _word, _note) in enumerate(steps) if when is not None]
@@ -206,7 +207,7 @@ def _ahead(thing: Thing) -> Iterator[str]:
         yield from (word for _when, word, _note in steps[taken[-1] + 1 :])
 
 
-def _records(village_data: VillageData, thing: Thing) -> Iterator[ListLink]:
+def _undated_links(village_data: VillageData, thing: Thing) -> Iterator[ListLink]:
     """Yield the records without a day that name the thing, the newest first."""
     for entry in reversed(thing.others):
         if _day_of(entry) is None:
@@ -230,7 +231,7 @@ def _amounts_text(entry: Entry) -> str:
     """Return a row's non-zero amounts with their column names; a dated row's only amount without name."""
     schema = entry.table.schema
     amounts = []
-    for role in _SUMS:
+    for role in _AMOUNT_ROLES:
         name = schema.name_of(role)
         value = entry.cell(name)
         if name is not None and value:
@@ -279,7 +280,7 @@ def _replies(village_data: VillageData, thing: Thing) -> Iterator[tuple[str, str
                 yield reply.title, reply.note, f"{village_data.resource_url(reply.resource)}#{reply.anchor}"
 
 
-def _facts(entry: Entry) -> Iterator[tuple[str, str]]:
+def _field_values(entry: Entry) -> Iterator[tuple[str, str]]:
     for field in entry.table.schema.fields:
         value = entry.cell(field.name)
         if value is not None and field.role not in ("lead", "receipts"):

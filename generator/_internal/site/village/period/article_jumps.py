@@ -24,11 +24,11 @@ def is_rule_book(table: Table) -> bool:
 
 def articles_of(table: Table) -> tuple[Article, ...]:
     """Return the articles of a rule book."""
-    number, text, lead = (table.schema.name_of(role) or "" for role in ("number", "text", "lead"))
+    number, text, title_column = (table.schema.name_of(role) or "" for role in ("number", "text", "lead"))
     return tuple(
         (
             _("第 {number} 条").format(number=record[number]) if record[number] is not None else "",
-            str(record[lead] or "") if lead else "",
+            str(record[title_column] or "") if title_column else "",
             paragraphs(record[text] or ""),
         )
         for record in table.records()
@@ -36,19 +36,19 @@ def articles_of(table: Table) -> tuple[Article, ...]:
 
 
 def jumps_to(articles: Sequence[Article], config: CountyConfig) -> tuple[tuple[int, str, str], ...]:
-    """Return number and title of each article, and the everyday words for what appears in it."""
+    """Return the table of contents: each article's number, title and everyday keywords; () if short."""
     return tuple(_jumps(articles, config)) if len(articles) > _MAX_WITHOUT_JUMPS else ()
 
 
 def _jumps(articles: Sequence[Article], config: CountyConfig) -> Iterator[tuple[int, str, str]]:
     texts = ["\n".join((title, *body)) for _heading, title, body in articles]
     # Most terms occur in no article: one search of the whole rule book rules them out.
-    whole = "\n".join(texts)
+    full_text = "\n".join(texts)
     terms = [
         (word, term)
         for word, synonyms in config.everyday_words.items()
         for term in (word, *synonyms)
-        if term in whole
+        if term in full_text
     ]
     for number, ((heading, title, _body), text) in enumerate(zip(articles, texts, strict=True), start=1):
         # Of two everyday words for the same term only the first is shown.

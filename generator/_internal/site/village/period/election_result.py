@@ -66,19 +66,19 @@ def rounds_of(resource: Resource, law: Statutes) -> tuple[ElectionRound, ...]:
             _turnout(resource, law, count, is_first=is_first),
             *_next_step(races, later),
         )
-        says = tuple(race.result for race in races)
+        result_lines = tuple(race.result for race in races)
         charts = tuple(race.chart for race in races if race.chart is not None)
-        rounds.append(ElectionRound(count["round"], says, notes, charts))
+        rounds.append(ElectionRound(count["round"], result_lines, notes, charts))
     return (*rounds, *_recalls(resource, law))
 
 
 def _by_election(resource: Resource) -> Iterator[str]:
     """Yield why there is a by-election, and until when its winner serves."""
-    head = head_of(resource)
-    if head.get("kind") == BY_ELECTION and head.get("reason"):
-        yield _("补选的原因：{reason}。").format(reason=head["reason"])
-    if head.get("kind") == BY_ELECTION and head.get("term_end"):
-        yield _("补选的人任职到本届届满，{end}为止。").format(end=day(head["term_end"]))
+    header = head_of(resource)
+    if header.get("kind") == BY_ELECTION and header.get("reason"):
+        yield _("补选的原因：{reason}。").format(reason=header["reason"])
+    if header.get("kind") == BY_ELECTION and header.get("term_end"):
+        yield _("补选的人任职到本届届满，{end}为止。").format(end=day(header["term_end"]))
 
 
 @dataclass(frozen=True, slots=True)
@@ -130,15 +130,15 @@ def _turnout(resource: Resource, statutes: Statutes, count: Row, *, is_first: bo
     return text + ballots.format(**count)
 
 
-def _percent(part: int, whole: int) -> str:
+def _percent(number: int, total: int) -> str:
     """Return a percentage with two decimals, rounded half up."""
-    hundredths = (20_000 * part + whole) // (2 * whole)
+    hundredths = (20_000 * number + total) // (2 * total)
     return f"{hundredths // 100}.{hundredths % 100:02}"
 
 
-def _share_verdict(article: Article, part: int, whole: int) -> str:
+def _share_verdict(article: Article, number: int, total: int) -> str:
     text = _("；法律要求{share}，已经达到")
-    if not reaches(article, part, whole):
+    if not reaches(article, number, total):
         text = _("；法律要求{share}，记录未显示达到")
     return text.format(share=share_words(article))
 
@@ -148,19 +148,19 @@ def _votes_needed(resource: Resource, statutes: Statutes, count: Row, *, is_firs
     mode = mode_of(resource.village.kind, head_of(resource).get("mode"))
     if mode is None:
         return
-    keys, whole = (mode.elected, count["voted"]) if is_first else (mode.again, count["returned"])
+    keys, total = (mode.elected, count["voted"]) if is_first else (mode.again, count["returned"])
     text = _("当选至少要 {least} 票（参加投票 {whole} 人，要{share}）。")
     if not is_first:
         text = _("当选至少要 {least} 票（收回选票 {whole} 张，要{share}）。")
     for article in statutes.in_force(keys, count["date"]):
-        yield text.format(least=_least(article, whole), whole=whole, share=share_words(article))
+        yield text.format(least=_votes_required(article, total), whole=total, share=share_words(article))
 
 
-def _least(article: Article, whole: int) -> int:
-    """Return the smallest number that is the share of ``whole`` that ``article`` asks."""
+def _votes_required(article: Article, total: int) -> int:
+    """Return the smallest number that is the share of ``total`` that ``article`` requires."""
     numerator, denominator = map(int, article.share.split("/"))
-    least = numerator * whole // denominator
-    return least if reaches(article, least, whole) else least + 1
+    least = numerator * total // denominator
+    return least if reaches(article, least, total) else least + 1
 
 
 def _next_step(races: Sequence[_Race], later: Row | None) -> Iterator[str]:
@@ -195,7 +195,7 @@ def _recalls(resource: Resource, statutes: Statutes) -> Iterator[ElectionRound]:
             vote += _share_verdict(article, row["voted"], row["registered"])
         votes = _("同意罢免 {yes} 票，反对 {no} 票，弃权 {abstained} 票，废票 {invalid} 张").format(**row)
         for article in statutes.in_force(articles["passed"], row["date"]):
-            votes += _("；通过至少要 {least} 票").format(least=_least(article, row["voted"]))
+            votes += _("；通过至少要 {least} 票").format(least=_votes_required(article, row["voted"]))
         has_passed = row["outcome"] == check.passed
         after = _("职务终止，空出的位置可以补选") if has_passed else _("本人继续任职")
         result = _("罢免{post}{candidate}：{outcome}").format(**row)

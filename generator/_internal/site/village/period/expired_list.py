@@ -53,11 +53,11 @@ def until_notice(village_data: VillageData, resource: Resource) -> Markup:
     It is empty for other tables, and for a list that looks the same after its display.
     """
     item, obligation = resource.item, village_data.obligations.get(resource.path)
-    is_passing = (
+    is_time_limited = (
         item.is_private and resource.path in village_data.tables and item.names_during != item.names_after
     )
     if (
-        not is_passing
+        not is_time_limited
         or obligation is None
         or obligation.display is None
         or not obligation.display.is_running
@@ -91,8 +91,8 @@ def commitment_values(commitment: ListCommitment) -> tuple[tuple[str, ...], ...]
     )
     sums = (
         tuple(
-            _("{name}合计 {total}").format(name=translate_term(name), total=shown)
-            for shown in (
+            _("{name}合计 {total}").format(name=translate_term(name), total=formatted)
+            for formatted in (
                 amount(total),
                 f"{total:,}",
                 in_unit(amount(total), "元"),
@@ -107,7 +107,7 @@ def commitment_values(commitment: ListCommitment) -> tuple[tuple[str, ...], ...]
 
 def totals_sentence(resource: Resource, totals: Totals) -> str:
     """Return how many rows a list had, and what its columns added up to."""
-    parts = [
+    phrases = [
         ngettext("{title}共 {count} 户（人）", totals.rows).format(
             title=resource.scheme or translate_term(resource.item.title), count=totals.rows
         )
@@ -117,9 +117,9 @@ def totals_sentence(resource: Resource, totals: Totals) -> str:
         if not total and field.role != "amount":
             continue  # nobody was counted: the column is empty
         unit = field.unit or ("元" if field.role == "amount" else "")
-        shown = amount(total) if field.role == "amount" else f"{total:,}"
-        parts.append(
-            _("{name}合计 {total}").format(name=translate_term(name), total=in_unit(shown, unit).strip())
+        formatted = amount(total) if field.role == "amount" else f"{total:,}"
+        phrases.append(
+            _("{name}合计 {total}").format(name=translate_term(name), total=in_unit(formatted, unit).strip())
         )
-    parts += standard_words(totals.standard)
-    return _("{text}。").format(text=_("，").join(parts))
+    phrases += standard_words(totals.standard)
+    return _("{text}。").format(text=_("，").join(phrases))

@@ -10,7 +10,7 @@ from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.table import Table
 from generator._internal.site.village.period.question_replies import row_anchor
 
-_SEVERAL = 2
+_MIN_GROUPS = 2
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +38,7 @@ def list_groups(table: Table, keys: Sequence[str]) -> GroupsView | None:
         return None
     groups = [str(group or "") for group in table.column(column)]
     counts = Counter(groups)
-    if len(counts) < _SEVERAL:
+    if len(counts) < _MIN_GROUPS:
         return None
     # A dict keeps the last value of a key, so the reversed order yields each group's first row.
     first = dict(zip(reversed(groups), reversed(keys), strict=True))

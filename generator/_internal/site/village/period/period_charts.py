@@ -21,17 +21,17 @@ _COMPARED_ROWS = 12
 def period_charts(
     resource: Resource, table: Table | None, summary: LedgerSummary | None, closed: Totals | None = None
 ) -> Iterator[BarChart]:
-    """Yield the charts of one resource: plan against outcome, accounts, groups.
+    """Yield the charts of one resource: planned against actual, each entity's categories, group totals.
 
-    A ``closed`` list has no table, and gets only the chart of its groups.
+    A list of persons whose names are hidden has no ``table``; its totals (``closed``) give a chart of groups.
     """
     if table is None:
         yield from _group_charts(closed.groups if closed is not None else {})
         return
     yield from _plan_charts(resource, table)
     if summary is not None:
-        for account in summary.accounts:
-            yield from _account_charts(summary, account)
+        for entity_totals in summary.accounts:
+            yield from _entity_charts(summary, entity_totals)
         return
     group, money = table.schema.name_of("group"), table.schema.name_of("amount")
     if group is not None and money is not None:
@@ -50,8 +50,8 @@ def _group_charts(sums: Mapping[str, Decimal]) -> Iterator[BarChart]:
             yield chart
 
 
-def _account_charts(summary: LedgerSummary, account: EntityTotals) -> Iterator[BarChart]:
-    entity = account.entity
+def _entity_charts(summary: LedgerSummary, entity_totals: EntityTotals) -> Iterator[BarChart]:
+    entity = entity_totals.entity
     titles = [
         _("{entity}{side}分类（{unit}）").format(
             entity=translate_term(entity), side=translate_term(side), unit=translate_term(summary.unit)
@@ -80,14 +80,17 @@ def _plan_charts(resource: Resource, table: Table) -> Iterator[BarChart]:
     named = dict.fromkeys(name for rule in rules for name in (rule.plan, rule.actual))
     in_money = {f.name for f in table.schema.fields if f.unit == "元"}
     compared = [name for name in named if name in in_money]
-    lead_column = table.schema.name_of("lead")
-    if len(compared) < 2 or lead_column is None:
+    label_column = table.schema.name_of("lead")
+    if len(compared) < 2 or label_column is None:
         return
     plan, actual = compared[0], compared[-1]
     entries: list[tuple[str, Decimal]] = []
     rows = list(
         zip(
-            _chart_labels(resource, table, lead_column), table.column(plan), table.column(actual), strict=True
+            _chart_labels(resource, table, label_column),
+            table.column(plan),
+            table.column(actual),
+            strict=True,
         )
     )
     for row, planned, outcome in rows if sum(row[0] != "" for row in rows) <= _COMPARED_ROWS else ():
@@ -103,10 +106,10 @@ def _plan_charts(resource: Resource, table: Table) -> Iterator[BarChart]:
         yield chart
 
 
-def _chart_labels(resource: Resource, table: Table, lead: str) -> list[str]:
+def _chart_labels(resource: Resource, table: Table, label_column: str) -> list[str]:
     """Return each row's label in the chart; of a long table only total rows get one, the others ""."""
     if len(table) <= _COMPARED_ROWS:
-        return [str(name or "") for name in table.column(lead)]
+        return [str(name or "") for name in table.column(label_column)]
     total = resource.item.check(Total)
     by = [name for name in total.by if name in table.values] if total else []
     if total is None or not by:

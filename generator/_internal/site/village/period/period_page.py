@@ -59,7 +59,7 @@ from generator._internal.site.village.thing_links import linked_cells, things_na
 from generator._internal.site.village_data import VillageData
 
 # Tables up to this many rows are not folded; more with receipts, which need a tap of their own.
-_FEW, _FEW_WITH_RECEIPTS = 3, 8
+_MAX_UNFOLDED, _MAX_UNFOLDED_WITH_RECEIPTS = 3, 8
 _LAYOUTS: dict[tuple[int, tuple[str, ...], str, bool], tuple[TableSchema, TableLayout]] = {}
 # More columns of money do not fit on a phone.
 _MOST_ENTITIES = 3
@@ -114,7 +114,8 @@ class PeriodView:
     ``closed`` is the notice of a dissolved village, whose page at ``home_url`` names its successors.
     ``notes`` are the warnings about a published table. ``receipts`` belong to the whole period, not to a row.
     ``statement`` has the rows of ``table`` with a column per entity. ``things`` are the projects, contracts
-    and funds that a document names.
+    and funds that a document names. ``facts`` are a document's header fields as (label, value), ``chip`` is
+    the status badge, and ``asking`` the panel for readers' questions.
     """
 
     title: str
@@ -160,7 +161,7 @@ class PeriodView:
 def period_page(
     village_data: VillageData, renderer: Renderer, resource: Resource, published: ResourceFiles
 ) -> Page:
-    """Return the page of one resource, drawn by its item's layout."""
+    """Return the page of one resource, rendered with its item's layout."""
     url = village_data.resource_url(resource)
     view = period_view(village_data, resource, published)
     content = renderer.content(renderer.template_for(resource.item), url, view=view)
@@ -180,8 +181,8 @@ def period_view(village_data: VillageData, resource: Resource, published: Resour
     # Compare only with the directly preceding period: months may be missing.
     is_next = before is not None and before.period.end + timedelta(days=1) == resource.period.start
     earlier = village_data.summaries.get(before.path) if before is not None and is_next else None
-    is_shown = table is not None
-    is_rows = is_shown and not resource.item.is_document
+    has_public_table = table is not None
+    is_rows = has_public_table and not resource.item.is_document
     keys = row_keys(table, table.schema) if table is not None and is_rows else ()
     title = resource_title(resource)
     return PeriodView(
@@ -195,12 +196,12 @@ def period_view(village_data: VillageData, resource: Resource, published: Resour
         sentences=tuple(_sentences(resource, table, summary, earlier))
         or closed_sentences(village_data, resource),
         corrections=tuple(newest_reason(village_data, resource.path)),
-        notes=notes_of(resource) if is_shown else (),
+        notes=notes_of(resource) if has_public_table else (),
         charts=tuple(period_charts(resource, table, summary, village_data.closed.get(resource.path))),
-        facts=_facts(resource) if is_shown and resource.item.is_document else (),
-        texts=_texts(resource) if is_shown else (),
-        rounds=rounds_of(resource, village_data.config.law) if is_shown else (),
-        blocks=tuple(_blocks(village_data, resource)) if is_shown else (),
+        facts=_header_fields(resource) if has_public_table and resource.item.is_document else (),
+        texts=_texts(resource) if has_public_table else (),
+        rounds=rounds_of(resource, village_data.config.law) if has_public_table else (),
+        blocks=tuple(_blocks(village_data, resource)) if has_public_table else (),
         table=_rows(village_data, resource, table, keys) if table is not None and is_rows else None,
         statement=statement_html(resource, table) if table is not None and is_rows else None,
         sign_off=_sign_off(obligation),
@@ -213,8 +214,8 @@ def period_view(village_data: VillageData, resource: Resource, published: Resour
         spreadsheet=published.copy.path if published.copy is not None else "",
         download=download_link(village_data, resource, published, is_rows=is_rows),
         proof=_source_reference(village_data, resource, published.digest),
-        older=_line(village_data, before),
-        newer=_line(village_data, after),
+        older=_link_to(village_data, before),
+        newer=_link_to(village_data, after),
         item_title=translate_term(resource.item.title),
         item_url=village_data.item_url(resource.item.name),
         closed=dissolved_village_notice(village_data),
@@ -245,7 +246,7 @@ def _neighbours(village_data: VillageData, resource: Resource) -> tuple[Resource
     return before, siblings[position + 1] if position + 1 < len(siblings) else None
 
 
-def _line(village_data: VillageData, resource: Resource | None) -> ListLink | None:
+def _link_to(village_data: VillageData, resource: Resource | None) -> ListLink | None:
     return (
         ListLink(resource_title(resource), "", None, village_data.resource_url(resource))
         if resource
@@ -268,7 +269,7 @@ def _subtitle(resource: Resource, summary: LedgerSummary | None, *, is_named: bo
 
 
 def _remark(village_data: VillageData, resource: Resource) -> str:
-    """Return a warning over a standing text of which there is a later version."""
+    """Return a warning if a permanently displayed document has a later version, else ""."""
     if resource.item.cadence != "standing":
         return ""
     siblings = [r for r in village_data.items[resource.item.name] if r.slug == resource.slug]
@@ -280,11 +281,15 @@ def _remark(village_data: VillageData, resource: Resource) -> str:
 def _rows(village_data: VillageData, resource: Resource, table: Table, keys: Sequence[str]) -> Markup:
     total = total_row(resource.item)
     hidden = hidden_columns(table)
-    few = _FEW if table.schema.name_of(ROLE) in (None, *hidden) else _FEW_WITH_RECEIPTS
-    layout = _layout(table.schema, hidden, folded=len(table) > few)
+    max_unfolded = (
+        _MAX_UNFOLDED if table.schema.name_of(ROLE) in (None, *hidden) else _MAX_UNFOLDED_WITH_RECEIPTS
+    )
+    layout = _layout(table.schema, hidden, folded=len(table) > max_unfolded)
     linked = linked_cells(village_data, resource, table, folded=layout.is_folded)
-    drawn = {**linked, **drawn_receipts(village_data, resource, table)}
-    return rows_html(table, layout, total=total, drawn={**drawn, **named_openings(table, drawn)}, keys=keys)
+    html_columns = {**linked, **drawn_receipts(village_data, resource, table)}
+    return rows_html(
+        table, layout, total=total, drawn={**html_columns, **named_openings(table, html_columns)}, keys=keys
+    )
 
 
 def _equations(summary: LedgerSummary | None, resource: Resource, as_of: date) -> Iterator[Equation]:
@@ -292,15 +297,17 @@ def _equations(summary: LedgerSummary | None, resource: Resource, as_of: date) -
         return
     last, before = covered_until(resource, as_of), month_day(resource.period.start - timedelta(days=1))
     closing = _("＝ 本期结余（{day}）").format(day=month_day(last)) if last else _("＝ 本期结余")
-    for account in summary.accounts:
+    for entity_totals in summary.accounts:
         rows = [
-            (_("上期结余（{day}）").format(day=before), amount(account.opening)),
-            (_("＋ 本期{side}").format(side=translate_term(summary.income)), amount(account.income)),
-            (_("－ 本期{side}").format(side=translate_term(summary.expense)), amount(account.expense)),
+            (_("上期结余（{day}）").format(day=before), amount(entity_totals.opening)),
+            (_("＋ 本期{side}").format(side=translate_term(summary.income)), amount(entity_totals.income)),
+            (_("－ 本期{side}").format(side=translate_term(summary.expense)), amount(entity_totals.expense)),
         ]
-        if account.moved:
-            rows.append((_("＋ 内部转账净额"), amount(account.moved)))
-        yield Equation(translate_term(account.entity), tuple(rows), (closing, amount(account.closing)))
+        if entity_totals.moved:
+            rows.append((_("＋ 内部转账净额"), amount(entity_totals.moved)))
+        yield Equation(
+            translate_term(entity_totals.entity), tuple(rows), (closing, amount(entity_totals.closing))
+        )
 
 
 def _sentences(
@@ -309,9 +316,13 @@ def _sentences(
     if table is None:
         return
     if summary is not None:
-        previous = {account.entity: account for account in earlier.accounts} if earlier is not None else {}
-        for account in summary.accounts:
-            yield ledger_sentence(summary, account, previous.get(account.entity))
+        previous = (
+            {entity_totals.entity: entity_totals for entity_totals in earlier.accounts}
+            if earlier is not None
+            else {}
+        )
+        for entity_totals in summary.accounts:
+            yield ledger_sentence(summary, entity_totals, previous.get(entity_totals.entity))
     elif (
         not resource.item.is_document and table.schema.name_of("amount") and table.schema.name_of("quantity")
     ):
@@ -322,15 +333,15 @@ def _sentences(
             yield _("合计 {total}。").format(total=in_unit(amount(sum(values)), money.unit))
 
 
-def _facts(resource: Resource) -> tuple[tuple[str, str], ...]:
+def _header_fields(resource: Resource) -> tuple[tuple[str, str], ...]:
     record = next(resource.table.records(), {})
-    facts = []
+    pairs = []
     for field in resource.item.schema.fields:
         value: Any = record.get(field.name)
         if value is None or field.role in ("text", "lead"):
             continue
-        facts.append((heading(field), day(value) if field.type == "date" else format_cell(field, value)))
-    return tuple(facts)
+        pairs.append((heading(field), day(value) if field.type == "date" else format_cell(field, value)))
+    return tuple(pairs)
 
 
 def _texts(resource: Resource) -> tuple[str, ...]:
@@ -353,7 +364,7 @@ def _blocks(village_data: VillageData, resource: Resource) -> Iterator[DocumentB
         else:
             hidden = unfilled_columns(table) if resource.item.has_check(Ballots) else ()
             yield DocumentBlock(
-                title, rows_html(table, _layout(table.schema, hidden, folded=len(table) > _FEW))
+                title, rows_html(table, _layout(table.schema, hidden, folded=len(table) > _MAX_UNFOLDED))
             )
 
 
@@ -405,17 +416,17 @@ def _sign_off_lines(
     posted_to: date | None,
     location: str,
 ) -> tuple[str, ...]:
-    parts = [] if prepared_by == UNSTATED else [_("{role}编制").format(role=translate_term(prepared_by))]
+    phrases = [] if prepared_by == UNSTATED else [_("{role}编制").format(role=translate_term(prepared_by))]
     if reviewed_by == UNSTATED:
-        parts.append(_("补录的旧表，原表没有写谁审核"))
+        phrases.append(_("补录的旧表，原表没有写谁审核"))
     else:
-        parts.append(_("{role} {day}审核").format(role=translate_term(reviewed_by), day=day(reviewed_on)))
+        phrases.append(_("{role} {day}审核").format(role=translate_term(reviewed_by), day=day(reviewed_on)))
     if posted_from is not None:
         posted = _("{start}张贴").format(start=day(posted_from))
         if posted_to is not None:
             posted = _("{start}至 {end}张贴").format(start=day(posted_from), end=day(posted_to))
-        parts.append(posted + (_("（{place}）").format(place=location) if location else ""))
-    return tuple(parts)
+        phrases.append(posted + (_("（{place}）").format(place=location) if location else ""))
+    return tuple(phrases)
 
 
 def _source_reference(village_data: VillageData, resource: Resource, digest: str) -> SourceReference:
@@ -429,28 +440,29 @@ def _source_reference(village_data: VillageData, resource: Resource, digest: str
 
 
 def named_openings(table: Table, drawn: Mapping[str, Sequence[str]]) -> Mapping[str, Sequence[str]]:
-    """Return the lead column as HTML, with entity and account added to opening rows that look alike.
+    """Return the label column as HTML, with entity and account added to identical opening-balance rows.
 
-    A ledger of several accounts begins with 上月结转 for each of them.
+    A ledger of several accounts begins with 上月结转 (brought forward) for each of them. ``drawn`` holds the
+    columns that are already HTML.
     """
-    lead_column, category = map(table.schema.name_of, ("lead", "category"))
-    if lead_column is None or category is None:
+    label_column, category = map(table.schema.name_of, ("lead", "category"))
+    if label_column is None or category is None:
         return {}
-    names, kinds = table.column(lead_column), table.column(category)
+    names, kinds = table.column(label_column), table.column(category)
     openings = [row for row, (name, kind) in enumerate(zip(names, kinds, strict=True)) if name == kind]
     accounts = [table.column(name) for role in ("entity", "account") if (name := table.schema.name_of(role))]
     differing = [column for column in accounts if len({column[row] for row in openings}) > 1]
     if not differing:
         return {}
     cells = (
-        list(drawn[lead_column])
-        if lead_column in drawn
-        else format_column(table.schema.field_named(lead_column), names)
+        list(drawn[label_column])
+        if label_column in drawn
+        else format_column(table.schema.field_named(label_column), names)
     )
     for row in openings:
         owner = " ".join(escape_html(translate_term(column[row])) for column in differing if column[row])
         cells[row] = _("{name}（{unit}）").format(name=cells[row], unit=owner) if owner else cells[row]
-    return {lead_column: cells}
+    return {label_column: cells}
 
 
 def statement_html(resource: Resource, table: Table) -> Markup | None:
@@ -469,10 +481,12 @@ def statement_html(resource: Resource, table: Table) -> Markup | None:
     if len(entities) > _MOST_ENTITIES:
         return None
     _label, total = total_row(resource.item)
-    return Markup("").join(_lines(sums, entities, total))
+    return Markup("").join(_statement_rows(sums, entities, total))
 
 
-def _lines(sums: dict[tuple[str, str], dict[str, Decimal]], entities: list[str], total: str) -> list[Markup]:
+def _statement_rows(
+    sums: dict[tuple[str, str], dict[str, Decimal]], entities: list[str], total: str
+) -> list[Markup]:
     heads = Markup("").join(
         Markup('<th scope="col" class="num">{}</th>').format(translate_term(name)) for name in entities
     )

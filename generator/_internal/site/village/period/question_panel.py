@@ -17,7 +17,7 @@ from generator._internal.site.village_data import VillageData
 
 @dataclass(frozen=True, slots=True)
 class AskingView:
-    """The panel on which a page can be asked about.
+    """The panel that tells readers how to ask a question about a page.
 
     ``row`` is an example row number and ``column`` its column ("" if the page has no rows). ``message`` is
     text to copy; ``replies`` are (title, note, address). ``said`` names the page on the telephone,
@@ -39,7 +39,7 @@ class AskingView:
 def period_asking(
     village_data: VillageData, resource: Resource, title: str, keys: Sequence[str]
 ) -> AskingView:
-    """Return the panel of one resource's page, whose rows are called ``keys``."""
+    """Return the question panel of one resource's page; ``keys`` identify its rows."""
     reference, item = reference_of(resource), resource.item
     replies = tuple(
         (
@@ -61,7 +61,7 @@ def row_asking(
     row: str,
     replies: tuple[tuple[str, str, str], ...],
 ) -> AskingView:
-    """Return the panel of a thing's page, which refers to one ``row`` of a resource."""
+    """Return the panel for the page of a subject, such as a road; it refers to one ``row`` of a resource."""
     return _panel(village_data, f"{reference_of(resource)}-{row}", title, "", (), replies)
 
 
@@ -97,7 +97,7 @@ def _panel(
     keys: Sequence[str],
     replies: tuple[tuple[str, str, str], ...],
 ) -> AskingView:
-    asking = village_data.config.settings.asking
+    channels = village_data.config.settings.asking
     contact = next(iter(village_data.village.contacts or village_data.config.settings.contacts), None)
     return AskingView(
         reference=reference,
@@ -106,9 +106,11 @@ def _panel(
         contact=(translate_term(contact.title), contact.phone, translate_term(contact.hours))
         if contact
         else None,
-        sms=f"sms:{dialled_digits(asking.sms)}?body={quote(_('问'))}%20{reference}%20" if asking.sms else "",
-        email=f"mailto:{asking.email}?subject={reference}" if asking.email else "",
-        form=asking.form_for(reference),
+        sms=f"sms:{dialled_digits(channels.sms)}?body={quote(_('问'))}%20{reference}%20"
+        if channels.sms
+        else "",
+        email=f"mailto:{channels.email}?subject={reference}" if channels.email else "",
+        form=channels.form_for(reference),
         message=_message(village_data, contact, title, reference),
         replies=replies,
         said=_("{village}，{title}").format(village=village_data.village.name, title=title),

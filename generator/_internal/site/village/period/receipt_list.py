@@ -39,7 +39,7 @@ def drawn_receipts(village_data: VillageData, resource: Resource, table: Table) 
 
 
 def period_receipts(village_data: VillageData, resource: Resource) -> Markup | None:
-    """Return the receipts of a whole period, or None where the register names none."""
+    """Return the receipts of a whole period, or None if publications.csv names none."""
     receipts = tuple(dict.fromkeys(_register_receipts(village_data, resource)))
     return receipts_html(village_data, receipts, village_data.resource_url(resource)) if receipts else None
 
@@ -51,23 +51,24 @@ def receipts_html(
 
     ``counted`` replaces that line, for lists that also hold photographs.
     """
-    shown = list(receipts)
-    title = escape(counted or ngettext("票据 {count} 张", len(shown)).format(count=len(shown)))
+    receipt_list = list(receipts)
+    title = escape(counted or ngettext("票据 {count} 张", len(receipt_list)).format(count=len(receipt_list)))
     entries = "".join(
-        _entry(village_data, receipt, relative_link_function(url, village_data.prefix)) for receipt in shown
+        _entry(village_data, receipt, relative_link_function(url, village_data.prefix))
+        for receipt in receipt_list
     )
-    shown_html = f'<details class="receipts"><summary>{title}</summary>{entries}</details>'
-    return Markup(shown_html)  # noqa: S704 (title and entries are escaped)
+    html = f'<details class="receipts"><summary>{title}</summary>{entries}</details>'
+    return Markup(html)  # noqa: S704 (title and entries are escaped)
 
 
 def receipt_paths(village_data: VillageData) -> dict[str, Stored]:
     """Return the stored receipts to publish with a village, sorted by output path.
 
-    These are the receipts named by the shown tables of public items; a held-back table publishes none.
+    These are the receipts named by the published tables of public items; a held-back table publishes none.
     """
     if not village_data.receipts:
         return {}
-    shown: dict[str, Stored] = {}
+    by_path: dict[str, Stored] = {}
     for resource in village_data.checked_village.package.resources:
         table = village_data.tables.get(resource.path)
         if table is None or resource.item.is_private:
@@ -76,8 +77,8 @@ def receipt_paths(village_data: VillageData) -> dict[str, Stored]:
         for receipt in (*named, *_register_receipts(village_data, resource)):
             stored = village_data.receipts.get(receipt.sha256)
             if stored is not None and stored.is_sound:
-                shown[_path_of(village_data, stored)] = stored
-    return dict(sorted(shown.items()))
+                by_path[_path_of(village_data, stored)] = stored
+    return dict(sorted(by_path.items()))
 
 
 def _register_receipts(village_data: VillageData, resource: Resource) -> list[Receipt]:
