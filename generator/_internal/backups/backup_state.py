@@ -21,10 +21,10 @@ from generator._internal.records.receipt_store import ERASED, logged_erasures
 from generator._internal.system.atomic_write import write_atomic
 from generator._internal.system.file_lock import file_lock
 
-# The parts of a backup.
+# The names of the files and folders in a backup.
 BUNDLE, FACTS, LISTS, LOOSE_LISTS = "county.bundle", "facts.json", "lists", "loose-lists"
 RECEIPTS, FILES, GIVEN_KEY = "receipts", "files", "given-key"
-# In the bare repository, from when a restore is due until the log's end is settled.
+# In the bare repository, from when a restore is due until ``settle_log`` has run.
 # Once a backup has been fetched, it holds the ``log_tag`` of that.
 RESTORING = "cunwu-restoring"
 _OUTCOME = "cunwu-backup.json"
@@ -34,7 +34,7 @@ _OUTCOME = "cunwu-backup.json"
 class BackupOutcome:
     """The last good backup (its ISO time, place and ``erasure_tag``), and why a later one failed.
 
-    It read back all that it wrote and one of ``parts`` parts of the rest; 0 where that is not known.
+    That backup verified all that it wrote and 1/``parts`` of the older data; ``parts`` is 0 if unknown.
     """
 
     moment: str = ""

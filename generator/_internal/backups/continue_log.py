@@ -1,4 +1,8 @@
-"""Ensures that a restored server appends to the newest version of the publication log."""
+"""Ensures that a restored server appends to the newest version of the publication log.
+
+``given_log`` is a copy of the log that the operator passes with --log. "Lists" are lists of persons, which
+have a private repository. A purge is a rewrite of history that removes personal data.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +30,7 @@ _SETTINGS = "site_config/county.yaml"
 
 
 def open_work(state: ServerState) -> Path | None:
-    """Make the working clone as far as its settings, and return the folder that they name for lists."""
+    """Create the server's working clone with only county.yaml; return the private content folder."""
     if not (state.work / ".git").is_dir():
         state.work.mkdir(parents=True, exist_ok=True)
         run_git(state.work, "init", "--quiet")

@@ -1,4 +1,7 @@
-"""Tracks earlier backup destinations, which purges and expiry no longer clean up."""
+"""Tracks earlier backup destinations, which purges and expiry no longer clean up.
+
+A "place" is such a destination. A "reading" is the result of one check of ``cunwu doctor``.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Reads from the publication log what was last published, to detect a stale backup."""
+"""Reads from the publication log what was last published, to detect a stale backup.
+
+The log stores "aspects" for each page: its state, totals and digests. The "set-up" is the county's
+configuration. A list of persons is "unsealed" while it has no commitment (a salted hash of its rows).
+"""
 
 from __future__ import annotations
 
@@ -45,10 +49,10 @@ def outdated_parts(repository: Path, entries: Sequence[LogEntry], last_line: int
 
 
 def changed_set_up(former: Sequence[LogEntry], entries: Sequence[LogEntry]) -> list[str]:
-    """Return the parts of the set-up that ``entries`` leave otherwise than ``former``, their beginning."""
-    shown = _last_aspects(former)
+    """Describe the configuration that differs between the log ``entries`` and its prefix ``former``."""
+    aspects = _last_aspects(former)
     changed = (name for name, _entry in _changed_aspects(former, entries))
-    return [_with_log_line(_(_ASPECTS[name][1]), shown[name][1], SET_UP) for name in changed]
+    return [_with_log_line(_(_ASPECTS[name][1]), aspects[name][1], SET_UP) for name in changed]
 
 
 def _holds(reader: BlobReader, commit: str, path: str, digest: str | None) -> bool:
@@ -90,8 +94,8 @@ def unproved_lists(entries: Sequence[LogEntry], saved: int | None) -> list[str]:
     if saved is not None and saved >= len(entries):
         return []
     before, last = _lists_after(entries[:saved]), _lists_after(entries)
-    shown = (*before.items(), *last.items())
-    unsealed = {name for name, aspects in shown if "unsealed" in aspects}
+    lists = (*before.items(), *last.items())
+    unsealed = {name for name, aspects in lists if "unsealed" in aspects}
     now = _records_after(entries)
     withdrawn = {
         name.removesuffix(COMMITMENT_SUFFIX)

@@ -1,4 +1,7 @@
-"""Backs up a server, and deletes backups that are too old or still contain purged data."""
+"""Backs up a server, and deletes backups that are too old or still contain purged data.
+
+``parts`` is the module ``backup_state``, which names the files in a backup. "Lists" are lists of persons.
+"""
 
 from __future__ import annotations
 
@@ -31,8 +34,8 @@ from generator._internal.records.receipt_store import ReceiptFolder, look_up, st
 from generator._internal.system.atomic_write import write_atomic
 
 KEPT_DAYS = 14
-# A night reads back about so many bytes of the earlier backups, and at least one of so many parts.
-READ_BYTES, _MOST_PARTS = 2**30, 30
+# Each run verifies one subset of the earlier backups: about this many bytes, in at most this many subsets.
+READ_BYTES, _MAX_SUBSETS = 2**30, 30
 _NOT_BEGUN = b"not begun\n"
 _SETTINGS = ("alarm", "timestamp", FORMER_PLACES)
 
@@ -98,7 +101,7 @@ def make_backup(
         # Noted first, so that a killed backup is seen too.
         write_outcome(state.repository, replace(before, problem=_("备份没有做完")))
         destination, erasures = parts.backup_destination(state.repository), parts.erasure_tag(state)
-        # Damage that one night found must not pass the next, which would read another part.
+        # Damage that one night found must not pass the next, which would verify another subset.
         is_proved = before.place == destination and not before.problem
         try:
             summary = _back_up(
@@ -135,7 +138,7 @@ def _back_up(
         )
     lists, expired, receipts = _gather(state, home_folder, now, stage)
     size = sum(path.stat().st_size for path in stage.rglob("*"))
-    count = min(math.ceil(size / read_bytes), _MOST_PARTS) if read_bytes else 1
+    count = min(math.ceil(size / read_bytes), _MAX_SUBSETS) if read_bytes else 1
     known = restic.packs() if count > 1 else set()
     restic.save(stage, {"log": parts.log_tag(log), "erasures": erasures})
     # Read back before anything earlier is deleted.
@@ -147,13 +150,13 @@ def _back_up(
         snapshot for snapshot in earlier if snapshot.moment < oldest or snapshot.tags["erasures"] != erasures
     ]
     restic.remove(stale)
-    # Deleting packs anew what stays.
+    # Pruning repacks the remaining data, so verify the new packs.
     restic.read_back(restic.packs() - saved)
     return BackupSummary(log.count(b"\n"), lists, expired, receipts, len(stale), count)
 
 
 def _gather(state: ServerState, home_folder: Path | None, now: datetime, stage: Path) -> tuple[int, int, int]:
-    """Put the parts of a backup into ``stage``; return the numbers of lists, expired lists and receipts."""
+    """Put the files of a backup into ``stage``; return the numbers of lists, expired lists and receipts."""
     run_git(state.repository, "bundle", "create", "--quiet", str(stage / parts.BUNDLE), "--all")
     config = load_config(state.work, needs_private=False)
     private, tip = config.settings.private_content, tip_of(state.lists)
@@ -174,7 +177,7 @@ def _gather(state: ServerState, home_folder: Path | None, now: datetime, stage: 
         if top_folder is not None
     }
     pinned = config.settings.as_of
-    facts = {
+    metadata = {
         "purges": sorted(parts.purges_in(state.repository)),
         "lists_tip": tip,
         "place": without_password(parts.backup_destination(state.repository)),
@@ -182,10 +185,10 @@ def _gather(state: ServerState, home_folder: Path | None, now: datetime, stage: 
         "pinned_day": pinned and pinned.isoformat(),
         "settings": {name: git_output(state.repository, "config", f"cunwu.{name}") for name in _SETTINGS},
     }
-    (stage / parts.FACTS).write_text(json.dumps(facts), "utf-8")
+    (stage / parts.FACTS).write_text(json.dumps(metadata), "utf-8")
     expired = drop_expired(stage, last_days, pinned or now.astimezone(CHINA).date())
-    given = {parts.GIVEN_KEY: state.key} if git_output(state.repository, "config", "cunwu.key") else {}
-    for name, path in (parts.single_files(state, home_folder) | given).items():
+    extra_key = {parts.GIVEN_KEY: state.key} if git_output(state.repository, "config", "cunwu.key") else {}
+    for name, path in (parts.single_files(state, home_folder) | extra_key).items():
         if path.is_file():
             write_atomic(stage / parts.FILES / name, path.read_bytes())
     return len(list(folder.rglob("*.csv"))), expired, _gather_receipts(state, stage / parts.RECEIPTS)

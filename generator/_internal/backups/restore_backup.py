@@ -1,4 +1,7 @@
-"""Restores a backup onto a new server, keeping any newer data that was pushed to it meanwhile."""
+"""Restores a backup onto a new server, keeping any newer data that was pushed to it meanwhile.
+
+``parts`` is the module ``backup_state``, which names the files in a backup.
+"""
 
 from __future__ import annotations
 
@@ -57,31 +60,31 @@ def restore_backup(
     """
     with parts.staging_folder(state.repository) as stage:
         restic.fetch(snapshot, stage)
-        facts = json.loads((stage / parts.FACTS).read_bytes())
+        metadata = json.loads((stage / parts.FACTS).read_bytes())
         (state.repository / parts.RESTORING).write_text(snapshot.tags["log"], "ascii")
         erased = parts.erased_digests(state)
-        pinned = facts["pinned_day"]
-        drop_expired(stage, facts["last_days"], date.fromisoformat(pinned) if pinned else today)
-        yield from _restore_records(state.repository, stage / parts.BUNDLE, facts)
+        pinned = metadata["pinned_day"]
+        drop_expired(stage, metadata["last_days"], date.fromisoformat(pinned) if pinned else today)
+        yield from _restore_records(state.repository, stage / parts.BUNDLE, metadata)
         private = open_work(state)
         state = read_state(state.repository)
-        if facts["lists_tip"]:
-            yield from _restore_lists(state.lists, stage / parts.LISTS, facts["lists_tip"])
+        if metadata["lists_tip"]:
+            yield from _restore_lists(state.lists, stage / parts.LISTS, metadata["lists_tip"])
         if private is not None and (stage / parts.LOOSE_LISTS).is_dir():
             shutil.copytree(stage / parts.LOOSE_LISTS, private, dirs_exist_ok=True)
         _restore_receipts(state, stage / parts.RECEIPTS, erased | parts.erased_digests(state))
         yield from _restore_files(state, stage / parts.FILES, home_folder)
         _take_over_backups(state.repository, restic)
-        settings = facts["settings"]
-        if (given := stage / parts.FILES / parts.GIVEN_KEY).is_file():
+        settings = metadata["settings"]
+        if (key_file := stage / parts.FILES / parts.GIVEN_KEY).is_file():
             settings["key"] = str(server_key(state.repository).with_name(parts.GIVEN_KEY))
-            parts.write_secret(Path(settings["key"]), given.read_bytes())
+            parts.write_secret(Path(settings["key"]), key_file.read_bytes())
         for name, value in settings.items():
             if value and git_output(state.repository, "config", f"cunwu.{name}") is None:
                 run_git(state.repository, "config", f"cunwu.{name}", value)
         # What was restored from may be a copy of the place that the old server wrote to.
         destination = without_password(parts.backup_destination(state.repository))
-        for former in sorted({without_password(restic.place), facts.get("place", "")} - {destination, ""}):
+        for former in sorted({without_password(restic.place), metadata.get("place", "")} - {destination, ""}):
             remember_destination(state.repository, former, snapshot.tags["erasures"])
             yield _("以后备份到 {place}；{former} 里的不再清理").format(place=destination, former=former)
 
@@ -96,8 +99,8 @@ def _take_over_backups(repository: Path, restic: Restic) -> None:
     run_git(repository, "config", "cunwu.backup", destination or restic.place)
 
 
-def _restore_records(repository: Path, bundle: Path, facts: dict[str, Any]) -> Iterator[str]:
-    existing, saved = purges_in(repository), set(facts["purges"])
+def _restore_records(repository: Path, bundle: Path, metadata: dict[str, Any]) -> Iterator[str]:
+    existing, saved = purges_in(repository), set(metadata["purges"])
     if existing - saved:
         yield _("推送上来的历史在备份以后清除过个人信息：留着它，不取备份里的历史")
         return

@@ -74,15 +74,15 @@ def _changes(
     item = later.item
     assert item is not None
     earlier, now = old.get("", EMPTY), new.get("", EMPTY)
-    effects: tuple[BalanceChange, ...] = ()
+    balances: tuple[BalanceChange, ...] = ()
     schemas = [item.schema]
     if item.is_private:
         schemas = [TableSchema((), earlier.columns[:1])]
     elif item.has_check(RunningBalance):
-        effects = _effects(earlier, now, item)
+        balances = _balance_changes(earlier, now, item)
         schema = _sum_schema(item.schema)
         earlier, now, schemas = _sums(earlier, schema), _sums(now, schema), [schema]
-    elif key := _lasting_key(item):
+    elif key := _cross_period_key(item):
         schemas.insert(0, TableSchema(item.schema.fields, key))
         # Row numbers are irrelevant once rows are matched by their subject.
         numbers = [name for name in item.schema.primary_key if name not in key]
@@ -90,14 +90,14 @@ def _changes(
     for schema in schemas:
         difference = compare_tables(earlier, now, schema)
         if not isinstance(difference, CompareProblem):
-            entered = replace(find_manual_changes(difference, earlier, now, schema, None), effects=effects)
-            is_same = not difference and not effects
-            return FileChanges(() if is_same else (TableChange("", schema, difference, entered, now),))
+            manual = replace(find_manual_changes(difference, earlier, now, schema, None), effects=balances)
+            is_same = not difference and not balances
+            return FileChanges(() if is_same else (TableChange("", schema, difference, manual, now),))
     assert isinstance(difference, CompareProblem)
     return FileChanges(refusal=difference)
 
 
-def _lasting_key(item: DisclosureItem) -> tuple[str, ...]:
+def _cross_period_key(item: DisclosureItem) -> tuple[str, ...]:
     """Return the columns that identify a row across periods, taken from the item's "total" check."""
     check = item.check(Total)
     return (*check.by, check.label) if check else ()
@@ -110,7 +110,7 @@ def _without(table: TextTable, names: Sequence[str]) -> TextTable:
     return TextTable(tuple(table.columns[index] for index in remaining), rows, table.lines)
 
 
-def _effects(before: TextTable, after: TextTable, item: DisclosureItem) -> tuple[BalanceChange, ...]:
+def _balance_changes(before: TextTable, after: TextTable, item: DisclosureItem) -> tuple[BalanceChange, ...]:
     old, new = (
         summarise_balances(before, before.columns, item),
         summarise_balances(after, after.columns, item),

@@ -92,9 +92,9 @@ class SnapshotDiff:
         """Return how many rows were added, removed and changed by hand."""
         tables = [table.entered for file in self.files for table in file.changes.tables]
         return (
-            sum(len(entered.added) for entered in tables),
-            sum(len(entered.removed) for entered in tables),
-            sum(len(entered.changed) for entered in tables),
+            sum(len(manual.added) for manual in tables),
+            sum(len(manual.removed) for manual in tables),
+            sum(len(manual.changed) for manual in tables),
         )
 
     @property
@@ -159,7 +159,9 @@ def compare_states(
             alike += 1
         else:
             files.append(file_diff)
-    return SnapshotDiff(before.title, after.title, tuple(_with_followers(files)), alike, looked_at=looked_at)
+    return SnapshotDiff(
+        before.title, after.title, tuple(_with_carry_counts(files)), alike, looked_at=looked_at
+    )
 
 
 def is_within(path: str, folders: tuple[str, ...]) -> bool:
@@ -198,14 +200,14 @@ def redacted(changes: FileChanges) -> FileChanges:
     tables = []
     for table in changes.tables:
         difference = redact_difference(table.difference)
-        entered = redact_manual_changes(table.entered, difference.columns.names)
+        manual = redact_manual_changes(table.entered, difference.columns.names)
         # Reports read the whole table only when a column was added.
         after = redact_table(table.after) if difference.columns.added else table.after
-        tables.append(replace(table, difference=difference, entered=entered, after=after))
+        tables.append(replace(table, difference=difference, entered=manual, after=after))
     return replace(changes, tables=tuple(tables))
 
 
-def _with_followers(files: Iterable[FileDiff]) -> Iterator[FileDiff]:
+def _with_carry_counts(files: Iterable[FileDiff]) -> Iterator[FileDiff]:
     """Yield the files with ``followed_by`` filled in."""
     diffs = list(files)
     groups: dict[tuple[str, str, str], list[FileDiff]] = {}
@@ -214,8 +216,8 @@ def _with_followers(files: Iterable[FileDiff]) -> Iterator[FileDiff]:
     counts: dict[str, int] = {}
     for group in groups.values():
         group.sort(key=lambda file: file.subject.stem)
-        followers = count_followers([file.changes for file in group])
-        counts |= {file.subject.path: count for file, count in zip(group, followers, strict=True)}
+        carry_counts = count_followers([file.changes for file in group])
+        counts |= {file.subject.path: count for file, count in zip(group, carry_counts, strict=True)}
     for file in diffs:
         yield replace(file, followed_by=counts[file.subject.path])
 

@@ -23,7 +23,10 @@ class _RowView(NamedTuple):
 
 
 class _TableView(NamedTuple):
-    """The sentences on a table; ``columns`` is None where its rows are not listed."""
+    """The sentences on a table; ``columns`` is None where its rows are not listed.
+
+    ``part`` names a table inside a YAML document, and is "" otherwise.
+    """
 
     part: str
     lines: tuple[str, ...]
@@ -54,13 +57,13 @@ def _file_view(file: FileDiff) -> _FileView:
 
 def _table_view(file: FileDiff, table: TableChange) -> _TableView:
     """Return the manually changed rows, leaving out columns that are empty in all of them."""
-    entered, names = table.entered, table.difference.columns.names
+    manual, names = table.entered, table.difference.columns.names
     lines = (*table_summary(table, file.followed_by), *column_lines(table.difference.columns))
-    if not entered or file.kind != FileChangeKind.CHANGED:
+    if not manual or file.kind != FileChangeKind.CHANGED:
         return _TableView(table.part, lines)
-    rows: list[tuple[RowAt, str, Sequence[CellChange]]] = [(row, "gone", ()) for row in entered.removed]
-    rows += [(change.after, "changed", change.cells) for change in entered.changed]
-    rows += [(row, "new", ()) for row in entered.added]
+    rows: list[tuple[RowAt, str, Sequence[CellChange]]] = [(row, "gone", ()) for row in manual.removed]
+    rows += [(change.after, "changed", change.cells) for change in manual.changed]
+    rows += [(row, "new", ()) for row in manual.added]
     rows.sort(key=lambda entry: entry[0].line)
     grid = [_cells(row, changed, names) for row, _style, changed in rows]
     used = [index for index in range(len(names)) if any(cells[index] != (None, "") for cells in grid)]

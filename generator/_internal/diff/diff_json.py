@@ -33,31 +33,31 @@ def diff_as_dict(comparison: SnapshotDiff) -> dict[str, object]:
 
 
 def _file(file: FileDiff) -> dict[str, object]:
-    facts: dict[str, object] = {"path": file.subject.path, "title": file.title, "kind": file.kind}
+    result: dict[str, object] = {"path": file.subject.path, "title": file.title, "kind": file.kind}
     if file.former:
-        facts["former"] = file.former
+        result["former"] = file.former
     if file.changes.refusal is not None:
         refusal = file.changes.refusal
-        facts["refused"] = {
+        result["refused"] = {
             "reason": refusal_text(refusal, file.changes.unread),
             "line": refusal.line,
             "column": refusal.column,
         }
-    facts["followed_by"] = file.followed_by
-    facts["tables"] = [_table(table) for table in file.changes.tables]
-    return facts
+    result["followed_by"] = file.followed_by
+    result["tables"] = [_table(table) for table in file.changes.tables]
+    return result
 
 
 def _table(table: TableChange) -> dict[str, object]:
-    difference, entered = table.difference, table.entered
+    difference, manual = table.difference, table.entered
     return {
         "part": table.part,
         "key": list(difference.key),
         "columns_added": list(difference.columns.added),
         "columns_removed": list(difference.columns.removed),
         "columns_renamed": [list(pair) for pair in difference.columns.renamed],
-        "added": [_row(row, table) for row in entered.added],
-        "removed": [_row(row, table) for row in entered.removed],
+        "added": [_row(row, table) for row in manual.added],
+        "removed": [_row(row, table) for row in manual.removed],
         "changed": [
             {
                 "line": row.after.line,
@@ -65,17 +65,17 @@ def _table(table: TableChange) -> dict[str, object]:
                 "key": dict(zip(difference.key, difference.key_of(row.after), strict=True)),
                 "cells": {cell.column: [cell.before, cell.after] for cell in row.cells},
             }
-            for row in entered.changed
+            for row in manual.changed
         ],
         "money": [
             {"column": m.column, "unit": m.unit, "net": str(m.net), "moved": str(m.moved)}
-            for m in entered.moves
+            for m in manual.moves
         ],
         "balances": [
             {"series": e.series, "unit": e.unit, "opening": str(e.opening), "closing": str(e.closing)}
-            for e in entered.effects
+            for e in manual.effects
         ],
-        "followed": entered.followed,
+        "followed": manual.followed,
     }
 
 

@@ -22,11 +22,11 @@ def markdown_comparison(comparison: SnapshotDiff) -> str:
     lines = [MARKER, f"## {quoted(_('记录的变动'))}", ""]
     lines += [f"{quoted(line)}  " for line in summary_lines(comparison)]
     length = sum(len(line) + 1 for line in lines)
-    for shown, file in enumerate(comparison.files):
+    for index, file in enumerate(comparison.files):
         section = ["", *_file(file)]
         length += sum(len(line) + 1 for line in section)
         if length > _LENGTH_LIMIT:
-            rest = len(comparison.files) - shown
+            rest = len(comparison.files) - index
             lines += ["", _("还有 {count} 个文件没有列出，请运行 cunwu diff 查看").format(count=rest)]
             break
         lines += section
@@ -52,23 +52,23 @@ def _file(file: FileDiff) -> Iterator[str]:
 
 
 def _rows(table: TableChange) -> Iterator[str]:
-    difference, entered = table.difference, table.entered
+    difference, manual = table.difference, table.entered
     for line in column_lines(difference.columns):
         yield f"- {quoted(line)}"
-    if not entered:
+    if not manual:
         return
     yield ""
     head = (_("行"), _("列"), _("原来"), _("现在"))
     yield f"| {' | '.join(map(quoted, head))} |"
     yield "|---|---|---|---|"
-    for row in entered.removed:
+    for row in manual.removed:
         label = row_label(row, difference, table.schema)
         yield f"| ➖ {quoted(label)} | {quoted(_('整行'))} | {quoted(filled_cells(row, difference))} | |"
-    for change in entered.changed:
+    for change in manual.changed:
         label = row_label(change.after, difference, table.schema)
         for cell in change.cells:
             cells = (label, cell.column, cell.before, cell.after)
             yield f"| {' | '.join(map(quoted, cells))} |"
-    for row in entered.added:
+    for row in manual.added:
         label = row_label(row, difference, table.schema)
         yield f"| ➕ {quoted(label)} | {quoted(_('整行'))} | | {quoted(filled_cells(row, difference))} |"

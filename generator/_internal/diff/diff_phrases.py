@@ -23,20 +23,20 @@ def signed(value: Decimal, unit: str) -> str:
 
 
 def row_label(row: RowAt, difference: TableDiff, schema: TableSchema) -> str:
-    """Return a row's label: its line, its key and its lead text."""
+    """Return a row's label: its line, its key and its description (the column with the role "lead")."""
     parts = [_("第 {line} 行").format(line=row.line)] if row.line else []
     parts += [
         f"{translate_term(name)} {cell}"
         for name, cell in zip(difference.key, difference.key_of(row), strict=True)
     ]
-    lead_column = schema.name_of("lead")
+    description_column = schema.name_of("lead")
     if (
-        lead_column is not None
-        and lead_column not in difference.key
-        and lead_column in difference.columns.names
+        description_column is not None
+        and description_column not in difference.key
+        and description_column in difference.columns.names
     ):
-        about = row.cells[difference.columns.names.index(lead_column)]
-        parts += [_("「{about}」").format(about=about)] if about else []
+        description = row.cells[difference.columns.names.index(description_column)]
+        parts += [_("「{about}」").format(about=description)] if description else []
     return " ".join(parts)
 
 

@@ -60,33 +60,33 @@ def file_lines(file: FileDiff) -> Iterator[str]:
 
 def table_summary(table: TableChange, followed_by: int) -> Iterator[str]:
     """Yield the summary of one table's changes: rows, money, balances and derived cells."""
-    entered = table.entered
-    counts = counts_text(len(entered.added), len(entered.removed), len(entered.changed))
-    parts = [part for part in (counts, moves_text(entered.moves)) if part]
+    manual = table.entered
+    counts = counts_text(len(manual.added), len(manual.removed), len(manual.changed))
+    parts = [part for part in (counts, moves_text(manual.moves)) if part]
     if parts:
         yield _("；").join(parts)
-    elif entered.effects:
+    elif manual.effects:
         yield _("没有直接改动，只是随前面的期间变动")
-    for effect in entered.effects:
-        yield effect_text(effect, followed_by if entered else 0)
-    if entered.followed:
-        yield _("另有 {count} 格余额和合计随之变动，不逐格列出").format(count=entered.followed)
+    for balance in manual.effects:
+        yield effect_text(balance, followed_by if manual else 0)
+    if manual.followed:
+        yield _("另有 {count} 格余额和合计随之变动，不逐格列出").format(count=manual.followed)
 
 
 def diff_row_lines(table: TableChange) -> Iterator[str]:
     """Yield every manually changed row, in order of line."""
-    difference, entered = table.difference, table.entered
+    difference, manual = table.difference, table.entered
     yield from column_lines(difference.columns)
     lines: list[tuple[int, int, str]] = []
-    for row in entered.removed:
+    for row in manual.removed:
         label = row_label(row, difference, table.schema)
         whole = filled_cells(row, difference)
         lines.append((row.line, 0, _("－ {label}：{cells}").format(label=label, cells=whole)))
-    for change in entered.changed:
+    for change in manual.changed:
         label = row_label(change.after, difference, table.schema)
         cells = _("；").join(cell_text(cell) for cell in change.cells)
         lines.append((change.after.line, 1, _("改 {label}：{cells}").format(label=label, cells=cells)))
-    for row in entered.added:
+    for row in manual.added:
         label = row_label(row, difference, table.schema)
         whole = filled_cells(row, difference)
         lines.append((row.line, 2, _("＋ {label}：{cells}").format(label=label, cells=whole)))

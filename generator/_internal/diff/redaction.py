@@ -30,7 +30,8 @@ def redact_text(text: str, heading: str = "", offices: frozenset[str] = NO_OFFIC
 def without_names(changes: FileChanges) -> FileChanges:
     """Return changes without the cells, old or new, that tie a name to an illness, to welfare or to a child.
 
-    Both halves go, in both versions of a row: the half that a correction left is on today's page.
+    Both the name and the sensitive text are hidden, in both versions of a row: whichever of them a
+    correction kept is on today's page.
     """
     tables = []
     for table in changes.tables:
@@ -69,25 +70,25 @@ def without_words(changes: FileChanges, words: Collection[str]) -> FileChanges:
 def _without_names(rows: _Rows, names: Sequence[str]) -> _Rows:
     return replace(
         rows,
-        added=tuple(_hide(row, _telling(names, row.cells)) for row in rows.added),
-        removed=tuple(_hide(row, _telling(names, row.cells)) for row in rows.removed),
+        added=tuple(_hide(row, _revealing_indexes(names, row.cells)) for row in rows.added),
+        removed=tuple(_hide(row, _revealing_indexes(names, row.cells)) for row in rows.removed),
         changed=tuple(_change_without_names(change, names) for change in rows.changed),
     )
 
 
 def _change_without_names(change: RowChange, names: Sequence[str]) -> RowChange:
-    telling = _telling(names, change.before.cells) | _telling(names, change.after.cells)
-    if not telling:
+    revealing = _revealing_indexes(names, change.before.cells) | _revealing_indexes(names, change.after.cells)
+    if not revealing:
         return change
-    columns = {names[index] for index in telling}
+    columns = {names[index] for index in revealing}
     cells = tuple(
         CellChange(c.column, c.before and _(HIDDEN), c.after and _(HIDDEN)) if c.column in columns else c
         for c in change.cells
     )
-    return RowChange(_hide(change.before, telling), _hide(change.after, telling), cells)
+    return RowChange(_hide(change.before, revealing), _hide(change.after, revealing), cells)
 
 
-def _telling(names: Sequence[str], cells: Row) -> set[int]:
+def _revealing_indexes(names: Sequence[str], cells: Row) -> set[int]:
     return revealing_cells(list(zip(names, cells, strict=True)))
 
 
@@ -128,7 +129,7 @@ def _row(row: RowAt, names: Sequence[str]) -> RowAt:
 
 
 def _cells(cells: Row, names: Sequence[str]) -> Row:
-    cells = _hide(RowAt(0, cells), _telling(names, cells)).cells
+    cells = _hide(RowAt(0, cells), _revealing_indexes(names, cells)).cells
     return tuple(redact_text(cell, name) for cell, name in zip(cells, names, strict=True))
 
 

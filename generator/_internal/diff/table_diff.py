@@ -111,8 +111,8 @@ class _Matcher:
         are_lines = all(not table.atoms or isinstance(table.atoms[0], str) for table in self._tables)
         self._has_raw = are_lines and columns.are_alike
         if not self._has_raw:
-            before_cells = _picked(before, columns.before_positions)
-            self._raw_rows = (before_cells, _picked(after, columns.after_positions))
+            before_cells = _select_columns(before, columns.before_positions)
+            self._raw_rows = (before_cells, _select_columns(after, columns.after_positions))
 
     def by_key(self, key: tuple[str, ...]) -> TableDiff | CompareProblem:
         old, new = self._raw_rows
@@ -128,10 +128,10 @@ class _Matcher:
         for side, keys in ((0, old_keys), (1, new_keys)):
             if (not side or keys is not old_keys) and not _are_unique(keys):
                 return self._duplicate(side, keys, key)
-        left = {old_keys[position]: position for position in old_only}
+        unmatched = {old_keys[position]: position for position in old_only}
         added, changed = [], []
         for position in new_only:
-            former = left.pop(new_keys[position], None)
+            former = unmatched.pop(new_keys[position], None)
             if former is None:
                 added.append(self._row(1, position))
             elif cells := self._cell_changes(former, position):
@@ -141,7 +141,7 @@ class _Matcher:
             columns=self._columns,
             key=key,
             added=tuple(added),
-            removed=tuple(self._row(0, position) for position in left.values()),
+            removed=tuple(self._row(0, position) for position in unmatched.values()),
             changed=tuple(changed),
             unchanged=len(new) - len(added) - len(changed),
             is_reordered=is_moved,
@@ -193,8 +193,8 @@ class _Matcher:
         table = self._tables[side]
         cells = table.cells(index)
         positions = self._positions[side]
-        shown = tuple("" if position is None else cells[position] for position in positions)
-        return RowAt(table.lines[index], shown)
+        aligned = tuple("" if position is None else cells[position] for position in positions)
+        return RowAt(table.lines[index], aligned)
 
     def _cell_changes(self, old: int, new: int) -> tuple[CellChange, ...]:
         if self._raw_rows[0][old] == self._raw_rows[1][new]:
@@ -260,7 +260,7 @@ def _are_moved(old: Sequence[str | Row], new: Sequence[str | Row]) -> bool:
     return [key for key in old if key in new_keys] != [key for key in new if key in old_keys]
 
 
-def _picked(table: TextTable, positions: Sequence[int]) -> list[RawRow]:
+def _select_columns(table: TextTable, positions: Sequence[int]) -> list[RawRow]:
     return [tuple([row[position] for position in positions]) for row in table.rows()]
 
 

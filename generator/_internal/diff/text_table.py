@@ -36,7 +36,7 @@ class CompareProblem:
 
 @dataclass(frozen=True, slots=True)
 class TextTable:
-    """A table of text: ``atoms[i]`` is the row on line ``lines[i]``; blank rows are left out."""
+    """A table of text: ``atoms[i]`` is the stored row of line ``lines[i]``; blank rows are left out."""
 
     columns: Row
     atoms: Sequence[RawRow]
@@ -133,13 +133,13 @@ def _read_across_lines(text: str) -> TextTable | CompareProblem:
     return _ragged(table) or table
 
 
-def _new_rows_fit_header(table: TextTable, near: TextTable) -> bool:
-    """Return whether all rows that differ from ``near`` have as many cells as the header."""
-    is_near = table.columns == near.columns and not table.has_quotes and not near.has_quotes
-    if not is_near or not isinstance(near.atoms[0] if len(near) else None, str):
+def _new_rows_fit_header(table: TextTable, similar: TextTable) -> bool:
+    """Return whether all rows that differ from ``similar`` have as many cells as the header."""
+    is_comparable = table.columns == similar.columns and not table.has_quotes and not similar.has_quotes
+    if not is_comparable or not isinstance(similar.atoms[0] if len(similar) else None, str):
         return False
-    new = list(compress(table.atoms, map(ne, table.atoms, near.atoms)))
-    new += table.atoms[len(near) :]
+    new = list(compress(table.atoms, map(ne, table.atoms, similar.atoms)))
+    new += table.atoms[len(similar) :]
     return set(map(str.count, new, repeat(","))) <= {len(table.columns) - 1}  # type: ignore[arg-type]
 
 
@@ -164,11 +164,11 @@ def normalise_number(text: str) -> str:
     if _PLAIN.fullmatch(text) is None:
         return text
     sign = "-" if text[0] == "-" else ""
-    whole, _point, part = text.lstrip("+-").partition(".")
-    whole, part = whole.lstrip("0"), part.rstrip("0")
-    if not whole and not part:
+    whole, _point, fraction = text.lstrip("+-").partition(".")
+    whole, fraction = whole.lstrip("0"), fraction.rstrip("0")
+    if not whole and not fraction:
         return "0"
-    return f"{sign}{whole or '0'}.{part}" if part else f"{sign}{whole}"
+    return f"{sign}{whole or '0'}.{fraction}" if fraction else f"{sign}{whole}"
 
 
 def is_number(text: str) -> bool:

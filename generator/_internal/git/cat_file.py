@@ -20,9 +20,9 @@ from generator._internal.model.finding import SetupError
 
 # Reading asks a remote only for what a partial clone lacks.
 _FETCHING = re.compile(rb"read from remote|unable to access")
-_MOST = 32 * 1024 * 1024
+_MAX_BYTES = 32 * 1024 * 1024
 # Left to itself git keeps every pack that it has read in memory, and 96 MB of unpacked versions besides.
-_MEMORY = (
+_MEMORY_OPTIONS = (
     "-c",
     "core.packedGitWindowSize=4m",
     "-c",
@@ -55,11 +55,11 @@ def _object_after(line: bytes, answer: IO[bytes]) -> tuple[str, bytes, bytes] | 
 class BlobReader:
     """Reads blobs by their ids, or named as commit:path; git is started with the first that is asked for.
 
-    A blob of more than ``most`` bytes is not given, whatever its size where that is None. ``in_hook`` is
+    A blob of more than ``most`` bytes is read as None; ``most=None`` sets no limit. ``in_hook`` is
     what ``run_program.environment`` takes.
     """
 
-    def __init__(self, folder: Path, *, most: int | None = _MOST, in_hook: bool = False) -> None:
+    def __init__(self, folder: Path, *, most: int | None = _MAX_BYTES, in_hook: bool = False) -> None:
         self._folder = folder
         self._most = most
         self._in_hook = in_hook
@@ -79,7 +79,7 @@ class BlobReader:
         if self._process is not None:
             # Closing its input ends git.
             self._process.communicate()
-            self._ended()
+            self._clean_up()
 
     def read(self, blob: str) -> bytes | None:
         """Return the bytes of ``blob``; None where this clone lacks it, it is none, or it is too large."""
@@ -90,7 +90,7 @@ class BlobReader:
 
         Raises SetupError where the repository is damaged: unreadable must not pass for missing.
         """
-        process = self._started()
+        process = self._ensure_process()
         assert process.stdin is not None
         assert process.stdout is not None
         for blob in blobs:
@@ -121,7 +121,7 @@ class BlobReader:
         except SetupError as problem:
             return problem
         finally:
-            self._ended()
+            self._clean_up()
         return SetupError(corruption_message(blob))
 
     def _require_readable(self) -> None:
@@ -133,16 +133,21 @@ class BlobReader:
             if _FETCHING.search(stderr):
                 raise SetupError(origin_unreachable_message())
 
-    def _ended(self) -> None:
+    def _clean_up(self) -> None:
         if self._stderr is not None:
             self._stderr.close()
         self._process = self._stderr = None
 
-    def _started(self) -> subprocess.Popen[bytes]:
+    def _ensure_process(self) -> subprocess.Popen[bytes]:
         if self._process is None:
             # A file, because git would block on a full pipe.
             self._stderr = tempfile.TemporaryFile()  # noqa: SIM115 (closed with the process)
             self._process = start_git(
-                self._folder, *_MEMORY, "cat-file", "--batch", stderr=self._stderr, in_hook=self._in_hook
+                self._folder,
+                *_MEMORY_OPTIONS,
+                "cat-file",
+                "--batch",
+                stderr=self._stderr,
+                in_hook=self._in_hook,
             )
         return self._process

@@ -34,9 +34,9 @@ def clone_at(remote: str, commit: str, folder: Path) -> Path:
     if clone.is_dir():
         return clone
     folder.mkdir(parents=True, exist_ok=True)
-    draft = folder / f"{commit}.{os.getpid()}.part"
-    shutil.rmtree(draft, ignore_errors=True)
-    run_git(folder, "clone", "--quiet", "--no-checkout", "--", remote, str(draft))
-    run_git(draft, "checkout", "--quiet", "--detach", commit)
-    draft.replace(clone)
+    temporary = folder / f"{commit}.{os.getpid()}.part"
+    shutil.rmtree(temporary, ignore_errors=True)
+    run_git(folder, "clone", "--quiet", "--no-checkout", "--", remote, str(temporary))
+    run_git(temporary, "checkout", "--quiet", "--detach", commit)
+    temporary.replace(clone)
     return clone

@@ -20,9 +20,9 @@ _FREQUENT = frozenset(
     "注物划签至子推季联型调卫为府局维怎满周境志与于照约所受量手评送制托效置使口复就林夹也及党填找都从删等"
     "立营河检最式基告打姓免留印平七给捐无见专路除溪情救负取债防知学变把八源近仓着况九比女统相值并限装预始"
 )
-_PLAIN, _USUAL, _ODD, _WRONG = 2, 4, 12, 1000
+_FREQUENT_BONUS, _COMMON_COST, _RARE_COST, _INVALID_COST = 2, 4, 12, 1000
 # At least half of the characters must be usual ones.
-_MOST_ODDNESS = (_USUAL + _ODD) / 2
+_MAX_MEAN_COST = (_COMMON_COST + _RARE_COST) / 2
 
 
 def decode_git_text(content: bytes) -> str:
@@ -78,33 +78,33 @@ def _restored(line: str) -> str:
     latin = len(_LATIN.findall(line))
     if latin <= sum(map(_is_chinese, line)):
         return line
-    # The oddness and text of each reading, keyed by the lead byte that still lacks its second byte.
+    # Each reading's cost (implausibility) and text, by the lead byte that still lacks its second byte.
     readings: dict[bytes, tuple[int, str]] = {b"": (0, "")}
     for character in line:
         written = [character.encode()] + ([character.encode("latin-1")] if _LATIN.match(character) else [])
         longer: dict[bytes, tuple[int, str]] = {}
-        for lead_byte, (oddness, text) in readings.items():
+        for lead_byte, (cost, text) in readings.items():
             for content in written:
                 more, added, rest = _read_pairs(lead_byte + content)
-                reading = (oddness + added, text + more)
+                reading = (cost + added, text + more)
                 longer[rest] = min(longer.get(rest, reading), reading)
         readings = longer
-    oddness, text = readings.get(b"", (_WRONG, line))
+    cost, text = readings.get(b"", (_INVALID_COST, line))
     count = sum(not character.isascii() for character in text)
     # Two characters must have merged into one somewhere: José is not GBK.
-    return text if len(text) < len(line) and oddness <= _MOST_ODDNESS * count else line
+    return text if len(text) < len(line) and cost <= _MAX_MEAN_COST * count else line
 
 
 def _read_pairs(content: bytes) -> tuple[str, int, bytes]:
-    """Return the characters of GBK in ``content``, how odd they are, and the byte that is left over."""
-    text, oddness = "", 0
+    """Return the characters of GBK in ``content``, their cost, and the byte that is left over."""
+    text, cost = "", 0
     while len(content) > 1 or (content and content.isascii()):
         size = 1 if content[:1].isascii() else 2
         pair, content = content[:size], content[size:]
         text += pair.decode("gb18030", "replace")
         if size == 2:
             is_usual = pair[0] in _COMMON_ROWS and pair[1] > 0xA0
-            oddness += _USUAL if is_usual else _ODD
-            oddness -= _PLAIN if text[-1] in _FREQUENT else 0
-            oddness += _WRONG if "\ufffd" in text[-2:] else 0
-    return text, oddness, content
+            cost += _COMMON_COST if is_usual else _RARE_COST
+            cost -= _FREQUENT_BONUS if text[-1] in _FREQUENT else 0
+            cost += _INVALID_COST if "\ufffd" in text[-2:] else 0
+    return text, cost, content

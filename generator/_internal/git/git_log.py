@@ -31,7 +31,7 @@ class FileChange:
 class Commit:
     """One commit: its day where it was made, and the names (never the addresses) behind it.
 
-    ``changes`` are against its first parent: of a merge, what it brought.
+    ``changes`` are against its first parent: for a merge, all that it merged in.
     """
 
     id: str

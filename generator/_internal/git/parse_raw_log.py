@@ -40,7 +40,7 @@ class RawCommit:
 def parse_raw_log(listing: bytes, parts: int = 1) -> Iterator[RawCommit]:
     """Yield the commits of ``git log --raw --no-abbrev -z`` in their order.
 
-    Its format begins with ``COMMIT_START`` and has ``parts`` parts with a NUL (%x00) after each but the last.
+    Its format begins with ``COMMIT_START`` and has ``parts`` fields, separated by NUL (%x00).
     """
     head: tuple[str, ...] = ()
     changes: list[RawChange] = []
@@ -56,7 +56,7 @@ def parse_raw_log(listing: bytes, parts: int = 1) -> Iterator[RawCommit]:
 
 
 def stream_log(pieces: Iterable[bytes], parts: int = 1) -> Iterator[tuple[str, ...] | RawChange]:
-    """Yield the head of each commit of such a listing, which comes in ``pieces``, and after it its files."""
+    """Yield each commit's header fields, then its files; ``pieces`` are chunks of such a listing."""
     fields = _fields(pieces)
     for field in fields:
         entry = field.lstrip(b"\n")
@@ -69,10 +69,10 @@ def stream_log(pieces: Iterable[bytes], parts: int = 1) -> Iterator[tuple[str, .
             yield _change(entry, fields)
 
 
-def _fields(pieces: Iterable[bytes]) -> Iterator[bytes]:
+def _fields(chunks: Iterable[bytes]) -> Iterator[bytes]:
     rest = b""
-    for piece in pieces:
-        *whole, rest = (rest + piece).split(b"\0")
+    for chunk in chunks:
+        *whole, rest = (rest + chunk).split(b"\0")
         yield from whole
     yield rest
 

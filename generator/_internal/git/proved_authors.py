@@ -57,7 +57,7 @@ def authors_by_path(root: Path, old: str, new: str, pushes: Sequence[Push]) -> d
     """Return who changed each file below ``root`` after the commit ``old`` and up to ``new``.
 
     An author is "account:name", "key:name" or UNKNOWN. Keys count as they were allowed at ``old``, so that
-    nobody brings a name along, and only if they signed every commit that changed the file.
+    nobody can add a key and use it at once, and only if they signed every commit that changed the file.
     """
     if old == new or not (_COMMIT.fullmatch(old) and _COMMIT.fullmatch(new)):
         return {}
@@ -80,11 +80,11 @@ def authors_by_path(root: Path, old: str, new: str, pushes: Sequence[Push]) -> d
 
 
 def joint_authors(parts: Iterable[Collection[str]]) -> set[str]:
-    """Return the authors of a change from those of its ``parts``; a key counts only if it signed them all."""
-    named = list(parts)
-    keys = {name for part in named for name in part if name.startswith(KEY)}
-    partial = {key for key in keys if not all(key in part for part in named)}
-    return {name for part in named for name in set(part) - partial or {UNKNOWN}}
+    """Return the authors of a change, given those of each step; a key counts only if it signed all."""
+    author_sets = list(parts)
+    keys = {name for authors in author_sets for name in authors if name.startswith(KEY)}
+    partial = {key for key in keys if not all(key in authors for authors in author_sets)}
+    return {name for authors in author_sets for name in set(authors) - partial or {UNKNOWN}}
 
 
 def _commits(root: Path, old: str, new: str) -> Iterator[tuple[str, str, list[str]]]:

@@ -1,4 +1,7 @@
-"""Read-only git queries: HEAD, uncommitted files, and the blobs that commits added."""
+"""Read-only git queries: HEAD, uncommitted files, and the blobs that commits added.
+
+"As findings name them" means by the paths that error messages show, which begin with ``display_path``.
+"""
 
 from __future__ import annotations
 
@@ -135,7 +138,7 @@ def list_uncommitted(folder: Path, display_path: str, prefix: str, below: Iterab
 
 # A hook sees what is about to be committed or taken in. Where git fails nothing was scanned, which must not
 # pass for clean.
-_run, _ask = partial(run_git, in_hook=True), partial(git_output, in_hook=True)
+_hook_run, _hook_output = partial(run_git, in_hook=True), partial(git_output, in_hook=True)
 
 
 @dataclass(frozen=True, slots=True)
@@ -161,7 +164,7 @@ def find_top(folder: Path) -> Path | None:
 
     A repository without files of its own, as servers keep them, is its own top.
     """
-    repo_root = _ask(folder, "rev-parse", "--show-toplevel") or _ask(
+    repo_root = _hook_output(folder, "rev-parse", "--show-toplevel") or _hook_output(
         folder, "rev-parse", "--absolute-git-dir"
     )
     return Path(repo_root.removesuffix("\n")) if repo_root else None
@@ -170,7 +173,7 @@ def find_top(folder: Path) -> Path | None:
 def resolve_commit(root: Path, name: str) -> str | None:
     """Return the full id of a commit, or None when this repository does not have it; raises SetupError."""
     # Not quietly: what cannot be read would be reported as missing.
-    found = _ask(root, "rev-parse", "--verify", "--end-of-options", f"{name}^{{commit}}")
+    found = _hook_output(root, "rev-parse", "--verify", "--end-of-options", f"{name}^{{commit}}")
     if found is None:
         require_git(root)
         require_readable_head(root)
@@ -179,35 +182,37 @@ def resolve_commit(root: Path, name: str) -> str | None:
 
 def blob_at(root: Path, commit: str, path: str) -> str | None:
     """Return the blob that appears at ``path`` in ``commit``, or None."""
-    return _ask(root, "rev-parse", "--verify", "--quiet", "--end-of-options", f"{commit}:{path}")
+    return _hook_output(root, "rev-parse", "--verify", "--quiet", "--end-of-options", f"{commit}:{path}")
 
 
 def blobs_before(root: Path, added: AddedBlob) -> list[str]:
     """Return what stood at a file's path before its commit, and the files that the commit took away."""
     compared: list[tuple[str, ...]]
     if added.commit:
-        parents = (_ask(root, "rev-parse", f"{added.commit}^@") or "").split()
+        parents = (_hook_output(root, "rev-parse", f"{added.commit}^@") or "").split()
         compared = [("diff-tree", "-r", parent, added.commit) for parent in parents]
     else:
-        heads = (_ask(root, "rev-parse", "--verify", "--quiet", name) for name in ("HEAD", "MERGE_HEAD"))
+        heads = (
+            _hook_output(root, "rev-parse", "--verify", "--quiet", name) for name in ("HEAD", "MERGE_HEAD")
+        )
         parents = [head for head in heads if head]
         compared = [("diff-index", "--cached", parent) for parent in parents]
     blobs = [blob for parent in parents if (blob := blob_at(root, parent, added.path))]
     for command in compared:
         # A line is ":mode mode blob blob D", a tab and the path.
-        gone = _run(root, *command, "--raw", "--no-abbrev", "--no-renames", "--diff-filter=D", "--")
+        gone = _hook_run(root, *command, "--raw", "--no-abbrev", "--no-renames", "--diff-filter=D", "--")
         blobs += [line.split()[2].decode() for line in gone.splitlines()]
     return blobs
 
 
 def list_commits(root: Path, revisions: Iterable[str]) -> frozenset[str]:
     """Return the ids of the commits in ``revisions``."""
-    return frozenset(_run(root, "rev-list", *revisions, "--").decode().split())
+    return frozenset(_hook_run(root, "rev-list", *revisions, "--").decode().split())
 
 
 def refs_without(root: Path, commit: str) -> tuple[str, ...]:
     """Return the commits at which refs stand whose history does not hold ``commit``."""
-    listed = _ask(root, "for-each-ref", f"--no-contains={commit}", "--format=%(objectname)") or ""
+    listed = _hook_output(root, "for-each-ref", f"--no-contains={commit}", "--format=%(objectname)") or ""
     return tuple(sorted(set(listed.split())))
 
 
@@ -216,23 +221,27 @@ def list_changes(root: Path, revisions: Iterable[str]) -> list[AddedBlob]:
 
     Of a merge, what it holds and none of its parents.
     """
-    log = _run(
+    log = _hook_run(
         root,
         *("log", "--reverse", "--topo-order", "-c", "--root", "--raw", "--no-abbrev", "--no-renames"),
         *("-z", f"--format={COMMIT_START}%H", *revisions, "--"),
     )
-    return [change for commit in parse_raw_log(log) for change in _written(commit.head[0], commit.changes)]
+    return [
+        change for commit in parse_raw_log(log) for change in _added_blobs(commit.head[0], commit.changes)
+    ]
 
 
 def list_staged(root: Path) -> list[AddedBlob]:
     """Return what the next commit would add or change."""
-    listed = _run(root, "diff", "--cached", "--raw", "--no-abbrev", "--no-renames", "-z")
-    return list(_written("", read_changes(listed)))
+    listed = _hook_run(root, "diff", "--cached", "--raw", "--no-abbrev", "--no-renames", "-z")
+    return list(_added_blobs("", read_changes(listed)))
 
 
 def list_messages(root: Path, revisions: Iterable[str]) -> Iterator[GitMessage]:
     """Yield the messages of the commits in ``revisions``, oldest first."""
-    log = _run(root, "log", "--reverse", "--encoding=UTF-8", "-z", "--format=%H %e%n%B", *revisions, "--")
+    log = _hook_run(
+        root, "log", "--reverse", "--encoding=UTF-8", "-z", "--format=%H %e%n%B", *revisions, "--"
+    )
     for entry in log.split(b"\0"):
         head, _break, text = entry.partition(b"\n")
         commit, _space, encoding = head.decode("ascii", "replace").partition(" ")
@@ -243,14 +252,14 @@ def list_messages(root: Path, revisions: Iterable[str]) -> Iterator[GitMessage]:
 def list_refs(root: Path) -> Iterator[GitMessage]:
     """Yield the name of every branch and tag, and below it what an annotated tag says."""
     form = "%(objectname)%00%(refname:short)%0a%(if:equals=tag)%(objecttype)%(then)%(contents)%(end)%00"
-    fields = _run(root, "for-each-ref", f"--format={form}").split(b"\0")
+    fields = _hook_run(root, "for-each-ref", f"--format={form}").split(b"\0")
     for name, text in zip(fields[::2], fields[1::2], strict=False):
         yield GitMessage(name.decode().strip(), decode_git_text(text))
 
 
 def list_all_blobs(root: Path) -> Iterator[tuple[str, str]]:
     """Yield every blob that a ref reaches, however it reaches it, with one path ("" where it has none)."""
-    listed = _run(root, "rev-list", "--objects", "--all", "--filter=object:type=blob")
+    listed = _hook_run(root, "rev-list", "--objects", "--all", "--filter=object:type=blob")
     for line in listed.split(b"\n"):
         blob, _space, path = line.decode("utf-8", "surrogateescape").partition(" ")
         if blob:
@@ -260,13 +269,13 @@ def list_all_blobs(root: Path) -> Iterator[tuple[str, str]]:
 def list_named_files(root: Path, commit: str, names: Container[str]) -> Iterator[tuple[str, str]]:
     """Yield path and blob of the files with these names at ``commit``; "" is the staging area."""
     arguments = ("ls-tree", "-r", "--full-tree", commit) if commit else ("ls-files", "--stage")
-    for entry in _run(root, *arguments, "-z").decode("utf-8", "surrogateescape").split("\0"):
+    for entry in _hook_run(root, *arguments, "-z").decode("utf-8", "surrogateescape").split("\0"):
         head, _tab, path = entry.partition("\t")
         if path.rpartition("/")[2] in names:
             yield path, head.split()[2 if commit else 1]
 
 
-def _written(commit: str, listed: Iterable[RawChange]) -> Iterator[AddedBlob]:
+def _added_blobs(commit: str, listed: Iterable[RawChange]) -> Iterator[AddedBlob]:
     for change in listed:
         if not change.is_gone and change.mode in (*FILES, LINK):
             yield AddedBlob(commit, change.blob, change.path, change.mode == LINK)

@@ -16,13 +16,25 @@ from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.locked_keys import UnlockedKey, WrongPassphraseError
 
-_BUSY = ("MERGE_HEAD", "CHERRY_PICK_HEAD", "REVERT_HEAD", "rebase-merge", "rebase-apply", "sequencer")
-_PLAIN = "100644"
+_UNFINISHED_OPERATIONS = (
+    "MERGE_HEAD",
+    "CHERRY_PICK_HEAD",
+    "REVERT_HEAD",
+    "rebase-merge",
+    "rebase-apply",
+    "sequencer",
+)
+_REGULAR_MODE = "100644"
 # Another git process holds its locks only briefly.
 _TRIES, _PAUSE = 15, 0.1
 _UTF8 = ("-c", "i18n.commitEncoding=UTF-8")
-_UNFIT_KEYS = (b"Load key", b"No private key found", b"doesn't match private", b"Couldn't load public key")
-_GOOD = 'Good "git" signature for '
+_BAD_KEY_ERRORS = (
+    b"Load key",
+    b"No private key found",
+    b"doesn't match private",
+    b"Couldn't load public key",
+)
+_GOOD_SIGNATURE = 'Good "git" signature for '
 
 
 class GitRefusedError(Exception):
@@ -34,12 +46,12 @@ class Blob:
     """A file as a tree holds it: its id and its mode."""
 
     oid: str
-    mode: str = _PLAIN
+    mode: str = _REGULAR_MODE
 
     @property
     def is_plain(self) -> bool:
         """Return whether it is an ordinary file, neither a link nor a program."""
-        return self.mode == _PLAIN
+        return self.mode == _REGULAR_MODE
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,11 +66,11 @@ class CommitAuthor:
         moment = self.moment if self.moment.tzinfo else self.moment.astimezone()
         when = f"{int(moment.timestamp())} {moment:%z}"
         variables: dict[str, str] = {}
-        for part in ("AUTHOR", "COMMITTER"):
+        for party in ("AUTHOR", "COMMITTER"):
             variables |= {
-                f"GIT_{part}_NAME": self.role,
-                f"GIT_{part}_EMAIL": "role@desk.invalid",
-                f"GIT_{part}_DATE": when,
+                f"GIT_{party}_NAME": self.role,
+                f"GIT_{party}_EMAIL": "role@desk.invalid",
+                f"GIT_{party}_DATE": when,
             }
         return variables
 
@@ -78,7 +90,7 @@ class Repository:
 
     def branch(self) -> str:
         """Return the ref of the checked-out branch; raises GitRefusedError if it cannot take commits."""
-        busy = [name for name in _BUSY if (self.store / name).exists()]
+        busy = [name for name in _UNFINISHED_OPERATIONS if (self.store / name).exists()]
         if busy:
             raise GitRefusedError(
                 _("{folder} 里有没做完的 git 操作（合并或变基），请管理员先完成或取消，再来提交。").format(
@@ -175,7 +187,7 @@ class Repository:
         )
         if result.returncode and key is not None and b"incorrect passphrase" in result.stderr:
             raise WrongPassphraseError
-        if result.returncode and key is not None and any(words in result.stderr for words in _UNFIT_KEYS):
+        if result.returncode and key is not None and any(words in result.stderr for words in _BAD_KEY_ERRORS):
             raise GitRefusedError(_("这把签名的密钥用不了（文件坏了，或两半不配套），请审核人重新登记"))
         if result.returncode:
             raise SetupError(git_error_message(result.stderr))
@@ -262,10 +274,10 @@ class Repository:
             options = ("-c", f"gpg.ssh.allowedSignersFile={path}", "-c", "gpg.ssh.program=ssh-keygen")
             result = try_git(self.repo_root, *options, "verify-commit", "--raw", commit)
         output = (result.stderr + result.stdout).decode("utf-8", "replace")
-        verdict = next((line for line in output.split("\n") if line.startswith(_GOOD)), "")
+        verdict = next((line for line in output.split("\n") if line.startswith(_GOOD_SIGNATURE)), "")
         if result.returncode or not verdict:
             return ""
-        return verdict.removeprefix(_GOOD).rpartition(" with ")[0]
+        return verdict.removeprefix(_GOOD_SIGNATURE).rpartition(" with ")[0]
 
     def _store(self, content: bytes) -> str:
         # Store the exact bytes: a Windows clone must not convert line ends here.

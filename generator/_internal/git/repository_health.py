@@ -39,7 +39,7 @@ def head_commit(folder: Path) -> str:
     require_git(folder)
     found = git_output(folder, "rev-parse", "--verify", "--quiet", "HEAD")
     if found is None and has_git():
-        _require_none(folder)
+        _require_never_committed(folder)
     return found or ""
 
 
@@ -59,21 +59,21 @@ def require_readable_head(folder: Path) -> None:
     """
     if not has_git():
         return
-    done = try_git(folder, "cat-file", "commit", "HEAD")
-    if done.returncode and head_commit(folder):
-        raise SetupError(corruption_message(last_line(done.stderr)))
+    result = try_git(folder, "cat-file", "commit", "HEAD")
+    if result.returncode and head_commit(folder):
+        raise SetupError(corruption_message(last_line(result.stderr)))
 
 
-def _require_none(folder: Path) -> None:
+def _require_never_committed(folder: Path) -> None:
     """Raise SetupError where ``folder`` is in a repository that had commits once."""
-    done = try_git(folder, "rev-parse", "--git-path", "logs/HEAD", "--git-path", "objects/pack")
-    if done.returncode:
+    result = try_git(folder, "rev-parse", "--git-path", "logs/HEAD", "--git-path", "objects/pack")
+    if result.returncode:
         if not _lies_in_a_repository(folder):
             return
-        error = last_line(done.stderr)
+        error = last_line(result.stderr)
         is_none = error.startswith("fatal: not a git repository (")
-        raise SetupError(corruption_message(error) if is_none else git_error_message(done.stderr))
-    log, packs = (folder / line for line in done.stdout.decode("utf-8", "surrogateescape").splitlines())
+        raise SetupError(corruption_message(error) if is_none else git_error_message(result.stderr))
+    log, packs = (folder / line for line in result.stdout.decode("utf-8", "surrogateescape").splitlines())
     # A commit leaves a line in the reflog; a clone or `git gc` leaves a pack.
     if (log.is_file() and log.stat().st_size) or any(packs.glob("*.pack")):
         if git_output(folder, "for-each-ref", "--count=1", "refs/heads"):

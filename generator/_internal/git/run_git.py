@@ -41,20 +41,20 @@ _SETTINGS = (
     # What else is checked out or sent, and which signatures hold.
     *("submodule.recurse=false", "push.followTags=false", "gpg.minTrustLevel=undefined"),
 )
-_PLAIN = ("--no-optional-locks", *(word for setting in _SETTINGS for word in ("-c", setting)))
+_FIXED_OPTIONS = ("--no-optional-locks", *(word for setting in _SETTINGS for word in ("-c", setting)))
 _PIECE = 65_536
 # Git's errors about a damaged index, damaged lookup files and damaged objects.
-_STAGED = re.compile(r"index file (corrupt|smaller)|unknown index entry|\.git/index\b")
+_BAD_INDEX = re.compile(r"index file (corrupt|smaller)|unknown index entry|\.git/index\b")
 _LOOKUP_FILES = re.compile("multi-pack-index|commit-graph")
 _UNREADABLE = re.compile("corrupt|inflate|unable to (read|unpack)|bad tree|could not parse|missing blob")
-_DAMAGE = re.compile(f"{_STAGED.pattern}|{_LOOKUP_FILES.pattern}|{_UNREADABLE.pattern}|bad object")
+_DAMAGE = re.compile(f"{_BAD_INDEX.pattern}|{_LOOKUP_FILES.pattern}|{_UNREADABLE.pattern}|bad object")
 _GONE = re.compile("not a git repository: (.+)")
 _BAD_CONFIG = re.compile("bad (boolean |numeric )?config")
 # Its errors about a partial clone, and about a repository of another user.
-_PROMISED = re.compile("promisor remote")
+_PARTIAL_CLONE = re.compile("promisor remote")
 _FOREIGN = re.compile(r"dubious ownership in repository at '(.+)'|unsafe repository \('(.+)' is owned")
 _CANNOT_READ = re.compile(
-    "|".join(regex.pattern for regex in (_UNREADABLE, _BAD_CONFIG, _GONE, _PROMISED, _FOREIGN))
+    "|".join(regex.pattern for regex in (_UNREADABLE, _BAD_CONFIG, _GONE, _PARTIAL_CLONE, _FOREIGN))
 )
 
 
@@ -63,7 +63,7 @@ def command(folder: Path, *arguments: str) -> list[str]:
     # Git 3 opens a bare repository only when told to. --git-dir would also skip its check of the owner.
     is_bare = os.path.isfile(f"{folder}/HEAD")  # noqa: PTH113 (no error in a folder that cannot be read)
     bare = ("-c", "safe.bareRepository=all") if is_bare else ()
-    return ["git", "-C", str(folder), *bare, *_PLAIN, *arguments]
+    return ["git", "-C", str(folder), *bare, *_FIXED_OPTIONS, *arguments]
 
 
 def has_git() -> bool:
@@ -153,13 +153,13 @@ def start_git(
 
 @contextmanager
 def streaming_git(folder: Path, *arguments: str) -> Iterator[Iterator[bytes]]:
-    """Start a git that only reads, and yield its output in pieces; these raise SetupError where it fails."""
+    """Start a git that only reads, and yield its output in chunks; these raise SetupError where it fails."""
     import tempfile
 
     def pieces() -> Iterator[bytes]:
         assert process.stdout is not None
-        while piece := process.stdout.read(_PIECE):
-            yield piece
+        while chunk := process.stdout.read(_PIECE):
+            yield chunk
         if process.wait():
             stderr.seek(0)
             raise SetupError(git_error_message(stderr.read()))
@@ -174,7 +174,7 @@ def streaming_git(folder: Path, *arguments: str) -> Iterator[Iterator[bytes]]:
 
 def corruption_message(problem: str) -> str:
     """Return what to do where git cannot read its own files, as ``problem`` says."""
-    if _STAGED.search(problem):
+    if _BAD_INDEX.search(problem):
         return _(
             "git 的暂存区坏了（{problem}）。提交过的都还在，没有改动任何东西："
             "请删去 .git/index，运行 git reset，再运行一次"
@@ -217,7 +217,7 @@ def git_error_message(error: bytes) -> str:
             "这里是另一个仓库的工作文件夹或子模块，版本历史在 {folder}，那里没有了。没有改动任何东西："
             "请把那个仓库放回原处（移动过的，在那里运行 git worktree repair），或重新克隆"
         ).format(folder=gone[1])
-    if _PROMISED.search(problem):
+    if _PARTIAL_CLONE.search(problem):
         return origin_unreachable_message()
     if _BAD_CONFIG.search(problem):
         return _("git 的设置有读不懂的地方（{problem}）。没有改动任何东西：请改好，再运行一次").format(

@@ -54,10 +54,10 @@ def index_digests(folder: Path) -> dict[str, str]:
 def _entries_by_folder(index: Iterator[bytes]) -> Iterator[tuple[bytes, bytes]]:
     """Yield each folder's name and index entries; the listing of a city is too large to hold whole."""
     rest = b""
-    for piece in index:
-        rest += piece
+    for chunk in index:
+        rest += chunk
         start = 0
-        # The last folder may continue in the next piece.
+        # The last folder may continue in the next chunk.
         for match in list(_ENTRIES_OF_A_FOLDER.finditer(rest, 0, rest.rfind(b"\n") + 1))[:-1]:
             yield match[1], match[0]
             start = match.end()

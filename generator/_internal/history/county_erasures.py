@@ -1,4 +1,8 @@
-"""Collects all purges of a county's data, lists and receipts from the publication log."""
+"""Collects all purges of a county's data, lists and receipts from the publication log.
+
+"Lists" are lists of persons, which are kept in a private repository; receipts are scanned images. An
+"erasure" is a purge (a rewrite of history) of either repository, or the deletion of a receipt.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Detects when a village's first publication leaves its pages unchanged, to skip a rebuild."""
+"""Detects when a village's first publication leaves its pages unchanged, to skip a rebuild.
+
+A "line" is a line of the publication log. It holds the SHA-256 of each data file ("record") and the logged
+properties of its page ("aspects").
+"""
 
 from __future__ import annotations
 

@@ -24,10 +24,10 @@ _SUMMARY, _FOLDERS = "history", "history of folder"
 
 @dataclass(frozen=True, slots=True)
 class PackedHistory:
-    """A village's history as a job carries it: compressed, since thousands of jobs may be waiting.
+    """A village's history for a build job: compressed, since thousands of jobs may be waiting.
 
-    ``facts`` come from ``history_to_json``, ``logged`` from the publication log; either may be empty.
-    ``changed`` are the uncommitted files, and untracked folders with a final "/".
+    ``facts`` is the JSON of ``history_to_json``, ``logged`` the village's text from the publication log;
+    either may be empty. ``changed`` are the uncommitted files, and untracked folders with a final "/".
     """
 
     head: str
@@ -74,7 +74,7 @@ class HistoryCache:
         cache: CacheDatabase,
         setup_digest: str,
     ) -> None:
-        self._content, self._shown, self._cache = content, display_path, cache
+        self._content, self._display_path, self._cache = content, display_path, cache
         self.digests: dict[str, str] = {}
         if state is not None:
             self._update(state, setup_digest)
@@ -118,7 +118,7 @@ class HistoryCache:
             stream_commits(self._content, state.head, since=since),
             [COUNTY],
             prefix=state.prefix,
-            display_path=self._shown,
+            display_path=self._display_path,
             length=length,
             earlier=self._cached if since else None,
             first_day=day,
@@ -150,7 +150,7 @@ def history_to_json(versions: LastCommits, timeline: Timeline) -> dict[str, Any]
             )
     return {
         "versions": {path: [last.commit, last.day.isoformat()] for path, last in versions.by_path.items()},
-        "commits": {name: _commit_facts(commit) for name, commit in commits.items()},
+        "commits": {name: _commit_to_json(commit) for name, commit in commits.items()},
         "chains": chains,
         "logged": timeline.logged,
         "is_shallow": timeline.is_shallow,
@@ -170,10 +170,10 @@ def history_from_json(
                 commits[commit],
                 commits.get(source),
                 date.fromisoformat(since),
-                tuple(passed),
-                tuple((merged_blob, commits[name]) for merged_blob, name in brought),
+                tuple(intermediate),
+                tuple((merged_blob, commits[name]) for merged_blob, name in merged),
             )
-            for version_path, blob, commit, source, since, passed, *brought in chain
+            for version_path, blob, commit, source, since, intermediate, *merged in chain
         )
         for path, chain in facts["chains"].items()
     }
@@ -183,7 +183,7 @@ def history_from_json(
     return LastCommits(head, versions, changed), Timeline(head, facts["is_shallow"], by_path, facts["logged"])
 
 
-def _commit_facts(commit: Commit) -> list[Any]:
+def _commit_to_json(commit: Commit) -> list[Any]:
     trailers = commit.trailers
     return [
         *(list(commit.parents), commit.author, commit.committer, commit.day.isoformat()),

@@ -67,7 +67,7 @@ class HistoryIndex:
         self._entries: dict[str, bytearray] = {}
         self._joined: dict[str, frozenset[str]] = {}
         self._pack(log)
-        self._since, self._merged_by = self._line()
+        self._since, self._merged_by = self._main_line_days()
         self._last_assembled: tuple[frozenset[str], dict[str, Gathered]] = frozenset(), {}
 
     @property
@@ -113,7 +113,7 @@ class HistoryIndex:
             folder = self._folder(entry.path)
             if entry.former:
                 self._join(folder, self._folder(entry.former))
-            path, former = self._short(entry.path), self._short(entry.former)
+            path, former = self._encode_path(entry.path), self._encode_path(entry.former)
             blob = bytes.fromhex(entry.blob)
             index = len(self._commits) - 1
             head = _HEAD.pack(number, index, entry.similarity, len(blob), len(path), len(former))
@@ -133,40 +133,40 @@ class HistoryIndex:
             )
             self._joined |= dict.fromkeys(both, both)
 
-    def _short(self, path: str) -> bytes:
+    def _encode_path(self, path: str) -> bytes:
         is_inside = path.startswith(self._prefix)
         relative = path[len(self._prefix) :] if is_inside else _OUTSIDE + path if path else ""
         return relative.encode("utf-8", "surrogateescape")
 
-    def _long(self, packed: bytes) -> str:
+    def _decode_path(self, packed: bytes) -> str:
         path = packed.decode("utf-8", "surrogateescape")
         if path.startswith(_OUTSIDE):
             return path[len(_OUTSIDE) :]
         return self._prefix + path if path else ""
 
-    def _line(self) -> tuple[dict[int, date], dict[int, int]]:
+    def _main_line_days(self) -> tuple[dict[int, date], dict[int, int]]:
         """Return, by position, each main-line commit's day and the merge that brought each other commit."""
         positions = {commit.id: index for index, commit in enumerate(self._commits)}
         since: dict[int, date] = {}
         merge: dict[int, int] = {}
         latest = self._first_day
-        for commit, brought in main_line(self._commits):
+        for commit, merged_commits in main_line(self._commits):
             latest = since[positions[commit.id]] = max(latest, commit.day)
-            merge |= {positions[merged.id]: positions[commit.id] for merged in brought}
+            merge |= {positions[merged.id]: positions[commit.id] for merged in merged_commits}
         return since, merge
 
     def _unpacked(self, folder: str) -> Iterator[Entry]:
         entries, start = bytes(self._entries.get(folder, b"")), 0
         while start < len(entries):
-            number, place, similarity, *lengths = _HEAD.unpack_from(entries, start)
+            number, commit_index, similarity, *lengths = _HEAD.unpack_from(entries, start)
             start += _HEAD.size
             chunks = []
             for length in lengths:
                 chunks.append(entries[start : start + length])
                 start += length
             blob, path, former = chunks
-            change = FileChange(self._long(path), blob.hex(), self._long(former), similarity)
-            yield number, place, change
+            change = FileChange(self._decode_path(path), blob.hex(), self._decode_path(former), similarity)
+            yield number, commit_index, change
 
     def _assemble(self, folders: frozenset[str]) -> dict[str, Gathered]:
         """Return last commits and versions for each of ``folders``, following files moved between them."""
@@ -180,13 +180,13 @@ class HistoryIndex:
                 chains |= {chain[-1].path: list(chain) for chain in versions.values()}
         self._extend_chains(chains, entries)
         for path, version in self._latest(entries).items():
-            by_folder[self._folder(path)][0][self._named(path)] = version
+            by_folder[self._folder(path)][0][self._display_name(path)] = version
         for path, chain in sorted(chains.items()):
             if path.startswith(self._prefix):
-                by_folder[self._folder(path)][1][self._named(path)] = tuple(chain)
+                by_folder[self._folder(path)][1][self._display_name(path)] = tuple(chain)
         return by_folder
 
-    def _named(self, path: str) -> str:
+    def _display_name(self, path: str) -> str:
         return self._base + path[len(self._prefix) :]
 
     def _latest(self, entries: Iterable[Entry]) -> dict[str, LastCommit]:
@@ -204,23 +204,23 @@ class HistoryIndex:
     def _extend_chains(self, chains: dict[str, list[FileVersion]], entries: list[Entry]) -> None:
         """Append each file's versions on the main line to its chain, oldest first."""
         sources: dict[tuple[int, str], list[tuple[str, Commit]]] = {}
-        passed: dict[int, dict[str, dict[str, None]]] = {}
+        intermediate: dict[int, dict[str, dict[str, None]]] = {}
         for _number, index, change in entries:
             if index in self._merged_by:
                 merge = self._merged_by[index]
                 sources.setdefault((merge, change.path), []).append((change.blob, self._commits[index]))
                 if change.blob:
-                    passed.setdefault(merge, {}).setdefault(change.path, {})[change.blob] = None
+                    intermediate.setdefault(merge, {}).setdefault(change.path, {})[change.blob] = None
         on_line = sorted((entry for entry in entries if entry[1] in self._since), key=lambda entry: -entry[1])
         for index, same in groupby(on_line, itemgetter(1)):
             commit, since = self._commits[index], self._since[index]
             changes = [change for _number, _index, change in same]
             for change in changes:
-                brought = sources.get((index, change.path)) or sources.get((index, change.former), [])
-                source = brought[0][1] if brought else None
-                blobs = passed_by(change, passed.get(index, {}))
+                merged = sources.get((index, change.path)) or sources.get((index, change.former), [])
+                source = merged[0][1] if merged else None
+                blobs = passed_by(change, intermediate.get(index, {}))
                 version = FileVersion(
-                    change.path, change.blob, commit, source, since, blobs, tuple(brought) if blobs else ()
+                    change.path, change.blob, commit, source, since, blobs, tuple(merged) if blobs else ()
                 )
                 add_version(chains, change, version)
             for change in changes:

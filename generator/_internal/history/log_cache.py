@@ -23,7 +23,7 @@ from generator._internal.system.cache_database import CacheDatabase
 from generator._internal.system.packed_text import digest_of, pack_text, unpack_text
 
 _SUMMARY, _FOLDERS = "log", "log of folder"
-_PIECE = 1 << 20
+_CHUNK_BYTES = 1 << 20
 
 
 class LogCache:
@@ -70,8 +70,8 @@ class LogCache:
         cached: list[Any] = self._cache.get_json(_SUMMARY, setup_digest) or [0, "", "", {}, {}]
         size, sha256, moment, self._digests, self._first_lines = cached
         hashed = hashlib.sha256()
-        while piece := log.read(min(_PIECE, size - log.tell())):
-            hashed.update(piece)
+        while chunk := log.read(min(_CHUNK_BYTES, size - log.tell())):
+            hashed.update(chunk)
         appended = _whole_lines(log)
         entries = read_log(appended)[0]
         if size and (hashed.hexdigest() != sha256 or _redates_earlier_lines(moment, entries)):

@@ -1,4 +1,8 @@
-"""Parses one village's entries of the publication log: what was published, and by whom."""
+"""Parses one village's entries of the publication log: what was published, and by whom.
+
+A "record" here is one data file; its "aspects" are the logged properties of its page (state, totals,
+digests). The "register" is the village's publications.csv.
+"""
 
 from __future__ import annotations
 
@@ -67,27 +71,27 @@ def logged_lines(log_text: str) -> list[LoggedLine]:
 def served_versions(log_text: str) -> dict[str, tuple[PublicVersion, ...]]:
     """Return ``public_versions`` without those that an error held back: nobody saw what they hold.
 
-    A list that only lost its commitment was not taken away.
+    A list of persons that only lost its commitment (is "unsealed") does not count as removed.
     """
     found = public_versions(log_text)
-    lines = logged_lines(log_text) if _is_irregular(log_text) else []
-    irregular = {name for line in lines for name, text in line.shown.items() if _is_irregular(text)}
+    lines = logged_lines(log_text) if _is_held_or_unsealed(log_text) else []
+    irregular = {name for line in lines for name, text in line.shown.items() if _is_held_or_unsealed(text)}
     for record in found.keys() & irregular:
         logged = {version.line: version for version in found.pop(record)}
         served: list[PublicVersion] = []
-        waiting, aspects = None, ""
+        pending, aspects = None, ""
         for line in lines:
-            waiting, aspects = logged.get(line.number, waiting), line.shown.get(record, aspects)
-            if waiting is not None and not _is_irregular(aspects) and (served or waiting.digest):
+            pending, aspects = logged.get(line.number, pending), line.shown.get(record, aspects)
+            if pending is not None and not _is_held_or_unsealed(aspects) and (served or pending.digest):
                 served.append(
-                    replace(waiting, line=line.number, day=line.day, as_of=line.as_of, is_back=line.is_back)
+                    replace(pending, line=line.number, day=line.day, as_of=line.as_of, is_back=line.is_back)
                 )
-                waiting = None
+                pending = None
         found |= {record: tuple(served)} if served else {}
     return found
 
 
-def _is_irregular(aspects: str) -> bool:
+def _is_held_or_unsealed(aspects: str) -> bool:
     return is_held(aspects) or f"{UNSEALED}=" in aspects
 
 

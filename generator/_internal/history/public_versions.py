@@ -1,7 +1,8 @@
-"""Which versions of each record were public, according to the publication log alone.
+"""Finds which versions of each data file were public, according to the publication log alone.
 
-A wrong clock or a rewritten history can falsify commits; each line of the log holds the hash of the one
-before.
+Commits can be falsified by a wrong clock or a rewritten history; the log cannot, since each line holds the
+hash of the one before. A "record" here is one data file, named like "finance/2026-03.csv". Its "aspects" are
+the logged properties of its page (state, totals, digests). The "register" is a village's publications.csv.
 """
 
 from __future__ import annotations
@@ -44,13 +45,13 @@ class PublicContents:
     ) -> None:
         self._erased = erased or {}
         self._versions, self._content, self._read = versions, content, read
-        self._places: dict[str, list[int]] | None = None
-        self._known: dict[str, bytes] = {}
+        self._indexes_by_digest: dict[str, list[int]] | None = None
+        self._content_by_digest: dict[str, bytes] = {}
 
     def of(self, digest: str) -> bytes | None:
         """Return the bytes with this SHA-256, None where they are nowhere in the file's history."""
         self._positions()
-        return self._known.get(digest)
+        return self._content_by_digest.get(digest)
 
     def holds(self, blob: str, digest: str) -> bool:
         """Return whether one of the file's blobs has the bytes with this SHA-256."""
@@ -61,52 +62,55 @@ class PublicContents:
         return min(self._positions().get(digest, ()), default=-1)
 
     def places_of(self, public: Sequence[PublicVersion]) -> list[int | None]:
-        """Return which version of the file each of ``public`` was, None where its history holds none.
+        """Return the index in the file's history of each of ``public``, None where it has none.
 
-        The same bytes may come back: each is the last that was there in time and leaves room for those
-        that were shown after it.
+        The same bytes may occur several times. The match is the latest one that precedes the matches of later
+        publications, preferably one that was committed by the day of publication.
         """
         known = self._positions()
         indexes: list[int | None] = []
         limit = len(self._versions)
         following: str | None = None
-        for shown in reversed(public):
+        for version in reversed(public):
             # The version that a purge published is the one before it, without the erased value.
-            found, digest = known.get(shown.digest, ()), self._erased.get(shown.digest, shown.digest)
-            # A site that was put back shows what the history had already left behind.
-            free = len(self._versions) if shown.is_back else limit + (digest == following)
-            left = [index for index in found if index < free]
-            in_time = [index for index in left if self._versions[index].since <= shown.day]
-            index = next(reversed(in_time or left), None)
-            # A commit that only moved the file did not make it what it is.
+            found, digest = known.get(version.digest, ()), self._erased.get(version.digest, version.digest)
+            # A rollback publishes an older version again, so the order does not limit it.
+            upper_bound = len(self._versions) if version.is_back else limit + (digest == following)
+            candidates = [index for index in found if index < upper_bound]
+            in_time = [index for index in candidates if self._versions[index].since <= version.day]
+            index = next(reversed(in_time or candidates), None)
+            # Skip back over commits that only moved the file.
             while index is not None and index - 1 in found:
                 index -= 1
             indexes.append(index)
-            if index is not None and not shown.is_back:
+            if index is not None and not version.is_back:
                 limit, following = index, digest
         return indexes[::-1]
 
     def _positions(self) -> dict[str, list[int]]:
-        if self._places is None:
-            self._places = {}
+        if self._indexes_by_digest is None:
+            self._indexes_by_digest = {}
             digests = {"": ""}
             for index, version in enumerate(self._versions):
                 for blob in (*version.passed, version.blob):
                     if blob not in digests:
-                        digests[blob] = self._keep(self._read(blob))
-                self._places.setdefault(digests[version.blob], []).append(index)
-            self._keep(self._content)
+                        digests[blob] = self._remember(self._read(blob))
+                self._indexes_by_digest.setdefault(digests[version.blob], []).append(index)
+            self._remember(self._content)
             for old, new in self._erased.items():
-                if old not in self._known and new in self._known:
-                    self._known[old], self._places[old] = self._known[new], self._places.get(new, [])
-        return self._places
+                if old not in self._content_by_digest and new in self._content_by_digest:
+                    self._content_by_digest[old], self._indexes_by_digest[old] = (
+                        self._content_by_digest[new],
+                        self._indexes_by_digest.get(new, []),
+                    )
+        return self._indexes_by_digest
 
-    def _keep(self, content: bytes | None) -> str:
+    def _remember(self, content: bytes | None) -> str:
         """Keep ``content`` and return its SHA-256; what cannot be read is called by no hash."""
         if content is None:
             return "?"
         digest = hashlib.sha256(content).hexdigest()
-        self._known[digest] = content
+        self._content_by_digest[digest] = content
         return digest
 
 
@@ -205,9 +209,13 @@ def with_moved_folders(
     """
     if not left:
         return dict(texts)
-    places = {(record, digest): folder for folder, record, digest in _first_seen(texts, folders, present)}
-    named = {
-        folder.rpartition("/")[2]: folder for folder in sorted(set(places.values())) if folder not in left
+    folder_by_content = {
+        (record, digest): folder for folder, record, digest in _first_seen(texts, folders, present)
+    }
+    folder_by_name = {
+        folder.rpartition("/")[2]: folder
+        for folder in sorted(set(folder_by_content.values()))
+        if folder not in left
     }
     joined = dict(texts)
     # In the log's order, so that a village that moved twice is followed to the end.
@@ -217,11 +225,15 @@ def with_moved_folders(
             for record, versions in public_versions(joined[folder]).items()
         }
         states[VILLAGE_FILE] = "".join(_VILLAGE_FILE_DIGEST.findall(joined[folder])[-1:])
-        found = Counter(places[state] for state in states.items() if places.get(state, folder) != folder)
+        found = Counter(
+            folder_by_content[state]
+            for state in states.items()
+            if folder_by_content.get(state, folder) != folder
+        )
         name = folder.rpartition("/")[2]
-        namesake = None if name == TOWNSHIP else named.get(name)
-        if goal := min(found, key=lambda name: (-found[name], name), default=namesake):
-            joined[goal] = joined.pop(folder) + joined.get(goal, "")
+        namesake = None if name == TOWNSHIP else folder_by_name.get(name)
+        if destination := min(found, key=lambda name: (-found[name], name), default=namesake):
+            joined[destination] = joined.pop(folder) + joined.get(destination, "")
     return joined
 
 
@@ -236,11 +248,11 @@ def with_gone_villages(texts: Mapping[str, str], left: Iterable[str]) -> dict[st
         lines = found.pop(folder, "").split("\n")[:-1]
         for line in lines:
             if line.startswith(HEAD_PREFIX):
-                named = f"{line.removesuffix(folder)}{township}"
+                rewritten = f"{line.removesuffix(folder)}{township}"
             else:
-                named = line.replace(" ", f" {village}/", 1)
-            goal = f"{township}/{TOWNSHIP}"
-            found[goal] = f"{found.get(goal, '')}{named}\n"
+                rewritten = line.replace(" ", f" {village}/", 1)
+            office_folder = f"{township}/{TOWNSHIP}"
+            found[office_folder] = f"{found.get(office_folder, '')}{rewritten}\n"
     return found
 
 
@@ -283,13 +295,13 @@ def with_renamed(
     pairs = list(renamed)
     for record, versions in known.items():
         if record not in present:
-            shown = [version for version in versions if version.digest]
+            with_content = [version for version in versions if version.digest]
             line = 0 if versions[-1].digest else versions[-1].line
-            now = appeared.get((line, shown[-1].digest), "") if shown else ""
-            pairs += [(record, now)] if now else []
-    for former, now in pairs:
-        if former in public and former not in present and _item_of(former) == _item_of(now):
-            public[now] = _in_order((*public.pop(former), *public.get(now, ())))
+            new_name = appeared.get((line, with_content[-1].digest), "") if with_content else ""
+            pairs += [(record, new_name)] if new_name else []
+    for former, new_name in pairs:
+        if former in public and former not in present and _item_of(former) == _item_of(new_name):
+            public[new_name] = _in_order((*public.pop(former), *public.get(new_name, ())))
     return public
 
 
@@ -298,7 +310,7 @@ def _item_of(record: str) -> str:
 
 
 def _in_order(versions: Iterable[PublicVersion]) -> tuple[PublicVersion, ...]:
-    """Merge the versions of a renamed record by line; its arrival replaces its removal in the same line."""
+    """Merge the versions of a renamed file by log line; within one line the addition beats the removal."""
     by_line: dict[int, PublicVersion] = {}
     for version in sorted(versions, key=lambda version: (version.line, bool(version.digest))):
         by_line[version.line] = version

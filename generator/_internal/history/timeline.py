@@ -19,12 +19,12 @@ _SAME_FILE = 90
 
 @dataclass(frozen=True, slots=True)
 class FileVersion:
-    """One version of a file on the main line; ``blob`` is "" where the file was taken away.
+    """One version of a file along first parents; ``blob`` is "" where the file was deleted.
 
-    ``commit`` put it there; where that is a merge, ``source`` is the commit it brought that last changed
-    the file, and ``passed`` are the blobs that the file held on the way. ``since`` is never before the day of
-    an earlier version: clocks may be wrong, the order is not. ``brought`` are the blobs of the merged commits
-    that changed the file, each with its commit and newest first, if there are several.
+    ``commit`` introduced it. Where that is a merge, ``source`` is the last merged commit that changed the
+    file, and ``passed`` are the file's intermediate blobs on the merged branch. If there are such,
+    ``brought`` pairs the blob of each merged commit that changed the file with that commit, newest first.
+    ``since`` is never before the day of an earlier version: clocks may be wrong, the order is not.
     """
 
     path: str
@@ -38,13 +38,13 @@ class FileVersion:
     @property
     def trailers(self) -> Trailers:
         """Return the trailers of this version's merge, filled up from the merged commit."""
-        stated = self.commit.trailers
-        brought = self.source.trailers if self.source is not None else NO_TRAILERS
+        direct = self.commit.trailers
+        merged = self.source.trailers if self.source is not None else NO_TRAILERS
         return Trailers(
-            stated.reason or brought.reason,
-            stated.reviewed or brought.reviewed,
-            stated.prepared or brought.prepared,
-            stated.withdrawn or brought.withdrawn,
+            direct.reason or merged.reason,
+            direct.reviewed or merged.reviewed,
+            direct.prepared or merged.prepared,
+            direct.withdrawn or merged.withdrawn,
         )
 
     @property
@@ -105,9 +105,9 @@ def passed_by(change: FileChange, passed: Mapping[str, Iterable[str]]) -> tuple[
 
 
 def unmerged(versions: Iterable[FileVersion]) -> Iterator[FileVersion]:
-    """Yield ``versions``, a merge that took a file over as it was in the steps that made it.
+    """Yield ``versions``; a merge that took a file over unchanged is expanded into the merged commits.
 
-    After a ``git pull`` that merges, what was published meanwhile is such a step.
+    After a ``git pull`` that merges, a version that was published meanwhile is one of those commits.
     """
     for version in versions:
         if not version.passed or not version.brought or version.brought[0][0] != version.blob:
@@ -153,17 +153,17 @@ def move_village(chains: dict[str, list[FileVersion]], old: str, new: str, commi
     Git pairs neither a file that was deleted earlier nor one that was rewritten on the way.
     """
     for path in [path for path, chain in chains.items() if path.startswith(f"{old}/") and not chain[-1].blob]:
-        *earlier, gone = chains.pop(path)
-        goal = f"{new}{path.removeprefix(old)}"
-        arrived = [version for version in chains.get(goal, [])[-1:] if version.commit == commit]
-        if arrived and gone.commit == commit:
-            chains[goal] = [*earlier, *arrived]
-        elif arrived or goal not in chains:
-            chains[goal] = [*earlier, replace(gone, path=goal), *arrived]
+        *earlier, deletion = chains.pop(path)
+        destination = f"{new}{path.removeprefix(old)}"
+        added = [version for version in chains.get(destination, [])[-1:] if version.commit == commit]
+        if added and deletion.commit == commit:
+            chains[destination] = [*earlier, *added]
+        elif added or destination not in chains:
+            chains[destination] = [*earlier, replace(deletion, path=destination), *added]
 
 
 def main_line(commits: Iterable[Commit]) -> Iterator[tuple[Commit, tuple[Commit, ...]]]:
-    """Yield the commits along first parents, oldest first, each with those that it brought, newest first."""
+    """Yield the commits along first parents, oldest first, each with those it merged, newest first."""
     ordered = list(commits)
     by_id = {commit.id: commit for commit in ordered}
     position = {commit.id: index for index, commit in enumerate(ordered)}
@@ -174,13 +174,13 @@ def main_line(commits: Iterable[Commit]) -> Iterator[tuple[Commit, tuple[Commit,
         step = by_id.get(step.parents[0]) if step.parents else None
     on_line = {commit.id for commit in line}
     for commit in reversed(line):
-        brought: list[str] = []
-        waiting = list(commit.parents[1:])
-        while waiting:
-            name = waiting.pop()
+        merged: list[str] = []
+        pending = list(commit.parents[1:])
+        while pending:
+            name = pending.pop()
             if name in on_line or name not in by_id:
                 continue
             on_line.add(name)
-            brought.append(name)
-            waiting.extend(by_id[name].parents)
-        yield commit, tuple(by_id[name] for name in sorted(brought, key=position.__getitem__))
+            merged.append(name)
+            pending.extend(by_id[name].parents)
+        yield commit, tuple(by_id[name] for name in sorted(merged, key=position.__getitem__))

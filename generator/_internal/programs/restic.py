@@ -131,7 +131,7 @@ class Restic:
         if locks and all(lock and _is_abandoned(json.loads(lock)) for lock in locks):
             self._run("unlock", "--remove-all")
 
-    def _run(self, *words: str, folder: Path | None = None, accepts: str = "") -> bytes | None:
+    def _run(self, *arguments: str, folder: Path | None = None, accepts: str = "") -> bytes | None:
         # The user's own variables would name another repository or password.
         unset = dict.fromkeys(
             ("RESTIC_PASSWORD_FILE", "RESTIC_PASSWORD_COMMAND", "RESTIC_REPOSITORY_FILE"), ""
@@ -140,11 +140,13 @@ class Restic:
         if not shutil.which("restic"):
             raise not_installed("restic")
         # A restic that outlived us would keep its lock, and store a folder that the next run is emptying.
-        tied = ("setpriv", "--pdeathsig", "KILL") if shutil.which("setpriv") else ()
-        done = run_program([*tied, "restic", *words, "--no-cache"], extra=variables, folder=folder)
-        stderr = done.stderr.decode("utf-8", "replace")
-        if not done.returncode:
-            return done.stdout
+        kill_with_parent = ("setpriv", "--pdeathsig", "KILL") if shutil.which("setpriv") else ()
+        result = run_program(
+            [*kill_with_parent, "restic", *arguments, "--no-cache"], extra=variables, folder=folder
+        )
+        stderr = result.stderr.decode("utf-8", "replace")
+        if not result.returncode:
+            return result.stdout
         if accepts and re.search(accepts, stderr):
             return None
         raise SetupError(self._problem(without_password(stderr).strip().splitlines() or [""]))

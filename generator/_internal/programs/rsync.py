@@ -21,7 +21,7 @@ _SSH_OPTIONS = ("-o", "BatchMode=yes", "-o", "ConnectTimeout=20", "-o", "ServerA
 _SENT = re.compile(r"Number of regular files transferred: ([0-9,]+)")
 _BYTES = re.compile(r"Total bytes sent: ([0-9,]+)")
 # Interrupted uploads are deleted only after a day, since another upload may be running now.
-_OPEN = """\
+_PREPARE_SCRIPT = """\
 set -e
 umask 022
 mkdir -p {path}
@@ -35,7 +35,7 @@ find releases -maxdepth 1 -name '.part-*' -mtime +0 -exec rm -rf {{}} +
 rm -rf releases/.part-{name}
 """
 # One rename serves the new site; only then is the old one removed, including its lists of persons.
-_SWITCH = """\
+_SWITCH_SCRIPT = """\
 set -e
 cd {path}
 rm -rf releases/{name}
@@ -74,7 +74,7 @@ def rsync_release(folder: Path, address: str, name: str, ssh: str) -> RsyncResul
     host, path = match["host"], match["path"].rstrip("/") or "/"
     ssh_command = [*shlex.split(ssh), *_SSH_OPTIONS]
     quoted = {"path": shlex.quote(path), "name": shlex.quote(name)}
-    _run_remotely(ssh_command, host, _OPEN.format(**quoted))
+    _run_remotely(ssh_command, host, _PREPARE_SCRIPT.format(**quoted))
     options = [
         "-rlts",
         "--copy-unsafe-links",  # villages lie outside of the folder
@@ -99,7 +99,7 @@ def rsync_release(folder: Path, address: str, name: str, ssh: str) -> RsyncResul
     result = run_program(command)
     if result.returncode:
         raise SetupError(_problem(host, result))
-    _run_remotely(ssh_command, host, _SWITCH.format(**quoted))
+    _run_remotely(ssh_command, host, _SWITCH_SCRIPT.format(**quoted))
     return RsyncResult(_number(_SENT, result.stdout), _number(_BYTES, result.stdout))
 
 

@@ -13,7 +13,7 @@ from generator._internal.model.finding import SetupError
 from generator._internal.system.verbose import is_verbose, log_step
 
 # Variables that hold a user's preferences for git.
-_PERSONAL = frozenset(
+_PREFERENCE_VARIABLES = frozenset(
     (
         *("GIT_ATTR_SOURCE", "GIT_DIFF_OPTS", "GIT_EXTERNAL_DIFF", "GIT_GLOB_PATHSPECS"),
         *("GIT_ICASE_PATHSPECS", "GIT_LITERAL_PATHSPECS", "GIT_NOGLOB_PATHSPECS", "GIT_NOTES_DISPLAY_REF"),
@@ -21,7 +21,7 @@ _PERSONAL = frozenset(
     )
 )
 # Set by git around a hook: they would turn a question about one repository into one about another.
-_LOCAL = frozenset(
+_REPOSITORY_VARIABLES = frozenset(
     (
         *("GIT_ALTERNATE_OBJECT_DIRECTORIES", "GIT_COMMON_DIR", "GIT_CONFIG", "GIT_DIR", "GIT_GRAFT_FILE"),
         *("GIT_IMPLICIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_NAMESPACE", "GIT_OBJECT_DIRECTORY"),
@@ -36,7 +36,7 @@ def environment(*, in_hook: bool = False) -> dict[str, str]:
     ``in_hook`` keeps what git set around a hook: hooks need these variables to see quarantined objects and
     the temporary index. Without a hook it makes no difference.
     """
-    left_out = _PERSONAL if in_hook else _PERSONAL | _LOCAL
+    left_out = _PREFERENCE_VARIABLES if in_hook else _PREFERENCE_VARIABLES | _REPOSITORY_VARIABLES
     variables = {key: value for key, value in os.environ.items() if key not in left_out}
     quarantine = os.environ.get("GIT_QUARANTINE_PATH")
     if quarantine and not in_hook:

@@ -63,9 +63,9 @@ def make_user(name: str, beside: Path) -> ServerUser:
         "--password",
         "*",
     )
-    done = run_program([shutil.which("useradd") or "/usr/sbin/useradd", *options, "--", name])
-    if done.returncode:
-        problem = done.stderr.decode("utf-8", "replace").strip()
+    result = run_program([shutil.which("useradd") or "/usr/sbin/useradd", *options, "--", name])
+    if result.returncode:
+        problem = result.stderr.decode("utf-8", "replace").strip()
         raise SetupError(_("没能建立用户 {name}：{problem}").format(name=name, problem=problem))
     user, keys = find_user(name), home_folder / ".ssh/authorized_keys"
     keys.parent.mkdir(mode=0o700, parents=True, exist_ok=True)

@@ -7,7 +7,7 @@ import shutil
 
 from generator._internal.programs.run_program import run_program
 
-_ASK = {"nginx": "-v", "caddy": "version"}
+_VERSION_ARGUMENT = {"nginx": "-v", "caddy": "version"}
 
 
 def version_in(text: str) -> tuple[int, ...]:
@@ -21,5 +21,5 @@ def installed_version(server: str) -> tuple[int, ...]:
     program = shutil.which(server) or shutil.which(server, path="/usr/sbin")
     if program is None:
         return ()
-    done = run_program((program, _ASK[server]))
-    return version_in((done.stdout + done.stderr).decode("utf-8", "replace"))
+    result = run_program((program, _VERSION_ARGUMENT[server]))
+    return version_in((result.stdout + result.stderr).decode("utf-8", "replace"))

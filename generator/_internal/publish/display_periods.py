@@ -1,4 +1,8 @@
-"""Finds the lists of persons on a village's published site, and the expiry date of each."""
+"""Finds the lists of persons on a village's published site, and the expiry date of each.
+
+Such a list is public only for a fixed period, its "display". The days are in the village's publications.csv,
+its "register". A "tree" holds one village's published files; ``metadata.part`` is the path of its manifest.
+"""
 
 from __future__ import annotations
 
@@ -126,8 +130,8 @@ def lists_on_display(
     ``items`` are the items that are lists. A list without a registered end expires after ``as_of``; a list
     whose masked names may stay never expires.
     """
-    part = read_manifest((tree.files / tree.metadata.part).read_bytes())
-    list_paths = [path for path in part.files if is_list_file(path, items)]
+    manifest = read_manifest((tree.files / tree.metadata.part).read_bytes())
+    list_paths = [path for path in manifest.files if is_list_file(path, items)]
     pages: dict[tuple[str, str], list[str]] = {}
     for path in list_paths:
         names = path.split("/")

@@ -1,4 +1,9 @@
-"""Rewrites the published page of an expired list, so that it shows masked names or only totals."""
+"""Rewrites the published page of an expired list, so that it shows masked names or only totals.
+
+A list of persons is public only during its "display", whose days are in the village's "register"
+(publications.csv). Afterwards it is "closed". A masked name is partly hidden; a list's "commitment" is its
+length, totals and salted hash.
+"""
 
 from __future__ import annotations
 
@@ -91,7 +96,7 @@ def closed_page(page: str, closed: ExpiredList, language: Language | None) -> by
             notice = _expiry_notice(closed, reasons)
             return f'<!doctype html><html><meta charset="utf-8"><title>-</title>{notice}</html>\n'.encode()
         head, tail = page[: article.start()] + article[1], article[3] + page[article.end() :]
-        body = _with_masks(article[2], closed)
+        body = _with_masked_names(article[2], closed)
         if body is None:
             body = _with_totals(article[2], closed, reasons)
             first_reason = html.escape(reasons[0])
@@ -99,8 +104,8 @@ def closed_page(page: str, closed: ExpiredList, language: Language | None) -> by
     return f"{head}{body}{tail}".encode()
 
 
-def _with_masks(body: str, closed: ExpiredList) -> str | None:
-    """Return the page with masks in place of names; None where they may not stay, or names are left."""
+def _with_masked_names(body: str, closed: ExpiredList) -> str | None:
+    """Return the page with masked names; None where they may not stay, or names are left."""
     resource, table = closed.resource, closed.masked
     if resource is None or table is None:
         return None
@@ -111,10 +116,10 @@ def _with_masks(body: str, closed: ExpiredList) -> str | None:
         keys=row_keys(table, table.schema),
     )
     text, count = _TABLE.subn(lambda _found: f"{_rewritten_note(closed)}{rows}", _COUNTDOWN.sub("", body))
-    is_whole = count == 1 and not _names_someone(text, closed)
+    is_safe = count == 1 and not _names_someone(text, closed)
     if closed.file is not None:
         text = _PROOF.sub(_digest_html(closed), text)
-    return text if is_whole else None
+    return text if is_safe else None
 
 
 def _with_totals(body: str, closed: ExpiredList, reasons: tuple[str, ...]) -> str:
@@ -204,22 +209,25 @@ def close_list(
         else _list_with(totals, displayed, slug, registers)
     )
     start = start if start is not None and start <= end else None
-    bare = ExpiredList(start, end, day, totals=totals, is_early=is_early)
+    without_rows = ExpiredList(start, end, day, totals=totals, is_early=is_early)
     if resource is None:
-        return bare
+        return without_rows
     if resource.item.names_after == "mask" and not resource.is_forgotten:
         table = masked(resource.table)
         rows = _file(f"{name}.csv", csv_for_spreadsheets(csv_bytes(table)))
-        return replace(bare, resource=resource, masked=table, file=None if totals else rows)
+        return replace(without_rows, resource=resource, masked=table, file=None if totals else rows)
     commitment = registers.commitment(slug, displayed.item, displayed.stem)
-    shown = totals or totals_of_closed(resource)
-    matches_rows = commitment is not None and (commitment.rows, commitment.totals) == (shown.rows, shown.sums)
+    published_totals = totals or totals_of_closed(resource)
+    matches_rows = commitment is not None and (commitment.rows, commitment.totals) == (
+        published_totals.rows,
+        published_totals.sums,
+    )
     file = (
         _file(f"{name}{COMMITMENT_SUFFIX}", commitment_bytes(commitment))
         if commitment is not None and matches_rows
         else None
     )
-    return replace(bare, resource=resource, file=file)
+    return replace(without_rows, resource=resource, file=file)
 
 
 def _file(path: str, content: bytes) -> File:
@@ -230,9 +238,12 @@ def _list_with(
     totals: Totals, displayed: DisplayedList, slug: str, registers: PublicationRegisters
 ) -> Resource | None:
     """Return the list that has these published ``totals``; without its rows where this machine lacks them."""
-    held = registers.private_list(slug, displayed.item, displayed.stem)
-    if held is not None and (len(held.table), totals_of(held.table)) == (totals.rows, totals.sums):
-        return held
+    private_list = registers.private_list(slug, displayed.item, displayed.stem)
+    if private_list is not None and (len(private_list.table), totals_of(private_list.table)) == (
+        totals.rows,
+        totals.sums,
+    ):
+        return private_list
     village, (period, scheme) = registers.village(slug), read_stem(displayed.stem)
     item = registers.config.catalogue.governing(displayed.item, period)
     if village is None or item is None or not totals.sums.keys() <= {f.name for f in item.schema.fields}:
@@ -261,7 +272,7 @@ def _resource_of(
 
 
 def personal_texts(resource: Resource) -> set[str]:
-    """Return the cell texts that masks hide, except single characters, which any page may contain."""
+    """Return the cell texts that masking changes, except single characters, which any page may contain."""
     return {
         text
         for field in resource.table.schema.fields

@@ -74,7 +74,7 @@ def http_request(
         body: bytes = response.read(largest + 1)
         if len(body) > largest:
             raise ResponseTooLargeError(address)
-        # A read with a limit takes a cut line for the end; ``length`` is what was promised and never came.
+        # A limited read does not report a dropped connection; ``length`` is the bytes still missing.
         if response.length:
             raise ConnectionResetError(f"{len(body)}/{len(body) + response.length}")
         return HttpResponse(body, response.headers["Content-Encoding"] or "")

@@ -46,7 +46,7 @@ def lacking_files(config: CountyConfig, today: date) -> LackingFiles:
     reader, store, erased = PackageReader(config), store_of(config.settings), erased_receipts(config.root)
 
     def ask(digest: str) -> Stored:
-        # Nobody is to bring back a receipt that was erased on purpose.
+        # A receipt that was erased on purpose counts as present, so that nobody is asked to restore it.
         return Stored(digest, KINDS[0]) if digest in erased else look_up(store, digest)
 
     lists: list[str] = []

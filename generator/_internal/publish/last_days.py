@@ -1,4 +1,8 @@
-"""Writes marker files with which the web server itself stops serving expired lists of persons."""
+"""Writes marker files with which the web server itself stops serving expired lists of persons.
+
+A list of persons is public only until its "last day". A village "tree" is the folder of one village's
+published files, which releases link to.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The county's publication log on disk: reading, appending, signing, time-stamping and committing it."""
+"""The county's publication log on disk: reading, appending, signing, time-stamping and committing it.
+
+The log is append-only: one line per publication, rollback or erasure, each with the hash of the line before.
+A "record" here is a data file, or the file that documents a purge (a rewrite of git history).
+"""
 
 from __future__ import annotations
 
@@ -118,7 +122,7 @@ class LogFile:
     def write(self, root: Path) -> None:
         """Write the changed files below ``root``, each atomically, the log last.
 
-        Drafts that a killed process left are removed.
+        Temporary files that a killed process left are removed.
         """
         for folder, names in ((root, LOG), (root, SIGNATURES), (root / TIMESTAMPS, "*.tsr")):
             remove_leftovers(folder, names)

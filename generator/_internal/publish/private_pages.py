@@ -32,7 +32,7 @@ def _list_name_pattern(lists: Collection[str]) -> re.Pattern[str]:
 
 
 def files_with_persons(site: Path, lists: Sequence[str]) -> Iterator[Path]:
-    """Yield the files of a site that show persons for some days only: pages, their data, and packed copies.
+    """Yield the files of a site that show persons for some days only: pages, their data, and .gz/.br copies.
 
     ``lists`` are the items that are lists.
     """
@@ -51,7 +51,7 @@ def files_with_persons(site: Path, lists: Sequence[str]) -> Iterator[Path]:
             original,
             file_stem,
             re.sub("-[0-9]+$", "", file_stem),
-        } & on_display:  # a document's parts are numbered
+        } & on_display:  # a document's tables are numbered
             yield site / path
 
 

@@ -1,4 +1,9 @@
-"""Removes expired lists of persons from a release that was built while they were on display."""
+"""Removes expired lists of persons from a release that was built while they were on display.
+
+A "tree" is the folder of one village's published files; it is never edited, but copied. To "close" a list is
+to replace its page by one without names. The "register" (publications.csv) gives the days of display.
+``Manifest.parts`` maps the path of each village's manifest to its root hash.
+"""
 
 from __future__ import annotations
 
@@ -64,11 +69,11 @@ def remove_expired_lists(
     """
     manifest, trees_below = manifest_in(release), cache(list_trees)
     count, villages, parts = 0, [], dict(manifest.parts)
-    for part, tree in trees_of(release, read).items():
+    for manifest_path, tree in trees_of(release, read).items():
         if expired := expired_lists(tree, day, registers):
             from generator._internal.publish.expired_pages import close_list
 
-            slug = part.rpartition("/")[0]
+            slug = manifest_path.rpartition("/")[0]
             spans = registers.spans(_present_slug(tree, registers), day)
             closed = {
                 displayed: close_list(displayed, tree.files, slug, _span(displayed, spans), day, registers)
@@ -76,7 +81,7 @@ def remove_expired_lists(
             }
             new_tree, root_hash = _tree_without(target, trees_below(target), tree, closed, registers.config)
             link_tree(release, new_tree)
-            parts[part] = root_hash
+            parts[manifest_path] = root_hash
             count += len(expired)
             villages.append(slug)
     if not count:
@@ -113,8 +118,8 @@ def _present_slug(tree: VillageTree, registers: PublicationRegisters) -> str:
     """Return today's slug of the village that ``tree`` was built from; another may have taken its address."""
     slug = tree.metadata.part.rpartition("/")[0]
     path = tree.files / slug / SHOWN
-    shown = read_shown(path.read_bytes()) if path.is_file() else None
-    return (shown is not None and registers.slug_at(shown.folder)) or slug
+    page_states = read_shown(path.read_bytes()) if path.is_file() else None
+    return (page_states is not None and registers.slug_at(page_states.folder)) or slug
 
 
 def _span(
@@ -132,11 +137,11 @@ def _tree_without(
     config: CountyConfig,
 ) -> tuple[VillageTree, str]:
     """Return a copy of ``tree`` with the lists ``expired`` closed, and the root of its manifest."""
-    part = tree.metadata.part
-    before = read_manifest((tree.files / part).read_bytes())
-    changed = dict(_rewritten_files(tree.files, part, before.files, expired, config))
+    manifest_path = tree.metadata.part
+    before = read_manifest((tree.files / manifest_path).read_bytes())
+    changed = dict(_rewritten_files(tree.files, manifest_path, before.files, expired, config))
     gone = {path for displayed in expired for path in displayed.paths} - changed.keys()
-    slug = part.rpartition("/")[0]
+    slug = manifest_path.rpartition("/")[0]
     days = {
         f"{slug}/{displayed.item}/{displayed.stem}/": closed.day.isoformat()
         for displayed, closed in expired.items()
@@ -158,16 +163,18 @@ def edited_tree(
 ) -> tuple[VillageTree, str]:
     """Return a copy of ``tree`` with the files ``changed``, and the root of its manifest.
 
-    ``kept`` has the other files and the facts, where they are not the tree's own.
+    ``kept`` has the other files and the metadata, where they differ from the tree's.
     """
-    part = tree.metadata.part
-    kept = kept or read_manifest((tree.files / part).read_bytes())
+    manifest_path = tree.metadata.part
+    kept = kept or read_manifest((tree.files / manifest_path).read_bytes())
     files = {**kept.files, **{path: hashlib.sha256(content).hexdigest() for path, content in changed.items()}}
     manifest = Manifest(files, facts=kept.facts)
-    new_tree = trees.find(part, manifest.root)
+    new_tree = trees.find(manifest_path, manifest.root)
     if new_tree is not None:
         return new_tree, manifest.root
-    new_tree = begin_tree(target, part, manifest.root, files, trees.next_turn(part, manifest.root))
+    new_tree = begin_tree(
+        target, manifest_path, manifest.root, files, trees.next_turn(manifest_path, manifest.root)
+    )
     for path in files:
         destination = new_tree.files / path
         if path in changed:
@@ -175,8 +182,8 @@ def edited_tree(
             destination.write_bytes(changed[path])
         else:
             link_or_copy(tree.files / path, destination)
-    (new_tree.files / part).write_bytes(manifest.content())
-    compress(new_tree.files, [part, *files], tree.files)
+    (new_tree.files / manifest_path).write_bytes(manifest.content())
+    compress(new_tree.files, [manifest_path, *files], tree.files)
     new_tree = new_tree.update_metadata(
         rules_digest=metadata.rules_digest, lists=metadata.lists, register=metadata.register
     )
@@ -185,7 +192,7 @@ def edited_tree(
 
 def _rewritten_files(
     files: Path,
-    part: str,
+    manifest_path: str,
     before: Mapping[str, str],
     expired: Mapping[DisplayedList, ExpiredList],
     config: CountyConfig,
@@ -200,7 +207,7 @@ def _rewritten_files(
                 yield path, closed_page((files / path).read_text("utf-8"), closed, language)
         if closed.file is not None:
             yield closed.file.path, closed.file.content
-    slug = part.rpartition("/")[0]
+    slug = manifest_path.rpartition("/")[0]
     ended = [displayed for displayed, closed in expired.items() if closed.is_early]
     if ended and f"{slug}/{SHOWN}" in before:
         yield f"{slug}/{SHOWN}", _with_ended((files / slug / SHOWN).read_bytes(), ended)
@@ -219,15 +226,15 @@ def _rewritten_files(
 
 def _with_ended(content: bytes, ended: Sequence[DisplayedList]) -> bytes:
     """Return what a village shows once the lists ``ended`` are gone, so that the log reports them."""
-    shown = read_shown(content)
-    if shown is None:
+    page_states = read_shown(content)
+    if page_states is None:
         return content
     names = {f"{displayed.item}/{displayed.stem}{COMMITMENT_SUFFIX}" for displayed in ended}
     changed = {
-        name: aspects_text(**{**read_aspects(shown.records[name]), "state": ShownState.ENDED})
-        for name in names & shown.records.keys()
+        name: aspects_text(**{**read_aspects(page_states.records[name]), "state": ShownState.ENDED})
+        for name in names & page_states.records.keys()
     }
-    return replace(shown, records={**shown.records, **changed}).content()
+    return replace(page_states, records={**page_states.records, **changed}).content()
 
 
 def _updated_package(before: bytes, expired: Mapping[DisplayedList, ExpiredList]) -> bytes:

@@ -59,16 +59,16 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
     files = engine_files(engine)
     lock = lock_of(engine.version, engine.requirement, engine.hosts, files)
     files[LOCK] = lock.content()
-    facts = {"engine": engine.version, "private": private}
+    values = {"engine": engine.version, "private": private}
     if answers is None:
         files |= sample_files()
-        facts |= {"name": _(_DEMO_NAME), "title": _("示范县村（居）务公开（演示数据，全部是虚构的）")}
-        facts["private"] = "content_private"
+        values |= {"name": _(_DEMO_NAME), "title": _("示范县村（居）务公开（演示数据，全部是虚构的）")}
+        values["private"] = "content_private"
     else:
         files["content/.gitkeep"] = b""
         locations = place_files(answers.townships, answers.villages, shipped_catalogue())
         files |= {f"content/{name}": content for name, content in locations.items()}
-        facts |= {"name": answers.name, "title": answers.title}
+        values |= {"name": answers.name, "title": answers.title}
         settings = {
             "name": _quoted(answers.name),
             "title": _quoted(answers.title),
@@ -80,7 +80,7 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
         }
         files["site_config/county.yaml"] = _fill_template("county.yaml", settings)
     files[PEOPLE] = template_text("people.yaml").encode()
-    files["README.md"] = _fill_template("readme.md", facts)
+    files["README.md"] = _fill_template("readme.md", values)
     ignored = template_text("gitignore")
     if answers is None:
         # The made-up lists lie beside the records, so that a clone works.
@@ -164,9 +164,9 @@ def create_private_repository(folder: Path) -> None:
     init_repository(folder, tuple(files), _("建立不公开名单的仓库"))
 
 
-def _fill_template(name: str, facts: Mapping[str, str]) -> bytes:
+def _fill_template(name: str, values: Mapping[str, str]) -> bytes:
     text = template_text(name)
-    for key, value in facts.items():
+    for key, value in values.items():
         text = text.replace(f"@{key}@", value)
     return text.encode()
 

@@ -1,4 +1,7 @@
-"""The lock file of a county: this program's version, its pip requirement and generated files."""
+"""The lock file of a county: this program's version, its pip requirement and generated files.
+
+The "engine" is this program, cunwu.
+"""
 
 from __future__ import annotations
 
@@ -40,14 +43,14 @@ class EngineLock:
 
     def content(self) -> bytes:
         """Return the bytes of the lock file."""
-        facts = {
+        stored = {
             "format": _FORMAT,
             "engine": self.engine,
             "requirement": self.requirement,
             "hosts": list(self.hosts),
             "files": dict(sorted(self.files.items())),
         }
-        return (json.dumps(facts, ensure_ascii=False, indent=1) + "\n").encode()
+        return (json.dumps(stored, ensure_ascii=False, indent=1) + "\n").encode()
 
 
 def requirement_for(wanted: str, installed: str) -> str:
@@ -82,9 +85,9 @@ def _installed_digest() -> str:
     """Return the SHA-256 of the wheel from which this engine was installed, "" if unknown."""
     package = distribution("cunwu")
     try:
-        facts = json.loads(package.read_text(_ORIGIN) or "{}")
-        digest = str(facts["archive_info"].get("hashes", {}).get("sha256", ""))
-        wheel = Path(urllib.request.url2pathname(urllib.parse.urlsplit(facts["url"]).path))
+        stored = json.loads(package.read_text(_ORIGIN) or "{}")
+        digest = str(stored["archive_info"].get("hashes", {}).get("sha256", ""))
+        wheel = Path(urllib.request.url2pathname(urllib.parse.urlsplit(stored["url"]).path))
     except (ValueError, KeyError, TypeError, AttributeError):
         return ""
     # The pip of Debian 12 notes only a hash that it was given; without one the file may still lie there.
@@ -115,12 +118,12 @@ def read_lock(root: Path) -> EngineLock:
     except OSError:
         raise SetupError(_("没有这个文件：这不是用 cunwu init 建立的仓库"), file=FILE) from None
     try:
-        facts = json.loads(content)
-        if facts["format"] != _FORMAT:
+        stored = json.loads(content)
+        if stored["format"] != _FORMAT:
             raise ValueError
-        files = {str(path): str(digest) for path, digest in facts["files"].items()}
-        hosts = tuple(map(str, facts["hosts"]))
-        return EngineLock(str(facts["engine"]), str(facts["requirement"]), hosts, files)
+        files = {str(path): str(digest) for path, digest in stored["files"].items()}
+        hosts = tuple(map(str, stored["hosts"]))
+        return EngineLock(str(stored["engine"]), str(stored["requirement"]), hosts, files)
     except (ValueError, TypeError, KeyError, AttributeError):
         raise SetupError(_("读不出来，请从版本历史里恢复这个文件"), file=FILE) from None
 

@@ -84,7 +84,7 @@ def plan_villages(
             by_name[name] = TownshipAnswer(name, code, folder)
             taken.add(folder)
     new = _new_rows([(row, by_name[name]) for row, name in named], county, existing, problems)
-    villages = tuple(_addressed(new, taken, problems))
+    villages = tuple(_with_slugs(new, taken, problems))
     if problems:
         raise ListError(problems)
     filled = {name for _row, name in named}
@@ -142,8 +142,8 @@ def _township_names(
         found = {_township_name(row.township)} if row.township else stated.get(code) or names.get(code, set())
         if len(found) == 1 and row.heading and _township_name(row.heading) not in found:
             text = _("{name}列在{heading}下面，照「乡镇」一列或代码却是{township}的。请改正写错的一处")
-            facts = {"name": row.name, "heading": row.heading, "township": min(found)}
-            problems.append(row.problem("code", text.format(**facts)))
+            values = {"name": row.name, "heading": row.heading, "township": min(found)}
+            problems.append(row.problem("code", text.format(**values)))
         elif len(found) == 1:
             named.append((row, min(found)))
         else:
@@ -217,8 +217,8 @@ def _new_rows(
         other = codes.setdefault((township.folder, name), row.code)
         if owners:
             text = _("代码 {code} 已经是{other}（{folder}）的。改名或划归别的乡镇，请用 cunwu village")
-            facts = {"code": row.code, "other": owners[0].name, "folder": owners[0].folder}
-            problems.append(row.problem("code", text.format(**facts)))
+            values = {"code": row.code, "other": owners[0].name, "folder": owners[0].folder}
+            problems.append(row.problem("code", text.format(**values)))
         elif other != row.code:
             text = _("{township}已经有一个{name}，代码是 {code}。是两个村的，请写成不同的名称")
             problems.append(row.problem("name", text.format(township=township.name, name=name, code=other)))
@@ -229,19 +229,19 @@ def _new_rows(
     return new
 
 
-def _addressed(
+def _with_slugs(
     new: Sequence[tuple[ListRow, VillageAnswer]], taken: set[str], problems: list[str]
 ) -> Iterator[VillageAnswer]:
-    """Yield each village with an address of its own; all that sound alike get their township's in front."""
+    """Yield each village with an address of its own; those with the same pinyin get a township prefix."""
     wanted = Counter(village.slug or _short_slug(village) for _row, village in new)
-    given = {village.slug for _row, village in new}
+    explicit_slugs = {village.slug for _row, village in new}
     for row, village in new:
         slug = village.slug or _short_slug(village)
         if village.slug and (slug in taken or not FOLDER.fullmatch(slug)):
             text = _("这个网址名不能用或已经用了：用小写字母、数字和短横，最多 40 个")
             problems.append(row.problem("slug", text))
         elif not village.slug and (wanted[slug] > 1 or slug in taken):
-            slug = unused_folder(f"{village.township[:18].rstrip('-')}-{slug[:18]}", taken | given)
+            slug = unused_folder(f"{village.township[:18].rstrip('-')}-{slug[:18]}", taken | explicit_slugs)
         taken.add(slug)
         yield VillageAnswer(village.name, village.code, village.kind, village.township, slug)
 

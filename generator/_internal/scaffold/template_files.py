@@ -1,4 +1,7 @@
-"""The template files that ``init`` and ``upgrade`` copy into a county's repository."""
+"""The template files that ``init`` and ``upgrade`` copy into a county's repository.
+
+The "engine" is this program, cunwu.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Plans and applies a newer engine's changes to a county's repository, keeping the county's edits."""
+"""Plans and applies a newer engine's changes to a county's repository, keeping the county's edits.
+
+The "engine" is this program, cunwu.
+"""
 
 from __future__ import annotations
 

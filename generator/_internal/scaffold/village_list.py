@@ -41,7 +41,7 @@ _FOOTNOTE = re.compile(
 )
 _ENDED = re.compile(r"撤销|撤并|注销|并入|已合并")
 _DITTO = frozenset({"同上", "〃", '"', "′′", "”"})
-_SHOWN = 20
+_MAX_PROBLEMS = 20
 
 
 class ListError(AnswerError):
@@ -49,8 +49,12 @@ class ListError(AnswerError):
 
     def __init__(self, problems: Sequence[str]) -> None:
         lines = list(dict.fromkeys(problems))
-        rest = [_("还有 {count} 处").format(count=len(lines) - _SHOWN)] if lines[_SHOWN:] else []
-        super().__init__("\n  ".join([_("村的名单要先改一改，什么也没有建："), *lines[:_SHOWN], *rest]))
+        rest = (
+            [_("还有 {count} 处").format(count=len(lines) - _MAX_PROBLEMS)] if lines[_MAX_PROBLEMS:] else []
+        )
+        super().__init__(
+            "\n  ".join([_("村的名单要先改一改，什么也没有建："), *lines[:_MAX_PROBLEMS], *rest])
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,7 +75,7 @@ class ListRow:
 
     def problem(self, role: str, text: str) -> str:
         """Return ``text`` with the place of the cell that it is about."""
-        return _at(self.sheet, self.line, self.columns.get(role, self.columns["name"]), text)
+        return _with_location(self.sheet, self.line, self.columns.get(role, self.columns["name"]), text)
 
 
 def read_village_list(path: Path) -> list[ListRow]:
@@ -122,11 +126,11 @@ def _rows_of(grid: Grid, sheet: str, problems: list[str]) -> Iterator[ListRow]:
             heading = above = township
         elif not CODE.fullmatch(code) and (stray := _stray_code(row, columns)) is not None:
             text = _("这一行的村名或代码不在它的那一列，请挪过去")
-            problems.append(_at(sheet, index + 1, stray, text))
-        elif not CODE.fullmatch(code) and (index < first or _is_beside_the_list(name, code)):
+            problems.append(_with_location(sheet, index + 1, stray, text))
+        elif not CODE.fullmatch(code) and (index < first or _is_filler_row(name, code)):
             continue
         elif problem := _row_problem(grid, index, row, columns):
-            problems.append(_at(sheet, index + 1, *problem))
+            problems.append(_with_location(sheet, index + 1, *problem))
         else:
             # A heading names the township of one row; the codes of the others must lead there too.
             above = "" if TOWNSHIP_NAME.fullmatch(name) else above
@@ -192,14 +196,16 @@ def _columns(texts: Sequence[Sequence[str]], first: int, sheet: str, problems: l
     found.pop("", None)
     if "name" not in found or "code" not in found:
         text = _("看不出哪一列是村名、哪一列是 12 位区划代码，请在表头写「村名」和「区划代码」")
-        problems.append(_at(sheet, max(first, 1), 0, text))
+        problems.append(_with_location(sheet, max(first, 1), 0, text))
         return {}
     for role in _CELL_PATTERNS:
         leftmost, *others = found.get(role, [0])
         for other in others:
             if any(row[other] not in ("", row[leftmost]) for row in texts[first:]):
                 text = _("和 {column} 列是同一种内容，不知道用哪一列。请排成一栏，一个村一行")
-                problems.append(_at(sheet, max(first, 1), other, text.format(column=column_name(leftmost))))
+                problems.append(
+                    _with_location(sheet, max(first, 1), other, text.format(column=column_name(leftmost)))
+                )
                 return {}
     return {role: indexes[0] for role, indexes in found.items()}
 
@@ -219,7 +225,7 @@ def _stray_code(row: Sequence[str], columns: Mapping[str, int]) -> int | None:
     return next((c for c in codes if has_village and c != columns.get("township_code")), None)
 
 
-def _is_beside_the_list(name: str, code: str) -> bool:
+def _is_filler_row(name: str, code: str) -> bool:
     """Return whether a row without a code is blank, a repeated header, a total or a note."""
     is_note = name == code or _FOOTNOTE.fullmatch(name) or _FOOTNOTE.fullmatch(code)
     is_count = re.fullmatch(r"[0-9]{0,4}(个村?)?", name) and not re.search(r"[0-9]{5}", code)
@@ -248,7 +254,7 @@ def _row_problem(
     return None
 
 
-def _at(sheet: str, line: int, column: int, text: str) -> str:
+def _with_location(sheet: str, line: int, column: int, text: str) -> str:
     return _("{sheet} 第 {line} 行 {column} 列：{text}").format(
         sheet=sheet, line=line, column=column_name(column), text=text
     )

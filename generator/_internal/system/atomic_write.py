@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import TypeVar
 
 # Descriptors, not file objects: a village has 150 files, and each object costs as much as writing it.
-_FRESH = os.O_WRONLY | os.O_CREAT | os.O_TRUNC | getattr(os, "O_BINARY", 0)
+_CREATE_FLAGS = os.O_WRONLY | os.O_CREAT | os.O_TRUNC | getattr(os, "O_BINARY", 0)
 _Done = TypeVar("_Done")
 
 
@@ -21,22 +21,22 @@ def write_atomic(path: Path, content: bytes, *, mode: int | None = None) -> None
     Folders that are missing are made. ``mode`` are its permissions, where they are not the usual ones.
     """
     path.parent.mkdir(parents=True, exist_ok=True)
-    draft = path.with_name(f".{path.name}.{os.getpid()}")
-    with replacing(str(path), str(draft)) as file:
+    temporary = path.with_name(f".{path.name}.{os.getpid()}")
+    with replacing(str(path), str(temporary)) as file:
         write_all(file, content)
         if mode is not None:
-            draft.chmod(mode)
+            temporary.chmod(mode)
 
 
 @contextmanager
 def replacing(path: str, draft: str, *, clears_folders: bool = False) -> Iterator[int]:
-    """Open the file ``draft``, which takes the place of ``path`` when the block comes to its end.
+    """Open the temporary file ``draft``, which replaces ``path`` at the end of the block.
 
-    Where the block fails, nothing is left of the draft. ``clears_folders`` removes a folder that is in the
-    place of either: only where nothing but our own output can lie.
+    If the block fails, the temporary file is removed. ``clears_folders`` removes a folder that is in the
+    place of either: use it only where nothing but our own output can be.
     """
     try:
-        file = _in_place_of_folder(draft, clears_folders, lambda: os.open(draft, _FRESH, 0o666))
+        file = _in_place_of_folder(draft, clears_folders, lambda: os.open(draft, _CREATE_FLAGS, 0o666))
         try:
             yield file
         finally:
@@ -49,31 +49,31 @@ def replacing(path: str, draft: str, *, clears_folders: bool = False) -> Iterato
 
 
 def write_all(file: int, content: bytes) -> None:
-    """Write ``content`` whole: a disk that is nearly full takes a part and says nothing."""
+    """Write ``content`` whole: a disk that is nearly full may write only some bytes, without an error."""
     written = os.write(file, content)
     while written < len(content):
         written += os.write(file, memoryview(content)[written:])
 
 
-def _in_place_of_folder(path: str, clears_folders: bool, act: Callable[[], _Done]) -> _Done:
+def _in_place_of_folder(path: str, clears_folders: bool, action: Callable[[], _Done]) -> _Done:
     try:
-        return act()
+        return action()
     except OSError:
         if not clears_folders or not os.path.isdir(path):  # noqa: PTH112
             raise
         shutil.rmtree(path)
-        return act()
+        return action()
 
 
 def remove_leftovers(folder: Path, names: str) -> None:
     """Remove what a process that was killed inside ``write_atomic`` left of the files ``names`` (a glob).
 
-    The drafts of running processes stay.
+    The temporary files of running processes stay.
     """
     for path in folder.glob(f".{names}.*"):
         writer = path.name.rpartition(".")[2]
         if writer.isascii() and writer.isdigit() and _is_gone(int(writer)):
-            # Another process may have removed the draft or, on Windows, still have it open.
+            # Another process may have removed the file or, on Windows, still have it open.
             with suppress(FileNotFoundError, PermissionError):
                 path.unlink()
 
@@ -82,7 +82,7 @@ if sys.platform != "win32":
 
     def _is_gone(writer: int) -> bool:
         if writer == os.getpid():
-            # The draft is an earlier process's: in a container every run has the same process id.
+            # The file is an earlier process's: in a container every run has the same process id.
             return True
         try:
             os.kill(writer, 0)

@@ -28,7 +28,7 @@ def read_cache(path: Path) -> bytes | None:
 def write_cache(path: Path, content: bytes, writer: str = "") -> None:
     """Keep ``content`` at ``path``, whole or not at all; raises HaltError where it cannot be written.
 
-    ``writer`` is a name that only this process has, where others may keep the same.
+    ``writer`` is a name unique to this process, for when others may write the same file.
     """
     make_folder(str(path.parent))
     write_bytes_atomic(str(path), _digest(content) + b"\n" + content, writer)

@@ -10,8 +10,8 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
-_EVERY = 0.1
-_DIGITS = 20
+_POLL_SECONDS = 0.1
+_PID_BYTES = 20
 
 
 class LockTimeoutError(Exception):
@@ -39,24 +39,24 @@ def file_lock(path: Path, waiting: Callable[[str], None], *, seconds: float = ma
 
 def _wait(handle: int, waiting: Callable[[str], None], until: float) -> None:
     is_announced = False
-    while not _is_taken(handle):
+    while not _try_lock(handle):
         os.lseek(handle, 0, os.SEEK_SET)
-        holder = os.read(handle, _DIGITS).decode("ascii", "replace")
+        holder = os.read(handle, _PID_BYTES).decode("ascii", "replace")
         if time.monotonic() >= until:
             raise LockTimeoutError(holder)
         if not is_announced:
             waiting(holder)
             is_announced = True
-        time.sleep(_EVERY)
+        time.sleep(_POLL_SECONDS)
 
 
 if sys.platform == "win32":
 
-    def _is_taken(handle: int) -> bool:
+    def _try_lock(handle: int) -> bool:
         import msvcrt
 
         # Beyond the digits, which others must be able to read.
-        os.lseek(handle, _DIGITS, os.SEEK_SET)
+        os.lseek(handle, _PID_BYTES, os.SEEK_SET)
         try:
             msvcrt.locking(handle, msvcrt.LK_NBLCK, 1)
         except OSError:
@@ -65,7 +65,7 @@ if sys.platform == "win32":
 
 else:
 
-    def _is_taken(handle: int) -> bool:
+    def _try_lock(handle: int) -> bool:
         import fcntl
 
         try:

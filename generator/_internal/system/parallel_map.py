@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 # So few tasks are not worth starting processes for.
 _FEW = 4
 # Tasks queued for each process, so that none runs idle.
-_WAITING = 4
+_QUEUED_PER_WORKER = 4
 # From this many tasks on, workers are spawned: a fork would inherit too much of the parent's memory.
 _MANY = 500
 _Task = TypeVar("_Task")
@@ -40,8 +40,8 @@ def parallel_map(
     """Yield what ``work`` makes of each of ``tasks``, in their order; raises what ``work`` raises.
 
     Without ``workers`` there are as many processes as this machine has cores. ``make_state`` makes what each
-    process needs only once; ``work`` takes it before its task. ``lost`` says what came of a task whose
-    process was ended from outside; without it that raises SetupError.
+    process needs only once; ``work`` takes it before its task. ``lost`` gives the result of a task whose
+    process was killed; without it that raises SetupError.
     """
     workers = min(workers or os.cpu_count() or 1, len(tasks))
     if workers <= 1 or len(tasks) <= _FEW:
@@ -49,10 +49,10 @@ def parallel_map(
         return
     from concurrent.futures import ProcessPoolExecutor
 
-    with ProcessPoolExecutor(workers, process_context(len(tasks)), _begin, (make_state,)) as pool:
+    with ProcessPoolExecutor(workers, process_context(len(tasks)), _init_worker, (make_state,)) as pool:
         try:
-            do = partial(_do, work, make_state is not None)
-            for task, future in submit_in_order(pool, do, tasks, _WAITING * workers):
+            run = partial(_run_task, work, make_state is not None)
+            for task, future in submit_in_order(pool, run, tasks, _QUEUED_PER_WORKER * workers):
                 yield _result(task, future, lost)
         finally:
             pool.shutdown(cancel_futures=True)
@@ -75,17 +75,17 @@ def submit_in_order(
     from concurrent.futures import Future
     from concurrent.futures.process import BrokenProcessPool
 
-    waiting: deque[tuple[_Task, Future[_Result]]] = deque()
+    pending: deque[tuple[_Task, Future[_Result]]] = deque()
     for task in tasks:
-        if len(waiting) >= most:
-            yield waiting.popleft()
+        if len(pending) >= most:
+            yield pending.popleft()
         try:
             future = pool.submit(work, task)
         except BrokenProcessPool as error:
             future = Future()
             future.set_exception(error)
-        waiting.append((task, future))
-    yield from waiting
+        pending.append((task, future))
+    yield from pending
 
 
 def _result(task: _Task, future: Future[_Result], lost: Callable[[_Task], _Result] | None) -> _Result:
@@ -99,7 +99,7 @@ def _result(task: _Task, future: Future[_Result], lost: Callable[[_Task], _Resul
         return lost(task)
 
 
-def _begin(make_state: Callable[[], object] | None) -> None:
+def _init_worker(make_state: Callable[[], object] | None) -> None:
     global _state  # noqa: PLW0603 (one for each process is what it is for)
     exit_with_parent()
     _state = make_state() if make_state is not None else None
@@ -108,7 +108,7 @@ def _begin(make_state: Callable[[], object] | None) -> None:
     gc.freeze()
 
 
-def _do(work: Callable[..., _Result], has_state: bool, task: object) -> _Result:
+def _run_task(work: Callable[..., _Result], has_state: bool, task: object) -> _Result:
     return work(_state, task) if has_state else work(task)
 
 

@@ -21,9 +21,16 @@ from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.publication_log import PURGES
 
-# Git's drafts and bookmarks: they quote messages and hold on to commits that are to go.
-_DRAFTS = ("COMMIT_EDITMSG", "MERGE_MSG", "SQUASH_MSG", "TAG_EDITMSG", "NOTES_EDITMSG", "EDIT_DESCRIPTION")
-_BOOKMARKS = ("ORIG_HEAD", "FETCH_HEAD", "AUTO_MERGE", "description.old")
+# Files of git that quote commit messages, or point to commits that must be deleted.
+_MESSAGE_FILES = (
+    "COMMIT_EDITMSG",
+    "MERGE_MSG",
+    "SQUASH_MSG",
+    "TAG_EDITMSG",
+    "NOTES_EDITMSG",
+    "EDIT_DESCRIPTION",
+)
+_POINTER_FILES = ("ORIG_HEAD", "FETCH_HEAD", "AUTO_MERGE", "description.old")
 _SHORT = 7
 
 
@@ -45,7 +52,7 @@ def proved_records(repo_root: Path, commit: str, trusted: str) -> list[PurgeReco
             except SetupError:
                 continue
             verdict = verify_record(copy, allowed)
-            # What was erased stays erased when the key runs out.
+            # What was erased stays erased when the key expires.
             if verdict.holds or (verdict.is_expired and commit == trusted):
                 records.append(record)
     return records
@@ -72,10 +79,10 @@ def check_push(repo_root: Path, pushed: str) -> tuple[str, list[Finding]]:
     records = proved_records(repo_root, "HEAD", "HEAD")
     if not records or not _is_stored(repo_root, new):
         return pushed, []
-    return pushed, list(_brought_back(repo_root, records, [new, f"^{old if has_base else 'HEAD'}"]))
+    return pushed, list(_reintroduced(repo_root, records, [new, f"^{old if has_base else 'HEAD'}"]))
 
 
-def _brought_back(repo_root: Path, records: Sequence[PurgeRecord], revisions: list[str]) -> Iterator[Finding]:
+def _reintroduced(repo_root: Path, records: Sequence[PurgeRecord], revisions: list[str]) -> Iterator[Finding]:
     commits = git_lines(repo_root, "rev-list", *revisions, "--")
     for record in records:
         if stale := next((commit for commit in commits if commit in record.commits), None):
@@ -87,8 +94,8 @@ def _brought_back(repo_root: Path, records: Sequence[PurgeRecord], revisions: li
                 digests = line_digests(reader.read(change.blob) or b"")
                 line = next((n for n, digest in enumerate(digests, 1) if digest in record.lines), None)
                 if line is not None or change.blob in record.objects:
-                    facts = {"commit": change.commit[:_SHORT], "day": record.day.isoformat()}
-                    yield Finding.of("push-erased", Place(change.path, line), **facts)
+                    details = {"commit": change.commit[:_SHORT], "day": record.day.isoformat()}
+                    yield Finding.of("push-erased", Place(change.path, line), **details)
                     break
 
 
@@ -123,12 +130,12 @@ def stale_refs(repo_root: Path, remains: set[str]) -> list[str]:
 
 
 def prune(repo_root: Path) -> None:
-    """Delete the remains of an old history: reflogs, message drafts and unreachable objects.
+    """Delete the remains of an old history: reflogs, message files and unreachable objects.
 
     Where git fails they stay, so the caller checks again.
     """
     folder = git_folder(repo_root)
-    for name in (*_DRAFTS, *_BOOKMARKS):
+    for name in (*_MESSAGE_FILES, *_POINTER_FILES):
         (folder / name).unlink(missing_ok=True)
     git_output(repo_root, "reflog", "expire", "--expire=now", "--expire-unreachable=now", "--all")
     git_output(repo_root, "-c", "gc.bigPackThreshold=0", "gc", "--quiet", "--prune=now")

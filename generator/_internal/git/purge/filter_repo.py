@@ -60,7 +60,7 @@ def is_below(path: str, files: tuple[str, ...]) -> bool:
 
 
 @dataclass(slots=True)
-class _Names:
+class _FileRenamer:
     """The new name of each file; two names that differ in the value alone are kept apart."""
 
     patterns: ValuePatterns
@@ -91,7 +91,7 @@ def _filter(patterns: ValuePatterns, files: tuple[str, ...], spared: frozenset[s
             blob.data = patterns.removed_from(blob.data)
 
     options = git_filter_repo.FilteringOptions.parse_args(list(_OPTIONS))
-    names = _Names(patterns, files)
+    names = _FileRenamer(patterns, files)
     git_filter_repo.RepoFilter(
         options,
         filename_callback=names.new,
@@ -103,5 +103,9 @@ def _filter(patterns: ValuePatterns, files: tuple[str, ...], spared: frozenset[s
 
 
 if __name__ == "__main__":
-    given = json.load(sys.stdin)
-    _filter(ValuePatterns(tuple(given["values"])), tuple(given["files"]), frozenset(given.get("spared", ())))
+    arguments = json.load(sys.stdin)
+    _filter(
+        ValuePatterns(tuple(arguments["values"])),
+        tuple(arguments["files"]),
+        frozenset(arguments.get("spared", ())),
+    )

@@ -1,4 +1,7 @@
-"""Searches all objects of a repository, and git's own files, for leaked values."""
+"""Searches all objects of a repository, and git's own files, for leaked values.
+
+A "packed" file is a binary one, such as a workbook, a PDF or an image.
+"""
 
 from __future__ import annotations
 
@@ -173,7 +176,7 @@ def _by_path(
 
 
 def _git_files_with_value(root: Path, patterns: ValuePatterns) -> Iterator[str]:
-    """Yield git's own files, other than its objects, that hold a value: logs, drafts, the index."""
+    """Yield git's own files, other than its objects, that hold a value: logs, messages, the index."""
     folder = Path(git_output(root, "rev-parse", "--absolute-git-dir") or root)
     objects = folder / "objects"
     for path in sorted(folder.rglob("*")):

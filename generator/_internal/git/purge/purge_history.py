@@ -63,11 +63,15 @@ def require_rewritable(root: Path, patterns: ValuePatterns) -> None:
         raise PurgeRefusedError(
             _("这里不是 git 的工作文件夹；服务器上的仓库请先克隆出来，在克隆里清除后再推送")
         )
-    for obstacle in (*_gaps(root), *_unfinished_work(root), *_unrewritable_refs(root, patterns)):
+    for obstacle in (
+        *_incomplete_history(root),
+        *_unfinished_changes(root),
+        *_unrewritable_refs(root, patterns),
+    ):
         raise PurgeRefusedError(obstacle)
 
 
-def _gaps(root: Path) -> Iterator[str]:
+def _incomplete_history(root: Path) -> Iterator[str]:
     """Yield a message for each way in which the local history is incomplete."""
     if git_output(root, "rev-parse", "--is-shallow-repository") != "false":
         yield _("这是浅克隆，历史不完整；请先运行 git fetch --unshallow")
@@ -77,8 +81,8 @@ def _gaps(root: Path) -> Iterator[str]:
         yield _("这个仓库借用了别的仓库的内容（alternates），清除不到那里；请重新完整克隆")
 
 
-def _unfinished_work(root: Path) -> Iterator[str]:
-    """Yield a message for each piece of unfinished work that a rewrite would lose or miss."""
+def _unfinished_changes(root: Path) -> Iterator[str]:
+    """Yield a message for each unfinished change or operation that a rewrite would lose or miss."""
     if git_output(root, "symbolic-ref", "--quiet", "HEAD") is None:
         yield _("当前不在任何分支上；请先 git switch 到一个分支")
     if git_output(root, "rev-parse", "--verify", "--quiet", "HEAD") is None:

@@ -88,9 +88,9 @@ def write_record(root: Path, record: PurgeRecord, signer: Signer | None) -> list
     while (folder / f"{record.day.isoformat()}-{number}.json").exists():
         number += 1
     path = folder / f"{record.day.isoformat()}-{number}.json"
-    facts = {"format": _FORMAT} | asdict(record) | {"day": record.day.isoformat()}
-    facts = {name: value for name, value in facts.items() if value or name not in _OPTIONAL}
-    content = (json.dumps(facts, ensure_ascii=False, indent=1) + "\n").encode()
+    stored = {"format": _FORMAT} | asdict(record) | {"day": record.day.isoformat()}
+    stored = {name: value for name, value in stored.items() if value or name not in _OPTIONAL}
+    content = (json.dumps(stored, ensure_ascii=False, indent=1) + "\n").encode()
     path.write_bytes(content)
     if signer is None:
         return [path]
@@ -102,10 +102,10 @@ def write_record(root: Path, record: PurgeRecord, signer: Signer | None) -> list
 def read_purge_record(path: Path) -> PurgeRecord:
     """Return the record at ``path``; raises SetupError where it is none."""
     try:
-        facts = json.loads(path.read_bytes())
-        if facts.pop("format") != _FORMAT:
+        stored = json.loads(path.read_bytes())
+        if stored.pop("format") != _FORMAT:
             raise ValueError
-        return _record(facts)
+        return _record(stored)
     except (ValueError, TypeError, KeyError, AttributeError):
         raise SetupError(_("不是清除记录，或缺少内容"), file=f"{PURGES}/{path.name}") from None
 
@@ -135,24 +135,24 @@ def _signature_of(path: Path) -> Path:
     return path.with_name(path.name + _SIGNATURE)
 
 
-def _record(facts: dict[str, Any]) -> PurgeRecord:
-    if {*facts, *_OPTIONAL} != {member.name for member in fields(PurgeRecord)}:
+def _record(stored: dict[str, Any]) -> PurgeRecord:
+    if {*stored, *_OPTIONAL} != {member.name for member in fields(PurgeRecord)}:
         raise ValueError
     return PurgeRecord(
-        day=date.fromisoformat(facts["day"]),
-        kind=str(facts["kind"]),
-        role=str(facts["role"]),
-        reason=str(facts["reason"]),
-        paths=tuple(map(str, facts["paths"])),
-        removed=tuple(map(str, facts["removed"])),
-        unread=tuple(map(str, facts["unread"])),
-        messages=int(facts["messages"]),
-        is_clean=facts["is_clean"] is True,
-        head_before=str(facts["head_before"]),
-        head_after=str(facts["head_after"]),
-        commits={str(old): str(new) for old, new in facts["commits"].items()},
-        signer=str(facts["signer"]),
-        versions={str(old): str(new) for old, new in facts.get("versions", {}).items()},
-        lines=tuple(map(str, facts.get("lines", ()))),
-        objects=tuple(map(str, facts.get("objects", ()))),
+        day=date.fromisoformat(stored["day"]),
+        kind=str(stored["kind"]),
+        role=str(stored["role"]),
+        reason=str(stored["reason"]),
+        paths=tuple(map(str, stored["paths"])),
+        removed=tuple(map(str, stored["removed"])),
+        unread=tuple(map(str, stored["unread"])),
+        messages=int(stored["messages"]),
+        is_clean=stored["is_clean"] is True,
+        head_before=str(stored["head_before"]),
+        head_after=str(stored["head_after"]),
+        commits={str(old): str(new) for old, new in stored["commits"].items()},
+        signer=str(stored["signer"]),
+        versions={str(old): str(new) for old, new in stored.get("versions", {}).items()},
+        lines=tuple(map(str, stored.get("lines", ()))),
+        objects=tuple(map(str, stored.get("objects", ()))),
     )

@@ -14,13 +14,13 @@ from generator._internal.model.table import ERASED
 REMOVED = ERASED
 # What people put between the digits of a number or the characters of a name.
 _SPACES = " \t\r\n\x85\xa0\u2028\u2029\u202f\u205f\u3000" + "".join(map(chr, range(0x2000, 0x200B)))
-_UNSEEN = "\xad\u200b\u200c\u200d\u200e\u200f\u2060\u3164\ufe00\ufe0e\ufe0f\ufeff"
-_SEPARATORS = f"{_SPACES}{_UNSEEN}-‐‑‒–—―−－_＿.．·・•‧"
+_INVISIBLE = "\xad\u200b\u200c\u200d\u200e\u200f\u2060\u3164\ufe00\ufe0e\ufe0f\ufeff"
+_SEPARATORS = f"{_SPACES}{_INVISIBLE}-‐‑‒–—―−－_＿.．·・•‧"
 _WITHOUT_SEPARATORS = dict.fromkeys(map(ord, _SEPARATORS))
 # What a file may hold there and a page does not show: YAML's escapes, Markdown's emphasis, entities.
 _ESCAPES = (
     *(f"\\{letter}" for letter in "\r\n tnr_LP"),
-    *(f"\\u{ord(character):04x}" for character in _SPACES + _UNSEEN),
+    *(f"\\u{ord(character):04x}" for character in _SPACES + _INVISIBLE),
     *("\\x20", "\\xa0", "&nbsp;", "&ensp;", "&emsp;", "**", "`"),
 )
 # Room for a line's end and the next line's indentation.
@@ -29,7 +29,7 @@ _MOST_SEPARATORS = 40
 _LONG_ENOUGH_TO_WRAP = 8
 _NEXT_RECORD = re.compile(r'\n(?: *- | *[^\s:]+:\s|[^\s,"]*,)')
 _SHORTEST, _SHORTEST_CHINESE = 5, 2
-_NOT_READ = ("Cc", "Cf", "Mn", "Zs")
+_INVISIBLE_CATEGORIES = ("Cc", "Cf", "Mn", "Zs")
 _BOMS = {"utf-16-le": b"\xff\xfe", "utf-16-be": b"\xfe\xff"}
 # Archives, documents and images of which some, small or unpacked, hold no zero byte.
 _BINARY_SIGNATURES = (
@@ -81,19 +81,21 @@ class ValuePatterns:
     def are_shown_in(self, text: str) -> bool:
         """Return whether a reader sees a value in one cell or paragraph, ignoring invisible characters."""
         plain = _normalise(text)
-        unseen = {ord(char): None for char in set(plain) if unicodedata.category(char) in _NOT_READ}
-        plain = plain.translate(unseen)
+        invisible = {
+            ord(char): None for char in set(plain) if unicodedata.category(char) in _INVISIBLE_CATEGORIES
+        }
+        plain = plain.translate(invisible)
         return any(value in plain for value in self.values)
 
     def removed_from(self, content: bytes) -> bytes:
         """Return ``content``, which must be a text, with every value replaced, in the text's own encoding."""
         for encoding in _encodings_of(content):
-            pieces, end = [], 0
+            chunks, end = [], 0
             for match in self._matches(content, encoding):
-                pieces += [content[end : match.start()], REMOVED.encode(encoding)]
+                chunks += [content[end : match.start()], REMOVED.encode(encoding)]
                 end = match.end()
             if end:
-                content = b"".join([*pieces, content[end:]])
+                content = b"".join([*chunks, content[end:]])
         return content
 
     def removed_from_text(self, text: str) -> str:

@@ -1,4 +1,8 @@
-"""Caches which private files a clone has uploaded, so the push hook can skip starting Python."""
+"""Caches which private files a clone has uploaded, so the push hook can skip starting Python.
+
+The "note" is that cache file, and "carried" means uploaded. The private files are receipts and lists of
+persons.
+"""
 
 from __future__ import annotations
 

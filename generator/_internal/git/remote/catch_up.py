@@ -11,7 +11,8 @@ from generator._internal.messages import _
 from generator._internal.model.finding import HaltError
 from generator._internal.model.publication_log import PURGES
 
-# Lists are restored without their history. The first commit then names, by this trailer, the one it replaces.
+# The private repository of lists of persons is restored from a backup without its history. Its first commit
+# then names, by this trailer, the one it replaces.
 CONTINUES = "Continues"
 
 
@@ -24,24 +25,24 @@ def catch_up(repo_root: Path, theirs: str) -> None:
     """Put the commits of HEAD after those of ``theirs``; raises HaltError, and then nothing is changed."""
     if commit_of(repo_root, theirs) is None or reaches(repo_root, "HEAD", theirs):
         return
-    words: tuple[str, ...] = ("merge", "--quiet", "--ff-only")
+    arguments: tuple[str, ...] = ("merge", "--quiet", "--ff-only")
     if commit_of(repo_root, "HEAD") is not None and not reaches(repo_root, theirs, "HEAD"):
         _require_same_purges(repo_root, theirs)
         # A rebase would drop the signatures of approvals, which are merges.
         has_merges = bool(git_lines(repo_root, "rev-list", "--merges", f"{theirs}..HEAD"))
-        words = ("merge", "--quiet", "--no-edit") if has_merges else ("rebase", "--quiet")
+        arguments = ("merge", "--quiet", "--no-edit") if has_merges else ("rebase", "--quiet")
         if last_saved := _last_restored(repo_root, theirs):
-            words, theirs = ("rebase", "--quiet", "--onto", theirs), last_saved
-    done = try_git(repo_root, *author_options(repo_root), *words, theirs)
-    if done.returncode:
-        both = "、".join(git_lines(repo_root, "diff", "--name-only", "--diff-filter=U"))
-        if both:
-            try_git(repo_root, words[0], "--abort")
+            arguments, theirs = ("rebase", "--quiet", "--onto", theirs), last_saved
+    result = try_git(repo_root, *author_options(repo_root), *arguments, theirs)
+    if result.returncode:
+        conflicts = "、".join(git_lines(repo_root, "diff", "--name-only", "--diff-filter=U"))
+        if conflicts:
+            try_git(repo_root, arguments[0], "--abort")
         raise HaltError(
             _(
                 "{folder} 和远端的合不到一起（{problem}），没有送出。"
                 "请在那里先提交改动，再运行 git pull --rebase，照它的提示处理"
-            ).format(folder=repo_root, problem=both or last_line(done.stderr))
+            ).format(folder=repo_root, problem=conflicts or last_line(result.stderr))
         )
 
 
@@ -49,8 +50,8 @@ def left_out_by_restore(repo_root: Path, former: str) -> tuple[str, ...]:
     """Return the files of the ``former`` HEAD that are gone because the history now begins at a restore."""
     if git_output(repo_root, "merge-base", "HEAD", former):
         return ()
-    words = ("diff", "--name-only", "--no-renames", "--diff-filter=D", former, "HEAD")
-    return git_lines(repo_root, "-c", "core.quotePath=false", *words)
+    arguments = ("diff", "--name-only", "--no-renames", "--diff-filter=D", former, "HEAD")
+    return git_lines(repo_root, "-c", "core.quotePath=false", *arguments)
 
 
 def _last_restored(repo_root: Path, theirs: str) -> str | None:

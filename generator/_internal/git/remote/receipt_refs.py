@@ -1,4 +1,7 @@
-"""Transfers receipts as git refs to blobs; without history, each can be deleted on its own."""
+"""Transfers receipts as git refs to blobs; without history, each can be deleted on its own.
+
+Receipts are scanned images. They travel through the private repository of the lists of persons.
+"""
 
 from __future__ import annotations
 
@@ -25,10 +28,12 @@ RECEIPTS = "refs/receipts/"
 PUBLISH = "publish"
 # In any language, git and the shell name this hook only where they could not run it.
 PUBLISHING_HOOK = "hooks/post-receive"
-_LISTED = re.compile(rf"^(\w+)\t{RECEIPTS}(([0-9a-f]{{2}})/\3[0-9a-f]{{62}}\.(?:{'|'.join(KINDS)}))$", re.M)
-_NAMED = re.compile(r" sha256:([0-9a-f]{64})")
+_RECEIPT_REF = re.compile(
+    rf"^(\w+)\t{RECEIPTS}(([0-9a-f]{{2}})/\3[0-9a-f]{{62}}\.(?:{'|'.join(KINDS)}))$", re.M
+)
+_RECEIPT_DIGEST = re.compile(r" sha256:([0-9a-f]{64})")
 # A command line on Windows holds 32,000 characters.
-_AT_ONCE = 200
+_BATCH_SIZE = 200
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,22 +56,22 @@ class Carrier:
     ) -> list[str]:
         """Push and return the remote's output; raises HaltError where it refuses."""
         words = ("--quiet", "--no-verify", "--", self.remote, *refspecs)
-        done = self.git("push", *([f"--push-option={PUBLISH}"] * publishes), *words, objects=objects)
-        if b"does not support push options" in done.stderr:
-            done = self.git("push", *words, objects=objects)
-        lines = done.stderr.decode("utf-8", "replace").splitlines()
+        result = self.git("push", *([f"--push-option={PUBLISH}"] * publishes), *words, objects=objects)
+        if b"does not support push options" in result.stderr:
+            result = self.git("push", *words, objects=objects)
+        lines = result.stderr.decode("utf-8", "replace").splitlines()
         remote_lines = (line for line in lines if line.startswith("remote:") or PUBLISHING_HOOK in line)
         output = [line.removeprefix("remote:").strip() for line in remote_lines]
-        if done.returncode:
-            problem = " ".join(output) or last_line(done.stderr)
+        if result.returncode:
+            problem = " ".join(output) or last_line(result.stderr)
             raise HaltError(_("名单的仓库没有收下：{problem}").format(problem=problem))
         return output
 
     def receipts(self) -> dict[str, str] | None:
         """Return the blob of each receipt there, by its name in a store; None if there is no answer."""
-        done = self.git("ls-remote", "--", self.remote, f"{RECEIPTS}*")
-        listed = _LISTED.findall(done.stdout.decode("utf-8", "replace"))
-        return None if done.returncode else {name: blob for blob, name, _folder in listed}
+        result = self.git("ls-remote", "--", self.remote, f"{RECEIPTS}*")
+        listed = _RECEIPT_REF.findall(result.stdout.decode("utf-8", "replace"))
+        return None if result.returncode else {name: blob for blob, name, _folder in listed}
 
     def send(self, files: Mapping[str, bytes], *, publishes: bool) -> list[str]:
         """Send receipts, given by name, and return the remote's output."""
@@ -101,18 +106,18 @@ class Carrier:
 
 
 def in_batches(names: Sequence[str]) -> Iterator[Sequence[str]]:
-    """Yield as many names at a time as one git is given."""
-    return (names[start : start + _AT_ONCE] for start in range(0, len(names), _AT_ONCE))
+    """Yield ``names`` in batches that fit on one command line."""
+    return (names[start : start + _BATCH_SIZE] for start in range(0, len(names), _BATCH_SIZE))
 
 
 def named_digests(content: Path, *, with_proposals: bool) -> set[str]:
     """Return the receipts that the committed records in ``content`` name, and those of other branches."""
-    text = git_output(content, "grep", "-h", "-o", "-E", _NAMED.pattern, "HEAD", "--", ".") or ""
+    text = git_output(content, "grep", "-h", "-o", "-E", _RECEIPT_DIGEST.pattern, "HEAD", "--", ".") or ""
     if with_proposals:
         plain = ("--format=", "--patch", "--text", "--unified=0", "--no-ext-diff", "--no-textconv")
         patches = git_output(content, "log", *plain, "--branches", "--not", "HEAD", "--", ".") or ""
         text += "".join(line for line in patches.split("\n") if line.startswith("+"))
-    return set(_NAMED.findall(text))
+    return set(_RECEIPT_DIGEST.findall(text))
 
 
 def set_remote(top: Path, name: str, address: str) -> None:

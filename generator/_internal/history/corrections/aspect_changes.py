@@ -1,4 +1,9 @@
-"""Compares the logged properties (aspects) of two versions of a page, and sums the change."""
+"""Compares the logged properties (aspects) of two versions of a page, and sums the change.
+
+Aspects are name/value pairs such as ``state``, ``money`` (totals) and ``cells`` (a digest); see
+``model.shown_records``. The "register" is a village's publications.csv. A list of persons is "unsealed" while
+it has no commitment (a salted hash of its rows).
+"""
 
 from __future__ import annotations
 
@@ -11,11 +16,11 @@ from generator._internal.model.table import ZERO
 
 Aspects = Mapping[str, str]
 OF_REGISTER = frozenset(("register", "posted", "until", "declared"))
-_UNSEEN = (None, ShownState.HELD, ShownState.CUT, ShownState.MISSING, ShownState.ENDED)
+_HIDDEN_STATES = (None, ShownState.HELD, ShownState.CUT, ShownState.MISSING, ShownState.ENDED)
 
 
 def has_other_rules(before: Aspects, after: Aspects) -> bool:
-    """Return whether a village's own aspects say that its set-up changed."""
+    """Return whether a village's aspects show a change of the configuration or of its village.yaml."""
     return any(before.get(name) != after.get(name) for name in ("setup", "village"))
 
 
@@ -33,8 +38,8 @@ def changed_aspects(before: Aspects, after: Aspects, *, has_new_rules: bool) -> 
     """Yield the aspects of a record whose change is a correction."""
     was, now = _state(before), _state(after)
     # A list opens and closes with the days of its display.
-    is_by_days = ShownState.CLOSED in (was, now) and not {was, now} & {ShownState.HELD, None}
-    if was != now and not is_by_days and {was, now} != {ShownState.HELD, None}:
+    is_scheduled_change = ShownState.CLOSED in (was, now) and not {was, now} & {ShownState.HELD, None}
+    if was != now and not is_scheduled_change and {was, now} != {ShownState.HELD, None}:
         yield "state"
     if not {was, now} & {ShownState.HELD, None}:
         yield from (name for name in ("money", "receipts") if before.get(name) != after.get(name))
@@ -67,7 +72,7 @@ def kind_of(names: Sequence[str], before: Aspects, after: Aspects) -> Correction
     """Return the kind of the correction in which the aspects ``names`` changed."""
     was, now = _state(before), _state(after)
     if "state" in names and ShownState.CUT not in (was, now):
-        return CorrectionKind.REMOVED if now in _UNSEEN else CorrectionKind.RESTORED
+        return CorrectionKind.REMOVED if now in _HIDDEN_STATES else CorrectionKind.RESTORED
     if "state" in names or "look" in names:
         return CorrectionKind.REMOVED if now in (None, ShownState.HELD) else CorrectionKind.LOOK
     if "rules" in names or ("cells" in names and UNSEALED not in after):
@@ -76,7 +81,7 @@ def kind_of(names: Sequence[str], before: Aspects, after: Aspects) -> Correction
 
 
 def moved_totals(before: Aspects, after: Aspects, names: Sequence[str]) -> Decimal:
-    """Return by how many 元 the totals moved; of rows that went, all that stood in them."""
+    """Return by how many 元 the totals changed; for rows that are no longer shown, their whole amount."""
     if "state" in names and is_taken_off(before, after):
         return whole_amount(before) or totals_difference(before, {})
     return totals_difference(before, after) if "money" in names else ZERO
@@ -106,7 +111,7 @@ def totals_difference(before: Aspects, after: Aspects) -> Decimal:
 
 def is_taken_off(before: Aspects, after: Aspects) -> bool:
     """Return whether the rows of a record were shown and are not any more."""
-    return _state(before) not in _UNSEEN and _state(after) in _UNSEEN
+    return _state(before) not in _HIDDEN_STATES and _state(after) in _HIDDEN_STATES
 
 
 def totals_in(aspects: Aspects) -> tuple[Decimal, Decimal, Decimal]:

@@ -1,4 +1,8 @@
-"""The data classes for a correction, its kinds, and all corrections of a village."""
+"""The data classes for a correction, its kinds, and all corrections of a village.
+
+A "record" here is one data file. The "register" is a village's publications.csv. "Aspects" are the properties
+of a page that the publication log stores (state, totals, digests).
+"""
 
 from __future__ import annotations
 
@@ -53,9 +57,9 @@ def kind_titles() -> dict[CorrectionKind, str]:
 
 @dataclass(frozen=True, slots=True)
 class ShownChange:
-    """How a page changed beside its record's file: the ``names`` of the aspects, and all aspects' values.
+    """A page change that the data file does not explain: the changed aspects' ``names``, and all values.
 
-    ``money`` is by how much its totals moved, in 元. One that ``is_of_village`` reaches all of its pages.
+    ``money`` is the change of its totals, in 元. With ``is_of_village`` it affects all pages of the village.
     """
 
     names: tuple[str, ...]
@@ -69,16 +73,14 @@ class ShownChange:
 class Correction:
     """One change of a published file: when, by which role, why, and what became of its rows.
 
-    ``since`` is ``day``, but never before an earlier one's.
-    ``followed_by`` counts the later periods that only carry on its balance. ``before`` is the version that
-    was public until then and ``after`` the one that took its location, where the publication log names them.
-    Of a file that was taken away ``gone`` is what had stood in it.
-
-    ``author`` is who pushed or signed it, as the log says; ``role`` and the day ``claimed`` are only what its
-    commit says. ``shown`` is set where the page changed by another road than the record's file.
-    ``list_money`` is the amount where the log knows it better than the rows do, as of a list of persons;
-    ``opened`` is by how much opening balances moved that no earlier period explains, both in 元.
-    ``commits`` are all that made it, in full.
+    ``since`` is ``day``, but never earlier than that of the previous correction. ``followed_by`` counts the
+    later periods that changed only by carrying its balance forward. ``before`` and ``after`` are the old and
+    the new public version, where the publication log names them. ``gone`` is the content of a deleted file.
+    ``author`` is who pushed or signed, according to the log; ``role`` and the day ``claimed`` come from the
+    commit and are unverified. ``shown`` is set where something other than the data file changed the page.
+    ``list_money`` is the amount according to the log, where the rows do not give it (as for a list of
+    persons); ``opened`` is the change of opening balances that no earlier period explains; both are in 元.
+    ``commits`` are the full ids of the commits that made it.
     """
 
     path: str
@@ -116,7 +118,7 @@ class Correction:
 
     @property
     def lost(self) -> PublicVersion | None:
-        """Return which of the two versions is in the history of the records no more; None where both are."""
+        """Return the version, ``before`` or ``after``, that git history lacks; None if it has both."""
         if self.changes.refusal != LOST:
             return None
         return self.after if self.changes.unread == "after" else self.before
@@ -124,9 +126,9 @@ class Correction:
 
 @dataclass(frozen=True, slots=True)
 class Arrival:
-    """When a line entered the register: in which ``commit``, and with which version of it that was ``shown``.
+    """The ``commit``, and the published version (``shown``), that first contained a line of the register.
 
-    ``commit`` is "" where that is not proved. Without ``is_proved`` the line may have been shown earlier.
+    ``commit`` is "" where that is not proved. Without ``is_proved`` the line may have been published earlier.
     """
 
     commit: str = ""
@@ -168,9 +170,9 @@ class CorrectionHistory:
 
 
 NO_CORRECTIONS = CorrectionHistory()
-# Said where the publication log knows a version that the history of the records does not hold.
+# The publication log names a version that git history lacks.
 LOST = CompareProblem(N_("公开过的内容在记录历史里找不到"))
-# Said where two versions differed only in what a later purge erased from them.
+# Two versions differed only in what a later purge erased from them.
 ERASED_CHANGE = FileChanges(refusal=CompareProblem(N_("改动的地方后来作为个人信息清除了")))
-# What stood in a file that was taken away, where its last version is lost.
+# The content of a deleted file, where its last version is lost.
 GONE_UNREAD = FileChanges(refusal=LOST, unread="before")

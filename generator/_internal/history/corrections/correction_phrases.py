@@ -1,4 +1,8 @@
-"""Messages that say who made a correction, and what changed apart from the data file."""
+"""Messages that say who made a correction, and what changed apart from the data file.
+
+Such a change is a ``ShownChange``: it names the "aspects" that differ, which are the logged properties of a
+page (state, totals, digests).
+"""
 
 from __future__ import annotations
 
@@ -56,7 +60,7 @@ def shown_lines(change: ShownChange | None) -> Iterator[str]:
             old, new = (aspects.get(name, "0").partition("/")[0] for aspects in (change.before, change.after))
             yield _("显示不出的票据：{old} 张 → {new} 张").format(old=old, new=new)
         else:
-            yield _plain_text(name, change)
+            yield _aspect_text(name, change)
     if change.money and "state" in change.names and is_taken_off(change.before, change.after):
         yield withdrawn_text(change.money)
 
@@ -66,7 +70,7 @@ def withdrawn_text(money: Decimal) -> str:
     return _("这一份里的金额共 {amount} 元").format(amount=f"{money:,.2f}")
 
 
-def _plain_text(name: str, change: ShownChange) -> str:
+def _aspect_text(name: str, change: ShownChange) -> str:
     if name == "look" and change.is_of_village:
         return _("本县的模板、样式、脚本或用词改了；网页看起来有什么不同，程序说不出，请打开网页核对")
     if name == "cells" and UNSEALED in change.after:

@@ -24,7 +24,9 @@ def corrections_text(found: CountyCorrections) -> str:
     lines = [_title(found), *_summary(found)]
     for number, entry in enumerate(joined_entries(found), start=1):
         lines += ["", f"{number}. {_amount(entry)}  {entry.village} {entry.title}（{entry.kind}）"]
-        lines += [f"   {line}" for line in (_made(entry), _reason(entry), *_new(entry), *entry.rows)]
+        lines += [
+            f"   {line}" for line in (_origin_text(entry), _reason(entry), *_timing_notes(entry), *entry.rows)
+        ]
     if found.new:
         lines += ["", _new_heading(found)]
         lines += [f"   {record.day}  {record.village.name} {record.title}" for record in found.new]
@@ -121,7 +123,10 @@ def corrections_html(found: CountyCorrections) -> str:
         "corrections.html.j2",
         _title(found),
         _summary(found),
-        entries=[(entry, _amount(entry), _new(entry), _made(entry)) for entry in joined_entries(found)],
+        entries=[
+            (entry, _amount(entry), _timing_notes(entry), _origin_text(entry))
+            for entry in joined_entries(found)
+        ],
         new=found.new,
         new_heading=_new_heading(found),
     )
@@ -139,21 +144,21 @@ def _summary(found: CountyCorrections) -> Iterator[str]:
         yield _("更正 {count} 处，牵动 {amount} 元，按金额从大到小排列").format(
             count=len(published), amount=f"{found.money:,.2f}"
         )
-        both = sum(map(found.is_new, published))
-        if both:
-            yield _("其中 {count} 处，公布和更正都在这段时间里").format(count=both)
+        new_and_corrected = sum(map(found.is_new, published))
+        if new_and_corrected:
+            yield _("其中 {count} 处，公布和更正都在这段时间里").format(count=new_and_corrected)
         unknown = sum(map(is_money_unknown, published))
         if unknown:
             yield _("其中 {count} 处金额不明，没有算在里面").format(count=unknown)
-        silent = sum(
+        unexplained = sum(
             not (correction.correction.reason or correction.correction.shown) for correction in published
         )
-        if silent:
-            yield _("其中 {count} 处没有说明原因").format(count=silent)
+        if unexplained:
+            yield _("其中 {count} 处没有说明原因").format(count=unexplained)
     else:
         yield _("这段时间没有公开以后又改过的内容")
-    if waiting := len(found.corrections) - len(published):
-        yield _("另有 {count} 处改动还没有发布，没有算在里面").format(count=waiting)
+    if unpublished := len(found.corrections) - len(published):
+        yield _("另有 {count} 处改动还没有发布，没有算在里面").format(count=unpublished)
     if found.new:
         yield _("另有新公布 {count} 份，不是更正，列在最后").format(count=len(found.new))
     if found.is_shallow:
@@ -173,7 +178,7 @@ def _amount(entry: WordedCorrection) -> str:
     return _("{amount} 元").format(amount=f"{entry.money:,.2f}") if entry.money else _("不涉及金额")
 
 
-def _made(entry: WordedCorrection) -> str:
+def _origin_text(entry: WordedCorrection) -> str:
     """Return when, by whom and in which commit a correction was made."""
     commit = _("提交 {commit}").format(commit=entry.commit) if entry.commit else ""
     reviewed = _("{role}审核").format(role=entry.reviewed) if entry.reviewed else ""
@@ -188,7 +193,7 @@ def _reason(entry: WordedCorrection) -> str:
     return _("原因：{reason}").format(reason=entry.reason or entry.no_reason)
 
 
-def _new(entry: WordedCorrection) -> Iterator[str]:
+def _timing_notes(entry: WordedCorrection) -> Iterator[str]:
     if entry.is_waiting:
         yield _("还没有发布")
     elif entry.is_new:

@@ -1,4 +1,8 @@
-"""Collects the corrections and the new records of all villages in a span of days."""
+"""Collects the corrections and the new records of all villages in a span of days.
+
+A "record" here is one data file. The "register" is a village's publications.csv. A township's office inherits
+the log entries of its deleted villages.
+"""
 
 from __future__ import annotations
 
@@ -94,21 +98,26 @@ def read_county_corrections(
     display_path = config.display_path(content)
     villages = walk_county(config).villages
     timeline = read_timeline(content, display_path)
-    parts = with_log(timeline.split_by_folder([village.folder for village in villages], display_path), config)
+    timelines = with_log(
+        timeline.split_by_folder([village.folder for village in villages], display_path), config
+    )
     reader = PackageReader(config, reads_tables=False)
     corrections: list[CountyCorrection] = []
     new: list[NewRecord] = []
     for village in villages:
-        package, village_timeline = reader.read_package(village), _with_gone(parts[village.folder], timeline)
+        package, village_timeline = (
+            reader.read_package(village),
+            _with_inherited_files(timelines[village.folder], timeline),
+        )
         unchecked = CheckedVillage(package, (), as_of, None)
         found = with_shown(
             read_corrections(unchecked, village_timeline, config), village_timeline.logged, unchecked, config
         )
         published = _first_days(package, village_timeline, found, as_of, is_logged=has_log(config))
         entries = with_register(found, corrected_lines(package, config)).entries
-        for correction in _without_taken_back(entries):
+        for correction in _without_rolled_back(entries):
             if first <= correction.since <= last and _is_below(
-                _place_of(correction, village, display_path), below
+                _filter_path(correction, village, display_path), below
             ):
                 day = published.get(_key(correction.path, village))
                 corrections.append(CountyCorrection(village, correction, money_of(correction), day))
@@ -140,7 +149,7 @@ def _unread(package: Package, timeline: Timeline, config: CountyConfig) -> Itera
             yield versions[-1].path
 
 
-def _with_gone(timeline: Timeline, whole: Timeline) -> Timeline:
+def _with_inherited_files(timeline: Timeline, whole: Timeline) -> Timeline:
     """Return a village's timeline, extended by every file that the publication log assigns to it.
 
     A township's office inherits the files of deleted villages.
@@ -152,8 +161,8 @@ def _with_gone(timeline: Timeline, whole: Timeline) -> Timeline:
     return replace(timeline, by_path={**timeline.by_path, **inherited})
 
 
-def _place_of(correction: Correction, village: Village, display_path: str) -> str:
-    """Return the path under which a correction is asked for; one of the set-up counts for each village."""
+def _filter_path(correction: Correction, village: Village, display_path: str) -> str:
+    """Return the path by which a correction is filtered; a configuration change uses the village's."""
     return f"{display_path}/{village.folder}" if correction.path == SET_UP else correction.path
 
 
@@ -161,7 +170,7 @@ def _is_below(path: str, folders: Collection[str]) -> bool:
     return not folders or any(path == folder or path.startswith(f"{folder}/") for folder in folders)
 
 
-def _without_taken_back(entries: Sequence[Correction]) -> Iterator[Correction]:
+def _without_rolled_back(entries: Sequence[Correction]) -> Iterator[Correction]:
     """Yield ``entries`` without what differs from the site only because a rollback took it back."""
     undone = {
         (entry.path, entry.before.digest)
@@ -193,13 +202,13 @@ def _first_days(
 
     Where the county ``is_logged``, a record that no publication has shown has no such day.
     """
-    shown: dict[str, date] = {}
+    first_days: dict[str, date] = {}
     posted: dict[str, date] = {}
     for logged in logged_lines(timeline.logged):
         for record, aspects in logged.shown.items():
             if NIL in read_aspects(aspects) or not aspects or is_held(aspects):
                 continue
-            shown.setdefault(record.partition(".")[0], logged.day)
+            first_days.setdefault(record.partition(".")[0], logged.day)
             # The log remembers the day of posting when the register's line has gone with its record.
             with suppress(ValueError):
                 posted[record.partition(".")[0]] = date.fromisoformat(read_aspects(aspects).get("posted", ""))
@@ -215,13 +224,13 @@ def _first_days(
         if line.kind == RegisterKind.PUBLISHED and day is not None:
             registered[key] = min(registered.get(key, day), day)
     for key, day in days:
-        shown[key] = min(shown.get(key, day), day)
+        first_days[key] = min(first_days.get(key, day), day)
     for key, day in (posted | registered).items():
-        if day <= as_of and (key in shown or not is_logged):
-            shown[key] = min(shown.get(key, day), day)
-    return shown
+        if day <= as_of and (key in first_days or not is_logged):
+            first_days[key] = min(first_days.get(key, day), day)
+    return first_days
 
 
 def money_of(correction: Correction) -> Decimal:
-    """Return how much money, in 元, a correction moved: of a file taken away, all that stood in it."""
+    """Return by how many 元 a correction changed amounts; for a deleted file, its whole amount."""
     return moved_money(correction)

@@ -1,4 +1,8 @@
-"""Lists the purges that affected published data; the purge is reported, never the value."""
+"""Lists the purges that affected published data; the purge is reported, never the value.
+
+A purge rewrites git history to remove personal data, and leaves a ``PurgeRecord``. An ``Erasure`` is such a
+record with its place in the publication log.
+"""
 
 from __future__ import annotations
 
@@ -87,7 +91,7 @@ def erasure_corrections(
             for version in public
             if version.digest and 0 < version.line < (erasure.line or version.line + 1)
         ]
-        # Of a dropped file, and in a record of an earlier release, only the path is known.
+        # Only the path is known for a dropped file, and in purge records of older program versions.
         if any(
             renamed.get(version.digest, version.digest) in record.versions
             or (record.names(version.path) and (version.path in record.removed or not record.versions))

@@ -1,4 +1,8 @@
-"""Hides in corrections what somebody has masked, and what would tie a name to an illness or to welfare."""
+"""Redacts corrections, so that showing old and new values side by side reveals no personal data.
+
+Hidden are texts that a later version replaced by a mask (张某 for 张三), and names that would appear together
+with a sensitive fact such as an illness or a welfare payment.
+"""
 
 from __future__ import annotations
 
@@ -42,9 +46,9 @@ def _printed_texts(correction: Correction) -> Iterator[tuple[str, str]]:
     """Yield heading and text of the reason and of each cell in the rows that a correction lists."""
     yield "", correction.reason
     for table in correction.changes.tables:
-        entered = table.entered
-        changed = (row for change in entered.changed for row in (change.before, change.after))
-        for row in (*entered.added, *entered.removed, *changed):
+        manual = table.entered
+        changed = (row for change in manual.changed for row in (change.before, change.after))
+        for row in (*manual.added, *manual.removed, *changed):
             yield from zip(table.difference.columns.names, row.cells, strict=True)
 
 
@@ -55,7 +59,7 @@ def without_masked(corrections: Sequence[Correction]) -> tuple[Correction, ...]:
 
 
 def _masked_words(changes: FileChanges) -> Iterator[str]:
-    """Yield each piece of Chinese text that gave way to a mask; a single character with its surname."""
+    """Yield each Chinese text that was replaced by a mask; a single character with the one before it."""
     for table in changes.tables:
         for cell in (cell for row in table.difference.changed for cell in row.cells):
             if not _MASK.search(cell.after):

@@ -1,4 +1,8 @@
-"""Computes by how much a correction changed amounts, or that this cannot be determined."""
+"""Computes by how much a correction changed amounts, or that this cannot be determined.
+
+``TableChange.entered`` holds the edits made by hand, and its ``effects`` the resulting changes of balances. A
+document's "head" is the single fields of a YAML file, as opposed to its tables.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +25,7 @@ _WITHOUT_FIGURES = frozenset(("register", "posted", "declared", "receipts", "ord
 
 
 def moved_money(correction: Correction) -> Decimal:
-    """Return how much money, in 元, a correction moved: of a file taken away, all that stood in it.
+    """Return by how many 元 a correction changed amounts; for a deleted file, its whole amount.
 
     Each row counts once, by its largest change. Balances count only where no entry explains them.
     """
@@ -29,9 +33,9 @@ def moved_money(correction: Correction) -> Decimal:
         return correction.shown.money
     tables = (*correction.changes.tables, *correction.gone.tables)
     # The head of a document sums up its lists.
-    head = max((_facts(correction, table) for table in tables), default=ZERO)
-    rows = sum((_entered(table) for table in tables), correction.opened)
-    return correction.list_money or max(head, rows) or sum(map(_followed, tables), ZERO)
+    head = max((_head_amount(correction, table) for table in tables), default=ZERO)
+    rows = sum((_manual_amount(table) for table in tables), correction.opened)
+    return correction.list_money or max(head, rows) or sum(map(_balance_amount, tables), ZERO)
 
 
 def may_hide_money(correction: Correction) -> bool:
@@ -60,12 +64,12 @@ def has_uncounted(correction: Correction) -> bool:
     item = correction.subject.item
     if item is None or item.is_private:
         return False
-    money, labels = _factors(item.all_fields), _labels(item)
+    money, labels = _factors(item.all_fields), _non_money_columns(item)
     tables = (*correction.changes.tables, *correction.gone.tables)
     return any(_is_uncounted(table, money, labels) for table in tables)
 
 
-def _labels(item: DisclosureItem) -> set[str]:
+def _non_money_columns(item: DisclosureItem) -> set[str]:
     """Return the columns whose digits are known to be no amount: days, vouchers, receipts, row numbers."""
     return {
         field.name
@@ -101,26 +105,27 @@ def _largest(cells: list[CellChange], money: Mapping[str, Decimal]) -> Decimal:
     return max(map(abs, moved), default=ZERO)
 
 
-def _entered(table: TableChange) -> Decimal:
-    entered, fields = table.entered, table.schema.fields
+def _manual_amount(table: TableChange) -> Decimal:
+    manual, fields = table.entered, table.schema.fields
     money = _factors(fields)
     # A new row of a ledger moves its amount, not the balance beside it.
     amounts = _factors(tuple(field for field in fields if field.role in MONEY_ROLES)) or money
-    whole = (_largest(_cells(row, table), amounts) for row in (*entered.added, *entered.removed))
+    whole = (_largest(_cells(row, table), amounts) for row in (*manual.added, *manual.removed))
     # Typed openings are counted in ``Correction.opened``.
-    typed = {effect.cell for effect in entered.effects if effect.is_typed}
+    typed = {balance.cell for balance in manual.effects if balance.is_typed}
     changed = (
-        [cell for cell in row.cells if (cell.column, row.after.line) not in typed] for row in entered.changed
+        [cell for cell in row.cells if (cell.column, row.after.line) not in typed] for row in manual.changed
     )
-    of_rows = zip(changed, entered.changed, strict=True)
+    of_rows = zip(changed, manual.changed, strict=True)
     return sum(
-        (max(_largest(cells, money), _rebooked(row, table)) for cells, row in of_rows), sum(whole, ZERO)
+        (max(_largest(cells, money), _rebooked_amount(row, table)) for cells, row in of_rows),
+        sum(whole, ZERO),
     )
 
 
-def _rebooked(row: RowChange, table: TableChange) -> Decimal:
+def _rebooked_amount(row: RowChange, table: TableChange) -> Decimal:
     """Return the amount of a row that went to another entity, account or category."""
-    fields, names, effects = table.schema.fields, table.difference.columns.names, table.entered.effects
+    fields, names, balances = table.schema.fields, table.difference.columns.names, table.entered.effects
     roles = {field.name: field.role for field in fields}
     moved = {roles.get(cell.column) for cell in row.cells} & {"entity", "account", "category"}
     if not moved:
@@ -129,8 +134,8 @@ def _rebooked(row: RowChange, table: TableChange) -> Decimal:
     before = after | {cell.column: cell.before for cell in row.cells}
     keys = [name for name in names if roles.get(name) in ("entity", "account")]
     old, new = (" ".join(cells[name] for name in keys) for cells in (before, after))
-    is_gone = any(effect.is_gone and effect.series == old for effect in effects)
-    is_new = any(effect.is_new and effect.series == new for effect in effects)
+    is_gone = any(balance.is_gone and balance.series == old for balance in balances)
+    is_new = any(balance.is_new and balance.series == new for balance in balances)
     if is_gone and is_new and "category" not in moved:
         # The whole account has another name: its opening counts, once.
         return ZERO
@@ -139,19 +144,19 @@ def _rebooked(row: RowChange, table: TableChange) -> Decimal:
     return _largest(cells, amounts)
 
 
-def _followed(table: TableChange) -> Decimal:
+def _balance_amount(table: TableChange) -> Decimal:
     """Return the largest change of a balance, as where a row went to another account."""
-    money, entered = _factors(table.schema.fields), table.entered
-    whole = (_largest(_cells(row, table), money) for row in (*entered.added, *entered.removed))
+    money, manual = _factors(table.schema.fields), table.entered
+    whole = (_largest(_cells(row, table), money) for row in (*manual.added, *manual.removed))
     closings = (
-        (money_factor(effect.unit) or ZERO) * abs(effect.closing - effect.opening)
-        for effect in entered.effects
+        (money_factor(balance.unit) or ZERO) * abs(balance.closing - balance.opening)
+        for balance in manual.effects
     )
     return max((*whole, *closings), default=ZERO)
 
 
-def _fact_cells(table: TableChange) -> Iterator[CellChange]:
-    """Yield the changed facts of a document's head, or of a list's commitment, as cells of their names."""
+def _head_cells(table: TableChange) -> Iterator[CellChange]:
+    """Yield the changed fields of a document's head, or of a list's commitment, as cell changes."""
     if table.part or table.schema.fields:
         return
     difference = table.difference
@@ -162,18 +167,18 @@ def _fact_cells(table: TableChange) -> Iterator[CellChange]:
         yield CellChange(row.after.cells[0], row.before.cells[-1], row.after.cells[-1])
 
 
-def _facts(correction: Correction, table: TableChange) -> Decimal:
+def _head_amount(correction: Correction, table: TableChange) -> Decimal:
     item = correction.subject.item
     money = _factors(item.schema.fields) if item is not None else {}
     money |= {list_total_title(name): factor for name, factor in money.items()}
-    return _largest(list(_fact_cells(table)), money)
+    return _largest(list(_head_cells(table)), money)
 
 
 def _is_uncounted(table: TableChange, money: Mapping[str, Decimal], labels: Container[str]) -> bool:
     """Return whether a figure changed in a text, or money that is no plain number or has lost its column."""
-    entered, columns = table.entered, table.difference.columns
-    rows: list[RowAt | RowChange] = [*entered.added, *entered.removed, *entered.changed]
-    for cell in [*_fact_cells(table)] or [cell for row in rows for cell in _cells(row, table)]:
+    manual, columns = table.entered, table.difference.columns
+    rows: list[RowAt | RowChange] = [*manual.added, *manual.removed, *manual.changed]
+    for cell in [*_head_cells(table)] or [cell for row in rows for cell in _cells(row, table)]:
         if cell.column in money:
             if not all(is_number(text) for text in (cell.before, cell.after) if text):
                 return True

@@ -1,4 +1,8 @@
-"""Reads a village's history and corrections from git and the publication log."""
+"""Reads a village's history and corrections from git and the publication log.
+
+A "record" here is one data file, named like "finance/2026-03.csv". The "register" is the village's
+publications.csv, which says when each file was posted.
+"""
 
 from __future__ import annotations
 
@@ -54,7 +58,7 @@ from generator._internal.records.record_path import parse_record_path, shown_sub
 from generator._internal.records.source_file import COMMITMENT_SUFFIX
 
 # By record ("finance/2026-03.csv") the versions that publications showed.
-_Public = dict[str, tuple[PublicVersion, ...]]
+_VersionsByRecord = dict[str, tuple[PublicVersion, ...]]
 
 
 def read_histories(config: CountyConfig, folders: Sequence[str]) -> dict[str, VillageHistory]:
@@ -104,7 +108,7 @@ def with_log(parts: Mapping[str, Timeline], config: CountyConfig) -> dict[str, T
 
 
 @dataclass(frozen=True, slots=True)
-class _Present:
+class _CurrentFile:
     """A record that is there now: ``path`` is where the public folder keeps it, ``digest`` its SHA-256."""
 
     resource: Resource
@@ -120,12 +124,14 @@ def read_corrections(
     logged = served_versions(timeline.logged)
     if not timeline.head and not logged and not is_held(timeline.logged):
         return CorrectionHistory()
-    present = {record_of(current.path): current for current in _present(checked_village, config, logged)}
+    present = {
+        record_of(current.path): current for current in _current_files(checked_village, config, logged)
+    }
     digests = {record: current.digest for record, current in present.items()}
     public = with_renamed(logged, digests, _former_names(logged, present, timeline))
     published = [
-        *_there(checked_village, timeline, config, public, present),
-        *_gone(checked_village, timeline, config, public, present),
+        *_existing_files(checked_village, timeline, config, public, present),
+        *_deleted_files(checked_village, timeline, config, public, present),
     ]
     erasures = read_erasures(config.root)
     erased, package = erased_versions(erasures), checked_village.package
@@ -143,11 +149,14 @@ def read_corrections(
             dict(register.arrivals(package.publications)),
             dict(register.changed_beside_purge()),
         )
-    for record, shown in public.items() if erasures else ():
-        path = present[record].resource.path if record in present else shown[-1].path
-        subject = shown_subject(shown[-1].path, config)
+    for record, versions in public.items() if erasures else ():
+        path = present[record].resource.path if record in present else versions[-1].path
+        subject = shown_subject(versions[-1].path, config)
         if subject.item is not None:
-            entries = (*erasure_corrections(erasures, path, subject, shown, checked_village.as_of), *entries)
+            entries = (
+                *erasure_corrections(erasures, path, subject, versions, checked_village.as_of),
+                *entries,
+            )
     return CorrectionHistory(
         entries,
         has_history=bool(timeline.head),
@@ -155,7 +164,9 @@ def read_corrections(
         logged={file.path: file.public[0].day for file in published if file.public},
         # ``verify`` expects every version that the log names, also one that was held back.
         replaced=tuple(
-            _replaced(public_versions(timeline.logged) if is_held(timeline.logged) else logged, present)
+            _replaced_versions(
+                public_versions(timeline.logged) if is_held(timeline.logged) else logged, present
+            )
         ),
         arrivals=arrivals,
         purged=purged,
@@ -165,10 +176,10 @@ def read_corrections(
 def harmless_first_line(
     checked_village: CheckedVillage, timeline: Timeline, config: CountyConfig, shown: ShownVillage | None
 ) -> str:
-    """Return the digest of a first line of the log that would change nothing in ``read_corrections``.
+    """Return the digest of a first log line that would not change the result of ``read_corrections``.
 
-    That is the line which logs just what is ``shown`` now. There is none ("") where the log has a say: for
-    a record with several versions, a correction in the register, or an erasure.
+    That line logs exactly the current pages, ``shown``. Returns "" where the log affects the result: for a
+    file with several versions, a correction in the register, or a purge.
     """
     package = checked_village.package
     folder = f"{config.display_path(config.settings.content)}/{package.village.folder}"
@@ -181,20 +192,22 @@ def harmless_first_line(
         or read_erasures(config.root)
     ):
         return ""
-    present = _present(checked_village, config, {record_name(resource) for resource in package.resources})
+    present = _current_files(
+        checked_village, config, {record_name(resource) for resource in package.resources}
+    )
     records = {record_of(file.path): file.digest for file in present if file.digest and is_record(file.path)}
     return expected_first_line(folder, records, shown.records)
 
 
-def _present(
+def _current_files(
     checked_village: CheckedVillage, config: CountyConfig, logged: Container[str]
-) -> Iterator[_Present]:
+) -> Iterator[_CurrentFile]:
     """Yield the records that are there; of a list of persons the public folder keeps only the commitment."""
     content = config.settings.content
     display_path = config.display_path(content)
     for resource in checked_village.package.resources:
         if not resource.item.is_private or resource.is_forgotten:
-            yield _Present(resource, resource.path, resource.sha256, resource.committed)
+            yield _CurrentFile(resource, resource.path, resource.sha256, resource.committed)
             continue
         below = f"{resource.village.folder}/{resource.item.name}/{resource.stem}{COMMITMENT_SUFFIX}"
         path = f"{display_path}/{below}"
@@ -204,10 +217,12 @@ def _present(
             commitment_path.read_bytes() if record_of(path) in logged and commitment_path.is_file() else None
         )
         digest = hashlib.sha256(found).hexdigest() if found is not None else ""
-        yield _Present(resource, path, digest, found)
+        yield _CurrentFile(resource, path, digest, found)
 
 
-def _former_names(logged: _Public, present: Container[str], timeline: Timeline) -> Iterator[tuple[str, str]]:
+def _former_names(
+    logged: _VersionsByRecord, present: Container[str], timeline: Timeline
+) -> Iterator[tuple[str, str]]:
     """Yield records that were published and are gone, each with what git says that it is called now."""
     gone = {record for record in logged if record not in present}
     for path, versions in timeline.by_path.items() if gone else ():
@@ -217,50 +232,50 @@ def _former_names(logged: _Public, present: Container[str], timeline: Timeline) 
                 yield former, record_of(path)
 
 
-def _there(
+def _existing_files(
     checked_village: CheckedVillage,
     timeline: Timeline,
     config: CountyConfig,
-    public: _Public,
-    present: Mapping[str, _Present],
+    public: _VersionsByRecord,
+    present: Mapping[str, _CurrentFile],
 ) -> Iterator[PublishedFile]:
     """Yield the records that are there now and have more than one version."""
-    posted = _posted(checked_village)
+    posted = _posting_days(checked_village)
     last = _last_day(checked_village, timeline, config)
     for record, current in present.items():
         resource = current.resource
         day = posted.get((resource.item.name, resource.stem))
-        shown, versions = public.get(record, ()), timeline.of(current.path)
-        if shown:
+        published, versions = public.get(record, ()), timeline.of(current.path)
+        if published:
             # A list whose commitment is missing is still the one that was committed to; what is held back is
             # not shown.
-            digest = current.digest if current.digest and not resource.is_held_back else shown[-1].digest
-            if len(versions) > 1 or len(shown) > 1 or shown[-1].digest != digest:
-                now = PublicVersion(0, date.max, checked_village.as_of, digest, current.path)
+            digest = current.digest if current.digest and not resource.is_held_back else published[-1].digest
+            if len(versions) > 1 or len(published) > 1 or published[-1].digest != digest:
+                upcoming = PublicVersion(0, date.max, checked_village.as_of, digest, current.path)
                 subject = parse_record_path(current.path, config)
                 yield PublishedFile(
                     *(resource.path, subject, versions, day, last),
-                    *((*shown, now), current.content, timeline.is_shallow),
+                    *((*published, upcoming), current.content, timeline.is_shallow),
                 )
         elif day is not None and len(versions) > 1:
             yield PublishedFile(resource.path, parse_record_path(current.path, config), versions, day, last)
 
 
-def _gone(
+def _deleted_files(
     checked_village: CheckedVillage,
     timeline: Timeline,
     config: CountyConfig,
-    public: _Public,
+    public: _VersionsByRecord,
     present: Container[str],
 ) -> Iterator[PublishedFile]:
     """Yield the records that were published and have been deleted."""
-    posted = _posted(checked_village)
+    posted = _posting_days(checked_village)
     last = _last_day(checked_village, timeline, config)
     folder = f"{config.display_path(config.settings.content)}/{checked_village.package.village.folder}"
     had_pages = cache(lambda: {record for line in logged_lines(timeline.logged) for record in line.shown})
-    for record, shown in public.items():
+    for record, published in public.items():
         # A township's office lists a deleted village's record under its former path.
-        path = f"{folder}/{record}" if record == record_of(record) else shown[-1].path
+        path = f"{folder}/{record}" if record == record_of(record) else published[-1].path
         if record in present:
             continue
         subject = shown_subject(path, config) if record in had_pages() else parse_record_path(path, config)
@@ -268,12 +283,14 @@ def _gone(
             day = posted.get((subject.name, subject.stem))
             # A file that the rules no longer admit was not deleted: the log says whether its page went.
             is_unread = record in had_pages() and (config.root / path).is_file()
-            now = PublicVersion(
-                0, date.max, checked_village.as_of, shown[-1].digest if is_unread else "", path
+            upcoming = PublicVersion(
+                0, date.max, checked_village.as_of, published[-1].digest if is_unread else "", path
             )
             versions = timeline.of(path) or _before_renaming(timeline, record)
             is_shallow = timeline.is_shallow
-            yield PublishedFile(path, subject, versions, day, last, (*shown, now), is_shallow=is_shallow)
+            yield PublishedFile(
+                path, subject, versions, day, last, (*published, upcoming), is_shallow=is_shallow
+            )
     for path, versions in timeline.by_path.items():
         record = record_of(path)
         if record in present or record in public or len(versions) < 2 or versions[-1].blob:
@@ -296,7 +313,7 @@ def _before_renaming(timeline: Timeline, record: str) -> tuple[FileVersion, ...]
 
 
 def _last_day(checked_village: CheckedVillage, timeline: Timeline, config: CountyConfig) -> date:
-    """Return the last day on which a commit counts by itself; from its first day on the log decides."""
+    """Return the last day on which commit dates decide what is a correction; after it the log does."""
     # A demonstration is checked on a fixed day: what was committed later has not happened yet.
     last = checked_village.as_of if config.settings.as_of is not None else date.max
     if (begun := first_day_of_log(timeline.logged)) is not None:
@@ -310,7 +327,9 @@ def has_log(config: CountyConfig) -> bool:
     return log.is_file() and log.stat().st_size > 0
 
 
-def _replaced(logged: _Public, present: Mapping[str, _Present]) -> Iterator[PublicVersion]:
+def _replaced_versions(
+    logged: _VersionsByRecord, present: Mapping[str, _CurrentFile]
+) -> Iterator[PublicVersion]:
     """Yield each version that was public and has been replaced, once."""
     for record, versions in logged.items():
         current = present.get(record)
@@ -321,7 +340,7 @@ def _replaced(logged: _Public, present: Mapping[str, _Present]) -> Iterator[Publ
                 yield version
 
 
-def _posted(checked_village: CheckedVillage) -> dict[tuple[str, str], date]:
+def _posting_days(checked_village: CheckedVillage) -> dict[tuple[str, str], date]:
     """Return, by item and file stem, the first day of posting in the register."""
     posted: dict[tuple[str, str], date] = {}
     for line in checked_village.package.publications:

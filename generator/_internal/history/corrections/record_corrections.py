@@ -1,4 +1,8 @@
-"""Finds the changes to a record after its first publication, version by version."""
+"""Finds the changes to a record after its first publication, version by version.
+
+A "record" here is one data file. A "follower" is a later period that changed only because a corrected balance
+is carried forward into it; it is counted, but is no correction itself.
+"""
 
 from __future__ import annotations
 
@@ -51,7 +55,7 @@ __all__ = [
 
 Read = Callable[[str], bytes | None]
 # The tables of a version, or why they cannot be read; None where its bytes are lost.
-_Seen = Tables | CompareProblem | None
+_ParsedVersion = Tables | CompareProblem | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,14 +88,14 @@ def corrections_of(
     """Return the corrections of one village's files, newest first.
 
     A difference between two publications is a correction, whatever day its commit claims. Before the log
-    began, commits up to the day of posting are drafts; where the history begins later, the first version
+    began, commits up to the day of posting are ignored; where the history begins later, the first version
     counts as published. Periods that only carry on a corrected balance are left out.
     ``erased`` is what ``PublicContents`` takes; ``purges`` are their lines in the log, 0 for one to come.
     """
     found = [
         correction
         for file in published
-        for correction in reversed(list(_of_file(file, read, erased, purges)))
+        for correction in reversed(list(_file_corrections(file, read, erased, purges)))
     ]
     groups: dict[tuple[str, str, str], list[Correction]] = {}
     for correction in found:
@@ -107,19 +111,19 @@ def _group(correction: Correction) -> tuple[str, str, str]:
     subject = correction.subject
     slug = read_stem(subject.stem)[1] if subject.item is not None else correction.path
     # What one publication changed belongs together, in however many commits it was made.
-    made = str(correction.after.line) if correction.after is not None else correction.commit
-    return made, subject.name, slug
+    origin = str(correction.after.line) if correction.after is not None else correction.commit
+    return origin, subject.name, slug
 
 
 def _without_followers(group: list[Correction]) -> Iterator[Correction]:
     group.sort(key=lambda correction: correction.subject.stem)
-    group = list(_with_opened(group))
+    group = list(_with_opening_changes(group))
     counts = count_followers([correction.changes for correction in group])
     covered_until = -1
     for position, (correction, count) in enumerate(zip(group, counts, strict=True)):
-        effects = effects_in(correction.changes)
+        balances = effects_in(correction.changes)
         is_carried = (
-            position and effects and not correction.opened and all(e.opening == e.closing for e in effects)
+            position and balances and not correction.opened and all(e.opening == e.closing for e in balances)
         )
         follows = position <= covered_until or (
             is_carried and correction.kind in (CorrectionKind.CHANGED, CorrectionKind.PUT_BACK)
@@ -129,46 +133,52 @@ def _without_followers(group: list[Correction]) -> Iterator[Correction]:
         covered_until = max(covered_until, position + count)
 
 
-def _with_opened(periods: Iterable[Correction]) -> Iterator[Correction]:
+def _with_opening_changes(periods: Iterable[Correction]) -> Iterator[Correction]:
     """Yield each period's correction with how far its openings moved beyond what the earlier ones explain."""
     carried: dict[str, Decimal] = {}
     for correction in periods:
-        opened = came = went = ZERO
+        unexplained = into_new_series = out_of_old_series = ZERO
         typed = set()
-        for effect in effects_in(correction.changes):
-            earlier = carried.get(effect.series, ZERO)
-            if effect.opening:
-                moved = (money_factor(effect.unit) or ZERO) * abs(effect.opening - earlier)
-                opened += moved
-                typed |= set() if earlier or effect.is_new else {effect.series}
-                came += moved if effect.is_new else ZERO
-                went += moved if effect.is_gone else ZERO
-            carried[effect.series] = effect.closing + (ZERO if effect.opening else earlier)
+        for balance in effects_in(correction.changes):
+            earlier = carried.get(balance.series, ZERO)
+            if balance.opening:
+                moved = (money_factor(balance.unit) or ZERO) * abs(balance.opening - earlier)
+                unexplained += moved
+                typed |= set() if earlier or balance.is_new else {balance.series}
+                into_new_series += moved if balance.is_new else ZERO
+                out_of_old_series += moved if balance.is_gone else ZERO
+            carried[balance.series] = balance.closing + (ZERO if balance.opening else earlier)
         tables = tuple(
             replace(table, entered=with_typed_openings(table.entered, table.difference, typed))
             for table in correction.changes.tables
         )
         changes = replace(correction.changes, tables=tables)
         # What left one series for a new one, as where an account is renamed, moved once.
-        yield replace(correction, changes=changes, opened=opened - min(came, went))
+        yield replace(
+            correction, changes=changes, opened=unexplained - min(into_new_series, out_of_old_series)
+        )
 
 
-def _of_file(
+def _file_corrections(
     file: PublishedFile, read: Read, erased: Mapping[str, str] | None, purges: Sequence[int]
 ) -> Iterator[Correction]:
     """Yield the corrections of one file, oldest first."""
     if not file.public:
-        yield from _by_days(file, file.versions, read)
+        yield from _by_commit_dates(file, file.versions, read)
         return
     file = replace(file, versions=tuple(unmerged(file.versions)))
     contents = PublicContents(file.versions, file.content, read, erased)
     if file.posted is not None and any(file.posted < version.since <= file.last for version in file.versions):
         # The file was posted before the log began: its corrections until then still count.
-        yield from _by_days(file, file.versions[: contents.first_index_of(file.public[0].digest) + 1], read)
+        yield from _by_commit_dates(
+            file, file.versions[: contents.first_index_of(file.public[0].digest) + 1], read
+        )
     yield from _by_log(file, contents, erased or {}, purges)
 
 
-def _by_days(file: PublishedFile, versions: Sequence[FileVersion], read: Read) -> Iterator[Correction]:
+def _by_commit_dates(
+    file: PublishedFile, versions: Sequence[FileVersion], read: Read
+) -> Iterator[Correction]:
     """Yield what the commits after the day of posting changed."""
     versions = [version for version in versions if version.since <= file.last]
     first = 0
@@ -179,21 +189,21 @@ def _by_days(file: PublishedFile, versions: Sequence[FileVersion], read: Read) -
     if not later:
         return
     baseline = versions[first]
-    before, was_there = _tables(baseline, file.subject, read), bool(baseline.blob)
+    before, existed = _tables(baseline, file.subject, read), bool(baseline.blob)
     for version in later:
         if not version.blob:
-            if was_there:
-                taken = _correction(file, version, CorrectionKind.REMOVED, FileChanges())
-                yield replace(taken, gone=_gone(before, file.subject))
-            was_there = False
+            if existed:
+                removal = _correction(file, version, CorrectionKind.REMOVED, FileChanges())
+                yield replace(removal, gone=_deleted_content(before, file.subject))
+            existed = False
             continue
         after = _tables(version, file.subject, read, before)
         changes = MISSING if after is None or before is None else compare_read(before, after, file.subject)
-        if changes or not was_there:
+        if changes or not existed:
             yield _correction(
-                file, version, CorrectionKind.CHANGED if was_there else CorrectionKind.RESTORED, changes
+                file, version, CorrectionKind.CHANGED if existed else CorrectionKind.RESTORED, changes
             )
-        was_there = True
+        existed = True
         # A version that cannot be read is skipped: the next is compared with the last readable one.
         if after is not None and (before is None or changes.unread != "after"):
             before = after
@@ -207,18 +217,18 @@ def _by_log(
     The day is that of the log line that first showed the change, since a commit can claim any. Until there is
     such a line it is the day of the build.
     """
-    if len({(shown.digest, record_of(shown.path)) for shown in file.public}) == 1:
+    if len({(public_version.digest, record_of(public_version.path)) for public_version in file.public}) == 1:
         return
     first = file.public[0]
     indexes = contents.places_of(file.public)
     index, since = next((position for position in indexes[:1] if position is not None), -1), first.day
-    valid, last = _public_tables(first, file, contents), first
-    for (before, after), exact_place in zip(pairwise(file.public), indexes[1:], strict=True):
-        made = index if exact_place is None else exact_place
+    baseline, last = _public_tables(first, file, contents), first
+    for (before, after), known_index in zip(pairwise(file.public), indexes[1:], strict=True):
+        next_index = index if known_index is None else known_index
         if (before.digest, record_of(before.path)) == (after.digest, record_of(after.path)):
-            index = made
+            index = next_index
             continue
-        found = _public_tables(after, file, contents, valid)
+        tables = _public_tables(after, file, contents, baseline)
         kind = (
             CorrectionKind.CHANGED
             if record_of(before.path) == record_of(after.path)
@@ -226,20 +236,26 @@ def _by_log(
         )
         if not after.digest:
             kind, changes = CorrectionKind.REMOVED, FileChanges()
-        elif found is None or valid is None:
-            unread = "before" if valid is None else "after"
+        elif tables is None or baseline is None:
+            unread = "before" if baseline is None else "after"
             changes = MISSING if file.is_shallow else FileChanges(refusal=LOST, unread=unread)
         else:
-            if file.amounts is None or isinstance(valid, CompareProblem) or isinstance(found, CompareProblem):
-                changes = compare_read(valid, found, file.subject)
+            if (
+                file.amounts is None
+                or isinstance(baseline, CompareProblem)
+                or isinstance(tables, CompareProblem)
+            ):
+                changes = compare_read(baseline, tables, file.subject)
             else:
-                changes = file.amounts.compare((valid, last), (found, after), file.subject)
+                changes = file.amounts.compare((baseline, last), (tables, after), file.subject)
             if not changes and _is_erased_change(before, after, erased, purges):
                 changes = ERASED_CHANGE
         if not before.digest:
             kind = CorrectionKind.RESTORED
         if changes or kind != CorrectionKind.CHANGED:
-            versions: Sequence[FileVersion] = () if after.is_back else file.versions[index + 1 : made + 1]
+            versions: Sequence[FileVersion] = (
+                () if after.is_back else file.versions[index + 1 : next_index + 1]
+            )
             if kind == CorrectionKind.MOVED and not versions and not after.is_back:
                 name = record_of(after.path)
                 versions = [version for version in file.versions if record_of(version.path) == name][:1]
@@ -248,12 +264,14 @@ def _by_log(
             correction = with_commits(replace(bare, before=before, after=after), versions, contents)
             since = correction.since
             is_back = after.is_back and kind in (CorrectionKind.CHANGED, CorrectionKind.MOVED)
-            gone = _gone(valid, file.subject) if kind == CorrectionKind.REMOVED else FileChanges()
+            gone = (
+                _deleted_content(baseline, file.subject) if kind == CorrectionKind.REMOVED else FileChanges()
+            )
             yield replace(correction, kind=CorrectionKind.PUT_BACK if is_back else kind, gone=gone)
-        index = made
+        index = next_index
         # A version that cannot be read is skipped; a lost one cannot be compared with the next.
-        if after.digest and (found is None or changes.unread != "after"):
-            valid, last = found, after
+        if after.digest and (tables is None or changes.unread != "after"):
+            baseline, last = tables, after
 
 
 def _is_erased_change(
@@ -265,27 +283,29 @@ def _is_erased_change(
     return before.digest != after.digest and old == new and not is_purge
 
 
-def _gone(last: Tables | CompareProblem | None, subject: RecordPath) -> FileChanges:
-    """Return what stood in the ``last`` valid version of a file that was taken away."""
+def _deleted_content(last: Tables | CompareProblem | None, subject: RecordPath) -> FileChanges:
+    """Return the content of the ``last`` valid version of a deleted file, as removed rows."""
     return GONE_UNREAD if last is None else compare_read(last, {}, subject)
 
 
 def _public_tables(
-    shown: PublicVersion, file: PublishedFile, contents: PublicContents, near: _Seen = None
-) -> _Seen:
+    version: PublicVersion, file: PublishedFile, contents: PublicContents, similar: _ParsedVersion = None
+) -> _ParsedVersion:
     """Return the tables of a version that was public."""
-    content = contents.of(shown.digest) if shown.digest else None
+    content = contents.of(version.digest) if version.digest else None
     if content is None:
-        return None if shown.digest else {}
-    return tables_by_part(content, file.subject, near)
+        return None if version.digest else {}
+    return tables_by_part(content, file.subject, similar)
 
 
-def _tables(version: FileVersion, subject: RecordPath, read: Read, near: _Seen = None) -> _Seen:
+def _tables(
+    version: FileVersion, subject: RecordPath, read: Read, similar: _ParsedVersion = None
+) -> _ParsedVersion:
     """Return the tables of one version, none where it takes the file away."""
     if not version.blob:
         return {}
     content = read(version.blob)
-    return None if content is None else tables_by_part(content, subject, near)
+    return None if content is None else tables_by_part(content, subject, similar)
 
 
 def _correction(
@@ -315,7 +335,7 @@ def with_commits(
     Readers see only the sum of several commits: it has a reason, or a review, if each of them has one.
     """
     start = correction.before.digest if correction.before is not None else ""
-    versions = _lasting(versions, start, contents) or versions
+    versions = _without_reverted(versions, start, contents) or versions
     if not versions:
         return correction
     commits, stated = [], []
@@ -337,7 +357,9 @@ def with_commits(
     )
 
 
-def _lasting(versions: Sequence[FileVersion], start: str, contents: PublicContents) -> list[FileVersion]:
+def _without_reverted(
+    versions: Sequence[FileVersion], start: str, contents: PublicContents
+) -> list[FileVersion]:
     """Return ``versions`` without those that a later one undid; ``start`` is the SHA-256 before the first."""
     kept: list[FileVersion] = []
     for version in versions:

@@ -1,4 +1,8 @@
-"""Matches corrections declared in publications.csv to those found in git or the log."""
+"""Matches corrections declared in publications.csv to those found in git or the log.
+
+That file is the village's "register" of what was posted when. An ``Arrival`` names the commit and the
+publication that first contained one of its lines.
+"""
 
 from __future__ import annotations
 
@@ -68,24 +72,25 @@ def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -
     lines = sorted(lines, key=lambda declared: (declared.path, declared.line.attempt))
     arrivals = [corrected.arrivals.get(declared.line.line, Arrival()) for declared in lines]
     indexes = [
-        _proved(entries, declared.path, arrival) for declared, arrival in zip(lines, arrivals, strict=True)
+        _matching_change(entries, declared.path, arrival)
+        for declared, arrival in zip(lines, arrivals, strict=True)
     ]
     for declared, arrival, index in zip(lines, arrivals, indexes, strict=True):
         if index is not None and indexes.count(index) == 1:
-            entries[index] = _explained(entries[index], declared.line)
-        elif (shown := arrival.shown) is not None:
+            entries[index] = _with_explanation(entries[index], declared.line)
+        elif (version := arrival.shown) is not None:
             # The register can state any day.
-            entries.append(replace(declared.correction(), day=shown.day, since=shown.day, after=shown))
+            entries.append(replace(declared.correction(), day=version.day, since=version.day, after=version))
         else:
             entries.append(declared.correction())
     entries.sort(key=lambda correction: correction.since, reverse=True)
     return replace(corrected, entries=tuple(entries))
 
 
-def _proved(entries: Sequence[Correction], path: str, arrival: Arrival) -> int | None:
-    """Return the place of the one change of the record at ``path`` that came with a line of the register."""
+def _matching_change(entries: Sequence[Correction], path: str, arrival: Arrival) -> int | None:
+    """Return the index of the only change to ``path`` that was made together with a register line."""
     line = arrival.shown.line if arrival.shown is not None and arrival.is_proved else None
-    together = [
+    candidates = [
         index
         for index, entry in enumerate(entries)
         if entry.path == path
@@ -93,16 +98,18 @@ def _proved(entries: Sequence[Correction], path: str, arrival: Arrival) -> int |
         in (CorrectionKind.CHANGED, CorrectionKind.MOVED, CorrectionKind.REMOVED, CorrectionKind.RESTORED)
         and ((entry.after is not None and entry.after.line == line) or arrival.commit in entry.commits)
     ]
-    # What the page shows otherwise because its file changed is no second change.
-    together = [index for index in together if entries[index].shown is None] or together
+    # A page change that results from the file's change does not count separately.
+    candidates = [index for index in candidates if entries[index].shown is None] or candidates
     if line is not None:
         # After a rollback the same commit is published a second time.
-        together = [n for n in together if (after := entries[n].after) and after.line == line] or together
+        candidates = [
+            n for n in candidates if (after := entries[n].after) and after.line == line
+        ] or candidates
     # Of several commits that were published at once, a line may speak of any one.
-    return together[0] if len(together) == 1 and len(entries[together[0]].commits) < 2 else None
+    return candidates[0] if len(candidates) == 1 and len(entries[candidates[0]].commits) < 2 else None
 
 
-def _explained(correction: Correction, line: Publication) -> Correction:
+def _with_explanation(correction: Correction, line: Publication) -> Correction:
     reasons = dict.fromkeys(reason for reason in (correction.reason, line.note) if reason)
     return replace(
         correction,

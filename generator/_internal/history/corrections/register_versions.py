@@ -1,4 +1,8 @@
-"""Reads the history of publications.csv, to find the commit that declared each correction."""
+"""Reads the history of publications.csv, to find the commit that declared each correction.
+
+That file is the village's "register" of what was posted when. An ``Arrival`` names the commit and the
+publication that first contained one of its lines.
+"""
 
 from __future__ import annotations
 
@@ -49,16 +53,21 @@ class RegisterVersions:
             if row is None:
                 continue
             versions = self._timeline.of(self._path)
-            committed, is_made = _first(
+            committed, is_commit_proved = _first_version_with(
                 [self._rows(self._committed[version.blob]) for version in versions], row
             )
-            shown, is_shown = _first([self._public_rows(version) for version in self._public], row)
-            commit = versions[committed].commit.id if committed is not None and is_made else ""
+            public_index, is_publication_proved = _first_version_with(
+                [self._public_rows(version) for version in self._public], row
+            )
+            commit = versions[committed].commit.id if committed is not None and is_commit_proved else ""
             # What a village's first publication held was declared at some time before.
-            yield line.line, Arrival(commit, self._public[shown] if shown else None, is_shown)
+            yield (
+                line.line,
+                Arrival(commit, self._public[public_index] if public_index else None, is_publication_proved),
+            )
 
     def changed_beside_purge(self) -> Iterator[tuple[int, frozenset[str]]]:
-        """Yield each line of the log after a purge of the register, with the periods changed besides."""
+        """Yield each log line that follows a purge of the register, with the periods edited apart from it."""
         for before, after in pairwise(self._public) if self._erased else ():
             if before.digest not in self._erased:
                 continue
@@ -122,7 +131,7 @@ def _parse(content: bytes) -> _Rows:
     return dict(zip(table.lines, rows, strict=True))
 
 
-def _first(versions: Sequence[_Rows], wanted: _Row) -> tuple[int | None, bool]:
+def _first_version_with(versions: Sequence[_Rows], wanted: _Row) -> tuple[int | None, bool]:
     """Return the first version with the line ``wanted``, and whether the line is proved to be new in it.
 
     It is not where the version before is lost, or where its reason was another one at first.

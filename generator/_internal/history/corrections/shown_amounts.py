@@ -1,4 +1,8 @@
-"""Computes what the empty derived cells of a table showed at the time of a publication."""
+"""Computes what the empty derived cells of a table showed at the time of a publication.
+
+A derived cell, such as an opening balance, may be left empty and is then computed from other tables. A
+"record" here is one data file, and a "line" is a line of the publication log: one publication.
+"""
 
 from __future__ import annotations
 
@@ -59,13 +63,19 @@ class ShownAmounts:
         derived = {field.name for field in subject.schema.fields if field.is_derived}
         if item is None or not derived or "" not in old or "" not in new:
             return compare_read(old, new, subject)
-        (was_typed, was_open), (is_typed, is_open) = (_typed(tables[""], derived) for tables in (old, new))
-        if was_typed == is_typed or not (was_open or is_open):
+        (was_typed, had_empty), (is_typed, has_empty) = (
+            _filled_derived_cells(tables[""], derived) for tables in (old, new)
+        )
+        if was_typed == is_typed or not (had_empty or has_empty):
             return compare_read(old, new, subject)
-        first = self._filled(old[""], item, earlier, self._last_line(earlier, later)) if was_open else old[""]
-        second = self._filled(new[""], item, later, later.line) if is_open else new[""]
+        first = (
+            self._with_computed_cells(old[""], item, earlier, self._last_line(earlier, later))
+            if had_empty
+            else old[""]
+        )
+        second = self._with_computed_cells(new[""], item, later, later.line) if has_empty else new[""]
         changes = compare_read({"": first}, {"": second}, subject)
-        if _typed(first, derived)[1] != _typed(second, derived)[1]:
+        if _filled_derived_cells(first, derived)[1] != _filled_derived_cells(second, derived)[1]:
             return replace(changes, refusal=changes.refusal or _UNKNOWN)
         return changes
 
@@ -77,11 +87,13 @@ class ShownAmounts:
             if version.line < line.number < (following.line or inf):
                 aspects = line.shown.get(record)
                 is_shown = is_shown if aspects is None else bool(aspects) and not is_held(aspects)
-                is_same = _at(self._logged.get(record, ()), line.number) == version.digest
+                is_same = _digest_at(self._logged.get(record, ()), line.number) == version.digest
                 last = line.number if is_shown and is_same else last
         return last
 
-    def _filled(self, table: TextTable, item: DisclosureItem, version: PublicVersion, line: int) -> TextTable:
+    def _with_computed_cells(
+        self, table: TextTable, item: DisclosureItem, version: PublicVersion, line: int
+    ) -> TextTable:
         """Return ``table`` with the derived cells that the publication ``line`` computed for it."""
         record = self._name(version)
         key = record.rpartition("/")[0], line
@@ -109,7 +121,7 @@ class ShownAmounts:
         return TextTable(table.columns, rows, table.lines)
 
     def _name(self, version: PublicVersion) -> str:
-        """Return the name of a version's record; a township's office has a deleted village's before it."""
+        """Return a version's record name; for a deleted village it begins with that village's folder name."""
         longer = "/".join(version.path.split("/")[-3:])
         return longer if longer in self._logged else record_of(version.path)
 
@@ -133,7 +145,7 @@ class ShownAmounts:
                 continue
             if not line:
                 yield record, present[record]
-            elif digest := _at(self._logged[record], line):
+            elif digest := _digest_at(self._logged[record], line):
                 yield record, self._contents_of(record, present.get(record)).of(digest)
 
     def _contents_of(self, record: str, content: bytes | None) -> PublicContents:
@@ -161,12 +173,12 @@ class ShownAmounts:
         return public_versions(self._timeline.logged)
 
 
-def _at(versions: tuple[PublicVersion, ...], line: int) -> str:
+def _digest_at(versions: tuple[PublicVersion, ...], line: int) -> str:
     """Return the SHA-256 that a record had in the publication ``line``, "" if it was not there."""
     return next((version.digest for version in reversed(versions) if version.line <= line), "")
 
 
-def _typed(table: TextTable, derived: set[str]) -> tuple[list[tuple[int, int, str]], bool]:
+def _filled_derived_cells(table: TextTable, derived: set[str]) -> tuple[list[tuple[int, int, str]], bool]:
     """Return row, column and text of each derived cell that is filled in, and whether any is empty."""
     indexes = [index for index, name in enumerate(table.columns) if name in derived]
     cells = [(number, index, row[index]) for number, row in enumerate(table.rows()) for index in indexes]

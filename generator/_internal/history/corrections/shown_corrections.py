@@ -1,4 +1,10 @@
-"""Finds changes to published pages whose own data files did not change."""
+"""Finds changes to published pages whose own data files did not change.
+
+The publication log stores "aspects" for the page of each data file ("record"): its state, totals and digests;
+see ``model.shown_records``. Comparing them from one log line to the next reveals changes that come from the
+configuration, from templates or from the register (publications.csv). Line 0 stands for the next publication.
+"Nil" is a period declared to have nothing to disclose (本期无).
+"""
 
 from __future__ import annotations
 
@@ -74,7 +80,7 @@ def with_shown(
     config: CountyConfig,
     now: ShownVillage | None = None,
 ) -> CorrectionHistory:
-    """Return the corrections of a village's files with their authors, and what else its pages changed by.
+    """Return ``history`` with authors added, and with the page changes that no data file explains.
 
     ``logged`` is the village's part of the log. ``now`` is what a build is about to show.
     """
@@ -84,7 +90,7 @@ def with_shown(
     corrections = _VillageCorrections(history, checked_village.package, config)
     state: dict[str, str] = {}
     for line in lines:
-        # A log of an older program says nothing of what was shown: the first line that does is the measure.
+        # Older program versions logged no aspects: the first line that has them is the baseline.
         if state.get(VILLAGE) and line.shown:
             corrections.compare(state, line)
         corrections.name_authors(line)
@@ -101,7 +107,7 @@ def _order(correction: Correction) -> float:
     return 0 if correction.after is None else correction.after.line or inf
 
 
-def _joined(authors: Iterable[str]) -> str:
+def _joint_author_text(authors: Iterable[str]) -> str:
     """Return the authors of a change from what the log says of each of its parts."""
     names = joint_authors(set(text.split(",")) - {""} for text in authors)
     return ",".join(sorted(names, reverse=True)) if names - {UNKNOWN} else ""
@@ -118,33 +124,33 @@ class _VillageCorrections:
         # By record, its aspects and the village's when it was last shown, while it is held back or gone.
         self._last_shown: dict[str, tuple[Aspects, Aspects]] = {}
         # By record, the authors of its versions that were held back since it was last shown.
-        self._unshown: dict[str, list[str]] = {}
+        self._held_back_authors: dict[str, list[str]] = {}
         # By record, its aspects when later tables were last computed from it.
-        self._carried: dict[str, Aspects] = {}
+        self._last_carried: dict[str, Aspects] = {}
         self._folder = f"{config.display_path(config.settings.content)}/{package.village.folder}"
         # By line and record, where the correction of the record's own file stands.
-        self._of_files: dict[int, dict[str, int]] = {}
+        self._file_corrections: dict[int, dict[str, int]] = {}
         for index, entry in enumerate(self.entries):
             if entry.before is not None and entry.after is not None:
-                positions = self._of_files.setdefault(entry.after.line, {})
+                positions = self._file_corrections.setdefault(entry.after.line, {})
                 positions |= {record_of(version.path): index for version in (entry.before, entry.after)}
 
     def name_authors(self, line: LoggedLine) -> None:
         """Give the corrections of files in ``line`` the authors that it names."""
-        for record, index in self._of_files.get(line.number, {}).items():
+        for record, index in self._file_corrections.get(line.number, {}).items():
             authors = [line.by.get(record, "")] if record in {*line.by, *line.files} else []
-            if author := _joined((*authors, *self._unshown.get(record, ()))):
+            if author := _joint_author_text((*authors, *self._held_back_authors.get(record, ()))):
                 self.entries[index] = replace(self.entries[index], author=author)
         for record, aspects in line.shown.items():
             if not is_held(aspects):
-                self._unshown.pop(record, None)
-            elif record not in self._unshown:
-                self._unshown[record] = []
-        for record in self._unshown.keys() & line.files:
-            self._unshown[record].append(line.by.get(record, ""))
+                self._held_back_authors.pop(record, None)
+            elif record not in self._held_back_authors:
+                self._held_back_authors[record] = []
+        for record in self._held_back_authors.keys() & line.files:
+            self._held_back_authors[record].append(line.by.get(record, ""))
 
     def compare(self, state: Mapping[str, str], line: LoggedLine) -> None:
-        """Add a correction for each record that ``line`` shows otherwise than ``state``."""
+        """Add a correction for each record whose aspects in ``line`` differ from those in ``state``."""
         old, new = read_aspects(state[VILLAGE]), read_aspects(line.shown.get(VILLAGE, state[VILLAGE]))
         has_new_rules = has_other_rules(old, new)
         replaced = self._add_after_nil(state, line)
@@ -175,16 +181,21 @@ class _VillageCorrections:
     def _add_record(
         self, record: str, before: Aspects, after: Aspects, line: LoggedLine, village: tuple[Aspects, Aspects]
     ) -> None:
-        index = self._of_files.get(line.number, {}).get(record_of(record))
-        has_new_rules, last, is_other = has_other_rules(*village), before, False
+        index = self._file_corrections.get(line.number, {}).get(record_of(record))
+        has_new_rules, last, rules_changed_while_hidden = has_other_rules(*village), before, False
         names = list(changed_aspects(before, after, has_new_rules=has_new_rules))
         if is_away(after) and not is_away(before):
             self._last_shown[record] = before, village[0]
         elif not is_away(after) and record in self._last_shown:
-            # What comes back is measured against what was last shown.
-            shown, then = self._last_shown.pop(record)
-            last, is_other = {**before, **content_of(shown)}, has_other_rules(then, village[1])
-            names += changed_aspects(content_of(shown), content_of(after), has_new_rules=is_other)
+            # A record that reappears is compared with its last visible version.
+            last_aspects, village_then = self._last_shown.pop(record)
+            last, rules_changed_while_hidden = (
+                {**before, **content_of(last_aspects)},
+                has_other_rules(village_then, village[1]),
+            )
+            names += changed_aspects(
+                content_of(last_aspects), content_of(after), has_new_rules=rules_changed_while_hidden
+            )
         file_stem = record.rpartition("/")[2].partition(".")[0]
         if file_stem not in self._purged.get(line.number, (file_stem,)):
             # A purge changed the digests of the register's lines, and nobody corrected them.
@@ -195,7 +206,7 @@ class _VillageCorrections:
             names = [name for name in names if name != "state"]
         if index is not None:
             if record.endswith(COMMITMENT_SUFFIX):
-                self._count_list(index, last, after, line)
+                self._set_list_amount(index, last, after, line)
             elif not after and (whole := whole_amount(last)):
                 # The file may leave its balances empty.
                 self.entries[index] = replace(self.entries[index], list_money=whole)
@@ -226,10 +237,12 @@ class _VillageCorrections:
         changed = {*line.by, *line.files, *([SET_UP] if has_new_rules else [])}
         # This line does not say who changed a list in its own repository, nor the rules while a record was
         # away.
-        is_beyond = (UNSEALED in after and {"money", "cells"} & set(names)) or (
-            is_other and {"money", "rules", "look"} & set(names)
+        has_unknown_author = (UNSEALED in after and {"money", "cells"} & set(names)) or (
+            rules_changed_while_hidden and {"money", "rules", "look"} & set(names)
         )
-        author = _joined((*(line.by.get(name, "") for name in files & changed), *([""] if is_beyond else [])))
+        author = _joint_author_text(
+            (*(line.by.get(name, "") for name in files & changed), *([""] if has_unknown_author else []))
+        )
         path, subject = self._subject(record)
         money = moved_totals(last, after, names)
         self._add(path, subject, kind, ShownChange(tuple(names), last, after, money), line, author)
@@ -240,7 +253,9 @@ class _VillageCorrections:
         if statement.item is None:
             return False
         sources = {rule.item for rule in statement.item.rules(CrossTotal)}
-        corrected = (self.entries[place].subject for place in self._of_files.get(line.number, {}).values())
+        corrected = (
+            self.entries[place].subject for place in self._file_corrections.get(line.number, {}).values()
+        )
         return any(
             table.name in sources
             and table.item is not None
@@ -250,14 +265,20 @@ class _VillageCorrections:
 
     def _add_carried(self, record: str, before: Aspects, after: Aspects, line: LoggedLine) -> None:
         """Add a correction where later balances changed with a table whose own change nobody was shown."""
-        last = self._carried[record] = before if CARRIES in before else self._carried.get(record, {})
+        last = self._last_carried[record] = (
+            before if CARRIES in before else self._last_carried.get(record, {})
+        )
         is_held_back = ShownState.HELD in (before.get("state"), after.get("state"))
         is_changed = CARRIES in last and CARRIES in after and last[CARRIES] != after[CARRIES]
-        if is_held_back and is_changed and record_of(record) not in self._of_files.get(line.number, {}):
+        if (
+            is_held_back
+            and is_changed
+            and record_of(record) not in self._file_corrections.get(line.number, {})
+        ):
             change = ShownChange((CARRIES,), last, after, abs(carried_amount(after) - carried_amount(last)))
             self._add(*self._subject(record), CorrectionKind.CHANGED, change, line, line.by.get(record, ""))
 
-    def _count_list(self, index: int, last: Aspects, after: Aspects, line: LoggedLine) -> None:
+    def _set_list_amount(self, index: int, last: Aspects, after: Aspects, line: LoggedLine) -> None:
         """Give the correction of a commitment its amount: that file has no rows to count it by."""
         entry = self.entries[index]
         if entry.is_renamed and entry.after is not None:

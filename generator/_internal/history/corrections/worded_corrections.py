@@ -56,9 +56,9 @@ class WordedCorrection:
 
 
 def joined_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
-    """Yield the corrections for a reader: one change of the rules or the look is listed once, with its reach.
+    """Yield the corrections for display; one change of rules or layout is listed once, with a count.
 
-    Those that moved money stay apart.
+    Corrections that changed an amount are never merged.
     """
     groups: dict[object, list[WordedCorrection]] = {}
     for index, (located, entry) in enumerate(zip(found.corrections, worded_entries(found), strict=True)):
@@ -137,7 +137,7 @@ def _rows(correction: Correction, *, has_more: bool) -> Iterator[str]:
     if has_more:
         yield _("金额栏以外也有数变了，是不是钱程序说不出，没有算在里面")
     yield from shown_lines(correction.shown)
-    # Of a list the public root has only the commitment, whose facts are no rows.
+    # For a list of persons only the commitment (count, totals, hash) is public, so there are no rows.
     is_list = correction.subject.item is not None and correction.subject.item.is_private
     for table in () if is_list else redacted(correction.gone).tables:
         yield from table_summary(table, 0)
@@ -146,8 +146,10 @@ def _rows(correction: Correction, *, has_more: bool) -> Iterator[str]:
         if unread.refusal is not None:
             yield _("没有比较：{reason}").format(reason=refusal_text(unread.refusal, unread.unread))
     rows = [line for table in changes.tables for line in diff_row_lines(table)]
-    effects = effects_in(changes)
-    yield from (redact_text(effect_text(effect), "", frozenset()) for effect in effects if effect.opening)
+    balance_changes = effects_in(changes)
+    yield from (
+        redact_text(effect_text(change), "", frozenset()) for change in balance_changes if change.opening
+    )
     yield from rows[:_MOST_ROWS]
     if len(rows) > _MOST_ROWS:
         yield _("还有 {count} 行，用 cunwu diff 看全").format(count=len(rows) - _MOST_ROWS)

@@ -18,7 +18,7 @@ _CONNECT, _READ, _ATTEMPTS = 10, 60, 5
 THREADS = 16
 _DELETE_BATCH = 1000
 # These services accept the bucket's name only in the host name, not in the path.
-_NAMED_HOSTS = (
+_VIRTUAL_HOST_DOMAINS = (
     *(".aliyuncs.com", ".myqcloud.com", ".tencentcos.cn", ".amazonaws.com"),
     *(".myhuaweicloud.com", ".volces.com", ".ivolces.com"),
 )
@@ -63,7 +63,7 @@ class Bucket:
         self._attempts = attempts
         self._name = parts.netloc
         self._prefix = f"{parts.path.strip('/')}/" if parts.path.strip("/") else ""
-        style = _STYLES.get(parts.query, "virtual" if _has_named_hosts(endpoint) else "")
+        style = _STYLES.get(parts.query, "virtual" if _needs_virtual_host(endpoint) else "")
         config = Config(
             connect_timeout=min(_CONNECT, patience),
             read_timeout=patience,
@@ -216,9 +216,9 @@ class Bucket:
         return SetupError(problem, file=self.address)
 
 
-def _has_named_hosts(endpoint: str) -> bool:
+def _needs_virtual_host(endpoint: str) -> bool:
     host = urlsplit(endpoint).hostname or ""
-    return f".{host}".endswith(_NAMED_HOSTS)
+    return f".{host}".endswith(_VIRTUAL_HOST_DOMAINS)
 
 
 def _add_md5(params: dict[str, Any], **_others: object) -> None:

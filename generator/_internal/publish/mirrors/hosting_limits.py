@@ -14,7 +14,7 @@ _GITHUB_SITE, _GITHUB_FILE, _GITLAB_SITE = 1024, 100, 100
 
 
 def exceeded_limits(release: Path) -> Iterator[str]:
-    """Yield a warning for each limit that the files of ``release`` pass, their compressed copies aside."""
+    """Yield a warning for each limit that the files of ``release`` exceed, their compressed copies aside."""
     paths = (path for path in files_below(release) if not path.endswith((".gz", ".br")))
     sizes = {path: (release / path).stat().st_size / _MB for path in paths}
     total = sum(sizes.values())

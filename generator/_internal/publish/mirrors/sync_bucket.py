@@ -1,4 +1,8 @@
-"""Uploads a release to a bucket, reading only the villages that changed."""
+"""Uploads a release to a bucket, reading only the villages that changed.
+
+The bucket holds an index of its objects' digests: a root file, and one file per village. ``part`` is the path
+of a village's manifest, and identifies the village.
+"""
 
 from __future__ import annotations
 
@@ -27,9 +31,9 @@ from generator._internal.publish.releases.release_folders import own_files_below
 from generator._internal.publish.releases.stage_release import manifest_in, names_in, part_at
 
 INDEX = f"{BOOKKEEPING}objects.json"
-_PARTS = f"{BOOKKEEPING}objects/"
+_VILLAGE_INDEXES = f"{BOOKKEEPING}objects/"
 # Format 2 lists the objects of all villages in the root.
-_WHOLE_FORM, _FORM = 2, 3
+_SINGLE_FILE_FORMAT, _FORMAT = 2, 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,53 +62,67 @@ def mirror(folder: Path, bucket: Bucket, list_pattern: str) -> SyncResult:
     manifest, headers = manifest_in(folder), Headers.of(list_pattern)
     bucket_index, is_current = _read_index(bucket, folder, manifest)
     portal = objects_of(folder, own_files_below(folder), manifest.files, headers)
-    village_digests = {part: _village_digest(digest, headers) for part, digest in manifest.parts.items()}
+    village_digests = {
+        manifest_path: _village_digest(digest, headers) for manifest_path, digest in manifest.parts.items()
+    }
     changed = [
-        part
-        for part, village_digest in village_digests.items()
-        if bucket_index.parts.get(part, IndexedVillage("", 0)).digest != village_digest
+        manifest_path
+        for manifest_path, village_digest in village_digests.items()
+        if bucket_index.parts.get(manifest_path, IndexedVillage("", 0)).digest != village_digest
     ]
-    vanished = [part for part in bucket_index.parts if part not in village_digests]
+    vanished = [manifest_path for manifest_path in bucket_index.parts if manifest_path not in village_digests]
     todo = plan(portal, bucket_index.objects)
-    waiting = frozenset(bucket.keys(STAGED))
-    with _uploader_for(bucket, waiting) as uploader:
+    staged_keys = frozenset(bucket.keys(STAGED))
+    with _uploader_for(bucket, staged_keys) as uploader:
         if is_current and not (changed or vanished or todo.gone or any(todo.steps)):
-            bucket.remove(sorted(waiting))
+            bucket.remove(sorted(staged_keys))
             return SyncResult(
                 0, 0, todo.same + sum(indexed.count for indexed in bucket_index.parts.values()), 0, 0
             )
-        unsure = {
-            part: IndexedVillage("", bucket_index.parts[part].count if part in bucket_index.parts else 0)
-            for part in changed
+        uncertain = {
+            manifest_path: IndexedVillage(
+                "", bucket_index.parts[manifest_path].count if manifest_path in bucket_index.parts else 0
+            )
+            for manifest_path in changed
         }
-        unsure |= {part: IndexedVillage("", bucket_index.parts[part].count) for part in vanished}
+        uncertain |= {
+            manifest_path: IndexedVillage("", bucket_index.parts[manifest_path].count)
+            for manifest_path in vanished
+        }
         key_digests = {**bucket_index.objects, **{entry.key: "" for step in todo.steps for entry in step}}
-        _put_index(bucket, INDEX, BucketIndex(key_digests, {**bucket_index.parts, **unsure}).content())
+        _put_index(bucket, INDEX, BucketIndex(key_digests, {**bucket_index.parts, **uncertain}).content())
         uploader.put(todo.steps[0])
         stray, villages = set(todo.gone), []
-        for part in changed:
-            village = _mirror_village(uploader, bucket_index, folder, part, manifest.parts[part], headers)
+        for manifest_path in changed:
+            village = _mirror_village(
+                uploader, bucket_index, folder, manifest_path, manifest.parts[manifest_path], headers
+            )
             villages.append(village.without_digests())
             # A key of the portal may belong to a village now.
             stray -= village.key_digests.keys()
         for step in todo.steps[1:]:
             uploader.put(step)
         left = [
-            _BucketVillage(part, {}, 0, tuple(_indexed_digests(bucket, bucket_index, part)), 0)
-            for part in vanished
+            _BucketVillage(
+                manifest_path, {}, 0, tuple(_indexed_digests(bucket, bucket_index, manifest_path)), 0
+            )
+            for manifest_path in vanished
         ]
         gone = _delete_stale(bucket, [*villages, *left], portal, stray)
-    bucket.remove([index_key_of(part) for part in vanished])
+    bucket.remove([index_key_of(manifest_path) for manifest_path in vanished])
     counts = {entry.part: IndexedVillage(village_digests[entry.part], entry.count) for entry in villages}
-    indexed = {part: counts.get(part) or bucket_index.parts[part] for part in village_digests}
+    indexed = {
+        manifest_path: counts.get(manifest_path) or bucket_index.parts[manifest_path]
+        for manifest_path in village_digests
+    }
     _put_index(
         bucket,
         INDEX,
         BucketIndex({key: entry.upload_digest for key, entry in portal.items()}, indexed).content(),
     )
-    bucket.remove(sorted(waiting))
+    bucket.remove(sorted(staged_keys))
     same = todo.same + sum(entry.same for entry in villages)
-    same += sum(entry.count for part, entry in indexed.items() if part not in counts)
+    same += sum(entry.count for manifest_path, entry in indexed.items() if manifest_path not in counts)
     return SyncResult(uploader.done, gone, same, uploader.sent, uploader.staged)
 
 
@@ -197,8 +215,8 @@ def _mirror_village(
     changing = [upload for step in todo.steps for upload in step]
     key_digests = {key: upload.upload_digest for key, upload in wanted.items()}
     if changing:
-        unsure = dict.fromkeys((upload.key for upload in changing), "")
-        _put_index(bucket, index_key_of(part), index_of_part(indexed | unsure))
+        uncertain = dict.fromkeys((upload.key for upload in changing), "")
+        _put_index(bucket, index_key_of(part), index_of_part(indexed | uncertain))
         for step in todo.steps:
             uploader.put(step)
         _put_index(bucket, index_key_of(part), index_of_part(key_digests | dict.fromkeys(todo.gone, "")))
@@ -268,14 +286,14 @@ class BucketIndex:
     def content(self) -> bytes:
         """Return the root as it is stored in the bucket."""
         parts = {part: [village.digest, village.count] for part, village in sorted(self.parts.items())}
-        return _json_bytes({"form": _FORM, "objects": dict(sorted(self.objects.items())), "parts": parts})
+        return _json_bytes({"form": _FORMAT, "objects": dict(sorted(self.objects.items())), "parts": parts})
 
 
 def read_root(content: bytes) -> BucketIndex | None:
     """Parse the root of an index; None where it is damaged or of another format."""
     try:
         stored = json.loads(content)
-        if stored["form"] != _FORM:
+        if stored["form"] != _FORMAT:
             return None
         parts = {
             str(part): IndexedVillage(str(digest), int(count))
@@ -288,22 +306,22 @@ def read_root(content: bytes) -> BucketIndex | None:
 
 def read_index_v2(content: bytes) -> dict[str, str] | None:
     """Return the object digests in an index of format 2; None where it is not one."""
-    return _read(content, _WHOLE_FORM)
+    return _read(content, _SINGLE_FILE_FORMAT)
 
 
 def index_of_part(key_digests: Mapping[str, str]) -> bytes:
     """Return a village's part of the index: its objects' digests, "" for those being uploaded."""
-    return _json_bytes({"form": _FORM, "objects": dict(sorted(key_digests.items()))})
+    return _json_bytes({"form": _FORMAT, "objects": dict(sorted(key_digests.items()))})
 
 
 def read_part(content: bytes) -> dict[str, str] | None:
     """Return the digests of a village's objects; None where they cannot be read."""
-    return _read(content, _FORM)
+    return _read(content, _FORMAT)
 
 
 def index_key_of(part: str) -> str:
     """Return the key of the index part for the village whose manifest is ``part``."""
-    return f"{_PARTS}{part.removesuffix(f'/{MANIFEST}')}.json"
+    return f"{_VILLAGE_INDEXES}{part.removesuffix(f'/{MANIFEST}')}.json"
 
 
 def by_parts(
@@ -322,10 +340,10 @@ def by_parts(
     return portal, villages
 
 
-def _read(content: bytes, form: int) -> dict[str, str] | None:
+def _read(content: bytes, format_version: int) -> dict[str, str] | None:
     try:
         stored = json.loads(content)
-        return _digests(stored["objects"]) if stored["form"] == form else None
+        return _digests(stored["objects"]) if stored["form"] == format_version else None
     except (ValueError, KeyError, TypeError, AttributeError):
         return None
 

@@ -1,4 +1,8 @@
-"""Checks the new files of a staged release against their manifests, scans them, and compresses them."""
+"""Checks the new files of a staged release against their manifests, scans them, and compresses them.
+
+A "tree" is the folder of one village's files, and ``metadata.part`` the path of its manifest. A manifest's
+"root" is the hash over its entries. A "leak" is personal data that the scan found.
+"""
 
 from __future__ import annotations
 
@@ -105,18 +109,18 @@ def check_tree(
 ) -> ReleaseProblems:
     """Return the problems of a new tree; files that were just written with ``contents`` are not read."""
     tree, root, former = task
-    part = tree.metadata.part
-    manifest = part_at(tree.files / part)
+    manifest_path = tree.metadata.part
+    manifest = part_at(tree.files / manifest_path)
     if manifest is None or manifest.root != root:
-        return ReleaseProblems((Finding.of("site-part-changed", Place(part)),))
+        return ReleaseProblems((Finding.of("site-part-changed", Place(manifest_path)),))
     # Where the former tree passed the same rules, only the files that differ are scanned.
     scanned = (
-        names_in(former.files / part)
+        names_in(former.files / manifest_path)
         if rules_digest and former and former.metadata.rules_digest == rules_digest
         else {}
     )
     new = {path for path, digest in manifest.files.items() if scanned.get(path) != digest}
-    leaks = _errors(scan(tree.files, {path: contents.get(path) for path in (part, *new)}))
+    leaks = _errors(scan(tree.files, {path: contents.get(path) for path in (manifest_path, *new)}))
     return ReleaseProblems(tuple(_mismatches(tree.files, manifest.files, contents)), tuple(leaks))
 
 

@@ -1,4 +1,8 @@
-"""Copies, checks and compresses each new village of a release in one go, while its bytes are in memory."""
+"""Copies, checks and compresses each new village of a release in one go, while its bytes are in memory.
+
+A village's files go into a "tree", a folder that releases link to. "Lists" are lists of persons, which are
+public for a limited time.
+"""
 
 from __future__ import annotations
 
@@ -44,10 +48,16 @@ def fill_release(staged: StagedRelease, site: Path, rules: ReleaseRules, today: 
     A tree that passes is compressed, and its lists and privacy rules are noted.
     """
     # The rules know every office's telephone, so each process gets them once and not with every village.
-    done = [*parallel_map(_TreeFiller.fill, tree_tasks(staged), make_state=partial(_TreeFiller, site, rules))]
-    if problems := release_problems(staged, [problems for _tree, problems in done], rules.scan, rules.digest):
+    results = [
+        *parallel_map(_TreeFiller.fill, tree_tasks(staged), make_state=partial(_TreeFiller, site, rules))
+    ]
+    if problems := release_problems(
+        staged, [problems for _tree, problems in results], rules.scan, rules.digest
+    ):
         return problems
-    return ReleaseProblems(tuple(_expired_pages([*(tree for tree, _problems in done), *staged.known], today)))
+    return ReleaseProblems(
+        tuple(_expired_pages([*(tree for tree, _problems in results), *staged.known], today))
+    )
 
 
 class _TreeFiller:

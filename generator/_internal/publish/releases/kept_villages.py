@@ -1,4 +1,8 @@
-"""Decides which villages keep their live pages, because the new build would lose content."""
+"""Decides which villages keep their live pages, because the new build would lose content.
+
+A "record" here is one data file. ``Manifest.parts`` maps the path of each village's manifest to its root
+hash. ``County.stand_ins`` are unreadable files whose earlier version is used.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +23,7 @@ from generator._internal.publish.releases.stage_release import manifest_in, name
 from generator._internal.records.find_files import County
 from generator._internal.records.source_file import COMMITMENT_SUFFIX
 
-_OWN_FILES = ("village.yaml", "township.yaml", "publications.csv")
+_VILLAGE_FILES = ("village.yaml", "township.yaml", "publications.csv")
 
 
 class KeepReason(Enum):
@@ -98,7 +102,9 @@ class SiteChange:
             if self.served is None or self.built.parts.get(manifest_name) == root_hash or slug in unbuilt:
                 continue
             folder = self._served_folder(slug, folders.get(slug, ""))
-            if (heir := folders.get(slug, folder)) != folder and not self._has_moved(folder, heir):
+            if (current_folder := folders.get(slug, folder)) != folder and not self._has_moved(
+                folder, current_folder
+            ):
                 yield KeptVillage(slug, folder, KeepReason.TAKEN)
                 continue
             lost = self._pages_of(self.served, slug) - self.built_pages(slug)
@@ -116,9 +122,9 @@ class SiteChange:
             slug = manifest_name.rpartition("/")[0]
             if self.former.parts.get(manifest_name) in (None, self.built.parts[manifest_name]):
                 continue
-            now = _shown_in(self.site, slug) or ShownVillage("")
+            now = _read_page_states(self.site, slug) or ShownVillage("")
             held = [record for record, aspects in now.records.items() if _is_held(aspects)]
-            before = (_shown_in(self.served, slug) if held else None) or ShownVillage("")
+            before = (_read_page_states(self.served, slug) if held else None) or ShownVillage("")
             yield from (
                 f"{slug}/{name}"
                 for name in held
@@ -127,15 +133,15 @@ class SiteChange:
 
     def served_records(self, kept: Collection[KeptVillage]) -> dict[str, str]:
         """Return the records as the release shows them: a change that gets no page is not logged."""
-        records, stay = dict(self.records), {village.folder for village in kept}
+        records, kept_folders = dict(self.records), {village.folder for village in kept}
         addresses = {village.slug for village in kept}
         for folder, paths in self.changes.items():
             for path in paths:
                 exists = path in records or path in self.county.stand_ins
                 if (
-                    folder in stay
+                    folder in kept_folders
                     or self.slugs.get(folder) in addresses
-                    or (exists and not self._is_shown(path))
+                    or (exists and not self._is_in_built_site(path))
                 ):
                     records.pop(path, None)
                     records.update({path: self.logged[path]} if path in self.logged else {})
@@ -167,26 +173,29 @@ class SiteChange:
             self._pages[manifest] = frozenset(path[len(home) : -len(page)] for path in paths)
         return self._pages[manifest]
 
-    def _is_shown(self, path: str) -> bool:
+    def _is_in_built_site(self, path: str) -> bool:
         """Return whether the built site shows the file ``path`` as it is on disk."""
         if path in self.county.stand_ins:
             return False
         slug = self.slugs.get(self.folder_of(path))
         if slug is None:
             return False
-        return path.rpartition("/")[2] in _OWN_FILES or _page_of(path) in self.built_pages(slug)
+        return path.rpartition("/")[2] in _VILLAGE_FILES or _page_of(path) in self.built_pages(slug)
 
     def _served_folder(self, slug: str, today: str) -> str:
         """Return the folder whose records the pages at ``slug`` show; the village may have moved since."""
-        if (shown := _shown_in(self.served, slug)) is not None:
-            return shown.folder.removeprefix(self._base)
+        if (village := _read_page_states(self.served, slug)) is not None:
+            return village.folder.removeprefix(self._base)
         # The site of an older program does not say.
         named = (folder for folder in self._logged_by_folder if folder.endswith(f"/{slug}"))
         return today if today in self._logged_by_folder else next(named, today)
 
-    def _has_moved(self, folder: str, heir: str) -> bool:
+    def _has_moved(self, folder: str, current_folder: str) -> bool:
         """Return whether the village of ``folder`` now is in ``heir``, which is new to the log."""
-        return f"{self._base}{folder}/village.yaml" not in self.records and heir not in self._logged_by_folder
+        return (
+            f"{self._base}{folder}/village.yaml" not in self.records
+            and current_folder not in self._logged_by_folder
+        )
 
     def _is_withdrawn(self, path: str) -> bool:
         """Return whether a record was deleted on purpose: no unread file has taken its place."""
@@ -197,11 +206,11 @@ class SiteChange:
             other.endswith(f"/{name}") or f"/{item}/" in other
             for other in added
             if self.folder_of(other).rpartition("/")[2] == home.rpartition("/")[2]
-            and not self._is_shown(other)
+            and not self._is_in_built_site(other)
         )
 
 
-def _shown_in(site: Path | None, slug: str) -> ShownVillage | None:
+def _read_page_states(site: Path | None, slug: str) -> ShownVillage | None:
     try:
         return read_shown((site / slug / SHOWN).read_bytes()) if site is not None else None
     except OSError:

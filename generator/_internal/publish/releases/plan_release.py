@@ -1,4 +1,8 @@
-"""Plans a release: the built site, with the served pages of the villages that must keep theirs."""
+"""Plans a release: the built site, with the served pages of the villages that must keep theirs.
+
+``Manifest.parts`` maps the path of each village's manifest to its root hash, and ``Manifest.facts`` is its
+metadata. A "record" here is one data file. A village is "held" while a rollback stays in force for it.
+"""
 
 from __future__ import annotations
 
@@ -76,8 +80,8 @@ def plan_release(
     Kept pages lose their expired lists. Nothing from before a purge is kept: it may hold the erased value.
     """
     line = log_line_number(change.served) if change.served is not None else 0
-    is_back = 0 < line <= len(log.entries) and log.entries[line - 1].kind == LogKind.ROLLBACK
-    was_held = set(change.slugs if is_back else change.former.named(HELD))
+    is_rollback = 0 < line <= len(log.entries) and log.entries[line - 1].kind == LogKind.ROLLBACK
+    was_held = set(change.slugs if is_rollback else change.former.named(HELD))
     may_keep = line > log.last_purge
     held = still_held(change.config, target, was_held) if was_held and keeps_rollback and may_keep else set()
     wanted = {village.slug: village for village in change.losses()}
@@ -90,48 +94,51 @@ def plan_release(
         (kept if may_keep and not is_dropped else lost).append(village)
     # A village that was not built has no pages but its old ones, in the built site too.
     left_out = [*kept, *(village for village in lost if village.reason is KeepReason.UNBUILT)]
-    parts = dict(change.built.parts)
+    roots = dict(change.built.parts)
     for village in left_out:
-        parts.pop(village.part, None)
+        roots.pop(village.part, None)
         # A village appears at one address only: its new slug waits.
-        parts.pop(f"{change.slugs.get(village.folder)}/{MANIFEST}", None)
+        roots.pop(f"{change.slugs.get(village.folder)}/{MANIFEST}", None)
     # Pages that a rollback put back remain so, for whatever reason they stay.
-    back = [village.folder for village in kept if is_back or village.folder in was_held]
-    kept_parts = _kept_parts(change, target, kept, day, registers)
-    parts |= kept_parts
-    files, carried = _portal_files(change, kept, is_back=bool(back))
+    rolled_back = [village.folder for village in kept if is_rollback or village.folder in was_held]
+    kept_roots = _kept_roots(change, target, kept, day, registers)
+    roots |= kept_roots
+    files, carried = _portal_files(change, kept, is_back=bool(rolled_back))
     records = change.served_records(left_out)
     notice = ReleaseNotice(
         kept=tuple(kept),
         lost=tuple(village for village in lost if village.part in change.former.parts),
         stand_ins=change.county.stand_ins,
         withdrawn=tuple(_withdrawn(change, records)),
-        hidden=tuple(change.newly_held(part for part in parts if part not in kept_parts)),
-        absent=tuple(village.slug for village in kept if village.part not in kept_parts),
-        ends_rollback=bool(was_held) and not back,
+        hidden=tuple(
+            change.newly_held(manifest_path for manifest_path in roots if manifest_path not in kept_roots)
+        ),
+        absent=tuple(village.slug for village in kept if village.part not in kept_roots),
+        ends_rollback=bool(was_held) and not rolled_back,
         released=tuple(
             slug
             for folder, slug in change.slugs.items()
-            if folder in was_held and parts.get(part := f"{slug}/{MANIFEST}") != change.former.parts.get(part)
+            if folder in was_held
+            and roots.get(manifest_path := f"{slug}/{MANIFEST}") != change.former.parts.get(manifest_path)
             if folder not in held and folder in change.changes
         ),
     )
     return ReleasePlan(
-        Manifest(files, parts, {**change.built.facts, **_facts(notice, back)}),
+        Manifest(files, roots, {**change.built.facts, **_kept_metadata(notice, rolled_back)}),
         records,
-        carried.union(kept_parts),
+        carried.union(kept_roots),
         notice,
     )
 
 
-def _facts(notice: ReleaseNotice, held: Sequence[str]) -> dict[str, str]:
+def _kept_metadata(notice: ReleaseNotice, held: Sequence[str]) -> dict[str, str]:
     """Return what the manifest says of the pages that do not come from its commit."""
     kept = [village.slug for village in notice.kept if village.reason is not KeepReason.ROLLBACK]
     named = {HELD: held, KEPT: [*kept, *notice.stand_ins]}
-    return {fact: "\n".join(sorted(names)) for fact, names in named.items() if names}
+    return {key: "\n".join(sorted(names)) for key, names in named.items() if names}
 
 
-def _kept_parts(
+def _kept_roots(
     change: SiteChange, target: Path, kept: Sequence[KeptVillage], day: date, registers: PublicationRegisters
 ) -> dict[str, str]:
     """Return the manifest roots of the served trees of ``kept``, less the lists expired on ``day``."""
@@ -141,15 +148,15 @@ def _kept_parts(
         return {}
     for location in (RELEASES, TREES):
         remove_unfinished(target / location)
-    draft = begin_release(target, "kept")
+    temporary = begin_release(target, "kept")
     try:
         for tree in trees:
-            link_tree(draft, tree)
-        parts = {tree.metadata.part: change.former.parts[tree.metadata.part] for tree in trees}
-        (draft / MANIFEST).write_bytes(Manifest({}, parts).content())
-        return dict(remove_expired_lists(target, draft, day, registers).manifest.parts)
+            link_tree(temporary, tree)
+        roots = {tree.metadata.part: change.former.parts[tree.metadata.part] for tree in trees}
+        (temporary / MANIFEST).write_bytes(Manifest({}, roots).content())
+        return dict(remove_expired_lists(target, temporary, day, registers).manifest.parts)
     finally:
-        shutil.rmtree(draft)
+        shutil.rmtree(temporary)
 
 
 def _portal_files(
@@ -174,7 +181,7 @@ def _withdrawn(change: SiteChange, records: Collection[str]) -> list[str]:
     paths = [path for paths in change.changes.values() for path in paths if is_record(path)]
     gone = [path for path in paths if path in change.logged and path not in records]
     new = [path for path in paths if gone and path in records and path not in change.logged]
-    arrived = {(change.folder_of(path), change.records[path]) for path in new}
+    added = {(change.folder_of(path), change.records[path]) for path in new}
     # A village that gets another folder may be edited on the way.
     of_new_folders = (path for path in new if f"{path.rsplit('/', 2)[0]}/village.yaml" not in change.logged)
     carried = {record_of(path) for path in of_new_folders}
@@ -182,7 +189,7 @@ def _withdrawn(change: SiteChange, records: Collection[str]) -> list[str]:
     def has_moved(path: str) -> bool:
         folder = change.folder_of(path)
         if folder in change.slugs:
-            return (folder, change.logged[path]) in arrived
+            return (folder, change.logged[path]) in added
         return record_of(path) in carried
 
     return sorted(path for path in gone if not has_moved(path))

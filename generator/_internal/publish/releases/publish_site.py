@@ -1,4 +1,9 @@
-"""Publishes a site: checks it, logs it and switches to it, or changes nothing."""
+"""Publishes a site: checks it, logs it and switches to it, or changes nothing.
+
+A "record" here is one data file, and a "list" is a list of persons, which is public for a limited time. A
+village "tree" is the folder of one village's published files, shared between releases. ``target`` is the
+folder of releases, and a "line" is a line of the publication log.
+"""
 
 from __future__ import annotations
 
@@ -166,7 +171,9 @@ def publish_site(
         git_tree = committed_tree(config.settings.content)
         if not git_tree and (problems := uncommitted_records(config)):
             return problems
-        records = _records(config, target, log, manifest, moment, "" if options.is_whole else git_tree)
+        records = _data_file_digests(
+            config, target, log, manifest, moment, "" if options.is_whole else git_tree
+        )
         county = options.county or walk_county(config)
         change = SiteChange(config, county, site, manifest, served, state_after(log.entries), records)
         if problems := outdated_site(change, options.outdated(change)):
@@ -228,7 +235,7 @@ def missing_signer(config: CountyConfig, options: PublishOptions) -> ReleaseProb
     return ReleaseProblems((Finding.of("log-unsigned", Place(LOG)),) if is_missing else ())
 
 
-def _records(
+def _data_file_digests(
     config: CountyConfig, target: Path, log: LogFile, manifest: Manifest, moment: datetime, git_tree: str
 ) -> Mapping[str, str]:
     """Return the digest of every public record; raises SetupError if the site lacks corrections."""
@@ -251,7 +258,7 @@ def _is_served(staged: StagedRelease) -> bool:
     """Return whether the staged release equals the served one."""
     served, new = manifest_in(staged.former), staged.manifest
     is_same = (served.files, served.parts) == (new.files, new.parts)
-    return is_same and all(served.named(fact) == new.named(fact) for fact in (KEPT, HELD))
+    return is_same and all(served.named(key) == new.named(key) for key in (KEPT, HELD))
 
 
 def activate_release(
@@ -387,6 +394,6 @@ def _require_purged_lists(config: CountyConfig, log: LogFile) -> None:
         if top_folder is not None and (top_folder / REDONE).is_file()
         else b""
     )
-    held = {note.digest for note in county_erasures(config.root, private)}
-    if (problem := stale_lists_problem(log.entries, held, redone)) and any(private.rglob("*.csv")):
+    known_purges = {note.digest for note in county_erasures(config.root, private)}
+    if (problem := stale_lists_problem(log.entries, known_purges, redone)) and any(private.rglob("*.csv")):
         raise SetupError(_("没有发布：{problem}").format(problem=problem))

@@ -93,8 +93,8 @@ def _key(config: CountyConfig, log: LogFile, number: int, tree: str, moment: dat
     """
     content = config.settings.content
     day = moment.astimezone(CHINA).date()
-    facts = (log.digest_of(number), tree, config.root, content, content.stat().st_ino, day)
-    return hashlib.sha256(ascii(facts).encode()).hexdigest()
+    inputs = (log.digest_of(number), tree, config.root, content, content.stat().st_ino, day)
+    return hashlib.sha256(ascii(inputs).encode()).hexdigest()
 
 
 def _sha256(path: Path) -> str:

@@ -16,6 +16,7 @@ CURRENT = "current"
 RELEASES = "releases"
 # How many releases stay for rollbacks, including the served one.
 KEEP = 5
+# The prefix of a folder that is still being written.
 PART = ".part-"
 # Beside the files of a release: until when a web server may show which list of persons.
 LAST_DAYS = ".until"
@@ -145,9 +146,9 @@ def remove_older(
 
 
 def remove_unfinished(folder: Path) -> None:
-    """Remove the drafts that a killed process left in ``folder``."""
-    for draft in folder.glob(f"{PART}*"):
-        shutil.rmtree(draft)
+    """Remove the unfinished folders that a killed process left in ``folder``."""
+    for unfinished in folder.glob(f"{PART}*"):
+        shutil.rmtree(unfinished)
 
 
 def files_below(folder: Path, without: Container[str] = ()) -> list[str]:

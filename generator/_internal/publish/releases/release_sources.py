@@ -20,7 +20,7 @@ from generator._internal.publish.releases.stage_release import manifest_in
 from generator._internal.system.atomic_write import write_atomic
 
 _CONFIG_PATHS = ("site_config", "schemas", "mkdocs.yml")
-_HELD = ".held"
+_ROLLBACK_FILE = ".held"
 _COMMITS_TRIED = 50
 
 
@@ -36,7 +36,7 @@ def _records_at(config: CountyConfig, commit: str) -> str:
 
 def _config_at(config: CountyConfig, commit: str) -> list[str]:
     listing = git_output(config.root, "ls-tree", "-r", commit, *_CONFIG_PATHS) or ""
-    # An upgrade of the program is no change of what the county says.
+    # An upgrade of the program does not count as a change of settings.
     return [line for line in listing.splitlines() if not line.endswith(f"\t{LOCK}")]
 
 
@@ -69,21 +69,21 @@ def logged_manifest(config: CountyConfig, manifest: Manifest, logged: LogEntry) 
         return None
     commits = git_output(config.settings.content, "rev-list", f"--max-count={_COMMITS_TRIED}", "HEAD") or ""
     for commit in commits.split():
-        facts = {**manifest.facts, "as_of": logged.as_of.isoformat(), "commit": commit}
-        if (candidate := replace(manifest, facts=facts)).root == logged.site:
+        metadata = {**manifest.facts, "as_of": logged.as_of.isoformat(), "commit": commit}
+        if (candidate := replace(manifest, facts=metadata)).root == logged.site:
             return candidate
     return None
 
 
 def hold(config: CountyConfig, target: Path) -> None:
     """Save below ``target`` the git ids of records and settings at the time of a rollback."""
-    write_atomic(target / RELEASES / _HELD, source_at(config).encode())
+    write_atomic(target / RELEASES / _ROLLBACK_FILE, source_at(config).encode())
 
 
 def is_held(config: CountyConfig, target: Path) -> bool:
     """Return whether records and settings are unchanged since the last rollback."""
     try:
-        return (target / RELEASES / _HELD).read_text("utf-8") == source_at(config)
+        return (target / RELEASES / _ROLLBACK_FILE).read_text("utf-8") == source_at(config)
     except OSError:
         return False
 

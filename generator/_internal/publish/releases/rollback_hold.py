@@ -16,7 +16,7 @@ from generator._internal.publish.releases.release_folders import RELEASES
 from generator._internal.records.find_files import COUNTY, TOWNSHIP
 from generator._internal.system.atomic_write import write_atomic
 
-_NOTE = f"{RELEASES}/.held-villages"
+_STATE_FILE = f"{RELEASES}/.held-villages"
 _CONFIG_PATHS = ("site_config", "schemas", "mkdocs.yml", f":(exclude){LOCK}")
 
 
@@ -29,11 +29,11 @@ class _Difference:
 
 
 def note_rollback(config: CountyConfig, target: Path, restored: Manifest) -> None:
-    """Note below ``target`` what has changed since the site ``restored``: the rollback is made for that."""
+    """Save below ``target`` which villages the rollback undoes: those changed since ``restored``."""
     head = git_output(config.settings.content, "rev-parse", "--verify", "--quiet", "HEAD") or ""
     since = _changed_since(config, restored.facts.get("commit", "")) or _Difference(frozenset(), False)
     note = [head, sorted({*since.folders, *restored.named(HELD)}), since.has_config]
-    write_atomic(target / _NOTE, json.dumps(note).encode())
+    write_atomic(target / _STATE_FILE, json.dumps(note).encode())
 
 
 def still_held(config: CountyConfig, target: Path, folders: Collection[str]) -> set[str]:
@@ -42,13 +42,15 @@ def still_held(config: CountyConfig, target: Path, folders: Collection[str]) -> 
     A rollback of the configuration is made for every village, until the configuration changes.
     """
     try:
-        head, made_for, is_for_config = json.loads((target / _NOTE).read_bytes())
+        head, rolled_back, is_for_config = json.loads((target / _STATE_FILE).read_bytes())
     except (OSError, ValueError, TypeError):
         return set()
     since = _changed_since(config, head)
     if since is None:
         return set()
-    return set(folders if is_for_config and not since.has_config else made_for) & set(folders) - since.folders
+    return (
+        set(folders if is_for_config and not since.has_config else rolled_back) & set(folders) - since.folders
+    )
 
 
 def has_other_config(config: CountyConfig, commit: str) -> bool:

@@ -1,4 +1,9 @@
-"""Adds to a log entry which pages the release changes, and who changed them."""
+"""Adds to a log entry which pages the release changes, and who changed them.
+
+``LogEntry.shown`` holds, by village and data file, the changed properties of its page (state, totals,
+digests), which each built village lists in shown.json. ``LogEntry.by`` holds the authors by path.
+``Manifest.parts`` maps the path of each village's manifest to its root hash.
+"""
 
 from __future__ import annotations
 
@@ -26,8 +31,8 @@ from generator._internal.publish.releases.release_folders import current_release
 from generator._internal.publish.releases.stage_release import StagedRelease, manifest_in
 
 _SET_UP_PATHS = ("site_config/", "schemas/", "mkdocs.yml")
-# Files of the set-up that say who may do what; no page is drawn from them.
-_NOT_DRAWN = ("site_config/people.yaml", "site_config/allowed_signers", "site_config/engine.lock")
+# Configuration files that no page is rendered from.
+_NOT_RENDERED = ("site_config/people.yaml", "site_config/allowed_signers", "site_config/engine.lock")
 
 
 def shown_path(manifest_name: str) -> str:
@@ -50,17 +55,19 @@ def with_shown_changes(
     authors = {} if entry.kind == LogKind.ROLLBACK else authors_by_path(config.root, old, new, pushes)
     by = {path: authors[path] for path in entry.changes if path in authors}
     if entry.kind != LogKind.ROLLBACK and old and entry.changes:
-        by = _with_earlier_parts(config.root, (old, new), by, entries, entry, pushes)
+        by = _with_earlier_authors(config.root, (old, new), by, entries, entry, pushes)
     if any(VILLAGE in records for records in shown.values()):
-        of_set_up = (path for path in authors if path.startswith(_SET_UP_PATHS) and path not in _NOT_DRAWN)
-        by[SET_UP] = joint_authors(authors[path] for path in of_set_up)
+        config_paths = (
+            path for path in authors if path.startswith(_SET_UP_PATHS) and path not in _NOT_RENDERED
+        )
+        by[SET_UP] = joint_authors(authors[path] for path in config_paths)
     named = {
         path: ",".join(sorted(names, reverse=True)) for path, names in sorted(by.items()) if names - {UNKNOWN}
     }
     return replace(entry, shown=shown, by=named)
 
 
-def _with_earlier_parts(
+def _with_earlier_authors(
     root: Path,
     span: tuple[str, str],
     by: Mapping[str, set[str]],
@@ -68,30 +75,30 @@ def _with_earlier_parts(
     entry: LogEntry,
     pushes: Sequence[Push],
 ) -> dict[str, set[str]]:
-    """Return ``by``, which is of the ``span`` from the served commit to the new one, for whole changes.
+    """Return ``by``, the authors within ``span`` (served commit, new commit), with earlier ones added.
 
-    One may have begun under another name, or before the served commit while it got no page.
+    A change may have begun under another file name, or before the served commit while the file had no page.
     """
     (old, new), logged = span, state_after(entries)
     since = cache(lambda commit: authors_by_path(root, commit, new, pushes))
     gone = [path for path, digest in entry.changes.items() if digest is None]
-    whole, arrived = {}, []
+    authors_of, added = {}, []
     with BlobReader(root, most=None) as reader:
         for path in entry.changes:
             digest = _digest_at(reader, old, path)
-            arrived += [path] if digest is None else []
+            added += [path] if digest is None else []
             if digest == logged.get(path):
-                whole[path] = by.get(path, set())
+                authors_of[path] = by.get(path, set())
                 continue
             earlier = _before_changes(root, old, path)
             start = next(
                 (commit for commit in earlier if _digest_at(reader, commit, path) == logged.get(path)), ""
             )
-            whole[path] = since(start).get(path) or joint_authors([by.get(path, ()), ()])
-    for path in arrived:
-        former = (whole[source] for source in gone if source != path and _may_be_renamed(source, path))
-        whole[path] = joint_authors([whole[path], *former])
-    return whole
+            authors_of[path] = since(start).get(path) or joint_authors([by.get(path, ()), ()])
+    for path in added:
+        former = (authors_of[source] for source in gone if source != path and _may_be_renamed(source, path))
+        authors_of[path] = joint_authors([authors_of[path], *former])
+    return authors_of
 
 
 def _digest_at(reader: BlobReader, commit: str, path: str) -> str | None:

@@ -1,4 +1,8 @@
-"""Stages a release beside the earlier ones, copying only the files that are new."""
+"""Stages a release beside the earlier ones, copying only the files that are new.
+
+A "tree" is the folder of one village's files, which releases link to. Each village has its own manifest:
+``Manifest.parts`` maps the paths of these to their root hashes, and ``metadata.part`` is such a path.
+"""
 
 from __future__ import annotations
 
@@ -78,7 +82,7 @@ class StagedRelease:
         return self
 
     def __exit__(self, *error: object) -> None:
-        """Remove the draft folders of the release and of its new trees, unless they were placed."""
+        """Remove the temporary folders of the release and of its new trees, unless they were placed."""
         shutil.rmtree(self.folder, ignore_errors=True)
         for tree in self.fresh:
             shutil.rmtree(tree.folder, ignore_errors=True)

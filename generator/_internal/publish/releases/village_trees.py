@@ -1,4 +1,9 @@
-"""A village tree holds one village's published files, stored once for all releases that link to it."""
+"""A village tree holds one village's published files, stored once for all releases that link to it.
+
+It is named after the village and the "root" of its manifest, the hash over all entries. A "turn" is a serial
+number for trees that would otherwise have the same name. A tree is "placed" once it is complete and has its
+final name. The "register" is the village's publications.csv.
+"""
 
 from __future__ import annotations
 
@@ -46,7 +51,7 @@ class DisplayedList:
 
 @dataclass(frozen=True, slots=True)
 class TreeMetadata:
-    """A tree's manifest path, the folders that releases link to, and the lists that it shows.
+    """A tree's manifest path (``part``), the folders that releases link to (``tops``), and its lists.
 
     ``rules_digest`` is the digest of the privacy rules that the tree passed, "" if it was not
     scanned. ``register`` is the SHA-256 of the register that gave the lists' last days. ``file_count`` is the
@@ -128,7 +133,7 @@ def begin_tree(
 
 
 def place_tree(tree: VillageTree) -> VillageTree:
-    """Rename a finished tree from its draft name to its final name."""
+    """Rename a finished tree from its temporary name to its final name."""
     placed = tree.folder.with_name(tree.name)
     tree.folder.rename(placed)
     return replace(tree, folder=placed)
@@ -207,10 +212,10 @@ def link_tree(release: Path, tree: VillageTree) -> None:
         except (FileExistsError, FileNotFoundError):
             link = release / top_folder
             link.parent.mkdir(parents=True, exist_ok=True)
-            draft = link.with_name(f"{PART}{link.name}")
-            draft.unlink(missing_ok=True)
-            draft.symlink_to(destination, target_is_directory=True)
-            draft.replace(link)
+            temporary = link.with_name(f"{PART}{link.name}")
+            temporary.unlink(missing_ok=True)
+            temporary.symlink_to(destination, target_is_directory=True)
+            temporary.replace(link)
 
 
 def tree_in(release: Path, manifest_name: str) -> VillageTree | None:
@@ -222,13 +227,13 @@ def tree_in(release: Path, manifest_name: str) -> VillageTree | None:
 
 def trees_of(release: Path, read: Callable[[Path], VillageTree | None] = read_tree) -> dict[str, VillageTree]:
     """Return the trees that ``release`` shows, by the paths of their manifests; ``read`` reads one."""
-    by_part: dict[str, VillageTree] = {}
+    by_manifest: dict[str, VillageTree] = {}
     trees = release.parents[1] / TREES
     for name in sorted(_linked_tree_names(release)):
         tree = read(trees / name)
         if tree is not None:
-            by_part[tree.metadata.part] = tree
-    return by_part
+            by_manifest[tree.metadata.part] = tree
+    return by_manifest
 
 
 def garbage_collect(target: Path) -> None:

@@ -1,4 +1,7 @@
-"""The doctor's check that no site from before a purge is left in a known folder or mirror."""
+"""The doctor's check that no site from before a purge is left in a known folder or mirror.
+
+A purge removes personal data from git history. A "reading" is the result of one check of ``cunwu doctor``.
+"""
 
 from __future__ import annotations
 

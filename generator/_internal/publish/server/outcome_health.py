@@ -1,4 +1,8 @@
-"""Checks of ``cunwu doctor`` on results: the live site, missing files, the holiday calendar."""
+"""Checks of ``cunwu doctor`` on results: the live site, missing files, the holiday calendar.
+
+A "reading" is the result of one check. "Lists" are lists of persons; they and the scanned receipts are kept
+outside the public repository.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +31,7 @@ from generator._internal.system.packed_paths import PackedPaths
 _NOTICE_DUE = timedelta(days=31)
 # From about then on, a time limit in working days reaches into the next year.
 _YEAR_NEEDED = timedelta(days=14)
-_NAMED = 5
+_MAX_PATHS_LISTED = 5
 
 
 def examine_outcomes(server_paths: ServerPaths, today: date) -> Iterator[HealthReading]:
@@ -35,7 +39,7 @@ def examine_outcomes(server_paths: ServerPaths, today: date) -> Iterator[HealthR
     if server_paths.store is not None and git_output(
         server_paths.store, "rev-parse", "--verify", "--quiet", "HEAD"
     ):
-        yield _served(server_paths)
+        yield _check_served_site(server_paths)
     if not (server_paths.root / "site_config/county.yaml").is_file():
         return
     try:
@@ -55,12 +59,12 @@ def examine_named_files(places: ServerPaths, config: CountyConfig, today: date) 
     state = Health.BAD if places.store is not None else Health.DOUBTFUL
     advice = _("请交它们的人运行 cunwu sync")
     if lacking.lists:
-        message = _("{count} 份正在公示的名单不在这里：{paths}").format(**_some(lacking.lists))
+        message = _("{count} 份正在公示的名单不在这里：{paths}").format(**_count_and_paths(lacking.lists))
         yield HealthReading("lists", state, message, advice)
     elif not lacking.stale:
         yield HealthReading("lists", Health.GOOD, _("正在公示的名单一份不缺"))
     if lacking.stale:
-        message = _("{count} 份名单和承诺不符，不显示：{paths}").format(**_some(lacking.stale))
+        message = _("{count} 份名单和承诺不符，不显示：{paths}").format(**_count_and_paths(lacking.stale))
         yield HealthReading(
             "seals",
             Health.BAD,
@@ -68,7 +72,9 @@ def examine_named_files(places: ServerPaths, config: CountyConfig, today: date) 
             _("请交它们的人核对，运行 cunwu privacy seal，提交，再运行 cunwu sync"),
         )
     if lacking.receipts:
-        message = _("{count} 份记录的票据不在这里，或被改动了：{paths}").format(**_some(lacking.receipts))
+        message = _("{count} 份记录的票据不在这里，或被改动了：{paths}").format(
+            **_count_and_paths(lacking.receipts)
+        )
         yield HealthReading("receipts", state, message, advice)
     elif erased_receipts(places.root):
         yield HealthReading("receipts", Health.GOOD, _("记录里写的票据，除了清除了的，一张不缺"))
@@ -76,11 +82,14 @@ def examine_named_files(places: ServerPaths, config: CountyConfig, today: date) 
         yield HealthReading("receipts", Health.GOOD, _("记录里写的票据一张不缺"))
 
 
-def _some(paths: Sequence[str]) -> dict[str, object]:
-    return {"count": len(paths), "paths": "、".join(paths[:_NAMED]) + "……" * (len(paths) > _NAMED)}
+def _count_and_paths(paths: Sequence[str]) -> dict[str, object]:
+    return {
+        "count": len(paths),
+        "paths": "、".join(paths[:_MAX_PATHS_LISTED]) + "……" * (len(paths) > _MAX_PATHS_LISTED),
+    }
 
 
-def _served(server_paths: ServerPaths) -> HealthReading:
+def _check_served_site(server_paths: ServerPaths) -> HealthReading:
     assert server_paths.store is not None
     release = current_release(server_paths.target) if server_paths.target else None
     advice = _("用接收推送的用户运行 sh {script}，看它说的原因").format(
@@ -92,7 +101,9 @@ def _served(server_paths: ServerPaths) -> HealthReading:
     if release is None:
         return HealthReading("served", Health.BAD, _("推送过了，但还没有发布成"), advice)
     if damaged := _damaged_files(server_paths, release):
-        message = _("正在公开的网站有 {count} 个文件缺了、多了或被改动了：{paths}").format(**_some(damaged))
+        message = _("正在公开的网站有 {count} 个文件缺了、多了或被改动了：{paths}").format(
+            **_count_and_paths(damaged)
+        )
         again = _("在 {folder} 里用接收推送的用户运行 cunwu publish {target} --whole --push")
         return HealthReading(
             "served", Health.BAD, message, again.format(folder=server_paths.root, target=server_paths.target)
@@ -104,8 +115,8 @@ def _served(server_paths: ServerPaths) -> HealthReading:
         server_paths.store, server_paths.root, manifest.facts.get("commit", "")
     ):
         last = read_log((release / LOG).read_bytes())[0][-1:] if (release / LOG).is_file() else []
-        is_meant = manifest.named(HELD) or any(entry.kind == LogKind.ROLLBACK for entry in last)
-        state = Health.DOUBTFUL if is_meant or is_publishing(server_paths.store) else Health.BAD
+        is_intended = manifest.named(HELD) or any(entry.kind == LogKind.ROLLBACK for entry in last)
+        state = Health.DOUBTFUL if is_intended or is_publishing(server_paths.store) else Health.BAD
         return HealthReading(
             "served", state, _("网站上的不是最新推送的记录或设置：没有发布成，或退回过"), advice
         )
@@ -129,14 +140,14 @@ def _is_behind(store: Path, work: Path, served: str) -> bool:
     """Return whether records or settings were pushed after the commit ``served``, and not published."""
 
     def differs(commit: str, *paths: str) -> bool:
-        words = ("diff", "--quiet", "--end-of-options", commit, "HEAD", "--", *paths)
-        return bool(commit) and try_git(store, *words).returncode == 1
+        arguments = ("diff", "--quiet", "--end-of-options", commit, "HEAD", "--", *paths)
+        return bool(commit) and try_git(store, *arguments).returncode == 1
 
     # A setting that changes no page makes no release, but the publishing script notes how far it came.
     note = work / ".git/cunwu-looked"
-    looked = note.read_text("utf-8").strip().partition(" ")[2] if note.is_file() else ""
-    has_set_up = differs(served, *SET_UP_PATHS) and differs(looked, *SET_UP_PATHS)
-    return has_set_up or differs(served, "*.csv", "content", ":(exclude,glob)**/.*")
+    last_examined = note.read_text("utf-8").strip().partition(" ")[2] if note.is_file() else ""
+    has_new_config = differs(served, *SET_UP_PATHS) and differs(last_examined, *SET_UP_PATHS)
+    return has_new_config or differs(served, "*.csv", "content", ":(exclude,glob)**/.*")
 
 
 def holidays_reading(config: CountyConfig, today: date) -> HealthReading:

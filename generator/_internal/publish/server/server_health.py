@@ -24,15 +24,15 @@ from generator._internal.publish.server.server_state import lists_beside, server
 from generator._internal.system.file_lock import LockTimeoutError, file_lock
 
 _PROGRAMS = ("git", "ssh-keygen", "openssl", "flock")
-_NIGHT = "cunwu-night.good"
+_NIGHTLY_SUCCESS_FILE = "cunwu-night.good"
 # The nightly job may start late and run long.
 ONE_NIGHT = timedelta(hours=30)
 _LONGEST_STEP = timedelta(hours=2)
-_SOON = timedelta(days=21)
-_LEAST_SPACE, _LEAST_SHARE = 2 * 1024**3, 0.05
+_CERTIFICATE_WARNING = timedelta(days=21)
+_MIN_FREE_BYTES, _MIN_FREE_FRACTION = 2 * 1024**3, 0.05
 # With less nothing can be published any more.
 _NO_SPACE = 100 * 1024**2
-_MINUTES = timedelta(minutes=10)
+_CLOCK_TOLERANCE = timedelta(minutes=10)
 _CERTIFICATE = re.compile(r"^\s*ssl_certificate\s+\"?([^;\"]+)\"?\s*;", re.MULTILINE)
 
 
@@ -56,7 +56,10 @@ class HealthReading:
 
 @dataclass(frozen=True, slots=True)
 class ServerPaths:
-    """What is checked: the county's ``root``, and the bare repository, target and certificates, if any."""
+    """The paths that are checked; ``root`` is the county's folder.
+
+    ``store`` is the bare repository that receives pushes, ``target`` the folder of releases.
+    """
 
     root: Path
     store: Path | None = None
@@ -98,15 +101,15 @@ def _clock(server_paths: ServerPaths, now: datetime) -> HealthReading:
         git_output(server_paths.root, "log", "-1", "--format=%ct") if server_paths.root.is_dir() else None
     )
     moments += [datetime.fromtimestamp(int(committed), UTC)] if committed else []
-    shown = now.astimezone().strftime("%Y-%m-%d %H:%M %z")
-    if moments and max(moments) > now + _MINUTES:
+    now_text = now.astimezone().strftime("%Y-%m-%d %H:%M %z")
+    if moments and max(moments) > now + _CLOCK_TOLERANCE:
         return HealthReading(
             "clock",
             Health.BAD,
-            _("时钟是 {now}，比最近一次提交或公开还早").format(now=shown),
+            _("时钟是 {now}，比最近一次提交或公开还早").format(now=now_text),
             _("校准时钟：timedatectl set-ntp true；时钟不对，名单会早下线或晚下线"),
         )
-    return HealthReading("clock", Health.GOOD, _("时钟是 {now}").format(now=shown))
+    return HealthReading("clock", Health.GOOD, _("时钟是 {now}").format(now=now_text))
 
 
 def _owner(server_paths: ServerPaths) -> HealthReading:
@@ -155,14 +158,14 @@ def _disks(server_paths: ServerPaths) -> Iterator[HealthReading]:
 
 def _disk(folder: Path) -> Iterator[HealthReading]:
     free, total = shutil.disk_usage(folder).free, shutil.disk_usage(folder).total
-    is_full = free < min(_LEAST_SPACE, total * _LEAST_SHARE * 4)
+    is_full = free < min(_MIN_FREE_BYTES, total * _MIN_FREE_FRACTION * 4)
     message = _("{folder} 还有 {free:.1f} GB").format(folder=folder, free=free / 1024**3)
     advice = _("腾出空间，或用 cunwu publish --keep 少留几次")
     state = Health.BAD if free < _NO_SPACE else Health.DOUBTFUL if is_full else Health.GOOD
     yield HealthReading("disk", state, message, advice if is_full else "")
     stat = os.statvfs(folder)
     # Some file systems have no fixed number of inodes.
-    is_short = bool(stat.f_files) and stat.f_favail < stat.f_files * _LEAST_SHARE
+    is_short = bool(stat.f_files) and stat.f_favail < stat.f_files * _MIN_FREE_FRACTION
     message = (
         _("还能放 {count} 个文件").format(count=stat.f_favail) if stat.f_files else _("文件个数没有限制")
     )
@@ -239,7 +242,9 @@ def _certificates(server_paths: ServerPaths, now: datetime) -> Iterator[HealthRe
             )
             continue
         message = _("{path} 用到 {day}").format(path=path, day=end.date().isoformat())
-        state = Health.BAD if end < now else Health.DOUBTFUL if end < now + _SOON else Health.GOOD
+        state = (
+            Health.BAD if end < now else Health.DOUBTFUL if end < now + _CERTIFICATE_WARNING else Health.GOOD
+        )
         yield HealthReading(
             "certificate",
             state,
@@ -282,17 +287,17 @@ def is_publishing(store: Path) -> bool:
 
 def _last_night(store: Path, now: datetime) -> HealthReading:
     output_file = store / "cunwu-night.txt"
-    last_success, last_run = _changed_at(store / _NIGHT), _changed_at(output_file)
+    last_success, last_run = _changed_at(store / _NIGHTLY_SUCCESS_FILE), _changed_at(output_file)
     advice = _("看 {file} 里的原因；定时任务在不在：systemctl list-timers，或 /etc/cron.d").format(
         file=output_file
     )
-    # A night that succeeds records that after its last output.
+    # A successful nightly run writes its marker after its last output.
     if last_run is not None and (last_success is None or last_run > last_success):
         if now - last_run < _LONGEST_STEP and is_publishing(store):
             return HealthReading("night", Health.DOUBTFUL, _("正在发布，还不知道这一夜的结果"), advice)
         return HealthReading("night", Health.BAD, _("最近一夜没有发布成"), advice)
     if last_success is None:
-        # The note is written at each push.
+        # This file is written at each push.
         pushed = _changed_at(store / "cunwu-pushes")
         state = Health.BAD if pushed is not None and now - pushed > ONE_NIGHT else Health.DOUBTFUL
         return HealthReading("night", state, _("还没有一个夜里发布成功"), advice)

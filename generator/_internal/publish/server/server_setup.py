@@ -12,7 +12,7 @@ from generator._internal.model.finding import SetupError
 from generator._internal.programs.run_program import run_program
 from generator._internal.system.atomic_write import write_atomic
 
-_GUARDS = {"receive.fsckObjects": "true", "receive.denyDeleteCurrent": "refuse"}
+_RECEIVE_SETTINGS = {"receive.fsckObjects": "true", "receive.denyDeleteCurrent": "refuse"}
 
 
 def require_repository(folder: Path) -> None:
@@ -29,7 +29,7 @@ def make_repository(folder: Path, settings: Mapping[str, str]) -> None:
         run_git(folder, "init", "--quiet", "--bare", "--initial-branch=main")
     if git_output(folder, "rev-parse", "--is-bare-repository") != "true":
         raise SetupError(_("{folder} 不是接收推送的仓库（bare）").format(folder=folder))
-    for key, value in {**_GUARDS, **settings}.items():
+    for key, value in {**_RECEIVE_SETTINGS, **settings}.items():
         run_git(folder, "config", key, value)
 
 
@@ -41,11 +41,11 @@ def make_key(path: Path) -> str:
         run_program(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "", "-f", str(path)])
     if path.exists():
         path.chmod(0o600)
-    done = run_program(["ssh-keygen", "-y", "-P", "", "-f", str(path)])
-    if done.returncode:
+    result = run_program(["ssh-keygen", "-y", "-P", "", "-f", str(path)])
+    if result.returncode:
         raise SetupError(_("{path} 不是能用的密钥").format(path=path))
-    write_atomic(path.with_name(f"{path.name}.pub"), done.stdout, mode=0o644)
-    return done.stdout.decode().strip()
+    write_atomic(path.with_name(f"{path.name}.pub"), result.stdout, mode=0o644)
+    return result.stdout.decode().strip()
 
 
 def serve_by_nginx(path: Path, text: str, *, has_systemd: bool) -> bool:
@@ -56,10 +56,10 @@ def serve_by_nginx(path: Path, text: str, *, has_systemd: bool) -> bool:
     nginx = shutil.which("nginx") or "/usr/sbin/nginx"
     before = path.read_bytes() if path.is_file() else None
     write_atomic(path, text.encode(), mode=0o644)
-    done = run_program([nginx, "-t", "-q"])
-    if done.returncode:
+    result = run_program([nginx, "-t", "-q"])
+    if result.returncode:
         path.unlink() if before is None else write_atomic(path, before, mode=0o644)
-        problem = done.stderr.decode("utf-8", "replace").strip()
+        problem = result.stderr.decode("utf-8", "replace").strip()
         raise SetupError(_("nginx 不接受新的配置，原来的没有动：{problem}").format(problem=problem))
     reload = ["systemctl", "reload-or-restart", "nginx"] if has_systemd else [nginx, "-s", "reload"]
     return run_program(reload).returncode == 0

@@ -17,12 +17,13 @@ _SETTINGS = "site_config/county.yaml"
 
 @dataclass(frozen=True, slots=True)
 class ServerState:
-    """A server's places; any but ``repository`` may not exist yet.
+    """A server's paths; any but ``repository`` may not exist yet.
 
     ``repository`` and ``lists`` are bare. ``lists`` also carries the receipts, one ref for each. ``work`` and
     ``lists_work`` are their clones, and ``receipts`` is the store from which pages are built; the county's
     settings name the last two, so they are None before the first push. ``key`` signs the log. ``timestamp``
-    is the address of the time stamp authority, or ""; its stamps are committed beside the log.
+    is the address of the time stamp authority, or ""; its stamps are committed beside the log. ``target`` is
+    the folder of releases.
     """
 
     repository: Path
@@ -54,7 +55,7 @@ def stored_setting(repository: Path, name: str) -> str:
 
 
 def read_state(repository: Path) -> ServerState:
-    """Return the positions of the server whose bare repository is ``repository``; raises SetupError."""
+    """Return the paths and settings of the server with this bare ``repository``; raises SetupError."""
     setting = partial(stored_setting, repository)
     if not setting("work") or not setting("target"):
         raise SetupError(_("{folder} 不是 cunwu install-server 装好的仓库").format(folder=repository))

@@ -32,7 +32,7 @@ HEADERS: Mapping[str, str] = {
         "microphone=(), midi=(), payment=(), usb=()"
     ),
 }
-# A year, for this name alone: what else the county has below its domain is not ours to bind.
+# A year, for this name alone: the county's other subdomains must not be forced to use HTTPS.
 HSTS = "max-age=31536000"
 
 IMMUTABLE = "public, max-age=31536000, immutable"

@@ -34,7 +34,7 @@ _STEP, _LAST_STEP = "== 生成", "== 登记"
 _SERVER, _CONFIRMED, _WAITING = "cunwu.server", "cunwu.confirmed", "cunwu.waiting"
 # There too: the length of the log when the script last said that it keeps old pages, in these words.
 _KEPT, _KEPT_NOTICE = "cunwu.kept", "有的网页还是以前的样子"
-_NAMED = 3
+_MAX_PATHS_LISTED = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,24 +79,27 @@ def publication_proof(
         return PublicationProof(_("已送到，但网站停在管理员退回以后的样子，不是仓库里现在的"))
     if unlogged:
         message = _("已送到，但公开日志里还没有 {count} 个文件现在的样子，不算发布：{paths}。{advice}")
-        return PublicationProof(message.format(advice=advice, **_some(unlogged)), is_server)
+        return PublicationProof(message.format(advice=advice, **_count_and_paths(unlogged)), is_server)
     if is_waiting:
         message = _("已送到，但不知道发布了没有：远端没有说已发布，公开日志也没有新的一条。{advice}")
         return PublicationProof(message.format(advice=advice), is_server)
     if git_output(root, "config", _KEPT) == str(len(entries)):
         message = _("已送到，但服务器上一次说，有的网页因为出错还是以前的样子。{advice}")
         return PublicationProof(message.format(advice=advice), has_failed=True)
-    if not _is_set_up_logged(root):
+    if not _is_config_published(root):
         message = _("已送到，记录都已发布；那以后改的设置，不知道网站用上没有。{advice}")
         return PublicationProof(message.format(advice=advice))
-    if hidden := _hidden(entries):
+    if hidden := _hidden_files(entries):
         message = _("已送到，也发布了，但 {count} 份记录有错误或缺名单，不显示：{paths}。请运行 cunwu check")
-        return PublicationProof(message.format(**_some(hidden)))
+        return PublicationProof(message.format(**_count_and_paths(hidden)))
     return PublicationProof(_("已同步"))
 
 
-def _some(paths: Sequence[str]) -> dict[str, object]:
-    return {"count": len(paths), "paths": "、".join(paths[:_NAMED]) + "……" * (len(paths) > _NAMED)}
+def _count_and_paths(paths: Sequence[str]) -> dict[str, object]:
+    return {
+        "count": len(paths),
+        "paths": "、".join(paths[:_MAX_PATHS_LISTED]) + "……" * (len(paths) > _MAX_PATHS_LISTED),
+    }
 
 
 def _is_server(root: Path, address: str) -> bool:
@@ -142,13 +145,13 @@ def _is_rolled_back(entries: Sequence[LogEntry], unlogged: Sequence[str]) -> boo
     return kinds == {LogKind.ROLLBACK} or any(entry.kind == LogKind.ROLLBACK for entry in entries[-1:])
 
 
-def _is_set_up_logged(root: Path) -> bool:
+def _is_config_published(root: Path) -> bool:
     bases = (git_output(root, "log", "-1", "--format=%H", "--", LOG), git_output(root, "config", _CONFIRMED))
     diffs = (("--end-of-options", base, "HEAD", "--", *SET_UP_PATHS) for base in bases if base)
-    return any(try_git(root, "diff", "--quiet", *words).returncode == 0 for words in diffs)
+    return any(try_git(root, "diff", "--quiet", *arguments).returncode == 0 for arguments in diffs)
 
 
-def _hidden(entries: Sequence[LogEntry]) -> list[str]:
+def _hidden_files(entries: Sequence[LogEntry]) -> list[str]:
     return sorted(
         f"{folder}/{record}"
         for folder, records in shown_after(entry.shown for entry in entries).items()

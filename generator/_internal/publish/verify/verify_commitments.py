@@ -1,4 +1,8 @@
-"""Verifies lists of persons, and the pages of expired lists, against their list commitments."""
+"""Verifies lists of persons, and the pages of expired lists, against their list commitments.
+
+A commitment is a public file with a list's length, totals and salted hash. It remains after the names are
+taken down.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Verifies files on this machine on all cores, skipping those that are unchanged since they last passed."""
+"""Verifies files on this machine on all cores, skipping those that are unchanged since they last passed.
+
+A "part" (``SitePart``) is the files of one manifest: a village's, or the site's top one. A list of persons is
+public until its "last day", and its "commitment" is a salted hash of its rows.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +39,7 @@ from generator._internal.system.file_stats import (
 )
 from generator._internal.system.parallel_map import parallel_map
 
-_FORM = 1
+_FORMAT = 1
 _UNTIL = re.compile(rb' data-until="([0-9]{4}-[0-9]{2}-[0-9]{2})"')
 
 
@@ -83,15 +87,15 @@ class VerifyCache:
     def known(self) -> dict[str, list[Any]]:
         """Return the cached entries if they are about the same folder."""
         content = read_cache(self.path) if self.path is not None and not self.forgets else None
-        form, place, cached = json.loads(content) if content is not None else (_FORM, "", {})
-        return cached if (form, place) == (_FORM, self.place) else {}
+        format_version, place, cached = json.loads(content) if content is not None else (_FORMAT, "", {})
+        return cached if (format_version, place) == (_FORMAT, self.place) else {}
 
     def keep(self, now: Mapping[str, Sequence[object]]) -> None:
         """Save the entries ``now``; if that fails, the next run verifies the files again."""
         if self.path is None:
             return
         with suppress(HaltError):
-            write_cache(self.path, json.dumps([_FORM, self.place, now]).encode())
+            write_cache(self.path, json.dumps([_FORMAT, self.place, now]).encode())
 
 
 def verify_cache_of(root: Path, site: str, reads_all: bool) -> VerifyCache:
@@ -191,7 +195,7 @@ class ListReport:
 
 def verify_private_lists(config: CountyConfig, cache: VerifyCache) -> ListReport:
     """Compare the lists in the private content folder with their list commitments."""
-    cached, passed = cache.known(), {}
+    cached, verified = cache.known(), {}
     count = unread = 0
     findings: list[Finding] = []
     villages = walk_county(config).villages
@@ -203,8 +207,8 @@ def verify_private_lists(config: CountyConfig, cache: VerifyCache) -> ListReport
         count += len(lists)
         unread += 0 if is_read else len(lists)
         if stats_digest and not mismatches:
-            passed[village.folder] = [stats_digest, len(lists)]
-    cache.keep(passed)
+            verified[village.folder] = [stats_digest, len(lists)]
+    cache.keep(verified)
     return ListReport(count, unread, tuple(findings))
 
 

@@ -61,21 +61,21 @@ def verify_signatures(
 
 
 def _signature_finding(entry: LogEntry, signature: LogSignature, allowed: Path) -> Finding | None:
-    place, facts = Place(SIGNATURES), {"number": entry.number, "signer": signature.signer}
+    place, details = Place(SIGNATURES), {"number": entry.number, "signer": signature.signer}
     if signature.digest != entry.digest:
         problem = _("内容与签名不符，签名后被改动过")
-        return Finding.of("log-signature-broken", place, problem=problem, **facts)
+        return Finding.of("log-signature-broken", place, problem=problem, **details)
     line, signed = entry.line(), signature.signature.encode()
     verdict = verify_signature(line, signed, signature.signer, allowed, NAMESPACE)
     if verdict.holds:
         return None
     if verdict.is_stranger:
-        return Finding.of("log-signature-unknown", place, **facts)
+        return Finding.of("log-signature-unknown", place, **details)
     if verdict.is_expired:
         verdict = verify_signature(line, signed, signature.signer, allowed, NAMESPACE, entry.moment)
         if verdict.holds:
-            return Finding.of("log-signature-expired", place, **facts)
-    return Finding.of("log-signature-broken", place, problem=verdict.problem, **facts)
+            return Finding.of("log-signature-expired", place, **details)
+    return Finding.of("log-signature-broken", place, problem=verdict.problem, **details)
 
 
 def unsigned_newest(entries: Sequence[LogEntry], content: bytes, display_path: str) -> Iterator[Finding]:
@@ -159,8 +159,8 @@ def verify_purges(
                 signed_at = datetime.combine(record.day, time.max, UTC)
                 verdict = verify_record(path, root / ALLOWED, signed_at)
                 if verdict.holds:
-                    facts = {"number": number, "signer": record.signer}
-                    yield Finding.of("log-signature-expired", Place(f"{PURGES}/{path.name}"), **facts)
+                    details = {"number": number, "signer": record.signer}
+                    yield Finding.of("log-signature-expired", Place(f"{PURGES}/{path.name}"), **details)
         except SetupError:
             continue
         is_unsigned = not record.signer and not (root / ALLOWED).is_file()

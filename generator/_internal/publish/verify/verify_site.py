@@ -1,4 +1,9 @@
-"""Finds where a published site, its log and the repository disagree."""
+"""Finds where a published site, its log and the repository disagree.
+
+A "part" (``SitePart``) is the files of one manifest: a village's, or the site's top one. A manifest's "root"
+is the hash over its entries, and its ``facts`` are metadata. A "record" here is one data file, or the file
+that documents a purge (a rewrite of git history).
+"""
 
 from __future__ import annotations
 
@@ -38,7 +43,7 @@ Read = Callable[[str], bytes | None]
 # requests in parallel.
 _THREADS, _BATCH = 8, 128
 # Villages whose manifests are in memory at a time.
-_PARTS = 100
+_VILLAGES_PER_BATCH = 100
 # Sites made before there were lists of replaced versions name the commit of each correction on its page.
 _PAGE, _COMMIT = "corrections/index.html", re.compile(rb"<code>[0-9a-f]{7,40}</code>")
 
@@ -61,17 +66,17 @@ def verify_site(
         return
     parts = SiteParts(read, site_manifest, names or ())
     waiting = iter(parts)
-    of_top: list[Finding] = []
-    of_villages: list[Finding] = []
-    while batch := list(islice(waiting, _PARTS)):
+    top_findings: list[Finding] = []
+    village_findings: list[Finding] = []
+    while batch := list(islice(waiting, _VILLAGES_PER_BATCH)):
         if verify_parts is None:
-            batch = [piece for part in batch for piece in _batches(part)]
+            batch = [chunk for part in batch for chunk in _batches(part)]
         for part, findings in zip(
             batch, (verify_parts or partial(_verify_in_threads, read))(batch), strict=True
         ):
-            (of_top if part.name == MANIFEST else of_villages).extend(findings)
+            (top_findings if part.name == MANIFEST else village_findings).extend(findings)
     yield from (Finding.of("site-part-changed", Place(part)) for part in parts.changed)
-    yield from (*of_top, *of_villages)
+    yield from (*top_findings, *village_findings)
     yield from (Finding.of("site-file-extra", Place(path)) for path in parts.extra)
 
 
@@ -97,7 +102,7 @@ def _verify_in_threads(read: Read, parts: Sequence[SitePart]) -> Iterator[Sequen
 
 
 def _batches(part: SitePart) -> Iterator[SitePart]:
-    """Yield a part in pieces, each with the copies of its own files."""
+    """Split a part into batches of files, each with their compressed copies."""
     paths = sorted(part.files)
     for start in range(0, max(1, len(paths)), _BATCH):
         files = {path: part.files[path] for path in paths[start : start + _BATCH]}
@@ -255,7 +260,7 @@ def verify_corrections(read: Read, entries: Sequence[LogEntry], display_path: st
     ``read`` returns the site's files; ``entries`` are its log.
     """
     public = _entries_at_build(entries)
-    current = _logged_again(public)
+    current = _last_digests(public)
     replaced = {
         (path, digest): entry.number
         for entry in reversed(public)
@@ -290,22 +295,22 @@ def verify_corrections(read: Read, entries: Sequence[LogEntry], display_path: st
             yield Finding.of("correction-missing", Place(path), number=number, digest=digest[:8])
 
 
-def _logged_again(entries: Sequence[LogEntry]) -> dict[str, str | None]:
+def _last_digests(entries: Sequence[LogEntry]) -> dict[str, str | None]:
     """Return the last SHA-256 (None: gone) of every path that several lines name, and perhaps of others."""
     # A byte for each hash: a set of a city's paths would take five times the memory.
     seen = bytearray(1 + 16 * sum(len(entry.changes) for entry in entries))
     last: dict[str, str | None] = {}
     for entry in entries:
         for path, digest in entry.changes.items():
-            place = hash(path) % len(seen)
-            if seen[place]:
+            slot = hash(path) % len(seen)
+            if seen[slot]:
                 last[path] = digest
-            seen[place] = 1
+            seen[slot] = 1
     return last
 
 
 def verify_shown(read: Read, entries: Sequence[LogEntry]) -> Iterator[Finding]:
-    """Yield a finding for each village whose site says that it shows something else than the log does."""
+    """Yield a finding for each village whose page properties (shown.json) differ from the logged ones."""
     manifest = manifest_of_site(read)
     # A site that is not the log's last has its own finding.
     if manifest is None or not entries or entries[-1].site != manifest.root:

@@ -20,7 +20,7 @@ _SECONDS = 20
 # Seconds to wait before each further try, unless the server asks for longer.
 _PAUSES, _LONGEST_PAUSE = (0.5, 1, 2, 4, 8, 16), 60
 _BUSY = (HTTPStatus.REQUEST_TIMEOUT, HTTPStatus.TOO_MANY_REQUESTS)
-_CUT = (ConnectionResetError, ConnectionAbortedError, TimeoutError, http.client.HTTPException)
+_CONNECTION_ERRORS = (ConnectionResetError, ConnectionAbortedError, TimeoutError, http.client.HTTPException)
 # What a bucket that may be read, but not listed, says of an object that it lacks.
 _DENIED, _ERROR_BYTES = b"<Code>AccessDenied</Code>", 1000
 
@@ -39,14 +39,14 @@ class WebReader:
 
         Raises SetupError where the server does not say, or has switched to another release meanwhile.
         """
-        content = self._fetch_patiently(path)
+        content = self._fetch_with_retries(path)
         if path == MANIFEST:
             if self._manifest not in (None, content):
                 raise SetupError(_("核对的时候网站换了一版，这次不算：请再运行一次"))
             self._manifest = content
         return content
 
-    def _fetch_patiently(self, path: str) -> bytes | None:
+    def _fetch_with_retries(self, path: str) -> bytes | None:
         address = f"{self.site.removesuffix('/')}/{urllib.parse.quote(path)}"
         pauses = iter(_PAUSES)
         while True:
@@ -54,7 +54,7 @@ class WebReader:
                 return self._fetch(address, path)
             except (OSError, http.client.HTTPException) as error:
                 pause = next(pauses, None)
-                if pause is None or not _may_pass(error):
+                if pause is None or not _is_transient(error):
                     message = _(
                         "没有核对完，不能说网站对不对：读不到 {address}（{problem}）。请过一会儿再运行"
                     )
@@ -63,7 +63,7 @@ class WebReader:
 
     def _fetch(self, address: str, path: str) -> bytes | None:
         try:
-            answer = http_request(address, seconds=_SECONDS)
+            response = http_request(address, seconds=_SECONDS)
         except urllib.error.HTTPError as error:
             with error:
                 if error.code == HTTPStatus.GONE:
@@ -73,15 +73,15 @@ class WebReader:
                 return None
             raise
         # A bucket returns an object as it was uploaded, compressed or not, whatever the request accepts.
-        if answer.encoding == "gzip":
-            return gunzip(answer.content, LARGEST) or b""
-        return answer.content
+        if response.encoding == "gzip":
+            return gunzip(response.content, LARGEST) or b""
+        return response.content
 
 
-def _may_pass(error: Exception) -> bool:
+def _is_transient(error: Exception) -> bool:
     if isinstance(error, urllib.error.HTTPError):
         return error.code in _BUSY or error.code >= HTTPStatus.INTERNAL_SERVER_ERROR
-    return isinstance(error.reason if isinstance(error, urllib.error.URLError) else error, _CUT)
+    return isinstance(error.reason if isinstance(error, urllib.error.URLError) else error, _CONNECTION_ERRORS)
 
 
 def _retry_after(error: Exception) -> int:
