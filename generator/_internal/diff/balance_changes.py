@@ -1,7 +1,4 @@
-"""Computes a money table's opening and closing balances, and finds the cells that are derived.
-
-A "series" is one running balance, such as that of one bank account, named by the cells that identify it.
-"""
+"""Computes a money table's opening and closing balances, and finds the cells that are derived."""
 
 from __future__ import annotations
 
@@ -42,12 +39,11 @@ class BalanceSummary:
 
     If the file leaves an opening empty, it is absent here and the closing counts from zero. ``following``
     holds the (column, line) of each balance that follows from other cells, ``stated`` that of each opening.
-    ``shown`` says for each column that identifies a series whether it is free of personal data.
     """
 
     opening: Mapping[Series, Decimal]
     closing: Mapping[Series, Decimal]
-    derived: frozenset[tuple[str, int]]
+    following: frozenset[tuple[str, int]]
     unit: str = ""
     shown: tuple[bool, ...] = field(default=())
     stated: Mapping[Series, tuple[str, int]] = field(default_factory=dict)
@@ -71,7 +67,7 @@ def summarise_balances(table: TextTable, names: Sequence[str], item: DisclosureI
 
 def effects_of(old: BalanceSummary, new: BalanceSummary) -> tuple[BalanceChange, ...]:
     """Return the change of each series whose opening or closing balance differs."""
-    changes = []
+    effects = []
     for series in dict.fromkeys((*old.closing, *new.closing)):
         opening = new.opening.get(series, ZERO) - old.opening.get(series, ZERO)
         closing = new.closing.get(series, ZERO) - old.closing.get(series, ZERO)
@@ -79,25 +75,25 @@ def effects_of(old: BalanceSummary, new: BalanceSummary) -> tuple[BalanceChange,
             # If a version states no opening, only the net flows can be compared.
             opening, closing = ZERO, closing - opening
         if opening or closing:
-            label = [part for part, is_public in zip(series, new.shown, strict=True) if is_public]
+            label = [part for part, is_shown in zip(series, new.shown, strict=True) if is_shown]
             is_new, is_gone = series not in old.closing, series not in new.closing
             cell = new.stated.get(series)
-            changes.append(BalanceChange(" ".join(label), new.unit, opening, closing, is_new, is_gone, cell))
-    return tuple(changes)
+            effects.append(BalanceChange(" ".join(label), new.unit, opening, closing, is_new, is_gone, cell))
+    return tuple(effects)
 
 
 def _ledger(
     table: TextTable, names: Sequence[str], item: DisclosureItem, by: Series
 ) -> BalanceSummary | None:
     roles = [item.schema.name_of(role) for role in ("income", "expense", "balance")]
-    indexes = _column_indexes(names, (*by, *roles))
+    indexes = _places(names, (*by, *roles))
     if indexes is None:
         return None
     income, expense, balance = indexes[len(by) :]
     opening: dict[Series, Decimal] = {}
     last: dict[Series, Decimal] = {}
     flows: dict[Series, Decimal] = {}
-    derived, cells = set(), {}
+    following, cells = set(), {}
     column = str(roles[2])
     for row, line in zip(table.rows(), table.lines, strict=True):
         series = tuple(row[index] for index in indexes[: len(by)])
@@ -105,24 +101,24 @@ def _ledger(
         flows[series] = flows.get(series, ZERO) + moved
         stated = cell_number(row[balance]) if row[balance] else last.get(series, ZERO) + moved
         if series not in last or stated == last[series] + moved:
-            derived.add((column, line))
+            following.add((column, line))
         if row[balance] and series not in opening:
             opening[series] = stated - flows[series]
             cells[series] = column, line
         last[series] = stated
-    return replace(_balance_summary(item, by, column, opening, last, derived), stated=cells)
+    return replace(_balance_summary(item, by, column, opening, last, following), stated=cells)
 
 
 def _statement(
     table: TextTable, names: Sequence[str], item: DisclosureItem, by: Series
 ) -> BalanceSummary | None:
     roles = [item.schema.name_of(role) for role in ("opening", "income", "expense", "closing")]
-    indexes = _column_indexes(names, (*by, *roles))
+    indexes = _places(names, (*by, *roles))
     if indexes is None:
         return None
     opening: dict[Series, Decimal] = {}
     closing: dict[Series, Decimal] = {}
-    derived, cells = set(), {}
+    following, cells = set(), {}
     for row, line in zip(table.rows(), table.lines, strict=True):
         series = tuple(row[index] for index in indexes[: len(by)])
         start, income, expense, end = (cell_number(row[index]) for index in indexes[len(by) :])
@@ -131,17 +127,17 @@ def _statement(
             cells[series] = str(roles[0]), line
         end = end if row[indexes[-1]] else start + income - expense
         closing[series] = closing.get(series, ZERO) + end
-        derived.add((str(roles[0]), line))
+        following.add((str(roles[0]), line))
         if start + income - expense == end:
-            derived.add((str(roles[3]), line))
-    return replace(_balance_summary(item, by, str(roles[3]), opening, closing, derived), stated=cells)
+            following.add((str(roles[3]), line))
+    return replace(_balance_summary(item, by, str(roles[3]), opening, closing, following), stated=cells)
 
 
 def _summary(
     table: TextTable, names: Sequence[str], item: DisclosureItem, check: PeriodBalance
 ) -> BalanceSummary | None:
     by = check.by
-    indexes = _column_indexes(names, (*by, check.kind, check.label, check.amount))
+    indexes = _places(names, (*by, check.kind, check.label, check.amount))
     if indexes is None:
         return None
     sums: dict[str, dict[Series, Decimal]] = {check.opening: {}, check.closing: {}}
@@ -161,14 +157,14 @@ def _balance_summary(
     column: str,
     opening: Mapping[Series, Decimal],
     closing: Mapping[Series, Decimal],
-    derived: set[tuple[str, int]],
+    following: set[tuple[str, int]],
 ) -> BalanceSummary:
-    is_public = tuple(not item.schema.field_named(name).privacy for name in by)
+    shown = tuple(not item.schema.field_named(name).privacy for name in by)
     unit = item.schema.field_named(column).unit
-    return BalanceSummary(opening, closing, frozenset(derived), unit, is_public)
+    return BalanceSummary(opening, closing, frozenset(following), unit, shown)
 
 
-def _column_indexes(names: Sequence[str], wanted: Sequence[str | None]) -> list[int] | None:
+def _places(names: Sequence[str], wanted: Sequence[str | None]) -> list[int] | None:
     """Return the positions of the ``wanted`` columns, or None if one is missing."""
     positions = {name: index for index, name in enumerate(names)}
     indexes = [positions[name] for name in wanted if name in positions]

@@ -1,8 +1,4 @@
-"""Compares two versions of one record file, table by table and row by row.
-
-A "part" names a table inside a YAML document; "" is a CSV file's table or a document's single fields. Single
-fields, and the count and totals of a list of persons, are compared as a table of names and values.
-"""
+"""Compares two versions of one record file, table by table and row by row."""
 
 from __future__ import annotations
 
@@ -42,13 +38,13 @@ _DIGEST_DIGITS = 12
 class TableChange:
     """The changes of one table; ``part`` is "" for a CSV file, else the name of a document's list.
 
-    ``entered`` are the edits made by hand. ``after`` is the later version, whole.
+    ``after`` is the later version, whole.
     """
 
     part: str
     schema: TableSchema
     difference: TableDiff
-    manual: ManualChanges
+    entered: ManualChanges
     after: TextTable = field(default=EMPTY, repr=False)
 
 
@@ -97,8 +93,8 @@ def compare_read(
             return FileChanges(refusal=difference)
         if difference:
             item = subject.item if not part else None
-            manual = find_manual_changes(difference, earlier, later, schema, item)
-            changes.append(TableChange(part, schema, difference, manual, later))
+            entered = find_manual_changes(difference, earlier, later, schema, item)
+            changes.append(TableChange(part, schema, difference, entered, later))
     return FileChanges(tuple(changes))
 
 
@@ -107,15 +103,15 @@ def _schemas(
 ) -> dict[str, TableSchema]:
     """Return the tables to compare, in the order of the form, each with its schema."""
     present = dict.fromkeys((*new, *old))
-    if _is_name_value_file(subject):
-        head, _content = _name_value_columns()
+    if _is_of_facts(subject):
+        head, _content = _fact_columns()
         parts = subject.item.parts if subject.item is not None else {}
         schemas = {"": TableSchema((), (head,)), **parts}
         return {part: schemas.get(part, TableSchema(())) for part in (*schemas, *present) if part in present}
     return dict.fromkeys(present, subject.schema)
 
 
-def _is_name_value_file(subject: RecordPath) -> bool:
+def _is_of_facts(subject: RecordPath) -> bool:
     is_list = subject.item is not None and subject.item.is_private
     return is_list or not subject.path.endswith(".csv")
 
@@ -134,7 +130,7 @@ def tables_by_part(
         commitment = read_commitment(content, subject.path)
         if isinstance(commitment, Finding):
             return CompareProblem(commitment.message, commitment.place.line)
-        return {"": _name_value_table(_list_summary(commitment.rows, commitment.totals, commitment.root))}
+        return {"": _facts_table(_list_facts(commitment.rows, commitment.totals, commitment.root))}
     try:
         text = detect_and_decode(content)[1]
     except TextProblem as problem:
@@ -147,29 +143,29 @@ def tables_by_part(
     if isinstance(table, CompareProblem):
         return table
     if is_list:
-        return {"": _name_value_table(_list_summary(len(table), _sums(table, subject.schema)))}
+        return {"": _facts_table(_list_facts(len(table), _sums(table, subject.schema)))}
     return {"": table}
 
 
-def _name_value_columns() -> tuple[str, str]:
+def _fact_columns() -> tuple[str, str]:
     return _("字段"), _("内容")
 
 
-def _name_value_table(rows: list[Row]) -> TextTable:
-    # These rows have no line number.
-    return TextTable(_name_value_columns(), rows, [0] * len(rows))
+def _facts_table(rows: list[Row]) -> TextTable:
+    # Facts have no line number.
+    return TextTable(_fact_columns(), rows, [0] * len(rows))
 
 
 def list_total_title(name: str) -> str:
-    """Return what the sum of a column is called in the summary of a list of persons."""
+    """Return what the sum of a column is called among the facts about a list of persons."""
     return _("{name}合计").format(name=name)
 
 
-def _list_summary(count: int, totals: Mapping[str, Decimal], root: str = "") -> list[Row]:
-    """Return the public summary of a list of persons: its length, totals and hash."""
-    pairs: list[Row] = [(_("户数（人数）"), str(count))]
-    pairs += [(list_total_title(name), str(total)) for name, total in totals.items()]
-    return [*pairs, (_("名单校验值"), root[:_DIGEST_DIGITS])] if root else pairs
+def _list_facts(count: int, totals: Mapping[str, Decimal], root: str = "") -> list[Row]:
+    """Return the public facts about a list of persons."""
+    facts: list[Row] = [(_("户数（人数）"), str(count))]
+    facts += [(list_total_title(name), str(total)) for name, total in totals.items()]
+    return [*facts, (_("名单校验值"), root[:_DIGEST_DIGITS])] if root else facts
 
 
 def _sums(table: TextTable, schema: TableSchema) -> dict[str, Decimal]:
@@ -183,7 +179,7 @@ def _sums(table: TextTable, schema: TableSchema) -> dict[str, Decimal]:
 
 
 def _document(text: str) -> dict[str, TextTable] | CompareProblem:
-    """Return a document's single fields as a table of names and values, and each list as a table."""
+    """Return a document's head as a table of facts, and each of its lists as a table."""
     document = read_yaml(text)
     if document.problems:
         problem = document.problems[0]
@@ -191,7 +187,7 @@ def _document(text: str) -> dict[str, TextTable] | CompareProblem:
     value: object = document.value
     if not isinstance(value, dict):
         return CompareProblem(_("这份文件不是一份填好的记录"), 1)
-    pairs: list[Row] = []
+    facts: list[Row] = []
     tables: dict[str, TextTable] = {}
     for name, content in value.items():
         if isinstance(content, list) and content and all(isinstance(row, dict) for row in content):
@@ -200,8 +196,8 @@ def _document(text: str) -> dict[str, TextTable] | CompareProblem:
                 columns, [[_text(row.get(column, "")) for column in columns] for row in content]
             )
         elif content not in ("", [], {}):
-            pairs.append((name, _text(content)))
-    return {"": _name_value_table(pairs), **tables}
+            facts.append((name, _text(content)))
+    return {"": _facts_table(facts), **tables}
 
 
 def _text(value: object) -> str:
@@ -236,7 +232,7 @@ def count_followers(periods: Sequence[FileChanges]) -> list[int]:
     for position, changes in enumerate(periods):
         count = 0
         if is_entered(changes):
-            moved = {balance.series: balance.closing for balance in effects_in(changes) if balance.closing}
+            moved = {effect.series: effect.closing for effect in effects_in(changes) if effect.closing}
             for later in periods[position + 1 :]:
                 if not _follows(later, moved):
                     break
@@ -246,14 +242,14 @@ def count_followers(periods: Sequence[FileChanges]) -> list[int]:
 
 
 def _follows(changes: FileChanges, moved: Mapping[str, Decimal]) -> bool:
-    balances = effects_in(changes)
+    effects = effects_in(changes)
     return (
-        bool(balances)
+        bool(effects)
         and not is_entered(changes)
-        and all(balance.opening == balance.closing == moved.get(balance.series, ZERO) for balance in balances)
+        and all(effect.opening == effect.closing == moved.get(effect.series, ZERO) for effect in effects)
     )
 
 
 def effects_in(changes: FileChanges) -> list[BalanceChange]:
     """Return what the changes of a file did to its balances."""
-    return [balance for table in changes.tables for balance in table.entered.effects]
+    return [effect for table in changes.tables for effect in table.entered.effects]

@@ -33,10 +33,9 @@ class AmountChange:
 
 @dataclass(frozen=True, slots=True)
 class ManualChanges:
-    """The rows and cells that a person changed, and the resulting changes of amounts and balances.
+    """The rows and cells that a person changed, and their effect on amounts and balances.
 
-    ``moves`` are the changes of money columns. ``followed`` counts the derived cells that changed as a result
-    and are left out; ``effects`` summarises them as one balance change per series (such as an account).
+    ``followed`` counts the derived cells that are left out; ``effects`` summarises them by series.
     """
 
     added: tuple[RowAt, ...]
@@ -44,7 +43,7 @@ class ManualChanges:
     changed: tuple[RowChange, ...]
     moves: tuple[AmountChange, ...] = ()
     effects: tuple[BalanceChange, ...] = ()
-    derived_count: int = 0
+    followed: int = 0
 
     def __bool__(self) -> bool:
         return bool(self.added or self.removed or self.changed)
@@ -74,11 +73,11 @@ def with_typed_openings(
     manual: ManualChanges, difference: TableDiff, series: Container[str]
 ) -> ManualChanges:
     """Return ``manual`` with the openings of ``series`` as changed by hand, not carried over."""
-    balances = tuple(
-        replace(balance, is_typed=True) if balance.series in series and balance.cell else balance
-        for balance in manual.effects
+    effects = tuple(
+        replace(effect, is_typed=True) if effect.series in series and effect.cell else effect
+        for effect in manual.effects
     )
-    typed = {balance.cell for balance in balances if balance.is_typed}
+    typed = {effect.cell for effect in effects if effect.is_typed}
     if not typed:
         return manual
     wanted = typed | {(cell.column, row.after.line) for row in manual.changed for cell in row.cells}
@@ -86,7 +85,7 @@ def with_typed_openings(
         replace(row, cells=tuple(cell for cell in row.cells if (cell.column, row.after.line) in wanted))
         for row in difference.changed
     )
-    return replace(manual, changed=tuple(row for row in rows if row.cells), effects=balances)
+    return replace(manual, changed=tuple(row for row in rows if row.cells), effects=effects)
 
 
 def weight_of(row: RowAt | RowChange, difference: TableDiff, schema: TableSchema) -> Decimal:
@@ -108,13 +107,13 @@ def _line(row: RowAt | RowChange) -> int:
 
 def _without_balances(manual: ManualChanges, new: BalanceSummary) -> ManualChanges:
     """Leave out balances that the rows above them, or the former period, explain."""
-    changed, derived_count = [], 0
+    changed, followed = [], 0
     for row in manual.changed:
         cells = [cell for cell in row.cells if not new.explains(cell.column, row.after.line)]
-        derived_count += len(row.cells) - len(cells)
+        followed += len(row.cells) - len(cells)
         if cells:
             changed.append(replace(row, cells=tuple(cells)))
-    return replace(manual, changed=tuple(changed), followed=manual.followed + derived_count)
+    return replace(manual, changed=tuple(changed), followed=manual.followed + followed)
 
 
 def _without_totals(manual: ManualChanges, difference: TableDiff, check: Total) -> ManualChanges:
@@ -127,14 +126,14 @@ def _without_totals(manual: ManualChanges, difference: TableDiff, check: Total) 
     others = [row for row in manual.changed if row.after.cells[position] != check.total]
     if not totals or not (others or manual.added or manual.removed):
         return manual
-    changed, derived_count = list(others), 0
+    changed, followed = list(others), 0
     for row in totals:
         cells: list[CellChange] = [cell for cell in row.cells if cell.column not in check.of]
-        derived_count += len(row.cells) - len(cells)
+        followed += len(row.cells) - len(cells)
         if cells:
             changed.append(replace(row, cells=tuple(cells)))
     changed.sort(key=lambda row: row.after.line)
-    return replace(manual, changed=tuple(changed), followed=manual.followed + derived_count)
+    return replace(manual, changed=tuple(changed), followed=manual.followed + followed)
 
 
 def _moves(manual: ManualChanges, difference: TableDiff, schema: TableSchema) -> Iterator[AmountChange]:

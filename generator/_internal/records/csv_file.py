@@ -108,7 +108,7 @@ def decode_csv(content: bytes, file: str) -> str | Finding:
     try:
         return content.removeprefix(_UTF8_BOM).decode("utf-8")
     except UnicodeDecodeError as error:
-        return Finding.of("file-encoding", Place(file, content[: error.start].count(b"\n") + 1))
+        return Finding.of("file-encoding", Place(file, error.object[: error.start].count(b"\n") + 1))
 
 
 def _rows(text: str, file: str) -> list[list[str]] | Finding:

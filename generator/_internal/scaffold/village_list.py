@@ -154,7 +154,7 @@ def _wrong_total(grid: Grid, sheet: str, rows: Sequence[ListRow]) -> list[str]:
     if not rows or not totals or {count, len(rows)} & {*stated, sum(stated)}:
         return []
     text = _("合计写的是 {stated} 个，表里读到 {count} 个村。请核对有没有漏掉的，或改正合计")
-    return [_at(sheet, *totals[-1][:2], text.format(stated=stated[-1], count=count))]
+    return [_with_location(sheet, *totals[-1][:2], text.format(stated=stated[-1], count=count))]
 
 
 def _text(cell: Cell) -> str:

@@ -1,8 +1,4 @@
-"""Serves an earlier release again, after removing the lists that have expired since.
-
-A "list" is a list of persons, which is public for a limited time. A village "tree" is the folder of one
-village's published files. Each release is known by the number of its line in the publication log.
-"""
+"""Serves an earlier release again, after removing the lists that have expired since."""
 
 from __future__ import annotations
 
@@ -80,7 +76,7 @@ class RollbackResult:
 
     publication: PublishResult
     number: int
-    removed: RemovedLists
+    withdrawal: RemovedLists
 
 
 def roll_back(
@@ -138,18 +134,18 @@ def _serve_again(
         for location in (RELEASES, TREES):
             remove_unfinished(target / location)
         number = len(log.entries) + 1
-        temporary = begin_release(target, "draft")
-        copy_release(chosen, temporary)
+        draft = begin_release(target, "draft")
+        copy_release(chosen, draft)
         registers, read = PublicationRegisters(config, log.records, options.county), tree_reader()
-        removed = remove_expired_lists(target, temporary, options.day, registers, read)
-        manifest = removed.manifest
+        withdrawal = remove_expired_lists(target, draft, options.day, registers, read)
+        manifest = withdrawal.manifest
         if chosen != served:
             origin = _original_line(chosen, log)
             skipped = SkippedLines(origin, moment.astimezone(CHINA).date(), log.entries[origin:])
             county = options.county or walk_county(config)
-            manifest = with_rollback_notices(config, county, temporary, manifest, skipped)
+            manifest = with_rollback_notices(config, county, draft, manifest, skipped)
         # The name contains the manifest's root, which notices and removed lists change.
-        folder = temporary.rename(temporary.with_name(f"{PART}{name_of(number, manifest.root)}"))
+        folder = draft.rename(draft.with_name(f"{PART}{name_of(number, manifest.root)}"))
         trees = tuple(trees_of(folder, read).values())
         staged = StagedRelease(
             target, folder, manifest, (), trees, frozenset(), frozenset(manifest.files), chosen
@@ -165,7 +161,7 @@ def _serve_again(
                 note_rollback(config, target, manifest)
             publication = activate_release(config, staged, log, entry, options, log.is_ahead_of(moment))
         prune_releases(target, log, options, registers, read)
-    return RollbackResult(publication, log_line_number(chosen), removed)
+    return RollbackResult(publication, log_line_number(chosen), withdrawal)
 
 
 def _choose_release(
@@ -221,16 +217,14 @@ def with_rollback_notices(
     """Put a notice on the corrections page of each village that ``skipped`` changed; return the manifest."""
     target, base, trees = release.parents[1], config.display_path(config.settings.content), cache(list_trees)
     slugs = {f"{base}/{village.folder}": village.slug for village in county.villages}
-    changed, root_hashes = _changed_records(skipped.lines), {}
+    changed, parts = _changed_records(skipped.lines), {}
     for folder in [folder for folder in changed if folder in slugs][:_MOST_VILLAGES]:
         tree = tree_in(release, f"{slugs[folder]}/{MANIFEST}")
         paths = sorted(f"{folder}/{record}" for record in changed[folder])
         if tree is not None and (pages := dict(_pages(tree, paths, skipped, config))):
-            edited, root_hashes[tree.metadata.part] = edited_tree(
-                target, trees(target), tree, pages, tree.metadata
-            )
-            link_tree(release, edited)
-    return with_parts(release, manifest, root_hashes) if root_hashes else manifest
+            noted, parts[tree.metadata.part] = edited_tree(target, trees(target), tree, pages, tree.metadata)
+            link_tree(release, noted)
+    return with_parts(release, manifest, parts) if parts else manifest
 
 
 def _changed_records(lines: Sequence[LogEntry]) -> Mapping[str, set[str]]:

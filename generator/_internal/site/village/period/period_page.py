@@ -10,6 +10,7 @@ from typing import Any
 
 from markupsafe import Markup, escape
 
+from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.checks.arithmetic.totals import total_row
 from generator._internal.checks.calendar.obligations import Obligation, legal_basis_of
 from generator._internal.checks.elections.ballots import Ballots
@@ -328,7 +329,8 @@ def _sentences(
     ):
         yield list_sentence(resource, table)
     elif resource.item.layout == "statement" and (name := table.schema.name_of("amount")):
-        money, values = table.schema.field_named(name), [v for v in table.column(name) if v is not None]
+        money, column = table.schema.field_named(name), table.column(name)
+        values = [column[row] for row in entry_rows(resource.item, table) if column[row] is not None]
         if values:
             yield _("合计 {total}。").format(total=in_unit(amount(sum(values)), money.unit))
 
