@@ -9,7 +9,7 @@ from decimal import Decimal
 from typing import Any
 
 from generator._internal.formats.cells.damaged_text import FORMULA_IN_LINES, has_traces, has_unseen
-from generator._internal.model.item import FALSE_TEXTS, TRUE_TEXTS, Field
+from generator._internal.model.item import Field
 
 CELL_LIMIT = 5_000
 # The most parsed texts that one column caches; a fuller cache is emptied.
@@ -24,8 +24,10 @@ _SUPPORTED_CONSTRAINTS = {
 # Descriptor keys that do not change how cells are parsed.
 _NEUTRAL_KEYS = frozenset(
     ("name", "type", "title", "description", "example", "constraints", "role", "unit", "step", "optional")
-) | {"trueValues", "falseValues"}
-_BOOLEANS = dict.fromkeys(TRUE_TEXTS, True) | dict.fromkeys(FALSE_TEXTS, False)
+)
+_BOOLEANS = dict.fromkeys(("true", "True", "TRUE", "1"), True) | dict.fromkeys(
+    ("false", "False", "FALSE", "0"), False
+)
 _DATE = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")
 
 # Parses non-empty texts in order; returns None unless all are obviously valid.

@@ -58,7 +58,7 @@ def stray_total_findings(resource: Resource) -> Iterator[Finding]:
         groups = (sections[number], sections[number + 1], entries)
         if any(_is_sum(table, index, rows, is_bare=is_bare) for rows in groups):
             yield Finding.of("total-stray", place)
-        elif is_bare or (label.endswith("计") and not has_stated_balances):
+        elif (is_bare or label.endswith("计")) and not has_stated_balances:
             yield Finding.of("total-suspected", place)
 
 
