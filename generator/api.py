@@ -203,6 +203,10 @@ class RecordTable:
 
     resource: Resource
 
+    def __repr__(self) -> str:
+        """Return the path and the number of rows, and no cell: a list holds names."""
+        return f"<RecordTable {self.path}: {len(self)} rows>"
+
     @property
     def village(self) -> Village:
         """Whose table it is."""

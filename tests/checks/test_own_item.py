@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from decimal import Decimal
 from pathlib import Path
 
 import pytest
@@ -9,7 +11,7 @@ import pytest
 from generator._internal.checks.check_context import rows_where
 from generator._internal.model.resource import Resource
 from generator._internal.site.parts.html_tables import format_column
-from generator._internal.site.village.summary_sentences import list_sentence
+from generator._internal.site.village.summary_sentences import list_sentence, standard_words
 from tests.support.counties import county_at, lean, verdict_on, written
 
 SCHEMA = """\
@@ -79,3 +81,10 @@ def test_a_rule_selects_rows_by_a_number_or_by_yes_and_no(root: Path):
     table = table_ending(root, "三组,114,true").table
 
     assert (rows_where(table, {"水费": ["114"]}), rows_where(table, {"已交": ["是"]})) == ([1, 2], [0, 2])
+
+
+def test_a_rate_keeps_its_unit_and_its_decimals(root: Path):
+    schema = table_ending(root, "三组,1.00,").item.schema
+    schema = replace(schema, fields=tuple(replace(field, unit="万元") for field in schema.fields))
+
+    assert standard_words({"座": Decimal("0.5283")}, schema) == ["标准是每座 0.5283 万元"]

@@ -232,3 +232,17 @@ def test_a_village_of_three_items_answers_first_and_has_doors_for_these_alone(co
     assert (view.heading, [card.closing for card in view.cards]) == ("村里的钱", ["970.00"])
     assert (view.week[0].note, view.week[0].title) == ("9 月 20 日以前", "修渠报名")
     assert [door.title for door in view.doors] == ["通知与登记"]
+
+
+def test_an_expense_that_was_reversed_is_not_the_largest(county: SmallCounty):
+    rows = [("修水渠", "4800.00"), ("冲销记-101", "-4800.00"), ("修水渠（更正）", "480.00")]
+    lines = (
+        f"00{number},2026-08-0{number},记-10{number - 1},{label},村集体,银行,维修养护,,{paid},,\n"
+        for number, (label, paid) in enumerate(rows, start=2)
+    )
+    opening = "001,2026-08-01,,期初,村集体,银行,期初,,,9000.00,\n"
+    county.put("finance/2026-08.csv", AUGUST.partition("\n")[0] + "\n" + opening + "".join(lines))
+
+    (summary,) = county.book().summaries.values()
+
+    assert summary.largest["村集体"].amount == 480

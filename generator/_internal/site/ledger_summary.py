@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Container, Iterable
 from dataclasses import dataclass
 from datetime import date
@@ -125,6 +126,8 @@ def summarise(resource: Resource) -> LedgerSummary:
             moves,
             strict=True,
         )
+        paid = zip(entities, table.amounts(expense_name), strict=True)
+        reversals = Counter((entity, -expense) for entity, expense in paid if expense < 0)
         for entity, category, income, expense, label, day, is_transfer in rows:
             if is_transfer:
                 continue
@@ -136,8 +139,10 @@ def summarise(resource: Resource) -> LedgerSummary:
                 key = (entity, _category_label(category or "", earned, expense_name))
                 counts[1] += 1
                 expense_by[key] = expense_by.get(key, ZERO) + expense
-                # A reversal is negative, and never the largest expense.
-                if expense > (largest[entity].amount if entity in largest else ZERO):
+                # Neither a reversal, which is negative, nor the entry that it cancels is the largest expense.
+                if reversals and reversals[entity, expense] > 0:
+                    reversals[entity, expense] -= 1
+                elif expense > (largest[entity].amount if entity in largest else ZERO):
                     largest[entity] = LargestExpense(label or category or "", day, expense)
     return LedgerSummary(
         resource,

@@ -20,6 +20,11 @@ def amount(value: Decimal | int, decimals: int = 2) -> str:
     return f"{value:,.{decimals}f}"
 
 
+def exact_amount(value: Decimal) -> str:
+    """Return a number with two decimals, or with all that it has: 12.00 but 0.5283."""
+    return amount(value, max(2, len(f"{value:f}".partition(".")[2].rstrip("0"))))
+
+
 def in_unit(figure: str, unit: str) -> str:
     """Return a figure with its unit: 12,345.60 元."""
     if unit == YUAN:

@@ -7,12 +7,14 @@ from decimal import Decimal
 
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.model.item import TableSchema
 from generator._internal.model.list_commitment import standard_of
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO, Table
 from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary, by_category
 from generator._internal.site.parts.number_text import (
     amount,
+    exact_amount,
     in_unit,
     join_sentences,
     month_day,
@@ -101,26 +103,30 @@ def list_sentence(resource: Resource, table: Table) -> str:
         opening.format(
             title=resource.scheme or translate_term(resource.item.title),
             count=count,
-            total=in_unit(amount(total), unit),
+            total=in_unit(exact_amount(total), unit),
         )
     ]
     if blank := sum(value is None for value in cells):
         phrases.append(_("其中 {count} 行没有写金额，不在合计里").format(count=blank))
-    phrases += standard_words(standard_of(table))
+    phrases += standard_words(standard_of(table), table.schema)
     text = _("，").join(phrases)
     smallest, largest = min(amounts), max(amounts)
     if smallest == largest:
         return _("{text}。").format(text=text)
     return _("{text}；最少 {smallest}，最多 {largest}。").format(
-        text=text, smallest=in_unit(amount(smallest), unit), largest=in_unit(amount(largest), unit)
+        text=text,
+        smallest=in_unit(exact_amount(smallest), unit),
+        largest=in_unit(exact_amount(largest), unit),
     )
 
 
-def standard_words(standard: Mapping[str, Decimal]) -> list[str]:
+def standard_words(standard: Mapping[str, Decimal], schema: TableSchema | None = None) -> list[str]:
     """Return the phrase for the rate at which a whole list was paid, if there is a single rate."""
+    units = {field.role: field.unit for field in schema.fields} if schema is not None else {}
+    unit = (units.get("standard") or units.get("amount") or "元").partition("/")[0]
     return [
         _("标准是每{measure} {standard}").format(
-            measure=translate_term(measure), standard=in_unit(amount(paid), "元")
+            measure=translate_term(measure), standard=in_unit(exact_amount(paid), unit)
         )
         for measure, paid in standard.items()
     ]

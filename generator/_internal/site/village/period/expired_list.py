@@ -121,5 +121,5 @@ def totals_sentence(resource: Resource, totals: Totals) -> str:
         phrases.append(
             _("{name}合计 {total}").format(name=translate_term(name), total=in_unit(formatted, unit).strip())
         )
-    phrases += standard_words(totals.standard)
+    phrases += standard_words(totals.standard, resource.item.schema)
     return _("{text}。").format(text=_("，").join(phrases))
