@@ -84,7 +84,7 @@ class Timeline:
 
     def split_by_folder(self, folders: Iterable[str], display_path: str) -> dict[str, Timeline]:
         """Return the part of each of ``folders`` ("dong/xi") below what findings name as ``display_path``."""
-        known = set(folders)
+        known = dict.fromkeys(folders)
         parts: dict[str, dict[str, tuple[FileVersion, ...]]] = {folder: {} for folder in known}
         for path, versions in self.by_path.items():
             folder = known_folder_of(path, display_path, known)
