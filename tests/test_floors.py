@@ -68,9 +68,14 @@ DOORS = {
     "botocore": ("publish.mirrors.bucket_client",),
     "distributed": ("build.workers.dask_executor",),
     "flask": ("desk.web",),
-    "flask_wtf": ("desk.web.app",),
+    "flask_wtf": ("desk.web.app", "desk.web.county.require_account"),
+    "flask_login": ("desk.web.county.signing_in",),
+    "argon2": ("desk.accounts.passwords",),
+    "zxcvbn": ("desk.accounts.passwords",),
+    "pyotp": ("desk.accounts.second_factor",),
+    "limits": ("desk.accounts.throttle",),
     "werkzeug": ("desk.web",),
-    "waitress": ("commands.clerk.desk",),
+    "waitress": ("commands.clerk.desk", "commands.clerk.county_desk"),
     "git_filter_repo": ("git.purge.filter_repo",),
 }
 MOST_MODULES = 20

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.desk.accounts import Desk
 from tests.support.desk.clerks import Clerk, lean_git_county
 from tests.support.desk.county import DeskCounty, machine
 from tests.support.git.repositories import Repo
@@ -31,3 +32,9 @@ def village(tmp_path: Path, far: Repo) -> DeskCounty:
 def township(tmp_path: Path, far: Repo) -> DeskCounty:
     """Return the machine of the township above it."""
     return machine(tmp_path, far.root, "乡镇")
+
+
+@pytest.fixture
+def desk(county: Path, tmp_path: Path) -> Desk:
+    """Return a county's desk without any account."""
+    return Desk(county, tmp_path / "home")

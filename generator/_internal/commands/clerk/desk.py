@@ -1,4 +1,4 @@
-"""cunwu desk: starts the local web app in which clerks submit spreadsheets without using git."""
+"""cunwu desk: starts the web app in which clerks submit spreadsheets, on one PC or for the county."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from pathlib import Path
 
 import click
 
+from generator._internal.commands.clerk.county_desk import invite_administrator, serve_county_desk
 from generator._internal.commands.common_options import root_option
 from generator._internal.messages import N_, _
 
@@ -28,7 +29,33 @@ from generator._internal.messages import N_, _
     help=N_("没交完的表和审核人的密钥放在哪里，默认是本机用户的数据文件夹"),
 )
 @click.option("--no-browser", is_flag=True, help=N_("不自动打开浏览器"))
-def desk(root: Path, port: int, lan: bool, home: Path | None, no_browser: bool) -> None:
+@click.option(
+    "--address",
+    default="",
+    metavar="URL",
+    help=N_("作为全县的填报台运行，凭账号登录；写浏览器里的地址，如 https://tianbao.example.gov.cn"),
+)
+@click.option(
+    "--site",
+    type=click.Path(file_okay=False, resolve_path=True, path_type=Path),
+    help=N_("全县的填报台：网站发布到的文件夹，用来确认真的公开了"),
+)
+@click.option(
+    "--invite",
+    default="",
+    metavar="NAME",
+    help=N_("全县的填报台：给这位管理员做一份邀请（已有的就重设口令），印出链接后退出"),
+)
+def desk(
+    root: Path,
+    port: int,
+    lan: bool,
+    home: Path | None,
+    no_browser: bool,
+    address: str = "",
+    site: Path | None = None,
+    invite: str = "",
+) -> None:
     """Serve the desk on the loopback address until interrupted."""
     from waitress.server import create_server
 
@@ -39,6 +66,16 @@ def desk(root: Path, port: int, lan: bool, home: Path | None, no_browser: bool) 
     home = home or _user_folder()
     if home.is_relative_to(root):
         raise click.UsageError(_("--home 不能放在县的文件夹里：没交的表和密钥不能进记录。"))
+    if address:
+        if lan:
+            raise click.UsageError(_("--lan 只用于一台电脑的填报台，不能和 --address 一起写"))
+        if invite:
+            click.echo(invite_administrator(address, home, invite))
+        else:
+            serve_county_desk(root, home, port, address, site)
+        return
+    if site or invite:
+        raise click.UsageError(_("--site 和 --invite 要和 --address 一起写"))
     lan_host = lan_address() if lan else ""
     if lan and not lan_host:
         raise click.UsageError(_("这台电脑没有连上网络，不能用 --lan。"))

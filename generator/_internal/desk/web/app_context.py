@@ -5,30 +5,38 @@ from __future__ import annotations
 import secrets
 import threading
 from collections import OrderedDict
-from collections.abc import Callable
-from dataclasses import dataclass, field
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from pathlib import Path
 
-from flask import current_app
+from flask import current_app, g
 
 from generator._internal.checks.registry import require_valid_checks
+from generator._internal.config.people import EVERYWHERE
+from generator._internal.desk.accounts.account import Account
+from generator._internal.desk.accounts.rights import Action, is_allowed
 from generator._internal.desk.submissions.submission_service import (
     GitRefusedError,
     Submission,
     SubmissionService,
 )
 from generator._internal.desk.web.access_control import AccessControl
+from generator._internal.desk.web.county.county_desk import CountyDesk
 from generator._internal.desk.web.county_cache import CountyCache, CountySnapshot
+from generator._internal.desk.web.form_input import BadFormError, signature_in, text_field
 from generator._internal.desk.web.import_cache import ImportCache, ImportedUpload
 from generator._internal.desk.web.preview_site import Previewer
-from generator._internal.desk.web.uploads import Upload, UploadStore
+from generator._internal.desk.web.uploads import TableHints, Upload, UploadStore
 from generator._internal.desk.web.views.sheet_view import personal_text_filter
 from generator._internal.importer.prove.preview_checks import public_phone_numbers
+from generator._internal.messages import _
 from generator._internal.privacy.scan.private_folders import require_private_root
+from generator._internal.records.record_path import parse_record_path
 
 NAME = "cunwu-desk"
 _MAX_PENDING_FORMS = 50
+_MAX_DRAFTS, _MAX_DRAFT_BYTES = 200, 1024**3
 
 
 class PendingForms:
@@ -59,6 +67,9 @@ class AppContext:
 
     ``gate`` controls access, ``reader`` imports uploads, and ``office`` handles submissions. ``home`` is the
     user's data folder, and ``clock`` returns the current time with its zone.
+
+    ``county_desk`` is None on the desk of one PC, where everybody may do everything. On the county's desk
+    each request has a copy with its ``account``, and the methods return only what that may see.
     """
 
     root: Path
@@ -71,10 +82,17 @@ class AppContext:
     office: SubmissionService
     previewer: Previewer = field(default_factory=Previewer)
     pending: PendingForms = field(default_factory=PendingForms)
+    county_desk: CountyDesk | None = None
+    account: Account | None = None
 
     @classmethod
     def open(
-        cls, root: Path, home_folder: Path, clock: Callable[[], datetime], gate: AccessControl
+        cls,
+        root: Path,
+        home_folder: Path,
+        clock: Callable[[], datetime],
+        gate: AccessControl,
+        county_desk: CountyDesk | None = None,
     ) -> AppContext:
         """Return the desk of the county at ``root``; raises SetupError for a county that cannot be read."""
         uploads = UploadStore(home_folder / "works")
@@ -87,15 +105,86 @@ class AppContext:
             uploads,
             ImportCache(uploads),
             SubmissionService(root, home_folder),
+            county_desk=county_desk,
         )
-        snapshot = context.snapshot()
+        snapshot = context.whole_county()
         require_valid_checks(snapshot.config.catalogue)
         require_private_root(snapshot.config)
         return context
 
     def snapshot(self) -> CountySnapshot:
-        """Return the county's current configuration and villages; raises SetupError."""
+        """Return the county's configuration, and the villages of the account; raises SetupError."""
+        whole = self.whole_county()
+        if self.county_desk is None:
+            return whole
+        own = tuple(
+            village for village in whole.county.villages if self.may(Action.OVERVIEW, [village.folder])
+        )
+        return replace(whole, county=replace(whole.county, villages=own))
+
+    def whole_county(self) -> CountySnapshot:
+        """Return the county's configuration and all its villages; raises SetupError."""
         return self.counties.now()
+
+    def may(self, action: Action, folders: Iterable[str] = ()) -> bool:
+        """Return whether the person at the desk may do ``action`` in all of ``folders``."""
+        if self.county_desk is None:
+            return action is not Action.MANAGE
+        return self.account is not None and is_allowed(self.account, action, folders)
+
+    def require_county_desk(self) -> CountyDesk:
+        """Return the county's desk, for a route that only it has."""
+        assert self.county_desk is not None
+        return self.county_desk
+
+    def require_account(self) -> Account:
+        """Return the account, for a route that takes one."""
+        assert self.account is not None
+        return self.account
+
+    def role_in(self, form: Mapping[str, str]) -> str:
+        """Return the role of who sends a form: the account's, or on the desk of one PC the one typed."""
+        return self.account.role.label if self.account else text_field(form, "role")
+
+    def signature_in(self, form: Mapping[str, str]) -> tuple[str, str]:
+        """Return who signs and their passphrase; an account signs only for itself. Raises BadFormError."""
+        return signature_in({**form, "reviewer": self.account.signer} if self.account else form)
+
+    def begin_upload(
+        self,
+        files: Sequence[tuple[str, bytes]],
+        hints: TableHints,
+        document: Mapping[str, str] | None = None,
+        *,
+        is_taken_up: bool = False,
+    ) -> Upload:
+        """Store a new upload, which belongs to the account's places; raises BadFormError past a limit."""
+        if self.account is None:
+            return self.uploads.begin(files, hints, self.clock(), document, is_taken_up=is_taken_up)
+        places = self.account.places
+        drafts = [upload for upload in self.drafts() if upload.places == places]
+        size = sum(map(self.uploads.size_of, drafts)) + sum(len(content) for _name, content in files)
+        if len(drafts) >= _MAX_DRAFTS or size > _MAX_DRAFT_BYTES:
+            text = _("没交完的太多了（最多 {count} 份、共 1 GB），这一份没有收下。请先交掉或丢弃一些。")
+            raise BadFormError(text.format(count=_MAX_DRAFTS))
+        return self.uploads.begin(
+            files, hints, self.clock(), document, is_taken_up=is_taken_up, places=places
+        )
+
+    def drafts(self) -> list[Upload]:
+        """Return the uploads that the account may open, newest first."""
+        return [
+            upload for upload in self.uploads.listed(self.clock()) if self.may(Action.PREPARE, upload.places)
+        ]
+
+    def submissions(self, action: Action = Action.READ) -> list[Submission]:
+        """Return the submissions for which the account has the right ``action``; raises GitRefusedError."""
+        return [entry for entry in self.office.submissions() if self.may(action, self.folders_of(entry))]
+
+    def folders_of(self, submission: Submission) -> set[str]:
+        """Return the folders of the villages that a submission changes; an unknown path counts for all."""
+        config = self.counties.last().config
+        return {parse_record_path(path, config).village or EVERYWHERE for path in submission.paths}
 
     def day(self, snapshot: CountySnapshot) -> date:
         """Return the day on which records are checked: the county's pinned day, else today."""
@@ -103,13 +192,13 @@ class AppContext:
 
     def read(self, upload: Upload) -> ImportedUpload:
         """Return the import result of an upload; raises SetupError and UploadNotFoundError."""
-        snapshot = self.snapshot()
+        snapshot = self.whole_county()
         return self.reader.read(upload, snapshot, self.day(snapshot))
 
     def handed_in(self) -> tuple[list[Submission], str]:
         """Return the submissions, and git's error or "": sheets can be checked without git."""
         try:
-            return self.office.submissions(), ""
+            return self.submissions(), ""
         except GitRefusedError as refused:
             return [], str(refused)
 
@@ -120,6 +209,6 @@ class AppContext:
 
 def current_context() -> AppContext:
     """Return the context of the application that handles the current request."""
-    desk = current_app.extensions[NAME]
+    desk = g.get("context") or current_app.extensions[NAME]
     assert isinstance(desk, AppContext)
     return desk

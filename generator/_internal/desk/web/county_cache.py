@@ -44,6 +44,10 @@ class CountyCache:
                 self._stats = tuple(self._current_stats())
             return self._snapshot
 
+    def last(self) -> CountySnapshot:
+        """Return the snapshot that was last loaded, without looking for changes."""
+        return self._snapshot or self.now()
+
     def _current_stats(self) -> Iterator[tuple[str, int, int]]:
         for name in ("schemas", "site_config"):
             for folder, _folders, files in os.walk(self._root / name):

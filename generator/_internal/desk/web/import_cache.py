@@ -13,6 +13,7 @@ from collections import OrderedDict
 from dataclasses import dataclass, replace
 from datetime import date
 
+from generator._internal.config.people import folders_without_permission
 from generator._internal.desk.web.county_cache import CountySnapshot, FileStats, village_stats
 from generator._internal.desk.web.uploads import TableHints, Upload, UploadStore
 from generator._internal.desk.web.views.source_account import read_document_source
@@ -27,6 +28,7 @@ from generator._internal.importer.prove.verdict import GivenFigure, Witness
 from generator._internal.importer.receipts.receipt_changes import ReceiptChange
 from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
 from generator._internal.importer.write.import_target import ImportState
+from generator._internal.model.finding import Finding, Place
 from generator._internal.model.period import read_stem
 from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.fact_words import NAMED_KINDS
@@ -174,7 +176,7 @@ class ImportCache:
                 village_stats(village, snapshot.config) == stats for village, stats in cached[1].items()
             ):
                 return cached[0]
-            report = self._report(upload, snapshot, day)
+            report = _within_places(self._report(upload, snapshot, day), upload)
             villages = {table.draft.village.slug: table.draft.village for table in report.placed}
             stats = {affected: village_stats(affected, snapshot.config) for affected in villages.values()}
             upload = self._with_first_digests(upload, report)
@@ -216,6 +218,27 @@ class ImportCache:
         if not new:
             return upload
         return self._uploads.note_seen(upload, new)
+
+
+def _within_places(report: ImportReport, upload: Upload) -> ImportReport:
+    """Return the report, or only a refusal if a table is another village's: findings quote its records."""
+    drafts = [(table.file, table.draft) for table in report.placed]
+    drafts += [(empty.file, empty.draft) for empty in report.nothing]
+    refusals = [
+        (
+            file,
+            CellFinding(
+                Finding.of("sheet-village-outside", Place(file), name=draft.village.name), draft.sheet
+            ),
+        )
+        for file, draft in drafts
+        if folders_without_permission(upload.places, [draft.village.folder])
+    ]
+    return (
+        ImportReport(findings=refusals, forms=report.forms, workbooks=report.workbooks)
+        if refusals
+        else report
+    )
 
 
 def _matches_one_account(figure: GivenFigure, report: ImportReport) -> bool:

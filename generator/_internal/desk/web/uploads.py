@@ -15,6 +15,7 @@ from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
+from generator._internal.config.people import EVERYWHERE
 from generator._internal.importer.prove.verdict import GivenFigure
 from generator._internal.importer.receipts.receipt_changes import ReceiptChange
 from generator._internal.model.receipt import Receipt
@@ -51,6 +52,9 @@ class Upload:
     of its source lines not to publish. ``has_compared`` confirms that the clerk has compared the OCR result
     with the pictures. An upload that ``is_taken_up`` was begun from files submitted earlier, not from the
     clerk's spreadsheet. With ``masks_names``, sensitive names are replaced before submission.
+
+    ``places`` are those of the account that began it: it holds tables of no other village, and opens only for
+    accounts that have all of them.
     """
 
     key: str
@@ -74,6 +78,7 @@ class Upload:
     figures: Mapping[tuple[str, ...], GivenFigure | None] = field(default_factory=dict)
     is_taken_up: bool = False
     masks_names: bool = False
+    places: tuple[str, ...] = (EVERYWHERE,)
 
     def hints_of(self, file: str, sheet: str) -> TableHints:
         """Return a sheet's hints; its own override those for the whole upload."""
@@ -109,6 +114,7 @@ class UploadStore:
         document: Mapping[str, str] | None = None,
         *,
         is_taken_up: bool = False,
+        places: tuple[str, ...] = (EVERYWHERE,),
     ) -> Upload:
         """Store uploaded files under generated names, and return the new upload."""
         key = secrets.token_hex(8)
@@ -119,7 +125,9 @@ class UploadStore:
             stored = f"{number}.bin"
             (folder / stored).write_bytes(content)
             names[_unused_name(name, names)] = stored
-        upload = Upload(key, moment, names, hints=hints, document=document, is_taken_up=is_taken_up)
+        upload = Upload(
+            key, moment, names, hints=hints, document=document, is_taken_up=is_taken_up, places=places
+        )
         self._write(upload)
         return upload
 
@@ -139,6 +147,13 @@ class UploadStore:
             return [(name, (folder / stored).read_bytes()) for name, stored in upload.files.items()]
         except OSError:
             raise UploadNotFoundError(upload.key) from None
+
+    def size_of(self, upload: Upload) -> int:
+        """Return the bytes that an upload takes on the disk."""
+        try:
+            return sum(path.stat().st_size for path in (self._folder / upload.key).iterdir())
+        except FileNotFoundError:
+            return 0
 
     def save(self, upload: Upload) -> Upload:
         """Store an upload as its next version; raises EditConflictError if it changed meanwhile."""
@@ -267,6 +282,7 @@ def _to_json(upload: Upload) -> dict[str, object]:
         ],
         "taken_up": upload.is_taken_up,
         "masks_names": upload.masks_names,
+        "places": list(upload.places),
     }
 
 
@@ -315,4 +331,5 @@ def _from_json(key: str, stored_json: dict[str, Any]) -> Upload:
         },
         is_taken_up=stored_json.get("taken_up", False),
         masks_names=stored_json.get("masks_names", False),
+        places=tuple(stored_json.get("places", [EVERYWHERE])),
     )

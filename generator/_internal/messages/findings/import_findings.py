@@ -499,6 +499,11 @@ SHEETS: dict[str, Wording] = {
     "sheet-village-several": Wording(
         N_("不止一个村：{names}"), N_("请用 --village 写明是哪个村"), example="表.xlsx | names=青石村、竹园村"
     ),
+    "sheet-village-outside": Wording(
+        N_("这是{name}的表，不归这里交"),
+        N_("村名写错了，请改正；是别的村的，请从文件里去掉这张表，再放一次"),
+        example="表.xlsx | name=竹园村",
+    ),
     "sheet-village-conflict": Wording(
         N_("一处说是{one}，另一处写的是{other}"),
         N_("请核对是哪个村的表，把写错的一处改正"),

@@ -15,6 +15,7 @@ from flask import Blueprint, Response, flash, redirect, render_template, request
 from werkzeug.datastructures import MultiDict
 from werkzeug.wrappers import Response as AnyResponse
 
+from generator._internal.desk.accounts.rights import Action
 from generator._internal.desk.submissions.submission_service import SubmissionStatus
 from generator._internal.desk.web.app_context import AppContext, current_context
 from generator._internal.desk.web.edit_conflicts import Form, apply_edit
@@ -132,7 +133,7 @@ def begin() -> AnyResponse:
     file_stem = text_field(request.form, "stem", 60)
     if file_stem:
         hints, fields = _load_published_document(context, item, village.slug, file_stem)
-        upload = context.uploads.begin((), hints, context.clock(), fields)
+        upload = context.begin_upload((), hints, fields)
     else:
         upload = begin_document(context, (), TableHints(village.slug, item.name))
     return redirect(url_for("sheet.show", key=upload.key))
@@ -142,7 +143,7 @@ def begin_document(
     context: AppContext, files: Sequence[tuple[str, bytes]], hints: TableHints, sheet: str = ""
 ) -> Upload:
     """Begin a document, filled from the text in ``files`` or one ``sheet``, if item and village are known."""
-    upload = context.uploads.begin(files, hints, context.clock(), {})
+    upload = context.begin_upload(files, hints, {})
     if sheet:
         upload = context.uploads.save(replace(upload, sheets={(name, sheet): hints for name in upload.files}))
     return (
@@ -155,9 +156,12 @@ def begin_from_text(
 ) -> Upload:
     """Begin a document from a text; its page asks for an item or village that the text does not name."""
     try:
-        return begin_document(
-            context, [(name, content)], identified(name, content, hints, context.snapshot(), sheet), sheet
-        )
+        hints = identified(name, content, hints, context.whole_county(), sheet)
+        village = context.whole_county().county.village_named(hints.village)
+        if village is not None and not context.may(Action.PREPARE, [village.folder]):
+            text = _("「{file}」写的是{village}，不归这里交，没有收下。")
+            raise BadFormError(text.format(file=name, village=village.name))
+        return begin_document(context, [(name, content)], hints, sheet)
     except SourceError as problem:
         raise BadFormError(str(problem)) from None
 

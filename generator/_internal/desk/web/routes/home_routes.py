@@ -51,11 +51,10 @@ def show() -> str:
         "home.html.j2",
         can_read=not ocr_problem(),
         county=snapshot.config.settings.title,
-        is_demo=snapshot.config.settings.is_demo,
         villages=village_choices(snapshot),
         items=item_choices(snapshot),
         documents=document_choices(snapshot),
-        works=[_upload_summary(upload, snapshot) for upload in context.uploads.listed(context.clock())],
+        works=[_upload_summary(upload, snapshot) for upload in context.drafts()],
         waiting=_with_slugs(submissions, SubmissionStatus.WAITING, SubmissionStatus.STALE),
         returned=_with_slugs(submissions, SubmissionStatus.RETURNED)[:_MAX_LISTED],
         landed=[
@@ -114,7 +113,7 @@ def begin() -> AnyResponse:
 
 def _begin_sheets(context: AppContext, files: Sequence[tuple[str, bytes]], hints: TableHints) -> list[Upload]:
     """Begin the upload of tables, and a document for each statement among their sheets."""
-    upload = context.uploads.begin(files, hints, context.clock())
+    upload = context.begin_upload(files, hints)
     imported = context.read(upload)
     report, contents = imported.report, context.uploads.contents(upload)
     table_sheets = {key for table in report.placed for key in table.sheets}
@@ -140,7 +139,7 @@ def _begin_sheets(context: AppContext, files: Sequence[tuple[str, bytes]], hints
     if len(rest) == len(files):
         return [upload, *documents]
     context.uploads.drop(upload.key)
-    return [context.uploads.begin(rest, hints, context.clock()), *documents] if rest else documents
+    return [context.begin_upload(rest, hints), *documents] if rest else documents
 
 
 def _is_document_sheet(imported: ImportedUpload) -> bool:

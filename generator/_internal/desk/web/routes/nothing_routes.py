@@ -121,7 +121,7 @@ def hand_in() -> AnyResponse:
         ]
         if not tables:
             raise BadFormError(_("请在没有发生的项目前打勾。"))
-        new = NewSubmission(tuple(tables), text_field(request.form, "role"))
+        new = NewSubmission(tuple(tables), context.role_in(request.form))
         outcome = context.office.hand_in(new, context.clock())
         if not isinstance(outcome, Submission):
             raise GitRefusedError(_("其中有的刚刚交了表，请再看一遍。"))

@@ -20,7 +20,7 @@ from generator._internal.desk.web.views.submission_view import changes_of_submis
 from generator._internal.messages import _
 
 preview = Blueprint("preview", __name__)
-_UPLOAD, _SUBMISSION = "work", "submission"
+UPLOAD, _SUBMISSION = "work", "submission"
 # The kind and key in the URLs of the guides to filling in.
 GUIDE = ("guide", "all")
 
@@ -33,7 +33,7 @@ def show(key: str) -> AnyResponse:
 
 def work_base(key: str) -> str:
     """Return the base URL of an upload's previewed site."""
-    return f"/preview/{_UPLOAD}/{key}/"
+    return f"/preview/{UPLOAD}/{key}/"
 
 
 def previewed_pages(context: AppContext, paths: Sequence[str]) -> list[tuple[str, str]]:
@@ -60,7 +60,7 @@ def of_submission(name: str) -> str:
 @preview.get("/preview/<kind>/<key>/")
 def start(kind: str, key: str) -> AnyResponse:
     """Redirect to the page that embeds a preview."""
-    if kind == _UPLOAD:
+    if kind == UPLOAD:
         return redirect(url_for("submit.show", key=key))
     return redirect(url_for("preview.of_submission", name=key))
 
@@ -69,7 +69,7 @@ def start(kind: str, key: str) -> AnyResponse:
 def file(kind: str, key: str, path: str) -> Response:
     """Return one file of a previewed site."""
     context = current_context()
-    snapshot = context.snapshot()
+    snapshot = context.whole_county()
     name = f"{path}index.html" if path.endswith("/") else path
     if (kind, key) == GUIDE:
         content = context.previewer.guide(name, snapshot)
@@ -90,7 +90,7 @@ def file(kind: str, key: str, path: str) -> Response:
 
 
 def _changes(context: AppContext, kind: str, key: str) -> tuple[Sequence[DraftChange], object]:
-    if kind == _UPLOAD:
+    if kind == UPLOAD:
         imported = context.read(context.uploads.load(key))
         return changes_of(imported, imported.upload.form), (
             key,

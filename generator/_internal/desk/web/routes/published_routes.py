@@ -27,7 +27,6 @@ from generator._internal.desk.web.app_context import current_context
 from generator._internal.desk.web.form_input import (
     BadFormError,
     parse_submission_form,
-    signature_in,
     text_field,
 )
 from generator._internal.desk.web.routes.home_routes import download
@@ -62,7 +61,7 @@ def show() -> str:
 def _page(problem: str = "", at: str = "", *, asks_following: bool = False) -> str:
     """Return the page, with ``problem`` and the posted values at the submission ``at``."""
     context = current_context()
-    submissions = [(submission_slug(entry.name), entry) for entry in context.office.submissions()]
+    submissions = [(submission_slug(entry.name), entry) for entry in context.submissions()]
     unposted, unsent = context.office.unposted(), context.office.unsent()
     landed = [
         LandedView(
@@ -97,12 +96,12 @@ def undo(name: str) -> AnyResponse:
     """Withdraw a submission; reverting an approved one needs a reviewer's passphrase."""
     context = current_context()
     submission = submission_named(context, name)
-    role, reason = text_field(request.form, "role"), text_field(request.form, "reason")
+    role, reason = context.role_in(request.form), text_field(request.form, "reason")
     try:
         if not role or not reason:
             raise BadFormError(_("撤回要写是谁撤回的、为什么。撤回也会留下记录。"))
         is_public = submission.state is SubmissionStatus.LANDED
-        signature = signature_in(request.form) if is_public else ("", "")
+        signature = context.signature_in(request.form) if is_public else ("", "")
         is_confirmed = bool(request.form.get("following"))
         context.office.undo(
             submission.name, role, reason, context.clock(), *signature, is_confirmed=is_confirmed
@@ -130,7 +129,9 @@ def post(name: str) -> AnyResponse:
             raise BadFormError(_("请写从哪天开始张贴。"))
         last = date.fromisoformat(form["posted_to"]) if form["posted_to"] else None
         posting = Posting(date.fromisoformat(form["posted_from"]), last, form["place"])
-        context.office.add_posting(submission.name, posting, *signature_in(request.form), context.clock())
+        context.office.add_posting(
+            submission.name, posting, *context.signature_in(request.form), context.clock()
+        )
     except (BadFormError, GitRefusedError) as problem:
         return _refusal_page(problem, name)
     flash(_("已登记张贴：{titles}。").format(titles="、".join(submission.titles)))

@@ -8,6 +8,7 @@ from flask import Blueprint, Response, flash, redirect, render_template, request
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator._internal.desk.web.app_context import AppContext, current_context
+from generator._internal.desk.web.county.receipt_rights import may_see_receipt
 from generator._internal.desk.web.form_input import BadFormError, display_file_name, text_field
 from generator._internal.desk.web.import_cache import ImportedUpload
 from generator._internal.desk.web.routes.home_routes import download
@@ -286,17 +287,16 @@ def begin() -> AnyResponse:
         settings.content / location.village.folder / location.item.name / f"{location.stem}.csv"
     ).read_bytes()
     hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
-    upload = context.uploads.begin(
-        [(f"{location.title}.csv", content)], hints, context.clock(), is_taken_up=True
-    )
+    upload = context.begin_upload([(f"{location.title}.csv", content)], hints, is_taken_up=True)
     return redirect(url_for("receipts.show", key=upload.key))
 
 
 @receipts.get("/receipts/<sha256>")
 def file(sha256: str) -> Response:
     """Return the stored file of a receipt, as it will be published."""
-    store = store_of(current_context().snapshot().config.settings)
-    stored = look_up(store, sha256) if SHA256.fullmatch(sha256) else None
+    context = current_context()
+    store = store_of(context.whole_county().config.settings)
+    stored = look_up(store, sha256) if SHA256.fullmatch(sha256) and may_see_receipt(context, sha256) else None
     content = store.get(stored.name) if store is not None and stored is not None and stored.is_sound else None
     if stored is None or content is None:
         raise UploadNotFoundError(sha256)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
@@ -14,14 +12,12 @@ from generator._internal.desk.submissions.submission_service import (
     SubmissionStatus,
 )
 from generator._internal.desk.web.app_context import AppContext, current_context
-from generator._internal.desk.web.county_cache import CountySnapshot
-from generator._internal.desk.web.form_input import PASSPHRASE_LIMIT, BadFormError, signature_in, text_field
-from generator._internal.desk.web.views.choices import Choice, ChoiceGroup
+from generator._internal.desk.web.form_input import PASSPHRASE_LIMIT, BadFormError, text_field
+from generator._internal.desk.web.views.choices import place_choices, place_titles
 from generator._internal.desk.web.views.following_view import review_notices
 from generator._internal.desk.web.views.submission_view import (
     changes_in,
     clash_view,
-    folders_of,
     new_receipts_of,
     reviewers_for,
     submission_named,
@@ -40,20 +36,14 @@ def show() -> str:
     service = context.office
     waiting = [
         entry
-        for entry in service.submissions()
+        for entry in context.submissions()
         if entry.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE)
     ]
     return render_template(
         "review.html.j2",
         waiting=[(submission_slug(entry.name), entry) for entry in waiting],
-        reviewers=[(entry, _scope_titles(entry.places, context.snapshot())) for entry in service.reviewers()],
+        reviewers=[(entry, place_titles(entry.places, context.snapshot())) for entry in service.reviewers()],
     )
-
-
-def _scope_titles(scopes: Sequence[str], snapshot: CountySnapshot) -> str:
-    """Return the titles of the places for which a reviewer may sign."""
-    titles = {choice.value: choice.title for group in _scope_choices(snapshot) for choice in group.choices}
-    return "、".join(titles.get(scope, scope) for scope in scopes)
 
 
 @review.get("/review/<name>")
@@ -66,7 +56,7 @@ def _page(name: str, problem: str = "") -> str:
     """Return the page of a submission; after a problem the form keeps the posted values."""
     context = current_context()
     submission = submission_named(context, name)
-    folders = folders_of(context, submission)
+    folders = context.folders_of(submission)
     is_waiting = submission.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE)
     return render_template(
         "review_one.html.j2",
@@ -78,7 +68,7 @@ def _page(name: str, problem: str = "") -> str:
         changes_found=changes_in(context, submission),
         pictures=new_receipts_of(context, submission),
         reviewers=reviewers_for(context, submission),
-        places=_scope_choices(context.snapshot()),
+        places=place_choices(context.snapshot()),
         folder=next(iter(folders), "") if len(folders) == 1 else "",
         least=_MIN_PASSPHRASE,
         problem=problem,
@@ -114,11 +104,11 @@ def _show_approved(submission: Submission) -> AnyResponse:
 def _approve_or_reject(name: str) -> AnyResponse:
     context = current_context()
     submission = submission_named(context, name)
-    if "again" in request.form:
+    if "again" in request.form and context.county_desk is None:
         # The village has no reviewer yet: the first one enrols with this form.
         reviewer, passphrase = _enrol_from_form(context).name, request.form["passphrase"]
     else:
-        reviewer, passphrase = signature_in(request.form)
+        reviewer, passphrase = context.signature_in(request.form)
     if request.form.get("act") == "return":
         reason = text_field(request.form, "reason")
         if not reason:
@@ -147,22 +137,11 @@ def enrolment() -> str:
 def _enrolment(problem: str = "") -> str:
     return render_template(
         "enrol.html.j2",
-        places=_scope_choices(current_context().snapshot()),
+        places=place_choices(current_context().snapshot()),
         least=_MIN_PASSPHRASE,
         problem=problem,
         posted=request.form,
     )
-
-
-def _scope_choices(snapshot: CountySnapshot) -> list[ChoiceGroup]:
-    """Return what a reviewer may be enrolled for: everything, a township, a village."""
-    groups = [ChoiceGroup(_("全县"), (Choice(".", _("所有的村")),))]
-    for township in snapshot.county.townships:
-        members = [village for village in snapshot.county.villages if village.township == township.folder]
-        villages = tuple(Choice(village.folder, village.name) for village in members)
-        every = Choice(township.folder, _("{name}所有的村").format(name=township.name))
-        groups.append(ChoiceGroup(township.name, (every, *villages)))
-    return groups
 
 
 @review.post("/reviewers/new")

@@ -80,7 +80,7 @@ def hand_in(key: str) -> AnyResponse:
         # The second request of a double click: the first has submitted the upload.
         flash(_("这一份已经交了，或者丢弃了。"))
         return redirect(url_for("home.show"))
-    form = parse_submission_form(request.form)
+    form = parse_submission_form(request.form) | {"role": context.role_in(request.form)}
     if request.form.get("version", "") != str(imported.upload.version) or request.form.get("act") == "look":
         return apply_edit(context, key, _with_form, url_for("submit.show", key=key))
     problem = _form_problem(imported, form)
@@ -185,7 +185,7 @@ def take_up(name: str) -> AnyResponse:
         location = parse_table_path(display_path, snapshot)
         if location is not None and location.item.is_document:
             hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
-            upload = context.uploads.begin((), hints, context.clock(), fields_of(location.item, content))
+            upload = context.begin_upload((), hints, fields_of(location.item, content))
             context.uploads.save(replace(upload, form={"role": submission.role}))
             return redirect(url_for("sheet.show", key=upload.key))
         if location is not None:
@@ -194,7 +194,7 @@ def take_up(name: str) -> AnyResponse:
             sheets[f"{location.title}.csv", location.title] = hints
     if not files:
         raise BadFormError(_("这一份里没有表，不能在这里接着改。"))
-    upload = context.uploads.begin(files, TableHints(), context.clock(), is_taken_up=True)
+    upload = context.begin_upload(files, TableHints(), is_taken_up=True)
     context.uploads.save(replace(upload, sheets=sheets, form={"role": submission.role}))
     return redirect(url_for("sheet.show", key=upload.key))
 

@@ -9,6 +9,14 @@
     });
   });
 
+  // WeChat's browser may lack the clipboard interface, so the text is selected and copied the old way.
+  document.querySelectorAll("[data-copy]").forEach(function (button) {
+    button.addEventListener("click", function () {
+      window.getSelection().selectAllChildren(document.getElementById(button.dataset.copy));
+      if (document.execCommand("copy")) button.lastChild.textContent = button.dataset.copied;
+    });
+  });
+
   // A slow request shows that it is running, and a second click is not sent.
   document.addEventListener("submit", function (event) {
     if (event.defaultPrevented) return;

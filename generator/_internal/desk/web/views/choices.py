@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
+from generator._internal.config.people import EVERYWHERE
 from generator._internal.desk.web.county_cache import CountySnapshot
 from generator._internal.desk.web.table_location import document_items
 from generator._internal.messages import _
@@ -35,6 +36,30 @@ def village_choices(snapshot: CountySnapshot) -> list[ChoiceGroup]:
         title = names.get(village.township, snapshot.config.settings.county_name)
         groups.setdefault(title, []).append(Choice(village.slug, village.name))
     return [ChoiceGroup(title, tuple(choices)) for title, choices in groups.items()]
+
+
+def place_choices(snapshot: CountySnapshot) -> list[ChoiceGroup]:
+    """Return what a person may be responsible for: everything, a township, a village."""
+    villages = snapshot.county.villages
+    offices = tuple(Choice(village.folder, village.name) for village in villages if not village.township)
+    groups = [ChoiceGroup(_("全县"), (Choice(EVERYWHERE, _("所有的村")), *offices))]
+    for township in snapshot.county.townships:
+        members = [
+            Choice(village.folder, village.name)
+            for village in villages
+            if village.township == township.folder
+        ]
+        every = Choice(township.folder, _("{name}所有的村").format(name=township.name))
+        groups.append(ChoiceGroup(township.name, (every, *members)))
+    return groups
+
+
+def place_titles(places: Iterable[str], snapshot: CountySnapshot) -> str:
+    """Return the names of the county, townships or villages that ``places`` mean."""
+    titles = {entry.folder: entry.name for entry in snapshot.county.villages}
+    titles |= {entry.folder: entry.name for entry in snapshot.county.townships}
+    titles[EVERYWHERE] = _("全县")
+    return "、".join(titles.get(place, place) for place in places)
 
 
 def item_choices(snapshot: CountySnapshot) -> list[ChoiceGroup]:

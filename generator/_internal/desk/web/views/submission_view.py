@@ -30,26 +30,21 @@ def submission_slug(name: str) -> str:
 
 def submission_named(context: AppContext, short: str) -> Submission:
     """Return a submission by its short name; raises UploadNotFoundError."""
-    for submission in context.office.submissions():
+    for submission in context.submissions():
         if submission_slug(submission.name) == short:
             return submission
     raise UploadNotFoundError(short)
 
 
 def reviewers_for(context: AppContext, submission: Submission) -> list[Reviewer]:
-    """Return who may sign for a submission."""
-    folders = folders_of(context, submission)
+    """Return who may sign for a submission; on the county's desk, at most the person signed in."""
+    folders = context.folders_of(submission)
+    own = context.account.signer if context.account else None
     return [
         reviewer
         for reviewer in context.office.reviewers()
-        if not folders_without_permission(reviewer.places, folders)
+        if own in (None, reviewer.name) and not folders_without_permission(reviewer.places, folders)
     ]
-
-
-def folders_of(context: AppContext, submission: Submission) -> set[str]:
-    """Return the folders of the villages that a submission changes."""
-    locations = [parse_table_path(path, context.snapshot()) for path in submission.paths]
-    return {location.village.folder for location in locations if location is not None}
 
 
 def changes_in(context: AppContext, submission: Submission) -> list[TableChanges]:

@@ -1,0 +1,38 @@
+"""Decides what an account may do, and for which villages."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from enum import StrEnum
+
+from generator._internal.config.people import folders_without_permission
+from generator._internal.desk.accounts.account import Account, AccountRole, AccountState
+
+
+class Action(StrEnum):
+    """Something that takes a right."""
+
+    OVERVIEW = "overview"  # see what is due and what is public, the guides, and one's own account
+    READ = "read"  # see what was handed in, with its lists, originals and receipts
+    PREPARE = "prepare"  # see and change drafts, and hand them in
+    APPROVE = "approve"  # sign, or send back
+    MANAGE = "manage"  # invite, reset and close accounts
+
+
+# No role both prepares and approves, and the role that makes accounts does neither.
+_GRANTS = {
+    AccountRole.CLERK: (Action.OVERVIEW, Action.READ, Action.PREPARE),
+    AccountRole.TOWNSHIP: (Action.OVERVIEW, Action.READ, Action.PREPARE),
+    AccountRole.SUPERVISOR: (Action.OVERVIEW, Action.READ, Action.APPROVE),
+    AccountRole.AUDITOR: (Action.OVERVIEW, Action.READ),
+    AccountRole.ADMINISTRATOR: (Action.OVERVIEW, Action.MANAGE),
+}
+
+
+def is_allowed(account: Account, action: Action, folders: Iterable[str] = ()) -> bool:
+    """Return whether ``account`` may do ``action`` in all of ``folders``, which are villages or townships."""
+    return (
+        account.state is AccountState.ACTIVE
+        and action in _GRANTS[account.role]
+        and not folders_without_permission(account.places, folders)
+    )

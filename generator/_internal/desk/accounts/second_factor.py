@@ -1,0 +1,32 @@
+"""One-time codes from an authenticator app (RFC 6238); wraps pyotp."""
+
+from __future__ import annotations
+
+import unicodedata
+from datetime import datetime
+
+import pyotp
+
+
+def new_secret() -> str:
+    """Return a secret to share with an app."""
+    return pyotp.random_base32()
+
+
+def setup_address(secret: str, name: str, issuer: str) -> str:
+    """Return the address that an app reads from a QR code."""
+    return pyotp.TOTP(secret).provisioning_uri(name, issuer_name=issuer)
+
+
+def code_at(secret: str, moment: datetime) -> str:
+    """Return the code that an app shows at ``moment``."""
+    return pyotp.TOTP(secret).at(moment)
+
+
+def step_of(code: str, secret: str, moment: datetime) -> int | None:
+    """Return the number of the half minute in which ``code`` is right; None unless now or next to now."""
+    generator = pyotp.TOTP(secret)
+    typed = "".join(unicodedata.normalize("NFKC", code).split())
+    now = generator.timecode(moment)
+    steps = (now + 1, now, now - 1)
+    return next((s for s in steps if pyotp.utils.strings_equal(typed, generator.generate_otp(s))), None)

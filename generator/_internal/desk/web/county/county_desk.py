@@ -1,0 +1,48 @@
+"""The services that the desk has on the county's server, and lacks on one PC."""
+
+from __future__ import annotations
+
+import threading
+from dataclasses import dataclass, field
+from pathlib import Path
+from urllib.parse import urlsplit
+
+from generator._internal.desk.accounts.account_store import AccountStore, Invitation
+from generator._internal.desk.accounts.database import AccountDatabase
+from generator._internal.desk.accounts.sessions import Sessions
+from generator._internal.desk.accounts.throttle import Throttle
+
+
+@dataclass(frozen=True, slots=True)
+class CountyDesk:
+    """The accounts of a county's desk, and the ``address`` at which browsers reach it, without a path.
+
+    ``site`` is the folder into which the server publishes. ``account_lock`` is held while an account and its
+    signing key change together.
+    """
+
+    address: str
+    accounts: AccountStore
+    sessions: Sessions
+    site: Path | None = None
+    throttle: Throttle = field(default_factory=Throttle)
+    account_lock: threading.Lock = field(default_factory=threading.Lock)
+
+    @classmethod
+    def open(cls, address: str, home_folder: Path, site: Path | None = None) -> CountyDesk:
+        """Return the desk whose accounts lie in ``home_folder``; raises SetupError."""
+        database = AccountDatabase(home_folder)
+        return cls(address.rstrip("/"), AccountStore(database), Sessions(database), site)
+
+    @property
+    def has_tls(self) -> bool:
+        """Return whether the address is an encrypted one; only a demonstration on loopback is not."""
+        return urlsplit(self.address).scheme == "https"
+
+    def is_at(self, scheme: str, host: str) -> bool:
+        """Return whether a request came to this desk's address."""
+        return f"{scheme}://{host}".lower() == self.address.lower()
+
+    def link_of(self, invitation: Invitation) -> str:
+        """Return the link that an invited person opens."""
+        return f"{self.address}/invitation/{invitation.token}"

@@ -1,0 +1,110 @@
+"""Says which right each route takes, and which villages a request is about."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from flask import request
+
+from generator._internal.desk.accounts.rights import Action
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.routes.preview_routes import GUIDE, UPLOAD
+from generator._internal.desk.web.views.submission_view import submission_slug
+
+# Routes that answer without a session.
+OPEN_ROUTES = frozenset(
+    {"static", "account.sign_in_form", "account.enter", "account.invitation", "account.accept"}
+)
+# A route that is not listed is refused to everybody, as are those of the desk of one PC: 送出, bundles and
+# the enrolment of reviewers.
+ROUTE_ACTIONS = {
+    "home.show": Action.OVERVIEW,
+    "home.forms": Action.OVERVIEW,
+    "home.form": Action.OVERVIEW,
+    "account.show": Action.OVERVIEW,
+    "account.change_password": Action.OVERVIEW,
+    "account.leave": Action.OVERVIEW,
+    # Drafts
+    "home.begin": Action.PREPARE,
+    "sheet.show": Action.PREPARE,
+    "sheet.edit_cells": Action.PREPARE,
+    "sheet.place": Action.PREPARE,
+    "sheet.words": Action.PREPARE,
+    "sheet.annotated_copy": Action.PREPARE,
+    "sheet.drop": Action.PREPARE,
+    "answers.row": Action.PREPARE,
+    "answers.figure": Action.PREPARE,
+    "answers.names": Action.PREPARE,
+    # Forms
+    "document.begin": Action.PREPARE,
+    "document.choose_item_and_village": Action.PREPARE,
+    "document.save": Action.PREPARE,
+    "document.continue_to_preview": Action.PREPARE,
+    "nothing.show": Action.PREPARE,
+    "nothing.hand_in": Action.PREPARE,
+    # Receipts and pictures
+    "receipts.show": Action.PREPARE,
+    "receipts.attach": Action.PREPARE,
+    "receipts.remove": Action.PREPARE,
+    "receipts.choose": Action.PREPARE,
+    "receipts.begin": Action.PREPARE,
+    "receipts.file": Action.READ,
+    "covers.cover": Action.PREPARE,
+    "covers.picture": Action.PREPARE,
+    "pictures.piece": Action.PREPARE,
+    "pictures.compared": Action.PREPARE,
+    # Handing in
+    "preview.show": Action.PREPARE,
+    "submit.show": Action.PREPARE,
+    "submit.hand_in": Action.PREPARE,
+    "submit.take_up": Action.PREPARE,
+    "submit.give_up": Action.PREPARE,
+    # Review
+    "review.show": Action.READ,
+    "review.show_submission": Action.READ,
+    "review.decide": Action.APPROVE,
+    "preview.of_submission": Action.READ,
+    "preview.start": Action.READ,
+    "preview.file": Action.READ,
+    # After approval
+    "done.show": Action.READ,
+    "done.undo": Action.PREPARE,
+    "done.post": Action.APPROVE,
+    # Administration
+    "administration.show": Action.MANAGE,
+    "administration.invite": Action.MANAGE,
+    "administration.show_account": Action.MANAGE,
+    "administration.change": Action.MANAGE,
+}
+
+
+def requested_action() -> Action | None:
+    """Return the right that the request takes; None if no right suffices."""
+    arguments = request.view_args or {}
+    if (arguments.get("kind"), arguments.get("key")) == GUIDE:
+        return Action.OVERVIEW
+    if arguments.get("kind") == UPLOAD:
+        return Action.PREPARE
+    return ROUTE_ACTIONS.get(request.endpoint or "")
+
+
+def requested_folders(context: AppContext) -> Iterator[str]:
+    """Yield the folders of the draft (``key``), submission (``name``) or ``village`` that a request names.
+
+    Raises UploadNotFoundError for a draft that is gone.
+    """
+    arguments = dict(request.view_args or {})
+    if (arguments.get("kind"), arguments.get("key")) == GUIDE:
+        return
+    if arguments.get("kind", UPLOAD) != UPLOAD:
+        arguments["name"] = arguments.pop("key")
+    if "key" in arguments:
+        yield from context.uploads.load(arguments["key"]).places
+    if "name" in arguments:
+        for submission in context.office.submissions():
+            if submission_slug(submission.name) == arguments["name"]:
+                yield from context.folders_of(submission)
+    county = context.whole_county().county
+    for name in (arguments.get("village"), *request.values.getlist("village")):
+        if name and (village := county.village_named(name)):
+            yield village.folder

@@ -1,0 +1,184 @@
+"""Routes for one's own account: accept an invitation, sign in and out, change the password."""
+
+from __future__ import annotations
+
+import json
+import re
+
+from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
+from werkzeug.wrappers import Response as AnyResponse
+
+from generator._internal.desk.accounts.account import Account, AccountError
+from generator._internal.desk.accounts.account_store import LONGEST_NAME, Invitation, plain_name
+from generator._internal.desk.accounts.passwords import LONGEST, SHORTEST, password_problem
+from generator._internal.desk.accounts.second_factor import setup_address, step_of
+from generator._internal.desk.accounts.throttle import WAIT_MINUTES
+from generator._internal.desk.web.app_context import current_context
+from generator._internal.desk.web.county.signing_in import sign_in, sign_out
+from generator._internal.desk.web.county.supervisor_keys import new_key
+from generator._internal.desk.web.problem_page import problem_page
+from generator._internal.desk.web.views.account_view import account_view, event_lines
+from generator._internal.messages import _
+from generator._internal.site.parts.qr_code import qr_svg
+
+account = Blueprint("account", __name__)
+# A browser takes //host and /\host for another site.
+_OWN_PATH = re.compile(r"/(?!/)[\w\-./?=&%+]*")
+
+
+@account.get("/sign-in")
+def sign_in_form() -> str:
+    """Return the form for signing in."""
+    return sign_in_page("", request.args.get("next", ""))
+
+
+def sign_in_page(problem: str, target: str, held: str = "") -> str:
+    """Return the form, which leads on to ``target``; ``held`` is a form to be sent there again, as JSON."""
+    name = request.form.get("login", "")[:LONGEST_NAME]
+    return render_template("sign_in.html.j2", problem=problem, target=target, held=held, login=name)
+
+
+@account.post("/sign-in")
+def enter() -> AnyResponse:
+    """Sign in; the refusal does not say which of name, password and code was wrong."""
+    context, form = current_context(), request.form
+    county_desk = context.require_county_desk()
+    name, address = plain_name(form.get("login", "")[: 2 * LONGEST_NAME]), request.remote_addr or ""
+    target, held = form.get("next", ""), form.get("held", "")
+    if not county_desk.throttle.may_try(name, address):
+        return Response(sign_in_page(_too_many_attempts(), target, held), 429, mimetype="text/html")
+    password = form.get("password", "")[: LONGEST + 1]
+    found = county_desk.accounts.authenticate(name, password, form.get("code", ""), context.clock())
+    if found is None:
+        county_desk.throttle.note_failure(name, address)
+        problem = _("登录名或口令不对；管理员还要填新的动态码。忘了口令，请找县管理员重设。")
+        return Response(sign_in_page(problem, target, held), 401, mimetype="text/html")
+    county_desk.throttle.note_success(name, address)
+    sign_in(found)
+    target = target if _OWN_PATH.fullmatch(target) else "/"
+    if fields := _held_fields(held):
+        page = render_template("resume.html.j2", target=target, fields=fields)
+        return Response(page, mimetype="text/html")
+    return redirect(target)
+
+
+def _too_many_attempts() -> str:
+    return _("口令错的次数太多了，请过 {minutes} 分钟再试。").format(minutes=WAIT_MINUTES)
+
+
+def _held_fields(held: str) -> list[tuple[str, str]]:
+    try:
+        return [(str(name), str(text)) for name, text in json.loads(held)]
+    except (ValueError, TypeError, RecursionError):
+        return []
+
+
+@account.post("/sign-out")
+def leave() -> AnyResponse:
+    """End this session, or all of one's sessions."""
+    context = current_context()
+    if request.form.get("act") == "everywhere":
+        context.require_county_desk().sessions.end_all(context.require_account(), context.clock())
+    sign_out()
+    flash(_("已经退出。"))
+    return redirect(url_for("account.sign_in_form"))
+
+
+@account.get("/invitation/<token>")
+def invitation(token: str) -> AnyResponse:
+    """Return the form that sets a password; opening it uses nothing up, as chat programs open links too."""
+    context = current_context()
+    try:
+        found = context.require_county_desk().accounts.invitation(token, context.clock())
+    except AccountError as refused:
+        return problem_page(410, _("这份邀请不能用"), str(refused))
+    return Response(_invitation_page(found), mimetype="text/html")
+
+
+def _invitation_page(found: Invitation, problem: str = "") -> str:
+    snapshot = current_context().whole_county()
+    setup = found.code_secret and setup_address(
+        found.code_secret, found.account.name, snapshot.config.settings.county_name
+    )
+    return render_template(
+        "invitation.html.j2",
+        view=account_view(found.account, snapshot),
+        secret=" ".join(re.findall("....", found.code_secret)),
+        code=qr_svg(setup, _("给验证器扫的二维码")) if setup else "",
+        least=SHORTEST,
+        problem=problem,
+    )
+
+
+@account.post("/invitation/<token>")
+def accept(token: str) -> AnyResponse:
+    """Set the password of an invited account, and sign in."""
+    context = current_context()
+    county_desk, moment = context.require_county_desk(), context.clock()
+    with county_desk.account_lock:
+        try:
+            found = county_desk.accounts.invitation(token, moment)
+        except AccountError as refused:
+            return problem_page(410, _("这份邀请不能用"), str(refused))
+        problem = _new_password_problem(found.account)
+        step = step_of(request.form.get("code", ""), found.code_secret, moment) if found.code_secret else 0
+        if problem or step is None:
+            problem = problem or _("动态码不对。请填验证器上现在的 6 位数；手机的时间要准。")
+            return Response(_invitation_page(found, problem), 422, mimetype="text/html")
+        password = request.form["password"]
+        signer = new_key(context, found.account, password)
+        accepted = county_desk.accounts.accept(found, password, moment, signer=signer, code_step=step)
+    county_desk.throttle.note_success(plain_name(accepted.name), request.remote_addr or "")
+    sign_in(accepted)
+    flash(_("口令定好了。以后用登录名「{name}」和这个口令登录。").format(name=accepted.name))
+    return redirect(url_for("home.show"))
+
+
+def _new_password_problem(owner: Account) -> str:
+    password = request.form.get("password", "")
+    if password != request.form.get("again", ""):
+        return _("两次输入的口令不一样，请再输一次。")
+    places = [word for place in owner.places for word in place.split("/")]
+    return password_problem(password, [owner.name, *places])
+
+
+@account.get("/account")
+def show() -> str:
+    """Return one's own account."""
+    return _page()
+
+
+def _page(problem: str = "") -> str:
+    context = current_context()
+    county_desk, own = context.require_county_desk(), context.require_account()
+    return render_template(
+        "account.html.j2",
+        view=account_view(own, context.whole_county()),
+        sessions=county_desk.sessions.count(own, context.clock()),
+        events=event_lines(county_desk.accounts.events(own, context.clock().tzinfo)),
+        least=SHORTEST,
+        problem=problem,
+    )
+
+
+@account.post("/account")
+def change_password() -> AnyResponse:
+    """Change one's password, which ends the other sessions."""
+    context = current_context()
+    county_desk, own = context.require_county_desk(), context.require_account()
+    name, address = plain_name(own.name), request.remote_addr or ""
+    if not county_desk.throttle.may_try(name, address):
+        return Response(_page(_too_many_attempts()), 429, mimetype="text/html")
+    with county_desk.account_lock:
+        if not county_desk.accounts.has_password(own, request.form.get("current", "")[: LONGEST + 1]):
+            county_desk.throttle.note_failure(name, address)
+            return Response(_page(_("现在的口令不对，没有改。")), 422, mimetype="text/html")
+        county_desk.throttle.note_success(name, address)
+        if problem := _new_password_problem(own):
+            return Response(_page(problem), 422, mimetype="text/html")
+        password = request.form["password"]
+        signer = new_key(context, own, password)
+        county_desk.accounts.change_password(own, password, context.clock(), signer=signer)
+    sign_in(own)
+    flash(_("口令改好了。别的电脑和手机上要重新登录。"))
+    return redirect(url_for("account.show"))

@@ -1,0 +1,143 @@
+"""Rights at the county's desk: every route as every role, for one's own village and another's."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from generator._internal.desk.web.county.route_rights import OPEN_ROUTES, ROUTE_ACTIONS
+from tests.support.desk.accounts import PASSWORD, QINGSHI, ZHUYUAN, Desk, Person
+from tests.support.desk.clerks import TARGET, git, hand_in, ledger, waiting, work_of
+
+ROLES = ("clerk", "township", "supervisor", "auditor", "administrator")
+PREPARERS, READERS = ("clerk", "township"), ("clerk", "township", "supervisor", "auditor")
+# Who may use a route, by the first pattern that its method and address match. Not taken from the program.
+EXPECTED = (
+    (r"GET /static/|\w+ /sign-in|\w+ /invitation/", (*ROLES, "nobody")),
+    (r"\w+ /(reviewers|send|bundles|receive)", ()),
+    (r"\w+ /accounts", ("administrator",)),
+    (r"\w+ /account$|POST /sign-out|GET /$|GET /forms|GET /preview/guide/", ROLES),
+    (r"\w+ /(works|documents|nil|submissions|preview/work)|\w+ /receipts$", PREPARERS),
+    (r"POST /done/.*/undo", PREPARERS),
+    (r"POST /review/|POST /done/.*/posting", ("supervisor",)),
+    (r"GET /(review|done|receipts/|preview/submission)", READERS),
+)
+
+
+def requests_of(desk: Desk, key: str, name: str) -> list[tuple[str, str, bool]]:
+    """Return method and address of every route, and whether it names 青石村's draft or submission."""
+    found = []
+    for rule in desk.app.url_map.iter_rules():
+        kinds = {"work": key, "submission": name, "guide": "all"} if "kind" in rule.arguments else {"": key}
+        for kind, value in kinds.items():
+            values = {"kind": kind, "key": value, "name": name, "number": "999", "village": "qingshi"}
+            address = re.sub(r"<(?:[^<>]*:)?(\w+)>", lambda match, v=values: v.get(match[1], "x"), rule.rule)
+            is_placed = kind != "guide" and bool({"key", "name", "village"} & rule.arguments)
+            found += [(method, address, is_placed) for method in sorted(rule.methods - {"HEAD", "OPTIONS"})]
+    # What ends a draft or a session comes last.
+    return sorted(found, key=lambda request: (request[1] == "/sign-out", request[1].endswith("/drop")))
+
+
+def is_let_through(person: Person, method: str, address: str) -> bool:
+    page = person.get(address) if method == "GET" else person.post(address)
+    assert page.status < 500, (method, address)
+    if address == "/sign-out":
+        return page.status == 302
+    is_sent_to_sign_in = page.onward.startswith("/sign-in") or (page.status == 401 and address != "/sign-in")
+    return page.status != 403 and not is_sent_to_sign_in
+
+
+def test_every_route_has_a_right_or_belongs_to_the_desk_of_one_pc(desk):
+    unlisted = [
+        rule.rule
+        for rule in desk.app.url_map.iter_rules()
+        if rule.endpoint not in {*ROUTE_ACTIONS, *OPEN_ROUTES}
+    ]
+
+    assert [rule for rule in unlisted if not re.match("/(reviewers|send|bundles|receive)", rule)] == []
+    assert {*ROUTE_ACTIONS, *OPEN_ROUTES} <= set(desk.app.view_functions)
+
+
+@pytest.mark.parametrize("place", [QINGSHI, ZHUYUAN])
+@pytest.mark.parametrize("role", [*ROLES, "nobody"])
+def test_a_role_gets_through_exactly_the_routes_granted_to_it(desk, role, place):
+    owner = desk.person("clerk", name="青石村的报账员")
+    hand_in(owner, owner.put_in("账.csv", ledger()))
+    name = waiting(owner).rpartition("/")[2]
+    key = work_of(owner.put_in("账.csv", ledger())).rpartition("/")[2]
+    own_place = {QINGSHI: "qingxi", ZHUYUAN: "baiyun"}[place] if role == "township" else place
+    person = desk.browser() if role == "nobody" else desk.person(role, own_place)
+
+    wrong = []
+    for method, address, is_placed in requests_of(desk, key, name):
+        roles = next(roles for pattern, roles in EXPECTED if re.match(pattern, f"{method} {address}"))
+        expected = role in roles and (place == QINGSHI or role == "administrator" or not is_placed)
+        if is_let_through(person, method, address) != expected:
+            wrong.append((method, address, expected))
+
+    assert wrong == []
+
+
+@pytest.mark.parametrize("address", ["/", "/review", "/done", "/forms", "/nil", "/receipts"])
+def test_no_list_shows_another_villages_work(desk, address):
+    owner = desk.person("clerk")
+    hand_in(owner, owner.put_in("账.csv", ledger()))
+    owner.put_in("青石的草稿.csv", ledger())
+
+    page = desk.person("clerk", ZHUYUAN).get(address)
+
+    assert (page.status, "青石" in page.html) == (200, False)
+
+
+@pytest.mark.parametrize(
+    "address", ["/nil?village=qingshi", "/receipts?village=青石村", "/forms?village=qingshi"]
+)
+def test_another_villages_name_typed_into_the_address_is_refused(desk, address):
+    page = desk.person("clerk", ZHUYUAN).get(address)
+
+    assert (page.status, "这不归您管" in page.text) == (403, True)
+
+
+def test_another_villages_sheet_can_be_neither_compared_previewed_nor_handed_in(desk, county):
+    neighbour = desk.person("clerk", ZHUYUAN)
+    wrong_opening = "001,2026-10-01,,上月结转,村集体,银行,上月结转,,,1.00,"
+
+    page = neighbour.put_in("账.csv", ledger(wrong_opening))
+    refused = neighbour.post(f"{work_of(page)}/submit", {"version": "1"})
+    key = work_of(page).rpartition("/")[2]
+
+    assert "这是青石村的表，不归这里交" in page.text
+    assert "612" not in page.text
+    assert (refused.status, neighbour.get(f"/preview/work/{key}/qingshi/").status) == (422, 404)
+    assert git(county, "branch", "--list", "desk/*") == ""
+
+
+def test_a_village_clerk_cannot_open_the_townships_draft(desk):
+    draft = work_of(desk.person("township", "qingxi").put_in("账.csv", ledger()))
+
+    assert desk.person("clerk").get(draft).status == 403
+
+
+def test_the_register_names_the_roles_of_the_accounts_whatever_the_forms_say(desk, county):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    hand_in(clerk, clerk.put_in("账.csv", ledger()), role="镇长")
+
+    supervisor.post(waiting(supervisor), {"act": "pass", "passphrase": PASSWORD, "reviewer": "somebody"})
+
+    assert (county / TARGET).is_file()
+    last_line = (county / "content" / QINGSHI / "publications.csv").read_text("utf-8").splitlines()[-1]
+    assert ",报账员,村务监督委员会," in last_line
+
+
+def test_a_supervisor_cannot_sign_with_a_colleagues_key_even_knowing_the_password(desk, county):
+    clerk, colleague = desk.person("clerk"), desk.person("supervisor", name="老赵")
+    supervisor = desk.person("supervisor", name="老钱")
+    hand_in(clerk, clerk.put_in("账.csv", ledger()))
+    signers = {
+        name: desk.county_desk.accounts.named(name).signer for name in (colleague.name, supervisor.name)
+    }
+
+    supervisor.post(waiting(supervisor), {"act": "pass", "passphrase": PASSWORD, "reviewer": signers["老赵"]})
+
+    assert f"（{signers['老钱']}）" in git(county, "log", "-1", "--format=%B")
