@@ -192,3 +192,26 @@ def test_a_row_is_called_by_its_key_or_its_place_and_never_by_a_person(books, vi
         keys = row_keys(resource.table, resource.item.schema)
         assert len(set(keys)) == len(keys) == len(resource.table)
         assert all(key.isascii() for key in keys), resource.path
+
+
+PURCHASES = """name: purchases
+title: 采购
+fields:
+  - {name: 项目, type: string, role: lead}
+  - {name: 金额, type: number, unit: 万元, step: "0.0001", role: amount}
+disclosure:
+  category: finance
+  question: 买了什么？
+  layout: statement
+  cadence: quarterly
+  applies_to: [village]
+  laws:
+    cross_total: {rules: [{of: 金额, label: 项目, total: 合计, item: finance, other: 支出}]}
+"""
+
+
+def test_a_poster_adds_up_entries_only_and_keeps_all_their_decimals(county: SmallCounty):
+    county.write("schemas/purchases.yaml", PURCHASES)
+    county.put("purchases/2026Q3.csv", "项目,金额\n水泵,0.5283\n水管,0.1000\n合计,0.6283\n")
+
+    assert sheet(county, "2026Q3").totals == ("金额合计 0.6283 万元",)

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from decimal import Decimal
 
 from markupsafe import Markup
 
 from generator._internal.checks.arithmetic.balances import balance_check
 from generator._internal.checks.arithmetic.number_rules import OfWhich
+from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.checks.arithmetic.totals import Total, total_row
 from generator._internal.checks.calendar.obligations import Obligation
 from generator._internal.messages import _
@@ -19,7 +19,7 @@ from generator._internal.model.spoken_references import reference_of
 from generator._internal.model.table import ZERO, Table
 from generator._internal.site.downloads.data_package import publish_resource
 from generator._internal.site.parts.html_tables import TableLayout, rows_html
-from generator._internal.site.parts.number_text import amount, day
+from generator._internal.site.parts.number_text import day, exact_amount
 from generator._internal.site.parts.qr_code import qr_svg
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.home_page import site_name
@@ -177,13 +177,14 @@ def _totals(resource: Resource, table: Table) -> Iterator[str]:
         return
     if balance_check(item):
         return
+    rows = entry_rows(item, table)
     for field in schema.fields:
-        if field.role == "amount" and field.is_numeric and set(table.column(field.name)) != {None}:
-            total = sum(map(Decimal, table.amounts(field.name)), ZERO)
-            sentence = _("{name}合计 {total} {unit}").format(
-                name=field.name, total=amount(total), unit=field.unit or _("元")
-            )
-            yield sentence
+        if field.role == "amount" and field.is_numeric:
+            column = table.column(field.name)
+            if amounts := [column[row] for row in rows if column[row] is not None]:
+                yield _("{name}合计 {total} {unit}").format(
+                    name=field.name, total=exact_amount(sum(amounts, ZERO)), unit=field.unit or _("元")
+                )
 
 
 def _latest_publication(obligation: Obligation | None) -> Publication | None:
