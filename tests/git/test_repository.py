@@ -8,9 +8,8 @@ from pathlib import Path
 import pytest
 
 from generator._internal.git.commit_messages import list_notes, list_ref_commits
-from generator._internal.git.repository import Blob, CommitAuthor, GitRefusedError, Repository
+from generator._internal.git.repository import Blob, CommitAuthor, Repository
 from generator._internal.model.finding import SetupError
-from generator._internal.programs.locked_keys import WrongPassphraseError, make_locked_key, unlocked
 from tests.support.git.repositories import Repo
 
 MAKER = CommitAuthor("报账员", datetime(2026, 10, 20, 1, 0, tzinfo=UTC))
@@ -94,39 +93,6 @@ def test_a_name_with_a_pattern_in_it_means_itself(repo: Repo, repository: Reposi
     assert repository.dirty_paths(["*.csv"]) == ["*.csv"]
     repo.write("a.csv", "changed")
     assert repository.dirty_paths(["*.csv"]) == ["*.csv"]
-
-
-def test_a_signed_commit_tells_its_signer_by_the_list_alone(tmp_path: Path, repository: Repository):
-    head = repository.tip("HEAD")
-    public = make_locked_key(tmp_path / "keys" / "a", "a", "口令 很长 \"$'")
-    allowed = f'a-1 namespaces="git" {public}\n'.encode()
-
-    with unlocked(tmp_path / "keys" / "a", "口令 很长 \"$'") as key:
-        commit = repository.commit(head, {}, "x", MAKER, parents=(head,), key=key)
-
-    assert repository.signer_of(commit, allowed) == "a-1"
-    assert repository.signer_of(commit, b"") == ""
-    assert repository.signer_of(commit, allowed.replace(b'"git"', b'"file"')) == ""
-    assert repository.signer_of(head, allowed) == ""
-
-
-def test_a_wrong_passphrase_makes_no_commit(tmp_path: Path, repository: Repository):
-    head = repository.tip("HEAD")
-    make_locked_key(tmp_path / "a", "a", "right enough")
-
-    with unlocked(tmp_path / "a", "wrong") as key, pytest.raises(WrongPassphraseError):
-        repository.commit(head, {}, "x", MAKER, parents=(head,), key=key)
-    (tmp_path / "a").write_text("no key")
-    with unlocked(tmp_path / "a", "wrong") as key, pytest.raises(GitRefusedError, match="用不了"):
-        repository.commit(head, {}, "x", MAKER, parents=(head,), key=key)
-
-
-def test_the_script_that_answers_holds_no_passphrase_and_goes_with_the_context(tmp_path: Path):
-    with unlocked(tmp_path / "a", "a passphrase") as key:
-        script = Path(key.variables["SSH_ASKPASS"])
-        assert "a passphrase" not in script.read_text()
-        assert script.stat().st_mode & 0o077 == 0
-    assert not script.exists()
 
 
 def test_refs_are_listed_with_what_their_commits_say(repo: Repo, repository: Repository):

@@ -10,11 +10,12 @@ from datetime import datetime
 from pathlib import Path
 
 from generator._internal.git.cat_file import BlobReader
+from generator._internal.git.commit_signatures import signed_commit, signer_of
 from generator._internal.git.parse_raw_log import read_changes
-from generator._internal.git.run_git import git_error_message, git_output, git_text, has_git, run_git, try_git
+from generator._internal.git.run_git import git_output, git_text, has_git, run_git, try_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.programs.locked_keys import UnlockedKey, WrongPassphraseError
+from generator._internal.programs.locked_keys import DamagedKeyError, UnlockedKey
 
 _UNFINISHED_OPERATIONS = (
     "MERGE_HEAD",
@@ -28,17 +29,15 @@ _REGULAR_MODE = "100644"
 # Another git process holds its locks only briefly.
 _TRIES, _PAUSE = 15, 0.1
 _UTF8 = ("-c", "i18n.commitEncoding=UTF-8")
-_BAD_KEY_ERRORS = (
-    b"Load key",
-    b"No private key found",
-    b"doesn't match private",
-    b"Couldn't load public key",
-)
-_GOOD_SIGNATURE = 'Good "git" signature for '
 
 
 class GitRefusedError(Exception):
     """An operation was refused; the message is meant for the user."""
+
+
+def damaged_key_error() -> GitRefusedError:
+    """Return the error for a reviewer's key file that cannot be read."""
+    return GitRefusedError(_("这把签名的密钥用不了（文件坏了，或两半不配套），请审核人重新登记"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -173,25 +172,16 @@ class Repository:
             git_text(self.repo_root, "update-index", "-z", "--index-info", content=index_info, extra=extra)
             tree = git_text(self.repo_root, "write-tree", extra=extra)
         commits = [word for parent in parents for word in ("-p", parent)]
-        options = [*_UTF8]
-        extra = author.environment()
-        if key is not None:
-            options += ["-c", "gpg.format=ssh", "-c", f"user.signingkey={key.path}"]
-            options += ["-c", "gpg.ssh.program=ssh-keygen"]
-            extra |= key.variables
-        result = try_git(
+        commit = git_text(
             self.repo_root,
-            *(*options, "commit-tree", tree, *commits, *(["-S"] if key else []), "-F", "-"),
+            *(*_UTF8, "commit-tree", tree, *commits, "-F", "-"),
             content=message.encode(),
-            extra=extra,
+            extra=author.environment(),
         )
-        if result.returncode and key is not None and b"incorrect passphrase" in result.stderr:
-            raise WrongPassphraseError
-        if result.returncode and key is not None and any(words in result.stderr for words in _BAD_KEY_ERRORS):
-            raise GitRefusedError(_("这把签名的密钥用不了（文件坏了，或两半不配套），请审核人重新登记"))
-        if result.returncode:
-            raise SetupError(git_error_message(result.stderr))
-        return result.stdout.decode().strip()
+        try:
+            return commit if key is None else signed_commit(self.repo_root, commit, key)
+        except DamagedKeyError:
+            raise damaged_key_error() from None
 
     def move(self, refs: Iterable[tuple[str, str, str]], reason: str) -> bool:
         """Move refs atomically, each given as (name, new id, old id or ""); False if an old id is wrong."""
@@ -268,16 +258,7 @@ class Repository:
 
     def signer_of(self, commit: str, allowed: bytes) -> str:
         """Return the name in ``allowed`` (an allowed_signers file) that signed ``commit``, or ""."""
-        with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
-            path = Path(folder) / "allowed_signers"
-            path.write_bytes(allowed)
-            options = ("-c", f"gpg.ssh.allowedSignersFile={path}", "-c", "gpg.ssh.program=ssh-keygen")
-            result = try_git(self.repo_root, *options, "verify-commit", "--raw", commit)
-        output = (result.stderr + result.stdout).decode("utf-8", "replace")
-        verdict = next((line for line in output.split("\n") if line.startswith(_GOOD_SIGNATURE)), "")
-        if result.returncode or not verdict:
-            return ""
-        return verdict.removeprefix(_GOOD_SIGNATURE).rpartition(" with ")[0]
+        return signer_of(self.repo_root, commit, allowed)
 
     def _store(self, content: bytes) -> str:
         # Store the exact bytes: a Windows clone must not convert line ends here.

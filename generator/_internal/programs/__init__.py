@@ -1,1 +1,1 @@
-"""Wrappers for external programs other than git: ssh-keygen, OpenSSL, restic, rsync, nginx."""
+"""Wrappers for external programs other than git: OpenSSL, restic, rsync, nginx; and SSH keys."""

@@ -1,78 +1,92 @@
-"""Creates and unlocks passphrase-protected SSH keys without exposing the passphrase."""
+"""Creates and unlocks ed25519 keys in OpenSSH's format, locked by a passphrase; wraps cryptography.
+
+The library is imported where it is used: every verb that reads git loads this module, and few sign.
+"""
 
 from __future__ import annotations
 
-import subprocess
-import tempfile
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from functools import cached_property
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.programs.run_program import run_program
+from generator._internal.system.atomic_write import write_atomic
 
-_VARIABLE = "CUNWU_PASSPHRASE"
-# Every user can read a command line, and a file outlives its use. So the askpass script holds no secret: it
-# reads the passphrase from the environment of that one ssh-keygen process.
-_ASKPASS_SCRIPT = f"#!/bin/sh\nprintf '%s\\n' \"${_VARIABLE}\"\n"
+if TYPE_CHECKING:
+    from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+
+VARIABLE = "CUNWU_PASSPHRASE"
+# Rounds of the key derivation, as many as ssh-keygen takes.
+ROUNDS = 16
 
 
 class WrongPassphraseError(Exception):
     """The passphrase does not open the key."""
 
 
-@dataclass(frozen=True, slots=True)
+class DamagedKeyError(Exception):
+    """The file is missing, or is no locked ed25519 key."""
+
+
+@dataclass(frozen=True)
 class UnlockedKey:
-    """A private key, and the variables with which ssh-keygen opens it while the context lasts."""
+    """The key at ``path``; ``variables`` hold its passphrase as VARIABLE."""
 
     path: Path
-    variables: Mapping[str, str]
+    variables: Mapping[str, str] = field(repr=False)
+
+    @cached_property
+    def private(self) -> Ed25519PrivateKey:
+        """Return the private key, decrypted once; raises WrongPassphraseError and DamagedKeyError."""
+        from cryptography.exceptions import UnsupportedAlgorithm
+        from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+        from cryptography.hazmat.primitives.serialization import load_ssh_private_key
+
+        try:
+            content = self.path.read_bytes()
+            load_ssh_private_key(content, None)
+        except TypeError:
+            pass  # a sound key that asks for its passphrase
+        except (FileNotFoundError, ValueError, UnsupportedAlgorithm):
+            raise DamagedKeyError from None
+        else:
+            # Any passphrase would open it.
+            raise DamagedKeyError
+        try:
+            key = load_ssh_private_key(content, self.variables.get(VARIABLE, "").encode())
+        except (TypeError, ValueError):
+            raise WrongPassphraseError from None
+        if not isinstance(key, Ed25519PrivateKey):
+            raise DamagedKeyError
+        return key
 
 
-@contextmanager
-def unlocked(path: Path, passphrase: str) -> Iterator[UnlockedKey]:
-    """Yield the key at ``path`` with the variables that supply its passphrase to ssh-keygen."""
-    with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
-        script = Path(folder) / "answer"
-        script.write_text(_ASKPASS_SCRIPT, encoding="utf-8", newline="\n")
-        script.chmod(0o700)
-        variables = {
-            _VARIABLE: passphrase,
-            "SSH_ASKPASS": str(script),
-            "SSH_ASKPASS_REQUIRE": "force",
-            # Older versions of ssh-keygen use askpass only if DISPLAY is set.
-            "DISPLAY": "none:0",
-        }
-        yield UnlockedKey(path, variables)
+def unlock(path: Path, passphrase: str) -> UnlockedKey:
+    """Return the key at ``path``, ready to sign; raises WrongPassphraseError and DamagedKeyError."""
+    key = UnlockedKey(path, {VARIABLE: passphrase})
+    _decrypted = key.private
+    return key
 
 
 def make_locked_key(path: Path, name: str, passphrase: str) -> str:
-    """Write a new ed25519 key to ``path``, locked with ``passphrase``, and return its public half.
+    """Write a new key to ``path``, locked with ``passphrase``, and return its public half.
 
-    Raises SetupError where ssh-keygen is missing or does not lock it.
+    The public half is also written beside it, with ``name`` as its comment. Raises SetupError for an empty
+    passphrase, and where a key is there already.
     """
-    path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-    with unlocked(path, passphrase) as key:
-        result = _keygen(("-q", "-t", "ed25519", "-C", name, "-f", str(path)), key.variables)
-    if result.returncode or not path.is_file():
-        problem = result.stderr.decode("utf-8", "replace").strip()
+    from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+    from cryptography.hazmat.primitives.serialization import Encoding, PrivateFormat, PublicFormat
+
+    if not passphrase or path.exists():
+        problem = _("{path} 已经有了").format(path=path.name) if passphrase else _("没有口令")
         raise SetupError(_("做不出签名的密钥：{problem}").format(problem=problem))
-    path.chmod(0o600)
-    public = path.with_name(path.name + ".pub")
-    if _opens(path, ""):
-        path.unlink()
-        public.unlink(missing_ok=True)
-        raise SetupError(_("这台电脑的 ssh-keygen 没有给密钥加上口令，请升级 OpenSSH（8.4 以上）"))
-    kind, text = public.read_text(encoding="utf-8").split()[:2]
-    return f"{kind} {text}"
-
-
-def _opens(path: Path, passphrase: str) -> bool:
-    with unlocked(path, passphrase) as key:
-        return _keygen(("-y", "-f", str(path)), key.variables).returncode == 0
-
-
-def _keygen(arguments: tuple[str, ...], variables: Mapping[str, str]) -> subprocess.CompletedProcess[bytes]:
-    return run_program(("ssh-keygen", *arguments), extra=variables)
+    key = Ed25519PrivateKey.generate()
+    lock = PrivateFormat.OpenSSH.encryption_builder().kdf_rounds(ROUNDS).build(passphrase.encode())
+    public = key.public_key().public_bytes(Encoding.OpenSSH, PublicFormat.OpenSSH).decode()
+    path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+    write_atomic(path.with_name(f"{path.name}.pub"), f"{public} {name}\n".encode())
+    write_atomic(path, key.private_bytes(Encoding.PEM, PrivateFormat.OpenSSH, lock), mode=0o600)
+    return public

@@ -22,14 +22,15 @@ from generator._internal.desk.submissions.privacy_check import reject_personal_d
 from generator._internal.desk.submissions.record_roots import RecordRoots
 from generator._internal.desk.submissions.submission import Reviewer
 from generator._internal.desk.sync.review_signatures import SIGNERS
-from generator._internal.git.repository import CommitAuthor, GitRefusedError, Repository
+from generator._internal.git.repository import CommitAuthor, GitRefusedError, Repository, damaged_key_error
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.locked_keys import (
+    DamagedKeyError,
     UnlockedKey,
     WrongPassphraseError,
     make_locked_key,
-    unlocked,
+    unlock,
 )
 from generator._internal.records.find_files import walk_county
 
@@ -114,11 +115,13 @@ class Reviewers:
         if not passphrase or not _is_typable(passphrase):
             raise self._attempts.wrong(name, moment)
         try:
-            with unlocked(self._key_path(name), passphrase) as key:
-                yield key
+            key = unlock(self._key_path(name), passphrase)
         except WrongPassphraseError:
             raise self._attempts.wrong(name, moment) from None
+        except DamagedKeyError:
+            raise damaged_key_error() from None
         self._attempts.right(name)
+        yield key
 
     def enrol(self, role: str, scopes: Sequence[str], passphrase: str, moment: datetime) -> Reviewer:
         """Create a passphrase-protected key for a reviewer, and commit its public key."""
