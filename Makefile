@@ -1,6 +1,6 @@
 # Every target works from a fresh clone: it prepares .venv first (see scripts/setup.sh).
 .DEFAULT_GOAL := site
-.PHONY: site serve check quick test soak format bench bench-city lighthouse audit lock catalogue docs clean
+.PHONY: site serve desk check quick test soak format bench bench-city lighthouse audit lock catalogue docs clean
 MAKEFLAGS += --no-print-directory
 
 PORT ?= 8000
@@ -15,6 +15,10 @@ site: ## build the site into site/
 
 serve: site ## build the site and show it on this machine
 	$(python) -m http.server -d site --bind 127.0.0.1 $(PORT)
+
+desk: ## try the county's desk on the sample county, with an account for each role
+	@sh scripts/setup.sh run
+	.venv/bin/cunwu desk --demo --home build/desk $(OPTIONS)
 
 check: ## check the content without building
 	@sh scripts/setup.sh run

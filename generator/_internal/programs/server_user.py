@@ -53,21 +53,8 @@ def make_user(name: str, beside: Path) -> ServerUser:
     home_folder = Path("/var/lib") / name if beside.exists() and any(beside.iterdir()) else beside
     shell = shutil.which("git-shell") or "/usr/bin/git-shell"
     # sshd lets no key into a locked account; "*" is no lock, and no password matches it.
-    options = (
-        "--system",
-        "--no-create-home",
-        "--home-dir",
-        str(home_folder),
-        "--shell",
-        shell,
-        "--password",
-        "*",
-    )
-    result = run_program([shutil.which("useradd") or "/usr/sbin/useradd", *options, "--", name])
-    if result.returncode:
-        problem = result.stderr.decode("utf-8", "replace").strip()
-        raise SetupError(_("没能建立用户 {name}：{problem}").format(name=name, problem=problem))
-    user, keys = find_user(name), home_folder / ".ssh/authorized_keys"
+    user = _add_user(name, home_folder, "--shell", shell, "--password", "*")
+    keys = home_folder / ".ssh/authorized_keys"
     keys.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     keys.touch(mode=0o600)
     for path in (home_folder, keys.parent, keys):
@@ -75,6 +62,22 @@ def make_user(name: str, beside: Path) -> ServerUser:
     # The web server reads the audit site below it.
     home_folder.chmod(0o711)
     return user
+
+
+def make_service_user(name: str, home_folder: Path) -> ServerUser:
+    """Return the user called ``name``, who is made where there is none, and then cannot log in."""
+    with suppress(SetupError):
+        return find_user(name)
+    return _add_user(name, home_folder, "--user-group", "--shell", "/usr/sbin/nologin")
+
+
+def _add_user(name: str, home_folder: Path, *more: str) -> ServerUser:
+    options = ("--system", "--no-create-home", "--home-dir", str(home_folder), *more)
+    result = run_program([shutil.which("useradd") or "/usr/sbin/useradd", *options, "--", name])
+    if result.returncode:
+        problem = result.stderr.decode("utf-8", "replace").strip()
+        raise SetupError(_("没能建立用户 {name}：{problem}").format(name=name, problem=problem))
+    return find_user(name)
 
 
 def give_folders(user: ServerUser, folders: Iterable[Path]) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import sys
+from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
 
@@ -50,7 +51,9 @@ def invite_administrator(address: str, home_folder: Path, name: str) -> str:
     )
 
 
-def serve_county_desk(root: Path, home_folder: Path, port: int, address: str, site: Path | None) -> None:
+def serve_county_desk(
+    root: Path, home_folder: Path, port: int, address: str, site: Path | None, *, demo_password: str = ""
+) -> None:
     """Serve the desk on the loopback address until interrupted; raises SetupError."""
     from waitress.server import create_server
 
@@ -60,6 +63,7 @@ def serve_county_desk(root: Path, home_folder: Path, port: int, address: str, si
     from generator._internal.desk.web.county.county_desk import CountyDesk
 
     county_desk = CountyDesk.open(checked_address(address), home_folder, site)
+    county_desk = replace(county_desk, demo_password=demo_password)
     app = create_app(AppContext.open(root, home_folder, _now, AccessControl(port), county_desk))
     try:
         server = create_server(

@@ -46,6 +46,13 @@ from generator._internal.messages import N_, _
     metavar="NAME",
     help=N_("全县的填报台：给这位管理员做一份邀请（已有的就重设口令），印出链接后退出"),
 )
+@click.option(
+    "--server",
+    "repository",
+    type=click.Path(exists=True, file_okay=False, resolve_path=True, path_type=Path),
+    help=N_("全县的填报台：本机接收推送的仓库。在 --home 里自己克隆，不看 --root；账号交给它备份"),
+)
+@click.option("--demo", is_flag=True, help=N_("演示全县的填报台：虚构的县，每种身份一个账号，只在本机"))
 def desk(
     root: Path,
     port: int,
@@ -55,6 +62,8 @@ def desk(
     address: str = "",
     site: Path | None = None,
     invite: str = "",
+    repository: Path | None = None,
+    demo: bool = False,
 ) -> None:
     """Serve the desk on the loopback address until interrupted."""
     from waitress.server import create_server
@@ -63,7 +72,23 @@ def desk(
     from generator._internal.desk.web.app import create_app
     from generator._internal.desk.web.app_context import AppContext
 
+    if demo:
+        from generator._internal.commands.clerk.demo_desk import serve_demonstration
+
+        if lan or address or site or invite or repository:
+            raise click.UsageError(
+                _("--demo 只在本机打开虚构的县，只能和 --home、--port、--no-browser 一起写")
+            )
+        serve_demonstration(home or _user_folder() / "demo", port, opens_browser=not no_browser)
+        return
     home = home or _user_folder()
+    if repository:
+        from generator._internal.commands.clerk.server_link import link_to_server
+        from generator._internal.publish.server.desk_service import DeskPaths
+
+        if lan or invite or not address:
+            raise click.UsageError(_("--server 要和 --address 一起写，不能和 --lan、--invite 一起写"))
+        root = link_to_server(DeskPaths(repository), home, port)
     if home.is_relative_to(root):
         raise click.UsageError(_("--home 不能放在县的文件夹里：没交的表和密钥不能进记录。"))
     if address:

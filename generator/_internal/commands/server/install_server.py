@@ -12,6 +12,13 @@ import click
 
 from generator._internal.commands.privacy.privacy_hooks import hook_line
 from generator._internal.commands.server.backup import back_up_as_owner
+from generator._internal.commands.server.install_desk import (
+    certificate_pair,
+    desk_options,
+    install_own_desk,
+    install_separate_desk,
+    plan_desk,
+)
 from generator._internal.config.county_config import load_config
 from generator._internal.git.hooks.hook_templates import NIGHT
 from generator._internal.git.hooks.install_hooks import install_list_hooks, install_publisher
@@ -89,6 +96,11 @@ _GENERATED_HEADER = "# Written by cunwu install-server, which also renews it.\n"
     help=N_("公开日志只由这台服务器写（新装的默认），还是也收别处发布时写的行；不写就不变"),
 )
 @click.option("--force", is_flag=True, help=N_("换掉已有的钩子（原来的改名留着，不再运行）；不加则都运行"))
+@desk_options
+@click.option(
+    "--administrator", default="", metavar="NAME", help=N_("填报台第一位管理员的登录名，默认 admin")
+)
+@click.option("--no-desk-setup", is_flag=True, hidden=True)
 def install_server(
     repository: Path,
     target: Path,
@@ -105,6 +117,12 @@ def install_server(
     timestamp: str | None = None,
     place: str = "",
     own_log: bool | None = None,
+    desk: str = "",
+    desk_port: int | None = None,
+    desk_certificate: Path | None = None,
+    desk_key: Path | None = None,
+    administrator: str = "",
+    no_desk_setup: bool = False,
 ) -> None:
     """Make REPOSITORY (bare, new or there already) take pushes, and publish its main branch into TARGET."""
     file_stem = repository.name.removesuffix(".git")
@@ -119,12 +137,24 @@ def install_server(
     if not domain and (listen or county):
         raise click.UsageError(_("--listen 和 --county 要和 --name 一起写"))
     site = site_config(target, domain, listen, county or work_folder) if domain else ""
+    desk_plan = plan_desk(
+        repository,
+        target,
+        desk,
+        desk_port,
+        certificate_pair(desk_certificate, desk_key),
+        administrator,
+        listen=listen,
+        domain=domain,
+        county=county or work_folder,
+    )
     has_systemd = Path("/run/systemd/system").is_dir()
     job = NightlyJob(repository, repository / "hooks" / NIGHT, name)
     is_for_another = bool(name) and os.geteuid() == 0 and name != "root"
     if is_for_another:
         options = [f"--{option}={value}" for option, value in settings.items()]
         options += ["--no-rules"] * no_rules + ["--force"] * force + ["--own-log" if own_log else "--any-log"]
+        options += ["--no-desk-setup"] * bool(desk_plan)
         _install_for(
             name, repository, target, work_folder, options, owns_parent=work_folder == default_work_folder
         )
@@ -151,6 +181,10 @@ def install_server(
     if is_for_another:
         # Recorded so that ``cunwu doctor`` notices if the job's file disappears.
         run_as(find_user(name), ["git", "-C", str(repository), "config", "cunwu.schedule", str(path or "")])
+    if desk_plan and is_for_another:
+        install_separate_desk(desk_plan, name, has_systemd=has_systemd)
+    elif desk_plan and not no_desk_setup:
+        install_own_desk(desk_plan)
     if place:
         back_up_as_owner(repository, place)
 

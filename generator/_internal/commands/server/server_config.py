@@ -8,15 +8,23 @@ from urllib.parse import urlsplit
 import click
 
 from generator._internal.commands.common_options import output_option, root_option, write_report
+from generator._internal.commands.server.install_desk import (
+    certificate_pair,
+    desk_address,
+    desk_host,
+    desk_options,
+)
 from generator._internal.config.county_config import load_config
 from generator._internal.messages import N_, _
 from generator._internal.programs.server_version import installed_version, version_in
+from generator._internal.publish.server.desk_service import DESK_PORT
 from generator._internal.publish.server.web_server import (
     ServerOptions,
     caddy_config,
     languages_below,
     nginx_config,
     redirects_by_code,
+    require_apart,
     served_folder,
     temporary_lists,
 )
@@ -43,6 +51,7 @@ _FILE = click.Path(dir_okay=False, path_type=Path)
 @click.option("--brotli", is_flag=True, help=N_("nginx 装有 brotli_static 模块"))
 @click.option("--part", is_flag=True, help=N_("nginx：只写放进 conf.d 的部分，机器上还有别的网站时用"))
 @click.option("--server-version", default="", help=N_("nginx 或 Caddy 的版本，如 1.26.3；默认问本机装着的"))
+@desk_options
 @root_option
 @output_option
 def server_config(
@@ -59,6 +68,10 @@ def server_config(
     root: Path,
     output: Path | None,
     server_version: str = "",
+    desk: str = "",
+    desk_port: int | None = None,
+    desk_certificate: Path | None = None,
+    desk_key: Path | None = None,
 ) -> None:
     """Write a complete configuration for SERVER; nothing on this machine is changed by it."""
     if (certificate is None) != (key is None):
@@ -69,18 +82,26 @@ def server_config(
     address = urlsplit(config.settings.site_url)
     if address.path not in ("", "/"):
         raise click.UsageError(_("site_url 里有路径：网站要有自己的域名，不能放在别的网站下面"))
+    pair = (certificate.absolute(), key.absolute()) if certificate and key else None
+    desk_pair, host = certificate_pair(desk_certificate, desk_key), None
+    if desk:
+        host = desk_host(desk_address(desk), desk_port or DESK_PORT, desk_pair or pair, listen)
+        require_apart(host.name, [address.hostname or ""])
+    elif desk_port or desk_pair:
+        raise click.UsageError(_("填报台的选项要和 --desk 一起写"))
     options = ServerOptions(
         site=served_folder(site),
         name=name or address.hostname or "",
         listen=listen,
         audit=audit.absolute() if audit is not None else None,
         passwords=passwords.absolute() if passwords is not None else None,
-        certificate=(certificate.absolute(), key.absolute()) if certificate and key else None,
+        certificate=pair,
         moved=redirects_by_code(walk_county(config).villages),
         lists=temporary_lists(config),
         languages=languages_below(config),
         brotli=brotli,
         version=version_in(server_version) or installed_version(server),
+        desk=host,
     )
     write_report(caddy_config(options) if server == "caddy" else nginx_config(options, not part), output)
     if audit is not None and certificate is None and server == "nginx":

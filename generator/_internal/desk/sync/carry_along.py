@@ -17,6 +17,7 @@ from generator._internal.git.remote.catch_up import catch_up, commit_of, left_ou
 from generator._internal.git.remote.receipt_refs import (
     RECEIPTS,
     Carrier,
+    gate_settings,
     in_batches,
     named_digests,
     remote_settings,
@@ -259,16 +260,19 @@ class CarryAlong:
 
     def _pass_through_repository(self) -> Carrier:
         """Return the lists' repository as reached from the public clone, which keeps nothing of it."""
-        settings = remote_settings(_TEMPORARY_REMOTE, self._address)
+        settings = self._remote_settings(_TEMPORARY_REMOTE)
         options = tuple(word for key, value in settings.items() for word in ("-c", f"{key}={value}"))
         return Carrier(self._root, _TEMPORARY_REMOTE, options, self._extra)
+
+    def _remote_settings(self, name: str) -> dict[str, str]:
+        return remote_settings(name, self._address) | gate_settings(name, self._root)
 
     def _add_remote(self, repo_root: Path) -> None:
         repo_root.mkdir(mode=0o700, parents=True, exist_ok=True)
         init_repository(repo_root)
         branch = git_text(repo_root, "symbolic-ref", "--short", "HEAD")
         upstream = {f"branch.{branch}.remote": _ORIGIN, f"branch.{branch}.merge": f"{_HEADS}main"}
-        for key, value in (remote_settings(_ORIGIN, self._address) | upstream).items():
+        for key, value in (self._remote_settings(_ORIGIN) | upstream).items():
             run_git(repo_root, "config", key, value)
 
 

@@ -26,6 +26,8 @@ from generator._internal.programs.server_user import owner_of, would_leave_root_
 RECEIPTS = "refs/receipts/"
 # A push option, by which a server publishes although its main branch has not moved.
 PUBLISH = "publish"
+# Git setting of a desk's clone on the server: the command through which it reaches both repositories.
+GATE = "cunwu.gate"
 # In any language, git and the shell name this hook only where they could not run it.
 PUBLISHING_HOOK = "hooks/post-receive"
 _RECEIPT_REF = re.compile(
@@ -140,3 +142,9 @@ def remote_settings(name: str, address: str) -> dict[str, str]:
         git = shlex.join([shutil.which("runuser") or "/usr/sbin/runuser", "-u", owner.name, "--", "git"])
         settings |= {"uploadpack": f"{git} -C / upload-pack", "receivepack": f"{git} -C / receive-pack"}
     return {f"remote.{name}.{key}": value for key, value in settings.items()}
+
+
+def gate_settings(name: str, clone: Path) -> dict[str, str]:
+    """Return the settings that send the remote ``name`` through the gate of ``clone``, if it has one."""
+    gate = git_output(clone, "config", GATE)
+    return {f"remote.{name}.{verb}pack": f"{gate} {verb}-pack" for verb in ("upload", "receive") if gate}

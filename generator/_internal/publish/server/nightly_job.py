@@ -17,7 +17,7 @@ from generator._internal.system.text_templates import render_template
 # A quarter past four in the morning in China, whatever the server's own clock is set to.
 _CHINA = timezone(timedelta(hours=8))
 _WHEN = time(4, 17)
-_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 _TEMPLATES = Path(__file__).with_name("templates")
 
 
@@ -32,20 +32,15 @@ class NightlyJob:
     @property
     def name(self) -> str:
         """Return what the job is called on this machine."""
-        file_stem = self.repository.name.removesuffix(".git")
-        # systemd takes no other characters in a name, and cron none of its escapes.
-        return "cunwu-" + re.sub(r"[^A-Za-z0-9_.-]", lambda match: f"_{ord(match[0]):x}", file_stem)
+        return job_name(self.repository)
 
     def units(self) -> dict[str, str]:
         """Return the files by which systemd runs the job, by their names."""
-        script = re.sub(r"[%$]", r"\g<0>\g<0>", str(self.script))
-        if re.search(r"""[\s"'\\]""", script):
-            script = '"{}"'.format(re.sub(r'["\\]', r"\\\g<0>", script))
         values = {
             "repository": self.repository,
             "user": self.user,
-            "path": _PATH,
-            "script": script,
+            "path": PATH,
+            "script": unit_word(str(self.script)),
             "when": _WHEN,
         }
         return {
@@ -80,9 +75,22 @@ class NightlyJob:
                 _("这台机器上没有 systemd，也没有 cron，不能每天运行。请装上 cron，再运行一次 install-server")
             )
         content = render_template(
-            _TEMPLATES / "nightly.cron.j2", path=_PATH, line=self.cron_line(now, with_user=True)
+            _TEMPLATES / "nightly.cron.j2", path=PATH, line=self.cron_line(now, with_user=True)
         )
         # cron ignores files with a dot in their name.
         path = folder / self.name.replace(".", "-")
         write_atomic(path, content.encode(), mode=0o644)
         return path
+
+
+def job_name(repository: Path) -> str:
+    """Return how the names of the services of the server at ``repository`` begin."""
+    file_stem = repository.name.removesuffix(".git")
+    # systemd takes no other characters in a name, and cron none of its escapes.
+    return "cunwu-" + re.sub(r"[^A-Za-z0-9_.-]", lambda match: f"_{ord(match[0]):x}", file_stem)
+
+
+def unit_word(word: str) -> str:
+    """Return a word as a command in a systemd unit writes it."""
+    word = re.sub(r"[%$]", r"\g<0>\g<0>", word)
+    return '"{}"'.format(re.sub(r'["\\]', r"\\\g<0>", word)) if re.search(r"""[\s"'\\]""", word) else word

@@ -63,3 +63,14 @@ def serve_by_nginx(path: Path, text: str, *, has_systemd: bool) -> bool:
         raise SetupError(_("nginx 不接受新的配置，原来的没有动：{problem}").format(problem=problem))
     reload = ["systemctl", "reload-or-restart", "nginx"] if has_systemd else [nginx, "-s", "reload"]
     return run_program(reload).returncode == 0
+
+
+def install_services(etc: Path, units: Mapping[str, str]) -> None:
+    """Write systemd's ``units`` below ``etc``, and start them anew; raises SetupError."""
+    for name, content in units.items():
+        write_atomic(etc / "systemd/system" / name, content.encode(), mode=0o644)
+    for words in (("daemon-reload",), ("enable", *units), ("restart", *units)):
+        result = run_program(["systemctl", *words])
+        if result.returncode:
+            problem = result.stderr.decode("utf-8", "replace").strip()
+            raise SetupError(_("systemd 没有收下填报台的服务：{problem}").format(problem=problem))

@@ -89,6 +89,33 @@ _UNSAFE = re.compile(r"[\x00-\x1f\x7f\"'`$\\{}]")
 
 
 @dataclass(frozen=True, slots=True)
+class DeskHost:
+    """The desk's host ``name``, whose requests of up to ``body_limit`` bytes go to the loopback ``port``.
+
+    ``address`` and ``tls_port`` are listened on, "" for all and the usual one.
+    """
+
+    name: str
+    port: int
+    body_limit: int
+    certificate: tuple[Path, Path] | None = None
+    address: str = ""
+    tls_port: str = ""
+
+    @property
+    def too_large_page(self) -> str:
+        """Return the page for a request beyond the limit."""
+        text = _("一次最多放 {size} MB，这次的没有收下，以前的都在。请分几次放，或把照片拍小一些。")
+        return notice_page(_("文件太大了"), text.format(size=self.body_limit // 1024**2))
+
+    @property
+    def down_page(self) -> str:
+        """Return the page for a desk that does not answer."""
+        text = _("保存过的都在。请过一分钟再打开，看看刚才的事办了没有；一直这样，请告诉县里的技术人员。")
+        return notice_page(_("填报台暂时没有回应"), text)
+
+
+@dataclass(frozen=True, slots=True)
 class ServerOptions:
     """How one county is served: ``site`` and ``audit`` are folders (absolute), ``audit`` behind a password.
 
@@ -97,7 +124,7 @@ class ServerOptions:
     ``moved`` are slugs by the division codes that lead to them; ``lists`` the items that show persons for
     some days only, ``languages`` the folders of further languages. ``brotli`` says that the server has the
     module for it. ``version`` is the server's; without one only directives that every version accepts are
-    used.
+    used. ``desk`` is the host of the county's desk, if it has one.
     """
 
     site: Path
@@ -111,6 +138,7 @@ class ServerOptions:
     brotli: bool = False
     languages: tuple[str, ...] = ()
     version: tuple[int, ...] = ()
+    desk: DeskHost | None = None
 
     @property
     def address(self) -> str:
@@ -135,7 +163,22 @@ class ServerOptions:
 
 def nginx_config(options: ServerOptions, is_whole: bool = True) -> str:
     """Return nginx.conf, or without ``is_whole`` a file for conf.d beside other sites; raises SetupError."""
-    return _render("nginx.conf.j2", options, is_whole=is_whole, default_passwords=NGINX_PASSWORDS)
+    desk = nginx_desk_config(options.desk, options.version, "cunwu_desk_part") if options.desk else ""
+    return _render("nginx.conf.j2", options, is_whole=is_whole, default_passwords=NGINX_PASSWORDS, desk=desk)
+
+
+def nginx_desk_config(desk: DeskHost, version: tuple[int, ...], log_name: str = "cunwu_desk") -> str:
+    """Return the desk's part for conf.d; ``log_name`` may occur once in all of nginx. Raises SetupError."""
+    require_desk_host(desk)
+    if desk.certificate is None:
+        raise SetupError(_("填报台只用加密的线路：请加 --desk-certificate 和 --desk-key"))
+    return render_template(_TEMPLATES / "nginx_desk.conf.j2", desk=desk, version=version, log_name=log_name)
+
+
+def notice_page(title: str, text: str) -> str:
+    """Return a plain page on one line, which can stand in either server's quotes."""
+    page = render_template(_TEMPLATES / "notice.html.j2", title=title, text=text).strip()
+    return re.sub(r"['`$\\{}]", lambda match: f"&#{ord(match[0])};", page)
 
 
 def caddy_config(options: ServerOptions) -> str:
@@ -217,12 +260,27 @@ def require_serving(options: ServerOptions) -> None:
             raise SetupError(_("{path} 里有引号、$、花括号等字符，请换一个文件夹名").format(path=path))
     if options.certificate is not None and not options.name:
         raise SetupError(_("有证书就要写明域名：--name"))
+    if options.desk is not None:
+        require_desk_host(options.desk)
+        require_apart(options.desk.name, (options.name, options.audit_name))
     if options.audit is None:
         return
     if not options.name:
         raise SetupError(_("审计页要用单独的域名 audit.域名，请写明：--name"))
     if options.audit.resolve().is_relative_to(options.site.resolve()):
         raise SetupError(_("审计页不能放在公开网站的文件夹里面"))
+
+
+def require_desk_host(desk: DeskHost) -> None:
+    """Raise SetupError for a desk that cannot be written in a configuration file."""
+    listen = f"{desk.address}:" * bool(desk.address) + (desk.tls_port or "443")
+    require_serving(ServerOptions(Path("/"), desk.name, listen, certificate=desk.certificate))
+
+
+def require_apart(desk_name: str, public_names: Iterable[str]) -> None:
+    """Raise SetupError where the desk has the name of a public site: browsers share cookies among ports."""
+    if desk_name.lower().rstrip(".") in {name.lower().rstrip(".") for name in public_names}:
+        raise SetupError(_("填报台要有自己的域名，不能和公开的网站同用 {name}").format(name=desk_name))
 
 
 def redirects_by_code(villages: Iterable[Village]) -> dict[str, str]:

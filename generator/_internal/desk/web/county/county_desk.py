@@ -18,7 +18,8 @@ class CountyDesk:
     """The accounts of a county's desk, and the ``address`` at which browsers reach it, without a path.
 
     ``site`` is the folder into which the server publishes. ``account_lock`` is held while an account and its
-    signing key change together.
+    signing key change together. Only the demonstration has a ``demo_password``: it shows it, and lets
+    everybody in.
     """
 
     address: str
@@ -27,6 +28,7 @@ class CountyDesk:
     site: Path | None = None
     throttle: Throttle = field(default_factory=Throttle)
     account_lock: threading.Lock = field(default_factory=threading.Lock)
+    demo_password: str = ""
 
     @classmethod
     def open(cls, address: str, home_folder: Path, site: Path | None = None) -> CountyDesk:

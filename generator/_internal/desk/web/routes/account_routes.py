@@ -8,7 +8,7 @@ import re
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
-from generator._internal.desk.accounts.account import Account, AccountError
+from generator._internal.desk.accounts.account import Account, AccountError, AccountRole, AccountState
 from generator._internal.desk.accounts.account_store import LONGEST_NAME, Invitation, plain_name
 from generator._internal.desk.accounts.passwords import LONGEST, SHORTEST, password_problem
 from generator._internal.desk.accounts.second_factor import setup_address, step_of
@@ -35,7 +35,23 @@ def sign_in_form() -> str:
 def sign_in_page(problem: str, target: str, held: str = "") -> str:
     """Return the form, which leads on to ``target``; ``held`` is a form to be sent there again, as JSON."""
     name = request.form.get("login", "")[:LONGEST_NAME]
-    return render_template("sign_in.html.j2", problem=problem, target=target, held=held, login=name)
+    context = current_context()
+    return render_template(
+        "sign_in.html.j2",
+        problem=problem,
+        target=target,
+        held=held,
+        login=name,
+        demo_accounts=[account_view(one, context.whole_county()) for one in _demo_accounts()],
+        demo_password=context.require_county_desk().demo_password,
+    )
+
+
+def _demo_accounts() -> list[Account]:
+    """Return the accounts that open with one click: in the demonstration, those named after their role."""
+    county_desk = current_context().require_county_desk()
+    named = (county_desk.accounts.named(role) for role in AccountRole if county_desk.demo_password)
+    return [one for one in named if one is not None and one.state is AccountState.ACTIVE]
 
 
 @account.post("/sign-in")
@@ -48,7 +64,8 @@ def enter() -> AnyResponse:
     if not county_desk.throttle.may_try(name, address):
         return Response(sign_in_page(_too_many_attempts(), target, held), 429, mimetype="text/html")
     password = form.get("password", "")[: LONGEST + 1]
-    found = county_desk.accounts.authenticate(name, password, form.get("code", ""), context.clock())
+    found = next((one for one in _demo_accounts() if one.name == form.get("demo")), None)
+    found = found or county_desk.accounts.authenticate(name, password, form.get("code", ""), context.clock())
     if found is None:
         county_desk.throttle.note_failure(name, address)
         problem = _("登录名或口令不对；管理员还要填新的动态码。忘了口令，请找县管理员重设。")

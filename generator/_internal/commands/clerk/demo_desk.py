@@ -1,0 +1,139 @@
+"""The demonstration: the sample county on a server of its own, its site, and a desk with every role."""
+
+from __future__ import annotations
+
+import re
+import shutil
+import sys
+import threading
+import webbrowser
+from datetime import datetime
+from functools import partial
+from http.server import SimpleHTTPRequestHandler
+from pathlib import Path
+from urllib.parse import urlsplit
+
+import click
+
+from generator._internal.commands.auditor.git_diff_driver import driver_commands
+from generator._internal.commands.clerk.county_desk import serve_county_desk
+from generator._internal.commands.clerk.server_link import link_to_server, serving
+from generator._internal.config.engine_version import engine_version
+from generator._internal.config.people import EVERYWHERE
+from generator._internal.config.settings import load_settings
+from generator._internal.desk.accounts.account import AccountRole, AccountState
+from generator._internal.desk.web.access_control import AccessControl, free_port
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.county.county_desk import CountyDesk
+from generator._internal.desk.web.county.supervisor_keys import new_key
+from generator._internal.git.init_repository import init_repository
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.programs.run_program import run_program
+from generator._internal.publish.releases.release_folders import CURRENT
+from generator._internal.publish.server.desk_service import DeskPaths
+from generator._internal.scaffold.create_repository import (
+    EngineVersion,
+    county_files,
+    create_repository,
+    write_repository_files,
+)
+from generator._internal.scaffold.engine_lock import requirement_for
+from generator._internal.scaffold.template_files import shipped_folder
+
+PASSWORD = "yanshi-kouling"  # noqa: S105 (the sign-in page shows it)
+_PLACES = {
+    AccountRole.ADMINISTRATOR: EVERYWHERE,
+    AccountRole.CLERK: "qingxi/qingshi",
+    AccountRole.SUPERVISOR: "qingxi/qingshi",
+    AccountRole.TOWNSHIP: "qingxi",
+    AccountRole.AUDITOR: EVERYWHERE,
+}
+# Marks a folder as the demonstration's; it is empty until all is made.
+_MARKER, _COMPLETE = "cunwu-demonstration", b"complete\n"
+_SETTINGS, _SAMPLE_LISTS = "site_config/county.yaml", "content_private/"
+
+
+def serve_demonstration(folder: Path, port: int, *, opens_browser: bool) -> None:
+    """Serve the demonstration in ``folder``, which is made the first time; raises SetupError."""
+    if sys.platform == "win32":
+        raise SetupError(_("演示要装一台服务器，Windows 上不能运行"))
+    marker, paths, target = folder / _MARKER, DeskPaths(folder / "server/county.git"), folder / "www"
+    if not marker.is_file() and folder.exists() and any(folder.iterdir()):
+        raise SetupError(_("{folder} 里有别的东西。请给一个空文件夹").format(folder=folder))
+    port = free_port(port, ["127.0.0.1"])
+    address = f"http://127.0.0.1:{port}"
+    if not marker.is_file() or marker.read_bytes() != _COMPLETE:
+        click.echo(_("正在建立演示县，并发布它的网站；只有第一次要等……"))
+        if marker.is_file():
+            shutil.rmtree(folder)
+        write_repository_files(folder, {_MARKER: b""})
+        _make_county(folder, free_port(port % 65535 + 1, ["127.0.0.1"]))
+        _run("install-server", paths.repository, target, "--no-night", "--desk", address, "--desk-port", port)
+        _run("sync", paths.repository, "--root", folder / "county")
+        marker.write_bytes(_COMPLETE)
+    root = link_to_server(paths, paths.home, port)
+    settings = load_settings(root)
+    if not settings.is_demo:
+        raise SetupError(_("{folder} 里不是演示县，不能不凭口令打开").format(folder=root))
+    with serving(urlsplit(settings.site_url).port or 0, partial(_SitePage, directory=str(target / CURRENT))):
+        _make_accounts(root, paths.home, address)
+        click.echo(_("公开的网站在 {address}").format(address=settings.site_url))
+        click.echo(_("演示账号在登录页上，点一下就进去；口令都是 {password}").format(password=PASSWORD))
+        if opens_browser:
+            threading.Timer(2, webbrowser.open, [f"{address}/"]).start()
+        serve_county_desk(root, paths.home, port, address, target, demo_password=PASSWORD)
+
+
+class _SitePage(SimpleHTTPRequestHandler):
+    def end_headers(self) -> None:
+        self.send_header("Cache-Control", "no-store")
+        super().end_headers()
+
+    def log_message(self, format: str, *arguments: object) -> None:
+        """Log nothing."""
+
+
+def _make_county(folder: Path, site_port: int) -> None:
+    """Make the sample county as a real one is: with its lists in a repository of their own."""
+    version = engine_version()
+    files = county_files(None, EngineVersion(version, requirement_for("", version), ()), "")
+    names = [name for name in files if name.startswith(_SAMPLE_LISTS)]
+    lists = {f"content/{name.removeprefix(_SAMPLE_LISTS)}": files.pop(name) for name in names}
+    text = files[_SETTINGS].decode()
+    changed = {"site_url": f"http://127.0.0.1:{site_port}/", "private_content": "../county-private/content"}
+    for key, value in changed.items():
+        text = re.sub(f"^{key}: .*", f"{key}: {value}", text, flags=re.MULTILINE)
+    files[_SETTINGS] = text.encode()
+    # The made-up receipts travel as real ones do.
+    shutil.copytree(shipped_folder() / "site_config/demo_receipts", folder / "county/receipts")
+    write_repository_files(folder / "county-private", lists)
+    init_repository(folder / "county-private", tuple(lists), _("建立不公开名单的仓库"))
+    message = _("建立{county}的公开仓库").format(county=_("演示县"))
+    create_repository(folder / "county", files, message, driver_commands(folder / "county"))
+
+
+def _run(*words: str | int | Path) -> None:
+    done = run_program([sys.executable, "-P", "-m", "generator.cli", *map(str, words)])
+    if done.returncode:
+        problem = (done.stdout + done.stderr).decode("utf-8", "replace")
+        raise SetupError(_("演示没有建好：{problem}").format(problem=problem))
+
+
+def _make_accounts(root: Path, home_folder: Path, address: str) -> None:
+    """Give each role an account, named after it; one that a visitor has closed or reset opens again."""
+    county_desk = CountyDesk.open(address, home_folder)
+    context = AppContext.open(root, home_folder, _now, AccessControl(0), county_desk)
+    accounts = county_desk.accounts
+    for role, place in _PLACES.items():
+        existing = accounts.named(role)
+        if existing and existing.state is AccountState.ACTIVE:
+            continue
+        invitation = (
+            accounts.reset(existing, _now()) if existing else accounts.invite(role, role, (place,), _now())
+        )
+        accounts.accept(invitation, PASSWORD, _now(), signer=new_key(context, invitation.account, PASSWORD))
+
+
+def _now() -> datetime:
+    return datetime.now().astimezone()

@@ -1,0 +1,115 @@
+"""Ties the county's desk to its server: waits for the first push, clones, and hands over the accounts."""
+
+from __future__ import annotations
+
+import sqlite3
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from http import HTTPStatus
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+
+import click
+
+from generator._internal.desk.accounts.database import FILE
+from generator._internal.desk.hosting.accounts_copy import exchange_accounts
+from generator._internal.desk.hosting.desk_clones import connect_clones, has_clones
+from generator._internal.messages import N_, _
+from generator._internal.model.finding import SetupError
+from generator._internal.programs.desk_gate import IS_READY, NOT_YET
+from generator._internal.programs.run_program import run_program
+from generator._internal.publish.server.desk_service import DeskPaths
+from generator._internal.publish.server.web_server import notice_page
+
+_WAITING = N_("服务器还没有收到本县的记录，或者正在恢复。收到以后，填报台自己会打开；请过几分钟再刷新。")
+_POLL_SECONDS, _COMPARE_SECONDS = 2, 60
+
+
+def link_to_server(paths: DeskPaths, home_folder: Path, port: int) -> Path:
+    """Return the desk's clone once there is one, and keep the server's copy of the accounts current."""
+    root = paths.clone_in(home_folder)
+    home_folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+    if not has_clones(root) and _why_not_ready(paths):
+        _wait_for_records(paths, port)
+    for note in connect_clones(paths, root):
+        click.echo(note, err=True)
+    # Restored accounts are there before anybody signs in.
+    problem = _exchange(paths, home_folder, "")
+    threading.Thread(target=_keep_accounts, args=(paths, home_folder, problem), daemon=True).start()
+    return root
+
+
+@contextmanager
+def serving(port: int, handler: Callable[..., BaseHTTPRequestHandler]) -> Iterator[None]:
+    """Answer on the loopback ``port`` during the block; raises SetupError where it is taken."""
+    try:
+        server = ThreadingHTTPServer(("127.0.0.1", port), handler)
+    except OSError:
+        raise SetupError(_("端口 {port} 用不了，多半是填报台已经在运行").format(port=port)) from None
+    with server:
+        threading.Thread(target=server.serve_forever, args=(0.1,), daemon=True).start()
+        try:
+            yield
+        finally:
+            server.shutdown()
+
+
+class _WaitingPage(BaseHTTPRequestHandler):
+    def do_GET(self) -> None:
+        page = notice_page(_("填报台还没有打开"), _(_WAITING)).encode()
+        self.send_response_only(HTTPStatus.SERVICE_UNAVAILABLE)
+        self.send_header("Content-Type", "text/html; charset=utf-8")
+        self.send_header("Content-Length", str(len(page)))
+        self.send_header("Cache-Control", "no-store")
+        self.end_headers()
+        self.wfile.write(page)
+
+    do_POST = do_GET
+
+    def log_message(self, format: str, *arguments: object) -> None:
+        """Log nothing: the address may be an invitation."""
+
+
+def _why_not_ready(paths: DeskPaths) -> str:
+    answer = run_program([*paths.gate_command(), IS_READY])
+    if answer.returncode in (0, NOT_YET):
+        return _(_WAITING) if answer.returncode else ""
+    problem = answer.stderr.decode("utf-8", "replace").strip()
+    return _("连不上服务器的仓库，继续等：{problem}").format(problem=problem)
+
+
+def _wait_for_records(paths: DeskPaths, port: int) -> None:
+    said = ""
+    with serving(port, _WaitingPage):
+        while why := _why_not_ready(paths):
+            if why != said:
+                click.echo(said := why)
+            time.sleep(_POLL_SECONDS)
+
+
+def _keep_accounts(paths: DeskPaths, home_folder: Path, problem: str) -> None:
+    seen, compared = _changed_at(home_folder), time.monotonic()
+    while True:
+        time.sleep(_POLL_SECONDS)
+        changed = _changed_at(home_folder)
+        if changed != seen or time.monotonic() - compared > _COMPARE_SECONDS:
+            seen, compared = changed, time.monotonic()
+            problem = _exchange(paths, home_folder, problem)
+
+
+def _changed_at(home_folder: Path) -> list[int]:
+    return [path.stat().st_mtime_ns for path in (home_folder / FILE, home_folder / "keys") if path.exists()]
+
+
+def _exchange(paths: DeskPaths, home_folder: Path, said: str) -> str:
+    """Exchange the accounts, and return the problem; one that was ``said`` before is not printed again."""
+    try:
+        if exchange_accounts(paths.gate_command(), home_folder):
+            click.echo(_("已经接过备份里的账号；各人要重新登录，没有用过的邀请要重发"))
+    except (SetupError, OSError, sqlite3.Error) as problem:
+        if str(problem) != said:
+            click.echo(str(problem), err=True)
+        return str(problem)
+    return ""

@@ -1,0 +1,126 @@
+"""The gate: all that the desk may have done as the server's user.
+
+It may fetch and push as the pusher "desk", and store the copy of its accounts that is backed up. A desk with
+a user of its own hands its request and its standard streams over a Unix socket, which ``serve`` answers.
+
+    desk_gate.py serve REPOSITORY LISTS ACCOUNTS SOCKET
+    desk_gate.py ask SOCKET REQUEST...
+    desk_gate.py run REPOSITORY LISTS ACCOUNTS REQUEST...
+
+Git starts this file for every fetch, so it is run by its path and imports only the standard library.
+"""
+
+from __future__ import annotations
+
+import os
+import shutil
+import socket
+import subprocess
+import sys
+import threading
+from collections.abc import Sequence
+from contextlib import suppress
+from pathlib import Path
+
+COMMAND = (sys.executable, "-I", "-S", __file__)
+IS_READY, LOAD, SAVE = "is-ready", "load", "save"
+NOT_YET, _REFUSED, _UNREACHABLE = 1, 2, 3
+_GIT_VARIABLES = {"CUNWU_USER": "desk", "GIT_PROTOCOL": "version=2"}
+_RESTORING = "cunwu-restoring"
+_LONGEST_REQUEST = 8192
+
+
+def _run(places: Sequence[str], request: Sequence[str], streams: Sequence[int]) -> int:
+    """Do one request with the asker's standard streams, and return the exit code."""
+    repository, lists, accounts = places
+    is_restoring = Path(repository, _RESTORING).exists()
+    match request:
+        case ["upload-pack" | "receive-pack" as verb, folder] if folder in (repository, lists):
+            return _git(streams, verb, folder)
+        case [verb] if verb == IS_READY:
+            has_records = ("--git-dir", repository, "rev-parse", "--verify", "--quiet", "HEAD")
+            return NOT_YET if is_restoring else _git(streams, *has_records)
+        case [verb, *_rest] if verb in (LOAD, SAVE) and is_restoring:
+            return NOT_YET
+        case [verb] if verb == LOAD:
+            with suppress(FileNotFoundError), Path(accounts).open("rb") as file:
+                with os.fdopen(streams[1], "wb", closefd=False) as output:
+                    shutil.copyfileobj(file, output)
+                # For the doctor: the desk has just compared the copy with its accounts.
+                os.utime(accounts)
+            return 0
+        case [verb, size] if verb == SAVE:
+            return _save(Path(accounts), streams[0], size)
+    return _REFUSED
+
+
+def _git(streams: Sequence[int], *words: str) -> int:
+    source, output, errors = streams
+    command = ["git", "-C", "/", *words]
+    return subprocess.call(
+        command, stdin=source, stdout=output, stderr=errors, env=os.environ | _GIT_VARIABLES
+    )
+
+
+def _save(path: Path, source: int, size: str) -> int:
+    """Replace the copy, unless it arrives cut short."""
+    draft = path.with_name(f".{path.name}.{threading.get_native_id()}")
+    try:
+        draft.touch(mode=0o600)
+        with draft.open("wb") as file, os.fdopen(source, "rb", closefd=False) as content:
+            shutil.copyfileobj(content, file)
+        if str(draft.stat().st_size) != size:
+            return _REFUSED
+        draft.replace(path)
+        return 0
+    finally:
+        draft.unlink(missing_ok=True)
+
+
+def _serve(places: Sequence[str], path: Path) -> None:
+    """Answer requests for ever; the socket's folder decides who may ask."""
+    # A socket's path has about a hundred bytes at most.
+    os.chdir(path.parent)
+    path.unlink(missing_ok=True)
+    with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as listener:
+        listener.bind(path.name)
+        path.chmod(0o666)
+        listener.listen()
+        while True:
+            threading.Thread(target=_answer, args=(places, listener.accept()[0]), daemon=True).start()
+
+
+def _answer(places: Sequence[str], connection: socket.socket) -> None:
+    with connection, suppress(OSError):
+        request, streams, _flags, _address = socket.recv_fds(connection, _LONGEST_REQUEST, 3)
+        try:
+            code = _run(places, os.fsdecode(request).split("\0"), streams) if len(streams) == 3 else _REFUSED
+        finally:
+            for stream in streams:
+                os.close(stream)
+        connection.send(bytes([code & 0xFF]))
+
+
+def _ask(path: Path, request: Sequence[str]) -> int:
+    try:
+        os.chdir(path.parent)
+        with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as connection:
+            connection.connect(path.name)
+            socket.send_fds(connection, [os.fsencode("\0".join(request))], [0, 1, 2])
+            return (connection.recv(1) or [_UNREACHABLE])[0]
+    except OSError as error:
+        print(f"{path}: {error.strerror}", file=sys.stderr)
+        return _UNREACHABLE
+
+
+def _main(mode: str, *words: str) -> int:
+    if mode == "ask":
+        return _ask(Path(words[0]), words[1:])
+    if mode == "run":
+        return _run(words[:3], words[3:], (0, 1, 2))
+    _serve(words[:3], Path(words[3]))
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(_main(*sys.argv[1:]))

@@ -1,0 +1,78 @@
+"""A desk in a process of its own, and a browser that reaches it over the network."""
+
+from __future__ import annotations
+
+import re
+import ssl
+import subprocess
+import time
+import urllib.error
+import urllib.parse
+import urllib.request
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+_WAIT = 180
+
+
+@contextmanager
+def running(command: Sequence[str | Path], said: Path, **options: Any) -> Iterator[None]:
+    """Keep ``command`` running during the block; what it prints goes into the file ``said``."""
+    with said.open("wb") as file:
+        process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=file, stderr=file, **options)
+    try:
+        yield
+    finally:
+        process.terminate()
+        process.wait(_WAIT)
+
+
+def wait_until(holds: Callable[[], object], said: Path) -> None:
+    """Return once ``holds`` is true; fails with what was ``said`` if that takes too long or is an error."""
+    until = time.monotonic() + _WAIT
+    while True:
+        with suppress(OSError):
+            if holds():
+                return
+        text = said.read_text("utf-8")
+        assert time.monotonic() < until and not re.search("Traceback|设置有误|程序自己出了错", text), text
+        time.sleep(0.1)
+
+
+@dataclass(frozen=True)
+class Seen:
+    """A page as it arrived, after all redirects."""
+
+    status: int
+    text: str
+
+
+class Visitor:
+    """A browser with cookies; ``certificate`` is the one that it trusts."""
+
+    def __init__(self, address: str, certificate: Path | None = None) -> None:
+        self.address = address
+        tls = urllib.request.HTTPSHandler(context=ssl.create_default_context(cafile=certificate))
+        no_proxy = urllib.request.ProxyHandler({})
+        self._opener = urllib.request.build_opener(no_proxy, tls, urllib.request.HTTPCookieProcessor())
+
+    def get(self, path: str, content: bytes | None = None, **headers: str) -> Seen:
+        """Ask for a page, or send ``content`` to it."""
+        sent = {name.replace("_", "-"): value for name, value in headers.items()}
+        request = urllib.request.Request(
+            self.address + path, content, {"Referer": self.address + path} | sent
+        )
+        try:
+            answer = self._opener.open(request, timeout=_WAIT)
+        except urllib.error.HTTPError as refusal:
+            answer = refusal
+        with answer:
+            return Seen(answer.status, answer.read().decode())
+
+    def post(self, path: str, **form: str) -> Seen:
+        """Open a page, and send its form."""
+        token = re.findall('name="csrf_token" value="([^"]+)"', self.get(path).text)[0]
+        return self.get(path, urllib.parse.urlencode({"csrf_token": token, **form}).encode())
