@@ -43,6 +43,11 @@ printf 'Host *\\n StrictHostKeyChecking accept-new\\n' > ~/.ssh/config"""
 ALLOW = "cat /home/admin/.ssh/id_ed25519.pub >> /srv/git/.ssh/authorized_keys"
 CERTIFICATE = """openssl req -x509 -newkey rsa:2048 -nodes -days 90 -subj /CN=cunwu.example.gov.cn \\
   -keyout /etc/ssl/cunwu.key -out /etc/ssl/cunwu.pem"""
+DESK_ANSWERS = """for second in $(seq 60); do
+  ! cunwu doctor /srv/git/county.git | grep '^好  填报台在本机' || exit 0
+  sleep 1
+done
+journalctl -u cunwu-county-desk -u cunwu-county-gate; false"""
 RECORDS = f"""V=content/qingxi/qingshi; mkdir -p $V/finance ../county-private/$V/subsidy
 cat > $V/{LEDGER}.csv <<END
 序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注
@@ -218,7 +223,7 @@ def restore(machine: Machine, kept: dict[str, bytes], home: Path) -> None:
 
 
 def go_on(machine: Machine) -> None:
-    """Do the rest of the page: a refused push, a rollback that lasts, and a certificate."""
+    """Do the rest of the page: a refused push, a rollback that lasts, a certificate, and the desk."""
     assert "推送没有完成" in machine.follow("titel")
     machine.follow("cunwu rollback")
     night = f"LD_PRELOAD={FAKETIME} FAKETIME=+1d sh {NIGHT}"
@@ -226,6 +231,9 @@ def go_on(machine: Machine) -> None:
     assert "青石板村" not in machine.seen("qingshi/")
     machine.run(CERTIFICATE)
     machine.follow("--certificate")
+    machine.run(CERTIFICATE.replace("cunwu.", "tianbao."))
+    assert "/invitation/" in machine.follow("--desk ")
+    machine.run(DESK_ANSWERS)
 
 
 def by_pipeline(machine: Machine) -> None:

@@ -28,7 +28,7 @@ def readable_place() -> Iterator[tuple[Path, Path]]:
     try:
         subprocess.run([_python(), "-m", "venv", "--without-pip", folder / "venv"], check=True)
         (library,) = (folder / "venv/lib").glob("python*/site-packages")
-        lent = f"{ROOT}\n{sysconfig.get_paths()['purelib']}\n"
+        lent = f"{ROOT}\nimport site; site.addsitedir({sysconfig.get_paths()['purelib']!r})\n"
         (library / "lent.pth").write_text(lent, encoding="utf-8")
         program = folder / "venv/bin/cunwu"
         program.write_text(

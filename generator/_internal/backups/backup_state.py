@@ -16,6 +16,7 @@ from generator._internal.model.publication_log import PURGES
 from generator._internal.model.receipt import SHA256
 from generator._internal.programs.restic import ResticSnapshot
 from generator._internal.publish.mirrors.known_mirrors import NOTE as MIRRORS
+from generator._internal.publish.server.desk_service import DeskPaths
 from generator._internal.publish.server.server_state import ServerState, server_key
 from generator._internal.records.receipt_store import ERASED, logged_erasures
 from generator._internal.system.atomic_write import write_atomic
@@ -24,6 +25,7 @@ from generator._internal.system.file_lock import file_lock
 # The names of the files and folders in a backup.
 BUNDLE, FACTS, LISTS, LOOSE_LISTS = "county.bundle", "facts.json", "lists", "loose-lists"
 RECEIPTS, FILES, GIVEN_KEY = "receipts", "files", "given-key"
+WAITING, ACCOUNTS = "waiting-lists", "desk-accounts"
 # In the bare repository, from when a restore is due until ``settle_log`` has run.
 # Once a backup has been fetched, it holds the ``log_tag`` of that.
 RESTORING = "cunwu-restoring"
@@ -42,6 +44,7 @@ class BackupOutcome:
     erasures: str = ""
     problem: str = ""
     parts: int = 0
+    has_accounts: bool = False
 
 
 def read_outcome(repository: Path) -> BackupOutcome:
@@ -138,6 +141,7 @@ def single_files(state: ServerState, home_folder: Path | None) -> dict[str, Path
     return {
         key.name: key,
         f"{key.name}.pub": key.with_suffix(".pub"),
+        ACCOUNTS: DeskPaths(state.repository).accounts_copy,
         "pushes": state.repository / "cunwu-pushes",
         "mirrors": state.target / MIRRORS,
         **({"authorized_keys": home_folder / ".ssh/authorized_keys"} if home_folder else {}),

@@ -18,6 +18,7 @@ from generator._internal.backups import backup_state as parts
 from generator._internal.backups.backup_state import BackupOutcome, read_outcome, tip_of, write_outcome
 from generator._internal.backups.former_places import SETTING as FORMER_PLACES
 from generator._internal.backups.former_places import remember_destination
+from generator._internal.backups.waiting_lists import save_waiting
 from generator._internal.config.county_config import load_config
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.remote.receipt_refs import RECEIPTS
@@ -42,7 +43,10 @@ _SETTINGS = ("alarm", "timestamp", FORMER_PLACES)
 
 @dataclass(frozen=True, slots=True)
 class BackupSummary:
-    """What a backup holds, how many earlier ones were deleted, and ``BackupOutcome.parts``."""
+    """What a backup holds, how many earlier ones were deleted, and ``BackupOutcome.parts``.
+
+    ``waiting`` counts the submissions whose lists wait for review; the receipts ``damaged`` are left out.
+    """
 
     log_lines: int
     lists: int
@@ -50,6 +54,9 @@ class BackupSummary:
     receipts: int
     removed: int
     parts: int
+    waiting: int = 0
+    has_accounts: bool = False
+    damaged: tuple[str, ...] = ()
 
 
 def read_back_text(count: int) -> str:
@@ -110,9 +117,10 @@ def make_backup(
         except SetupError as problem:
             write_outcome(state.repository, replace(before, problem=str(problem)))
             raise
-        write_outcome(
-            state.repository, BackupOutcome(now.isoformat(), destination, erasures, parts=summary.parts)
+        outcome = BackupOutcome(
+            now.isoformat(), destination, erasures, "", summary.parts, summary.has_accounts
         )
+        write_outcome(state.repository, outcome)
         return summary
 
 
@@ -136,7 +144,7 @@ def _back_up(
                 "要取回来，用 cunwu restore；不是的话，用 cunwu backup --to 换一个地方"
             ).format(place=without_password(destination))
         )
-    lists, expired, receipts = _gather(state, home_folder, now, stage)
+    gathered = _gather(state, home_folder, now, stage)
     size = sum(path.stat().st_size for path in stage.rglob("*"))
     count = min(math.ceil(size / read_bytes), _MAX_SUBSETS) if read_bytes else 1
     known = restic.packs() if count > 1 else set()
@@ -152,11 +160,11 @@ def _back_up(
     restic.remove(stale)
     # Pruning repacks the remaining data, so verify the new packs.
     restic.read_back(restic.packs() - saved)
-    return BackupSummary(log.count(b"\n"), lists, expired, receipts, len(stale), count)
+    return replace(gathered, log_lines=log.count(b"\n"), removed=len(stale), parts=count)
 
 
-def _gather(state: ServerState, home_folder: Path | None, now: datetime, stage: Path) -> tuple[int, int, int]:
-    """Put the files of a backup into ``stage``; return the numbers of lists, expired lists and receipts."""
+def _gather(state: ServerState, home_folder: Path | None, now: datetime, stage: Path) -> BackupSummary:
+    """Put the files of a backup into ``stage``, and return what they are."""
     run_git(state.repository, "bundle", "create", "--quiet", str(stage / parts.BUNDLE), "--all")
     config = load_config(state.work, needs_private=False)
     private, tip = config.settings.private_content, tip_of(state.lists)
@@ -191,7 +199,18 @@ def _gather(state: ServerState, home_folder: Path | None, now: datetime, stage: 
     for name, path in (parts.single_files(state, home_folder) | extra_key).items():
         if path.is_file():
             write_atomic(stage / parts.FILES / name, path.read_bytes())
-    return len(list(folder.rglob("*.csv"))), expired, _gather_receipts(state, stage / parts.RECEIPTS)
+    damaged = _gather_receipts(state, stage / parts.RECEIPTS)
+    return BackupSummary(
+        log_lines=0,
+        lists=len(list(folder.rglob("*.csv"))),
+        expired=expired,
+        receipts=len(list(ReceiptFolder(stage / parts.RECEIPTS).names())),
+        removed=0,
+        parts=0,
+        waiting=save_waiting(state.lists, tip, stage / parts.WAITING) if tip else 0,
+        has_accounts=(stage / parts.FILES / parts.ACCOUNTS).is_file(),
+        damaged=damaged,
+    )
 
 
 def drop_expired(stage: Path, last_days: dict[str, str], today: date) -> int:
@@ -203,10 +222,14 @@ def drop_expired(stage: Path, last_days: dict[str, str], today: date) -> int:
     return count
 
 
-def _gather_receipts(state: ServerState, folder: Path) -> int:
-    """Put the receipts of the store, and those that only a proposal names so far, into ``folder``."""
+def _gather_receipts(state: ServerState, folder: Path) -> tuple[str, ...]:
+    """Put the receipts of the store, and those that only a proposal names so far, into ``folder``.
+
+    Returns the names of those of which the server has only damaged copies.
+    """
     erased, store = parts.erased_digests(state), state.receipts
-    for name in ReceiptFolder(store).names() if store else ():
+    names = set(ReceiptFolder(store).names() if store else ())
+    for name in sorted(names):
         # A damaged one is taken from the lists' repository below.
         if (
             store
@@ -221,9 +244,11 @@ def _gather_receipts(state: ServerState, folder: Path) -> int:
     if (state.lists / "HEAD").is_file():
         with BlobReader(state.lists, most=None) as reader:
             for ref, blob in refs_below(state.lists, RECEIPTS).items():
+                names.add(ref.removeprefix(RECEIPTS))
                 path = folder / ref.removeprefix(RECEIPTS)
                 if path.stem not in erased and not path.exists():
                     content = reader.read(blob) or b""
                     if stored_of(path.stem, path.suffix[1:], content).is_sound:
                         write_atomic(path, content)
-    return len(list(ReceiptFolder(folder).names()))
+    left_out = (name for name in names if Path(name).stem not in erased and not (folder / name).exists())
+    return tuple(sorted(left_out))

@@ -18,6 +18,7 @@ from generator._internal.backups.backup_state import purges_in, tip_of
 from generator._internal.backups.continue_log import commit_folder, open_work
 from generator._internal.backups.former_places import remember_destination
 from generator._internal.backups.make_backup import drop_expired, open_backups
+from generator._internal.backups.waiting_lists import restore_waiting
 from generator._internal.git.purge.erased_history import prune
 from generator._internal.git.queries import reaches
 from generator._internal.git.remote.catch_up import CONTINUES
@@ -70,6 +71,7 @@ def restore_backup(
         state = read_state(state.repository)
         if metadata["lists_tip"]:
             yield from _restore_lists(state.lists, stage / parts.LISTS, metadata["lists_tip"])
+            yield from _restore_waiting(state, stage)
         if private is not None and (stage / parts.LOOSE_LISTS).is_dir():
             shutil.copytree(stage / parts.LOOSE_LISTS, private, dirs_exist_ok=True)
         _restore_receipts(state, stage / parts.RECEIPTS, erased | parts.erased_digests(state))
@@ -135,6 +137,15 @@ def _restore_lists(lists: Path, folder: Path, saved_tip: str) -> Iterator[str]:
         prune(lists)
 
 
+def _restore_waiting(state: ServerState, stage: Path) -> Iterator[str]:
+    # What waited before a later purge may hold what was erased.
+    if any(not (stage / parts.LISTS / path).exists() for path in purges_in(state.lists)):
+        return
+    if paths := list(restore_waiting(state.lists, state.repository, stage / parts.WAITING)):
+        text = _("这些等待审核的名单没有取回，因为它们要改的名单已经不同了，请重新交：{paths}")
+        yield text.format(paths="、".join(paths))
+
+
 def _restore_receipts(state: ServerState, folder: Path, erased: set[str]) -> None:
     names = [name for name in ReceiptFolder(folder).names() if Path(name).stem not in erased]
     if names:
@@ -158,6 +169,12 @@ def _restore_files(state: ServerState, folder: Path, home_folder: Path | None) -
         if path.parent == server_key(state.repository).parent:
             # The county's list of signers knows the old key, not the one that this server made.
             parts.write_secret(path, saved)
+            if name == parts.ACCOUNTS:
+                yield _(
+                    "填报台的账号已经取回，新装的填报台自己会接过去，安装时印出的邀请随之作废。"
+                    "备份以后停用的账号又能登录了，改过的口令也回到原来的：请管理员再停用、重设一次。"
+                    "草稿和没有用过的邀请不在备份里"
+                )
         elif name == "authorized_keys":
             if missing := [line for line in saved.splitlines() if line not in existing.splitlines()]:
                 parts.write_secret(path, b"\n".join([*existing.splitlines(), *missing, b""]))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import shlex
 import ssl
 import subprocess
 import time
@@ -12,8 +13,11 @@ import urllib.request
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
+
+from generator._internal.desk.accounts.second_factor import code_at
 
 _WAIT = 180
 
@@ -76,3 +80,33 @@ class Visitor:
         """Open a page, and send its form."""
         token = re.findall('name="csrf_token" value="([^"]+)"', self.get(path).text)[0]
         return self.get(path, urllib.parse.urlencode({"csrf_token": token, **form}).encode())
+
+
+def certificate_in(folder: Path) -> tuple[Path, Path]:
+    """Make a certificate for localhost, and return it and its key."""
+    certificate, key = folder / "tls.pem", folder / "tls.key"
+    command = [
+        "openssl",
+        "req",
+        "-x509",
+        "-newkey",
+        "ec",
+        "-pkeyopt",
+        "ec_paramgen_curve:prime256v1",
+        "-nodes",
+    ]
+    command += ["-days", "2", "-subj", "/CN=localhost", "-addext", "subjectAltName=DNS:localhost"]
+    subprocess.run([*command, "-out", certificate, "-keyout", key], check=True, capture_output=True)
+    return certificate, key
+
+
+def printed_commands(said: str) -> list[list[str]]:
+    """Return the commands that install-server asks to keep running."""
+    return [shlex.split(line) for line in re.findall("^(?:运行填报台：|  cd / && )(.*)", said, re.MULTILINE)]
+
+
+def accept_invitation(visitor: Visitor, said: str, password: str) -> Seen:
+    """Open the administrator's invitation in ``said``, and set a password and the second factor."""
+    (path,) = re.findall(r"/invitation/[\w-]+", said)
+    secret = re.findall("(?:[A-Z2-7]{4} ){7}[A-Z2-7]{4}", visitor.get(path).text)[0].replace(" ", "")
+    return visitor.post(path, password=password, again=password, code=code_at(secret, datetime.now(UTC)))

@@ -77,15 +77,20 @@ class BackedUp(HookedServer):
     def begin_with_lists_repository(self) -> Repo:
         """Begin as a county does whose lists travel by a repository of their own, and return its clone."""
         self.make()
+        lists = self.keep_lists_apart()
+        self.install("--backup", self.disk)
+        self._cheapen_key()
+        self.run("sync", self.store)
+        return lists
+
+    def keep_lists_apart(self) -> Repo:
+        """Move the lists into a repository of their own, and return it."""
         lists = Repo(self.folder / "county-private")
         shutil.move(self.root / "content_private", self.folder / "moved")
         shutil.copytree(self.folder / "moved", lists.root / "content", dirs_exist_ok=True)
         lists.commit("名单")
         self.edit(COUNTY, "content_private", "../county-private/content")
         self.commit()
-        self.install("--backup", self.disk)
-        self._cheapen_key()
-        self.run("sync", self.store)
         return lists
 
     def _cheapen_key(self) -> None:

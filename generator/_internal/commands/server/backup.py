@@ -81,6 +81,18 @@ def backup(repository: Path, place: str, if_erased: bool, forget: str = "") -> N
             "删去了 {done.removed} 份超过 {days} 天或清除以前的备份"
         ).format(place=without_password(backup_destination(repository)), done=done, days=KEPT_DAYS)
     )
+    if done.has_accounts:
+        click.echo(_("填报台的账号和审核人锁着的密钥也在里面；草稿和原件不备份"))
+    if done.waiting:
+        click.echo(_("另有 {count} 份等待审核的名单").format(count=done.waiting))
+    if done.damaged:
+        text = _(
+            "下面 {count} 张票据图像损坏了，没有进这次的备份。cunwu check 说明是哪一行的："
+            "请重新附上，或在 {days} 天内从以前的备份取回"
+        )
+        click.echo(
+            "\n  ".join((text.format(count=len(done.damaged), days=KEPT_DAYS), *done.damaged)), err=True
+        )
     click.echo(read_back_text(done.parts))
     for diagnosis in former_readings(state):
         click.echo(f"{diagnosis.message}。{diagnosis.advice}", err=True)

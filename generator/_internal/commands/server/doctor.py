@@ -14,6 +14,7 @@ from pathlib import Path
 import click
 
 from generator._internal.backups.backup_health import backup_reading
+from generator._internal.backups.desk_health import desk_readings
 from generator._internal.backups.former_places import former_readings
 from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import engine_version
@@ -63,7 +64,7 @@ def doctor(folder: Path, certificates: tuple[Path, ...], form: str, named_files:
     if server_paths.store is not None and server_paths.target is not None and not named_files:
         state = read_state(server_paths.store)
         readings += examine_store(state, PUBLISH_SCRIPT)
-        readings += (backup_reading(state, now), *former_readings(state))
+        readings += (backup_reading(state, now), *former_readings(state), *desk_readings(state, now))
     is_good = all(reading.state != Health.BAD for reading in readings)
     if form == "json":
         report = {

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import shlex
 import shutil
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TypeVar
@@ -174,16 +174,17 @@ def install_separate_desk(plan: DeskPlan, server_user: str, *, has_systemd: bool
         if code := run_as(owner, ["git", "-C", str(paths.repository), "config", f"cunwu.{key}", value]):
             raise SystemExit(code)
     click.echo(_("填报台由用户 {user} 运行，它读不到日志的密钥").format(user=user.name))
-    if _needs_administrator(plan) and (code := run_as(user, service.invitation_command(plan.administrator))):
+    if _needs_administrator(plan, user.name) and (
+        code := run_as(user, service.invitation_command(plan.administrator))
+    ):
         raise SystemExit(code)
     if has_systemd:
         install_services(Path("/etc"), service.units(owner.name, user.name))
         click.echo(_("填报台的服务已经装好，开机自己启动：{name}").format(name=service.name))
     else:
         click.echo(_("这台机器上没有 systemd。请让下面两条命令一直运行："))
-        runuser = shutil.which("runuser") or "/usr/sbin/runuser"
         for name, command in ((owner.name, paths.listener_command()), (user.name, service.command())):
-            click.echo(f"  cd / && {shlex.join([runuser, '-u', name, '--', *command])}")
+            click.echo(f"  {_command_line(command, name)}")
     if plan.host is not None:
         _install_host(plan.host, has_systemd=has_systemd)
     _print_last_lines(plan)
@@ -202,17 +203,23 @@ def _require_rights(user: ServerUser, service: DeskService) -> None:
             raise SetupError(text.format(user=user.name, folder=folder))
 
 
-def _needs_administrator(plan: DeskPlan) -> bool:
+def _needs_administrator(plan: DeskPlan, user: str = "") -> bool:
     """Return whether there are no accounts yet; else say where they are."""
     paths = plan.service.paths
     if (paths.home / _ACCOUNTS).exists():
-        command = shlex.join(plan.service.invitation_command(plan.administrator))
+        command = _command_line(plan.service.invitation_command(plan.administrator), user)
         click.echo(_("已有的账号没有动。管理员进不去了，这样再做一份邀请：{command}").format(command=command))
         return False
     if paths.accounts_copy.exists():
         click.echo(_("服务器上留有以前的账号，填报台打开时接过去"))
         return False
     return True
+
+
+def _command_line(command: Sequence[str], user: str) -> str:
+    """Return what to type; with a ``user``, what root types to run it as that user."""
+    runuser = (shutil.which("runuser") or "/usr/sbin/runuser", "-u", user, "--")
+    return f"cd / && {shlex.join((*runuser, *command))}" if user else shlex.join(command)
 
 
 def _install_host(host: DeskHost, *, has_systemd: bool) -> None:

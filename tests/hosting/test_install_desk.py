@@ -1,0 +1,159 @@
+"""install-server with a desk: off unless asked for, invited once, and up by itself after the first push."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import subprocess
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from generator._internal.publish.server.desk_service import DeskPaths, DeskService
+from tests.support.browser.web_servers import free_port, nginx
+from tests.support.cli import cunwu
+from tests.support.desk.accounts import PASSWORD
+from tests.support.desk.running import (
+    Visitor,
+    accept_invitation,
+    certificate_in,
+    printed_commands,
+    running,
+    wait_until,
+)
+from tests.support.git.repositories import left_alone
+from tests.support.publish.backed_up import BackedUp
+from tests.support.server_places import readable_place
+
+USER = f"cunwu-d{os.getpid()}"
+NGINX = "user www-data;\npid /run/nginx.pid;\nerror_log stderr;\nevents {}\nhttp {\naccess_log off;\n"
+
+
+def install(folder: Path, *words: str | Path) -> subprocess.CompletedProcess[str]:
+    return cunwu("install-server", folder / "srv/county.git", folder / "srv/www", "--no-night", *words)
+
+
+def health(store: Path) -> dict[str, str]:
+    readings = json.loads(cunwu("doctor", store, "--format", "json").stdout)["readings"]
+    return {one["name"]: one["state"] for one in readings if one["name"] in ("desk", "accounts")}
+
+
+def test_a_server_has_no_desk_unless_one_is_asked_for(tmp_path: Path):
+    assert "填报台" not in install(tmp_path).stdout
+    assert not (tmp_path / "srv/county-desk").exists()
+    assert "desk" not in (tmp_path / "srv/county.git/config").read_text("utf-8").replace(str(tmp_path), "")
+    assert install(tmp_path, "--desk-port", "9000").returncode == 2
+
+
+def test_a_second_installation_keeps_the_desk_and_resets_nobody(tmp_path: Path):
+    first = install(tmp_path, "--desk", "tianbao.test", "--desk-port", "9000").stdout
+    accounts = (tmp_path / "srv/county-desk/accounts.sqlite").read_bytes()
+
+    second = install(tmp_path).stdout
+
+    assert "https://tianbao.test/invitation/" in first and "它读得到日志的密钥" in first
+    assert "/invitation/" not in second and printed_commands(second) == printed_commands(first)
+    assert (tmp_path / "srv/county-desk/accounts.sqlite").read_bytes() == accounts
+
+
+@pytest.mark.parametrize("name", ["http://tianbao.test", "tianbao.test/desk", "a b"])
+def test_a_desk_s_name_that_is_refused_installs_nothing(tmp_path: Path, name: str):
+    assert install(tmp_path, "--desk", name).returncode == 2
+    assert list(tmp_path.iterdir()) == []
+
+
+def test_systemd_accepts_both_services(tmp_path: Path):
+    service = DeskService(DeskPaths(tmp_path / "a 100%/county.git"), tmp_path, "https://tianbao.test")
+    units = service.units("daemon", "www-data")
+    for name, text in units.items():
+        (tmp_path / name).write_text(text, "utf-8")
+
+    command = ["systemd-analyze", "verify", *(tmp_path / name for name in units)]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+
+    assert (done.returncode, [line for line in done.stderr.splitlines() if "cunwu-county" in line]) == (0, [])
+
+
+@pytest.mark.slow
+def test_the_desk_opens_by_itself_behind_nginx_and_the_doctor_sees_it(tmp_path: Path):
+    server, port, said = BackedUp(tmp_path), free_port(), tmp_path / "said"
+    certificate, key = certificate_in(tmp_path)
+    tls = ("--desk-certificate", certificate, "--desk-key", key)
+    printed = install(tmp_path, "--desk", f"localhost:{port}", "--desk-port", str(free_port()), *tls).stdout
+    config = (tmp_path / "srv/county-desk/nginx.conf").read_text("utf-8")
+    config = config.replace(f"listen {port}", f"listen 127.0.0.1:{port}").replace("listen [::]", "# ")
+    administrator = Visitor(f"https://localhost:{port}", certificate)
+
+    with nginx(f"{NGINX}{config}}}\n", tmp_path / "nginx", port), running(printed_commands(printed)[0], said):
+        wait_until(lambda: "还没有收到本县的记录" in administrator.get("/").text, said)
+        assert health(server.store) == {"desk": "doubtful"}
+        server.begin_with_lists_repository()
+        wait_until(lambda: administrator.get("/sign-in").status == 200, said)
+
+        assert "口令定好了" in accept_invitation(administrator, printed, PASSWORD).text
+        assert health(server.store) == {"desk": "good", "accounts": "doubtful"}
+        server.run("backup", server.store)
+        assert health(server.store) == {"desk": "good", "accounts": "good"}
+
+    os.utime(tmp_path / "srv/county-keys/desk-accounts", (0, 0))
+    assert health(server.store) == {"desk": "bad", "accounts": "bad"}
+
+
+@pytest.fixture
+def place() -> Iterator[tuple[Path, Path]]:
+    with readable_place() as (folder, program):
+        try:
+            yield folder, program
+        finally:
+            for name in (f"{USER}-desk", USER):
+                subprocess.run(["userdel", name], check=False, capture_output=True)
+
+
+def as_user(name: str, *words: str | Path) -> subprocess.CompletedProcess[str]:
+    command = ["/usr/sbin/runuser", "-u", name, "--", *words]
+    return subprocess.run(command, cwd="/", env=left_alone(), capture_output=True, text=True, check=False)
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(
+    os.geteuid() != 0 or Path("/run/systemd/system").is_dir(),
+    reason="only root makes users, and no service of a test may outlive it",
+)
+def test_the_desk_s_user_pushes_as_desk_and_cannot_read_the_log_s_key(place: tuple[Path, Path]):
+    folder, program = place
+    server, desk_user, address = BackedUp(folder), f"{USER}-desk", f"http://127.0.0.1:{free_port()}"
+    words = ("install-server", server.store, server.www, "--no-night", "--user", USER, "--desk", address)
+    done = subprocess.run([program, *words], env=left_alone(), capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stderr
+    server.make()
+    server.keep_lists_apart()
+    server.run("sync", server.store)
+    gate, desk = printed_commands(done.stdout)
+    said, home = folder / "said", folder / "srv/county-desk"
+
+    with running(gate, folder / "gate", cwd="/", env=left_alone()), running(desk, said, cwd="/"):
+        wait_until(lambda: Visitor(address).get("/sign-in").status == 200, said)
+        assert "口令定好了" in accept_invitation(Visitor(address), done.stdout, PASSWORD).text
+        git = ("git", "-C", home / "clones/county", "-c", "user.name=x", "-c", "user.email=x@desk.invalid")
+        as_user(desk_user, *git, "commit", "--allow-empty", "--message=空")
+        pushed = as_user(desk_user, *git, "push", "origin", "HEAD:refs/heads/trial")
+        ask = as_user(desk_user, *git, "config", "cunwu.gate").stdout.split()
+        beyond = [
+            as_user(desk_user, *ask, "upload-pack", server.work),
+            as_user(desk_user, *ask, "config", server.store),
+            as_user(desk_user, *ask, "save", "1"),
+            as_user("nobody", *ask, "load"),
+        ]
+
+    assert pushed.returncode == 0, pushed.stderr
+    assert re.search(r" desk$", (server.store / "cunwu-pushes").read_text("utf-8"), re.MULTILINE)
+    assert [(one.returncode, one.stdout) for one in beyond] == [(2, ""), (2, ""), (2, ""), (3, "")]
+    assert list(home.glob("clones/county-private/content/*/*/subsidy/*.csv"))
+    assert list(home.glob("clones/county/receipts/*/*.jpg"))
+    assert (folder / "srv/county-keys/desk-accounts").stat().st_size > 0
+    assert as_user(USER, "cat", folder / "srv/county-keys/log").returncode == 0
+    assert as_user(desk_user, "cat", folder / "srv/county-keys/log").returncode == 1
+    places = [folder / "srv", "-path", home, "-prune", "-o", "-writable", "!", "-type", "s", "-print"]
+    assert as_user(desk_user, "find", *places).stdout == ""
