@@ -71,6 +71,7 @@ _VERBS_BY_USER: dict[str, dict[str, tuple[str, str]]] = {
             "county.change_village",
             N_("村合并、拆分、改名、划归另一个乡镇：旧村原地保留，记录不动"),
         ),
+        "admit": ("county.admit", N_("批准一位审核人：cunwu admit 申请码")),
         "upgrade": ("county.upgrade", N_("把仓库升级到现在的程序：先说会改什么，加 --apply 才改")),
         "privacy": ("privacy.privacy", N_("查找不该公开的个人信息：文件夹、暂存区、推送、全部历史")),
         "words": ("county.words", N_("把网页译成另一种语言：写出待译的文件，查还缺哪些：cunwu words bo")),

@@ -120,7 +120,9 @@ def _draw_village(browser: Browser, root: Path) -> None:
 def _open_desk(root: Path, home: Path) -> Iterator[str]:
     """Serve the desk with a clock that stands still, and yield its address."""
     port = free_port(8765, ["127.0.0.1"])
-    app = create_app(AppContext.open(root, home, lambda: MOMENT, AccessControl(port)))
+    context = AppContext.open(root, home, lambda: MOMENT, AccessControl(port))
+    context.office.enrol("村务监督委员会", ["qingxi/qingshi"], PASSPHRASE, MOMENT)
+    app = create_app(context)
     server = make_server("127.0.0.1", port, app, threaded=True)
     thread = threading.Thread(target=server.serve_forever)
     thread.start()
@@ -175,9 +177,6 @@ def _walk(browser: Browser, address: str, folder: Path) -> dict[str, int]:
     keep("5-hand-in", "form.card", "button.main")
     page.evaluate(ISO_DAYS)
     page.get_by_role("button", name="提交", exact=True).click()
-    waiting = page.url
-    _enrol(page, address)
-    page.goto(waiting)
     page.locator("input[name=passphrase]").fill(PASSPHRASE)
     page.locator(".receipts img").evaluate("one => one.decode()")
     keep("6-review", "h2:has-text('这次新附的票据')", "button.main")
@@ -192,16 +191,6 @@ def _receipt(browser: Browser) -> bytes:
     content = page.screenshot(type="jpeg", quality=85)
     page.close()
     return content
-
-
-def _enrol(page: Page, address: str) -> None:
-    page.goto(f"{address}reviewers/new")
-    page.locator("input[name=role]").fill("村务监督委员会")
-    page.locator("select[name=places]").select_option(label="青石村")
-    for name in ("passphrase", "again"):
-        page.locator(f"input[name={name}]").fill(PASSPHRASE)
-    with page.expect_navigation():
-        page.get_by_role("button", name="登记").click()
 
 
 def _keep(page: Page, name: str, top: str, bottom: str | int) -> int:

@@ -15,6 +15,7 @@ from playwright.sync_api import Browser, Locator, Page
 from generator._internal.build.build_county import BuildPaths, run_build
 from generator._internal.formats.ocr.reader import VARIABLE, read_picture
 from tests.support.browser.browsing import DESK, PHONE
+from tests.support.cli import cunwu
 from tests.support.desk.clerks import (
     EXPENSE,
     INCOME,
@@ -159,8 +160,18 @@ def test_from_an_untouched_sheet_to_the_public_page(
     assert "已提交，等第二个人审核" in page.locator(".flash").inner_text()
     watched.screen("one")
 
+    submission = page.url
+    watched.press(page.get_by_role("link", name="登记审核人"))
+    page.locator("input[name=role]").fill("村务监督委员会")
     for name in ("passphrase", "again"):
         page.locator(f"input[name={name}]").fill(PASSPHRASE)
+    watched.press(page.get_by_role("button", name="申请登记"))
+    watched.screen("asked")
+    assert (
+        cunwu("admit", page.locator("#request-code").inner_text(), "--root", county, "--yes").returncode == 0
+    )
+    page.goto(submission)
+    page.locator("input[name=passphrase]").fill(PASSPHRASE)
     watched.press(page.get_by_role("button", name="审核通过，公开"))
     assert "审核通过，已写进公开的记录" in page.locator(".flash").inner_text()
     watched.screen("landed")

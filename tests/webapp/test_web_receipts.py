@@ -25,6 +25,7 @@ from tests.support.desk.clerks import (
     TARGET,
     Clerk,
     Page,
+    enrolled,
     git,
     hand_in,
     ledger,
@@ -69,8 +70,7 @@ def row_in(county: Path, shown: str, number: str, commit: str = "HEAD") -> str:
 
 def signed_off(clerk: Clerk) -> Page:
     """Let a second person enrol and sign what waits."""
-    place = {"role": "村务监督委员会", "places": "qingxi/qingshi"}
-    clerk.post("/reviewers/new", place | {"passphrase": PASSPHRASE, "again": PASSPHRASE})
+    enrolled(clerk)
     (address,) = re.findall(r'href="(/review/[0-9a-f]{16})"', clerk.get("/review").html)
     reviewer = clerk.context.office.reviewers()[0].name
     form = {"reviewer": reviewer, "passphrase": PASSPHRASE, "act": "pass"}

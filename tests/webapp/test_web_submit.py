@@ -441,16 +441,3 @@ def test_a_nil_declaration_is_ticked_signed_and_entered(county: Path, tmp_path: 
     register = (county / "content/qingxi/qingshi/publications.csv").read_text(encoding="utf-8")
     assert register.splitlines()[-1].startswith("财务收支,2026-10,1,本期无,报账员,村务监督委员会,2026-11-22,")
     assert not (county / TARGET).exists()
-
-
-def test_a_first_signer_chooses_a_passphrase_where_there_is_something_to_sign(clerk: Clerk, county: Path):
-    page = clerk.follow(hand_in(clerk, clerk.put_in("账.csv", ledger())))
-    assert "3,000.00" in page.text
-
-    words = {"passphrase": PASSPHRASE, "again": PASSPHRASE}
-    form = {"role": "村务监督委员会", "places": "qingxi/qingshi", "act": "pass"}
-    answer = clerk.follow(clerk.post(page.onward, {**form, **words}))
-
-    assert "审核通过" in answer.text
-    assert (county / TARGET).is_file()
-    assert len(clerk.context.office.reviewers()) == 1

@@ -5,11 +5,13 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from contextlib import suppress
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from generator._internal.config.config_reader import Section, decode_text, load_section, section_of
 from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
 
 FILE = "site_config/people.yaml"
 EVERYWHERE = "."
@@ -85,7 +87,12 @@ def load_staff(root: Path) -> People:
 
 def people_in(content: bytes) -> tuple[Person, ...]:
     """Return the reviewers in the content of a people.yaml; raises SetupError if it is broken."""
-    return _staff(section_of(*decode_text(FILE, content))).reviewers
+    return staff_in(content).reviewers
+
+
+def staff_in(content: bytes) -> People:
+    """Return everybody in the content of a people.yaml; raises SetupError if it is broken."""
+    return _staff(section_of(*decode_text(FILE, content)))
 
 
 def _staff(section: Section) -> People:
@@ -128,6 +135,34 @@ def _person(entry: Section, *, needs_places: bool) -> Person:
 def is_place(text: str) -> bool:
     """Return whether ``text`` can be a place in the list: a folder below the content root, or "."."""
     return _PLACE.fullmatch(text) is not None
+
+
+def is_name(text: str) -> bool:
+    """Return whether ``text`` can be a person's name in the list."""
+    return _NAME.fullmatch(text) is not None
+
+
+def is_key_name(text: str) -> bool:
+    """Return whether ``text`` is a name as the desk gives them, which no user of a server has by chance."""
+    return is_name(text) and re.search(r"-[0-9a-f]{4}$", text) is not None
+
+
+def with_administrator(before: bytes, name: str) -> bytes:
+    """Return a new county's people.yaml with ``name`` as its keeper, in place of the example."""
+    entry = f'{_KEEPERS}:\n  - {{name: "{name}", role: {_("县管理员")}, places: ["{EVERYWHERE}"]}}\n'
+    return re.sub(rf"# {_KEEPERS}:\n#.*\n", entry, before.decode()).encode()
+
+
+def without_person(before: bytes, name: str) -> bytes | None:
+    """Return people.yaml without the lines of one reviewer; None if they cannot be told from the others."""
+    staff = staff_in(before)
+    expected = replace(staff, reviewers=tuple(person for person in staff.reviewers if person.name != name))
+    for item in re.finditer(rb"^( *)- .*\n?(?:\1 +[^\s#].*\n?)*", before, re.MULTILINE):
+        after = before[: item.start()] + before[item.end() :]
+        with suppress(SetupError):
+            if name.encode() in item[0] and staff_in(after) == expected:
+                return after
+    return None
 
 
 def with_person(before: bytes | None, person: Person) -> bytes:

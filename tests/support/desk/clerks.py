@@ -172,10 +172,10 @@ def hand_in(clerk: Clerk, page: Page, **form: str) -> Page:
 
 
 def enrolled(clerk: Clerk) -> Page:
-    form = {"role": "村务监督委员会", "places": "qingxi/qingshi"}
-    words = {"passphrase": PASSPHRASE, "again": PASSPHRASE}
+    """List a reviewer of 青石村 whose key is at this desk, and return the page of reviews."""
     with cheap_keys():
-        return clerk.follow(clerk.post("/reviewers/new", form | words))
+        clerk.context.office.enrol("村务监督委员会", ["qingxi/qingshi"], PASSPHRASE, NOW)
+    return clerk.get("/review")
 
 
 def waiting(clerk: Clerk) -> str:

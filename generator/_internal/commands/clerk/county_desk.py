@@ -61,10 +61,12 @@ def serve_county_desk(
     from generator._internal.desk.web.app import create_app
     from generator._internal.desk.web.app_context import AppContext
     from generator._internal.desk.web.county.county_desk import CountyDesk
+    from generator._internal.desk.web.county.supervisor_keys import retire_unused_keys
 
     county_desk = CountyDesk.open(checked_address(address), home_folder, site)
     county_desk = replace(county_desk, demo_password=demo_password)
-    app = create_app(AppContext.open(root, home_folder, _now, AccessControl(port), county_desk))
+    context = AppContext.open(root, home_folder, _now, AccessControl(port), county_desk)
+    app = create_app(context)
     try:
         server = create_server(
             app,
@@ -78,6 +80,8 @@ def serve_county_desk(
         )
     except OSError:
         raise SetupError(_("端口 {port} 用不了，多半是填报台已经在运行").format(port=port)) from None
+    if problem := retire_unused_keys(context):
+        click.echo(problem, err=True)
     click.echo(_("填报台已经打开，请用浏览器打开 {address}").format(address=f"{county_desk.address}/"))
     sys.stdout.flush()
     server.run()

@@ -48,6 +48,7 @@ from generator._internal.reports.report_formats import REPORTS
 @click.option("--range", "span", metavar="A..B", help=N_("只查这些提交是不是有权做的：范围、签名、历史"))
 @click.option("--as", "user", default="", metavar="USER", help=N_("谁要提交：people.yaml 里的名称或账号"))
 @click.option("--proposed", "is_proposed", is_flag=True, help=N_("还在等审核，不要求第二个人的签名"))
+@click.option("--desk", "is_desk", is_flag=True, help=N_("是服务器自己的填报台推送的；服务器的钩子自己会写"))
 def check(
     paths: tuple[Path, ...],
     root: Path,
@@ -59,16 +60,19 @@ def check(
     span: str | None,
     user: str,
     is_proposed: bool,
+    is_desk: bool = False,
 ) -> None:
     """Print the findings below ``paths`` (default: all) and exit 1 when one of them is an error."""
     if span is not None:
-        found = permission_findings(root, user, span, is_proposed=is_proposed)
+        found = permission_findings(root, user, span, is_proposed=is_proposed, is_desk=is_desk)
         write_report_parts(
             _report_parts(form, found, permission_summary(root, span, found), shows_all=True), output
         )
         raise SystemExit(1 if found else 0)
     if user or is_proposed:
         raise click.UsageError(_("--as 和 --proposed 要和 --range 一起写"))
+    if is_desk:
+        raise click.UsageError(_("--desk 要和 --range 一起写"))
     settings = settings_without_lists(root)
     # The check needs no history, but a clerk could not commit corrections onto an unreadable HEAD.
     require_readable_head(settings.content)
@@ -159,7 +163,9 @@ def _escaped(text: str, extra: str = "") -> str:
     return text
 
 
-def permission_findings(root: Path, user: str, span: str, *, is_proposed: bool) -> list[Finding]:
+def permission_findings(
+    root: Path, user: str, span: str, *, is_proposed: bool, is_desk: bool = False
+) -> list[Finding]:
     """Return the findings on the commits in ``span``, written A..B, as ``user`` wants to add them."""
     # Only --range needs these, and they load most of git/.
     from generator._internal.desk.sync.push_rules import check_push, require_sound_setup
@@ -170,7 +176,9 @@ def permission_findings(root: Path, user: str, span: str, *, is_proposed: bool) 
     repo_root, prefix = _repository_and_prefix(root)
     if not is_proposed and new.strip("0"):
         require_sound_setup(repo_root, old, new or "HEAD", prefix=prefix)
-    found = check_push(repo_root, old, new or "HEAD", user, prefix=prefix, is_proposed=is_proposed)
+    found = check_push(
+        repo_root, old, new or "HEAD", user, prefix=prefix, is_proposed=is_proposed, is_desk=is_desk
+    )
     return list(map(masked, found))
 
 

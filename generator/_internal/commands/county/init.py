@@ -16,6 +16,8 @@ from generator._internal.commands.county.new_village import villages_option
 from generator._internal.commands.county.upgrade import unpinned
 from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import engine_version
+from generator._internal.config.people import FILE as PEOPLE
+from generator._internal.config.people import is_name, with_administrator
 from generator._internal.messages import N_, _
 from generator._internal.records.find_files import walk_county
 from generator._internal.scaffold.create_repository import (
@@ -58,6 +60,12 @@ from generator._internal.scaffold.village_list import read_village_list
 )
 @click.option("--sample", is_flag=True, help=N_("建一个演示用的县：数据全部是虚构的"))
 @villages_option
+@click.option(
+    "--administrator",
+    default="",
+    metavar="NAME",
+    help=N_("管理员推送时用的名称；写了，就只有这个人能改设置、批准第一位审核人，也只有名单上的人能推送"),
+)
 def init(
     folder: Path,
     code: str | None,
@@ -69,12 +77,15 @@ def init(
     requirement: str,
     sample: bool,
     village_list: Path | None = None,
+    administrator: str = "",
 ) -> None:
     """Create a repository in DIR and print the next steps."""
     require_empty(folder)
     has_options = any((code, name, townships, start, private, village_list))
     if sample and has_options:
         raise click.UsageError(_("--sample 是虚构的县，不能和 --code、--name、--township 等一起写"))
+    if administrator and not is_name(administrator):
+        raise click.UsageError(f"--administrator {_('只能用小写字母、数字和短横')}")
     notes: tuple[str, ...] = ()
     if village_list is None:
         answers = _answers(code, name, townships, start, is_demo=sample)
@@ -89,9 +100,10 @@ def init(
     if answers is not None:
         create_private_repository(private_folder)
     message = _("建立{county}的公开仓库").format(county=answers.name if answers else _("演示县"))
-    commit = create_repository(
-        folder, county_files(answers, engine, private_setting), message, driver_commands(folder)
-    )
+    files = county_files(answers, engine, private_setting)
+    if administrator:
+        files[PEOPLE] = with_administrator(files[PEOPLE], administrator)
+    commit = create_repository(folder, files, message, driver_commands(folder))
     config = load_config(folder)
     county = walk_county(config)
     click.echo(
@@ -215,6 +227,7 @@ def _print_next_steps(folder: Path, private: Path, answers: CountyAnswers | None
         )
         return
     click.echo(_("不公开的名单在另一个仓库：{private}").format(private=private))
+    click.echo(_("审核人由管理员批准：在全县的填报台上发邀请，或者 cunwu admit 申请码"))
     click.echo(_("接下来："))
     if answers.villages:
         first = _("  1. 看一看网站：cunwu serve --root {folder}")

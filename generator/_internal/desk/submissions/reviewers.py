@@ -1,4 +1,4 @@
-"""Lists reviewers, unlocks their keys on this machine, and enrols new ones."""
+"""Lists reviewers, and makes, unlocks and retires their keys on this machine."""
 
 from __future__ import annotations
 
@@ -11,20 +11,16 @@ from pathlib import Path
 
 from generator._internal.config.people import (
     EVERYWHERE,
-    FILE,
     Person,
     folders_without_permission,
-    is_place,
-    people_in,
-    with_person,
 )
-from generator._internal.desk.submissions.privacy_check import reject_personal_data, validate_role
+from generator._internal.desk.admission.admission_request import AdmissionRequest
+from generator._internal.desk.admission.reviewer_lists import ReviewerLists
+from generator._internal.desk.submissions.privacy_check import validate_role
 from generator._internal.desk.submissions.record_roots import RecordRoots
 from generator._internal.desk.submissions.submission import Reviewer
-from generator._internal.desk.sync.review_signatures import SIGNERS
 from generator._internal.git.repository import CommitAuthor, GitRefusedError, Repository, damaged_key_error
 from generator._internal.messages import _
-from generator._internal.model.finding import SetupError
 from generator._internal.programs.locked_keys import (
     DamagedKeyError,
     UnlockedKey,
@@ -36,6 +32,7 @@ from generator._internal.records.find_files import walk_county
 
 _MIN_PASSPHRASE, _MAX_PASSPHRASE = 8, 200
 _MAX_ATTEMPTS, _LOCKOUT = 5, timedelta(minutes=1)
+_OF_ACCOUNT = "account-"
 
 
 class FailedAttempts:
@@ -72,10 +69,11 @@ class Reviewers:
     def __init__(self, record_roots: RecordRoots, home_folder: Path) -> None:
         self._record_roots, self._keys = record_roots, home_folder / "keys"
         self._attempts = FailedAttempts()
+        self.lists = ReviewerLists(record_roots)
 
     def people(self) -> tuple[Person, ...]:
         """Return the reviewers listed on the main branch; raises SetupError for a broken list."""
-        return read_people(self._record_roots.main_repository, self._repository_path(FILE))
+        return self.lists.people()
 
     def reviewers(self) -> list[Reviewer]:
         """Return the reviewers, noting for each whether their key is on this machine."""
@@ -86,9 +84,7 @@ class Reviewers:
 
     def signers(self, commit: str) -> bytes:
         """Return the list of allowed signers that ``commit`` holds."""
-        return (
-            self._record_roots.main_repository.read([f"{commit}:{self._repository_path(SIGNERS)}"])[0] or b""
-        )
+        return self.lists.signers(commit)
 
     def require(self, name: str, folders: Iterable[str]) -> Person:
         """Return the reviewer ``name``, who must be listed for all ``folders`` and have a key here."""
@@ -123,68 +119,70 @@ class Reviewers:
         self._attempts.right(name)
         yield key
 
-    def enrol(self, role: str, scopes: Sequence[str], passphrase: str, moment: datetime) -> Reviewer:
-        """Create a passphrase-protected key for a reviewer, and commit its public key."""
+    def new_key(
+        self, role: str, scopes: Sequence[str], passphrase: str, prefix: str = ""
+    ) -> AdmissionRequest:
+        """Create a passphrase-protected key that no list names yet; its name begins with ``prefix``."""
         role = validate_role(role)
-        self._require_places(scopes)
+        self.lists.require_places(scopes)
         if not _MIN_PASSPHRASE <= len(passphrase) <= _MAX_PASSPHRASE or not _is_typable(passphrase):
             raise GitRefusedError(
                 _("口令要 {shortest} 到 {longest} 个字符，不能有换行").format(
                     shortest=_MIN_PASSPHRASE, longest=_MAX_PASSPHRASE
                 )
             )
-        main_repository = self._record_roots.main_repository
-        branch = main_repository.branch()
-        files = [self._repository_path(FILE), self._repository_path(SIGNERS)]
-        require_saved(main_repository, files)
-        person = Person(self._new_name(scopes), role, tuple(dict.fromkeys(scopes)))
-        key = self._key_path(person.name)
-        public = make_locked_key(key, person.name, passphrase)
-        try:
-            old = _commit_reviewer(main_repository, branch, files, person, public, moment, self._record_roots)
-        except BaseException:
-            key.unlink(missing_ok=True)
-            key.with_name(f"{key.name}.pub").unlink(missing_ok=True)
-            raise
-        main_repository.follow(files, old)
-        return Reviewer(person.name, role, person.places, has_key=True)
+        person = Person(self._new_name(scopes, prefix), role, tuple(dict.fromkeys(scopes)))
+        return AdmissionRequest(person, make_locked_key(self._key_path(person.name), person.name, passphrase))
 
-    def _require_places(self, scopes: Sequence[str]) -> None:
-        villages = walk_county(self._record_roots.open()).villages
-        valid_places = {
-            EVERYWHERE,
-            *(v.folder for v in villages),
-            *(v.township for v in villages if v.township),
-        }
-        if not scopes:
-            raise GitRefusedError(_("请选这位审核人负责的村"))
-        for scope in scopes:
-            if not is_place(scope) or scope not in valid_places:
-                raise GitRefusedError(_("没有「{place}」这个村或乡镇").format(place=scope))
+    def enrol(
+        self, role: str, scopes: Sequence[str], passphrase: str, moment: datetime, *, invitation: str = ""
+    ) -> Reviewer:
+        """Create a passphrase-protected key for a reviewer, and commit its public key.
+
+        The caller answers for the admission. For an account's key, ``invitation`` says who consented.
+        """
+        request = self.new_key(role, scopes, passphrase, _OF_ACCOUNT if invitation else "")
+        person = request.person
+        author = CommitAuthor(person.role, moment)
+        try:
+            self.lists.advance(lambda tip: self.lists.admission(tip, request, invitation, author))
+        except BaseException:
+            if person.name not in self.lists.names():
+                self._key_path(person.name).unlink(missing_ok=True)
+                self._key_path(f"{person.name}.pub").unlink(missing_ok=True)
+            raise
+        return Reviewer(person.name, person.role, person.places, has_key=True)
+
+    def account_keys(self) -> list[str]:
+        """Return the names of the keys made here for accounts, until they are retired."""
+        return sorted({path.name.removesuffix(".pub") for path in self._keys.glob(f"{_OF_ACCOUNT}*")})
+
+    def retire(self, name: str, reason: str, moment: datetime) -> None:
+        """Delete a key, and take its reviewer off the list; what it has signed still verifies."""
+        self._key_path(name).unlink(missing_ok=True)
+        if person := next((person for person in self.people() if person.name == name), None):
+            author = CommitAuthor(_("填报台"), moment)
+            self.lists.advance(lambda tip: self.lists.retirement(tip, person, reason, author))
+        # Until now the public half has shown that something was left to do.
+        self._key_path(f"{name}.pub").unlink(missing_ok=True)
 
     def _village_names(self, folders: Iterable[str]) -> list[str]:
         names = {v.folder: v.name for v in walk_county(self._record_roots.open()).villages}
         return sorted({names.get(folder, folder) for folder in folders})
 
-    def _new_name(self, scopes: Sequence[str]) -> str:
+    def _new_name(self, scopes: Sequence[str], prefix: str) -> str:
         scope = scopes[0]
         file_stem = "county" if scope == EVERYWHERE else re.sub("[^a-z0-9]+", "-", scope).strip("-")[:50]
-        taken = {person.name for person in self.people()}
-        taken |= _principals(self.signers("HEAD"))
+        taken = self.lists.names()
         # The suffix is random so that two machines enrolling at once do not give two keys one name.
-        while (name := f"{file_stem}-{secrets.token_hex(2)}") in taken or self._key_path(name).exists():
+        while (name := f"{prefix}{file_stem}-{secrets.token_hex(2)}") in taken or self._key_path(
+            name
+        ).exists():
             continue
         return name
 
     def _key_path(self, name: str) -> Path:
         return self._keys / name
-
-    def _repository_path(self, file: str) -> str:
-        return (
-            (self._record_roots.root / file)
-            .relative_to(self._record_roots.main_repository.repo_root)
-            .as_posix()
-        )
 
 
 def require_saved(repository: Repository, files: Iterable[str], shown: Callable[[str], str] = str) -> None:
@@ -201,60 +199,6 @@ def uncommitted_changes_error(files: Iterable[str]) -> GitRefusedError:
             "这些文件在这台电脑上有没提交的改动，不能覆盖，什么也没有动。请管理员先提交或还原，再来办：{files}"
         ).format(files="、".join(files))
     )
-
-
-def read_people(repository: Repository, name: str, commit: str = "HEAD") -> tuple[Person, ...]:
-    """Return the reviewers that a commit lists; raises SetupError for a broken list."""
-    content = repository.read([f"{commit}:{name}"])[0]
-    return people_in(content) if content is not None else ()
-
-
-def with_signer(before: bytes | None, name: str, public: str) -> bytes:
-    """Return the allowed_signers file with one line appended."""
-    text = before or b""
-    end = b"\r\n" if b"\r\n" in text else b"\n"
-    return (
-        text
-        + (b"" if not text or text.endswith(b"\n") else end)
-        + (f'{name} namespaces="git" {public}'.encode() + end)
-    )
-
-
-def _commit_reviewer(
-    main_repository: Repository,
-    branch: str,
-    files: Sequence[str],
-    person: Person,
-    public: str,
-    moment: datetime,
-    record_roots: RecordRoots,
-) -> str:
-    """Commit a new reviewer to the main branch, and return the previous tip."""
-    text = f"{_('登记审核人')}：{person.role}\n\n{_('名称')}: {person.name}\n"
-    for _try in range(_MAX_ATTEMPTS):
-        tip = main_repository.tip(branch)
-        people, signers = main_repository.read([f"{tip}:{name}" for name in files])
-        after = with_person(people, person)
-        try:
-            is_listed = person in people_in(after)
-        except SetupError:
-            is_listed = False
-        if not is_listed:
-            raise GitRefusedError(_("{file} 的写法特别，不能自动加上，请管理员手工添加").format(file=FILE))
-        contents = {files[0]: after, files[1]: with_signer(signers, person.name, public)}
-        reject_personal_data(record_roots, {FILE: after}, text, moment.date())
-        commit = main_repository.commit(
-            tip, contents, text, CommitAuthor(person.role, moment), parents=(tip,)
-        )
-        if main_repository.move([(branch, commit, tip)], "enrol"):
-            return tip
-    raise GitRefusedError(_("没有登记上，另一个程序正在写这个仓库，请稍后再按一次"))
-
-
-def _principals(signers: bytes) -> set[str]:
-    lines = signers.decode("utf-8", "replace").split("\n")
-    words = [line.split()[0] for line in lines if line.strip() and not line.startswith("#")]
-    return {name for word in words for name in word.strip('"').split(",")}
 
 
 def _is_typable(passphrase: str) -> bool:

@@ -12,6 +12,8 @@ from contextlib import contextmanager
 from datetime import date, datetime
 from pathlib import Path
 
+from generator._internal.desk.admission.admission_request import AdmissionRequest
+from generator._internal.desk.admission.admissions import Admissions
 from generator._internal.desk.submissions.approve import Approval
 from generator._internal.desk.submissions.posting import Posting, Postings
 from generator._internal.desk.submissions.record_roots import RecordRoots
@@ -61,6 +63,7 @@ class SubmissionService:
         self._record_roots = RecordRoots(root)
         self._contents_store = SubmissionContents(self._record_roots, home_folder)
         self._reviewers = Reviewers(self._record_roots, home_folder)
+        self._admissions = Admissions(self._record_roots, self._reviewers, home_folder)
         self._approval = Approval(self._record_roots, self._contents_store, self._reviewers)
         self._revert = Revert(self._record_roots, self._contents_store, self._reviewers, self._approval)
         self._postings = Postings(self._record_roots, self._contents_store, self._reviewers)
@@ -122,10 +125,41 @@ class SubmissionService:
         self._record_roots.refresh()
         return self._reviewers.reviewers()
 
-    def enrol(self, role: str, locations: Sequence[str], passphrase: str, moment: datetime) -> Reviewer:
-        """Create a passphrase-protected key for a reviewer, and commit its public key."""
+    def enrol(
+        self, role: str, locations: Sequence[str], passphrase: str, moment: datetime, *, invitation: str = ""
+    ) -> Reviewer:
+        """Create a passphrase-protected key for a reviewer, and commit its public key.
+
+        The caller answers for the admission. For an account's key, ``invitation`` says who consented.
+        """
         with self._locked():
-            return self._reviewers.enrol(role, locations, passphrase, moment)
+            return self._reviewers.enrol(role, locations, passphrase, moment, invitation=invitation)
+
+    def account_keys(self) -> list[str]:
+        """Return the names of the keys made here for accounts, until they are retired."""
+        return self._reviewers.account_keys()
+
+    def retire(self, name: str, reason: str, moment: datetime) -> None:
+        """Delete a key, and take its reviewer off the list; what it has signed still verifies."""
+        with self._locked():
+            self._reviewers.retire(name, reason, moment)
+
+    def ask_admission(
+        self, role: str, locations: Sequence[str], passphrase: str, today: date
+    ) -> AdmissionRequest:
+        """Create a passphrase-protected key, which signs nothing until somebody else admits it."""
+        with self._locked():
+            return self._admissions.ask(role, locations, passphrase, today)
+
+    def waiting_admissions(self, today: date) -> list[AdmissionRequest]:
+        """Return the recent requests made here that nobody has admitted."""
+        self._record_roots.refresh()
+        return self._admissions.waiting(today)
+
+    def admit(self, request: AdmissionRequest, reviewer: str, passphrase: str, moment: datetime) -> None:
+        """List a new reviewer by a commit that a reviewer of the same places signs."""
+        with self._locked():
+            self._admissions.admit(request, reviewer, passphrase, moment)
 
     def sign_off(
         self, name: str, reviewer: str, passphrase: str, moment: datetime

@@ -15,6 +15,7 @@ from generator._internal.desk.submissions.record_roots import RecordRoot, Record
 from generator._internal.desk.submissions.reviewers import Reviewers, require_saved
 from generator._internal.desk.submissions.submission_message import NUMBER, WITHDRAWN, parse_message
 from generator._internal.desk.sync.review_signatures import SIGNERS, unsigned_changes
+from generator._internal.desk.sync.reviewer_changes import permitted_lists
 from generator._internal.git.commit_messages import list_notes
 from generator._internal.git.git_log import list_commits
 from generator._internal.git.remote.remote_sync import merge_base
@@ -55,6 +56,7 @@ class RemoteMerge:
             self._require_signed_off(record_root, theirs, ours)
             if not is_trusted:
                 self._require_only_records(record_root, changed, ours, theirs)
+                self._require_admitted(repository, changed, (base, theirs), ours)
             files = dict(changed) if base == ours else self._merge_changes(record_root, base, ours, theirs)
             require_saved(
                 repository, files, lambda name: self._record_roots.display_path(repository.repo_root / name)
@@ -128,6 +130,23 @@ class RemoteMerge:
                 )
         self.require_clean(repository, ours, theirs)
 
+    def _require_admitted(
+        self, repository: Repository, changed: Mapping[str, Blob | None], span: tuple[str, str], ours: str
+    ) -> None:
+        """Raise GitRefusedError if a bundle brings, into a county with rules, a reviewer without consent."""
+        root = self._record_roots.root
+        if {repository.repo_root / name for name in changed}.isdisjoint({root / PEOPLE, root / SIGNERS}):
+            return
+        prefix = "".join(f"{part}/" for part in root.relative_to(repository.repo_root).parts)
+        rules = load_rules(root, prefix)
+        if not rules.people.is_listed and not rules.needs_sign_off:
+            return
+        commits = list_commits(repository.repo_root, span[1], since=ours)
+        if not permitted_lists(repository, commits, span, prefix, trusted=ours):
+            raise GitRefusedError(
+                _("带来的内容改了审核人的名单，看不出是谁批准的，没有并入。请管理员在这台电脑上也批准一次。")
+            )
+
     def require_clean(self, repository: Repository, known: str, new: str) -> None:
         """Raise GitRefusedError, naming only the location, if ``known``..``new`` adds personal data."""
         day = max(log_entry.moment for log_entry in list_notes(repository.repo_root, "-n", "1", new)).date()
@@ -170,7 +189,11 @@ class RemoteMerge:
             if self._record_roots.is_mapping(path):
                 continue
             if is_line_list and our_text is not None and their_text is not None:
-                files[name] = both = both_appended(old or b"", our_text, their_text)
+                is_of_people = name.endswith((PEOPLE, SIGNERS))
+                own = (
+                    _without_shared_additions(old or b"", our_text, their_text) if is_of_people else our_text
+                )
+                files[name] = both = both_appended(old or b"", own, their_text)
                 if name.endswith(PEOPLE):
                     # Parse the result: two valid lists of people may be invalid once joined.
                     people_in(both)
@@ -198,6 +221,12 @@ def both_appended(base: bytes, ours: bytes, theirs: bytes) -> bytes:
     end = b"\r\n" if b"\r\n" in theirs else b"\n"
     added = [line + end for line in our_lines if line not in old and line not in present]
     return _with_final_newline(b"".join(their_lines)) + b"".join(added)
+
+
+def _without_shared_additions(base: bytes, ours: bytes, theirs: bytes) -> bytes:
+    """Return ``ours`` less the lines that both sides added: one reviewer may be admitted on two machines."""
+    shared = set(theirs.splitlines()) - set(base.splitlines())
+    return b"".join(line for line in ours.splitlines(keepends=True) if line.rstrip(b"\r\n") not in shared)
 
 
 def _concatenate_lines(ours: bytes, theirs: bytes) -> bytes:

@@ -8,14 +8,16 @@ from __future__ import annotations
 
 import tempfile
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 from generator._internal.config.config_reader import load_section
 from generator._internal.config.county_config import load_config
+from generator._internal.config.people import EVERYWHERE, People, Person, folders_without_permission
 from generator._internal.config.people import FILE as PEOPLE
-from generator._internal.config.people import folders_without_permission
 from generator._internal.config.permissions import Permissions, load_rules
 from generator._internal.desk.sync.review_signatures import SIGNERS, unsigned_changes
+from generator._internal.desk.sync.reviewer_changes import permitted_lists
 from generator._internal.git.git_log import Commit, list_commits
 from generator._internal.git.purge.purge_record import PurgeRecord, is_named, read_purge_record, verify_record
 from generator._internal.git.queries import reaches
@@ -33,14 +35,22 @@ _CONFIG_PATHS = ("site_config", "schemas", "mkdocs.yml")
 
 
 def check_push(
-    repo_root: Path, old: str, new: str, user: str, *, prefix: str = "", is_proposed: bool = False
+    repo_root: Path,
+    old: str,
+    new: str,
+    user: str,
+    *,
+    prefix: str = "",
+    is_proposed: bool = False,
+    is_desk: bool = False,
 ) -> list[Finding]:
     """Return why the commits ``old``..``new`` of the repository ``repo_root`` may not be added by ``user``.
 
     With an empty ``user`` only signatures are checked. ``prefix`` is the county's folder in the repository,
-    with a trailing slash. A change that ``is_proposed`` awaits review and needs no second signature yet.
-    People and settings are read from the trusted commit ``old``; later versions count only where a keeper
-    changed them. Raises SetupError if git fails or a list cannot be read.
+    with a trailing slash. A change that ``is_proposed`` awaits review and needs no second signature yet. The
+    server's own desk (``is_desk``) may change all records and the reviewers, and no other setting. People and
+    settings are read from the trusted commit ``old``; later versions count only where a keeper changed them,
+    or a reviewer was admitted. Raises SetupError if git fails or a list cannot be read.
     """
     repository = Repository(repo_root)
     tip = repository.find(new) if new.strip("0") else None
@@ -57,11 +67,11 @@ def check_push(
     if not is_proposed and (forged := foreign_log_lines(repository, before, tip, prefix)):
         return forged
     permissions = _rules_at(repository, before, prefix)
-    if permissions is None or (is_proposed and not _restricts_changes(permissions)):
+    if permissions is None or (is_proposed and not is_desk and not _restricts_changes(permissions)):
         return []
     findings: list[Finding] = []
     is_listed = permissions.people.is_listed
-    if user and is_listed and not permissions.people.named(user):
+    if user and is_listed and not is_desk and not permissions.people.named(user):
         return [Finding.of("user-unknown", Place(PEOPLE), user=user)]
     purges = _new_purges(repository, before, tip, prefix)
     base = before
@@ -74,12 +84,14 @@ def check_push(
     elif not is_proposed and (problem := _why_purge_is_unproved(repository, tip, prefix, purges)):
         # Once logged, such a record would fail every later verification.
         return [Finding.of("push-unproved", Place(PURGES), old=before[:_SHORT], problem=problem)]
-    if not _restricts_changes(permissions):
+    if not is_desk and not _restricts_changes(permissions):
         return []
     commits = list_commits(repo_root, tip, since=base)
     allowed = {name for path in purges for name in (path, f"{path}.sig")} if base != before else set()
-    if user and is_listed:
-        findings += _forbidden_changes(repository, commits, (base, tip), permissions, user, allowed)
+    if is_desk or (user and is_listed):
+        lists = permitted_lists(repository, commits, (base, tip), prefix, is_desk=is_desk)
+        rights = replace(permissions, people=_desk_as(user)) if is_desk else permissions
+        findings += _forbidden_changes(repository, commits, (base, tip), rights, user, allowed | lists)
     if permissions.needs_signed_commits:
         # A commit that only adds a purge record is covered by the record's own signature.
         others = [
@@ -89,6 +101,11 @@ def check_push(
     if permissions.needs_sign_off and not is_proposed:
         findings += unsigned_changes(repository, commits, permissions)
     return findings
+
+
+def _desk_as(user: str) -> People:
+    """Return a list in which ``user`` may change the records of every village, whatever the county's says."""
+    return People(editors=(Person(user, "", (EVERYWHERE,)),))
 
 
 def has_rules(repo_root: Path, commit: str, prefix: str = "") -> bool:

@@ -27,6 +27,7 @@ from generator._internal.desk.web.routes.account_routes import account
 from generator._internal.desk.web.routes.administration_routes import administration
 from generator._internal.desk.web.routes.answer_routes import answers
 from generator._internal.desk.web.routes.document_routes import document
+from generator._internal.desk.web.routes.enrolment_routes import enrolments
 from generator._internal.desk.web.routes.home_routes import home
 from generator._internal.desk.web.routes.nothing_routes import nothing
 from generator._internal.desk.web.routes.picture_routes import covers, pictures
@@ -86,6 +87,7 @@ def create_app(context: AppContext) -> Flask:
         preview,
         submit,
         review,
+        enrolments,
         done,
     ):
         app.register_blueprint(blueprint)

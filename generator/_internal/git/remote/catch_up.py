@@ -28,9 +28,11 @@ def catch_up(repo_root: Path, theirs: str) -> None:
     arguments: tuple[str, ...] = ("merge", "--quiet", "--ff-only")
     if commit_of(repo_root, "HEAD") is not None and not reaches(repo_root, theirs, "HEAD"):
         _require_same_purges(repo_root, theirs)
-        # A rebase would drop the signatures of approvals, which are merges.
+        # A rebase would drop the signatures of approvals, which are merges, and of the desk's other commits.
+        of_desk = ("log", "--format=raw", "--committer=role@desk.invalid", f"{theirs}..HEAD")
+        is_signed = any(line.startswith("gpgsig") for line in git_lines(repo_root, *of_desk))
         has_merges = bool(git_lines(repo_root, "rev-list", "--merges", f"{theirs}..HEAD"))
-        arguments = ("merge", "--quiet", "--no-edit") if has_merges else ("rebase", "--quiet")
+        arguments = ("merge", "--quiet", "--no-edit") if has_merges or is_signed else ("rebase", "--quiet")
         if last_saved := _last_restored(repo_root, theirs):
             arguments, theirs = ("rebase", "--quiet", "--onto", theirs), last_saved
     result = try_git(repo_root, *author_options(repo_root), *arguments, theirs)

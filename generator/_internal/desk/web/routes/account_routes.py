@@ -15,7 +15,7 @@ from generator._internal.desk.accounts.second_factor import setup_address, step_
 from generator._internal.desk.accounts.throttle import WAIT_MINUTES
 from generator._internal.desk.web.app_context import current_context
 from generator._internal.desk.web.county.signing_in import sign_in, sign_out
-from generator._internal.desk.web.county.supervisor_keys import new_key
+from generator._internal.desk.web.county.supervisor_keys import new_key, retire_unused_keys
 from generator._internal.desk.web.problem_page import problem_page
 from generator._internal.desk.web.views.account_view import account_view, event_lines
 from generator._internal.messages import _
@@ -145,6 +145,7 @@ def accept(token: str) -> AnyResponse:
         password = request.form["password"]
         signer = new_key(context, found.account, password)
         accepted = county_desk.accounts.accept(found, password, moment, signer=signer, code_step=step)
+        retire_unused_keys(context)
     county_desk.throttle.note_success(plain_name(accepted.name), request.remote_addr or "")
     sign_in(accepted)
     flash(_("口令定好了。以后用登录名「{name}」和这个口令登录。").format(name=accepted.name))
@@ -196,6 +197,7 @@ def change_password() -> AnyResponse:
         password = request.form["password"]
         signer = new_key(context, own, password)
         county_desk.accounts.change_password(own, password, context.clock(), signer=signer)
+        retire_unused_keys(context)
     sign_in(own)
     flash(_("口令改好了。别的电脑和手机上要重新登录。"))
     return redirect(url_for("account.show"))

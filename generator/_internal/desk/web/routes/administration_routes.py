@@ -10,6 +10,7 @@ from generator._internal.config.people import EVERYWHERE
 from generator._internal.desk.accounts.account import Account, AccountError, AccountRole
 from generator._internal.desk.accounts.account_store import LONGEST_NAME, Invitation, plain_name
 from generator._internal.desk.web.app_context import current_context
+from generator._internal.desk.web.county.supervisor_keys import retire_unused_keys
 from generator._internal.desk.web.county_cache import CountySnapshot
 from generator._internal.desk.web.form_input import BadFormError, text_field
 from generator._internal.desk.web.views.account_view import account_view, event_lines
@@ -86,6 +87,11 @@ def _invitation_page(invitation: Invitation) -> Response:
     return Response(page, mimetype="text/html")
 
 
+def _retire_key() -> None:
+    if problem := retire_unused_keys(current_context()):
+        flash(problem)
+
+
 def _numbered(number: int) -> Account:
     found = current_context().require_county_desk().accounts.numbered(number)
     if found is None:
@@ -118,9 +124,12 @@ def change(number: int) -> AnyResponse:
         if chosen.number == actor.number or _numbered(actor.number) != actor:
             raise BadFormError(_("自己的账号，要由另一位管理员重设或停用。"))
         if act == "reset":
-            return _invitation_page(county_desk.accounts.reset(chosen, context.clock(), actor))
+            invitation = county_desk.accounts.reset(chosen, context.clock(), actor)
+            _retire_key()
+            return _invitation_page(invitation)
         if act == "close":
             county_desk.accounts.close(chosen, context.clock(), actor)
+            _retire_key()
             flash(_("「{name}」已停用，不能再登录。以前办的事都还在。").format(name=chosen.name))
         elif act == "sign-out":
             county_desk.sessions.end_all(chosen, context.clock(), actor)

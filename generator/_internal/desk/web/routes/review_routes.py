@@ -7,13 +7,13 @@ from werkzeug.wrappers import Response as AnyResponse
 
 from generator._internal.desk.submissions.submission_service import (
     GitRefusedError,
-    Reviewer,
     Submission,
     SubmissionStatus,
 )
-from generator._internal.desk.web.app_context import AppContext, current_context
-from generator._internal.desk.web.form_input import PASSPHRASE_LIMIT, BadFormError, text_field
-from generator._internal.desk.web.views.choices import place_choices, place_titles
+from generator._internal.desk.web.app_context import current_context
+from generator._internal.desk.web.form_input import BadFormError, text_field
+from generator._internal.desk.web.routes.enrolment_routes import enrol
+from generator._internal.desk.web.views.choices import place_titles
 from generator._internal.desk.web.views.following_view import review_notices
 from generator._internal.desk.web.views.submission_view import (
     changes_in,
@@ -26,7 +26,6 @@ from generator._internal.desk.web.views.submission_view import (
 from generator._internal.messages import _
 
 review = Blueprint("review", __name__)
-_MIN_PASSPHRASE = 8
 
 
 @review.get("/review")
@@ -68,9 +67,7 @@ def _page(name: str, problem: str = "") -> str:
         changes_found=changes_in(context, submission),
         pictures=new_receipts_of(context, submission),
         reviewers=reviewers_for(context, submission),
-        places=place_choices(context.snapshot()),
         folder=next(iter(folders), "") if len(folders) == 1 else "",
-        least=_MIN_PASSPHRASE,
         problem=problem,
         posted=request.form,
     )
@@ -105,10 +102,9 @@ def _approve_or_reject(name: str) -> AnyResponse:
     context = current_context()
     submission = submission_named(context, name)
     if "again" in request.form and context.county_desk is None:
-        # The village has no reviewer yet: the first one enrols with this form.
-        reviewer, passphrase = _enrol_from_form(context).name, request.form["passphrase"]
-    else:
-        reviewer, passphrase = context.signature_in(request.form)
+        # An enrolment sent with the decision: it asks for admission, and decides nothing.
+        return enrol()
+    reviewer, passphrase = context.signature_in(request.form)
     if request.form.get("act") == "return":
         reason = text_field(request.form, "reason")
         if not reason:
@@ -126,45 +122,3 @@ def _approve_or_reject(name: str) -> AnyResponse:
     conflicts = [clash_view(context, conflict) for conflict in outcome]
     page = render_template("review_clash.html.j2", name=name, submission=submission, clashes=conflicts)
     return Response(page, 409, mimetype="text/html")
-
-
-@review.get("/reviewers/new")
-def enrolment() -> str:
-    """Return the form that enrols a reviewer."""
-    return _enrolment()
-
-
-def _enrolment(problem: str = "") -> str:
-    return render_template(
-        "enrol.html.j2",
-        places=place_choices(current_context().snapshot()),
-        least=_MIN_PASSPHRASE,
-        problem=problem,
-        posted=request.form,
-    )
-
-
-@review.post("/reviewers/new")
-def enrol() -> AnyResponse:
-    """Enrol a reviewer; a refusal is shown on the same page."""
-    try:
-        reviewer = _enrol_from_form(current_context())
-    except (BadFormError, GitRefusedError) as problem:
-        return Response(_enrolment(str(problem)), 422, mimetype="text/html")
-    flash(_("已登记审核人：{role}。口令只有本人知道，忘了就重新登记。").format(role=reviewer.role))
-    return redirect(url_for("review.show"))
-
-
-def _enrol_from_form(context: AppContext) -> Reviewer:
-    role = text_field(request.form, "role", 60)
-    scopes = [scope for scope in request.form.getlist("places") if scope]
-    passphrase = request.form.get("passphrase", "")
-    if not role:
-        raise BadFormError(_("请写审核人的身份，例如「村务监督委员会」。"))
-    if not scopes:
-        raise BadFormError(_("请选这位审核人管哪些村。"))
-    if passphrase != request.form.get("again", ""):
-        raise BadFormError(_("两次输入的口令不一样，请再输一次。"))
-    if not _MIN_PASSPHRASE <= len(passphrase) <= PASSPHRASE_LIMIT:
-        raise BadFormError(_("口令要有 {count} 个字以上。").format(count=_MIN_PASSPHRASE))
-    return context.office.enrol(role, scopes, passphrase, context.clock())

@@ -1,0 +1,1 @@
+"""Admits reviewers: a request, and the consent of somebody else."""

@@ -1,0 +1,63 @@
+"""The administrator admits a reviewer. The server's rules say who that is, so the server is asked first."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from enum import Enum, auto
+
+from generator._internal.desk.accounts.account import AccountRole
+from generator._internal.desk.admission.admission_request import AdmissionRequest
+from generator._internal.desk.admission.reviewer_lists import ReviewerLists
+from generator._internal.desk.submissions.record_roots import RecordRoots
+from generator._internal.git.remote.remote_sync import fetch, push, remote_of, upstream_branch
+from generator._internal.git.repository import CommitAuthor, GitRefusedError
+from generator._internal.git.run_git import try_git
+from generator._internal.messages import _
+
+_TRIES = 3
+
+
+class AdmittedAt(Enum):
+    """Where an admission is recorded."""
+
+    CLONE = auto()
+    SERVER = auto()
+
+
+def admit_as_administrator(
+    record_roots: RecordRoots, request: AdmissionRequest, moment: datetime, *, is_offline: bool = False
+) -> AdmittedAt:
+    """Push the admission, and take it into this clone only once the server has; raises GitRefusedError.
+
+    A county that was never pushed has no server to ask, nor has a PC that ``is_offline``.
+    """
+    repository, lists = record_roots.main_repository, ReviewerLists(record_roots)
+    root, branch, role = repository.repo_root, repository.branch(), AccountRole.ADMINISTRATOR.label
+    remote, upstream = remote_of(root, branch), upstream_branch(root, branch)
+    tracked = f"refs/remotes/{remote}/{upstream.removeprefix('refs/heads/')}"
+
+    def commit_on(base: str) -> str:
+        return lists.admission(base, request, role, CommitAuthor(role, moment))
+
+    if remote is None or is_offline:
+        lists.advance(commit_on)
+        return AdmittedAt.CLONE
+    for _try in range(_TRIES):
+        if not fetch(root, remote, (f"+refs/heads/*:refs/remotes/{remote}/*",), is_trusted=True):
+            raise GitRefusedError(_("连不上远端，或没有权限，没有批准。不联网的电脑，请加 --offline"))
+        theirs = repository.find(tracked)
+        if theirs is None:
+            return admit_as_administrator(record_roots, request, moment, is_offline=True)
+        commit = commit_on(theirs)
+        result = push(root, remote, [f"{commit}:{upstream}"])
+        if result.is_behind:
+            continue
+        if not result.has_arrived or result.refused:
+            advice = _(
+                "远端没有收下，没有批准。people.yaml 里写了 editors 或 keepers 的，只有 keepers 能批准"
+            )
+            raise GitRefusedError("\n".join((*result.output_lines, advice)))
+        # A clone with work of its own gets the commit when it next sends.
+        try_git(root, "merge", "--quiet", "--ff-only", commit)
+        return AdmittedAt.SERVER
+    raise GitRefusedError(_("远端一直有新内容进来，没有批准，请过一会儿再运行一次"))
