@@ -30,6 +30,8 @@ PAPERS = ("a4", "a3")  # paper sizes
 # About five A4 pages: readable on a wall, and printed in under two seconds.
 MOST_ROWS = 120
 _MAX_NARROW_COLUMNS = 8
+# A short ledger stays upright with more columns: its sums, rows and signatures then share one sheet.
+_MAX_SHORT_ROWS, _MAX_SHORT_COLUMNS = 20, 11
 # Enough digits to identify a line of the log, and few enough to copy by hand.
 _HEAD_DIGITS = 16
 
@@ -121,6 +123,8 @@ def poster_view(
     site = f"{settings.site_url.rstrip('/')}/" if settings.site_url else ""
     address = f"{site}{village_data.resource_url(resource)}" if site else ""
     contacts = village_data.village.contacts or settings.contacts
+    is_short_ledger = bool(page.equations) and rows <= _MAX_SHORT_ROWS
+    most_columns = _MAX_SHORT_COLUMNS if is_short_ledger else _MAX_NARROW_COLUMNS
     return PosterView(
         page=replace(
             page,
@@ -132,7 +136,7 @@ def poster_view(
         heading=site_name(village_data),
         foot=f"{village_data.village.name} {page.title}",
         is_demo=settings.is_demo,
-        is_wide=layout is not None and len(layout.fields) > _MAX_NARROW_COLUMNS,
+        is_wide=layout is not None and len(layout.fields) > most_columns,
         totals=tuple(_totals(resource, listed)) if listed is not None else (),
         left_out="" if fits else _left_out(rows, address),
         signatures=tuple(_signatures(village_data.obligations.get(resource.path))),
