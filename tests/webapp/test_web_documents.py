@@ -57,7 +57,7 @@ def test_a_missing_value_is_reported_at_its_field_and_the_rest_is_kept(clerk: Cl
     assert "还有 3 处要填好" in page.text
     assert re.search(r'<input id="日期"[^>]*aria-invalid="true"', page.html)
     assert not re.search(r'<input id="标题"[^>]*aria-invalid', page.html)
-    assert "青石村 通知公告 停水" in clerk.get("/").text
+    assert re.search("青石村.*通知公告.*停水", clerk.get("/").text)
     assert shown_fields(clerk.get(page.onward))["标题"] == "停水"
 
 

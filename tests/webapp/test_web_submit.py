@@ -275,9 +275,9 @@ def signed(clerk: Clerk, **form: str) -> dict[str, str]:
 
 
 def test_a_published_record_is_taken_back_by_two_and_a_commit_of_its_own(clerk: Clerk, county: Path):
-    published(clerk)
+    address = published(clerk)
     before = int(git(county, "rev-list", "--count", "HEAD"))
-    match = re.search(r"/done/[0-9a-f]{16}/undo", clerk.get("/done").html)
+    match = re.search(r"/done/[0-9a-f]{16}/undo", clerk.get(address).html)
     assert match is not None
 
     assert clerk.post(match[0], {"role": "报账员"}).status == 422
@@ -385,7 +385,7 @@ def test_posting_days_are_added_when_the_paper_is_displayed(clerk: Clerk, county
         last == "财务收支,2026-10,1,公开,报账员,村务监督委员会,2026-11-22,2026-11-20,2026-12-05,村委会公开栏,"
     )
     assert git(county, "status", "--porcelain") == ""
-    assert "补张贴日子" not in clerk.get("/done").text
+    assert "还没登记" not in clerk.get(address).text
     assert clerk.post(f"{address}/posting", signed(clerk, **days)).status == 409
 
 
@@ -396,7 +396,7 @@ def test_a_second_press_on_what_is_signed_already_says_so_again(clerk: Clerk):
 
     first, second = reviewed(clerk, address), reviewed(clerk, address)
 
-    assert first.onward == second.onward == "/done"
+    assert first.onward == second.onward == f"/done/{address[-16:]}"
     assert "审核通过，已写进公开的记录" in clerk.get("/done").text
 
 

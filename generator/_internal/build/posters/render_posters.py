@@ -15,6 +15,7 @@ from generator._internal.messages import _
 from generator._internal.model.finding import Finding, SetupError
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
+from generator._internal.model.resource import Resource
 from generator._internal.model.site import File
 from generator._internal.privacy.scan.privacy_gate import PrivacyGate, finding_of
 from generator._internal.records.find_files import walk_county
@@ -22,7 +23,13 @@ from generator._internal.records.package_reader import PackageReader
 from generator._internal.site.mkdocs.poster_pdf import pdf_of
 from generator._internal.site.public_table import is_on_display
 from generator._internal.site.renderer import Renderer
-from generator._internal.site.village.poster_page import MOST_ROWS, poster_html, poster_view, resources_for
+from generator._internal.site.village.poster_page import (
+    MOST_ROWS,
+    PosterView,
+    poster_html,
+    poster_view,
+    resources_for,
+)
 from generator._internal.site.village_data import VillageData, load_village, read_history
 
 
@@ -61,17 +68,10 @@ class Posters:
         """Yield a PDF for each disclosure of the period; raises SetupError where no PDF can be made."""
         for resource in resources_for(self.village_data, file_stem, items):
             view = poster_view(self.village_data, resource, most_rows=most_rows, log_head=self.log_head)
-            html = poster_html(view, self.renderer, paper)
-            name = f"{self.village_data.village.slug}-{resource.item.name}-{resource.stem}-{paper}"
-            leaks = self.guard.leaks_of_files(
-                self.village_data.village, [File(f"{name}.html", html.encode("utf-8"))]
-            )
-            if leaks:
-                raise SetupError(_("{title}含有不该公开的个人信息，没有印").format(title=view.page.title))
-            pdf = pdf_of(html)
+            pdf = pdf_of(self._scanned_html(resource, view, paper))
             yield Poster(
                 title=view.page.title,
-                file=File(f"{name}.pdf", pdf.content),
+                file=File(f"{self._file_stem(resource, paper)}.pdf", pdf.content),
                 pages=pdf.pages,
                 is_held_back=resource.is_held_back,
                 is_closed=resource.path in self.village_data.closed,
@@ -81,6 +81,22 @@ class Posters:
                 is_lacking=resource.is_forgotten
                 and is_on_display(self.village_data.obligations.get(resource.path)),
             )
+
+    def html_of(self, resource: Resource) -> str:
+        """Return one poster for A4 as a page that a browser can print; raises SetupError for a leak."""
+        return self._scanned_html(
+            resource, poster_view(self.village_data, resource, log_head=self.log_head), "a4"
+        )
+
+    def _scanned_html(self, resource: Resource, view: PosterView, paper: str) -> str:
+        html = poster_html(view, self.renderer, paper)
+        file = File(f"{self._file_stem(resource, paper)}.html", html.encode("utf-8"))
+        if self.guard.leaks_of_files(self.village_data.village, [file]):
+            raise SetupError(_("{title}含有不该公开的个人信息，没有印").format(title=view.page.title))
+        return html
+
+    def _file_stem(self, resource: Resource, paper: str) -> str:
+        return f"{self.village_data.village.slug}-{resource.item.name}-{resource.stem}-{paper}"
 
 
 def open_posters(root: Path, village: str, as_of: date, today: date | None = None) -> Posters:

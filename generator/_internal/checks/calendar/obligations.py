@@ -223,11 +223,7 @@ def _display(
 ) -> DisplayPeriod | None:
     if line.posted_from is None or line.posted_to is None:
         return None
-    least, basis = 0, ""
-    for article in legal_basis_of(item, kind, config, line.posted_from):
-        days = _display_days(article, line.posted_from, config)
-        if days > least:
-            least, basis = days, article.citation
+    least, basis = least_display(item, kind, config, line.posted_from)
     return DisplayPeriod(
         start=line.posted_from,
         end=line.posted_to,
@@ -237,6 +233,16 @@ def _display(
         is_running=line.posted_from <= as_of <= line.posted_to,
         line=line.line,
     )
+
+
+def least_display(item: DisclosureItem, kind: str, config: CountyConfig, start: date) -> tuple[int, str]:
+    """Return the fewest days that a display from ``start`` must last, and the article; 0 and "" if none."""
+    least, basis = 0, ""
+    for article in legal_basis_of(item, kind, config, start):
+        days = _display_days(article, start, config)
+        if days > least:
+            least, basis = days, article.citation
+    return least, basis
 
 
 def _display_days(article: Article, start: date, config: CountyConfig) -> int:

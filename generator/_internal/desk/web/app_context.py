@@ -22,6 +22,8 @@ from generator._internal.desk.submissions.submission_service import (
     SubmissionService,
 )
 from generator._internal.desk.web.access_control import AccessControl
+from generator._internal.desk.web.board.record_status import StatusCache
+from generator._internal.desk.web.board.served_site import ServedSite
 from generator._internal.desk.web.county.county_desk import CountyDesk
 from generator._internal.desk.web.county_cache import CountyCache, CountySnapshot
 from generator._internal.desk.web.form_input import BadFormError, signature_in, text_field
@@ -84,6 +86,8 @@ class AppContext:
     pending: PendingForms = field(default_factory=PendingForms)
     county_desk: CountyDesk | None = None
     account: Account | None = None
+    statuses: StatusCache = field(default_factory=StatusCache)
+    served: ServedSite = field(default_factory=ServedSite)
 
     @classmethod
     def open(

@@ -15,7 +15,7 @@ from datetime import date
 
 from generator._internal.config.people import folders_without_permission
 from generator._internal.desk.web.county_cache import CountySnapshot, FileStats, village_stats
-from generator._internal.desk.web.uploads import TableHints, Upload, UploadStore
+from generator._internal.desk.web.uploads import ImportSummary, TableHints, Upload, UploadStore
 from generator._internal.desk.web.views.source_account import read_document_source
 from generator._internal.formats.cells.header_names import ColumnMapping
 from generator._internal.formats.cells.row_words import ANSWERS
@@ -120,6 +120,13 @@ class ImportedUpload:
         return sum(finding.finding.is_error for _file, finding in self.findings)
 
     @property
+    def summary(self) -> ImportSummary:
+        """Return what the month board shows of the upload."""
+        errors = (finding.finding.message for _file, finding in self.findings if finding.finding.is_error)
+        paths = dict.fromkeys(table.target.display_path for table in self.report.placed)
+        return ImportSummary(tuple(paths), next(errors, ""))
+
+    @property
     def has_names(self) -> bool:
         """Return whether an error is about a name that the masked wording would fix."""
         codes = {f"private-{kind}" for kind in NAMED_KINDS}
@@ -181,6 +188,7 @@ class ImportCache:
             stats = {affected: village_stats(affected, snapshot.config) for affected in villages.values()}
             upload = self._with_first_digests(upload, report)
             imported = ImportedUpload(upload, report, snapshot)
+            self._uploads.note_found(upload, imported.summary)
             self._cache[key] = (imported, stats)
             while len(self._cache) > _CACHE_SIZE:
                 self._cache.popitem(last=False)

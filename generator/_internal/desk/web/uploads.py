@@ -38,6 +38,14 @@ class TableHints:
 
 
 @dataclass(frozen=True, slots=True)
+class ImportSummary:
+    """What an upload's last import found: the display paths of its tables, and its first error or ""."""
+
+    paths: tuple[str, ...] = ()
+    problem: str = ""
+
+
+@dataclass(frozen=True, slots=True)
 class Upload:
     """One upload: its stored files by display name, and all the clerk's edits and answers.
 
@@ -54,7 +62,7 @@ class Upload:
     clerk's spreadsheet. With ``masks_names``, sensitive names are replaced before submission.
 
     ``places`` are those of the account that began it: it holds tables of no other village, and opens only for
-    accounts that have all of them.
+    accounts that have all of them. ``found`` lets the month board show it without importing it.
     """
 
     key: str
@@ -79,6 +87,7 @@ class Upload:
     is_taken_up: bool = False
     masks_names: bool = False
     places: tuple[str, ...] = (EVERYWHERE,)
+    found: ImportSummary = field(default_factory=ImportSummary, compare=False)
 
     def hints_of(self, file: str, sheet: str) -> TableHints:
         """Return a sheet's hints; its own override those for the whole upload."""
@@ -164,7 +173,13 @@ class UploadStore:
             # Only put_receipts changes receipts, and only put_text a document's source, so a concurrent edit
             # of the sheet cannot undo either.
             files = upload.files if upload.document is None else current.files
-            changed = replace(upload, version=upload.version + 1, receipts=current.receipts, files=files)
+            changed = replace(
+                upload,
+                version=upload.version + 1,
+                receipts=current.receipts,
+                files=files,
+                found=current.found,
+            )
             self._write(changed)
             return changed
 
@@ -175,6 +190,13 @@ class UploadStore:
             noted = replace(current, seen={**seen, **current.seen})
             self._write(noted)
         return replace(upload, seen=noted.seen)
+
+    def note_found(self, upload: Upload, found: ImportSummary) -> None:
+        """Record what the import of ``upload`` found, unless it has changed since; the version stays."""
+        with self._lock:
+            current = self.load(upload.key)
+            if current.version == upload.version and current.found != found:
+                self._write(replace(current, found=found))
 
     def put_receipts(self, key: str, changes: Sequence[ReceiptChange]) -> Upload:
         """Store receipt changes, the latest for each receipt and row; raises UploadNotFoundError.
@@ -283,6 +305,8 @@ def _to_json(upload: Upload) -> dict[str, object]:
         "taken_up": upload.is_taken_up,
         "masks_names": upload.masks_names,
         "places": list(upload.places),
+        "found": list(upload.found.paths),
+        "problem": upload.found.problem,
     }
 
 
@@ -332,4 +356,5 @@ def _from_json(key: str, stored_json: dict[str, Any]) -> Upload:
         is_taken_up=stored_json.get("taken_up", False),
         masks_names=stored_json.get("masks_names", False),
         places=tuple(stored_json.get("places", [EVERYWHERE])),
+        found=ImportSummary(tuple(stored_json.get("found", ())), stored_json.get("problem", "")),
     )

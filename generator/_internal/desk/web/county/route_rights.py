@@ -26,6 +26,7 @@ ROUTE_ACTIONS = {
     "account.leave": Action.OVERVIEW,
     # Drafts
     "home.begin": Action.PREPARE,
+    "home.correct": Action.PREPARE,
     "sheet.show": Action.PREPARE,
     "sheet.edit_cells": Action.PREPARE,
     "sheet.place": Action.PREPARE,
@@ -68,7 +69,13 @@ ROUTE_ACTIONS = {
     "preview.file": Action.READ,
     # After approval
     "done.show": Action.READ,
+    "done.show_submission": Action.READ,
+    "done.poster": Action.READ,
     "done.undo": Action.PREPARE,
+    "done.ask_posting": Action.PREPARE,
+    "done.dismiss": Action.PREPARE,
+    "done.sign_undo": Action.APPROVE,
+    "done.decline": Action.APPROVE,
     "done.post": Action.APPROVE,
     # Administration
     "administration.show": Action.MANAGE,

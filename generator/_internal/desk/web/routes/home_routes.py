@@ -1,4 +1,4 @@
-"""Routes of the home page: upload sheets, resume uploads, download blank forms."""
+"""Routes of the home page: show the month board, upload sheets, begin corrections, download blank forms."""
 
 from __future__ import annotations
 
@@ -8,13 +8,12 @@ from urllib.parse import quote
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
-from generator._internal.desk.submissions.submission_service import Submission, SubmissionStatus
 from generator._internal.desk.web.app_context import AppContext, current_context
-from generator._internal.desk.web.county_cache import CountySnapshot
+from generator._internal.desk.web.board.month_board import month_board
 from generator._internal.desk.web.form_input import BadFormError, parse_table_hints, text_field, uploads_of
 from generator._internal.desk.web.import_cache import ImportedUpload
 from generator._internal.desk.web.routes.document_routes import begin_from_text
-from generator._internal.desk.web.table_location import document_items
+from generator._internal.desk.web.table_location import document_items, parse_table_path
 from generator._internal.desk.web.uploads import KEPT_DAYS, TableHints, Upload
 from generator._internal.desk.web.views.choices import (
     document_choices,
@@ -23,7 +22,6 @@ from generator._internal.desk.web.views.choices import (
     village_choices,
 )
 from generator._internal.desk.web.views.document_source import is_text
-from generator._internal.desk.web.views.submission_view import submission_slug
 from generator._internal.formats.ocr.reader import ocr_problem, use_models
 from generator._internal.importer.documents.identify_document import statement_sheets
 from generator._internal.importer.excel_output.document_template import document_template_bytes
@@ -35,64 +33,28 @@ from generator._internal.site.parts.qr_code import qr_svg
 from generator._internal.site.portal.guide_page import guide_url
 
 home = Blueprint("home", __name__)
-_MAX_LISTED = 8
 
 
 @home.get("/")
 def show() -> str:
-    """Return the first page."""
+    """Return the month board."""
     context = current_context()
     snapshot = context.snapshot()
-    submissions, git_error = context.handed_in()
-    unsent = context.office.unsent() if submissions else None
+    villages = snapshot.county.villages
     invitation = context.gate.invitation if context.gate.is_local(request.remote_addr) else ""
     use_models(snapshot.config.settings.ocr_models)
     return render_template(
         "home.html.j2",
         can_read=not ocr_problem(),
-        county=snapshot.config.settings.title,
+        board=month_board(context, snapshot, request.args),
+        only_village=villages[0].slug if len(villages) == 1 else "",
         villages=village_choices(snapshot),
         items=item_choices(snapshot),
         documents=document_choices(snapshot),
-        works=[_upload_summary(upload, snapshot) for upload in context.drafts()],
-        waiting=_with_slugs(submissions, SubmissionStatus.WAITING, SubmissionStatus.STALE),
-        returned=_with_slugs(submissions, SubmissionStatus.RETURNED)[:_MAX_LISTED],
-        landed=[
-            (submission, unsent is not None and submission.commit in unsent)
-            for submission in submissions
-            if submission.state is SubmissionStatus.LANDED
-        ][:_MAX_LISTED],
-        is_unpublished=bool(context.office.unpublished()),
         kept_days=KEPT_DAYS,
-        trouble=git_error,
         invitation=invitation,
         code=qr_svg(invitation, _("用手机扫的二维码")) if invitation else "",
     )
-
-
-def _with_slugs(submissions: Sequence[Submission], *states: SubmissionStatus) -> list[tuple[str, Submission]]:
-    return [
-        (submission_slug(submission.name), submission)
-        for submission in submissions
-        if submission.state in states
-    ]
-
-
-def _upload_summary(upload: Upload, snapshot: CountySnapshot) -> tuple[str, str, str]:
-    if upload.document is not None:
-        return upload.key, _document_title(upload, snapshot), f"{upload.begun:%Y-%m-%d %H:%M}"
-    names = list(upload.files)
-    more = _(" 等 {count} 个文件").format(count=len(names)) if len(names) > 1 else ""
-    return upload.key, names[0] + more, f"{upload.begun:%Y-%m-%d %H:%M}"
-
-
-def _document_title(upload: Upload, snapshot: CountySnapshot) -> str:
-    village = snapshot.county.village_named(upload.hints.village)
-    item = next(
-        (candidate for candidate in document_items(snapshot) if candidate.name == upload.hints.item), None
-    )
-    heading = (upload.document or {}).get(item.schema.name_of("lead") or "", "") if item else ""
-    return " ".join(part for part in (village and village.name, item and item.title, heading) if part)
 
 
 @home.post("/works")
@@ -145,6 +107,26 @@ def _begin_sheets(context: AppContext, files: Sequence[tuple[str, bytes]], hints
 def _is_document_sheet(imported: ImportedUpload) -> bool:
     codes = {finding.finding.code for _file, finding in imported.findings}
     return not imported.report.placed and "sheet-item-document" in codes
+
+
+@home.post("/works/correction")
+def correct() -> AnyResponse:
+    """Begin an upload from a table that is on record, to correct it."""
+    context = current_context()
+    snapshot = context.snapshot()
+    settings, hints = snapshot.config.settings, parse_table_hints(request.form, snapshot)
+    village = snapshot.county.village_named(hints.village)
+    name = f"{text_field(request.form, 'stem', 60)}.csv"
+    roots = filter(None, (settings.content, settings.private_content))
+    folders = [root / village.folder / hints.item for root in roots] if village and hints.item else []
+    # The name is looked up among the folders' files, and never becomes a path.
+    path = next((path for folder in folders for path in folder.glob("*.csv") if path.name == name), None)
+    location = parse_table_path(snapshot.config.display_path(path), snapshot) if path else None
+    if path is None or location is None:
+        raise BadFormError(_("这张表不在这里了，名单到期就会删去。请把改好的表放进首页。"))
+    hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
+    upload = context.begin_upload([(f"{location.title}.csv", path.read_bytes())], hints, is_taken_up=True)
+    return redirect(url_for("sheet.show", key=upload.key))
 
 
 @home.get("/forms")

@@ -1,13 +1,14 @@
-"""Routes for approved submissions: revert, record the posting, push, and exchange git bundles.
+"""Routes for approved submissions: show, print, revert, record the posting, push, and exchange git bundles.
 
 The posting is when and where a table was put on the village's notice board. "Landed" means approved and
-merged. ``following`` confirms a revert that also changes the balances of later tables.
+merged. ``following`` confirms a revert that also changes the balances of later tables. On the county's desk
+a clerk asks for a posting or a revert, and a supervisor signs it in her own session.
 """
 
 from __future__ import annotations
 
 import tempfile
-from dataclasses import dataclass
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
@@ -15,15 +16,19 @@ from flask import Blueprint, Response, flash, redirect, render_template, request
 from werkzeug.exceptions import NotFound
 from werkzeug.wrappers import Response as AnyResponse
 
+from generator._internal.desk.submissions.privacy_check import reason_of
 from generator._internal.desk.submissions.revert_balances import UnconfirmedRevertError
 from generator._internal.desk.submissions.submission_service import (
     GitRefusedError,
     Posting,
-    Reviewer,
     Submission,
     SubmissionStatus,
 )
 from generator._internal.desk.web.app_context import current_context
+from generator._internal.desk.web.board.follow_ups import FollowUp, FollowUpKind, FollowUps
+from generator._internal.desk.web.board.published_page import poster_response, published_page
+from generator._internal.desk.web.board.published_view import published_tables
+from generator._internal.desk.web.board.states import PublicationProof
 from generator._internal.desk.web.form_input import (
     BadFormError,
     parse_submission_form,
@@ -31,7 +36,6 @@ from generator._internal.desk.web.form_input import (
 )
 from generator._internal.desk.web.routes.home_routes import download
 from generator._internal.desk.web.views.submission_view import (
-    reviewers_for,
     submission_named,
     submission_slug,
 )
@@ -39,83 +43,106 @@ from generator._internal.messages import _
 
 done = Blueprint("done", __name__)
 _BUNDLE_LIMIT = 256 * 1024 * 1024
-
-
-@dataclass(frozen=True, slots=True)
-class LandedView:
-    """One approved submission, who may sign for it, and whether it still has to be posted or pushed."""
-
-    name: str
-    submission: Submission
-    reviewers: list[Reviewer]
-    is_unposted: bool
-    is_unsent: bool
+_OPEN = (SubmissionStatus.WAITING, SubmissionStatus.STALE)
 
 
 @done.get("/done")
 def show() -> str:
-    """Return the page of approved submissions."""
-    return _page()
+    """Return the list of finished submissions."""
+    return _list_page()
 
 
-def _page(problem: str = "", at: str = "", *, asks_following: bool = False) -> str:
-    """Return the page, with ``problem`` and the posted values at the submission ``at``."""
+def _list_page(problem: str = "") -> str:
     context = current_context()
     submissions = [(submission_slug(entry.name), entry) for entry in context.submissions()]
-    unposted, unsent = context.office.unposted(), context.office.unsent()
-    landed = [
-        LandedView(
-            name,
-            entry,
-            reviewers_for(context, entry),
-            bool(unposted & set(entry.paths)),
-            unsent is not None and entry.commit in unsent,
-        )
-        for name, entry in submissions
-        if entry.state is SubmissionStatus.LANDED
-    ]
+    unsent = None if context.county_desk else context.office.unsent()
+    landed = [pair for pair in submissions if pair[1].state is SubmissionStatus.LANDED]
     closed = (SubmissionStatus.UNDONE, SubmissionStatus.RETURNED)
-    folder = context.home / "bundles"
     return render_template(
         "done.html.j2",
         landed=landed,
         others=[pair for pair in submissions if pair[1].state in closed],
-        bundles=sorted((path.name for path in folder.glob("*.bundle")), reverse=True),
+        bundles=sorted((path.name for path in (context.home / "bundles").glob("*.bundle")), reverse=True),
         has_remote=unsent is not None,
-        unsent=sum(entry.is_unsent for entry in landed),
+        unsent={name for name, entry in landed if unsent and entry.commit in unsent},
         unpublished=context.office.unpublished(),
         problem=problem,
-        at=at,
-        asks_following=asks_following,
-        posted=request.form,
     )
+
+
+@done.get("/done/<name>")
+def show_submission(name: str) -> str | AnyResponse:
+    """Return what became of a submission, and what there is still to do about it."""
+    context = current_context()
+    submission = submission_named(context, name)
+    if submission.state in _OPEN:
+        return redirect(url_for("review.show_submission", name=name))
+    return published_page(context, submission)
+
+
+@done.get("/done/<name>/poster/<int:number>")
+def poster(name: str, number: int) -> Response:
+    """Return the poster of one table of an approved submission."""
+    context = current_context()
+    submission = submission_named(context, name)
+    tables = published_tables(context, context.snapshot(), submission, PublicationProof.at(context))
+    table = next((table for table in tables if table.number == number), None)
+    if table is None or submission.state is not SubmissionStatus.LANDED:
+        raise NotFound
+    return poster_response(context, table)
 
 
 @done.post("/done/<name>/undo")
 def undo(name: str) -> AnyResponse:
-    """Withdraw a submission; reverting an approved one needs a reviewer's passphrase."""
+    """Withdraw a submission; reverting an approved one needs a reviewer's signature."""
     context = current_context()
     submission = submission_named(context, name)
     role, reason = context.role_in(request.form), text_field(request.form, "reason")
     try:
         if not role or not reason:
             raise BadFormError(_("撤回要写是谁撤回的、为什么。撤回也会留下记录。"))
-        is_public = submission.state is SubmissionStatus.LANDED
-        signature = context.signature_in(request.form) if is_public else ("", "")
-        is_confirmed = bool(request.form.get("following"))
-        context.office.undo(
-            submission.name, role, reason, context.clock(), *signature, is_confirmed=is_confirmed
-        )
+        if context.county_desk is None or submission.state is not SubmissionStatus.LANDED:
+            return _undo(submission, role, reason)
+        FollowUps(context.home).put(name, FollowUpKind.REVERT, FollowUp(role, {"reason": reason_of(reason)}))
     except (BadFormError, GitRefusedError) as problem:
-        return _refusal_page(problem, name)
+        return _refusal_page(problem, submission)
+    flash(_("已请监委会签字，还没有撤回。"))
+    return redirect(url_for("done.show_submission", name=name))
+
+
+@done.post("/done/<name>/sign-undo")
+def sign_undo(name: str) -> AnyResponse:
+    """Sign the revert that a clerk asked for, with the reason that the supervisor has read."""
+    context = current_context()
+    submission = submission_named(context, name)
+    asked = FollowUps(context.home).get(name, FollowUpKind.REVERT)
+    try:
+        if asked is None or asked.is_declined or asked.fields["reason"] != request.form.get("reason"):
+            raise GitRefusedError(_("没有撤回：村里没有这样的请求，或者刚改过。请再看一遍。"))
+        return _undo(submission, asked.role, asked.fields["reason"])
+    except (BadFormError, GitRefusedError) as problem:
+        return _refusal_page(problem, submission)
+
+
+def _undo(submission: Submission, role: str, reason: str) -> AnyResponse:
+    context = current_context()
+    is_public = submission.state is SubmissionStatus.LANDED
+    signature = context.signature_in(request.form) if is_public else ("", "")
+    is_confirmed = bool(request.form.get("following"))
+    context.office.undo(submission.name, role, reason, context.clock(), *signature, is_confirmed=is_confirmed)
+    for kind in FollowUpKind:
+        FollowUps(context.home).drop(submission_slug(submission.name), kind)
     flash(_("已撤回：{titles}。原来的内容都还在记录里。").format(titles="、".join(submission.titles)))
     return redirect(url_for("done.show"))
 
 
-def _refusal_page(problem: Exception, name: str) -> AnyResponse:
-    status = 422 if isinstance(problem, BadFormError) else 409
-    page = _page(str(problem), name, asks_following=isinstance(problem, UnconfirmedRevertError))
-    return Response(page, status, mimetype="text/html")
+def _refusal_page(problem: Exception, submission: Submission) -> AnyResponse:
+    if submission.state in _OPEN:
+        page = _list_page(str(problem))
+    else:
+        asks_following = isinstance(problem, UnconfirmedRevertError)
+        page = published_page(current_context(), submission, str(problem), asks_following=asks_following)
+    return Response(page, 422 if isinstance(problem, BadFormError) else 409, mimetype="text/html")
 
 
 @done.post("/done/<name>/posting")
@@ -124,18 +151,71 @@ def post(name: str) -> AnyResponse:
     context = current_context()
     submission = submission_named(context, name)
     try:
-        form = parse_submission_form(request.form)
-        if not form["posted_from"]:
-            raise BadFormError(_("请写从哪天开始张贴。"))
-        last = date.fromisoformat(form["posted_to"]) if form["posted_to"] else None
-        posting = Posting(date.fromisoformat(form["posted_from"]), last, form["place"])
+        posting = _posting_in_form()
         context.office.add_posting(
             submission.name, posting, *context.signature_in(request.form), context.clock()
         )
     except (BadFormError, GitRefusedError) as problem:
-        return _refusal_page(problem, name)
+        return _refusal_page(problem, submission)
+    FollowUps(context.home).drop(name, FollowUpKind.POSTING)
     flash(_("已登记张贴：{titles}。").format(titles="、".join(submission.titles)))
-    return redirect(url_for("done.show"))
+    return redirect(url_for("done.show_submission", name=name))
+
+
+@done.post("/done/<name>/ask-posting")
+def ask_posting(name: str) -> AnyResponse:
+    """Keep a clerk's days of posting until a supervisor signs them."""
+    context = current_context()
+    submission = submission_named(context, name)
+    try:
+        if submission.state is not SubmissionStatus.LANDED:
+            raise GitRefusedError(_("这一份现在没有公开，不能登记张贴"))
+        cells = _posting_in_form().cells().values()
+    except (BadFormError, GitRefusedError) as problem:
+        return _refusal_page(problem, submission)
+    fields = dict(zip(("posted_from", "posted_to", "place"), cells, strict=True))
+    FollowUps(context.home).put(name, FollowUpKind.POSTING, FollowUp(context.role_in(request.form), fields))
+    flash(_("已请监委会签字，签了才算登记。"))
+    return redirect(url_for("done.show_submission", name=name))
+
+
+def _posting_in_form() -> Posting:
+    form = parse_submission_form(request.form)
+    if not form["posted_from"]:
+        raise BadFormError(_("请写从哪天开始张贴。"))
+    last = date.fromisoformat(form["posted_to"]) if form["posted_to"] else None
+    return Posting(date.fromisoformat(form["posted_from"]), last, form["place"])
+
+
+@done.post("/done/<name>/decline")
+def decline(name: str) -> AnyResponse:
+    """Hand a posting or a revert back to the clerk unsigned."""
+    context = current_context()
+    submission_named(context, name)
+    follow_ups, kind = FollowUps(context.home), _kind_in_form()
+    if (asked := follow_ups.get(name, kind)) is not None:
+        follow_ups.put(name, kind, replace(asked, is_declined=True))
+        flash(_("没有签字，已经退给村里。"))
+    return redirect(url_for("home.show"))
+
+
+@done.post("/done/<name>/dismiss")
+def dismiss(name: str) -> AnyResponse:
+    """Take back what a clerk asked for, or take a returned submission off the board."""
+    context = current_context()
+    submission, kind = submission_named(context, name), _kind_in_form()
+    if kind is FollowUpKind.DISMISSAL and submission.state is SubmissionStatus.RETURNED:
+        FollowUps(context.home).put(name, kind, FollowUp(submission.role))
+        return redirect(url_for("home.show"))
+    FollowUps(context.home).drop(name, kind)
+    return redirect(url_for("done.show_submission", name=name))
+
+
+def _kind_in_form() -> FollowUpKind:
+    try:
+        return FollowUpKind(request.form.get("kind", ""))
+    except ValueError:
+        raise NotFound from None
 
 
 @done.post("/send")

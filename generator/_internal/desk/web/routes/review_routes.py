@@ -95,7 +95,7 @@ def _is_approved(name: str) -> bool:
 
 def _show_approved(submission: Submission) -> AnyResponse:
     flash(_("审核通过，已写进公开的记录：{titles}。").format(titles="、".join(submission.titles)))
-    return redirect(url_for("done.show"))
+    return redirect(url_for("done.show_submission", name=submission_slug(submission.name)))
 
 
 def _approve_or_reject(name: str) -> AnyResponse:

@@ -51,7 +51,10 @@
       if (!chooser.files.length) return;
       told.textContent = Array.from(chooser.files, function (file) { return file.name; }).join("、");
       if (drop.requestSubmit) drop.requestSubmit(drop.querySelector("button.main"));
+      else drop.submit();
     };
+    // After going back, the same file must count as a new choice.
+    chooser.addEventListener("click", function () { chooser.value = ""; });
     chooser.addEventListener("change", take);
     // A file that misses the zone must not replace the page.
     ["dragover", "drop"].forEach(function (name) {

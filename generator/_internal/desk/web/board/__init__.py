@@ -1,0 +1,1 @@
+"""The month board, and the page of an approved submission."""

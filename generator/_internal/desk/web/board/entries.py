@@ -1,0 +1,309 @@
+"""Turns a village's records, submissions and drafts into the entries of the board."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from enum import StrEnum
+
+from generator._internal.desk.accounts.rights import Action
+from generator._internal.desk.submissions.submission_service import Submission, SubmissionStatus
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.board.follow_ups import FollowUpKind, FollowUps
+from generator._internal.desk.web.board.record_status import RecordKey, RecordStatus
+from generator._internal.desk.web.board.states import PublicationProof, State
+from generator._internal.desk.web.county_cache import CountySnapshot
+from generator._internal.desk.web.uploads import Upload
+from generator._internal.desk.web.views.submission_view import submission_slug
+from generator._internal.messages import _
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import Period, read_stem
+from generator._internal.model.village import Village
+from generator._internal.records.record_path import parse_record_path
+from generator._internal.site.parts.number_text import month_day
+
+# The address of a button that opens the drop zone's file chooser.
+CHOOSE_FILES = "#files"
+
+
+class Turn(StrEnum):
+    """Who has to act next."""
+
+    CLERK = "clerk"
+    SUPERVISOR = "supervisor"
+    SERVER = "server"
+    NOBODY = "nobody"
+
+
+@dataclass(frozen=True, slots=True)
+class Button:
+    """A link, or with ``fields`` a form to post."""
+
+    label: str
+    url: str
+    fields: Mapping[str, str] | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """One table in one state; ``item`` is None for a draft whose tables are not recognised yet.
+
+    ``day`` decides its month. ``url`` shows it, ``button`` does the next thing, and ``reminder`` is a
+    sentence to send to the person whose turn it is. ``task`` names what is to be done if the state does not.
+    """
+
+    title: str
+    state: State
+    turn: Turn = Turn.NOBODY
+    note: str = ""
+    url: str = ""
+    button: Button | None = None
+    item: DisclosureItem | None = None
+    day: date = date.max
+    reminder: str = ""
+    task: str = ""
+
+    @property
+    def is_pressing(self) -> bool:
+        """Return whether it is shown whatever month is chosen."""
+        return self.turn is not Turn.NOBODY or self.state is State.HELD
+
+
+@dataclass(slots=True)
+class VillageWork:
+    """A village's submissions and drafts by table; the key is None where no table is known."""
+
+    submissions: dict[RecordKey | None, list[Submission]] = field(default_factory=dict)
+    drafts: dict[RecordKey | None, list[Upload]] = field(default_factory=dict)
+
+
+def work_by_village(
+    snapshot: CountySnapshot, submissions: Sequence[Submission], drafts: Sequence[Upload]
+) -> dict[str, VillageWork]:
+    """Return the work by village folder, newest first; under "" is what belongs to no known village."""
+    folders = {village.folder for village in snapshot.county.villages}
+    work: dict[str, VillageWork] = {}
+
+    def locate(path: str) -> tuple[VillageWork, RecordKey | None]:
+        parsed = parse_record_path(path, snapshot.config)
+        folder = parsed.village if parsed.village in folders else ""
+        key = (parsed.name, parsed.stem) if folder and parsed.item else None
+        return work.setdefault(folder, VillageWork()), key
+
+    # What waits is newer than what is finished: a returned submission's moment is that of its return.
+    for submission in sorted(submissions, key=lambda one: (_is_open(one), one.moment), reverse=True):
+        for village_work, key in map(locate, submission.paths):
+            village_work.submissions.setdefault(key, []).append(submission)
+    for upload in drafts:
+        located = [locate(path) for path in upload.found.paths if path not in upload.given_up]
+        if not located:
+            village = snapshot.county.village_named(upload.hints.village)
+            located = [(work.setdefault(village.folder if village else "", VillageWork()), None)]
+        for village_work, key in located:
+            village_work.drafts.setdefault(key, []).append(upload)
+    return work
+
+
+def _is_open(submission: Submission) -> bool:
+    return submission.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE)
+
+
+def correction_button(label: str, village: Village, record: RecordStatus) -> Button:
+    """Return the button that begins a draft from a record."""
+    url = "/documents" if record.item.is_document else "/works/correction"
+    return Button(label, url, {"village": village.slug, "item": record.item.name, "stem": record.stem})
+
+
+def record_title(item: DisclosureItem, stem: str) -> str:
+    """Return what a record is called within its village: 2026年5月 财务收支."""
+    period, slug = read_stem(stem)
+    return f"{period.title} {item.schemes.get(slug) or item.title}"
+
+
+class EntryMaker:
+    """Makes the entries that the person at the desk may see, with the buttons that she may press."""
+
+    def __init__(self, context: AppContext, snapshot: CountySnapshot, proof: PublicationProof) -> None:
+        self._context, self._snapshot, self._proof = context, snapshot, proof
+        self._today, self._follow_ups = context.day(snapshot), FollowUps(context.home)
+        self._reads, self._prepares = context.may(Action.READ), context.may(Action.PREPARE)
+        self._approves = context.may(Action.APPROVE)
+
+    def of_village(self, village: Village, work: VillageWork, month: Period) -> list[Entry]:
+        """Return the entries of ``month`` and the pressing ones of any other, the most pressing first."""
+        records = self._context.statuses.of(village, self._snapshot, self._today)
+        in_progress = self._in_progress(village, work, records)
+        entries = [entry for group in in_progress.values() for entry in group]
+        for key, record in records.items():
+            is_in_month = month.start <= record.last_day <= month.end
+            if not record.name:
+                entries += [] if key in in_progress else [self._owed(village, record)]
+            elif is_in_month or record.error or key in work.submissions:
+                submissions = work.submissions.get(key, ())
+                landed = next((one for one in submissions if one.state is SubmissionStatus.LANDED), None)
+                entry = self._on_record(village, record, landed)
+                if key in in_progress and entry.turn is Turn.CLERK:
+                    entry = replace(entry, turn=Turn.NOBODY, button=None, task="")
+                entries += [entry] if is_in_month or entry.is_pressing else []
+        return sorted(entries, key=lambda entry: (entry.state.rank, entry.day))
+
+    def without_village(self, work: VillageWork) -> list[Entry]:
+        """Return the entries of the work that belongs to no known village."""
+        return [entry for group in self._in_progress(None, work, {}).values() for entry in group]
+
+    def count_waiting(self, work: VillageWork, turn: Turn) -> int:
+        """Return how many drafts and submissions wait for ``turn``; no record is read."""
+        return sum(entry.turn is turn for entry in self.without_village(work))
+
+    def _in_progress(
+        self, village: Village | None, work: VillageWork, records: Mapping[RecordKey, RecordStatus]
+    ) -> dict[RecordKey | None, list[Entry]]:
+        found: dict[RecordKey | None, list[Entry]] = {}
+        for key in {**work.drafts, **work.submissions}:
+            drafts, submissions = work.drafts.get(key, ()), work.submissions.get(key, ())
+            entries = [self._draft(upload) for upload in drafts]
+            entries += [self._waiting(submission) for submission in submissions if _is_open(submission)]
+            if submissions and submissions[0].state is SubmissionStatus.RETURNED:
+                is_taken_up = any(upload.begun >= submissions[0].moment for upload in drafts)
+                entries += [] if is_taken_up else self._returned(submissions[0])
+            if entries:
+                found[key] = [
+                    self._for_table(entry, key, records) if key and village else entry for entry in entries
+                ]
+        return found
+
+    def _for_table(self, entry: Entry, key: RecordKey, records: Mapping[RecordKey, RecordStatus]) -> Entry:
+        item, record = self._snapshot.config.catalogue.versions[key[0]][-1], records.get(key)
+        day = record.last_day if record else min(read_stem(key[1])[0].end, self._today)
+        is_late = record is not None and not record.name and self._days_late(record) > 0
+        note = " · ".join(filter(None, (entry.note, self._deadline(record) if record and is_late else "")))
+        return replace(entry, title=record_title(item, key[1]), item=item, day=day, note=note)
+
+    def _draft(self, upload: Upload) -> Entry:
+        url, name = f"/works/{upload.key}", self._draft_name(upload)
+        note = _("{name}：{problem}").format(name=name, problem=upload.found.problem or _("还没提交"))
+        button = Button(_("接着整理") if upload.document is None else _("接着写"), url)
+        return Entry(
+            _("{day}放进来的").format(day=month_day(upload.begun.date())),
+            State.DRAFT,
+            Turn.CLERK,
+            note,
+            url,
+            button,
+        )
+
+    def _draft_name(self, upload: Upload) -> str:
+        names = list(upload.files)
+        if upload.document is None and names:
+            return names[0] + (_(" 等 {count} 个文件").format(count=len(names)) if len(names) > 1 else "")
+        versions = self._snapshot.config.catalogue.versions.get(upload.hints.item)
+        if not versions:
+            return next(iter(names), _("草稿"))
+        heading = (upload.document or {}).get(versions[-1].schema.name_of("lead") or "", "")
+        return heading or versions[-1].title
+
+    def _waiting(self, submission: Submission) -> Entry:
+        title = "、".join(submission.titles)
+        url = f"/review/{submission_slug(submission.name)}" if self._reads else ""
+        if submission.state is SubmissionStatus.STALE:
+            note = _("交上去以后这张表又变了，不能再审核；请撤回或退回")
+            return Entry(title, State.STALE, Turn.CLERK, note, url, Button(_("去看看"), url) if url else None)
+        days = (self._context.clock().date() - submission.moment.date()).days
+        note = _("交上去 {days} 天了，还没审").format(days=days) if days > 0 else _("今天交的")
+        button = Button(_("去审核"), url) if self._approves else None
+        reminder = self._reminder(_("{title}已经交了，请您审核：{link}"), title, url)
+        return Entry(title, State.WAITING, Turn.SUPERVISOR, note, url, button, reminder=reminder)
+
+    def _reminder(self, sentence: str, title: str, url: str) -> str:
+        county_desk = self._context.county_desk
+        if county_desk is None or not self._prepares:
+            return ""
+        return sentence.format(title=title, link=county_desk.address + url)
+
+    def _returned(self, submission: Submission) -> Iterator[Entry]:
+        name = submission_slug(submission.name)
+        if self._follow_ups.get(name, FollowUpKind.DISMISSAL) is not None:
+            return
+        entry = Entry("、".join(submission.titles), State.RETURNED, Turn.CLERK)
+        if self._reads:
+            note = _("退回的原因：「{reason}」").format(reason=submission.answer)
+            button = Button(_("接着改"), f"/submissions/{name}/take-up", {}) if self._prepares else None
+            entry = replace(entry, note=note, url=f"/done/{name}", button=button)
+        yield entry
+
+    def _owed(self, village: Village, record: RecordStatus) -> Entry:
+        button = Button(_("交表"), CHOOSE_FILES)
+        if record.item.is_document:
+            button = Button(_("开始写"), "/documents", {"village": village.slug, "item": record.item.name})
+        return Entry(
+            record_title(record.item, record.stem),
+            State.OVERDUE if self._days_late(record) > 0 else State.DUE,
+            Turn.CLERK,
+            self._deadline(record),
+            button=button if self._prepares else None,
+            item=record.item,
+            day=record.last_day,
+        )
+
+    def _days_late(self, record: RecordStatus) -> int:
+        return (self._today - record.due.day).days if record.due and record.due.is_binding else 0
+
+    def _deadline(self, record: RecordStatus) -> str:
+        if record.due is None:
+            return ""
+        day, days_late = month_day(record.due.day), self._days_late(record)
+        if days_late > 0:
+            return _("应在 {day}前公开，已逾期 {days} 天").format(day=day, days=days_late)
+        return (_("应在 {day}前公开") if record.due.is_binding else _("建议在 {day}前公开")).format(day=day)
+
+    def _on_record(self, village: Village, record: RecordStatus, landed: Submission | None) -> Entry:
+        state = self._proof.state_of(village, record, landed)
+        url = f"/done/{submission_slug(landed.name)}" if landed and self._reads else ""
+        entry = Entry(
+            record_title(record.item, record.stem), state, url=url, item=record.item, day=record.last_day
+        )
+        if state is State.HELD:
+            button = correction_button(_("去更正"), village, record) if self._prepares else None
+            return replace(entry, turn=Turn.CLERK, note=record.error if self._reads else "", button=button)
+        if state is State.UNSENT:
+            note = _("审核通过了，送出以后村民才看得到")
+            return replace(entry, turn=Turn.CLERK, note=note, button=Button(_("去送出"), "/done#send"))
+        if record.is_nil and state in (State.LIVE, State.APPROVED):
+            entry = replace(entry, state=State.NIL)
+        if landed is not None and (with_task := self._with_task(entry, village, record, landed)):
+            return with_task
+        if state in (State.PUBLISHING, State.REFUSED):
+            return replace(entry, turn=Turn.SERVER, note=_("村民的网页上还不是这一份"))
+        site_url = self._snapshot.config.settings.site_url.rstrip("/")
+        if not url and site_url and entry.state is State.LIVE and self._reads:
+            entry = replace(entry, url=f"{site_url}/{village.slug}/{record.item.name}/{record.stem}/")
+        last = record.line.posted_to if record.line else None
+        is_on_board = last is not None and last >= self._today
+        return replace(entry, note=_("张贴到 {day}").format(day=month_day(last))) if is_on_board else entry
+
+    def _with_task(
+        self, entry: Entry, village: Village, record: RecordStatus, landed: Submission
+    ) -> Entry | None:
+        """Return the entry with a revert or a posting that somebody has to attend to; None without one."""
+        name = submission_slug(landed.name)
+        revert = self._follow_ups.get(name, FollowUpKind.REVERT)
+        posting = self._follow_ups.get(name, FollowUpKind.POSTING) if record.is_unposted else None
+        asked = revert or posting
+        url = f"{entry.url}#{'revert' if revert else 'wall'}"
+        if asked is not None and not asked.is_declined:
+            task = _("撤回等签字") if revert else _("张贴的日子等签字")
+            reminder = self._reminder(
+                _("{title}，请您看一下：{link}"), f"{village.name} {entry.title} {task}", url
+            )
+            button = Button(_("去签字"), url) if self._approves else None
+            return replace(entry, turn=Turn.SUPERVISOR, task=task, button=button, reminder=reminder)
+        if asked is not None:
+            task, label = _("监委会没有同意撤回") if revert else _("监委会说张贴的日子不对"), _("去看看")
+        elif record.is_unposted and not record.is_nil and entry.state in (State.LIVE, State.APPROVED):
+            task, label = _("还没登记哪天贴的"), _("登记张贴")
+        else:
+            return None
+        return replace(
+            entry, turn=Turn.CLERK, task=task, button=Button(label, url) if self._prepares else None
+        )

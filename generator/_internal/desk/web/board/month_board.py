@@ -1,0 +1,294 @@
+"""Arranges the entries of a person's villages as the month board: rows by whose turn it is, and a banner."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+
+from generator._internal.config.people import EVERYWHERE
+from generator._internal.desk.accounts.account import Account
+from generator._internal.desk.accounts.rights import Action, is_allowed
+from generator._internal.desk.submissions.submission_service import GitRefusedError
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.board.entries import (
+    Button,
+    Entry,
+    EntryMaker,
+    Turn,
+    VillageWork,
+    work_by_village,
+)
+from generator._internal.desk.web.board.states import PublicationProof, State
+from generator._internal.desk.web.county_cache import CountySnapshot
+from generator._internal.desk.web.views.choices import place_titles
+from generator._internal.messages import _
+from generator._internal.model.item import CADENCES, DisclosureItem
+from generator._internal.model.period import Period
+from generator._internal.model.village import Village
+from generator._internal.site.parts.number_text import month_day
+
+# More villages than this are shown one township at a time.
+MOST_VILLAGES = 40
+_MOST_COLUMNS, _MOST_MONTHS, _MOST_NAMED = 3, 24, 3
+_OFFICES = ("county", "township")
+
+
+@dataclass(frozen=True, slots=True)
+class BoardRow:
+    """One village: the month's entries by column, what comes ``first``, and the ``others`` to unfold."""
+
+    name: str
+    cells: Sequence[Sequence[Entry]]
+    first: Entry | None
+    others: Sequence[Entry]
+
+    @property
+    def turn(self) -> Turn:
+        """Return whose turn it is in this village."""
+        return self.first.turn if self.first else Turn.NOBODY
+
+
+@dataclass(frozen=True, slots=True)
+class Banner:
+    """The next thing to do; without a ``button`` it only says how things stand."""
+
+    heading: str
+    text: str = ""
+    button: Button | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class TownshipTab:
+    """A township to choose, and how many of its drafts or submissions wait for the person at the desk."""
+
+    folder: str
+    name: str
+    waiting: int
+
+
+@dataclass(frozen=True, slots=True)
+class MonthBoard:
+    """The first page; ``trouble`` is why submissions cannot be read, ``refusal`` why the server refused."""
+
+    place: str
+    month: Period
+    months: Sequence[Period]
+    today: date
+    deadline: str
+    banner: Banner
+    townships: Sequence[TownshipTab]
+    township: str
+    state: State | None
+    counts: Mapping[State, int]
+    columns: Sequence[str]
+    groups: Sequence[tuple[str, Sequence[BoardRow]]]
+    trouble: str
+    refusal: str
+
+
+def month_board(context: AppContext, snapshot: CountySnapshot, choice: Mapping[str, str]) -> MonthBoard:
+    """Return the board for the ``month``, ``township`` and ``state`` in ``choice``, where they exist."""
+    today = context.day(snapshot)
+    months = list(_months(today, snapshot.config.settings.disclosure_start))
+    month = next((one for one in months if one.text == choice.get("month")), months[min(1, len(months) - 1)])
+    try:
+        submissions, trouble = context.submissions(Action.OVERVIEW), ""
+    except GitRefusedError as refused:
+        submissions, trouble = [], str(refused)
+    work = work_by_village(snapshot, submissions, context.drafts())
+    proof = PublicationProof.at(context, has_submissions=bool(submissions))
+    maker = EntryMaker(context, snapshot, proof)
+    own_turn = (
+        Turn.CLERK if context.may(Action.PREPARE) or not context.may(Action.APPROVE) else Turn.SUPERVISOR
+    )
+    tabs = _township_tabs(snapshot, work, maker, own_turn)
+    chosen = next((tab for tab in tabs if tab.folder == choice.get("township")), None)
+    chosen = chosen or next((tab for tab in tabs if tab.waiting), next(iter(tabs), None))
+    villages = [
+        village
+        for village in snapshot.county.villages
+        if not chosen or _township_of(village) == chosen.folder
+    ]
+    found = [(_("没认出村的"), maker.without_village(work[""]))] if "" in work else []
+    found = [pair for pair in found if pair[1]]
+    for village in villages:
+        entries = maker.of_village(village, work.get(village.folder, VillageWork()), month)
+        if entries or (village.kind not in _OFFICES and village.is_open_on(month.end)):
+            found.append((village.name, entries))
+    every = [entry for _name, entries in found for entry in entries]
+    items, has_rest = _columns([entry for entry in every if _is_in(entry, month)], snapshot)
+    turns = [own_turn, *(turn for turn in Turn if turn is not own_turn)]
+    rows = [(_row(name, entries, month, items, has_rest, turns), entries) for name, entries in found]
+    rows.sort(key=lambda pair: (turns.index(pair[0].turn), pair[0].first.state.rank if pair[0].first else 0))
+    state = next((state for state in State if state == choice.get("state")), None)
+    listed = [row for row, entries in rows if state is None or any(entry.state is state for entry in entries)]
+    counts = Counter(entry.state for entry in every)
+    own_places = place_titles(context.account.places if context.account else (EVERYWHERE,), snapshot)
+    return MonthBoard(
+        place=chosen.name if chosen else own_places,
+        month=month,
+        months=months,
+        today=today,
+        deadline=_deadline(context, snapshot, villages, month),
+        banner=_staffing_banner(context, snapshot) or _banner(context, [row for row, _entries in rows], tabs),
+        townships=tabs,
+        township=chosen.folder if chosen else "",
+        state=state,
+        counts={state: counts[state] for state in State if counts[state]},
+        columns=[*(item.title for item in items), *([_("其他")] if has_rest else [])],
+        groups=[
+            (_group_title(context, turn), members)
+            for turn in turns
+            if (members := [row for row in listed if row.turn is turn])
+        ],
+        trouble=trouble,
+        refusal=proof.refusal if context.may(Action.READ) else "",
+    )
+
+
+def _months(today: date, start: date) -> Iterator[Period]:
+    """Yield this month and those before it, back to the one in which the county began to disclose."""
+    month = Period.holding(today, "month")
+    for _number in range(_MOST_MONTHS):
+        yield month
+        if month.start <= start:
+            return
+        month = Period.holding(month.start - timedelta(days=1), "month")
+
+
+def _is_in(entry: Entry, month: Period) -> bool:
+    return entry.item is not None and month.start <= entry.day <= month.end
+
+
+def _township_of(village: Village) -> str:
+    return village.township or village.folder
+
+
+def _township_tabs(
+    snapshot: CountySnapshot, work: Mapping[str, VillageWork], maker: EntryMaker, own_turn: Turn
+) -> list[TownshipTab]:
+    """Return the townships to choose from; none if all villages fit one page."""
+    villages = snapshot.county.villages
+    names = {township.folder: township.name for township in snapshot.county.townships}
+    waiting = dict.fromkeys(map(_township_of, villages), 0)
+    if len(villages) <= MOST_VILLAGES or len(waiting) == 1:
+        return []
+    for village in villages:
+        if village.folder in work:
+            waiting[_township_of(village)] += maker.count_waiting(work[village.folder], own_turn)
+    tabs = [TownshipTab(folder, names.get(folder, _("县级")), count) for folder, count in waiting.items()]
+    return sorted(tabs, key=lambda tab: tab.folder not in names)
+
+
+def _columns(entries: Sequence[Entry], snapshot: CountySnapshot) -> tuple[list[DisclosureItem], bool]:
+    """Return the items that get a column, the most frequent and the featured first, and if others remain."""
+    items = {entry.item.name: entry.item for entry in entries if entry.item}
+    counts = Counter(entry.item.name for entry in entries if entry.item)
+    featured = snapshot.config.settings.doors
+    ordered = sorted(
+        items.values(),
+        key=lambda item: (
+            CADENCES.index(item.cadence),
+            item.name not in featured,
+            -counts[item.name],
+            item.name,
+        ),
+    )
+    has_rest = len(ordered) > _MOST_COLUMNS
+    return ordered[: _MOST_COLUMNS - has_rest], has_rest
+
+
+def _row(
+    name: str,
+    entries: Sequence[Entry],
+    month: Period,
+    items: Sequence[DisclosureItem],
+    has_rest: bool,
+    turns: Sequence[Turn],
+) -> BoardRow:
+    columns = [item.name for item in items]
+    cells: list[list[Entry]] = [[] for _column in range(len(columns) + has_rest)]
+    for entry in entries:
+        if entry.item is not None and _is_in(entry, month):
+            cells[columns.index(entry.item.name) if entry.item.name in columns else -1].append(entry)
+    ordered = sorted(entries, key=lambda entry: turns.index(entry.turn))
+    pressing = [entry for entry in ordered if entry.is_pressing]
+    first = next(iter(pressing), None) or next(
+        (entry for cell in cells for entry in cell if entry.note), None
+    )
+    alone = {id(cell[0]) for cell in cells[: len(columns)] if len(cell) == 1}
+    others = [
+        entry for entry in ordered if entry is not first and (entry.is_pressing or id(entry) not in alone)
+    ]
+    return BoardRow(name, cells, first, others)
+
+
+def _group_title(context: AppContext, turn: Turn) -> str:
+    if turn is Turn.CLERK:
+        return _("该您办") if context.may(Action.PREPARE) else _("等村里办")
+    if turn is Turn.SUPERVISOR:
+        return _("该您审") if context.account and context.may(Action.APPROVE) else _("等监委会")
+    return _("等县里发布") if turn is Turn.SERVER else _("办完了")
+
+
+def _deadline(
+    context: AppContext, snapshot: CountySnapshot, villages: Sequence[Village], month: Period
+) -> str:
+    """Return the nearest day still to come by which something of the month is to be public."""
+    today = context.day(snapshot)
+    dues = [
+        record.due
+        for village in villages
+        for record in context.statuses.last(village).values()
+        if not record.name and record.due and record.due.day >= today and record.period.end == month.end
+    ]
+    due = min(dues, key=lambda due: (not due.is_binding, due.day), default=None)
+    if due is None:
+        return ""
+    sentence = _("{day}前公开，还有 {days} 天") if due.is_binding else _("建议 {day}前公开，还有 {days} 天")
+    return sentence.format(day=month_day(due.day), days=(due.day - today).days)
+
+
+def _banner(context: AppContext, rows: Sequence[BoardRow], tabs: Sequence[TownshipTab]) -> Banner:
+    acts = context.may(Action.PREPARE) or context.may(Action.APPROVE)
+    for row in rows if acts else ():
+        entry = row.first
+        if entry and entry.button and (entry.turn is Turn.SUPERVISOR or context.may(Action.PREPARE)):
+            subject = f"{row.name} {entry.title}" if entry.item else entry.title
+            heading = _("{title}：{state}").format(title=subject, state=entry.task or entry.state.word)
+            return Banner(heading, entry.note, entry.button)
+    if acts and (tab := next((tab for tab in tabs if tab.waiting), None)):
+        heading = _("{name}有 {count} 件等您办").format(name=tab.name, count=tab.waiting)
+        return Banner(heading, button=Button(_("去看看"), f"/?township={tab.folder}"))
+    unfinished = sum(row.turn is not Turn.NOBODY for row in rows)
+    text = _("还有 {count} 个村没办完").format(count=unfinished) if unfinished else _("下面各村都办完了")
+    return Banner(_("这一页没有等您办的") if tabs else _("眼下没有等您办的"), text) if acts else Banner(text)
+
+
+def _staffing_banner(context: AppContext, snapshot: CountySnapshot) -> Banner | None:
+    """Return the administrator's banner, while a village lacks somebody who hands in or who approves."""
+    if not context.may(Action.MANAGE):
+        return None
+    by_place: dict[str, list[Account]] = {}
+    for account in context.require_county_desk().accounts.all():
+        for place in account.places:
+            by_place.setdefault(place, []).append(account)
+    gaps, today = [], context.day(snapshot)
+    for village in snapshot.county.villages:
+        people = [
+            one for place in (village.folder, village.township, EVERYWHERE) for one in by_place.get(place, ())
+        ]
+        lacking = [
+            title
+            for action, title in ((Action.PREPARE, _("交表的")), (Action.APPROVE, _("审核的")))
+            if not any(is_allowed(account, action, [village.folder]) for account in people)
+        ]
+        if lacking and village.kind not in _OFFICES and village.is_open_on(today):
+            gaps.append(_("{village}缺{people}").format(village=village.name, people="、".join(lacking)))
+    if not gaps:
+        return None
+    text = "；".join(gaps[:_MOST_NAMED]) + ("……" if len(gaps) > _MOST_NAMED else "。")
+    heading = _("{count} 个村的人还不齐").format(count=len(gaps))
+    return Banner(heading, text + _("还没接受邀请的不算。"), Button(_("去邀请"), "/accounts"))

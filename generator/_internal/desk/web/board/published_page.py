@@ -1,0 +1,104 @@
+"""Renders the page of a finished submission, and its posters."""
+
+from __future__ import annotations
+
+import threading
+from datetime import timedelta
+from urllib.parse import quote
+
+from flask import Response, render_template, request
+
+from generator._internal.build.posters.render_posters import open_posters
+from generator._internal.desk.submissions.submission_service import Submission, SubmissionStatus
+from generator._internal.desk.web.access_control import PREVIEW_POLICY
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.board.follow_ups import FollowUpKind, FollowUps
+from generator._internal.desk.web.board.published_view import (
+    PublishedTable,
+    changed_paths,
+    group_messages,
+    posting_proposal,
+    published_tables,
+)
+from generator._internal.desk.web.board.states import PublicationProof, State
+from generator._internal.desk.web.form_input import BadFormError
+from generator._internal.desk.web.views.submission_view import reviewers_for, submission_slug
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.site.mkdocs.poster_pdf import pdf_of
+
+# For so long after an approval the page refreshes itself, and shows no form whose input that would lose.
+_AWAITED = timedelta(minutes=2)
+_SHAREABLE = (State.LIVE, State.APPROVED, State.FILED)
+# A poster takes a core and some 100 MB for a second.
+_PRINTER = threading.Lock()
+
+
+def published_page(
+    context: AppContext, submission: Submission, problem: str = "", *, asks_following: bool = False
+) -> str:
+    """Return the page of a finished submission; after a problem its forms keep the posted values."""
+    name, follow_ups = submission_slug(submission.name), FollowUps(context.home)
+    common = {"name": name, "submission": submission, "problem": problem}
+    if submission.state is not SubmissionStatus.LANDED:
+        is_dismissed = follow_ups.get(name, FollowUpKind.DISMISSAL) is not None
+        return render_template("done_closed.html.j2", is_dismissed=is_dismissed, **common)
+    snapshot, proof = context.snapshot(), PublicationProof.at(context)
+    changed = changed_paths(context, submission)
+    tables = [
+        table
+        for table in published_tables(context, snapshot, submission, proof)
+        if table.location.display_path not in changed
+    ]
+    state = min((table.state for table in tables), key=lambda state: state.rank, default=None)
+    is_awaited = state is State.PUBLISHING and not problem and context.clock() - submission.moment < _AWAITED
+    ready = [table for table in tables if table.state in _SHAREABLE]
+    unposted = [table for table in tables if table.record.is_unposted]
+    return render_template(
+        "done_one.html.j2",
+        state=state,
+        is_awaited=is_awaited,
+        refusal=proof.refusal,
+        tables=tables,
+        changed=[
+            title for path, title in zip(submission.paths, submission.titles, strict=True) if path in changed
+        ],
+        ready=ready,
+        messages=[] if is_awaited else list(group_messages(context, snapshot, ready)),
+        printable=[table for table in tables if not table.record.is_nil and not table.record.error],
+        unposted=unposted,
+        needs_last_day=any(table.record.item.is_private and not table.record.is_nil for table in unposted),
+        line=next((table.record.line for table in tables if table.record.line), None),
+        proposal=posting_proposal(context, snapshot, unposted) if unposted else None,
+        posting=follow_ups.get(name, FollowUpKind.POSTING),
+        revert=follow_ups.get(name, FollowUpKind.REVERT),
+        reviewers=[] if context.county_desk else reviewers_for(context, submission),
+        asks_following=asks_following,
+        posted=request.form,
+        **common,
+    )
+
+
+def poster_response(context: AppContext, table: PublishedTable) -> Response:
+    """Return a table's poster as a PDF, or as a page to print where this machine cannot make one.
+
+    Nothing is stored, so no list outlives its display. Raises BadFormError if it may not be printed.
+    """
+    today, line = context.day(context.snapshot()), table.record.line
+    # A list may be printed before the day on which it goes up.
+    day = max(today, line.posted_from) if line and line.posted_from else today
+    with _PRINTER:
+        posters = open_posters(context.root, table.location.village.slug, day, context.clock().date())
+        resources = posters.village_data.items.get(table.record.item.name, ())
+        resource = next((one for one in resources if one.stem == table.record.stem), None)
+        if resource is None or posters.leaks:
+            raise BadFormError(_("这一份现在不能印：没有表，或者村里的记录有不该公开的个人信息。"))
+        html = posters.html_of(resource)
+        try:
+            response = Response(pdf_of(html).content, mimetype="application/pdf")
+        except SetupError:
+            return Response(html, mimetype="text/html", headers={"Content-Security-Policy": PREVIEW_POLICY})
+    response.headers["Content-Disposition"] = (
+        f"attachment; filename*=UTF-8''{quote(table.location.title, safe='')}.pdf"
+    )
+    return response

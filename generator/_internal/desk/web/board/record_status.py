@@ -1,0 +1,140 @@
+"""What each village owes and has on record, cached until one of its files changes."""
+
+from __future__ import annotations
+
+import hashlib
+import threading
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date
+from pathlib import Path
+
+from generator._internal.checks.calendar.obligations import Obligation, ObligationStatus
+from generator._internal.checks.check_village import CheckedVillage, check_village
+from generator._internal.checks.receipt_checks import read_with_receipts
+from generator._internal.config.catalogue.due_dates import DueDate
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.config.settings import BASIC_ITEMS
+from generator._internal.desk.web.county_cache import CountySnapshot, FileStats, village_stats
+from generator._internal.history.corrections.shown_corrections import record_name
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import Period
+from generator._internal.model.resource import Publication, Resource
+from generator._internal.model.shown_records import NIL
+from generator._internal.model.village import Village
+from generator._internal.records.package_reader import PackageReader
+
+# An item's name and a file's stem.
+RecordKey = tuple[str, str]
+
+
+@dataclass(frozen=True, slots=True)
+class RecordStatus:
+    """One table, document or nil report of a village, or a period for which it has none yet.
+
+    ``name`` is what the publication log calls it within the village, "" if nothing is on record. ``digest``
+    is the SHA-256 that the log gives for this content. ``error`` is why it is held back, and ``line`` its
+    newest line in the register.
+    """
+
+    item: DisclosureItem
+    period: Period
+    stem: str
+    due: DueDate | None
+    name: str = ""
+    digest: str = ""
+    error: str = ""
+    line: Publication | None = None
+
+    @property
+    def is_nil(self) -> bool:
+        """Return whether the period is declared 本期无."""
+        return self.name.endswith(f".{NIL}")
+
+    @property
+    def is_unposted(self) -> bool:
+        """Return whether its line in the register lacks the day of posting."""
+        return self.line is not None and self.line.posted_from is None
+
+    @property
+    def last_day(self) -> date:
+        """Return the end of its period, or the day of its approval if the period was still running then."""
+        approved = self.line.reviewed_on if self.line else None
+        return approved if approved and self.period.start <= approved < self.period.end else self.period.end
+
+
+@dataclass(frozen=True, slots=True)
+class _CachedVillage:
+    inputs: tuple[int, FileStats]
+    first_day: date
+    next_change: date
+    records: Mapping[RecordKey, RecordStatus]
+
+
+class StatusCache:
+    """Checks a village once for each state of its files, and keeps no rows."""
+
+    def __init__(self) -> None:
+        self._lock = threading.Lock()
+        self._villages: dict[str, _CachedVillage] = {}
+        self._reader: tuple[int, PackageReader] | None = None
+
+    def of(self, village: Village, snapshot: CountySnapshot, day: date) -> Mapping[RecordKey, RecordStatus]:
+        """Return the status of a village's records on ``day``, the newest period first."""
+        inputs = (snapshot.generation, village_stats(village, snapshot.config))
+        cached = self._villages.get(village.folder)
+        if cached is None or cached.inputs != inputs or not cached.first_day <= day < cached.next_change:
+            checked = self.checked(village, snapshot, day)
+            records = _statuses(checked, snapshot.config)
+            cached = _CachedVillage(inputs, day, checked.next_change or date.max, records)
+            self._villages[village.folder] = cached
+        return cached.records
+
+    def last(self, village: Village) -> Mapping[RecordKey, RecordStatus]:
+        """Return what ``of`` last returned for a village, without looking for changes."""
+        return self._villages[village.folder].records
+
+    def checked(self, village: Village, snapshot: CountySnapshot, day: date) -> CheckedVillage:
+        """Read and check a village, as a build does."""
+        with self._lock:
+            if self._reader is None or self._reader[0] != snapshot.generation:
+                self._reader = (snapshot.generation, PackageReader(snapshot.config))
+            package, _receipts = read_with_receipts(self._reader[1], village, snapshot.config)
+        return check_village(package, snapshot.config, day)
+
+
+def _statuses(checked: CheckedVillage, config: CountyConfig) -> dict[RecordKey, RecordStatus]:
+    # As on the public page, a merely suggested period is asked only of the items that a village keeps.
+    kept = {obligation.item.name for obligation in checked.obligations if not obligation.is_open}
+    kept |= set(config.settings.items or (() if kept & set(BASIC_ITEMS) else BASIC_ITEMS))
+    statuses = (
+        _status(obligation, config)
+        for obligation in checked.obligations
+        if obligation.resource or obligation.basis or obligation.item.name in kept
+    )
+    return {(status.item.name, status.stem): status for status in statuses}
+
+
+def _status(obligation: Obligation, config: CountyConfig) -> RecordStatus:
+    item, period, resource, due = obligation.item, obligation.period, obligation.resource, obligation.due
+    lines = filter(None, (obligation.publication, *obligation.corrections))
+    line = max(lines, key=lambda line: line.attempt, default=None)
+    if resource is not None:
+        error = next((finding.message for finding in resource.findings if finding.is_error), "")
+        name, digest = record_name(resource), _logged_digest(resource, config.settings.content)
+        return RecordStatus(item, period, resource.stem, due, name, digest, error, line)
+    if obligation.state is ObligationStatus.NIL and line is not None:
+        return RecordStatus(item, period, line.stem, due, f"{item.name}/{line.stem}.{NIL}", line=line)
+    return RecordStatus(item, period, period.text, due)
+
+
+def _logged_digest(resource: Resource, content: Path) -> str:
+    """Return the SHA-256 of a record's file; of a list of persons, that of its commitment."""
+    if not resource.item.is_private:
+        return resource.sha256
+    try:
+        return hashlib.sha256(
+            (content / resource.village.folder / record_name(resource)).read_bytes()
+        ).hexdigest()
+    except OSError:
+        return ""

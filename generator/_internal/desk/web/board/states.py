@@ -1,0 +1,106 @@
+"""The states that the board shows, and what is known of a record's way to the public page."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from enum import StrEnum
+
+from generator._internal.desk.submissions.submission_service import Submission
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.board.record_status import RecordStatus
+from generator._internal.desk.web.board.served_site import ServedRelease
+from generator._internal.messages import N_, _
+from generator._internal.model.village import Village
+
+
+class State(StrEnum):
+    """Where a table stands, the most pressing first."""
+
+    HELD = "held"
+    RETURNED = "returned"
+    STALE = "stale"
+    DRAFT = "draft"
+    OVERDUE = "overdue"
+    DUE = "due"
+    UNSENT = "unsent"
+    WAITING = "waiting"
+    REFUSED = "refused"  # by the server, which says why
+    PUBLISHING = "publishing"
+    LIVE = "live"  # the served site proves it
+    APPROVED = "approved"  # whether it is public cannot be known here
+    FILED = "filed"  # as APPROVED, but the register names no reviewer
+    NIL = "nil"
+
+    @property
+    def word(self) -> str:
+        """Return the state as the clerk reads it."""
+        return _(_LOOKS[self][0])
+
+    @property
+    def look(self) -> str:
+        """Return its CSS class."""
+        return _LOOKS[self][1]
+
+    @property
+    def icon(self) -> str:
+        """Return the name of its icon."""
+        return _LOOKS[self][2]
+
+    @property
+    def rank(self) -> int:
+        """Return its place in the order of urgency."""
+        return _RANKS[self]
+
+
+_LOOKS = {
+    State.HELD: (N_("暂停公开"), "held", "held"),
+    State.RETURNED: (N_("被退回"), "back", "back"),
+    State.STALE: (N_("原来的变了"), "back", "ask"),
+    State.DRAFT: (N_("没交完"), "draft", "draft"),
+    State.OVERDUE: (N_("逾期"), "overdue", "stop"),
+    State.DUE: (N_("还没交"), "due", "due"),
+    State.UNSENT: (N_("还没送出"), "back", "up"),
+    State.WAITING: (N_("等审核"), "review", "clock"),
+    State.REFUSED: (N_("县里没有发布"), "overdue", "stop"),
+    State.PUBLISHING: (N_("正在公开"), "review", "up"),
+    State.LIVE: (N_("已公开"), "live", "done"),
+    State.APPROVED: (N_("已通过"), "live", "tick"),
+    State.FILED: (N_("已收录"), "none", "tick"),
+    State.NIL: (N_("本期无"), "none", "none"),
+}
+_RANKS = {state: rank for rank, state in enumerate(State)}
+
+
+@dataclass(frozen=True, slots=True)
+class PublicationProof:
+    """What this desk knows of the public site.
+
+    ``release`` is None without a readable site folder. ``unsent`` are the commits that the desk of one PC has
+    not sent, and ``refusal`` is why the server did not publish the last push.
+    """
+
+    release: ServedRelease | None
+    unsent: frozenset[str]
+    refusal: str
+
+    @classmethod
+    def at(cls, context: AppContext, *, has_submissions: bool = True) -> PublicationProof:
+        """Return what is known now."""
+        if context.county_desk is not None:
+            return cls(
+                context.served.release(context.county_desk.site), frozenset(), context.office.unpublished()
+            )
+        unsent = context.office.unsent() if has_submissions else None
+        return cls(None, unsent or frozenset(), context.office.unpublished())
+
+    def state_of(self, village: Village, record: RecordStatus, submission: Submission | None) -> State:
+        """Return the state of something on record; ``submission`` is the one that brought it, if known."""
+        if record.error:
+            return State.HELD
+        if submission is not None and submission.commit in self.unsent:
+            return State.UNSENT
+        if self.release is None:
+            return State.APPROVED if record.line is not None else State.FILED
+        if self.release.shows(village, record):
+            return State.LIVE
+        return State.REFUSED if self.refusal else State.PUBLISHING

@@ -1,0 +1,250 @@
+"""The month board and the page of an approved submission, against a site that was really published."""
+
+from __future__ import annotations
+
+import io
+import re
+from pathlib import Path
+
+import pypdf
+import pytest
+
+from generator._internal.desk.web.board import month_board
+from tests.support.cli import cunwu
+from tests.support.desk.accounts import PASSWORD, QINGSHI, ZHUYUAN, Desk, Person
+from tests.support.desk.clerks import (
+    EXPENSE,
+    INCOME,
+    OPENING,
+    TARGET,
+    Clerk,
+    Page,
+    git,
+    hand_in,
+    ledger,
+    waiting,
+    work_of,
+)
+
+DAYS = {"posted_from": "2026-10-20", "posted_to": "2026-11-05", "place": "村委会公开栏"}
+SIGNED = {"passphrase": PASSWORD}
+
+
+def banner(person: Clerk, address: str = "/") -> str:
+    html = person.get(address).html.partition('class="month-next')[2].partition("</section>")[0]
+    return " ".join(re.sub(r"<[^>]+>", " ", html.partition(">")[2]).split())
+
+
+def heading(page: Page) -> str:
+    return re.sub(r"<[^>]+>", "", page.html.partition("<h1>")[2].partition("</h1>")[0])
+
+
+def approved(clerk: Person, supervisor: Person, sheet: bytes = b"", **form: str) -> str:
+    """Return the address to which the approval of a month leads."""
+    hand_in(clerk, clerk.put_in("账.csv", sheet or ledger()), **form)
+    return supervisor.post(waiting(supervisor), {"act": "pass", **SIGNED}).onward
+
+
+def publish(county: Path, site: Path) -> None:
+    assert cunwu("build", "--workers", "1", cwd=county).returncode in (0, 1)
+    done = cunwu("publish", site, cwd=county)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+def test_an_overdue_month_is_the_banner_whichever_month_is_chosen(desk: Desk):
+    clerk = desk.person("clerk", ZHUYUAN)
+
+    for address in ("/", "/?month=2026-03", "/?month=nonsense&state=x&township=y"):
+        assert "竹园村 2026年9月 财务收支：逾期" in banner(clerk, address)
+
+
+def test_a_day_that_no_rule_sets_is_never_called_overdue(county: Path, tmp_path: Path):
+    profile = county / "site_config/profiles/chongqing.yaml"
+    profile.write_text(profile.read_text("utf-8").partition("\ndue:")[0] + "\n", "utf-8")
+
+    page = Desk(county, tmp_path / "home").person("clerk", ZHUYUAN).get("/")
+
+    assert "竹园村 2026年9月 财务收支：还没交 建议在 10 月 15 日前公开" in page.text
+    assert "逾期" not in page.text
+
+
+def test_a_draft_is_shown_from_what_its_last_import_found(desk: Desk, county: Path, tmp_path: Path):
+    clerk = desk.person("clerk")
+    draft = work_of(clerk.put_in("账.csv", ledger(OPENING, INCOME.replace("3000.00", "三千"), EXPENSE)))
+    unknown = work_of(clerk.put_in("不认得.csv", "甲,乙\n1,2\n".encode()))
+    for original in (tmp_path / "home/works").glob("*/*.bin"):
+        original.unlink()
+
+    page = Clerk(county, tmp_path / "home").get("/?month=2026-03")
+
+    assert re.search("青石村.*2026年10月 财务收支 账.csv：.*三千", page.text)
+    assert (f'href="{draft}"' in page.html, f'href="{unknown}"' in page.html) == (True, True)
+
+
+def test_each_role_has_the_banner_of_its_own_turn(desk: Desk):
+    clerk = desk.person("clerk")
+    hand_in(clerk, clerk.put_in("账.csv", ledger()))
+    supervisor, administrator = desk.person("supervisor"), desk.person("administrator")
+
+    assert banner(clerk).startswith("眼下没有等您办的")
+    assert f"请您审核：https://tianbao.example.invalid{waiting(clerk)}" in clerk.get("/").text
+    assert banner(supervisor) == "先办这一件 青石村 2026年10月 财务收支：等审核 今天交的 去审核"
+    assert banner(desk.person("auditor")) == "还有 1 个村没办完"
+    assert "2 个村的人还不齐 石桥村缺交表的、审核的；竹园村缺交表的、审核的" in banner(administrator)
+    assert "等审核" in administrator.get("/").text
+    assert re.findall('(?:href|action)="/(?:review|done|works)', administrator.get("/").html) == []
+
+
+def test_a_returned_table_stays_on_the_board_until_it_is_dismissed(desk: Desk):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    hand_in(clerk, clerk.put_in("账.csv", ledger()))
+    address = waiting(supervisor)
+    supervisor.post(address, {"act": "return", "reason": "请附合同", **SIGNED})
+
+    assert "被退回 退回的原因：「请附合同」" in banner(clerk, "/?month=2026-03")
+    assert "请附合同" not in desk.person("administrator").get("/").text
+    clerk.post(f"/done/{address[-16:]}/dismiss", {"kind": "dismissal"})
+    assert "被退回" not in clerk.get("/").text
+    assert "拿出来接着改" in clerk.get(f"/done/{address[-16:]}").text
+
+
+def test_a_withheld_month_says_why_and_opens_for_correction(desk: Desk, county: Path):
+    clerk = desk.person("clerk")
+    assert "暂停公开" not in clerk.get("/").text
+    path = county / "content" / QINGSHI / "finance/2026-09.csv"
+    path.write_text(path.read_text("utf-8").replace("612903.18", "612993.18"), "utf-8")
+
+    assert re.search("2026年9月 财务收支：暂停公开 .*612,?993.18.* 去更正", banner(clerk, "/?month=2026-03"))
+    form = {"village": "qingshi", "item": "finance", "stem": "2026-09"}
+    assert clerk.post("/works/correction", form | {"stem": "../../zhuyuan/finance/2026-08"}).status == 422
+    clerk.follow(clerk.post("/works/correction", form))
+    assert "2026年9月 财务收支：没交完" in banner(clerk)
+
+
+def test_a_large_county_is_shown_by_township_and_opens_where_something_waits(
+    desk: Desk, monkeypatch: pytest.MonkeyPatch
+):
+    monkeypatch.setattr(month_board, "MOST_VILLAGES", 2)
+    clerk, auditor = desk.person("clerk"), desk.person("auditor", ".")
+    hand_in(clerk, clerk.put_in("账.csv", ledger()))
+
+    assert heading(desk.person("supervisor", ".").get("/")) == "清溪镇 9 月的事"
+    text = auditor.get("/?township=baiyun").text
+    assert ("石桥村" in text, "青石村" in text) == (True, False)
+
+
+def test_without_a_site_folder_nothing_is_called_public(desk: Desk):
+    clerk = desk.person("clerk")
+    page = clerk.get(approved(clerk, desk.person("supervisor")))
+
+    assert heading(page) == "已通过"
+    assert (
+        'class="state live"><svg class="i" aria-hidden="true"><use href="/static/icons.svg#i-done"'
+        not in (clerk.get("/").html)
+    )
+    assert re.findall("送出|存成文件|bundle", clerk.get("/done").text + page.text) == []
+
+
+@pytest.mark.slow
+def test_a_table_is_called_public_only_while_the_served_site_has_this_very_content(
+    county: Path, tmp_path: Path
+):
+    site = tmp_path / "www"
+    site.mkdir()
+    desk = Desk(county, tmp_path / "home", site)
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    address = approved(clerk, supervisor)
+
+    before = clerk.get(address)
+    assert (heading(before), 'http-equiv="refresh"' in before.html) == ("正在公开", True)
+    assert "cunwu.example" not in before.text
+
+    publish(county, site)
+    page = clerk.get(address)
+    assert (heading(page), 'http-equiv="refresh"' in page.html) == ("已经公开", False)
+    public = (site / "current/qingshi/finance/2026-10/index.html").read_text("utf-8")
+    for text in ("614,703.18", "最大一笔支出是 10 月 9 日「修水渠」1,200.00 元"):
+        assert (text in page.text, text in public) == (True, True)
+    assert "全部内容在这里看：https://cunwu.example/qingshi/finance/2026-10/" in page.text
+    assert "正在公开" not in clerk.get("/").text
+
+    desk.wait(minutes=1)
+    sheet = ledger(OPENING, INCOME, EXPENSE.replace("修水渠", "修三组水渠"))
+    corrected = approved(clerk, supervisor, sheet, reason="摘要写全")
+    assert (heading(clerk.get(address)), heading(clerk.get(corrected))) == ("后来又改过", "正在公开")
+    publish(county, site)
+    assert heading(clerk.get(corrected)) == "已经公开"
+    assert cunwu("rollback", site, cwd=county).returncode == 0
+    assert heading(clerk.get(corrected)) == "正在公开"
+
+
+def test_a_list_of_persons_gets_no_message_for_the_group(desk: Desk, county: Path):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    lines = (
+        (county / "content_private" / QINGSHI / "subsidy/2026Q3--elderly.csv").read_text("utf-8").splitlines()
+    )
+    sheet = "\n".join((*lines[:-1], "")).encode()
+    draft = clerk.put_in("青石村2026年第三季度高龄津贴.csv", sheet, item="subsidy", slug="elderly")
+    hand_in(clerk, draft, reason="多列了一户")
+
+    page = clerk.follow(supervisor.post(waiting(supervisor), {"act": "pass", **SIGNED}))
+
+    assert (heading(page), "不要发到群里" in page.text, "微信群" in page.text) == ("已通过", True, False)
+    assert lines[1].split(",")[2] not in page.html
+
+
+def test_a_clerk_s_days_of_posting_count_once_the_supervisor_signs_them(desk: Desk, county: Path):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    address, register = approved(clerk, supervisor), county / "content" / QINGSHI / "publications.csv"
+    assert "还没登记哪天贴的" in banner(clerk)
+
+    assert clerk.post(f"{address}/ask-posting", DAYS | {"posted_to": "2026-10-01"}).status == 422
+    clerk.follow(clerk.post(f"{address}/ask-posting", DAYS))
+    supervisor.post(f"{address}/decline", {"kind": "posting"})
+    assert "监委会说张贴的日子不对" in banner(clerk)
+    clerk.post(f"{address}/ask-posting", DAYS)
+    assert "2026-11-05" not in register.read_text("utf-8")
+    assert "张贴的日子等签字" in banner(supervisor)
+    page = supervisor.get(address)
+    supervisor.follow(
+        supervisor.post(f"{address}/posting", {name: page.field(name) for name in DAYS} | SIGNED)
+    )
+
+    assert register.read_text("utf-8").endswith(",2026-10-20,2026-11-05,村委会公开栏,\n")
+    assert banner(clerk) == "眼下没有等您办的 下面各村都办完了"
+
+
+def test_a_revert_takes_the_clerk_s_reason_and_the_supervisor_s_signature(desk: Desk, county: Path):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    address, form = approved(clerk, supervisor), {"reason": "交早了", **SIGNED}
+
+    assert supervisor.post(f"{address}/sign-undo", form).status == 409
+    clerk.follow(clerk.post(f"{address}/undo", form))
+    assert "撤回等签字" in banner(supervisor)
+    assert supervisor.post(f"{address}/sign-undo", form | {"reason": "别的"}).status == 409
+    assert supervisor.post(f"{address}/sign-undo", form | {"passphrase": "wrong"}).status == 409
+    assert (county / TARGET).exists()
+    supervisor.follow(supervisor.post(f"{address}/sign-undo", form))
+
+    assert not (county / TARGET).exists()
+    message = git(county, "log", "-1", "--format=%B")
+    assert re.search("编制: 报账员\n审核: 村务监督委员会.*\n撤回原因: 交早了", message)
+    assert heading(clerk.get(address)) == "已撤回"
+
+
+@pytest.mark.slow
+def test_the_poster_of_thirteen_rows_is_one_page(desk: Desk, county: Path, tmp_path: Path):
+    rows = [
+        f"{n:03},2026-10-{n:02},记-{n:03},付三组水渠维修材料款第{n}批,村集体,银行,维修养护,,1000.00,"
+        f"{613903 - 1000 * n}.18,"
+        for n in range(2, 14)
+    ]
+    clerk = desk.person("clerk")
+    address = approved(clerk, desk.person("supervisor"), ledger(OPENING, *rows))
+    publish(county, tmp_path / "www")
+
+    pages = pypdf.PdfReader(io.BytesIO(clerk.get(f"{address}/poster/0").content)).pages
+
+    assert len(pages) == 1
+    assert "600,903.18" in pages[0].extract_text()
+    assert clerk.get(f"{address}/poster/1").status == 404
