@@ -4,13 +4,13 @@ description: 群众提出的诉求，何时受理、谁承办、何时答复、�
 fields:
   - {name: 编号, type: string, example: Q-2026-001, constraints: {required: true, unique: true, pattern: "Q-[0-9]{4}-[0-9]{3}"}}
   - {name: 受理日, type: date, example: "2026-03-04", role: date, constraints: {required: true}}
-  - {name: 渠道, type: string, example: 来访, role: category, constraints: {required: true, enum: [来信, 来访, 电话, 网络, 院坝会, 入户走访]}}
-  - {name: 类别, type: string, example: 道路交通, constraints: {required: true, enum: [道路交通, 饮水灌溉, 环境卫生, 用电通信, 政策咨询, 公共设施, 其他]}}
+  - {name: 渠道, type: string, example: 来访, role: category, constraints: {required: true, enum: [来信, 来访, 电话, 微信, 网络, 院坝会, 入户走访]}}
+  - {name: 类别, type: string, example: 道路交通, constraints: {required: true, enum: [道路交通, 饮水灌溉, 环境卫生, 用电通信, 政策咨询, 公共设施, 财务, 其他]}}
   - {name: 诉求, type: string, example: 二组机耕道塌方，农机过不去, role: lead, constraints: {required: true, maxLength: 80}}
   - {name: 承办, type: string, example: 村委会, constraints: {required: true}}
   - {name: 限办日, type: date, example: "2026-03-07"}
   - {name: 答复日, type: date, example: "2026-03-06", role: answered}
-  - {name: 结果, type: string, example: 已办结, role: stage, constraints: {required: true, enum: [已办结, 办理中, 转上级办理, 不能办已说明]}}
+  - {name: 结果, type: string, example: 已办结, role: stage, constraints: {required: true, enum: [已办结, 已答复, 办理中, 转上级办理, 不能办已说明]}}
   - {name: 办理情况, type: string, example: 3 月 12 日清方通车, role: answer, constraints: {maxLength: 120}}
   - {name: 回访, type: string, example: 满意, constraints: {enum: [满意, 基本满意, 不满意, 未回访]}}
   - name: 所问
@@ -31,7 +31,7 @@ disclosure:
   laws:
     date_order: {rules: [{dates: [受理日, 限办日]}, {dates: [受理日, 答复日]}, {dates: [答复日, 限办日]}]}
     ageing: {rules: [{due: 限办日, done: 答复日}]}
-    requires: {rules: [{filled: [答复日, 办理情况], where: {结果: [已办结, 转上级办理, 不能办已说明]}}]}
+    requires: {rules: [{filled: [答复日, 办理情况], where: {结果: [已办结, 已答复, 转上级办理, 不能办已说明]}}]}
     continuous: {rules: [{column: 编号}]}
     ascending: {rules: [{column: 受理日}]}
     in_period: {rules: [{dates: [受理日]}]}

@@ -16,6 +16,7 @@ fields:
   - {name: 开工日, type: date, example: "2026-06-22", aliases: [开工日期, 开工时间]}
   - {name: 完工日, type: date, aliases: [完工日期, 竣工日期, 竣工时间, 完工时间]}
   - {name: 验收日, type: date}
+  - {name: 验收情况, type: string, optional: true, description: 验收的结论，如「验收合格」, aliases: [验收结果, 验收结论, 验收意见], constraints: {maxLength: 60}}
   - {name: 进度, type: string, example: 施工中, role: category, aliases: [工程进度, 建设进度, 项目进度, 完成情况, 建设情况, 进展情况], constraints: {enum: [未开工, 施工中, 已完工, 已验收, 停工]}}
   - {name: 备注, type: string, constraints: {maxLength: 100}}
   - {name: 票据, type: string, role: receipts, optional: true, description: 票据的照片或 PDF，每张一句说明和一个指纹}
@@ -31,10 +32,10 @@ disclosure:
   things:
     key: 项目号
     cited: 项目
-    now: [进度, 备注]
+    now: [进度, 验收情况, 备注]
     done: 已付
     of: 合同价
-    steps: {决议: 开会决定, 开标日: 开标, 开工日: 开工, 完工日: 完工, 验收日: 验收}
+    steps: {决议: 开会决定, 开标日: 开标, 开工日: 开工, 完工日: 完工, 验收情况: 验收, 验收日: 验收}
   laws:
     date_order: {rules: [{dates: [开工日, 完工日, 验收日]}]}
     budget:

@@ -132,3 +132,17 @@ def test_a_ledger_is_looked_at_by_whose_money_it_is(sites):
 
     assert found.values("data-group") == ["村委会", "村集体", "组级集体"]
     assert "只看一本账：" in found.text
+
+
+def test_without_a_number_no_page_tells_to_call_and_the_tab_leads_to_an_explanation(county: SmallCounty):
+    settings = county.root / "site_config/county.yaml"
+    without = re.sub(r"(?m)^(contacts|asking):\n(?: .*\n)*", "", settings.read_text("utf-8"))
+    settings.unlink()
+    settings.write_text(without, "utf-8")
+    county.put("village.yaml", 'slug: liuhe\nname: 柳河村\ncode: "999901201000"\nkind: village\n')
+    put_ledger(county)
+
+    site = county.site()
+
+    assert [page.url for page in site.pages if "打电话" in page.content] == []
+    assert "还没有登记电话" in page_at(site, "").content.partition('id="ask"')[2]

@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
+import pytest
+
 from generator._internal.model.site import Page, Site
 from tests.support.pages.drawing import LEDGER, SmallCounty, page_at
 from tests.support.pages.parsing import Parsed
@@ -155,3 +157,20 @@ def test_a_work_without_payments_contract_or_photographs_still_says_how_it_stand
     assert found.texts("p")[0] == "未开工，等汛期过去"
     assert found.texts("h2") == ["有疑问"]
     assert "照片" not in found.text
+
+
+@pytest.mark.parametrize(
+    ("cells", "last"),
+    [
+        (",验收合格,", "验收：验收合格"),
+        ("2026-05-09,验收合格,已验收", "5 月 9 日 验收 验收合格"),
+        (",,已验收", "验收：已验收"),
+    ],
+)
+def test_an_accepted_work_says_so_with_or_without_a_day(county: SmallCounty, cells: str, last: str):
+    header = PROJECTS.replace("验收日,", "验收日,验收情况,")
+    county.put(
+        "projects/2026.csv", f"{header}2026-01,村集体,东沟桥,9000.00,,,,,,,,2026-03-02,2026-05-01,{cells},\n"
+    )
+
+    assert events(page_at(county.site(), "projects/no-2026-01/"))[-1] == last

@@ -18,7 +18,7 @@ EXPECTED = (
     (r"\w+ /(reviewers|send|bundles|receive)", ()),
     (r"\w+ /accounts", ("administrator",)),
     (r"\w+ /account$|POST /sign-out|GET /$|GET /forms|GET /preview/guide/", ROLES),
-    (r"\w+ /(works|documents|nil|submissions|preview/work)|\w+ /receipts$", PREPARERS),
+    (r"\w+ /(works|documents|nil|rows|contacts|submissions|preview/work)|\w+ /receipts$", PREPARERS),
     (r"POST /done/.*/(undo|ask-posting|dismiss)", PREPARERS),
     (r"POST /review/|POST /done/.*/(posting|sign-undo|decline)", ("supervisor",)),
     (r"GET /(review|done|receipts/|preview/submission)", READERS),

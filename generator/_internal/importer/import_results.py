@@ -23,6 +23,8 @@ class ImportedTable:
 
     ``hidden`` are the cells (record, column) that must not be shown. ``register`` is its line of
     publications.csv, ``entry`` that line's cells, and ``is_registered`` whether the line is written.
+    A table with a typed row ``includes`` the version that the row was put into; ``update`` says what is new
+    in it, if it corrects nothing.
     """
 
     file: str
@@ -35,6 +37,8 @@ class ImportedTable:
     is_registered: bool = False
     entry: DraftRegisterLine | None = None
     verdict: TableVerdict = field(default_factory=TableVerdict)
+    includes: bytes | None = None
+    update: str = ""
 
     @property
     def is_proved(self) -> bool:

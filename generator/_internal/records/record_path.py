@@ -60,6 +60,8 @@ def parse_record_path(path: str, config: CountyConfig) -> RecordPath:
     file_stem = name.removesuffix(suffix)
     if name == _REGISTER:
         return RecordPath(path, _village_in(folders), "", file_stem, None, config.catalogue.register.schema)
+    if name == "village.yaml":
+        return RecordPath(path, _village_in(folders), "", file_stem, None, _NO_SCHEMA)
     item_folder = folders.pop() if folders else ""
     item = None
     if item_folder in config.catalogue.versions:

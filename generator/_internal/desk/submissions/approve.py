@@ -13,6 +13,7 @@ from datetime import datetime
 from pathlib import Path
 
 from generator._internal.config.people import Person
+from generator._internal.desk.submissions.contacts import CONTACTS, require_only_contacts
 from generator._internal.desk.submissions.privacy_check import reject_personal_data
 from generator._internal.desk.submissions.publication_lines import commitments_of, with_publication_lines
 from generator._internal.desk.submissions.record_roots import RecordRoot, RecordRoots
@@ -149,6 +150,8 @@ class Approval:
             if record_root.folder not in plans:
                 plans[record_root.folder] = self._plan(record_root, stored, tips)
         for table in tables:
+            if table.location.item is CONTACTS:
+                require_only_contacts(table.now, table.ours)
             plan = plans[table.record_root.folder]
             if table.record_root.repository is None and not table.sheet.is_nil:
                 plan.files[table.name] = table.ours

@@ -9,6 +9,7 @@ import unicodedata
 from collections.abc import Mapping
 from datetime import date
 
+from generator._internal.desk.submissions.contacts import contacts_in, is_contacts_path, is_office_number
 from generator._internal.desk.submissions.record_roots import RecordRoots
 from generator._internal.formats.cells.damaged_text import FORMULA, UNSEEN
 from generator._internal.git.repository import GitRefusedError
@@ -87,7 +88,9 @@ def reject_personal_data(
     config = record_roots.open()
     county = walk_county(config)
     allowlist = load_allowances(config.root)
-    scanner = LeakScanner(office_lines(office_phones(config, county)))
+    declared = [contacts_in(content) or () for name, content in files.items() if is_contacts_path(name)]
+    phones = [office.phone for offices in declared for office in offices if is_office_number(office.phone)]
+    scanner = LeakScanner(office_lines([*office_phones(config, county), *phones]))
     candidates: list[Leak] = []
     for name, content in files.items():
         candidates += scanner.scan_name(name)

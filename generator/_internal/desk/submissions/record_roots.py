@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.desk.submissions.contacts import CONTACTS, FILE, STEM
 from generator._internal.git.remote.remotes import is_ignored, repository_root
 from generator._internal.git.repository import GitRefusedError, Repository
 from generator._internal.git.run_git import has_git
@@ -117,6 +118,7 @@ class RecordRoots:
         """Return the location of the table with the display path ``display_path``.
 
         Paths may come from another machine, so GitRefusedError is raised for any that is not a table's.
+        A village's own file counts as one, for its telephone numbers.
         """
         config = self.open()
         for base in self.content_roots():
@@ -127,6 +129,9 @@ class RecordRoots:
             if path is None or ".." in path.parts or self.display_path(path) != display_path:
                 continue
             parsed = parse_record_path(path.relative_to(base.parent).as_posix(), config)
+            is_own_file = parsed.has_village and path == self.content_roots()[0] / parsed.village / FILE
+            if is_own_file and not is_outside(path, base):
+                return TableLocation(path, base, parsed.village, CONTACTS, STEM)
             if parsed.item is None or not parsed.has_village or path.suffix not in _SUFFIXES:
                 continue
             if path.parent != base / parsed.village / parsed.name or is_outside(path, base):

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
+from generator._internal.desk.submissions.contacts import CONTACTS
 from generator._internal.desk.submissions.record_roots import RecordRoots
 from generator._internal.desk.submissions.submission_message import csv_line
 from generator._internal.git.repository import GitRefusedError
@@ -52,7 +53,11 @@ def following_files(
     are affected and the request is not confirmed.
     """
     config = record_roots.open()
-    locations = [location for location in map(record_roots.locate, paths) if location.path in restored]
+    locations = [
+        location
+        for location in map(record_roots.locate, paths)
+        if location.path in restored and location.item is not CONTACTS
+    ]
     files: dict[Path, bytes] = {}
     notices: list[str] = []
     for village in walk_county(config).villages:

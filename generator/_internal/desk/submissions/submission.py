@@ -19,6 +19,7 @@ class SubmittedTable:
     ``seen`` is the SHA-256 of the target file when the clerk's upload began ("" where there was none).
     ``register`` holds the cells of its line in publications.csv by column, less the reviewer's, or is empty
     if it needs no line. ``notes`` (kind, text) tell the reviewer how its amounts were reconciled.
+    A table from a form ``includes`` the version that the form showed; if that one waits, this replaces it.
     """
 
     village: Village
@@ -29,6 +30,7 @@ class SubmittedTable:
     seen: str
     register: Mapping[str, str]
     notes: tuple[tuple[str, str], ...] = ()
+    includes: bytes | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,7 +14,9 @@ NUMBER, PREPARED, REVIEWED, REASON, INSTEAD = "提交编号", "编制", "审核"
 RETURNED, WITHDRAWN, HANDLED = "退回原因", "撤回原因", "经办"
 # Kinds of notes on a table: reconciled, not reconciled, totals, outstanding bank items, rows not imported.
 PROVED, UNPROVED, SUMS, OUTSTANDING, LEFT_OUT = "已核对", "未核对", "数目", "未达账项", "不收"
-NOTES = (PROVED, UNPROVED, SUMS, OUTSTANDING, LEFT_OUT)
+# The table has a row that was typed into a form.
+TYPED = "表单"
+NOTES = (PROVED, UNPROVED, SUMS, OUTSTANDING, LEFT_OUT, TYPED)
 _SEPARATOR = ": "
 
 

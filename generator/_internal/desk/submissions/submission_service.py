@@ -8,7 +8,7 @@ from __future__ import annotations
 import shutil
 import threading
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import date, datetime
 from pathlib import Path
 
@@ -36,6 +36,7 @@ from generator._internal.desk.submissions.submission_status import (
 from generator._internal.desk.submissions.submit import Outcome, submit, submit_each
 from generator._internal.desk.sync.sync import Sync
 from generator._internal.git.repository import GitRefusedError
+from generator._internal.messages import _
 from generator._internal.records.find_files import ANSWERS
 
 __all__ = [
@@ -86,7 +87,9 @@ class SubmissionService:
         """
         with self._locked():
             delete_expired_copies(self._record_roots, self._contents_store, self.home)
-            return submit(self._record_roots, self._contents_store, new_submission, moment, over)
+            outcome = submit(self._record_roots, self._contents_store, new_submission, moment, over)
+            self._withdraw_included(new_submission, outcome, moment)
+            return outcome
 
     def hand_in_each(
         self, parts: Sequence[NewSubmission], moment: datetime, *, over: Sequence[str] = ()
@@ -94,7 +97,22 @@ class SubmissionService:
         """Commit each of several submissions on a branch of its own, and return the outcome of each."""
         with self._locked():
             delete_expired_copies(self._record_roots, self._contents_store, self.home)
-            return submit_each(self._record_roots, self._contents_store, parts, moment, over)
+            outcomes = submit_each(self._record_roots, self._contents_store, parts, moment, over)
+            for part, outcome in zip(parts, outcomes, strict=True):
+                self._withdraw_included(part, outcome, moment)
+            return outcomes
+
+    def _withdraw_included(self, new_submission: NewSubmission, outcome: Outcome, moment: datetime) -> None:
+        """Withdraw the waiting submission that a form has continued, so that one is left to review."""
+        if not isinstance(outcome, Submission) or all(
+            table.includes is None for table in new_submission.tables
+        ):
+            return
+        # Should this fail, the earlier one stays as replaced, and cannot be approved either.
+        with suppress(GitRefusedError):
+            stored = find_submission(self._record_roots.main_repository, self._contents_store, outcome.name)
+            for name in stored.message.instead:
+                self._revert.undo(name, new_submission.role, _("并进了后交的一份"), moment)
 
     def submissions(self) -> list[Submission]:
         """Return the waiting submissions, then the last fifty finished ones, each newest first."""
@@ -109,6 +127,12 @@ class SubmissionService:
         stored = find_submission(self._record_roots.main_repository, self._contents_store, name)
         tables = self._contents_store.read([(stored.number, stored.commit, stored.message)])
         return tuple((table.sheet.path, table.now, table.ours) for table in tables.get(name, ()))
+
+    def bases_of(self, name: str) -> dict[str, bytes | None]:
+        """Return the tables of a submission as they were when it was made, by display path."""
+        stored = find_submission(self._record_roots.main_repository, self._contents_store, name)
+        tables = self._contents_store.read([(stored.number, stored.commit, stored.message)])
+        return {table.sheet.path: table.before for table in tables.get(name, ())}
 
     def registers_of(self, name: str) -> dict[str, str]:
         """Return a submission's register lines by display path; cells that approval fills are empty."""

@@ -12,6 +12,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from pathlib import Path
 
+from generator._internal.desk.submissions.contacts import CONTACTS, STEM, require_only_contacts
 from generator._internal.desk.submissions.privacy_check import (
     reason_of,
     reject_personal_data,
@@ -24,6 +25,7 @@ from generator._internal.desk.submissions.submission import (
     Conflict,
     NewSubmission,
     Submission,
+    SubmissionStatus,
     SubmittedTable,
 )
 from generator._internal.desk.submissions.submission_contents import (
@@ -107,6 +109,9 @@ def submit_each(
     tables = [
         (table, role) for submission, role in zip(parts, roles, strict=True) for table in submission.tables
     ]
+    for table, _role in tables:
+        if table.item == CONTACTS.name and table.stem == STEM:
+            commit_new_village(record_roots, table.village)
     incoming = {new.table.path: new for new in _incoming_tables(record_roots, tables)}
     paths = {new.entry.path for new in incoming.values()}
     overlapping = [
@@ -158,7 +163,14 @@ def _submit(
     for record, tables in waiting:
         by_path = {theirs.sheet.path: theirs for theirs in tables}
         shared = [(new, by_path[new.entry.path]) for new in incoming if new.entry.path in by_path]
-        differ = [(new, theirs) for new, theirs in shared if theirs.ours != new.table.content]
+        if record.submission.state is SubmissionStatus.STALE:
+            # It can no longer be approved, so a form neither builds on it nor competes with it.
+            shared = [(new, theirs) for new, theirs in shared if new.table.includes is None]
+        differ = [
+            (new, theirs)
+            for new, theirs in shared
+            if theirs.ours not in (new.table.content, new.table.includes)
+        ]
         conflicts += [_conflict(new, theirs.ours, record.submission.role) for new, theirs in differ]
         if shared:
             replaced.append(record.number)
@@ -199,18 +211,26 @@ def _incoming_tables(
         is_apart = (
             record_root.repository is None or record_root.repository.repo_root != main_repository.repo_root
         )
-        period, slug = read_stem(location.stem)
-        title = f"{table.village.name} {location.item.schemes.get(slug, location.item.title)} {period.text}"
+        title = f"{table.village.name} {_title(location)}"
         line = _register_line(record_roots, table, location, role) if table.register else ""
         notes = tuple(
             (kind, validate_line(text, f"「{kind}」", longest=_LONGEST_NOTE)) for kind, text in table.notes
         )
         entry = SubmittedTableEntry(record_roots.display_path(path), title, line, is_apart, notes)
         on_disk = path.read_bytes() if path.is_file() else None
+        if location.item is CONTACTS:
+            require_only_contacts(on_disk, table.content)
         if entry.is_nil and on_disk is not None:
             raise GitRefusedError(_("{title}已经公开了内容，不能登记为「本期无」").format(title=title))
         incoming.append(_IncomingTable(table, location, record_root, entry, on_disk, on_disk, False))
     return _with_committed(incoming)
+
+
+def _title(location: TableLocation) -> str:
+    if location.item is CONTACTS:
+        return CONTACTS.title
+    period, slug = read_stem(location.stem)
+    return f"{location.item.schemes.get(slug, location.item.title)} {period.text}"
 
 
 def _with_committed(incoming: list[_IncomingTable]) -> list[_IncomingTable]:

@@ -37,6 +37,8 @@ from generator._internal.desk.web.routes.receipt_routes import receipts
 from generator._internal.desk.web.routes.review_routes import review
 from generator._internal.desk.web.routes.sheet_routes import sheet
 from generator._internal.desk.web.routes.submit_routes import submit
+from generator._internal.desk.web.rows.contact_routes import contacts
+from generator._internal.desk.web.rows.row_routes import rows
 from generator._internal.desk.web.uploads import UploadNotFoundError
 from generator._internal.desk.web.views.choices import place_titles
 from generator._internal.messages import _
@@ -81,6 +83,8 @@ def create_app(context: AppContext) -> Flask:
         answers,
         document,
         nothing,
+        rows,
+        contacts,
         receipts,
         covers,
         pictures,

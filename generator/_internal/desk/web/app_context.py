@@ -29,6 +29,7 @@ from generator._internal.desk.web.county_cache import CountyCache, CountySnapsho
 from generator._internal.desk.web.form_input import BadFormError, signature_in, text_field
 from generator._internal.desk.web.import_cache import ImportCache, ImportedUpload
 from generator._internal.desk.web.preview_site import Previewer
+from generator._internal.desk.web.rows.row_drafts import TablesSoFar, row_draft
 from generator._internal.desk.web.uploads import TableHints, Upload, UploadStore
 from generator._internal.desk.web.views.sheet_view import personal_text_filter
 from generator._internal.importer.prove.preview_checks import public_phone_numbers
@@ -197,7 +198,9 @@ class AppContext:
     def read(self, upload: Upload) -> ImportedUpload:
         """Return the import result of an upload; raises SetupError and UploadNotFoundError."""
         snapshot = self.whole_county()
-        return self.reader.read(upload, snapshot, self.day(snapshot))
+        row = row_draft(upload, snapshot)
+        so_far = TablesSoFar(self.office, snapshot.config).of(row) if row else None
+        return self.reader.read(upload, snapshot, self.day(snapshot), so_far)
 
     def handed_in(self) -> tuple[list[Submission], str]:
         """Return the submissions, and git's error or "": sheets can be checked without git."""

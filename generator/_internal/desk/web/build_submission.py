@@ -16,6 +16,7 @@ from generator._internal.desk.submissions.submission_message import (
     OUTSTANDING,
     PROVED,
     SUMS,
+    TYPED,
     UNPROVED,
 )
 from generator._internal.desk.submissions.submission_service import NewSubmission, SubmittedTable
@@ -43,9 +44,9 @@ _LISTED_PLACES = 30
 
 
 def needs_reason(imported: ImportedTable) -> bool:
-    """Return whether a table needs a reason, as it replaces a file or was published before."""
+    """Return whether a table needs a reason, as it corrects a file or was published before."""
     is_correction = imported.entry is not None and imported.entry.cells.get("类型") == RegisterKind.CORRECTED
-    return imported.state == ImportState.REPLACED or is_correction
+    return not imported.update and (imported.state == ImportState.REPLACED or is_correction)
 
 
 def register_of(imported: ImportedTable, form: Mapping[str, str]) -> dict[str, str]:
@@ -103,12 +104,12 @@ def build_submission(imported: ImportedUpload, form: Mapping[str, str]) -> NewSu
             seen=imported.upload.seen.get(imported_table.target.display_path, ""),
             register=register_of(imported_table, form),
             notes=tuple(notes_on(imported_table, imported.upload)) if id(imported_table) in uploaded else (),
+            includes=imported_table.includes,
         )
         for imported_table in (*imported.tables, *imported.following)
     )
-    return NewSubmission(
-        tables, form.get("role", ""), form.get("reason", ""), beside=dict(imported.report.confirmed)
-    )
+    reason = next((table.update for table in imported.tables if table.update), form.get("reason", ""))
+    return NewSubmission(tables, form.get("role", ""), reason, beside=dict(imported.report.confirmed))
 
 
 def changes_of(imported: ImportedUpload, form: Mapping[str, str]) -> tuple[DraftChange, ...]:
@@ -166,6 +167,8 @@ def notes_on(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]]:
 
     The notes stay in the git history, so they give row numbers and never a row's contents.
     """
+    if table.includes is not None:
+        yield TYPED, _("是在表单里填的，没有原表可以对")
     if upload.document is not None:
         if upload.left_out:
             places = _joined_locations(_("第 {number} 段").format(number=n) for n in sorted(upload.left_out))

@@ -15,6 +15,7 @@ from datetime import date
 
 from generator._internal.config.people import folders_without_permission
 from generator._internal.desk.web.county_cache import CountySnapshot, FileStats, village_stats
+from generator._internal.desk.web.rows.row_drafts import is_row, row_draft
 from generator._internal.desk.web.uploads import ImportSummary, TableHints, Upload, UploadStore
 from generator._internal.desk.web.views.source_account import read_document_source
 from generator._internal.formats.cells.header_names import ColumnMapping
@@ -22,6 +23,7 @@ from generator._internal.formats.cells.row_words import ANSWERS
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.documents.check_document import DocumentDraft, check_document
 from generator._internal.importer.import_results import ImportedTable, ImportReport
+from generator._internal.importer.import_row import TableSoFar, import_row
 from generator._internal.importer.import_tables import ImportOptions, import_tables
 from generator._internal.importer.prove.given_figures import names_of
 from generator._internal.importer.prove.verdict import GivenFigure, Witness
@@ -59,7 +61,7 @@ ROW_QUESTIONS = (
 )
 SIDES_QUESTION, FIGURE_DIFFERS = "sheet-sides-open", "sheet-given-differs"
 _QUESTIONS = ("sheet-column-missing", SIDES_QUESTION, *HEADING_QUESTIONS)
-_CacheKey = tuple[str, int, tuple[ReceiptChange, ...], int, date]
+_CacheKey = tuple[str, int, tuple[ReceiptChange, ...], int, date, TableSoFar | None]
 # Findings that the desk handles itself: its form gives the register line, approval writes the list
 # commitment, and the page shows what is replaced.
 IGNORED_CODES = frozenset({"sheet-register-open", "seal-missing", "seal-stale", "sheet-differs"})
@@ -167,8 +169,13 @@ class ImportCache:
         self._lock = threading.Lock()
         self._cache: OrderedDict[_CacheKey, tuple[ImportedUpload, dict[Village, FileStats]]] = OrderedDict()
 
-    def read(self, upload: Upload, snapshot: CountySnapshot, day: date) -> ImportedUpload:
-        """Return the import result of an upload, and record the digests of its new target files."""
+    def read(
+        self, upload: Upload, snapshot: CountySnapshot, day: date, so_far: TableSoFar | None = None
+    ) -> ImportedUpload:
+        """Return the import result of an upload, and record the digests of its new target files.
+
+        ``so_far`` is the table that a typed row goes into.
+        """
         # The text of a document may be replaced within one version.
         key = (
             "/".join((upload.key, *upload.files.values())),
@@ -176,6 +183,7 @@ class ImportCache:
             upload.receipts,
             snapshot.generation,
             day,
+            so_far,
         )
         with self._lock:
             cached = self._cache.get(key)
@@ -183,10 +191,14 @@ class ImportCache:
                 village_stats(village, snapshot.config) == stats for village, stats in cached[1].items()
             ):
                 return cached[0]
-            report = _within_places(self._report(upload, snapshot, day), upload)
+            report = _within_places(self._report(upload, snapshot, day, so_far), upload)
             villages = {table.draft.village.slug: table.draft.village for table in report.placed}
             stats = {affected: village_stats(affected, snapshot.config) for affected in villages.values()}
             upload = self._with_first_digests(upload, report)
+            if so_far is not None:
+                # A row is put into the table as it is now, not as it was when the draft was begun.
+                digest = "" if so_far.published is None else hashlib.sha256(so_far.published).hexdigest()
+                upload = replace(upload, seen={table.target.display_path: digest for table in report.placed})
             imported = ImportedUpload(upload, report, snapshot)
             self._uploads.note_found(upload, imported.summary)
             self._cache[key] = (imported, stats)
@@ -194,7 +206,14 @@ class ImportCache:
                 self._cache.popitem(last=False)
             return imported
 
-    def _report(self, upload: Upload, snapshot: CountySnapshot, day: date) -> ImportReport:
+    def _report(
+        self, upload: Upload, snapshot: CountySnapshot, day: date, so_far: TableSoFar | None
+    ) -> ImportReport:
+        if is_row(upload):
+            row = row_draft(upload, snapshot)
+            if row is None or so_far is None:
+                return ImportReport()
+            return import_row(row, so_far, upload.receipts, snapshot.config, day, snapshot.county)
         if upload.document is not None:
             draft = document_draft(upload, snapshot)
             if draft is not None:

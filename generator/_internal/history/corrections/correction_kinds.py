@@ -13,6 +13,7 @@ from decimal import Decimal
 from enum import StrEnum
 
 from generator._internal.diff.file_diff import FileChanges
+from generator._internal.diff.row_updates import are_updates, is_kept_by_row
 from generator._internal.diff.text_table import ZERO, CompareProblem
 from generator._internal.history.public_versions import PublicVersion, record_of
 from generator._internal.messages import N_, _
@@ -108,6 +109,18 @@ class Correction:
     def is_waiting(self) -> bool:
         """Return whether the next publication would be the first to show it."""
         return self.after is not None and not self.after.line
+
+    @property
+    def is_update(self) -> bool:
+        """Return whether rows of a running register were only added or moved on, so that none was wrong."""
+        item, tables = self.subject.item, self.changes.tables
+        if self.kind != CorrectionKind.CHANGED or self.shown or item is None or not is_kept_by_row(item):
+            return False
+        return bool(tables) and all(
+            not (table.difference.removed or table.difference.columns.removed)
+            and all(are_updates(item, row.cells) for row in table.difference.changed)
+            for table in tables
+        )
 
     @property
     def is_renamed(self) -> bool:

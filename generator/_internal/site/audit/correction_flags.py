@@ -53,7 +53,9 @@ def flag_rules() -> dict[str, tuple[str, str]]:
 def correction_facts(village_data: VillageData) -> list[FlaggedCorrection]:
     """Return a village's corrections that have at least one flag, as the audit site lists them."""
     times = Counter(
-        correction.path for correction in village_data.corrections.entries if correction.shown is None
+        correction.path
+        for correction in village_data.corrections.entries
+        if correction.shown is None and not correction.is_update
     )
     flagged = []
     for correction in village_data.corrections.entries:
@@ -87,6 +89,7 @@ def _flags(
         publication is not None
         and publication.posted_to is not None
         and correction.day > publication.posted_to
+        and not correction.is_update
     ):
         yield "late"
     if (
@@ -97,7 +100,7 @@ def _flags(
         yield "back-dated"
     if obligation is not None and _is_closed(village_data, obligation, correction.day):
         yield "closed"
-    if times >= _REPEATED:
+    if times >= _REPEATED and not correction.is_update:
         yield "repeated"
     if correction.kind == CorrectionKind.REMOVED or any(
         table.entered.removed for table in correction.changes.tables

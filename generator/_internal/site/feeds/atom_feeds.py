@@ -17,7 +17,7 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.site import File, Page
 from generator._internal.site.search.village_search import searchable
 from generator._internal.site.templating.escaping import needs_escaping
-from generator._internal.site.village.correction_reasons import newest_reason
+from generator._internal.site.village.correction_reasons import is_newest_an_update, newest_reason
 from generator._internal.site.village_data import VillageData
 
 NEWEST = 30  # entries of a village's feed or an item's
@@ -142,7 +142,8 @@ def _entry_of(village_data: VillageData, resource: Resource, page: Page) -> tupl
     updated = max(changed).isoformat() if changed else published
     reason = next((why for _day, why in newest_reason(village_data, resource.path)), "")
     description = "" if page.description.endswith(page.title) else page.description
-    summary = _("更正：{reason}").format(reason=reason) if reason else description
+    wording = _("更新：{reason}") if is_newest_an_update(village_data, resource.path) else _("更正：{reason}")
+    summary = wording.format(reason=reason) if reason else description
     address = page.url.removeprefix(village_data.url)
     entry_id = feed_id(village_data.config.settings, page.url)
     return updated, feed_entry(entry_id, page.title, address, published, updated, summary)

@@ -32,11 +32,11 @@ CORRECTIONS = "corrections/"
 
 
 def correction_news(village_data: VillageData) -> list[CorrectionNews]:
-    """Return the feed data of a village's newest corrections, leaving out lists of persons."""
+    """Return the feed data of a village's newest corrections, without lists of persons and updates."""
     news = []
     for correction in village_data.corrections.entries:
         item = correction.subject.item
-        if item is not None and item.is_private:
+        if (item is not None and item.is_private) or (correction.is_update and correction.reason):
             continue
         view = correction_view(village_data, correction)
         sentences = [view.heading, _("原因：{reason}").format(reason=view.reason), *view.sums]

@@ -15,6 +15,11 @@ def offices_of(village_data: VillageData) -> frozenset[str]:
     return office_lines([contact.phone for contact in village_data.village.contacts])
 
 
+def is_newest_an_update(village_data: VillageData, path: str) -> bool:
+    """Return whether the change that ``newest_reason`` tells of corrected nothing."""
+    return next((entry.is_update for entry in village_data.corrections.of(path) if entry.reason), False)
+
+
 def newest_reason(village_data: VillageData, path: str) -> Iterator[tuple[str, str]]:
     """Yield day and reason of the newest correction of the record at ``path`` that states one."""
     for correction in village_data.corrections.of(path):

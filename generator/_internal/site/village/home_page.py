@@ -267,7 +267,7 @@ def obligation_line(village_data: VillageData, obligation: Obligation) -> ListLi
     """Return a link to the page of an obligation's record, or to its item if there is no record."""
     if obligation.resource is not None:
         title = resource_title(obligation.resource)
-        times = len(village_data.corrections.of(obligation.resource.path))
+        times = sum(not entry.is_update for entry in village_data.corrections.of(obligation.resource.path))
         return ListLink(
             title,
             note_of(obligation, times),
@@ -408,11 +408,16 @@ def _corrections(village_data: VillageData) -> Iterator[ListLink]:
     recent = [entry for entry in village_data.corrections.entries if entry.since >= since]
     url = f"{village_data.url}corrections/"
     for correction in recent[:_MAX_NAMED]:
-        title = _("更正了{title}").format(title=record_title(correction))
+        wording = _("更新了{title}") if correction.is_update else _("更正了{title}")
+        title = wording.format(title=record_title(correction))
         yield ListLink(title, month_day(correction.since), None, url)
     if len(recent) > _MAX_NAMED:
         more = len(recent) - _MAX_NAMED
-        yield ListLink(ngettext("还有 {count} 次更正", more).format(count=more), "", None, url)
+        has_updates = any(correction.is_update for correction in recent[_MAX_NAMED:])
+        wording = (
+            ngettext("还有 {count} 次改动", more) if has_updates else ngettext("还有 {count} 次更正", more)
+        )
+        yield ListLink(wording.format(count=more), "", None, url)
 
 
 def _overdue(village_data: VillageData) -> Iterator[ListLink]:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from datetime import date
 
 from markupsafe import Markup
@@ -51,6 +51,7 @@ class ThingView:
     ``latest`` is what happened last; ``ahead`` are the steps that are still to come; ``earlier`` events are
     folded away. ``says`` is the sentence on progress, ``facts`` the newest row as (label, value), and
     ``listed`` links to the rows that define the thing. ``asking`` is the panel for readers' questions.
+    ``undated`` is what the row says of a step in ``ahead`` for which it gives no day.
     """
 
     title: str
@@ -67,6 +68,7 @@ class ThingView:
     facts: tuple[tuple[str, str], ...]
     listed: tuple[ListLink, ...]
     asking: AskingView
+    undated: Mapping[str, str] = field(default_factory=dict)
 
 
 def thing_pages(village_data: VillageData, renderer: Renderer) -> Iterator[Page]:
@@ -110,6 +112,7 @@ def thing_view(village_data: VillageData, thing: Thing) -> ThingView:
         events=happened[-_MAX_UNFOLDED:],
         earlier=happened[:-_MAX_UNFOLDED],
         ahead=tuple(_remaining_steps(thing)),
+        undated={word: note for when, word, note in _steps(thing) if when is None and note},
         records=tuple(_undated_links(village_data, thing)),
         receipts=_pictures(village_data, tuple(dict.fromkeys(receipts)), url) if receipts else None,
         corrections=tuple(_corrections(village_data, thing)),
@@ -186,17 +189,28 @@ def _part_counts(entry: Entry) -> str:
 
 
 def _steps(thing: Thing) -> Iterator[tuple[date | None, str, str]]:
-    """Yield day, title and note of each step; in a text cell, the note follows the day."""
+    """Yield day, title and note of each step, which may have a column for its day and one for its outcome."""
+    cells: dict[str, list[tuple[date | None, str]]] = {}
     for column, word in thing.rule.steps.items():
-        cell = thing.newest.cell(column)
-        if isinstance(cell, str):
-            first, _space, rest = cell.partition(" ")
-            try:
-                yield date.fromisoformat(first), translate_term(word), rest
-            except ValueError:
-                yield None, translate_term(word), cell
-        else:
-            yield cell, translate_term(word), ""
+        cells.setdefault(word, []).append(_day_and_note(thing.newest.cell(column)))
+    states = [thing.newest.cell(name) for name in thing.rule.now]
+    for word, found in cells.items():
+        when = next((when for when, _note in found if when is not None), None)
+        note = _("，").join(note for _when, note in found if note)
+        if when is None and not note and f"已{word}" in states:
+            note = translate_term(f"已{word}")
+        yield when, translate_term(word), note
+
+
+def _day_and_note(cell: date | str | None) -> tuple[date | None, str]:
+    """Return what a step's cell says; in a text, the note follows the day."""
+    if not isinstance(cell, str):
+        return cell, ""
+    first, _space, rest = cell.partition(" ")
+    try:
+        return date.fromisoformat(first), rest
+    except ValueError:
+        return None, cell
 
 
 def _remaining_steps(thing: Thing) -> Iterator[str]:
@@ -260,7 +274,8 @@ def _corrections(village_data: VillageData, thing: Thing) -> Iterator[ListLink]:
             )
         ]
         if any(_is_named_in(thing, cell) for row in rows for cell in row.cells):
-            title = _("更正了{title}").format(title=resource_title(entry.resource))
+            wording = _("更新了{title}") if correction.is_update else _("更正了{title}")
+            title = wording.format(title=resource_title(entry.resource))
             url = f"{village_data.resource_url(entry.resource)}#corrections"
             yield ListLink(title, day(correction.day), None, url)
 
@@ -281,10 +296,10 @@ def _replies(village_data: VillageData, thing: Thing) -> Iterator[tuple[str, str
 
 
 def _field_values(entry: Entry) -> Iterator[tuple[str, str]]:
-    for field in entry.table.schema.fields:
-        value = entry.cell(field.name)
-        if value is not None and field.role not in ("lead", "receipts"):
-            yield heading(field), day(value) if isinstance(value, date) else format_cell(field, value)
+    for column in entry.table.schema.fields:
+        value = entry.cell(column.name)
+        if value is not None and column.role not in ("lead", "receipts"):
+            yield heading(column), day(value) if isinstance(value, date) else format_cell(column, value)
 
 
 def _url(village_data: VillageData, entry: Entry) -> str:

@@ -43,6 +43,13 @@ ROUTE_ACTIONS = {
     "document.continue_to_preview": Action.PREPARE,
     "nothing.show": Action.PREPARE,
     "nothing.hand_in": Action.PREPARE,
+    "rows.show": Action.PREPARE,
+    "rows.choose": Action.PREPARE,
+    "rows.form": Action.PREPARE,
+    "rows.begin": Action.PREPARE,
+    "rows.save": Action.PREPARE,
+    "contacts.show": Action.PREPARE,
+    "contacts.hand_in": Action.PREPARE,
     # Receipts and pictures
     "receipts.show": Action.PREPARE,
     "receipts.attach": Action.PREPARE,

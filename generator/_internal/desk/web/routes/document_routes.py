@@ -21,6 +21,9 @@ from generator._internal.desk.web.app_context import AppContext, current_context
 from generator._internal.desk.web.edit_conflicts import Form, apply_edit
 from generator._internal.desk.web.form_input import BadFormError, text_field, uploads_of
 from generator._internal.desk.web.import_cache import ImportedUpload, document_draft
+from generator._internal.desk.web.rows.row_drafts import is_row, row_draft
+from generator._internal.desk.web.rows.row_form import row_page
+from generator._internal.desk.web.rows.thing_choice import thing_choice, with_link
 from generator._internal.desk.web.table_location import (
     default_location,
     document_items,
@@ -67,6 +70,8 @@ def document_page(context: AppContext, imported: ImportedUpload) -> str:
     """Return the form of a document; once it is saved, its findings show beside the fields."""
     upload, snapshot = imported.upload, imported.snapshot
     hints, fields = upload.hints, upload.document or {}
+    if row := row_draft(upload, snapshot):
+        return row_page(context, row, imported)
     if not hints.period:
         return _identity_page(context, upload)
     item = _item(context, hints)
@@ -90,6 +95,7 @@ def document_page(context: AppContext, imported: ImportedUpload) -> str:
         published=[] if fields else published_documents(item, hints.village, snapshot),
         periods=_periods(context, item, hints),
         source=source,
+        things=thing_choice(context, village, item, fields) if village else None,
     )
 
 
@@ -278,7 +284,7 @@ def save(key: str) -> AnyResponse:
     has_text = _store_source(context, key)
 
     def edit(upload: Upload, form: Form) -> Upload:
-        if upload.document is None:
+        if upload.document is None or is_row(upload):
             raise BadFormError(_("这里不是一份文书。请回到首页，从单子里进入。"))
         item = _item(context, upload.hints)
         typed = {name.removeprefix(_PREFIX): text for name, text in form.items() if name.startswith(_PREFIX)}
@@ -288,7 +294,7 @@ def save(key: str) -> AnyResponse:
         period = text_field(form, "period", 20)
         if period and period in {candidate.text for candidate in _periods(context, item, hints)}:
             hints = replace(hints, period=period)
-        fields = tidy_fields(item, typed)
+        fields = tidy_fields(item, with_link(item, typed, form))
         if has_text:
             found = recognise_document(item, blocks_of(context, context.uploads.load(key))[1])
             hints = hints if fields else _with_stated_period(hints, item, found.fields, found.period)

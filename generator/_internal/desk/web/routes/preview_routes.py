@@ -15,6 +15,7 @@ from generator._internal.desk.web.access_control import PREVIEW_POLICY
 from generator._internal.desk.web.app_context import AppContext, current_context
 from generator._internal.desk.web.build_submission import changes_of
 from generator._internal.desk.web.preview_site import DraftChange
+from generator._internal.desk.web.rows.contacts_view import village_of
 from generator._internal.desk.web.table_location import parse_table_path
 from generator._internal.desk.web.views.submission_view import changes_of_submission, submission_named
 from generator._internal.messages import _
@@ -41,6 +42,7 @@ def previewed_pages(context: AppContext, paths: Sequence[str]) -> list[tuple[str
     snapshot = context.snapshot()
     locations = [location for path in paths if (location := parse_table_path(path, snapshot)) is not None]
     homes = {location.village.slug: location.village for location in locations}
+    homes |= {village.slug: village for path in paths if (village := village_of(path, snapshot))}
     pages = [(location.title, location.address) for location in locations]
     return pages + [
         (_("{village}首页").format(village=village.name), f"{village.slug}/") for village in homes.values()

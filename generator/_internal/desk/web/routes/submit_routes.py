@@ -19,6 +19,7 @@ from generator._internal.desk.web.edit_conflicts import Form, apply_edit
 from generator._internal.desk.web.form_input import BadFormError, parse_submission_form
 from generator._internal.desk.web.import_cache import ImportedUpload
 from generator._internal.desk.web.routes.preview_routes import previewed_pages, work_base
+from generator._internal.desk.web.rows.take_up import take_up_form
 from generator._internal.desk.web.table_location import parse_table_path
 from generator._internal.desk.web.uploads import EditConflictError, TableHints, Upload, UploadNotFoundError
 from generator._internal.desk.web.views.following_view import upload_notices
@@ -180,6 +181,8 @@ def take_up(name: str) -> AnyResponse:
     context = current_context()
     snapshot = context.snapshot()
     submission = submission_named(context, name)
+    if (form := take_up_form(context, submission)) is not None:
+        return form
     files, sheets = [], {}
     for display_path, _before, content in context.office.tables_of(submission.name):
         location = parse_table_path(display_path, snapshot)

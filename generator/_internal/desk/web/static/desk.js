@@ -3,6 +3,13 @@
 (function () {
   document.querySelectorAll("[data-scripted]").forEach(function (note) { note.hidden = false; });
 
+  // A choice that another list depends on presses its button by itself.
+  document.querySelectorAll("[data-sends]").forEach(function (choice) {
+    var button = document.getElementById(choice.dataset.sends);
+    button.parentNode.hidden = true;
+    choice.addEventListener("change", function () { button.click(); });
+  });
+
   document.querySelectorAll("[data-ask]").forEach(function (button) {
     button.addEventListener("click", function (event) {
       if (!window.confirm(button.dataset.ask)) event.preventDefault();

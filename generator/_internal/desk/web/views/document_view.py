@@ -76,7 +76,7 @@ def document_view(
     for finding in cell_findings:
         by_field[finding.cell].append(finding)
     head = tuple(
-        _field(field, field.name, fields.get(field.name, ""), by_field, translate_term(field.name))
+        field_view(field, field.name, fields.get(field.name, ""), by_field, translate_term(field.name))
         for field in item.schema.fields
     )
     # A list whose sum the form must state cannot be left empty.
@@ -97,7 +97,7 @@ def document_view(
             wrong.append((list_view.name, list_view.title, list_view.messages[0]))
     form_names = {cell.name for cell in cells} | {list_view.name for list_view in lists}
     rest = [finding for name, findings in by_field.items() if name not in form_names for finding in findings]
-    return DocumentView(head, lists, tuple(map(_message, rest)), tuple(wrong))
+    return DocumentView(head, lists, tuple(map(finding_text, rest)), tuple(wrong))
 
 
 def _list(
@@ -115,7 +115,7 @@ def _list(
             name = field_name(list_name, number, column.name)
             cell_findings = {name: [*(row_findings if index == 0 else ()), *by_field.get(name, ())]}
             cells.append(
-                _field(
+                field_view(
                     column,
                     name,
                     row.get(column.name, ""),
@@ -125,16 +125,17 @@ def _list(
             )
         rows.append(tuple(cells))
     columns = tuple(
-        _field(column, column.name, "", {}, translate_term(column.name)) for column in schema.fields
+        field_view(column, column.name, "", {}, translate_term(column.name)) for column in schema.fields
     )
-    messages = tuple(map(_message, by_field.get(list_name, ())))
+    messages = tuple(map(finding_text, by_field.get(list_name, ())))
     title = translate_term(schema.title or list_name)
     return ListView(
         list_name, title, columns, tuple(rows), len(filled), messages, bool(filled or messages or blank > 1)
     )
 
 
-def _field(field: Field, name: str, text: str, by_field: FindingsByField, title: str) -> FieldView:
+def field_view(field: Field, name: str, text: str, by_field: FindingsByField, title: str) -> FieldView:
+    """Return the form's field called ``name``, with ``text`` and the findings on it."""
     findings = by_field.get(name, ())
     choices = allowed_words(field)
     kind = "text"
@@ -155,7 +156,7 @@ def _field(field: Field, name: str, text: str, by_field: FindingsByField, title:
         help=_help(field, kind),
         limit=int(field.constraints.get("maxLength", 0)) or 2000,
         is_required=field.is_required,
-        messages=tuple(map(_message, findings)),
+        messages=tuple(map(finding_text, findings)),
         is_wrong=any(finding.finding.is_error for finding in findings),
     )
 
@@ -169,6 +170,7 @@ def _help(field: Field, kind: str) -> str:
     return "；".join(phrases)
 
 
-def _message(finding: CellFinding) -> str:
+def finding_text(finding: CellFinding) -> str:
+    """Return what is wrong and what to do about it."""
     hint = hint_of(finding.finding)
     return f"{finding.finding.message}。{hint}" if hint else finding.finding.message

@@ -13,6 +13,7 @@ from generator._internal.desk.submissions.submission_service import Conflict, Re
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.build_submission import open_line
 from generator._internal.desk.web.preview_site import DraftChange
+from generator._internal.desk.web.rows.contacts_view import contact_changes, contacts_preview, village_of
 from generator._internal.desk.web.table_location import parse_table_path
 from generator._internal.desk.web.uploads import UploadNotFoundError
 from generator._internal.desk.web.views.diff_view import TableChanges, describe_diff, table_changes
@@ -53,7 +54,9 @@ def changes_in(context: AppContext, submission: Submission) -> list[TableChanges
     found = []
     for display_path, before, after in context.office.tables_of(submission.name):
         location = parse_table_path(display_path, snapshot)
-        if location is None:
+        if village := village_of(display_path, snapshot):
+            found.append(contact_changes(village, display_path, before, after))
+        elif location is None:
             found.append(TableChanges(display_path, display_path, _("另外的文件"), (), 0, False))
         else:
             found.append(table_changes(location, before, after))
@@ -79,6 +82,8 @@ def changes_of_submission(context: AppContext, submission: Submission) -> tuple[
     columns = [column.name for column in schema.columns_of(())]
     grouped: dict[str, tuple[Village, list[StagedTable], list[Publication]]] = {}
     for display_path, _before, after in context.office.tables_of(submission.name):
+        if village := village_of(display_path, snapshot):
+            return (contacts_preview(village, after),)
         location = parse_table_path(display_path, snapshot)
         if location is None:
             continue

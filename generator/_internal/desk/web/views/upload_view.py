@@ -128,13 +128,15 @@ def _table(table: ImportedTable, upload: Upload) -> TableView:
     draft = table.draft
     title, kind = _STATES[table.state]
     state = _(title)
+    if table.update:
+        state, kind = _("更新"), "new"
     if table.target.display_path in upload.given_up:
         state, kind = _("已经交了，或不交了"), "same"
     detail = "，".join(change_counts(table.target.difference)) if table.state == ImportState.REPLACED else ""
     title = " ".join(
         (draft.village.name, draft.period.title, draft.item.schemes.get(draft.slug, draft.item.title))
     )
-    proof = None if draft.item.is_document else proof_of(table, upload)
+    proof = None if upload.document is not None else proof_of(table, upload)
     rows = len(draft.records)
     return TableView(title, table.file, draft.sheet, rows, state, kind, detail, draft.item.is_private, proof)
 

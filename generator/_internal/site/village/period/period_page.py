@@ -41,7 +41,7 @@ from generator._internal.site.parts.status_badges import Badge, badge_of
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.templating.escaping import escape_html
 from generator._internal.site.village.correction_pages import CorrectionsView, period_corrections
-from generator._internal.site.village.correction_reasons import newest_reason
+from generator._internal.site.village.correction_reasons import is_newest_an_update, newest_reason
 from generator._internal.site.village.home_page import dissolved_village_notice, resource_title
 from generator._internal.site.village.period.article_jumps import articles_of, is_rule_book, jumps_to
 from generator._internal.site.village.period.election_result import ElectionRound, rounds_of
@@ -152,6 +152,7 @@ class PeriodView:
     corrected: CorrectionsView | None = None
     statement: Markup | None = None
     things: tuple[ListLink, ...] = ()
+    is_updated: bool = False
 
     @property
     def downloads(self) -> tuple[tuple[str, str], ...]:
@@ -197,6 +198,7 @@ def period_view(village_data: VillageData, resource: Resource, published: Resour
         sentences=tuple(_sentences(resource, table, summary, earlier))
         or closed_sentences(village_data, resource),
         corrections=tuple(newest_reason(village_data, resource.path)),
+        is_updated=is_newest_an_update(village_data, resource.path),
         notes=notes_of(resource) if has_public_table else (),
         charts=tuple(period_charts(resource, table, summary, village_data.closed.get(resource.path))),
         facts=_header_fields(resource) if has_public_table and resource.item.is_document else (),

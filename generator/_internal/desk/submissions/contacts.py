@@ -1,0 +1,76 @@
+"""A village's telephone numbers as the subject of a submission: the only part of its file that may change."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Sequence
+
+from generator._internal.config.config_reader import decode_text, section_of
+from generator._internal.config.settings import contacts_of
+from generator._internal.git.repository import GitRefusedError
+from generator._internal.messages import N_, _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.item import DisclosureItem, TableSchema
+from generator._internal.model.village import Contact
+from generator._internal.privacy.detectors.check_digits import is_landline
+
+STEM, FILE = "village", "village.yaml"
+# Stands where a submitted table has its item. It has no columns, and no line in the register.
+CONTACTS = DisclosureItem(
+    name="contacts",
+    title=N_("联系电话"),
+    description="",
+    schema=TableSchema(()),
+    parts={},
+    category="",
+    question="",
+    layout="document",
+    cadence="standing",
+    applies_to=(),
+    basis={},
+    written_checks={},
+    is_document=True,
+)
+# The key with the lines of its value, and the comments and empty lines between them.
+_BLOCK = re.compile(r"^contacts:.*\n(?:(?:(?:#.*|[ \t]*)\r?\n)*(?:[ \t]+\S|-(?!--)).*\n)*", re.MULTILINE)
+_HOTLINE = re.compile(r"12[0-9]{3}|9[56][0-9]{3,4}|[48]00[0-9]{7}")
+
+
+def is_contacts_path(display_path: str) -> bool:
+    """Return whether a path in a submission stands for a village's telephone numbers."""
+    return display_path.endswith(f"/{FILE}")
+
+
+def is_office_number(phone: str) -> bool:
+    """Return whether a number is a landline or a hotline; only the county can declare a mobile public."""
+    digits = re.sub(r"[-() ]", "", phone)
+    return digits.isascii() and digits.isdigit() and bool(is_landline(digits) or _HOTLINE.fullmatch(digits))
+
+
+def contacts_in(content: bytes | None) -> tuple[Contact, ...] | None:
+    """Return the offices in a village's file; None if it cannot be read."""
+    try:
+        return None if content is None else contacts_of(section_of(*decode_text(FILE, content)))
+    except SetupError:
+        return None
+
+
+def with_contacts(content: bytes, offices: Sequence[Contact]) -> bytes:
+    """Return a village's file with these offices; every other line stays as it is."""
+    text = content.decode("utf-8", "surrogateescape")
+    end = "\r\n" if "\r\n" in text else "\n"
+    lines = ["contacts:" if offices else "contacts: []"]
+    for office in offices:
+        cells = (("  - title", office.title), ("    phone", office.phone), ("    hours", office.hours))
+        lines += [f"{key}: {json.dumps(cell, ensure_ascii=False)}" for key, cell in cells if cell]
+    block, text = end.join(lines) + end, text if text.endswith("\n") else text + end
+    changed, count = _BLOCK.subn(lambda _match: block, text, count=1)
+    return (changed if count else text + block).encode("utf-8", "surrogateescape")
+
+
+def require_only_contacts(before: bytes | None, after: bytes) -> None:
+    """Raise GitRefusedError unless ``after`` is a village's file ``before`` with other offices."""
+    offices = contacts_in(after)
+    if before is None or offices is None or with_contacts(before, offices).splitlines() != after.splitlines():
+        raise GitRefusedError(_("除了电话，村的基本情况不能在这里改，没有收下。请告诉县里。"))

@@ -1,0 +1,73 @@
+"""Lets the clerk choose the page and the row that a villager asked about, in place of typing a reference."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.desk.web.form_input import text_field
+from generator._internal.desk.web.views.choices import Choice, ChoiceGroup
+from generator._internal.messages import _
+from generator._internal.model.resource import Resource
+from generator._internal.model.spoken_references import reference_of, row_keys, spoken_row
+from generator._internal.model.village import Village
+from generator._internal.records.package_reader import PackageReader
+
+_ROW_ROLES = ("date", "lead", "income", "expense", "amount")
+
+
+@dataclass(frozen=True, slots=True)
+class AskedView:
+    """A village's pages, the reference of the chosen ``page``, its rows, and the whole ``reference``."""
+
+    pages: tuple[ChoiceGroup, ...]
+    page: str
+    rows: tuple[Choice, ...]
+    reference: str
+
+
+def asked_view(village: Village, reference: str, config: CountyConfig) -> AskedView:
+    """Return the choices, with what ``reference`` points to chosen."""
+    resources = sorted(
+        PackageReader(config).read_package(village).resources, key=lambda entry: entry.period, reverse=True
+    )
+    groups: dict[str, list[Choice]] = {}
+    # Most questions are about the monthly ledger.
+    for resource in sorted(resources, key=lambda entry: entry.item.cadence != "monthly"):
+        groups.setdefault(resource.item.title, []).append(Choice(reference_of(resource), _title(resource)))
+    matching = (entry for entry in resources if f"{reference}-".startswith(f"{reference_of(entry)}-"))
+    chosen = max(matching, key=lambda entry: len(entry.stem), default=None)
+    page, rows = (reference_of(chosen), list(_rows(chosen))) if chosen else (reference, [])
+    # A reference that was typed into a spreadsheet stays as it is.
+    if reference and chosen is None:
+        groups[_("原来写的")] = [Choice(reference, reference)]
+    elif reference not in (page, *(row.value for row in rows)):
+        rows.append(Choice(reference, reference))
+    pages = tuple(ChoiceGroup(title, tuple(choices)) for title, choices in groups.items())
+    return AskedView(pages, page, tuple(rows), reference)
+
+
+def asked_in(form: Mapping[str, str]) -> str:
+    """Return the reference that a form chooses; a row of the page that was chosen before does not count."""
+    page, row = text_field(form, "asked_page"), text_field(form, "asked_row")
+    return row if page and row.startswith(f"{page}-") else page
+
+
+def _title(resource: Resource) -> str:
+    lead = resource.table.texts.get(resource.item.schema.name_of("lead") or "", ())
+    return f"{resource.period.title} {lead[0]}" if resource.item.is_document and lead else resource.title
+
+
+def _rows(resource: Resource) -> Iterator[Choice]:
+    table, item = resource.table, resource.item
+    if item.is_document or item.is_private or resource.is_held_back:
+        return
+    columns = [
+        table.texts[name]
+        for role in _ROW_ROLES
+        if (name := item.schema.name_of(role)) in table.texts and name
+    ]
+    for index, key in enumerate(row_keys(table, item.schema)):
+        words = (_("第 {row} 号").format(row=spoken_row(key)), *(column[index] for column in columns))
+        yield Choice(f"{reference_of(resource)}-{key}", " ".join(filter(None, words)))

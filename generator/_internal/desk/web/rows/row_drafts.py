@@ -1,0 +1,110 @@
+"""Stores a typed row as a draft, and finds the table that it goes into.
+
+The draft holds only what was typed. It is put into the table each time it is read, so it can never bring
+back an older version of the other rows.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import replace
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.desk.submissions.submission_message import TYPED
+from generator._internal.desk.submissions.submission_service import (
+    GitRefusedError,
+    Submission,
+    SubmissionService,
+    SubmissionStatus,
+)
+from generator._internal.desk.web.county_cache import CountySnapshot
+from generator._internal.desk.web.uploads import TableHints, Upload
+from generator._internal.importer.import_row import RowDraft, TableSoFar
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import read_stem
+from generator._internal.model.village import Village
+
+# The field of a stored draft that holds the key of its row.
+_KEY = "#row"
+_LISTED_PERIODS = 2
+
+
+def is_row(upload: Upload) -> bool:
+    """Return whether an upload is one typed row."""
+    return _KEY in (upload.document or {})
+
+
+def stored(draft: RowDraft) -> tuple[TableHints, dict[str, str]]:
+    """Return the hints and the fields as which a row is stored in an upload."""
+    hints = TableHints(draft.village.slug, draft.item.name, draft.period.text, draft.slug)
+    return hints, {**draft.cells, _KEY: json.dumps(draft.key, ensure_ascii=False)}
+
+
+def row_draft(upload: Upload, snapshot: CountySnapshot) -> RowDraft | None:
+    """Return the row in an upload; None for any other upload, or if its village or item is gone."""
+    if not is_row(upload):
+        return None
+    cells, period = dict(upload.document or {}), read_stem(upload.hints.period)[0]
+    key, catalogue = tuple(json.loads(cells.pop(_KEY))), snapshot.config.catalogue
+    village = snapshot.county.village_named(upload.hints.village)
+    item = catalogue.governing(upload.hints.item, period) if upload.hints.item in catalogue.versions else None
+    return RowDraft(village, item, period, upload.hints.slug, key, cells) if village and item else None
+
+
+def is_typed(office: SubmissionService, submission: Submission) -> bool:
+    """Return whether a submission was made with one of these forms."""
+    return any(kind == TYPED for notes in office.notes_of(submission.name).values() for kind, _text in notes)
+
+
+class TablesSoFar:
+    """A county's tables, with the rows that wait for review at this moment."""
+
+    def __init__(self, office: SubmissionService, config: CountyConfig) -> None:
+        self._office, self._config = office, config
+        self.waiting: Sequence[Submission] = ()
+        # Without git nothing can be submitted, but a row can still be checked.
+        with suppress(GitRefusedError):
+            self.waiting = [
+                entry for entry in office.submissions() if entry.state is SubmissionStatus.WAITING
+            ]
+
+    def of(self, draft: RowDraft) -> TableSoFar:
+        """Return the table that a row belongs to."""
+        path = draft.path(self._config)
+        display_path = self._config.display_path(path)
+        published = path.read_bytes() if path.is_file() else None
+        for submission in (entry for entry in self.waiting if display_path in entry.paths):
+            versions = {name: content for name, _now, content in self._office.tables_of(submission.name)}
+            # A spreadsheet comes with its own proofs and other tables, which a form must not take over.
+            is_open = len(submission.paths) == 1 and is_typed(self._office, submission)
+            return TableSoFar(published, versions.get(display_path, published), submission.name, is_open)
+        return TableSoFar(published, published)
+
+    def newest(self, village: Village, item: DisclosureItem) -> list[RowDraft]:
+        """Return an empty draft for each table of an item's last periods, newest first."""
+        folder = self._config.settings.content / village.folder / item.name
+        prefix = f"{self._config.display_path(folder)}/"
+        names = {path.name for path in folder.glob("*.csv")}
+        names |= {
+            p.removeprefix(prefix) for entry in self.waiting for p in entry.paths if p.startswith(prefix)
+        }
+        drafts = []
+        for name in sorted(names):
+            with suppress(ValueError):
+                period, slug = read_stem(name.removesuffix(".csv"))
+                if governing := self._config.catalogue.governing(item.name, period):
+                    drafts.append(RowDraft(village, governing, period, slug))
+        periods = sorted({draft.period for draft in drafts}, reverse=True)
+        count = 1 if item.cadence == "standing" else _LISTED_PERIODS
+        return [draft for period in periods[:count] for draft in drafts if draft.period == period]
+
+    def rows(self, village: Village, item: DisclosureItem) -> list[tuple[RowDraft, dict[str, str]]]:
+        """Return the rows of the last periods, newest first; a project or contract only as it last stood."""
+        found: dict[object, tuple[RowDraft, dict[str, str]]] = {}
+        for table in self.newest(village, item):
+            for row in reversed(self.of(table).rows(table.item) or []):
+                key = tuple(row[name] for name in table.item.schema.primary_key)
+                found.setdefault(key if item.things else (table.stem, key), (replace(table, key=key), row))
+        return list(found.values())

@@ -1,0 +1,66 @@
+"""Opens the forms again with which a returned submission was made."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from flask import flash, redirect, url_for
+from werkzeug.wrappers import Response
+
+from generator._internal.desk.submissions.contacts import is_contacts_path
+from generator._internal.desk.submissions.submission_service import Submission
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.form_input import BadFormError
+from generator._internal.desk.web.rows.contacts_view import village_of
+from generator._internal.desk.web.rows.row_drafts import TablesSoFar, is_typed
+from generator._internal.desk.web.rows.row_routes import begin_row
+from generator._internal.desk.web.table_location import parse_table_path
+from generator._internal.desk.web.views.submission_view import submission_slug
+from generator._internal.importer.import_row import RowDraft, numbered_column, rows_in
+from generator._internal.importer.receipts.receipt_changes import key_of
+from generator._internal.messages import _
+
+
+def take_up_form(context: AppContext, submission: Submission) -> Response | None:
+    """Open the forms of a returned submission again; None for one that was not made with them.
+
+    Only its own rows come back: the rest of its table may be out of date.
+    """
+    path = submission.paths[0]
+    if is_contacts_path(path) and (village := village_of(path, context.snapshot())):
+        return redirect(
+            url_for("contacts.show", village=village.slug, again=submission_slug(submission.name))
+        )
+    if not is_typed(context.office, submission):
+        return None
+    uploads = [begin_row(context, draft) for draft in _own_rows(context, submission)]
+    if not uploads:
+        raise BadFormError(_("这一份里的内容已经在表里，或者在等审核，不用再交。"))
+    if len(uploads) > 1:
+        flash(_("这一份里有 {count} 条，另外的在首页等着您接着改。").format(count=len(uploads)))
+    return redirect(url_for("sheet.show", key=uploads[0].key))
+
+
+def _own_rows(context: AppContext, submission: Submission) -> Iterator[RowDraft]:
+    snapshot = context.snapshot()
+    tables = TablesSoFar(context.office, snapshot.config)
+    bases = context.office.bases_of(submission.name)
+    for path, _now, content in context.office.tables_of(submission.name):
+        location = parse_table_path(path, snapshot)
+        if location is None:
+            continue
+        item, table = location.item, RowDraft(location.village, location.item, location.period, location.slug)
+        before, now = (
+            {key_of(item.schema, row): row for row in rows or ()}
+            for rows in (rows_in(bases[path], item), tables.of(table).rows(item))
+        )
+        for row in rows_in(content, item) or ():
+            key = key_of(item.schema, row)
+            cells = {name: cell for name, cell in row.items() if cell != before.get(key, {}).get(name, "")}
+            if cells.items() <= now.get(key, {}).items():
+                continue
+            if key not in before and key in now and (column := numbered_column(item)):
+                # Another row has got its number meanwhile.
+                del cells[column.name]
+            yield replace(table, key=key if key in before else (), cells=cells)

@@ -1,0 +1,86 @@
+"""The choice in a form that links a document or a row to a project or a contract (a "thing").
+
+The link is a citation such as 「（项目 2026-01）」 in one of its texts, the same that a person could type.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.form_input import text_field
+from generator._internal.desk.web.rows.row_drafts import TablesSoFar
+from generator._internal.desk.web.views.choices import Choice, ChoiceGroup, table_items
+from generator._internal.diff.row_updates import is_kept_by_row
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.spoken_references import is_sayable
+from generator._internal.model.village import Village
+
+_NAME_AND_CITATION = re.compile(r"(.*)(（[^（）]+）)")
+
+
+@dataclass(frozen=True, slots=True)
+class ThingChoice:
+    """The things to choose from, and the ``chosen`` one; ``named`` are those that the form's texts name."""
+
+    groups: tuple[ChoiceGroup, ...]
+    chosen: str
+    named: tuple[str, ...]
+
+
+def link_column(item: DisclosureItem) -> str | None:
+    """Return the field that takes the citation: a document's text, or the remark of a thing's own row."""
+    if item.is_document:
+        return item.schema.name_of("text")
+    free = [
+        field.name
+        for field in item.schema.fields
+        if field.type == "string" and not field.role and field.constraints.keys() <= {"maxLength"}
+    ]
+    return free[-1] if free and item.things else None
+
+
+def thing_choice(
+    context: AppContext, village: Village, item: DisclosureItem, fields: Mapping[str, str]
+) -> ThingChoice | None:
+    """Return the choice for a form filled with ``fields``; None where there is nothing to link to."""
+    snapshot, column = context.snapshot(), link_column(item)
+    others = [other for other in table_items(snapshot) if other.things and other.name != item.name]
+    if column is None or not others:
+        return None
+    tables, words = TablesSoFar(context.office, snapshot.config), "\n".join(fields.values())
+    groups, chosen, named = [], "", []
+    for other in filter(is_kept_by_row, others):
+        choices = []
+        for draft, row in tables.rows(village, other):
+            rule = draft.item.things
+            if rule is None or not rule.cited or not is_sayable(row[rule.key]):
+                continue
+            name, citation = (
+                row.get(other.schema.name_of("lead") or "", ""),
+                f"（{rule.cited} {row[rule.key]}）",
+            )
+            choices.append(Choice(name + citation, name + citation))
+            if not chosen and citation in fields.get(column, ""):
+                chosen = name + citation
+            elif name and name in words:
+                named.append(name)
+        if choices:
+            groups.append(ChoiceGroup(other.title, tuple(choices)))
+    return ThingChoice(tuple(groups), chosen, () if chosen else tuple(named)) if groups else None
+
+
+def with_link(item: DisclosureItem, fields: Mapping[str, str], form: Mapping[str, str]) -> dict[str, str]:
+    """Return ``fields`` with the citation that a form has chosen, in place of the one that it showed."""
+    column = link_column(item)
+    old, new = (_NAME_AND_CITATION.fullmatch(text_field(form, name)) for name in ("thing_was", "thing"))
+    if column is None or form.get("thing", "") == form.get("thing_was", ""):
+        return dict(fields)
+    text = fields.get(column, "").strip()
+    if old:
+        text = "" if text == old[0] else text.replace(old[2], "")
+    if new and new[2] not in text:
+        text = text + new[2] if text else new[0]
+    return {**fields, column: text}

@@ -1,0 +1,229 @@
+"""Puts one typed row into its table, and runs the checks of an import on the result."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from decimal import Decimal
+from functools import cache
+from pathlib import Path
+
+from generator._internal.checks.arithmetic.row_arithmetic import Sums
+from generator._internal.checks.calendar.obligations import nil_lines
+from generator._internal.checks.row_rules import Ascending
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.diff.row_updates import are_updates
+from generator._internal.diff.table_diff import CellChange
+from generator._internal.formats.cells.amounts import is_plain_decimal, written
+from generator._internal.formats.cells.header_names import is_serial, serial_text
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.import_results import ImportedTable, ImportReport
+from generator._internal.importer.prove.check_tables import check_tables
+from generator._internal.importer.prove.preview_checks import public_phone_numbers
+from generator._internal.importer.receipts.receipt_changes import ReceiptChange, key_of, with_new_receipts
+from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.recognise.rows.row_records import Record
+from generator._internal.importer.write.follow_corrections import follow_corrections
+from generator._internal.importer.write.import_target import ImportState, is_outside, target_of
+from generator._internal.importer.write.table_csv import difference, parse_table_rows
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place, Severity
+from generator._internal.model.item import DisclosureItem, Field
+from generator._internal.model.period import Period
+from generator._internal.model.resource import Package, RegisterKind
+from generator._internal.model.village import Village
+from generator._internal.privacy.detectors.detect_personal_data import detect
+from generator._internal.records.find_files import County
+from generator._internal.records.package_reader import PackageReader
+
+_LAST_DIGITS = re.compile(r"[0-9]{1,9}$")
+_NAMED_COLUMNS = 8
+
+
+@dataclass(frozen=True, slots=True)
+class RowDraft:
+    """What was typed for one row: only the ``cells`` that differ, and the row's ``key``, () for a new one."""
+
+    village: Village
+    item: DisclosureItem
+    period: Period
+    slug: str = ""
+    key: tuple[str, ...] = ()
+    cells: Mapping[str, str] = field(default_factory=dict)
+
+    @property
+    def stem(self) -> str:
+        """Return the name of the table's file without its suffix."""
+        return f"{self.period.text}--{self.slug}" if self.slug else self.period.text
+
+    def path(self, config: CountyConfig) -> Path:
+        """Return the table's file."""
+        return config.settings.content / self.village.folder / self.item.name / f"{self.stem}.csv"
+
+
+@dataclass(frozen=True, slots=True)
+class TableSoFar:
+    """A table as it is ``published``, and its ``content`` with the rows that wait for review.
+
+    ``waiting`` names the submission with those rows. Unless it ``is_open``, no row can be added to it.
+    """
+
+    published: bytes | None
+    content: bytes | None
+    waiting: str = ""
+    is_open: bool = True
+
+    def rows(self, item: DisclosureItem) -> list[dict[str, str]] | None:
+        """Return the rows by column; None for a file that cannot be read."""
+        return rows_in(self.content, item)
+
+
+def rows_in(content: bytes | None, item: DisclosureItem) -> list[dict[str, str]] | None:
+    """Return the rows of a table's bytes by column; None if they are no such table."""
+    rows = parse_table_rows(content, item.schema) if content else []
+    names = [column.name for column in item.schema.fields]
+    return None if rows is None else [dict(zip(names, row, strict=True)) for row in rows]
+
+
+def numbered_column(item: DisclosureItem) -> Field | None:
+    """Return the key column if it holds running numbers, which need not be typed."""
+    columns = [item.schema.field_named(name) for name in item.schema.primary_key]
+    is_numbered = len(columns) == 1 and (is_serial(columns[0]) or columns[0].role == "number")
+    return columns[0] if is_numbered else None
+
+
+def import_row(
+    draft: RowDraft,
+    so_far: TableSoFar,
+    receipts: Sequence[ReceiptChange],
+    config: CountyConfig,
+    as_of: date,
+    county: County,
+) -> ImportReport:
+    """Return the report on the table with the row; the ``cell`` of a finding on that row is its column."""
+    item, read_package = draft.item, cache(PackageReader(config).read_package)
+    package, rows = read_package(draft.village), so_far.rows(item)
+    if problem := _why_closed(draft, rows, package, config):
+        return ImportReport(findings=[("", _error(problem))])
+    rows, index = _with_row(draft, rows or [], package)
+    records = tuple(Record(row, number, 0) for number, row in enumerate(rows, start=1))
+    parsed = ParsedTable("", item, draft.village, draft.period, draft.slug, records, ({},))
+    parsed, findings = with_new_receipts(parsed, receipts, config)
+    target = target_of(parsed, config)
+    assert target is not None  # only a list of persons may have no folder
+    state = ImportState.REPLACED if target.state == ImportState.DIFFERENT else target.state
+    table = ImportedTable("", parsed, target, state, findings, includes=so_far.content or b"")
+    report = ImportReport(placed=[table])
+    offices = public_phone_numbers(draft.village, county.townships, config)
+    check_tables(
+        report, county, config, as_of, lambda text: bool(detect(text, offices=offices)), read_package
+    )
+    follow_corrections(report, read_package, config, as_of, replaces=True)
+    table.findings = list(_of_row(table.findings, index + 2))
+    if not so_far.is_open:
+        table.state = ImportState.HELD
+        text = _("这张表另有一份在等审核。填的已经存着，等那一份审核完或退回，再来交这一条")
+        table.findings.append(_error(text))
+    if table.state == ImportState.REPLACED:
+        table.update = update_text(item, so_far.published, table.target.content)
+    if table.update and table.entry is not None and table.entry.cells["类型"] == RegisterKind.CORRECTED:
+        # The register knows only publications and corrections, and this is neither.
+        table.entry = None
+    return report
+
+
+def _why_closed(
+    draft: RowDraft, rows: Sequence[Mapping[str, str]] | None, package: Package, config: CountyConfig
+) -> str:
+    if rows is None or is_outside(draft.path(config), config.settings.content):
+        return _("原来的表读不懂，不能往里加。请把整张表重新交一次，或告诉县里")
+    if draft.key and sum(key_of(draft.item.schema, row) == draft.key for row in rows) != 1:
+        return _("要改的这一条现在不在表里了，或者有两条同号的。请丢弃这一份，从单子里重新选")
+    if not rows and any(line.stem == draft.stem for line in nil_lines(package, draft.item.name)):
+        return _("这一期登记过「本期无」。请先在「已公开」里撤回那次登记，再来交这一条")
+    return ""
+
+
+def _error(message: str) -> CellFinding:
+    return CellFinding(Finding("row-closed", Place(""), message, "", Severity.ERROR))
+
+
+def _with_row(
+    draft: RowDraft, rows: Sequence[dict[str, str]], package: Package
+) -> tuple[list[dict[str, str]], int]:
+    """Return the rows with the draft's, and its index; no other row changes."""
+    item = draft.item
+    typed = {
+        column.name: draft.cells[column.name] for column in item.schema.fields if column.name in draft.cells
+    }
+    if draft.key:
+        index = next(index for index, row in enumerate(rows) if key_of(item.schema, row) == draft.key)
+        return [*rows[:index], _with_balance(item, rows[index] | typed, typed), *rows[index + 1 :]], index
+    row = _with_balance(item, {column.name: "" for column in item.schema.fields} | typed, typed)
+    if (column := numbered_column(item)) and not row[column.name]:
+        # The page of a project or a contract has its number for good, whatever the year.
+        others = [entry.table for entry in package.resources if item.things and entry.item.name == item.name]
+        used = [
+            *(old[column.name] for old in rows),
+            *(k for t in others for k in t.texts.get(column.name, ())),
+        ]
+        row[column.name] = _next_number(column, used, draft.period.start.year)
+    index = len(rows)
+    for rule in item.rules(Ascending):
+        if item.schema.field_named(rule.column).type == "date" and row[rule.column]:
+            while index and rows[index - 1][rule.column] > row[rule.column]:
+                index -= 1
+    return [*rows[:index], row, *rows[index:]], index
+
+
+def _next_number(column: Field, used: Iterable[str], year: int) -> str:
+    numbers = ((text, int(match[0])) for text in used if (match := _LAST_DIGITS.search(text)))
+    last = max(
+        (n for text, n in numbers if text.isdecimal() or serial_text(column, n, year) == text), default=0
+    )
+    return serial_text(column, last + 1, year)
+
+
+def _with_balance(item: DisclosureItem, row: dict[str, str], typed: Mapping[str, str]) -> dict[str, str]:
+    """Return the row with what is still owed worked out, if a term of it was typed and it was not."""
+    for rule in item.rules(Sums):
+        column, terms = item.schema.field_named(rule.is_), (*rule.of, *rule.less)
+        is_stale = (
+            column.role == "balance" and column.name not in typed and not typed.keys().isdisjoint(terms)
+        )
+        if is_stale and all(is_plain_decimal(row[name]) for name in terms):
+            total = sum((Decimal(row[name]) * rule.signs[name] for name in terms), Decimal(0))
+            row = row | {column.name: written(total, column) or row[column.name]}
+    return row
+
+
+def _of_row(findings: Iterable[CellFinding], line: int) -> Iterator[CellFinding]:
+    """Yield the findings without the reminders about other rows, which are not this form's business."""
+    for found in findings:
+        place = found.finding.place
+        if place.line == line:
+            yield replace(found, cell=place.column or "")
+        elif found.finding.is_error or place.line is None:
+            yield replace(found, cell="")
+
+
+def update_text(item: DisclosureItem, before: bytes | None, after: bytes | None) -> str:
+    """Return what villagers are told of an update; "" if the change corrects something that was published."""
+    old, new = (parse_table_rows(content, item.schema) if content else [] for content in (before, after))
+    if old is None or new is None:
+        return ""
+    changes, names = difference(item.schema, old, new), [column.name for column in item.schema.fields]
+    rows = [
+        [CellChange(*cell) for cell in zip(names, *pair, strict=True) if cell[1] != cell[2]]
+        for pair in changes.changed
+    ]
+    if changes.removed or not all(are_updates(item, cells) for cells in rows):
+        return ""
+    columns = list(dict.fromkeys(cell.column for cells in rows for cell in cells))
+    listed = _("、").join(columns[:_NAMED_COLUMNS]) + ("…" if len(columns) > _NAMED_COLUMNS else "")
+    phrases = [_("新增 {count} 条").format(count=len(changes.added))] if changes.added else []
+    if rows:
+        phrases.append(_("{count} 条有新情况：{columns}").format(count=len(rows), columns=listed))
+    return _("；").join(phrases)

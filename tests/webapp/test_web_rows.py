@@ -1,0 +1,235 @@
+"""One row by a short form: a question and its answer, a project's progress, a contract."""
+
+from __future__ import annotations
+
+import re
+from html import unescape
+from pathlib import Path
+
+import pytest
+
+from tests.support.desk.accounts import PASSWORD, ZHUYUAN
+from tests.support.desk.clerks import Clerk, Page, enrolled, git, hand_in, reviewed, waiting, work_of
+from tests.support.desk.rows import VILLAGE, ShownForm, register_county, rows_of, send
+
+QUESTIONS = "/rows/qingshi/petitions/form"
+QUESTION = {"渠道": "微信", "类别": "财务", "诉求": "这一笔为什么这样多", "承办": "村委会", "结果": "办理中"}
+ANSWER = {"结果": "已答复", "答复日": "2026.11.20", "办理情况": "是两个月一起付的"}
+ROAD = "/rows/qingshi/projects/form?table=2026&row=2026-02"
+
+
+@pytest.fixture
+def county(tmp_path: Path) -> Path:
+    return register_county(tmp_path / "county")
+
+
+def ask(clerk: Clerk, words: str) -> Page:
+    return send(clerk, clerk.get(QUESTIONS), {**QUESTION, "受理日": "2026年11月19日", "诉求": words})
+
+
+def approve(clerk: Clerk) -> None:
+    if not clerk.context.office.reviewers():
+        enrolled(clerk)
+    assert reviewed(clerk, waiting(clerk)).status == 302
+
+
+def previewed(clerk: Clerk, page: Page, address: str) -> Page:
+    return clerk.get(f"/preview/work/{work_of(page).rpartition('/')[2]}/qingshi/{address}")
+
+
+def test_a_question_is_linked_to_a_payment_by_two_choices_and_answered_on_its_page(desk, county):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    before = rows_of(county, "petitions")
+
+    page = send(clerk, clerk.get(QUESTIONS), asked_page="qingshi-finance-2026-09", act="list")
+    assert re.search(r'<option value="qingshi-finance-2026-09-012">第 12 号 2026-09-\d\d \w', page.html)
+    cells = {**QUESTION, **ANSWER, "受理日": "2026/11/19"}
+    page = send(clerk, page, cells, asked_row="qingshi-finance-2026-09-012")
+    assert "问第 012 号：这一笔为什么这样多" in previewed(clerk, page, "finance/2026-09/").text
+    assert not page.has_field("reason")
+    hand_in(clerk, page)
+    supervisor.post(waiting(supervisor), {"act": "pass", "passphrase": PASSWORD})
+
+    new = {"编号": f"Q-2026-{len(before) + 1:03}", "受理日": "2026-11-19", "答复日": "2026-11-20"}
+    assert rows_of(county, "petitions") == [*before, cells | new | {"所问": "qingshi-finance-2026-09-012"}]
+
+
+def test_villagers_are_told_of_an_update_and_not_of_a_correction(clerk, county):
+    register = (county / VILLAGE / "publications.csv").read_bytes()
+    (county / "site_config/county.yaml").write_text(
+        re.sub(r"(?m)^as_of:.*\n", "", (county / "site_config/county.yaml").read_text("utf-8")), "utf-8"
+    )
+    lines = [line for line in register.decode().splitlines() if not line.startswith("群众诉求办理")]
+    lines.append(
+        "群众诉求办理,2026,1,公开,报账员,村务监督委员会,2026-11-01,2026-11-02,2026-11-17,村委会公开栏,"
+    )
+    lines[-1] += "," * (lines[0].count(",") - lines[-1].count(","))
+    (county / VILLAGE / "publications.csv").write_text("\n".join(lines) + "\n", "utf-8")
+    git(county, "commit", "--quiet", "--all", "--message=登记")
+    hand_in(clerk, ask(clerk, "路灯不亮"))
+    approve(clerk)
+
+    later = ask(clerk, "水管漏水")
+    home, table = (previewed(clerk, later, address).text for address in ("", "petitions/2026/"))
+
+    assert ("更新了2026年 群众诉求办理" in home, "更正了" in home) == (True, False)
+    assert "更新（2026 年 11 月 22 日） 新增 1 条" in table
+    assert (county / VILLAGE / "publications.csv").read_text("utf-8").splitlines() == lines
+
+
+def test_a_row_joins_those_that_wait_and_one_submission_is_left(clerk, county):
+    before = rows_of(county, "petitions")
+    first, second, third = (ask(clerk, words) for words in ("路灯不亮", "水管漏水", "垃圾没人收"))
+
+    hand_in(clerk, first)
+    hand_in(clerk, second)
+    approve(clerk)
+    hand_in(clerk, third)
+    approve(clerk)
+
+    after = rows_of(county, "petitions")
+    assert after[: len(before)] == before
+    assert [(row["编号"], row["诉求"]) for row in after[len(before) :]] == [
+        (f"Q-2026-{len(before) + number:03}", words)
+        for number, words in enumerate(("路灯不亮", "水管漏水", "垃圾没人收"), start=1)
+    ]
+
+
+def test_a_row_waits_for_a_spreadsheet_of_the_same_table_and_is_kept(clerk, county):
+    sheet = (county / VILLAGE / "petitions/2026.csv").read_bytes().replace("四盏".encode(), "五盏".encode())
+    hand_in(
+        clerk,
+        clerk.put_in("诉求.csv", sheet, village="qingshi", item="petitions", period="2026"),
+        reason="写错",
+    )
+
+    page = ask(clerk, "水管漏水")
+    assert "这张表另有一份在等审核" in page.text
+    assert hand_in_status(clerk, page) == 422
+    approve(clerk)
+    hand_in(clerk, page)
+    approve(clerk)
+
+    asked = [row["诉求"] for row in rows_of(county, "petitions")]
+    assert ("三组路灯坏了五盏" in asked, asked[-1]) == (True, "水管漏水")
+
+
+def hand_in_status(clerk: Clerk, page: Page) -> int:
+    return clerk.post(f"{work_of(page)}/submit", {"version": page.field("version"), "role": "报账员"}).status
+
+
+def test_a_returned_row_comes_back_alone_and_drops_nothing_published_since(clerk, county):
+    enrolled(clerk)
+    hand_in(clerk, ask(clerk, "路灯不亮"))
+    returned = waiting(clerk)
+    reviewed(clerk, returned, act="return", reason="写清是哪一组")
+    hand_in(clerk, ask(clerk, "水管漏水"))
+    approve(clerk)
+
+    page = clerk.follow(clerk.post(f"/submissions/{returned.rpartition('/')[2]}/take-up"))
+    assert ShownForm(page).values["field.诉求"] == "路灯不亮"
+    hand_in(clerk, send(clerk, page, {"诉求": "三组路灯不亮"}))
+    approve(clerk)
+
+    assert [row["诉求"] for row in rows_of(county, "petitions")[-2:]] == ["水管漏水", "三组路灯不亮"]
+
+
+def test_a_waiting_question_is_picked_from_the_list_and_gets_its_answer(clerk, county):
+    hand_in(clerk, ask(clerk, "路灯不亮"))
+
+    listed = clerk.get("/rows/qingshi/petitions").html
+    link = re.search(r'href="([^"]*)"><span>Q-2026-\d+ 路灯不亮<.*?还没答复', listed)
+    assert link is not None
+    hand_in(clerk, send(clerk, clerk.get(unescape(link[1])), ANSWER))
+    approve(clerk)
+
+    assert [row["办理情况"] for row in rows_of(county, "petitions") if row["诉求"] == "路灯不亮"] == [
+        "是两个月一起付的"
+    ]
+
+
+def test_progress_needs_no_reason_and_changes_only_its_cells(clerk, county):
+    expected = rows_of(county, "projects")
+    expected[2] |= {"进度": "已完工", "完工日": "2026-10-15", "已付": "120000.00"}
+
+    page = send(clerk, clerk.get(ROAD), {"进度": "已完工", "完工日": "10月15日", "已付": "12万"})
+    hand_in(clerk, page)
+    approve(clerk)
+
+    assert rows_of(county, "projects") == expected
+    assert clerk.context.office.submissions()[0].reason == "1 条有新情况：已付、完工日、进度"
+
+
+@pytest.mark.parametrize("cells", [{"预算": "140000"}, {"已付": "9万"}, {"备注": ""}])
+def test_changing_what_was_published_is_a_correction_and_needs_a_reason(clerk, cells):
+    page = send(clerk, clerk.get(ROAD), cells)
+
+    assert (page.has_field("reason"), hand_in(clerk, page).status) == (True, 422)
+
+
+@pytest.mark.parametrize(
+    ("column", "text"),
+    [("受理日", "上个星期"), ("诉求", "请回电 13812345678"), ("承办", ""), ("承办", "=1+1")],
+)
+def test_a_refused_form_comes_back_filled_in_with_the_sentence_at_its_field(clerk, column, text):
+    cells = {**QUESTION, column: text}
+
+    page = send(clerk, clerk.get(QUESTIONS), cells)
+
+    assert {name: ShownForm(page).values[f"field.{name}"] for name in cells} == cells
+    assert f'<span id="about.{column}"><small class="why">' in page.html
+    assert hand_in_status(clerk, page) == 422
+
+
+def test_a_contract_is_numbered_and_attached_to_a_project(clerk):
+    cells = {"主体": "村集体", "标的": "道路施工合同", "承包方": "川水建筑队", "合同总额": "12.6万"}
+    cells |= {"本年应收": "3,000", "已收": "1000元"}
+
+    page = send(clerk, clerk.get("/rows/qingshi/contracts/form"), cells, thing="三组道路硬化（项目 2026-02）")
+
+    row = clerk.context.read(clerk.context.drafts()[0]).tables[0].rows()[-1]
+    assert re.fullmatch(r"2026-\d\d", row["合同号"])
+    assert (row["合同总额"], row["欠收"]) == ("126000.00", "2000.00")
+    assert "承包租赁合同：道路施工合同" in previewed(clerk, page, "projects/no-2026-02/").text
+
+
+def test_a_decision_is_offered_the_project_that_it_names_and_can_be_linked_and_unlinked(clerk):
+    page = clerk.follow(clerk.post("/documents", {"village": "qingshi", "item": "meeting"}))
+    page = send(clerk, page, {"决议": "同意追加三组道路硬化的路肩。"}, act="save")
+    assert "这里写到了「三组道路硬化」" in page.text
+
+    linked = send(clerk, page, thing="三组道路硬化（项目 2026-02）", act="save")
+    unlinked = send(clerk, linked, thing="", act="save")
+
+    assert ShownForm(linked).values["field.决议"] == "同意追加三组道路硬化的路肩。（项目 2026-02）"
+    assert ShownForm(unlinked).values["field.决议"] == "同意追加三组道路硬化的路肩。"
+
+
+def test_a_countys_own_register_gets_a_form_and_a_ledger_does_not(clerk, county):
+    (county / "schemas/lamps.yaml").write_text(
+        """name: lamps
+title: 路灯维修
+description: 修了哪些路灯
+fields:
+  - {name: 编号, type: string, example: L01, constraints: {required: true, unique: true}}
+  - {name: 位置, type: string, role: lead, example: 村口, constraints: {required: true}}
+primaryKey: [编号]
+disclosure:
+  {category: services, question: 修了没有？, layout: register, cadence: yearly, applies_to: [village]}
+""",
+        "utf-8",
+    )
+    offered = clerk.get("/rows?village=qingshi").html
+
+    hand_in(clerk, send(clerk, clerk.get("/rows/qingshi/lamps/form"), {"位置": "桥头"}))
+    approve(clerk)
+
+    assert ("/rows/qingshi/lamps" in offered, "/rows/qingshi/finance" in offered) == (True, False)
+    assert rows_of(county, "lamps") == [{"编号": "L01", "位置": "桥头"}]
+    assert "路灯维修,2026,1,公开," in (county / VILLAGE / "publications.csv").read_text("utf-8")
+
+
+def test_a_clerk_sees_the_forms_of_her_own_village_only(desk):
+    neighbour = desk.person("clerk", ZHUYUAN)
+
+    assert ("青石" in neighbour.get("/rows").html, neighbour.get(ROAD).status) == (False, 403)
