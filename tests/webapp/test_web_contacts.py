@@ -46,7 +46,8 @@ def test_a_number_is_public_once_the_villages_supervisor_has_signed(desk, county
 
     done = supervisor.follow(supervisor.post(address, {"act": "pass", "passphrase": PASSWORD}))
 
-    assert (done.status, first_contact(clerk)) == (200, Contact("村委会办公室", "023-67891234", ""))
+    assert ("已通过" in done.text, "后来又改过" in done.text) == (True, False)
+    assert first_contact(clerk) == Contact("村委会办公室", "023-67891234", "")
     assert git(county, "diff", "--name-only", "HEAD^", "HEAD").split() == [FILE]
     assert "gpgsig" in git(county, "cat-file", "commit", "HEAD")
 

@@ -232,4 +232,5 @@ disclosure:
 def test_a_clerk_sees_the_forms_of_her_own_village_only(desk):
     neighbour = desk.person("clerk", ZHUYUAN)
 
+    assert 'href="/rows"' in neighbour.get("/").html
     assert ("青石" in neighbour.get("/rows").html, neighbour.get(ROAD).status) == (False, 403)

@@ -9,6 +9,7 @@ from urllib.parse import quote
 from flask import Response, render_template, request
 
 from generator._internal.build.posters.render_posters import open_posters
+from generator._internal.desk.submissions.contacts import is_contacts_path
 from generator._internal.desk.submissions.submission_service import Submission, SubmissionStatus
 from generator._internal.desk.web.access_control import PREVIEW_POLICY
 from generator._internal.desk.web.app_context import AppContext
@@ -51,6 +52,8 @@ def published_page(
         if table.location.display_path not in changed
     ]
     state = min((table.state for table in tables), key=lambda state: state.rank, default=None)
+    if is_contacts_path(submission.paths[0]) and not changed:
+        state = State.UNSENT if submission.commit in proof.unsent else State.APPROVED
     is_awaited = state is State.PUBLISHING and not problem and context.clock() - submission.moment < _AWAITED
     ready = [table for table in tables if table.state in _SHAREABLE]
     unposted = [table for table in tables if table.record.is_unposted]
