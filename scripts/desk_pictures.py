@@ -178,8 +178,7 @@ def _walk(browser: Browser, address: str, folder: Path) -> dict[str, int]:
     page.evaluate(ISO_DAYS)
     page.get_by_role("button", name="提交", exact=True).click()
     page.locator("input[name=passphrase]").fill(PASSPHRASE)
-    page.locator(".receipts img").evaluate("one => one.decode()")
-    keep("6-review", "h2:has-text('这次新附的票据')", "button.main")
+    keep("6-review", "h1", ".rv-two")
     context.close()
     return sizes
 

@@ -172,7 +172,7 @@ def test_from_an_untouched_sheet_to_the_public_page(
     )
     page.goto(submission)
     page.locator("input[name=passphrase]").fill(PASSPHRASE)
-    watched.press(page.get_by_role("button", name="审核通过，公开"))
+    watched.press(page.get_by_role("button", name="通过", exact=True))
     assert "审核通过，已写进公开的记录" in page.locator(".flash").inner_text()
     watched.screen("landed")
 

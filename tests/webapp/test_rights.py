@@ -20,7 +20,7 @@ EXPECTED = (
     (r"\w+ /account$|POST /sign-out|GET /$|GET /forms|GET /preview/guide/", ROLES),
     (r"\w+ /(works|documents|nil|rows|contacts|submissions|preview/work)|\w+ /receipts$", PREPARERS),
     (r"POST /done/.*/(undo|ask-posting|dismiss)", PREPARERS),
-    (r"POST /review/|POST /done/.*/(posting|sign-undo|decline)", ("supervisor",)),
+    (r"POST /review/|GET /review/.*/return|POST /done/.*/(posting|sign-undo|decline)", ("supervisor",)),
     (r"GET /(review|done|receipts/|preview/submission)", READERS),
 )
 

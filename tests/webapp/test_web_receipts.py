@@ -31,27 +31,12 @@ from tests.support.desk.clerks import (
     ledger,
     work_of,
 )
+from tests.support.desk.receipts import PICTURE, attach
 from tests.support.receipts import paper, photograph
 from tests.support.sample import AS_OF
 
 PUBLISHED = "content/qingxi/qingshi/finance/2026-09.csv"
 PAGE = "qingshi/finance/2026-10/"
-PICTURE = photograph(900, 600)
-
-
-def attach(
-    clerk: Clerk,
-    work: str,
-    row: str = "003",
-    *files: tuple[str, bytes, str],
-    looked: bool = True,
-    table: str = TARGET,
-) -> Page:
-    """Send the form of one row as a browser does."""
-    form: dict[str, object] = {"table": table, "key_": row}
-    for number, (name, content, caption) in enumerate(files or (("照片.jpg", PICTURE, "水渠发票"),)):
-        form |= {f"file.{number}": (BytesIO(content), name), f"caption.{number}": caption}
-    return clerk.post(f"{work}/receipts", form | ({"looked": "1"} if looked else {}))
 
 
 def kept(page: Page) -> list[str]:
@@ -129,7 +114,9 @@ def test_from_the_photograph_to_the_public_page(clerk: Clerk, county: Path):
     assert hashlib.sha256(clerk.get(address).content).hexdigest() == digest
 
     assert hand_in(clerk, page).status == 302
-    review = clerk.get(re.findall(r'href="(/review/[0-9a-f]{16})"', clerk.get("/review").html)[0])
+    review = clerk.get(
+        re.findall(r'href="(/review/[0-9a-f]{16})"', clerk.get("/review").html)[0] + "/receipts"
+    )
     assert "这次新附的票据" in review.text
     assert kept(review) == [digest]
     assert "审核通过，已写进公开的记录" in signed_off(clerk).text

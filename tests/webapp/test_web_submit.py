@@ -44,7 +44,7 @@ def test_from_the_sheet_to_the_public_page(clerk: Clerk, county: Path):
     hand_in(clerk, clerk.put_in("账.csv", ledger()), **DISPLAY)
     enrolled(clerk)
     address = waiting(clerk)
-    assert "新的一期，共 3 行" in clerk.get(address).text
+    assert "3 行明细" in clerk.get(address).text
     shown = plain(clerk.get(f"/preview/submission/{address[-16:]}/{PAGE}").html)
     assert "614,703.18" in shown
     assert "2026年10月15日至2026年11月5日张贴（村委会公开栏）" in shown
@@ -241,7 +241,7 @@ def test_the_clerk_may_take_back_what_still_waits(clerk: Clerk):
     assert "现在没有等审核的" in clerk.get("/review").text
 
 
-def test_a_list_of_persons_tells_only_where_it_changes_and_never_enters_the_public_history(
+def test_a_list_of_persons_tells_the_reviewer_who_is_gone_and_never_enters_the_public_history(
     clerk: Clerk, county: Path
 ):
     path = county / "content_private/qingxi/qingshi/subsidy/2026Q3--elderly.csv"
@@ -254,9 +254,8 @@ def test_a_list_of_persons_tells_only_where_it_changes_and_never_enters_the_publ
     clerk.follow(hand_in(clerk, page, reason="多列了一户"))
 
     told = clerk.get(waiting(clerk))
-    assert "这是名单，只说哪一行、哪一列不同" in told.text
     assert name not in told.html
-    assert lines[-1].split(",")[2] not in told.html
+    assert lines[-1].split(",")[2] in told.text
     assert lines[-1].split(",")[2] not in git(county, "log", "--all", "--patch")
 
 
@@ -349,7 +348,7 @@ def test_each_village_s_committee_signs_its_own_part_of_what_was_handed_in_toget
     told = clerk.follow(hand_in(clerk, page)).text
 
     assert "青石村 财务收支 2026-10、竹园村 财务收支 2026-10" in told
-    assert "放进来的原表已从本程序删去" in told
+    assert "原表留给审核的人看，通过或收回以后就删去" in told
     parts = [one.titles for one in clerk.context.office.submissions()]
     assert sorted(parts) == [("竹园村 财务收支 2026-10",), ("青石村 财务收支 2026-10",)]
 
@@ -359,8 +358,8 @@ def test_a_reviewer_reads_every_row_and_the_sums_before_signing(clerk: Clerk):
 
     page = clerk.get(waiting(clerk)).text
 
-    assert "收入合计 3,000.00 元 支出合计 1,200.00 元 村集体 银行结余 614,703.18 元" in page
-    assert "收鱼塘承包费" in page
+    assert "本期收入 1 笔 3,000.00 － 本期支出 1 笔 1,200.00 ＝ 本期结余（10 月 9 日） 614,703.18" in page
+    assert "收鱼塘承包费" in clerk.get(f"{waiting(clerk)}/rows").text
 
 
 def test_a_name_is_not_taken_for_a_role_and_the_form_keeps_what_was_written(clerk: Clerk):

@@ -62,6 +62,7 @@ def serve_county_desk(
     from generator._internal.desk.web.app_context import AppContext
     from generator._internal.desk.web.county.county_desk import CountyDesk
     from generator._internal.desk.web.county.supervisor_keys import retire_unused_keys
+    from generator._internal.desk.web.retention.clean_up_timer import start_clean_up
 
     county_desk = CountyDesk.open(checked_address(address), home_folder, site)
     county_desk = replace(county_desk, demo_password=demo_password)
@@ -82,6 +83,7 @@ def serve_county_desk(
         raise SetupError(_("端口 {port} 用不了，多半是填报台已经在运行").format(port=port)) from None
     if problem := retire_unused_keys(context):
         click.echo(problem, err=True)
+    start_clean_up(context)
     click.echo(_("填报台已经打开，请用浏览器打开 {address}").format(address=f"{county_desk.address}/"))
     sys.stdout.flush()
     server.run()

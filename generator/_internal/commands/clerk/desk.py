@@ -71,6 +71,7 @@ def desk(
     from generator._internal.desk.web.access_control import AccessControl, free_port, lan_address
     from generator._internal.desk.web.app import create_app
     from generator._internal.desk.web.app_context import AppContext
+    from generator._internal.desk.web.retention.clean_up_timer import start_clean_up
 
     if demo:
         from generator._internal.commands.clerk.demo_desk import serve_demonstration
@@ -107,7 +108,9 @@ def desk(
     hosts = ["127.0.0.1", *([lan_host] if lan_host else [])]
     port = free_port(port, hosts)
     access = AccessControl(port, lan_host)
-    app = create_app(AppContext.open(root, home, lambda: datetime.now().astimezone(), access))
+    context = AppContext.open(root, home, lambda: datetime.now().astimezone(), access)
+    start_clean_up(context)
+    app = create_app(context)
     # Listen before printing the address: a browser that opens it at once must get an answer.
     server = create_server(
         app,

@@ -16,7 +16,9 @@ RETURNED, WITHDRAWN, HANDLED = "退回原因", "撤回原因", "经办"
 PROVED, UNPROVED, SUMS, OUTSTANDING, LEFT_OUT = "已核对", "未核对", "数目", "未达账项", "不收"
 # The table has a row that was typed into a form.
 TYPED = "表单"
-NOTES = (PROVED, UNPROVED, SUMS, OUTSTANDING, LEFT_OUT, TYPED)
+# What nothing was compared with, and what the clerk typed or chose at the desk.
+UNCOMPARED, DECIDED = "没对过", "自定"
+NOTES = (PROVED, UNPROVED, SUMS, OUTSTANDING, LEFT_OUT, UNCOMPARED, DECIDED, TYPED)
 _SEPARATOR = ": "
 
 

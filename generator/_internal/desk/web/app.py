@@ -23,6 +23,8 @@ from generator._internal.desk.web.county.require_account import require_account
 from generator._internal.desk.web.county.signing_in import add_sessions
 from generator._internal.desk.web.form_input import SIZE_LIMIT, BadFormError
 from generator._internal.desk.web.problem_page import problem_page
+from generator._internal.desk.web.retention.removal_notices import removals
+from generator._internal.desk.web.review.evidence_routes import evidence
 from generator._internal.desk.web.routes.account_routes import account
 from generator._internal.desk.web.routes.administration_routes import administration
 from generator._internal.desk.web.routes.answer_routes import answers
@@ -92,6 +94,8 @@ def create_app(context: AppContext) -> Flask:
         submit,
         review,
         enrolments,
+        evidence,
+        removals,
         done,
     ):
         app.register_blueprint(blueprint)

@@ -29,6 +29,13 @@ from generator._internal.desk.web.county_cache import CountyCache, CountySnapsho
 from generator._internal.desk.web.form_input import BadFormError, signature_in, text_field
 from generator._internal.desk.web.import_cache import ImportCache, ImportedUpload
 from generator._internal.desk.web.preview_site import Previewer
+from generator._internal.desk.web.retention.clean_up import (
+    delete_decided,
+    delete_erased,
+    delete_expired_lists,
+    delete_old,
+)
+from generator._internal.desk.web.retention.original_store import OriginalStore
 from generator._internal.desk.web.rows.row_drafts import TablesSoFar, row_draft
 from generator._internal.desk.web.uploads import TableHints, Upload, UploadStore
 from generator._internal.desk.web.views.sheet_view import personal_text_filter
@@ -116,6 +123,29 @@ class AppContext:
         require_valid_checks(snapshot.config.catalogue)
         require_private_root(snapshot.config)
         return context
+
+    @property
+    def originals(self) -> OriginalStore:
+        """Return the store of what submissions were made from."""
+        return OriginalStore(self.home / "originals")
+
+    def clean_up(self) -> None:
+        """Delete the drafts and originals that may not be kept; raises SetupError and GitRefusedError.
+
+        The desk's process calls it at its start and every few minutes, on the context that requests copy.
+        """
+        moment, uploads, originals = self.clock(), self.uploads, self.originals
+        delete_old(uploads, originals, moment)
+        snapshot = self.whole_county()
+        is_erased = delete_erased(self.home, uploads, originals, snapshot, moment)
+        if delete_expired_lists(uploads, originals, snapshot, moment) or is_erased:
+            # New caches, so that a request that is still running fills only the old ones.
+            self.reader, self.previewer, self.pending = ImportCache(uploads), Previewer(), PendingForms()
+        if is_erased:
+            self.statuses = StatusCache()
+        # Originals first: one that is kept meanwhile belongs to a submission that is newer than the listing.
+        if kept := list(originals.listed()):
+            delete_decided(originals, kept, self.office.submissions(), moment)
 
     def snapshot(self) -> CountySnapshot:
         """Return the county's configuration, and the villages of the account; raises SetupError."""

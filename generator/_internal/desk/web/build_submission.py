@@ -12,11 +12,13 @@ from datetime import date
 from pathlib import Path
 
 from generator._internal.desk.submissions.submission_message import (
+    DECIDED,
     LEFT_OUT,
     OUTSTANDING,
     PROVED,
     SUMS,
     TYPED,
+    UNCOMPARED,
     UNPROVED,
 )
 from generator._internal.desk.submissions.submission_service import NewSubmission, SubmittedTable
@@ -25,6 +27,7 @@ from generator._internal.desk.web.preview_site import DraftChange
 from generator._internal.desk.web.uploads import Upload
 from generator._internal.desk.web.views.proof_view import status_of
 from generator._internal.desk.web.views.row_choices import answer_titles, choices_made
+from generator._internal.formats.cells.grid import parse_cell_name
 from generator._internal.formats.cells.row_words import ANSWERS, Role
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.prove.preview_checks import StagedTable
@@ -189,6 +192,46 @@ def notes_on(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]]:
             places = _joined_locations(_("第 {row} 行").format(row=row) for row in rows)
             text = _("原表有 {count} 行，编制的人选了「{answer}」：{places}")
             yield LEFT_OUT, text.format(count=len(rows), answer=title, places=places)
+    yield from ((UNCOMPARED, text) for text in _uncompared(table))
+    yield from ((DECIDED, text) for text in _decisions(table, upload))
+
+
+def _uncompared(table: ImportedTable) -> Iterator[str]:
+    """Yield what no figure from outside the sheet has confirmed."""
+    tallies = table.verdict.tallies
+    lacking = [sums for sums in tallies if sums.given is None]
+    if table.verdict.wants_figure and lacking:
+        text = _("没对过付款单") if lacking[0].opening is None else _("没对过存折、现金")
+        accounts = _("、").join(" ".join(sums.names) for sums in lacking)
+        yield (
+            text if len(lacking) == len(tallies) else _("{row}：{request}").format(row=accounts, request=text)
+        )
+    if table.verdict.guessed:
+        yield _("有的类别是程序按摘要填的，没法核对")
+
+
+def _decisions(table: ImportedTable, upload: Upload) -> Iterator[str]:
+    """Yield where the clerk has typed over the sheet, or filled a column that it lacks."""
+    draft = table.draft
+    names = {column: name for block in draft.columns for name, column in block.items()}
+    added = {column: name for record in draft.records for column, name in record.added.items()}
+    edited: dict[int, list[int]] = {}
+    for file, sheet, cell in upload.edits:
+        if (file, sheet) in table.sheets and (position := parse_cell_name(cell)):
+            edited.setdefault(position[1], []).append(position[0] + 1)
+    for column, rows in sorted(edited.items()):
+        places = _joined_locations(_("第 {row} 行").format(row=row) for row in sorted(rows))
+        if column in added:
+            yield _("填了原表没有的「{column}」：{places}").format(column=added[column], places=places)
+        elif column in names:
+            yield _("改了原表的「{column}」一栏：{places}").format(column=names[column], places=places)
+        else:
+            yield _("改了原表：{places}").format(places=places)
+    for field in draft.item.schema.fields:
+        if field.name in upload.constants:
+            yield _("原表没有「{column}」，整栏是一起填的").format(column=field.name)
+        if any(column == field.name for column, _spelling in upload.values):
+            yield _("「{column}」里有的写法，换成了规定的词").format(column=field.name)
 
 
 def _joined_locations(locations: Iterable[str]) -> str:

@@ -9,9 +9,11 @@ import secrets
 import shutil
 import threading
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from decimal import Decimal
+from enum import StrEnum
 from pathlib import Path
 from typing import Any
 
@@ -100,6 +102,33 @@ class UploadNotFoundError(Exception):
     """There is no such upload: it was submitted or discarded, or has expired."""
 
 
+class RemovalReason(StrEnum):
+    """Why the desk deleted an upload by itself."""
+
+    AGE = "age"
+    DISPLAY_ENDED = "display-ended"  # of a list of persons in it
+    PURGE = "purge"
+    RECEIPT = "receipt"  # one was erased
+
+
+@dataclass(frozen=True, slots=True)
+class Removal:
+    """What stays of an upload that the desk deleted at ``moment``: nothing of its contents or names."""
+
+    begun: datetime
+    places: tuple[str, ...]
+    reason: RemovalReason
+    moment: datetime
+
+
+class UploadRemovedError(UploadNotFoundError):
+    """The desk has deleted this upload by itself."""
+
+    def __init__(self, key: str, removal: Removal) -> None:
+        super().__init__(key)
+        self.removal = removal
+
+
 class EditConflictError(Exception):
     """Another person changed the upload meanwhile; ``current`` is its present state."""
 
@@ -113,6 +142,7 @@ class UploadStore:
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
+        self._removals = folder.with_name(f"{folder.name}-removed")
         self._lock = threading.Lock()
 
     def begin(
@@ -140,6 +170,15 @@ class UploadStore:
         self._write(upload)
         return upload
 
+    def copy_from(self, store: UploadStore, upload: Upload, moment: datetime) -> Upload:
+        """Store a copy of an upload of ``store``, with its edits and answers, as begun at ``moment``."""
+        copy = replace(upload, key=secrets.token_hex(8), begun=moment)
+        (self._folder / copy.key).mkdir(parents=True, mode=0o700)
+        for name, content in store.contents(upload):
+            (self._folder / copy.key / upload.files[name]).write_bytes(content)
+        self._write(copy)
+        return copy
+
     def load(self, key: str) -> Upload:
         """Return an upload; raises UploadNotFoundError."""
         if not _KEY.fullmatch(key):
@@ -147,7 +186,8 @@ class UploadStore:
         try:
             return _from_json(key, json.loads((self._folder / key / _STATE).read_text(encoding="utf-8")))
         except (OSError, ValueError, KeyError, TypeError):
-            raise UploadNotFoundError(key) from None
+            removal = _read_removal(self._removals / key)
+            raise (UploadRemovedError(key, removal) if removal else UploadNotFoundError(key)) from None
 
     def contents(self, upload: Upload) -> list[tuple[str, bytes]]:
         """Return the original files of an upload; raises UploadNotFoundError."""
@@ -249,6 +289,31 @@ class UploadStore:
         if _KEY.fullmatch(key):
             shutil.rmtree(self._folder / key, ignore_errors=True)
 
+    def remove(self, upload: Upload, reason: RemovalReason, moment: datetime) -> None:
+        """Delete an upload that nobody asked to delete, and keep the reason for its owner."""
+        with self._lock:
+            self.drop(upload.key)
+            removal = [upload.begun.isoformat(), upload.places, reason, moment.isoformat()]
+            # A full disk must not stop the deletions.
+            with suppress(OSError):
+                write_atomic(self._removals / upload.key, json.dumps(removal).encode())
+
+    def removals(self) -> list[Removal]:
+        """Return the uploads that were deleted by ``remove``, in the order in which they were begun."""
+        found = filter(None, map(_read_removal, self._removals.glob("*")))
+        return sorted(found, key=lambda removal: removal.begun)
+
+    def forget_removals(self, moment: datetime) -> None:
+        """Delete the reasons that are older than KEPT_DAYS."""
+        for path in self._removals.glob("*"):
+            removal = _read_removal(path)
+            if removal is not None and moment - removal.moment > timedelta(days=KEPT_DAYS):
+                path.unlink(missing_ok=True)
+
+    def incomplete(self) -> list[Path]:
+        """Return the folders of the uploads that are being stored, or whose storing was cut short."""
+        return [folder for folder in self._folder.glob("*") if not (folder / _STATE).is_file()]
+
     def listed(self, moment: datetime) -> Iterator[Upload]:
         """Yield the open uploads, newest first; delete those older than KEPT_DAYS."""
         folders = sorted(self._folder.iterdir()) if self._folder.is_dir() else []
@@ -260,13 +325,26 @@ class UploadStore:
                 continue
         for upload in sorted(uploads, key=lambda upload: upload.begun, reverse=True):
             if moment - upload.begun > timedelta(days=KEPT_DAYS):
-                self.drop(upload.key)
+                self.remove(upload, RemovalReason.AGE, moment)
             else:
                 yield upload
 
     def _write(self, upload: Upload) -> None:
         text = json.dumps(_to_json(upload), ensure_ascii=False, indent=1)
         write_atomic(self._folder / upload.key / _STATE, text.encode("utf-8"))
+
+
+def _read_removal(path: Path) -> Removal | None:
+    try:
+        begun, places, reason, moment = json.loads(path.read_bytes())
+        return Removal(
+            datetime.fromisoformat(begun),
+            tuple(places),
+            RemovalReason(reason),
+            datetime.fromisoformat(moment),
+        )
+    except (OSError, ValueError, TypeError):
+        return None
 
 
 def _unused_name(name: str, taken: Mapping[str, str]) -> str:

@@ -132,6 +132,7 @@ def _undo(submission: Submission, role: str, reason: str) -> AnyResponse:
     context.office.undo(submission.name, role, reason, context.clock(), *signature, is_confirmed=is_confirmed)
     for kind in FollowUpKind:
         FollowUps(context.home).drop(submission_slug(submission.name), kind)
+    context.originals.drop(submission.name)
     flash(_("已撤回：{titles}。原来的内容都还在记录里。").format(titles="、".join(submission.titles)))
     return redirect(url_for("done.show"))
 

@@ -11,12 +11,14 @@ from generator._internal.desk.submissions.submission_service import (
     SubmissionStatus,
 )
 from generator._internal.desk.web.app_context import current_context
-from generator._internal.desk.web.form_input import BadFormError, text_field
+from generator._internal.desk.web.form_input import BadFormError
+from generator._internal.desk.web.review.evidence_routes import original_of
+from generator._internal.desk.web.review.return_reasons import reason_in, return_reasons
+from generator._internal.desk.web.review.table_review import is_waiting, table_reviews
 from generator._internal.desk.web.routes.enrolment_routes import enrol
 from generator._internal.desk.web.views.choices import place_titles
 from generator._internal.desk.web.views.following_view import review_notices
 from generator._internal.desk.web.views.submission_view import (
-    changes_in,
     clash_view,
     new_receipts_of,
     reviewers_for,
@@ -51,21 +53,31 @@ def show_submission(name: str) -> str:
     return _page(name)
 
 
-def _page(name: str, problem: str = "") -> str:
+@review.get("/review/<name>/return")
+def ask_reason(name: str) -> AnyResponse:
+    """Return the form that sends a submission back."""
+    if not is_waiting(submission_named(current_context(), name)):
+        return redirect(url_for("review.show_submission", name=name))
+    return Response(_page(name, is_returning=True), mimetype="text/html")
+
+
+def _page(name: str, problem: str = "", *, is_returning: bool = False) -> str:
     """Return the page of a submission; after a problem the form keeps the posted values."""
     context = current_context()
     submission = submission_named(context, name)
     folders = context.folders_of(submission)
-    is_waiting = submission.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE)
+    tables, is_open = table_reviews(context, submission), is_waiting(submission)
     return render_template(
-        "review_one.html.j2",
+        "review_return.html.j2" if is_returning and is_open else "review_one.html.j2",
         name=name,
         submission=submission,
-        is_waiting=is_waiting,
-        notices=review_notices(context, submission) if is_waiting else [],
-        notes=context.office.notes_of(submission.name),
-        changes_found=changes_in(context, submission),
-        pictures=new_receipts_of(context, submission),
+        is_waiting=is_open,
+        notices=review_notices(context, submission) if is_open and not is_returning else [],
+        tables=tables,
+        reasons=return_reasons(tables),
+        pictures=[one for row in new_receipts_of(context, submission) for one in row.receipts],
+        has_original=original_of(context, submission) is not None,
+        link=f"{context.county_desk.address}/review/{name}" if context.county_desk else "",
         reviewers=reviewers_for(context, submission),
         folder=next(iter(folders), "") if len(folders) == 1 else "",
         problem=problem,
@@ -84,7 +96,8 @@ def decide(name: str) -> AnyResponse:
         if _is_approved(name):
             return _show_approved(submission_named(current_context(), name))
         status = 422 if isinstance(problem, BadFormError) else 409
-        return Response(_page(name, str(problem)), status, mimetype="text/html")
+        page = _page(name, str(problem), is_returning=request.form.get("act") == "return")
+        return Response(page, status, mimetype="text/html")
 
 
 def _is_approved(name: str) -> bool:
@@ -106,9 +119,7 @@ def _approve_or_reject(name: str) -> AnyResponse:
         return enrol()
     reviewer, passphrase = context.signature_in(request.form)
     if request.form.get("act") == "return":
-        reason = text_field(request.form, "reason")
-        if not reason:
-            raise BadFormError(_("退回要写原因，让编制的人知道改什么。"))
+        reason = reason_in(request.form)
         context.office.reject(submission.name, reviewer, passphrase, reason, context.clock())
         flash(_("已退回：{titles}。").format(titles="、".join(submission.titles)))
         return redirect(url_for("review.show"))
@@ -118,6 +129,7 @@ def _approve_or_reject(name: str) -> AnyResponse:
         raise GitRefusedError(_("没有通过：这一份和前后各期接不上，见上面的说明。请退回。"))
     outcome = context.office.sign_off(submission.name, reviewer, passphrase, context.clock())
     if isinstance(outcome, Submission):
+        context.originals.drop(submission.name)
         return _show_approved(outcome)
     conflicts = [clash_view(context, conflict) for conflict in outcome]
     page = render_template("review_clash.html.j2", name=name, submission=submission, clashes=conflicts)

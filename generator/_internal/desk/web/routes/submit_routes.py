@@ -12,12 +12,20 @@ from dataclasses import dataclass, field, replace
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
-from generator._internal.desk.submissions.submission_service import Conflict, GitRefusedError, Submission
+from generator._internal.desk.accounts.rights import Action
+from generator._internal.desk.submissions.submission_service import (
+    Conflict,
+    GitRefusedError,
+    Submission,
+)
 from generator._internal.desk.web.app_context import AppContext, current_context
 from generator._internal.desk.web.build_submission import build_submissions, needs_reason, open_columns
 from generator._internal.desk.web.edit_conflicts import Form, apply_edit
 from generator._internal.desk.web.form_input import BadFormError, parse_submission_form
 from generator._internal.desk.web.import_cache import ImportedUpload
+from generator._internal.desk.web.retention.keep_original import keep_original
+from generator._internal.desk.web.review.evidence_routes import original_of
+from generator._internal.desk.web.review.table_review import is_waiting
 from generator._internal.desk.web.routes.preview_routes import previewed_pages, work_base
 from generator._internal.desk.web.rows.take_up import take_up_form
 from generator._internal.desk.web.table_location import parse_table_path
@@ -94,10 +102,16 @@ def hand_in(key: str) -> AnyResponse:
     imported = context.read(upload)
     is_complete = imported.is_all_handed_in
     submitted = _submit_each(context, imported, form)
+    is_whole = is_complete and not upload.given_up
+    kept = [keep_original(context, imported, done, is_whole=is_whole) for done in submitted.done]
     if submitted.done:
         _mark_submitted(context, key, submitted.done)
     titles = "、".join(title for submission in submitted.done for title in submission.titles)
     message = _("已提交，等第二个人审核：{titles}。").format(titles=titles)
+    if context.county_desk is not None:
+        message += _("审核的人不会收到通知，请把那一份的链接发过去。")
+    if any(kept):
+        message += _("原表留给审核的人看，通过或收回以后就删去。")
     if submitted.clashes or submitted.problem:
         if submitted.done:
             flash(message)
@@ -112,12 +126,9 @@ def hand_in(key: str) -> AnyResponse:
         )
         page = render_template("clash.html.j2", work=upload, clashes=conflicts, over=over, form=form)
         return Response(page, 409, mimetype="text/html")
-    if upload.document is not None:
+    if upload.document is not None or is_complete:
         context.uploads.drop(key)
         flash(message)
-    elif is_complete:
-        context.uploads.drop(key)
-        flash(message + _("放进来的原表已从本程序删去。"))
     else:
         flash(message + _("其余的还在这里。"))
         return redirect(url_for("home.show"))
@@ -177,29 +188,52 @@ def _mark_submitted(context: AppContext, key: str, done: Sequence[Submission]) -
 
 @submit.post("/submissions/<name>/take-up")
 def take_up(name: str) -> AnyResponse:
-    """Begin a new upload with the tables of a rejected submission."""
+    """Begin a new upload from a submission; one that still waits is withdrawn if the form says so."""
     context = current_context()
-    snapshot = context.snapshot()
     submission = submission_named(context, name)
-    if (form := take_up_form(context, submission)) is not None:
+    upload = _reopened(context, submission)
+    if is_waiting(submission) and request.form.get("withdraw"):
+        role = context.role_in({"role": submission.role})
+        try:
+            submission = context.office.undo(submission.name, role, _("拿回去接着改"), context.clock())
+        except GitRefusedError:
+            if upload is not None:
+                context.uploads.drop(upload.key)
+            raise
+    if not is_waiting(submission):
+        context.originals.drop(submission.name)
+    if upload is None and (form := take_up_form(context, submission)) is not None:
         return form
+    return redirect(url_for("sheet.show", key=(upload or _from_records(context, submission)).key))
+
+
+def _reopened(context: AppContext, submission: Submission) -> Upload | None:
+    """Return a copy of the clerk's own upload with her answers; None if it is gone or not hers to open."""
+    original = original_of(context, submission)
+    draft = context.originals.draft(original) if original else None
+    if draft is None or not context.may(Action.PREPARE, draft.places):
+        return None
+    return context.uploads.copy_from(context.originals.drafts_of(submission.name), draft, context.clock())
+
+
+def _from_records(context: AppContext, submission: Submission) -> Upload:
+    """Return a new upload of the files that were submitted; raises BadFormError if there are none."""
+    snapshot = context.snapshot()
     files, sheets = [], {}
     for display_path, _before, content in context.office.tables_of(submission.name):
         location = parse_table_path(display_path, snapshot)
-        if location is not None and location.item.is_document:
-            hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
+        if location is None or not content:
+            continue
+        hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
+        if location.item.is_document:
             upload = context.begin_upload((), hints, fields_of(location.item, content))
-            context.uploads.save(replace(upload, form={"role": submission.role}))
-            return redirect(url_for("sheet.show", key=upload.key))
-        if location is not None:
-            files.append((f"{location.title}.csv", content))
-            hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
-            sheets[f"{location.title}.csv", location.title] = hints
+            return context.uploads.save(replace(upload, form={"role": submission.role}))
+        files.append((f"{location.title}.csv", content))
+        sheets[f"{location.title}.csv", location.title] = hints
     if not files:
         raise BadFormError(_("这一份里没有表，不能在这里接着改。"))
     upload = context.begin_upload(files, TableHints(), is_taken_up=True)
-    context.uploads.save(replace(upload, sheets=sheets, form={"role": submission.role}))
-    return redirect(url_for("sheet.show", key=upload.key))
+    return context.uploads.save(replace(upload, sheets=sheets, form={"role": submission.role}))
 
 
 @submit.post("/works/<key>/give-up")

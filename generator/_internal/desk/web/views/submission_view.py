@@ -13,7 +13,7 @@ from generator._internal.desk.submissions.submission_service import Conflict, Re
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.build_submission import open_line
 from generator._internal.desk.web.preview_site import DraftChange
-from generator._internal.desk.web.rows.contacts_view import contact_changes, contacts_preview, village_of
+from generator._internal.desk.web.rows.contacts_view import contacts_preview, village_of
 from generator._internal.desk.web.table_location import parse_table_path
 from generator._internal.desk.web.uploads import UploadNotFoundError
 from generator._internal.desk.web.views.diff_view import TableChanges, describe_diff, table_changes
@@ -46,21 +46,6 @@ def reviewers_for(context: AppContext, submission: Submission) -> list[Reviewer]
         for reviewer in context.office.reviewers()
         if own in (None, reviewer.name) and not folders_without_permission(reviewer.places, folders)
     ]
-
-
-def changes_in(context: AppContext, submission: Submission) -> list[TableChanges]:
-    """Return what a submission changes, table by table."""
-    snapshot = context.snapshot()
-    found = []
-    for display_path, before, after in context.office.tables_of(submission.name):
-        location = parse_table_path(display_path, snapshot)
-        if village := village_of(display_path, snapshot):
-            found.append(contact_changes(village, display_path, before, after))
-        elif location is None:
-            found.append(TableChanges(display_path, display_path, _("另外的文件"), (), 0, False))
-        else:
-            found.append(table_changes(location, before, after))
-    return found
 
 
 def new_receipts_of(context: AppContext, submission: Submission) -> list[ReceiptRow]:

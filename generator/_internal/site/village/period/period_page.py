@@ -180,9 +180,7 @@ def period_view(village_data: VillageData, resource: Resource, published: Resour
     table = village_data.tables.get(resource.path)
     summary = village_data.summaries.get(resource.path)
     before, after = _neighbours(village_data, resource)
-    # Compare only with the directly preceding period: months may be missing.
-    is_next = before is not None and before.period.end + timedelta(days=1) == resource.period.start
-    earlier = village_data.summaries.get(before.path) if before is not None and is_next else None
+    equations, sentences = period_answer(village_data, resource)
     has_public_table = table is not None
     is_rows = has_public_table and not resource.item.is_document
     keys = row_keys(table, table.schema) if table is not None and is_rows else ()
@@ -194,9 +192,8 @@ def period_view(village_data: VillageData, resource: Resource, published: Resour
         chip=badge_of(obligation) if obligation is not None else None,
         remark=_remark(village_data, resource),
         held=_held_back_notice(village_data, resource) if resource.is_held_back else None,
-        equations=tuple(_equations(summary, resource, village_data.checked_village.as_of)),
-        sentences=tuple(_sentences(resource, table, summary, earlier))
-        or closed_sentences(village_data, resource),
+        equations=equations,
+        sentences=sentences,
         corrections=tuple(newest_reason(village_data, resource.path)),
         is_updated=is_newest_an_update(village_data, resource.path),
         notes=notes_of(resource) if has_public_table else (),
@@ -228,6 +225,22 @@ def period_view(village_data: VillageData, resource: Resource, published: Resour
         corrected=period_corrections(village_data, resource.path),
         groups=list_groups(table, keys) if table is not None and is_rows else None,
         things=things_named(village_data, resource),
+    )
+
+
+def period_answer(
+    village_data: VillageData, resource: Resource
+) -> tuple[tuple[Equation, ...], tuple[str, ...]]:
+    """Return the equations and the sentences with which the page of a resource begins."""
+    summary = village_data.summaries.get(resource.path)
+    before, _after = _neighbours(village_data, resource)
+    # Compare only with the directly preceding period: months may be missing.
+    is_next = before is not None and before.period.end + timedelta(days=1) == resource.period.start
+    earlier = village_data.summaries.get(before.path) if before is not None and is_next else None
+    sentences = tuple(_sentences(resource, village_data.tables.get(resource.path), summary, earlier))
+    return (
+        tuple(_equations(summary, resource, village_data.checked_village.as_of)),
+        sentences or closed_sentences(village_data, resource),
     )
 
 

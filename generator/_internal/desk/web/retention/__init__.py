@@ -1,0 +1,1 @@
+"""Keeps originals while they are needed, and deletes what may not be kept."""

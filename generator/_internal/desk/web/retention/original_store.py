@@ -1,0 +1,158 @@
+"""Stores the originals of submissions outside the repository, one folder each.
+
+An original is the part of a clerk's upload that one submission was made from.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import shutil
+from collections.abc import Iterator, Sequence
+from dataclasses import asdict, dataclass
+from datetime import datetime
+from pathlib import Path
+
+from generator._internal.desk.web.uploads import Upload, UploadNotFoundError, UploadStore
+from generator._internal.system.atomic_write import write_atomic
+
+_STATE, _SHEETS, _DRAFT = "original.json", "sheets.json", "draft"
+
+
+@dataclass(frozen=True, slots=True)
+class OriginalCell:
+    """A cell as uploaded; ``heading`` is the field that it filled, ``edit`` what the clerk typed over it."""
+
+    text: str
+    heading: str = ""
+    edit: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class OriginalRow:
+    """A row by its number in the sheet, or a paragraph; ``remark`` says why it is no record."""
+
+    number: int
+    cells: tuple[OriginalCell, ...]
+    remark: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class OriginalSheet:
+    """A sheet or a text; of one that ``is_excerpt``, rows that may be another village's are missing."""
+
+    title: str
+    rows: tuple[OriginalRow, ...]
+    is_excerpt: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Original:
+    """What is kept of a submission's upload, which was ``begun`` at that moment.
+
+    ``paths`` are the upload's tables, and ``posted_to`` the last day of display that it gave them, or "".
+    ``files`` name the uploaded files that may be handed out whole. ``draft`` is the key of the upload's copy,
+    "" where the upload held more than this submission.
+    """
+
+    submission: str
+    begun: datetime
+    paths: tuple[str, ...]
+    posted_to: str = ""
+    files: tuple[str, ...] = ()
+    draft: str = ""
+
+
+class OriginalStore:
+    """The originals below a folder, by the name of their submission."""
+
+    def __init__(self, folder: Path) -> None:
+        self._folder = folder
+
+    def _folder_of(self, submission: str) -> Path:
+        return self._folder / hashlib.sha256(submission.encode()).hexdigest()[:32]
+
+    def drafts_of(self, submission: str) -> UploadStore:
+        """Return the store that holds the copy of a submission's upload."""
+        return UploadStore(self._folder_of(submission) / _DRAFT)
+
+    def begin(self, submission: str) -> None:
+        """Make the folder of an original, which only the desk's user can read."""
+        for folder in (self._folder, self._folder_of(submission)):
+            folder.mkdir(parents=True, exist_ok=True, mode=0o700)
+
+    def keep(self, original: Original, sheets: Sequence[OriginalSheet], contents: Sequence[bytes]) -> None:
+        """Complete an original with its sheets and the ``contents`` of its files."""
+        folder = self._folder_of(original.submission)
+        for number, content in enumerate(contents):
+            (folder / f"{number}.bin").write_bytes(content)
+        stored = [
+            [
+                sheet.title,
+                [
+                    [row.number, [[c.text, c.heading, c.edit] for c in row.cells], row.remark]
+                    for row in sheet.rows
+                ],
+                sheet.is_excerpt,
+            ]
+            for sheet in sheets
+        ]
+        (folder / _SHEETS).write_text(json.dumps(stored, ensure_ascii=False), encoding="utf-8")
+        state = asdict(original) | {"begun": original.begun.isoformat()}
+        write_atomic(folder / _STATE, json.dumps(state, ensure_ascii=False).encode())
+
+    def find(self, submission: str) -> Original | None:
+        """Return the original of a submission, or None."""
+        return _read(self._folder_of(submission))
+
+    def sheets(self, original: Original) -> list[OriginalSheet]:
+        """Return the sheets of an original; raises UploadNotFoundError."""
+        return [
+            OriginalSheet(
+                title,
+                tuple(
+                    OriginalRow(number, tuple(OriginalCell(*cell) for cell in cells), remark)
+                    for number, cells, remark in rows
+                ),
+                is_excerpt,
+            )
+            for title, rows, is_excerpt in json.loads(self._content(original, _SHEETS))
+        ]
+
+    def file(self, original: Original, number: int) -> bytes:
+        """Return one of the files of an original; raises UploadNotFoundError."""
+        return self._content(original, f"{number}.bin")
+
+    def _content(self, original: Original, name: str) -> bytes:
+        try:
+            return (self._folder_of(original.submission) / name).read_bytes()
+        except OSError:
+            raise UploadNotFoundError(original.submission) from None
+
+    def draft(self, original: Original) -> Upload | None:
+        """Return the upload as it was when it was submitted, or None."""
+        try:
+            return self.drafts_of(original.submission).load(original.draft)
+        except UploadNotFoundError:
+            return None
+
+    def drop(self, submission: str) -> None:
+        """Delete the original of a submission, if it has one."""
+        shutil.rmtree(self._folder_of(submission), ignore_errors=True)
+
+    def listed(self) -> Iterator[Original]:
+        """Yield the complete originals."""
+        yield from filter(None, map(_read, sorted(self._folder.glob("*"))))
+
+    def incomplete(self) -> list[Path]:
+        """Return the folders of the originals that are being written, or whose writing was cut short."""
+        return [folder for folder in self._folder.glob("*") if _read(folder) is None]
+
+
+def _read(folder: Path) -> Original | None:
+    try:
+        state = json.loads((folder / _STATE).read_bytes())
+        typed = {name: tuple(state[name]) for name in ("paths", "files")}
+        return Original(**state | typed | {"begun": datetime.fromisoformat(state["begun"])})
+    except (OSError, ValueError, KeyError, TypeError):
+        return None

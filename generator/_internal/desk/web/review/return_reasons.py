@@ -1,0 +1,66 @@
+"""The reasons that a reviewer can tick when she sends a submission back."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from werkzeug.datastructures import MultiDict
+
+from generator._internal.desk.web.form_input import TEXT_LIMIT, BadFormError, text_field
+from generator._internal.desk.web.review.table_review import TableReview
+from generator._internal.desk.web.review.table_rows import RowCard
+from generator._internal.messages import _
+
+_MAX_ABOUT_ROWS = 4
+
+
+@dataclass(frozen=True, slots=True)
+class ReturnReason:
+    """A request to the clerk, about one ``row`` or all of the submission."""
+
+    request: str
+    row: RowCard | None = None
+
+    @property
+    def text(self) -> str:
+        """Return the reason as it is recorded: for good, so without the contents of a row."""
+        return (
+            _("{row}：{request}").format(row=self.row.key, request=self.request) if self.row else self.request
+        )
+
+
+def return_reasons(tables: Sequence[TableReview]) -> list[ReturnReason]:
+    """Return the reasons that fit a submission: those about its unusual rows, then the general ones."""
+    particular = dict.fromkeys(
+        ReturnReason(remark.request, unusual.row)
+        for table in tables
+        for unusual in table.unusual
+        for remark in unusual.remarks
+        if remark.request
+    )
+    general = []
+    for table in tables:
+        if table.equations:
+            general += [_("有一笔不对，或者漏了一笔"), _("和我看到的存折对不上")]
+        elif table.is_list:
+            general += [_("名单上多了人，或者漏了人"), _("有人的数目不对")]
+        elif not table.is_nil:
+            general += [_("有的地方和实际不符"), _("写得不清楚，村民看不懂")]
+        else:
+            general.append(_("这一期有要公开的内容"))
+        if table.receipts:
+            general.append(_("票据看不清，或者上面有个人号码"))
+    return [*list(particular)[:_MAX_ABOUT_ROWS], *map(ReturnReason, dict.fromkeys(general))]
+
+
+def reason_in(form: MultiDict[str, str]) -> str:
+    """Return the ticked reasons and the written one as one line; raises BadFormError."""
+    parts = (*form.getlist("ticked"), form.get("reason", ""))
+    reason = _("；").join(part.strip() for part in parts if part.strip())
+    if not reason:
+        raise BadFormError(_("退回要写原因，让编制的人知道改什么。"))
+    if len(reason) > TEXT_LIMIT:
+        text = _("勾的和写的加起来超过 {limit} 个字了。请少勾几条，或者写短一些。")
+        raise BadFormError(text.format(limit=TEXT_LIMIT))
+    return text_field({"reason": reason}, "reason")

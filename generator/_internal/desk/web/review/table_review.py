@@ -1,0 +1,182 @@
+"""What a reviewer is shown of each table of a submission.
+
+Nothing is added up here: the figures come from the functions that write the public page.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import timedelta
+
+from generator._internal.checks.check_village import check_village
+from generator._internal.desk.submissions.submission_message import (
+    DECIDED,
+    LEFT_OUT,
+    OUTSTANDING,
+    PROVED,
+    SUMS,
+    TYPED,
+    UNCOMPARED,
+    UNPROVED,
+)
+from generator._internal.desk.submissions.submission_service import Submission, SubmissionStatus
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.review.table_rows import RowCard, row_cards
+from generator._internal.desk.web.review.unusual_rows import Unusual, unusual_in
+from generator._internal.desk.web.rows.contacts_view import contact_changes, village_of
+from generator._internal.desk.web.table_location import TablePath, parse_table_path
+from generator._internal.desk.web.views.diff_view import TableChanges, table_changes
+from generator._internal.desk.web.views.submission_view import changes_of_submission
+from generator._internal.git.queries import LastCommits
+from generator._internal.importer.prove.preview_checks import package_with
+from generator._internal.messages import _, translate_term
+from generator._internal.model.resource import Publication, Resource
+from generator._internal.site.parts.number_text import day
+from generator._internal.site.public_table import masked
+from generator._internal.site.village.period.period_page import Equation, period_answer
+from generator._internal.site.village_data import VillageData, village_data
+
+_Notes = Sequence[tuple[str, str]]
+
+
+@dataclass(frozen=True, slots=True)
+class TableReview:
+    """One table, document or nil report of a submission.
+
+    ``equations`` and ``sentences`` are the lead of its public page, and ``counts`` a ledger's numbers of
+    incomes and expenses. ``errors`` would keep it off that page. ``accounts`` are the sums of each account
+    as the sheet has them, transfers included. ``text`` is a whole document, and ``changes`` what a correction
+    changes.
+    """
+
+    title: str
+    sentences: tuple[str, ...] = ()
+    equations: tuple[Equation, ...] = ()
+    counts: tuple[int, ...] = ()
+    unit: str = ""
+    errors: tuple[str, ...] = ()
+    checked: tuple[str, ...] = ()
+    doubted: tuple[str, ...] = ()
+    unchecked: tuple[str, ...] = ()
+    decided: tuple[str, ...] = ()
+    accounts: tuple[str, ...] = ()
+    posting: str = ""
+    rows: tuple[RowCard, ...] = ()
+    unusual: tuple[Unusual, ...] = ()
+    text: TableChanges | None = None
+    changes: TableChanges | None = None
+    is_list: bool = False
+    is_nil: bool = False
+
+    @property
+    def receipts(self) -> int:
+        """Return how many receipts its rows have."""
+        return sum(len(row.receipts) for row in self.rows)
+
+
+def is_waiting(submission: Submission) -> bool:
+    """Return whether a submission is still to be decided."""
+    return submission.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE)
+
+
+def table_reviews(context: AppContext, submission: Submission) -> list[TableReview]:
+    """Return each table of a submission; the persons of a list appear only while it waits."""
+    snapshot = context.snapshot()
+    config, notes = snapshot.config, context.office.notes_of(submission.name)
+    villages: dict[str, VillageData] = {}
+    lines: dict[tuple[str, str, str], Publication] = {}
+    for change in changes_of_submission(context, submission):
+        package = package_with(change.village, change.tables, change.lines, config)
+        checked = check_village(package, config, context.day(snapshot))
+        villages[change.village.slug] = village_data(checked, config, LastCommits("", {}, frozenset()))
+        lines |= {(change.village.slug, line.item, line.stem): line for line in change.lines}
+    reviews = []
+    for path, before, after in context.office.tables_of(submission.name):
+        location = parse_table_path(path, snapshot)
+        if village := village_of(path, snapshot):
+            numbers = contact_changes(village, path, before, after)
+            reviews.append(TableReview(numbers.title, (numbers.summary,), text=numbers))
+            continue
+        if location is None:
+            reviews.append(TableReview(path, errors=(_("认不出这是哪个村的哪一项，这里显示不了"),)))
+            continue
+        review = TableReview(location.title, (_("本期无：没有要公开的内容"),), is_nil=True)
+        if after:
+            review = _review(villages[location.village.slug], location, after, is_waiting(submission))
+        if after and before is not None and is_waiting(submission):
+            review = replace(review, changes=table_changes(location, before, after, for_reviewer=True))
+        line = lines.get((location.village.slug, location.item.name, location.stem))
+        reviews.append(replace(_with_notes(review, notes.get(path, ())), posting=_posting(line)))
+    return reviews
+
+
+def _review(village: VillageData, location: TablePath, content: bytes, shows_persons: bool) -> TableReview:
+    item = location.item
+    resource = next(one for one in village.items[item.name] if one.path == location.display_path)
+    summary = village.summaries.get(resource.path)
+    equations, sentences = period_answer(village, resource)
+    rows: tuple[RowCard, ...] = ()
+    if not item.is_document and (shows_persons or not item.is_private):
+        is_masked = item.is_private and item.names_during != "full"
+        rows = row_cards(masked(resource.table) if is_masked else resource.table)
+    checked, unchecked = _continuity(village, resource)
+    has_entries = summary is not None and summary.income_count + summary.expense_count > 0
+    return TableReview(
+        location.title,
+        () if equations else sentences,
+        equations,
+        (summary.income_count, summary.expense_count) if summary is not None and has_entries else (),
+        translate_term(summary.unit) if summary is not None else "",
+        tuple(finding.translated()[0] for finding in resource.findings if finding.is_error),
+        checked=checked,
+        unchecked=unchecked,
+        rows=rows,
+        unusual=unusual_in(
+            resource, summary, rows, keeps_receipts=village.config.settings.receipts is not None
+        ),
+        text=table_changes(location, None, content) if item.is_document else None,
+        is_list=item.is_private,
+    )
+
+
+def _continuity(village: VillageData, resource: Resource) -> tuple[tuple[str, ...], tuple[str, ...]]:
+    """Return what is proved of a ledger's opening by the period before it, and what is not."""
+    summary = village.summaries.get(resource.path)
+    if summary is None:
+        return (), ()
+    eve = resource.period.start - timedelta(days=1)
+    earlier = (r for r in village.items[resource.item.name] if (r.slug, r.period.end) == (resource.slug, eve))
+    last = next((village.summaries[r.path] for r in earlier if r.path in village.summaries), None)
+    if last is None:
+        return (), (_("没有紧挨着的上一期，上期结余没有和它对过"),)
+    closings = {totals.entity: totals.closing for totals in last.accounts if totals.closing}
+    openings = {totals.entity: totals.opening for totals in summary.accounts if totals.opening}
+    title = last.resource.period.title
+    if closings == openings:
+        return (_("上期结余接得上{period}").format(period=title),), ()
+    return (), (_("上期结余和{period}的结余不完全一样").format(period=title),)
+
+
+def _with_notes(review: TableReview, notes: _Notes) -> TableReview:
+    def of(*kinds: str) -> Iterator[str]:
+        return (text for kind, text in notes if kind in kinds)
+
+    outstanding = (_("未达账项：{reason}").format(reason=text) for text in of(OUTSTANDING))
+    return replace(
+        review,
+        checked=(*of(PROVED), *review.checked),
+        doubted=(*of(UNPROVED), *outstanding),
+        unchecked=(*review.unchecked, *of(UNCOMPARED, TYPED)),
+        decided=tuple(of(LEFT_OUT, DECIDED)),
+        accounts=tuple(of(SUMS)) if review.equations else (),
+    )
+
+
+def _posting(line: Publication | None) -> str:
+    if line is None or line.posted_from is None:
+        return ""
+    posted = _("{start}张贴").format(start=day(line.posted_from))
+    if line.posted_to is not None:
+        posted = _("{start}至 {end}张贴").format(start=day(line.posted_from), end=day(line.posted_to))
+    return posted + (_("（{place}）").format(place=line.location) if line.location else "")

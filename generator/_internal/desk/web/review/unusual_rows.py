@@ -1,0 +1,95 @@
+"""Picks what a reviewer should look at twice: the checks' reminders, and plain facts about payments."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+
+from generator._internal.checks.arithmetic.balances import RunningBalance
+from generator._internal.desk.web.import_cache import IGNORED_CODES
+from generator._internal.desk.web.review.table_rows import RowCard
+from generator._internal.messages import _, translate_term
+from generator._internal.model.receipt import ROLE
+from generator._internal.model.resource import Resource
+from generator._internal.site.ledger_summary import LedgerSummary
+
+
+@dataclass(frozen=True, slots=True)
+class Remark:
+    """One fact about the row at ``index``, or about the table; ``request`` is what to ask of the clerk."""
+
+    index: int | None
+    text: str
+    request: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Unusual:
+    """The remarks on one row, or one remark on the whole table."""
+
+    row: RowCard | None
+    remarks: tuple[Remark, ...]
+
+
+def unusual_in(
+    resource: Resource, summary: LedgerSummary | None, rows: Sequence[RowCard], *, keeps_receipts: bool
+) -> tuple[Unusual, ...]:
+    """Return what is unusual in a table: reminders first, then payments by their amount."""
+    remarks = list(_reminders(resource, len(rows)))
+    if summary is not None and rows:
+        payments = _payments(resource)
+        if keeps_receipts and resource.item.schema.name_of(ROLE):
+            remarks += _without_receipt(payments, rows)
+        remarks += _largest(resource, summary, payments)
+    grouped: dict[object, list[Remark]] = {}
+    for remark in remarks:
+        grouped.setdefault(remark if remark.index is None else remark.index, []).append(remark)
+    return tuple(
+        Unusual(None if group[0].index is None else rows[group[0].index], tuple(dict.fromkeys(group)))
+        for group in grouped.values()
+    )
+
+
+def _reminders(resource: Resource, count: int) -> Iterator[Remark]:
+    indexes = {line: index for index, line in enumerate(resource.table.lines[:count])}
+    for finding in resource.findings:
+        if not finding.is_error and finding.code not in IGNORED_CODES:
+            index = indexes.get(finding.place.line or 0)
+            request = _("请核对，把情况写明") if index is not None else ""
+            yield Remark(index, finding.translated()[0], request)
+
+
+def _payments(resource: Resource) -> list[tuple[int, Decimal]]:
+    """Return index and amount of each expense but transfers and reversals, largest first."""
+    table, name = resource.table, resource.item.schema.name_of("expense")
+    if name is None:
+        return []
+    transfers = (resource.item.check(RunningBalance) or RunningBalance()).transfer_rows(table)
+    paid = [(at, value) for at, value in enumerate(table.amounts(name)) if value > 0 and not transfers[at]]
+    return sorted(paid, key=lambda payment: -payment[1])
+
+
+def _without_receipt(payments: Sequence[tuple[int, Decimal]], rows: Sequence[RowCard]) -> Iterator[Remark]:
+    lacking = [index for index, _amount in payments if not rows[index].receipts]
+    if len(lacking) == len(payments) > 1:
+        yield Remark(None, _("{count} 笔支出都没有附票据").format(count=len(lacking)), _("请补上票据"))
+    else:
+        yield from (Remark(index, _("没有附票据"), _("请补上票据")) for index in lacking)
+
+
+def _largest(
+    resource: Resource, summary: LedgerSummary, payments: Sequence[tuple[int, Decimal]]
+) -> Iterator[Remark]:
+    """Yield the expense of each entity that the public page calls the largest."""
+    table, schema = resource.table, resource.item.schema
+    entities, labels = (
+        table.column(name) if (name := schema.name_of(role)) else None for role in ("entity", "lead")
+    )
+    for entity, largest in summary.largest.items():
+        for index, value in payments:
+            is_entity = entities is None or entities[index] == entity
+            if is_entity and value == largest.amount and (labels is None or labels[index] == largest.label):
+                owner = translate_term(entity) if len(summary.accounts) > 1 else ""
+                yield Remark(index, _("{entity}本期最大的一笔支出").format(entity=owner))
+                break

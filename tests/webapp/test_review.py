@@ -1,0 +1,159 @@
+"""What a supervisor is shown before she signs, and how she sends a submission back."""
+
+from __future__ import annotations
+
+import re
+
+from generator._internal.build.build_county import BuildPaths, run_build
+from tests.support.desk.accounts import ADDRESS, PASSWORD, ZHUYUAN
+from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, Page, hand_in, ledger, waiting, work_of
+from tests.support.desk.receipts import attach
+from tests.support.sample import AS_OF
+
+LIST = "content_private/qingxi/qingshi/subsidy/2026Q3--elderly.csv"
+# Three entities, four accounts, a transfer between entities and one between accounts, and a reversal.
+BUSY = (
+    OPENING,
+    "002,2026-10-01,,上月结转,村委会,银行,上月结转,,,43627.81,",
+    "003,2026-10-01,,上月结转,村委会,现金,上月结转,,,650.40,",
+    "004,2026-10-01,,上月结转,组级集体,银行,上月结转,,,11847.68,",
+    "005,2026-10-05,记-001,收鱼塘承包费,村集体,银行,发包收入,3000.00,,615903.18,",
+    "006,2026-10-06,记-002,提取备用金,村委会,银行,内部转账,,800.00,42827.81,",
+    "007,2026-10-06,记-002,提取备用金,村委会,现金,内部转账,800.00,,1450.40,",
+    "008,2026-10-09,记-003,修水渠,村集体,银行,维修养护,,1200.00,614703.18,",
+    "009,2026-10-10,记-004,冲销多记的修水渠款,村集体,银行,维修养护,,-200.00,614903.18,",
+    "010,2026-10-11,记-005,转给村委会,村集体,银行,内部转账,,500.00,614403.18,",
+    "011,2026-10-11,记-005,村集体转来,村委会,银行,内部转账,500.00,,43327.81,",
+    "012,2026-10-12,记-006,买打印纸,村委会,银行,办公费,,60.00,43267.81,",
+)
+
+
+def figures(html: str, block: str) -> list[list[str]]:
+    """Return the amounts in each part of a page that matches ``block``."""
+    texts = (re.sub(r"<[^>]*>", " ", part) for part in re.findall(block, html, re.DOTALL))
+    return [re.findall(r"-?[\d,]+\.\d\d", text) for text in texts]
+
+
+def ticks(page: Page) -> list[str]:
+    return re.findall(r'name="ticked" value="([^"]*)"', page.html)
+
+
+def test_the_supervisor_signs_the_very_totals_of_the_built_page_also_after_a_correction(desk, county):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    corrected = (*BUSY[:-1], BUSY[-1].replace("60.00,43267.81", "90.00,43237.81"))
+    collective = ["612,903.18", "3,000.00", "1,000.00", "-500.00", "614,403.18"]
+    group = ["11,847.68", "0.00", "0.00", "11,847.68"]
+
+    for rows, committee in (
+        (BUSY, ["60.00", "500.00", "44,718.21"]),
+        (corrected, ["90.00", "500.00", "44,688.21"]),
+    ):
+        hand_in(clerk, clerk.put_in("账.csv", ledger(*rows)), reason="金额抄错" if rows is corrected else "")
+        address = waiting(supervisor)
+        page = supervisor.get(address)
+        assert supervisor.post(address, {"act": "pass", "passphrase": PASSWORD}).status == 302
+        run_build(county, BuildPaths.below(county), as_of=AS_OF, workers=1)
+
+        built = (county / "site/qingshi/finance/2026-10/index.html").read_text("utf-8")
+        signed = figures(page.html, r'<dl class="rv-totals">.*?</dl>')
+        assert signed == [collective, ["44,278.21", "0.00", *committee], group]
+        # The public page begins each entity with its closing.
+        assert figures(built, r'<div class="money">.*?</div>') == [[*one[-1:], *one[:-1]] for one in signed]
+    assert "序号 012，买打印纸 支出： 60.00 → 90.00" in page.text
+
+
+def test_the_page_says_what_was_checked_what_was_not_and_what_the_clerk_changed(desk):
+    clerk = desk.person("clerk")
+    hand_in(clerk, clerk.mend(clerk.put_in("账.csv", ledger(*BUSY)), {"D10": "修三组水渠"}))
+
+    text = desk.person("supervisor").get(waiting(clerk)).text
+
+    assert "已核对：与表上的结余相符 上期结余接得上2026年9月 没对过存折、现金" in text
+    assert "改了原表的「摘要」一栏：第 10 行" in text
+    assert "没有挑出来的，不等于没有问题" in text
+
+
+def test_the_largest_payment_and_one_without_a_receipt_are_pointed_out_and_can_be_ticked(desk):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    digger = "004,2026-10-12,记-003,付挖机台班费,村集体,银行,工程建设,,800.00,613903.18,"
+    page = clerk.put_in("账.csv", ledger(OPENING, INCOME, EXPENSE, digger))
+    attach(clerk, work_of(page))
+    hand_in(clerk, page)
+    address = waiting(supervisor)
+
+    review, form = supervisor.get(address), supervisor.get(f"{address}/return")
+    sent = {"act": "return", "passphrase": PASSWORD}
+    without_reason = supervisor.post(address, sent)
+    supervisor.post(address, sent | {"ticked": ticks(form)[0], "reason": "写明干了几天"})
+
+    assert "付挖机台班费 800.00 没有附票据 修水渠 1,200.00 本期最大的一笔支出" in review.text
+    assert "上期结余接得上" not in review.text
+    assert f'href="{address}/rows#t1-4"' in review.html
+    assert (without_reason.status, ticks(without_reason)) == (422, ticks(form))
+    assert "已退回：序号 004：请补上票据；写明干了几天" in clerk.get(address).text
+
+
+def test_only_the_supervisor_has_the_buttons_and_she_types_nothing_but_her_password(desk):
+    clerk = desk.person("clerk")
+    clerks_page = clerk.follow(hand_in(clerk, clerk.put_in("账.csv", ledger())))
+    address = waiting(clerk)
+
+    pages = [clerks_page, *(desk.person(role).get(address) for role in ("supervisor", "auditor"))]
+
+    fields = [set(re.findall(r'<(?:input|select|button)[^>]* name="(\w+)"', page.html)) for page in pages]
+    assert fields == [{"csrf_token", "withdraw", "reason"}, {"csrf_token", "passphrase", "act"}, set()]
+    assert f"请您审核：{ADDRESS}{address}" in clerks_page.text
+    assert "审核的人不会收到通知" in clerks_page.text
+
+
+def test_every_row_and_every_change_of_a_long_table_is_one_tap_away(desk):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    for word in ("摊位费", "场地费"):
+        rows = [
+            f"{n + 1:03d},2026-10-05,,收第{n}号{word},村集体,银行,租赁收入,1.00,,{612903 + n}.18,"
+            for n in range(1, 211)
+        ]
+        hand_in(clerk, clerk.put_in("账.csv", ledger(OPENING, *rows)), reason="写错了字")
+        address = waiting(supervisor)
+        review, listed = supervisor.get(address), supervisor.get(f"{address}/rows")
+        supervisor.post(address, {"act": "pass", "passphrase": PASSWORD})
+
+    assert "211 行明细" in review.text
+    assert "看全部 210 处" in review.text
+    assert 'id="t1-211"' in listed.html
+    assert "收第210号摊位费 → 收第210号场地费" in listed.text
+
+
+def test_a_list_of_persons_is_shown_to_its_supervisor_only_while_it_waits(desk, county):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    lines = (county / LIST).read_text("utf-8").splitlines()
+    first, last = (lines[row].split(",")[2] for row in (1, -1))
+    sheet = "\n".join((*lines[:-1], "")).encode()
+    page = clerk.put_in("青石村2026年第三季度高龄津贴.csv", sheet, item="subsidy", slug="elderly")
+    hand_in(clerk, page, reason="多列了一户")
+    address = waiting(supervisor)
+
+    review, listed = supervisor.get(address), supervisor.get(f"{address}/rows")
+    assert supervisor.post(address, {"act": "pass", "passphrase": PASSWORD}).status == 302
+
+    assert f"高龄津贴共 {len(lines) - 2} 户（人）" in review.text
+    assert last in review.text
+    assert first in listed.text
+    assert all(first not in supervisor.get(f"{address}{tail}").html for tail in ("", "/rows", "/original"))
+
+
+def test_a_receipt_of_another_village_is_not_found_in_a_draft_waiting_or_published(desk):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    strangers = [desk.person(role, ZHUYUAN) for role in ("clerk", "supervisor")]
+    page = clerk.put_in("账.csv", ledger())
+    receipt = re.findall(r"/receipts/[0-9a-f]{64}", clerk.follow(attach(clerk, work_of(page))).html)[0]
+
+    def statuses() -> list[int]:
+        return [person.get(receipt).status for person in (clerk, supervisor, *strangers)]
+
+    assert statuses() == [200, 404, 404, 404]
+    hand_in(clerk, page)
+    assert statuses() == [200, 200, 404, 404]
+    assert receipt in supervisor.get(f"{waiting(supervisor)}/receipts").html
+    supervisor.post(waiting(supervisor), {"act": "pass", "passphrase": PASSWORD})
+    assert statuses() == [200, 200, 404, 404]
