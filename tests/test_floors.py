@@ -76,7 +76,7 @@ DOORS = {
     "pyotp": ("desk.accounts.second_factor",),
     "limits": ("desk.accounts.throttle",),
     "werkzeug": ("desk.web",),
-    "waitress": ("commands.clerk.desk", "commands.clerk.county_desk"),
+    "waitress": ("commands.clerk.desk_server",),
     "git_filter_repo": ("git.purge.filter_repo",),
 }
 MOST_MODULES = 20

@@ -8,6 +8,7 @@ from __future__ import annotations
 import errno
 import os
 import re
+import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -19,6 +20,30 @@ _FULL = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)
 _FORBIDDEN = (errno.EACCES, errno.EPERM, errno.EROFS)
 _NO_FOLDER = (errno.EEXIST, errno.ENOTDIR)
 _TEMPORARY_NAME = r"(?<=/)\.([^/]+)\.[0-9]+$"
+# How git and SQLite say it.
+_FULL_WORDS = re.compile("No space left on device|Disk quota exceeded|disk is full")
+_RESERVE = 4 * 1024 * 1024
+
+
+def require_room(folder: Path) -> None:
+    """Raise the OSError of a full disk if that of ``folder`` has next to no room."""
+    if _lacks_room(folder):
+        raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), str(folder))
+
+
+def is_disk_full(error: BaseException, *folders: Path) -> bool:
+    """Return whether ``error`` comes of a full disk; not every program says so, so ``folders`` are asked."""
+    is_said = (isinstance(error, OSError) and error.errno in _FULL) or _FULL_WORDS.search(str(error))
+    return bool(is_said) or any(map(_lacks_room, folders))
+
+
+def _lacks_room(folder: Path) -> bool:
+    try:
+        usage = shutil.disk_usage(folder)
+    except OSError:
+        return False
+    # Some network drives report no size at all.
+    return usage.total > 0 and usage.free < _RESERVE
 
 
 def disk_problem(error: OSError) -> str | None:

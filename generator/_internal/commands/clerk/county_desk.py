@@ -16,7 +16,10 @@ from generator._internal.model.finding import SetupError
 
 # Passwords travel in the clear only to this machine itself.
 _ADDRESS = re.compile(r"https://[a-z0-9][a-z0-9.-]*(:\d{1,5})?|http://(127\.0\.0\.1|localhost):\d{1,5}")
-_THREADS = 8
+# Most threads only wait: for the write lock, or for their turn to have a picture read.
+_THREADS, _CONNECTIONS = 32, 400
+# A page lets go of the interpreter at every file that it reads, and would wait 5 ms each time for an import.
+_SWITCH_SECONDS = 0.001
 
 
 def checked_address(address: str) -> str:
@@ -55,8 +58,7 @@ def serve_county_desk(
     root: Path, home_folder: Path, port: int, address: str, site: Path | None, *, demo_password: str = ""
 ) -> None:
     """Serve the desk on the loopback address until interrupted; raises SetupError."""
-    from waitress.server import create_server
-
+    from generator._internal.commands.clerk.desk_server import listen
     from generator._internal.desk.web.access_control import AccessControl
     from generator._internal.desk.web.app import create_app
     from generator._internal.desk.web.app_context import AppContext
@@ -69,24 +71,27 @@ def serve_county_desk(
     context = AppContext.open(root, home_folder, _now, AccessControl(port), county_desk)
     app = create_app(context)
     try:
-        server = create_server(
+        serve = listen(
             app,
             listen=f"127.0.0.1:{port}",
             threads=_THREADS,
-            max_request_body_size=app.config["MAX_CONTENT_LENGTH"] + 1_000_000,
-            ident=None,
+            connection_limit=_CONNECTIONS,
+            asyncore_use_poll=True,
             # Only the web server's own word on the client's address and on TLS counts.
             trusted_proxy="127.0.0.1",
             trusted_proxy_headers={"x-forwarded-for", "x-forwarded-proto"},
         )
     except OSError:
         raise SetupError(_("端口 {port} 用不了，多半是填报台已经在运行").format(port=port)) from None
+    # Only now: the port shows that no other desk is working in the clones.
+    context.start_publishing()
     if problem := retire_unused_keys(context):
         click.echo(problem, err=True)
     start_clean_up(context)
+    sys.setswitchinterval(_SWITCH_SECONDS)
     click.echo(_("填报台已经打开，请用浏览器打开 {address}").format(address=f"{county_desk.address}/"))
     sys.stdout.flush()
-    server.run()
+    serve()
 
 
 def _now() -> datetime:

@@ -66,8 +66,7 @@ def desk(
     demo: bool = False,
 ) -> None:
     """Serve the desk on the loopback address until interrupted."""
-    from waitress.server import create_server
-
+    from generator._internal.commands.clerk.desk_server import listen
     from generator._internal.desk.web.access_control import AccessControl, free_port, lan_address
     from generator._internal.desk.web.app import create_app
     from generator._internal.desk.web.app_context import AppContext
@@ -112,12 +111,10 @@ def desk(
     start_clean_up(context)
     app = create_app(context)
     # Listen before printing the address: a browser that opens it at once must get an answer.
-    server = create_server(
+    serve = listen(
         app,
         listen=" ".join(f"{host}:{port}" for host in hosts),
         threads=4,
-        max_request_body_size=app.config["MAX_CONTENT_LENGTH"] + 1_000_000,
-        ident=None,
         clear_untrusted_proxy_headers=True,
     )
     address = f"http://127.0.0.1:{port}/"
@@ -130,7 +127,7 @@ def desk(
     sys.stdout.flush()
     if not no_browser:
         threading.Timer(0.5, webbrowser.open, [address]).start()
-    server.run()
+    serve()
 
 
 def _user_folder() -> Path:

@@ -14,6 +14,7 @@ from pathlib import Path
 
 from generator._internal.config.people import Person
 from generator._internal.desk.submissions.contacts import CONTACTS, require_only_contacts
+from generator._internal.desk.submissions.journal import note_files, write_files
 from generator._internal.desk.submissions.privacy_check import reject_personal_data
 from generator._internal.desk.submissions.publication_lines import commitments_of, with_publication_lines
 from generator._internal.desk.submissions.record_roots import RecordRoot, RecordRoots
@@ -40,7 +41,6 @@ from generator._internal.git.repository import Blob, CommitAuthor, GitRefusedErr
 from generator._internal.messages import _
 from generator._internal.model.resource import RegisterKind
 from generator._internal.programs.locked_keys import UnlockedKey
-from generator._internal.system.atomic_write import write_atomic
 
 _MAX_ATTEMPTS, _RETRY_SECONDS = 5, 0.1
 
@@ -131,9 +131,19 @@ class Approval:
         plans = self._plans(stored, tables, tips, signature)
         self._require_no_uncommitted_changes(plans)
         self._commit(plans, stored, tables, signature)
+        unversioned = {
+            plan.record_root.folder / name: content
+            for plan in plans
+            for name, content in plan.files.items()
+            if plan.record_root.repository is None and isinstance(content, bytes)
+        }
+        note_files(self._record_roots, unversioned)
         if not self._move_branches(plans, stored.number):
             return False
-        self._update_working_trees(plans)
+        write_files(unversioned)
+        for plan in plans:
+            if plan.record_root.repository is not None:
+                plan.record_root.repository.follow(list(plan.files), plan.base)
         return True
 
     def _plans(
@@ -301,15 +311,6 @@ class Approval:
                 return False
             moved.append((plan, refs))
         return True
-
-    def _update_working_trees(self, plans: Sequence[MergePlan]) -> None:
-        for plan in plans:
-            if plan.record_root.repository is None:
-                for name, content in plan.files.items():
-                    assert isinstance(content, bytes)
-                    write_atomic(plan.record_root.folder / name, content)
-            else:
-                plan.record_root.repository.follow(list(plan.files), plan.base)
 
 
 def require_second_person(role: str, reviewer: Person) -> None:

@@ -8,8 +8,8 @@ from __future__ import annotations
 
 import csv
 import io
-from collections.abc import Iterator
-from dataclasses import dataclass
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field
 from datetime import date, datetime
 from pathlib import Path
 
@@ -17,8 +17,9 @@ from generator._internal.desk.submissions.approve import require_second_person
 from generator._internal.desk.submissions.privacy_check import reject_personal_data, validate_cell
 from generator._internal.desk.submissions.record_roots import RecordRoots, TableLocation
 from generator._internal.desk.submissions.reviewers import Reviewers, require_saved
-from generator._internal.desk.submissions.submission import SubmissionStatus
+from generator._internal.desk.submissions.submission import Submission, SubmissionStatus
 from generator._internal.desk.submissions.submission_contents import SubmissionContents
+from generator._internal.desk.submissions.submission_index import SubmissionRecord, Villages
 from generator._internal.desk.submissions.submission_message import (
     PREPARED,
     REVIEWED,
@@ -26,7 +27,8 @@ from generator._internal.desk.submissions.submission_message import (
     format_message,
     message_subject,
 )
-from generator._internal.desk.submissions.submission_status import find_submission, list_finished
+from generator._internal.desk.submissions.submission_status import find_submission, finished_by_village
+from generator._internal.git.ref_stamp import file_stamp
 from generator._internal.git.repository import CommitAuthor, GitRefusedError
 from generator._internal.messages import _
 
@@ -51,6 +53,18 @@ class Posting:
         }
 
 
+@dataclass(slots=True)
+class _Unposted:
+    """The tables of one village's ``records`` that lack a posting, and the stats of the registers read."""
+
+    records: Sequence[SubmissionRecord]
+    paths: set[str] = field(default_factory=set)
+    registers: dict[Path, tuple[int, ...]] = field(default_factory=dict)
+
+    def is_current(self) -> bool:
+        return all(file_stamp(path) == stamp for path, stamp in self.registers.items())
+
+
 class Postings:
     """Writes postings into a county's registers, with commits that a reviewer signs."""
 
@@ -58,26 +72,38 @@ class Postings:
         self, record_roots: RecordRoots, contents_store: SubmissionContents, reviewers: Reviewers
     ) -> None:
         self._record_roots, self._contents_store, self._reviewers = record_roots, contents_store, reviewers
+        self._unposted: dict[Villages, _Unposted] = {}
 
-    def unposted(self) -> frozenset[str]:
-        """Return the display paths of recently approved tables that have no posting date yet."""
-        paths = set()
-        registers: dict[Path, bytes | None] = {}
-        for stored in list_finished(self._record_roots.main_repository):
-            if stored.submission.state is not SubmissionStatus.LANDED:
-                continue
-            for path in stored.message.paths:
-                try:
-                    location = self._record_roots.locate(path)
-                except GitRefusedError:
-                    continue
-                register = self._record_roots.register_of(location)
-                if register not in registers:
-                    registers[register] = register.read_bytes() if register.is_file() else None
-                content = registers[register]
-                if content is not None and _with_posting(content, location, {_POSTED_FROM: "x"}) is not None:
-                    paths.add(path)
+    def unposted(self, is_wanted: Callable[[Submission], bool] | None = None) -> frozenset[str]:
+        """Return the display paths of recently approved tables that have no posting date yet.
+
+        ``is_wanted`` is asked about one submission of each village.
+        """
+        paths: set[str] = set()
+        for villages, records in finished_by_village(self._record_roots.main_repository).items():
+            if is_wanted is None or is_wanted(records[0].submission):
+                found = self._unposted.get(villages)
+                if found is None or found.records is not records or not found.is_current():
+                    found = self._unposted[villages] = self._look(records)
+                paths |= found.paths
         return frozenset(paths)
+
+    def _look(self, records: Sequence[SubmissionRecord]) -> _Unposted:
+        found = _Unposted(records)
+        registers: dict[Path, bytes] = {}
+        landed = (record for record in records if record.submission.state is SubmissionStatus.LANDED)
+        for path in {path for record in landed for path in record.message.paths}:
+            try:
+                location = self._record_roots.locate(path)
+            except GitRefusedError:
+                continue
+            register = self._record_roots.register_of(location)
+            if register not in registers:
+                found.registers[register] = file_stamp(register)
+                registers[register] = register.read_bytes() if register.is_file() else b""
+            if _with_posting(registers[register], location, {_POSTED_FROM: "x"}) is not None:
+                found.paths.add(path)
+        return found
 
     def add(self, number: str, posting: Posting, reviewer: str, passphrase: str, moment: datetime) -> None:
         """Fill in an approved submission's posting; raises GitRefusedError if it is already there."""

@@ -24,7 +24,7 @@ from generator._internal.privacy.leaks import Leak
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.scan_git import scan_message
 from generator._internal.privacy.scan.stored_names import new_against_file
-from generator._internal.records.find_files import office_phones, walk_county
+from generator._internal.records.find_files import office_phones
 
 LONGEST = 200
 _ROLE_LENGTH = 40
@@ -86,7 +86,7 @@ def reject_personal_data(
     The error names the location, never the value.
     """
     config = record_roots.open()
-    county = walk_county(config)
+    county = record_roots.counties()
     allowlist = load_allowances(config.root)
     declared = [contacts_in(content) or () for name, content in files.items() if is_contacts_path(name)]
     phones = [office.phone for offices in declared for office in offices if is_office_number(office.phone)]

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator
+import threading
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.desk.submissions.contacts import CONTACTS, FILE, STEM
+from generator._internal.git.ref_stamp import file_stamp
 from generator._internal.git.remote.remotes import is_ignored, repository_root
 from generator._internal.git.repository import GitRefusedError, Repository
 from generator._internal.git.run_git import has_git
@@ -17,7 +19,7 @@ from generator._internal.importer.write.import_target import is_outside
 from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem
 from generator._internal.privacy.scan.private_folders import require_private_root
-from generator._internal.records.find_files import ANSWERS
+from generator._internal.records.find_files import ANSWERS, County, walk_county
 from generator._internal.records.record_path import parse_record_path
 
 _SUFFIXES = (".csv", ".yaml")
@@ -48,10 +50,17 @@ class TableLocation:
 
 
 class RecordRoots:
-    """All record roots of one county."""
+    """All record roots of one county.
+
+    While it ``is_watched``, only ``reload`` looks at the configuration files. ``counties`` returns the
+    county's villages, for an owner that has them at hand.
+    """
 
     def __init__(self, root: Path) -> None:
         self.root = Path(os.path.realpath(root))
+        self.is_watched = False
+        self.counties: Callable[[], County] = lambda: walk_county(self.open())
+        self._lock = threading.Lock()
         self._config: CountyConfig | None = None
         self._loaded_stats: tuple[int, int] = (0, 0)
         self._record_roots: tuple[RecordRoot, ...] = ()
@@ -62,14 +71,24 @@ class RecordRoots:
 
         Raises SetupError for a broken configuration, and GitRefusedError if there is no repository.
         """
-        stats = self._config_stats()
-        if self._config is None or stats != self._loaded_stats:
-            config = load_config(self.root)
-            require_private_root(config)
-            self._record_roots = tuple(_find_roots(config))
-            roots = (config.settings.content, config.settings.private_content)
-            self._bases = tuple(Path(os.path.realpath(root)) for root in roots if root is not None)
-            self._config, self._loaded_stats = config, stats
+        if self._config is None or not self.is_watched:
+            self.reload()
+
+    def reload(self) -> None:
+        """Do what ``refresh`` does, also while the roots are watched."""
+        with self._lock:
+            stats = self._config_stats()
+            if self._config is None or stats != self._loaded_stats:
+                config = load_config(self.root)
+                require_private_root(config)
+                # What is known of a repository's submissions is kept with its object.
+                known = {root.folder: root for root in self._record_roots if root.repository is not None}
+                self._record_roots = tuple(
+                    known.get(root.folder, root) if root.repository else root for root in _find_roots(config)
+                )
+                roots = (config.settings.content, config.settings.private_content)
+                self._bases = tuple(Path(os.path.realpath(root)) for root in roots if root is not None)
+                self._config, self._loaded_stats = config, stats
 
     def open(self) -> CountyConfig:
         """Return the configuration as of the last refresh."""
@@ -85,6 +104,10 @@ class RecordRoots:
         repository = self._record_roots[0].repository
         assert repository is not None
         return repository
+
+    def repositories(self) -> list[Repository]:
+        """Return the repositories of the record roots, the main one first."""
+        return [record_root.repository for record_root in self.all() if record_root.repository is not None]
 
     def all(self) -> tuple[RecordRoot, ...]:
         """Return every record root, the main repository first."""
@@ -156,12 +179,14 @@ class RecordRoots:
         return self.content_roots()[0] / location.folder / "publications.csv"
 
     def _config_stats(self) -> tuple[int, int]:
-        times = [
-            entry.stat().st_mtime_ns
+        paths = (
+            Path(folder, file)
             for name in _CONFIG_FOLDERS
-            for entry in (self.root / name).rglob("*.yaml")
-            if entry.is_file()
-        ]
+            for folder, _folders, files in os.walk(self.root / name)
+            for file in files
+            if file.endswith(".yaml")
+        )
+        times = [stamp[0] for stamp in map(file_stamp, paths) if stamp]
         return len(times), max(times, default=0)
 
 

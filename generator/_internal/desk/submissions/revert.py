@@ -11,6 +11,7 @@ from datetime import datetime
 from pathlib import Path
 
 from generator._internal.desk.submissions.approve import Approval, ApprovalSignature, require_second_person
+from generator._internal.desk.submissions.journal import note_files, write_files
 from generator._internal.desk.submissions.privacy_check import reason_of, reject_personal_data, validate_role
 from generator._internal.desk.submissions.publication_lines import without_lines
 from generator._internal.desk.submissions.record_roots import RecordRoot, RecordRoots
@@ -40,7 +41,6 @@ from generator._internal.git.repository import CommitAuthor, GitRefusedError
 from generator._internal.messages import _
 from generator._internal.programs.locked_keys import UnlockedKey
 from generator._internal.records.source_file import SALT_SUFFIX
-from generator._internal.system.atomic_write import write_atomic
 
 _TRIES = 5
 
@@ -187,6 +187,8 @@ class Revert:
                 if self._record_roots.of(path).folder == record_root.folder
             )
             require_saved(record_root.repository, files)
+        restored_lists = {path: old for table in unversioned for path, old in _before_approval(table).items()}
+        note_files(self._record_roots, restored_lists)
         for record_root, tip, files in plans:
             is_main_repository = record_root.folder == self._record_roots.main_repository.repo_root
             if not files and not is_main_repository:
@@ -196,9 +198,10 @@ class Revert:
             commit = repository.commit(tip, files, text, author, parents=(tip,), key=signature.key)
             if not repository.move([(repository.branch(), commit, tip)], number):
                 raise GitRefusedError(_("没有撤回，另一个程序正在写这个仓库，请稍后再试"))
-            repository.follow(list(files), tip)
-        for table in unversioned:
-            _restore_unversioned(table)
+        write_files(restored_lists)
+        for record_root, tip, files in plans:
+            assert record_root.repository is not None
+            record_root.repository.follow(list(files), tip)
 
     def _files_before_approval(
         self, record_root: RecordRoot, number: str, stored: SubmissionRecord
@@ -254,10 +257,9 @@ class Revert:
         return unversioned
 
 
-def _restore_unversioned(table: SubmittedVersions) -> None:
-    """Restore a list in a root without git; a newly added list is deleted together with its salt."""
+def _before_approval(table: SubmittedVersions) -> dict[Path, bytes | None]:
+    """Return the files that restore a list in a root without git; a new one goes together with its salt."""
+    path = table.location.path
     if table.before is not None:
-        write_atomic(table.location.path, table.before)
-        return
-    for suffix in (table.location.path.suffix, SALT_SUFFIX):
-        Path(table.location.path.with_name(f"{table.location.stem}{suffix}")).unlink(missing_ok=True)
+        return {path: table.before}
+    return {path: None, path.with_name(f"{table.location.stem}{SALT_SUFFIX}"): None}

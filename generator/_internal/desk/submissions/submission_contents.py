@@ -68,7 +68,7 @@ class SubmissionContents:
     """Reads and stores submitted tables; lists for a folder without git are stored below ``home_folder``."""
 
     def __init__(self, record_roots: RecordRoots, home_folder: Path) -> None:
-        self._record_roots, self._home = record_roots, home_folder
+        self.record_roots, self._home = record_roots, home_folder
 
     def read(
         self, wanted: Iterable[tuple[str, str, SubmissionMessage]]
@@ -87,8 +87,8 @@ class SubmissionContents:
             tables_by_name[number] = []
             try:
                 for entry in message.sheets:
-                    location = self._record_roots.locate(entry.path)
-                    record_root = self._record_roots.of(location.path)
+                    location = self.record_roots.locate(entry.path)
+                    record_root = self.record_roots.of(location.path)
                     tip = self.commit_in(record_root, number, commit)
                     request = (number, entry, location, record_root, record_root.name(location.path), tip)
                     requests_by_root.setdefault(record_root.folder, []).append(request)
@@ -120,7 +120,7 @@ class SubmissionContents:
         """
         if (
             record_root.repository is None
-            or record_root.repository.repo_root == self._record_roots.main_repository.repo_root
+            or record_root.repository.repo_root == self.record_roots.main_repository.repo_root
         ):
             return commit
         for ref in (f"{WAITING}{number}", *(done_ref(kind, number) for kind in ("returned", "withdrawn"))):

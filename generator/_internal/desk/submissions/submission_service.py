@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import shutil
 import threading
-from collections.abc import Iterator, Sequence
+import traceback
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from datetime import date, datetime
 from pathlib import Path
@@ -15,6 +16,8 @@ from pathlib import Path
 from generator._internal.desk.admission.admission_request import AdmissionRequest
 from generator._internal.desk.admission.admissions import Admissions
 from generator._internal.desk.submissions.approve import Approval
+from generator._internal.desk.submissions.journal import is_unfinished, journalled, remove_stale_locks
+from generator._internal.desk.submissions.plain_words import log_problem, plain_words
 from generator._internal.desk.submissions.posting import Posting, Postings
 from generator._internal.desk.submissions.record_roots import RecordRoots
 from generator._internal.desk.submissions.revert import Revert
@@ -30,14 +33,20 @@ from generator._internal.desk.submissions.submission import (
 from generator._internal.desk.submissions.submission_contents import BRANCH, SubmissionContents
 from generator._internal.desk.submissions.submission_status import (
     find_submission,
-    list_finished,
-    list_waiting,
+    list_submissions,
 )
 from generator._internal.desk.submissions.submit import Outcome, submit, submit_each
+from generator._internal.desk.sync.merge_remote import RemoteMerge
+from generator._internal.desk.sync.publisher import Publisher
+from generator._internal.desk.sync.publisher_thread import PublisherThread
+from generator._internal.desk.sync.server_clone import ServerError
 from generator._internal.desk.sync.sync import Sync
+from generator._internal.git.ref_stamp import ref_stamp
 from generator._internal.git.repository import GitRefusedError
-from generator._internal.messages import _
-from generator._internal.records.find_files import ANSWERS
+from generator._internal.messages import N_, _
+from generator._internal.model.finding import SetupError
+from generator._internal.records.find_files import ANSWERS, County
+from generator._internal.system.disk_errors import is_disk_full, require_room
 
 __all__ = [
     "Conflict",
@@ -51,16 +60,21 @@ __all__ = [
     "SubmittedTable",
 ]
 
+_NOT_SENT = N_("网站暂时更新不了。交上来的和审核过的都存好了，会自己再试；一直这样，请告诉县里的技术人员。")
+_NOT_PUBLISHED = N_("审核过的都存好了，但网站这次没有更新成。会自己再试；一直这样，请告诉县里的技术人员。")
+_DISK_FULL = N_("服务器的磁盘满了，网站暂时更新不了。已经保存的内容都在，请告诉县里的技术人员。")
+
 
 class SubmissionService:
     """Handles the submissions of one county; keys are stored in ``home``, never in the repository.
 
-    Every method may raise GitRefusedError with a message for the user, and SetupError for a
-    broken configuration.
+    Every method may raise GitRefusedError with a message for the user, and SetupError for a broken
+    configuration. On the county's desk (``is_county_desk``) no message names git or the server.
     """
 
-    def __init__(self, root: Path, home_folder: Path) -> None:
+    def __init__(self, root: Path, home_folder: Path, *, is_county_desk: bool = False) -> None:
         self.root, self.home = root, home_folder
+        self._is_county_desk = is_county_desk
         self._record_roots = RecordRoots(root)
         self._contents_store = SubmissionContents(self._record_roots, home_folder)
         self._reviewers = Reviewers(self._record_roots, home_folder)
@@ -69,14 +83,113 @@ class SubmissionService:
         self._revert = Revert(self._record_roots, self._contents_store, self._reviewers, self._approval)
         self._postings = Postings(self._record_roots, self._contents_store, self._reviewers)
         self._sync = Sync(self._record_roots, self._reviewers, home_folder)
+        remote_merge = RemoteMerge(self._record_roots, self._reviewers)
+        self._publisher = Publisher(self._record_roots, self._sync, remote_merge, self._writing, home_folder)
+        self._thread: PublisherThread | None = None
+        self._on_change: Callable[[], object] = lambda: None
+        self._problem = self._logged_problem = ""
         # The web app serves several browsers at once, so operations on the repository take turns.
         self._lock = threading.RLock()
 
     @contextmanager
-    def _locked(self) -> Iterator[None]:
+    def _locked(self, *, is_atomic: bool = True) -> Iterator[None]:
+        """Hold the write lock for somebody's request; the publisher then sends what it wrote."""
+        try:
+            with self._writing(is_atomic=is_atomic):
+                yield
+        except GitRefusedError as refusal:
+            self._worded(refusal)
+            raise
+        finally:
+            if self._thread is not None:
+                self._thread.wake()
+
+    @contextmanager
+    def _writing(self, *, is_atomic: bool) -> Iterator[None]:
         with self._lock:
             self._record_roots.refresh()
-            yield
+            # Better not to begin than to be stopped halfway.
+            require_room(self.root)
+            repository = self._record_roots.main_repository
+            stamp = ref_stamp(repository.store)
+            try:
+                with journalled(self._record_roots, is_atomic=is_atomic):
+                    yield
+            finally:
+                if self._thread is not None and stamp != ref_stamp(repository.store):
+                    self._look_for_changes()
+
+    def _worded(self, refusal: GitRefusedError) -> GitRefusedError:
+        """Return a refusal in the words of this desk; raises OSError if a full disk is behind it."""
+        require_room(self.root)
+        if self._is_county_desk:
+            refusal.args = (plain_words(str(refusal)),)
+        return refusal
+
+    def _look_for_changes(self) -> None:
+        # With broken settings the last good ones serve, so that their correction can be fetched.
+        with suppress(SetupError):
+            self._record_roots.reload()
+        self._on_change()
+
+    def recover(self) -> None:
+        """Finish or undo the write during which the desk was stopped; failing that, the next write does."""
+        with suppress(GitRefusedError, SetupError, OSError):
+            if is_unfinished(self._record_roots):
+                with self._writing(is_atomic=True):
+                    return
+
+    def start_publisher(
+        self, clock: Callable[[], datetime], counties: Callable[[], County], on_change: Callable[[], object]
+    ) -> None:
+        """Publish in the background from now on; nothing else may be working in the clones.
+
+        ``counties`` returns the villages. ``on_change`` is called whenever the county's files may have
+        changed, so that no request needs to look.
+        """
+
+        def run_round() -> bool | None:
+            has_more = self.publish_round(clock())
+            if not has_more:
+                # For a change made by hand; not while a write has updated only some files.
+                with self._lock, suppress(OSError):
+                    self._look_for_changes()
+            return None if self._problem else has_more
+
+        with suppress(GitRefusedError):
+            remove_stale_locks(self._record_roots)
+        self.recover()
+        self._record_roots.counties, self._record_roots.is_watched = counties, True
+        self._on_change, self._thread = on_change, PublisherThread(run_round)
+        self._thread.start()
+
+    def stop_publisher(self) -> None:
+        """Return once the background publisher has ended."""
+        if self._thread is not None:
+            self._thread.stop()
+
+    def publish_round(self, moment: datetime) -> bool:
+        """Take in what the server has and send what it lacks; return whether another round is needed.
+
+        It raises nothing: ``problem`` says what went wrong, and the log has the details.
+        """
+        try:
+            self._record_roots.refresh()
+            has_more = self._publisher.run_round(moment)
+        except Exception as error:  # the publisher must outlive whatever goes wrong
+            is_expected = isinstance(error, ServerError | GitRefusedError | SetupError | OSError)
+            details = str(error) if is_expected else traceback.format_exc()
+            if details != self._logged_problem:
+                log_problem(details)
+            self._logged_problem = details
+            self._problem = _DISK_FULL if is_disk_full(error, self.root) else _NOT_SENT
+            return False
+        self._problem = self._logged_problem = ""
+        return has_more
+
+    def problem(self, today: date) -> str:
+        """Return, in words for anybody, what last kept the county's desk from publishing; "" if nothing."""
+        return _(self._problem) if self._problem else self.unpublished() or self._publisher.state.loss(today)
 
     def hand_in(
         self, new_submission: NewSubmission, moment: datetime, *, over: Sequence[str] = ()
@@ -100,7 +213,7 @@ class SubmissionService:
             outcomes = submit_each(self._record_roots, self._contents_store, parts, moment, over)
             for part, outcome in zip(parts, outcomes, strict=True):
                 self._withdraw_included(part, outcome, moment)
-            return outcomes
+        return [self._worded(one) if isinstance(one, GitRefusedError) else one for one in outcomes]
 
     def _withdraw_included(self, new_submission: NewSubmission, outcome: Outcome, moment: datetime) -> None:
         """Withdraw the waiting submission that a form has continued, so that one is left to review."""
@@ -114,12 +227,15 @@ class SubmissionService:
             for name in stored.message.instead:
                 self._revert.undo(name, new_submission.role, _("并进了后交的一份"), moment)
 
-    def submissions(self) -> list[Submission]:
-        """Return the waiting submissions, then the last fifty finished ones, each newest first."""
+    def submissions(self, is_wanted: Callable[[Submission], bool] | None = None) -> list[Submission]:
+        """Return the waiting submissions, then each village's last fifty finished ones, each newest first.
+
+        ``is_wanted`` chooses villages: it is asked about one submission of each.
+        """
         self._record_roots.refresh()
         main_repository = self._record_roots.main_repository
-        waiting = list_waiting(main_repository, self._contents_store)
-        return [stored.submission for stored in (*waiting, *list_finished(main_repository))]
+        records = list_submissions(main_repository, self._contents_store, is_wanted or (lambda _any: True))
+        return [self._publisher.state.explained(stored.submission) for stored in records]
 
     def tables_of(self, name: str) -> tuple[tuple[str, bytes | None, bytes], ...]:
         """Return the display path, current content and submitted content of each table of a submission."""
@@ -225,14 +341,14 @@ class SubmissionService:
         with self._locked():
             self._postings.add(name, posting, reviewer, passphrase, moment)
 
-    def unposted(self) -> frozenset[str]:
+    def unposted(self, is_wanted: Callable[[Submission], bool] | None = None) -> frozenset[str]:
         """Return the display paths of approved tables that have no posting date yet."""
         self._record_roots.refresh()
-        return self._postings.unposted()
+        return self._postings.unposted(is_wanted)
 
     def push(self) -> str:
         """Push the main branch and the waiting submissions, and return a message for the user."""
-        with self._locked():
+        with self._locked(is_atomic=False):
             return self._sync.push()
 
     def unsent(self) -> frozenset[str] | None:
@@ -242,6 +358,8 @@ class SubmissionService:
 
     def unpublished(self) -> str:
         """Return why the server did not publish the last push, or "" if it did."""
+        if self._is_county_desk:
+            return _(_NOT_PUBLISHED) if self._publisher.state.has_failed else ""
         return self._sync.unpublished()
 
     def bundle(self, folder: Path, today: date) -> tuple[Path, ...]:
@@ -251,7 +369,7 @@ class SubmissionService:
 
     def receive(self, bundle: Path) -> str:
         """Import a bundle, and return a message about its contents."""
-        with self._locked():
+        with self._locked(is_atomic=False):
             return self._sync.receive(bundle)
 
 

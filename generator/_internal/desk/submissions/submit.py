@@ -46,6 +46,7 @@ from generator._internal.desk.submissions.submission_message import (
 from generator._internal.desk.submissions.submission_status import SubmissionRecord, list_waiting
 from generator._internal.git.commit_messages import list_notes
 from generator._internal.git.init_repository import commit_new_files
+from generator._internal.git.purge.purge_record import line_digests, list_records, read_purge_record
 from generator._internal.git.repository import CommitAuthor, GitRefusedError, Repository
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -157,6 +158,7 @@ def _submit(
     reason = reason_of(new_submission.reason)
     paths = {new.entry.path for new in incoming}
     waiting = [(record, tables) for record, tables in waiting if paths & set(record.message.paths)]
+    _refuse_erased(incoming)
     _refuse_duplicate(incoming, [tables for _record, tables in waiting])
     conflicts = list(_conflicts(incoming))
     replaced = []
@@ -261,6 +263,15 @@ def _register_line(
     }
     cells |= dict.fromkeys(_FILLED_AT_APPROVAL, "")
     return csv_line([cells.get(name, "") for name in columns])
+
+
+def _refuse_erased(incoming: Sequence[_IncomingTable]) -> None:
+    """Raise GitRefusedError for a table with a line that a purge took out of it."""
+    for new in incoming:
+        for record in map(read_purge_record, list_records(new.record_root.folder)):
+            if record.names(new.name) and not set(record.lines).isdisjoint(line_digests(new.table.content)):
+                text = _("{title}里有一行是县里清除过的个人信息，没有收下。请照现在公开的那一行改好，再交。")
+                raise GitRefusedError(text.format(title=new.entry.title))
 
 
 def _refuse_duplicate(

@@ -6,7 +6,8 @@ not trusted. A sign-off is a second person's signature on a change.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 
 from generator._internal.config.people import FILE as PEOPLE
 from generator._internal.config.people import people_in
@@ -21,11 +22,20 @@ from generator._internal.git.git_log import list_commits
 from generator._internal.git.remote.remote_sync import merge_base
 from generator._internal.git.repository import Blob, CommitAuthor, GitRefusedError, Repository
 from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.scan.privacy_gate import finding_of
 from generator._internal.privacy.scan.scan_git import scan_range
 
 _TRIES = 3
+
+
+class MergeConflictError(GitRefusedError):
+    """Both sides changed the files with the display paths ``paths``."""
+
+    def __init__(self, message: str, paths: Sequence[str]) -> None:
+        super().__init__(message)
+        self.paths = paths
 
 
 class RemoteMerge:
@@ -40,40 +50,77 @@ class RemoteMerge:
         Raises GitRefusedError and changes nothing if both sides changed a table, a signature is invalid, or a
         bundle changes more than records or contains personal data.
         """
+        return self._take(record_root, theirs, partial(self._judge, record_root, is_trusted=is_trusted))
+
+    def take_judged(self, record_root: RecordRoot, theirs: str, *, yields: bool = False) -> int:
+        """Merge, as ``take`` does, commits that the county's own server has judged and published.
+
+        Where both sides changed a file, a merge that ``yields`` takes theirs.
+        """
+        return self._take(record_root, theirs, None, yields=yields)
+
+    def merged(self, record_root: RecordRoot, ours: str, theirs: str) -> str:
+        """Return a commit that holds ``ours`` and ``theirs``; no ref moves. Raises GitRefusedError."""
+        base = self._base(record_root, ours, theirs)
+        return ours if base == theirs else self._merge(record_root, base, ours, theirs, yields=False)[0]
+
+    def _take(
+        self,
+        record_root: RecordRoot,
+        theirs: str,
+        judge: Callable[[str, str, str], None] | None,
+        *,
+        yields: bool = False,
+    ) -> int:
         repository = record_root.repository
         assert repository is not None
         for _try in range(_TRIES):
             branch = repository.branch()
             ours = repository.tip(branch)
-            base = merge_base(repository.repo_root, ours, theirs)
-            if base is None:
-                raise GitRefusedError(_("带来的内容和本县的不是同一个仓库，没有收下"))
+            base = self._base(record_root, ours, theirs)
             if base == theirs:
                 return 0
             commits = list(list_notes(repository.repo_root, theirs, f"^{ours}"))
-            changed = repository.changes(base, theirs)
-            self._require_signed(repository, theirs, ours)
-            self._require_signed_off(record_root, theirs, ours)
-            if not is_trusted:
-                self._require_only_records(record_root, changed, ours, theirs)
-                self._require_admitted(repository, changed, (base, theirs), ours)
-            files = dict(changed) if base == ours else self._merge_changes(record_root, base, ours, theirs)
+            if judge is not None:
+                judge(base, ours, theirs)
+            commit, names = self._merge(record_root, base, ours, theirs, yields=yields)
             require_saved(
-                repository, files, lambda name: self._record_roots.display_path(repository.repo_root / name)
+                repository, names, lambda name: self._record_roots.display_path(repository.repo_root / name)
             )
-            commit = theirs
-            if base != ours:
-                moment = max(
-                    log_entry.moment
-                    for log_entry in list_notes(repository.repo_root, "--no-walk", ours, theirs)
-                )
-                text = f"{_('合并')}：{_('两台电脑上的公开内容')}\n"
-                author = CommitAuthor(_("合并"), moment)
-                commit = repository.commit(ours, files, text, author, parents=(ours, theirs))
             if repository.move([(branch, commit, ours)], "merge"):
-                repository.follow(list(files), ours)
+                repository.follow(names, ours)
                 return len(commits)
         raise GitRefusedError(_("没有合并成，另一个程序正在写这个仓库，请稍后再试"))
+
+    def _base(self, record_root: RecordRoot, ours: str, theirs: str) -> str:
+        base = merge_base(record_root.folder, ours, theirs)
+        if base is None:
+            raise GitRefusedError(_("带来的内容和本县的不是同一个仓库，没有收下"))
+        return base
+
+    def _judge(self, record_root: RecordRoot, base: str, ours: str, theirs: str, *, is_trusted: bool) -> None:
+        repository = record_root.repository
+        assert repository is not None
+        self._require_signed(repository, theirs, ours)
+        self._require_signed_off(record_root, theirs, ours)
+        if not is_trusted:
+            changed = repository.changes(base, theirs)
+            self._require_only_records(record_root, changed, ours, theirs)
+            self._require_admitted(repository, changed, (base, theirs), ours)
+
+    def _merge(
+        self, record_root: RecordRoot, base: str, ours: str, theirs: str, *, yields: bool
+    ) -> tuple[str, list[str]]:
+        """Return the commit that holds both sides, and the files in which it differs from ``ours``."""
+        repository = record_root.repository
+        assert repository is not None
+        if base == ours:
+            return theirs, list(repository.changes(base, theirs))
+        files = self._merge_changes(record_root, base, ours, theirs, yields=yields)
+        moment = max(entry.moment for entry in list_notes(repository.repo_root, "--no-walk", ours, theirs))
+        text = f"{_('合并')}：{_('两台电脑上的公开内容')}\n"
+        author = CommitAuthor(_("合并"), moment)
+        return repository.commit(ours, files, text, author, parents=(ours, theirs)), list(files)
 
     def _require_signed(self, repository: Repository, theirs: str, ours: str) -> None:
         """Raise GitRefusedError if a new approval is not signed by the reviewer that it names."""
@@ -165,9 +212,9 @@ class RemoteMerge:
                 )
 
     def _merge_changes(
-        self, record_root: RecordRoot, base: str, ours: str, theirs: str
+        self, record_root: RecordRoot, base: str, ours: str, theirs: str, *, yields: bool
     ) -> dict[str, bytes | Blob | None]:
-        """Return their changes on top of ``ours``; raises GitRefusedError if both changed one table."""
+        """Return their changes on top of ``ours``; raises MergeConflictError if both changed a table."""
         repository = record_root.repository
         assert repository is not None
         our_changes, their_changes = repository.changes(base, ours), repository.changes(base, theirs)
@@ -188,25 +235,37 @@ class RemoteMerge:
             is_line_list = name.endswith(("/publications.csv", PEOPLE, SIGNERS))
             if self._record_roots.is_mapping(path):
                 continue
+            both = None
             if is_line_list and our_text is not None and their_text is not None:
                 is_of_people = name.endswith((PEOPLE, SIGNERS))
                 own = (
                     _without_shared_additions(old or b"", our_text, their_text) if is_of_people else our_text
                 )
-                files[name] = both = both_appended(old or b"", own, their_text)
-                if name.endswith(PEOPLE):
-                    # Parse the result: two valid lists of people may be invalid once joined.
-                    people_in(both)
+                both = both_appended(old or b"", own, their_text)
+            if both is not None and (not name.endswith(PEOPLE) or _lists_people(both)):
+                files[name] = both
+            elif yields:
+                files[name] = their_changes[name]
             else:
                 conflicts.append(self._record_roots.display_path(path))
         if conflicts:
-            raise GitRefusedError(
+            raise MergeConflictError(
                 _(
                     "两台电脑都改了同一份表：{paths}。两边的都留着，没有合并，也没有送出。"
                     "请先在这里撤回这次公开，再按一次推送，然后对照对方的表重新提交。"
-                ).format(paths="、".join(conflicts))
+                ).format(paths="、".join(conflicts)),
+                conflicts,
             )
         return files
+
+
+def _lists_people(content: bytes) -> bool:
+    """Return whether a list of people can be read: two valid ones may be invalid once joined."""
+    try:
+        people_in(content)
+    except SetupError:
+        return False
+    return True
 
 
 def both_appended(base: bytes, ours: bytes, theirs: bytes) -> bytes:

@@ -18,6 +18,7 @@ from generator._internal.desk.submissions.submission_message import parse_messag
 from generator._internal.desk.sync.carry_along import CarryAlong, lists_address
 from generator._internal.desk.sync.merge_remote import RemoteMerge
 from generator._internal.git.commit_messages import list_notes
+from generator._internal.git.ref_stamp import file_stamp, ref_stamp
 from generator._internal.git.remote.remote_sync import (
     create_bundle,
     fetch,
@@ -56,6 +57,9 @@ class Sync:
         self._record_roots, self._home = record_roots, home_folder
         self._server_output: list[str] = []
         self._remote_merge = RemoteMerge(record_roots, reviewers)
+        # Every page asks what is unsent, so the answer is kept with the state of the files that decide it.
+        self._tracking: tuple[object, str | None] = (None, None)
+        self._unsent: tuple[object, frozenset[str]] = (None, frozenset())
 
     def push(self) -> str:
         """Push the main branch and the waiting submissions, and return a message for the user.
@@ -64,7 +68,7 @@ class Sync:
         """
         require_private_root(self._record_roots.open())
         report: list[str] = []
-        private_sync = self._private_sync()
+        private_sync = self._private_sync(self._remotes()[0][0])
         private_sync.connect()
         remotes = self._remotes()
         self._server_output.clear()
@@ -95,8 +99,17 @@ class Sync:
                 return "；".join(report)
         raise GitRefusedError(_("远端一直有新内容进来，没有送成，请过一会儿再按一次推送"))
 
-    def _private_sync(self) -> CarryAlong:
-        record_root, _remote = self._remotes()[0]
+    def adopt(self, repository: Repository, remote: str) -> str:
+        """Take over the submissions that were fetched from ``remote``, and return a message on them."""
+        return self._adopt_submissions(repository, remote, is_trusted=True)
+
+    def exchange_receipts(self, *, publishes: bool) -> list[str]:
+        """Send and fetch receipts alone, and return notes on those that are missing; raises HaltError."""
+        private_sync = self._private_sync(self._record_roots.all()[0])
+        private_sync.exchange_receipts(publishes=publishes)
+        return private_sync.notes
+
+    def _private_sync(self, record_root: RecordRoot) -> CarryAlong:
         public = push_address(record_root.folder)
         settings, address = self._record_roots.open().settings, lists_address(record_root.folder, public)
         return CarryAlong(self._record_roots.root, settings, address, no_prompts())
@@ -118,15 +131,30 @@ class Sync:
     def unsent(self) -> frozenset[str] | None:
         """Return the commits of the main branch that were not sent yet; None without a remote."""
         repository = self._record_roots.main_repository
-        branch = repository.branch()
-        remote = remote_of(repository.repo_root, branch)
-        if remote is None:
+        tracking = self._tracking_ref(repository)
+        if tracking is None:
             return None
-        upstream = upstream_branch(repository.repo_root, branch).removeprefix(_HEADS)
-        tracked = repository.find(f"refs/remotes/{remote}/{upstream}")
-        return frozenset(
-            git_lines(repository.repo_root, "rev-list", "HEAD", *([f"^{tracked}"] if tracked else []))
-        )
+        stamp = (tracking, ref_stamp(repository.store), file_stamp(repository.store / tracking))
+        known, unsent = self._unsent
+        if known != stamp:
+            tracked = repository.find(tracking)
+            unsent = frozenset(
+                git_lines(repository.repo_root, "rev-list", "HEAD", *([f"^{tracked}"] if tracked else []))
+            )
+            self._unsent = (stamp, unsent)
+        return unsent
+
+    def _tracking_ref(self, repository: Repository) -> str | None:
+        """Return the ref that follows the remote's main branch; None without a remote."""
+        files = [file_stamp(repository.store / name) for name in ("config", "HEAD")]
+        known, tracking = self._tracking
+        if known != files or not all(files):
+            branch = repository.branch()
+            remote = remote_of(repository.repo_root, branch)
+            upstream = upstream_branch(repository.repo_root, branch).removeprefix(_HEADS)
+            tracking = f"refs/remotes/{remote}/{upstream}" if remote else None
+            self._tracking = (files, tracking)
+        return tracking
 
     def bundle(self, folder: Path, today: date) -> tuple[Path, ...]:
         """Write the commits that the remote lacks as git bundles, and return their paths."""
@@ -203,15 +231,14 @@ class Sync:
         """Fetch and merge from the remote, and return messages about what was new."""
         repository = record_root.repository
         assert repository is not None
-        refspecs = (f"+{_HEADS}*:refs/remotes/{remote}/*", f"+{DONE}*:refs/remotes/cunwu-{remote}/*")
-        if not fetch(repository.repo_root, remote, refspecs, is_trusted=True):
+        if not fetch_submissions(repository, remote):
             raise GitRefusedError(
                 _("连不上远端，或没有权限，什么也没有送出。请检查网络；也可以做成一个包，用优盘带到乡镇。")
             )
         upstream = upstream_branch(repository.repo_root, repository.branch()).removeprefix(_HEADS)
         theirs = repository.find(f"refs/remotes/{remote}/{upstream}")
         count = 0 if theirs is None else self._remote_merge.take(record_root, theirs, is_trusted=True)
-        adopted = self._adopt_submissions(repository, remote, is_trusted=True)
+        adopted = self.adopt(repository, remote)
         report = (
             [adopted]
             if adopted and record_root.folder == self._record_roots.main_repository.repo_root
@@ -321,6 +348,12 @@ class Sync:
         moves = [(ref, "", commit) for ref, commit in refs_below(repository.repo_root, *prefixes).items()]
         if moves:
             repository.move(moves, _BUNDLE_REMOTE)
+
+
+def fetch_submissions(repository: Repository, remote: str) -> bool:
+    """Fetch the branches and the archived submissions of ``remote``; return whether it answered."""
+    refspecs = (f"+{_HEADS}*:refs/remotes/{remote}/*", f"+{DONE}*:refs/remotes/cunwu-{remote}/*")
+    return fetch(repository.repo_root, remote, refspecs, is_trusted=True)
 
 
 def _is_submission(repository: Repository, commit: str) -> bool:

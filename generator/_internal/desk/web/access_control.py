@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import secrets
 import socket
+import sys
 import threading
 from dataclasses import dataclass, field
 
@@ -86,7 +87,7 @@ def lan_address() -> str:
 def free_port(wanted: int, hosts: list[str]) -> int:
     """Return ``wanted`` when it is free on all ``hosts``, else a port that is."""
     for candidate in (wanted, 0, 0, 0):
-        with socket.socket(socket.AF_INET, socket.SOCK_STREAM) as probe:
+        with _probe() as probe:
             try:
                 probe.bind((hosts[0], candidate))
                 port = int(probe.getsockname()[1])
@@ -97,8 +98,17 @@ def free_port(wanted: int, hosts: list[str]) -> int:
     return wanted
 
 
+def _probe() -> socket.socket:
+    """Return a socket that binds as the server's does: the last run's closed connections do not count."""
+    probe = socket.socket(socket.AF_INET, socket.SOCK_STREAM)
+    # On Windows they do not anyway, and the option would take a port that is in use.
+    if sys.platform != "win32":
+        probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    return probe
+
+
 def _is_free(host: str, port: int) -> bool:
-    with socket.socket(socket.AF_INET, socket.SOCK_STREAM) as probe:
+    with _probe() as probe:
         try:
             probe.bind((host, port))
         except OSError:

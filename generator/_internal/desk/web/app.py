@@ -16,6 +16,7 @@ from werkzeug.wrappers import Response as AnyResponse
 
 from generator._internal.desk.accounts.account import AccountError
 from generator._internal.desk.accounts.rights import Action
+from generator._internal.desk.submissions.plain_words import log_problem, plain_words
 from generator._internal.desk.submissions.submission_service import GitRefusedError
 from generator._internal.desk.web.access_control import COOKIE, HEADERS
 from generator._internal.desk.web.app_context import NAME, AppContext, current_context
@@ -45,6 +46,7 @@ from generator._internal.desk.web.uploads import UploadNotFoundError
 from generator._internal.desk.web.views.choices import place_titles
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
+from generator._internal.system.disk_errors import is_disk_full
 
 BODY_LIMIT = 10 * SIZE_LIMIT
 
@@ -106,7 +108,8 @@ def create_app(context: AppContext) -> Flask:
 def _secret(folder: Path) -> bytes:
     """Return the key that signs cookies; it survives a restart, so that open forms can still be sent."""
     path = folder / "secret"
-    if not path.is_file():
+    # A kill may have left it empty.
+    if not path.is_file() or not path.stat().st_size:
         folder.mkdir(parents=True, exist_ok=True, mode=0o700)
         path.touch(mode=0o600)
         path.write_bytes(secrets.token_bytes(32))
@@ -170,15 +173,26 @@ def _register_error_handlers(app: Flask) -> None:
         return problem_page(422, _("请改一下再提交"), str(error))
 
     def refused(error: Exception) -> Response:
-        return problem_page(409, _("没有办成"), str(error))
+        is_plain = current_context().county_desk is not None
+        return problem_page(409, _("没有办成"), plain_words(str(error)) if is_plain else str(error))
 
     def setup_error(error: Exception) -> Response:
+        context = current_context()
+        if is_disk_full(error, context.root, context.home):
+            return problem_page(507)
+        if context.county_desk is not None:
+            log_problem(error)
+            advice = _("已经保存的内容都在。请告诉县里的技术人员，原因记在填报台的日志里。")
+            return problem_page(503, _("填报台暂时用不了"), advice)
         return problem_page(
             503, _("县里的设置有误"), _("{problem}。请告诉县里的技术人员。").format(problem=error)
         )
 
-    def bug(_error: Exception) -> Response:
+    def bug(error: Exception) -> Response:
         g.pop("csrf_token", None)
+        if is_disk_full(error, current_context().root, current_context().home):
+            log_problem(error)
+            return problem_page(507)
         print(traceback.format_exc(), flush=True)
         advice = _(
             "程序出了错，已经保存的内容都在。请回到首页再试；还是不行，把黑窗口里的文字拍照发给技术人员。"

@@ -16,6 +16,7 @@ from generator._internal.checks.registry import require_valid_checks
 from generator._internal.config.people import EVERYWHERE
 from generator._internal.desk.accounts.account import Account
 from generator._internal.desk.accounts.rights import Action, is_allowed
+from generator._internal.desk.submissions.plain_words import plain_words
 from generator._internal.desk.submissions.submission_service import (
     GitRefusedError,
     Submission,
@@ -116,9 +117,10 @@ class AppContext:
             CountyCache(root),
             uploads,
             ImportCache(uploads),
-            SubmissionService(root, home_folder),
+            SubmissionService(root, home_folder, is_county_desk=county_desk is not None),
             county_desk=county_desk,
         )
+        context.office.recover()
         snapshot = context.whole_county()
         require_valid_checks(snapshot.config.catalogue)
         require_private_root(snapshot.config)
@@ -146,6 +148,11 @@ class AppContext:
         # Originals first: one that is kept meanwhile belongs to a submission that is newer than the listing.
         if kept := list(originals.listed()):
             delete_decided(originals, kept, self.office.submissions(), moment)
+
+    def start_publishing(self) -> None:
+        """Have the county's desk publish in the background, and watch its clone for all requests."""
+        self.counties.is_watched = True
+        self.office.start_publisher(self.clock, lambda: self.whole_county().county, self.counties.look)
 
     def snapshot(self) -> CountySnapshot:
         """Return the county's configuration, and the villages of the account; raises SetupError."""
@@ -214,7 +221,7 @@ class AppContext:
 
     def submissions(self, action: Action = Action.READ) -> list[Submission]:
         """Return the submissions for which the account has the right ``action``; raises GitRefusedError."""
-        return [entry for entry in self.office.submissions() if self.may(action, self.folders_of(entry))]
+        return self.office.submissions(lambda entry: self.may(action, self.folders_of(entry)))
 
     def folders_of(self, submission: Submission) -> set[str]:
         """Return the folders of the villages that a submission changes; an unknown path counts for all."""
@@ -237,7 +244,7 @@ class AppContext:
         try:
             return self.submissions(), ""
         except GitRefusedError as refused:
-            return [], str(refused)
+            return [], plain_words(str(refused)) if self.county_desk else str(refused)
 
     def hides(self, snapshot: CountySnapshot) -> Callable[[str], bool]:
         """Return the function that says whether a text is personal."""

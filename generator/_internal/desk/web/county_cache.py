@@ -5,10 +5,12 @@ from __future__ import annotations
 import os
 import threading
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.model.finding import SetupError
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import County, list_files, walk_county
 
@@ -25,23 +27,43 @@ class CountySnapshot:
 
 
 class CountyCache:
-    """Loads the county below one root, and reloads it after a change."""
+    """Loads the county below one root, and reloads it after a change.
+
+    While it ``is_watched``, only ``look`` asks the disk: its owner calls that after every change.
+    """
 
     def __init__(self, root: Path) -> None:
+        self.is_watched = False
         self._root = root
         self._lock = threading.Lock()
         self._stats: FileStats = ()
         self._snapshot: CountySnapshot | None = None
+        self._is_broken = False
 
     def now(self) -> CountySnapshot:
         """Return the current snapshot; raises SetupError."""
+        if self.is_watched and self._snapshot is not None and not self._is_broken:
+            return self._snapshot
+        return self._reloaded()
+
+    def look(self) -> None:
+        """Reload after a change; what is wrong with the configuration, the next ``now`` raises."""
+        with suppress(SetupError):
+            self._reloaded()
+
+    def _reloaded(self) -> CountySnapshot:
         with self._lock:
             stats = tuple(self._current_stats())
             if self._snapshot is None or stats != self._stats:
-                config = load_config(self._root)
+                try:
+                    config = load_config(self._root)
+                except SetupError:
+                    self._is_broken = True
+                    raise
                 number = self._snapshot.generation + 1 if self._snapshot else 1
                 self._snapshot = CountySnapshot(config, walk_county(config), number)
                 self._stats = tuple(self._current_stats())
+            self._is_broken = False
             return self._snapshot
 
     def last(self) -> CountySnapshot:

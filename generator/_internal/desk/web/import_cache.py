@@ -8,13 +8,12 @@ types in, such as a bank balance, to reconcile a table with.
 from __future__ import annotations
 
 import hashlib
-import threading
-from collections import OrderedDict
 from dataclasses import dataclass, replace
 from datetime import date
 
 from generator._internal.config.people import folders_without_permission
 from generator._internal.desk.web.county_cache import CountySnapshot, FileStats, village_stats
+from generator._internal.desk.web.keyed_cache import KeyedCache
 from generator._internal.desk.web.rows.row_drafts import is_row, row_draft
 from generator._internal.desk.web.uploads import ImportSummary, TableHints, Upload, UploadStore
 from generator._internal.desk.web.views.source_account import read_document_source
@@ -35,7 +34,8 @@ from generator._internal.model.period import read_stem
 from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.fact_words import NAMED_KINDS
 
-_CACHE_SIZE = 6
+# A hundred ledgers of 300 rows; the smallest upload counts as one of 100 rows.
+_CACHED_CELLS, _CELLS_OF_ANY = 450_000, 1_000
 # Findings that are answered by saying which column a heading is.
 HEADING_QUESTIONS = (
     *("sheet-heading-unknown", "sheet-heading-twice", "sheet-column-matters"),
@@ -161,13 +161,26 @@ def is_question(finding: CellFinding) -> bool:
     return finding.finding.code in _QUESTIONS
 
 
+@dataclass(frozen=True, slots=True)
+class _CachedImport:
+    """An import result, what it was made from, and the stats of its villages' files."""
+
+    made_from: _CacheKey
+    imported: ImportedUpload
+    stats: dict[Village, FileStats]
+
+
+def _cells_in(cached: _CachedImport) -> int:
+    grids = (grid for workbook in cached.imported.report.workbooks.values() for grid in workbook.grids)
+    return _CELLS_OF_ANY + sum(len(row) for grid in grids for row in grid.rows)
+
+
 class ImportCache:
-    """Imports uploads and caches the last few reports."""
+    """Imports uploads, several at once, and caches the latest report of those in use."""
 
     def __init__(self, uploads: UploadStore) -> None:
         self._uploads = uploads
-        self._lock = threading.Lock()
-        self._cache: OrderedDict[_CacheKey, tuple[ImportedUpload, dict[Village, FileStats]]] = OrderedDict()
+        self._cache = KeyedCache(_CACHED_CELLS, _cells_in)
 
     def read(
         self, upload: Upload, snapshot: CountySnapshot, day: date, so_far: TableSoFar | None = None
@@ -185,26 +198,26 @@ class ImportCache:
             day,
             so_far,
         )
-        with self._lock:
-            cached = self._cache.get(key)
-            if cached is not None and all(
-                village_stats(village, snapshot.config) == stats for village, stats in cached[1].items()
-            ):
-                return cached[0]
+
+        def is_current(cached: _CachedImport) -> bool:
+            return cached.made_from == key and all(
+                village_stats(village, snapshot.config) == stats for village, stats in cached.stats.items()
+            )
+
+        def make() -> _CachedImport:
             report = _within_places(self._report(upload, snapshot, day, so_far), upload)
             villages = {table.draft.village.slug: table.draft.village for table in report.placed}
             stats = {affected: village_stats(affected, snapshot.config) for affected in villages.values()}
-            upload = self._with_first_digests(upload, report)
+            noted = self._with_first_digests(upload, report)
             if so_far is not None:
                 # A row is put into the table as it is now, not as it was when the draft was begun.
                 digest = "" if so_far.published is None else hashlib.sha256(so_far.published).hexdigest()
-                upload = replace(upload, seen={table.target.display_path: digest for table in report.placed})
-            imported = ImportedUpload(upload, report, snapshot)
-            self._uploads.note_found(upload, imported.summary)
-            self._cache[key] = (imported, stats)
-            while len(self._cache) > _CACHE_SIZE:
-                self._cache.popitem(last=False)
-            return imported
+                noted = replace(noted, seen={table.target.display_path: digest for table in report.placed})
+            imported = ImportedUpload(noted, report, snapshot)
+            self._uploads.note_found(noted, imported.summary)
+            return _CachedImport(key, imported, stats)
+
+        return self._cache.get(upload.key, is_current, make).imported
 
     def _report(
         self, upload: Upload, snapshot: CountySnapshot, day: date, so_far: TableSoFar | None

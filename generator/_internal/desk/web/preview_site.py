@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 import threading
-from collections import OrderedDict
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from functools import partial
 
 from generator._internal.build.village_builder import print_site
 from generator._internal.checks.receipt_checks import check_receipts
-from generator._internal.desk.web.county_cache import CountySnapshot
+from generator._internal.desk.web.county_cache import CountySnapshot, village_stats
+from generator._internal.desk.web.keyed_cache import KeyedCache
 from generator._internal.importer.prove.preview_checks import StagedTable, package_with
 from generator._internal.model.resource import Publication
 from generator._internal.model.site import Site
@@ -28,7 +28,7 @@ from generator._internal.site.village.related_villages import relatives_of
 from generator._internal.site.village.village_site import village_site
 from generator._internal.site.village_data import load_village, read_history
 
-_CACHE_SIZE = 4
+_CACHED_BYTES, _BYTES_OF_ANY = 64 * 1024 * 1024, 100_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,40 +49,51 @@ class _SiteRenderers:
     page_renderer: PageRenderer
     assets: dict[str, bytes]
     guides: Site | None = None
+    # MkDocs keeps the page in hand in its own objects.
+    lock: threading.Lock = field(default_factory=threading.Lock)
+
+
+@dataclass(frozen=True, slots=True)
+class _Preview:
+    """The files of a preview, less the theme's, and what they were made from."""
+
+    made_from: object
+    files: dict[str, bytes]
 
 
 class Previewer:
-    """Renders previews; the renderers are set up once for each county snapshot."""
+    """Renders previews; one that is at hand waits for no other. Renderers are set up once a snapshot."""
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
         self._renderers: _SiteRenderers | None = None
-        self._cache: OrderedDict[object, dict[str, bytes]] = OrderedDict()
+        self._cache: KeyedCache[_Preview] = KeyedCache(
+            _CACHED_BYTES, lambda preview: _BYTES_OF_ANY + sum(map(len, preview.files.values()))
+        )
 
     def files(
         self, changes: Sequence[DraftChange], snapshot: CountySnapshot, day: date, kept_as: object
     ) -> dict[str, bytes]:
         """Return every file of the villages' sites by its path; ``kept_as`` is the cache key."""
-        key = (kept_as, snapshot.generation, day)
+        stats = [village_stats(change.village, snapshot.config) for change in changes]
+        made_from = (tuple(changes), stats, snapshot.generation, day)
         with self._lock:
-            if key in self._cache:
-                self._cache.move_to_end(key)
-                return self._cache[key]
             renderers = self._renderers_for(snapshot)
-            files = dict(renderers.assets)
-            for change in changes:
-                files |= _render_village(renderers, change, day)
-            self._cache[key] = files
-            while len(self._cache) > _CACHE_SIZE:
-                self._cache.popitem(last=False)
-            return files
+
+        def make() -> _Preview:
+            sites = [_render_village(renderers, change, day) for change in changes]
+            return _Preview(made_from, {path: content for site in sites for path, content in site.items()})
+
+        preview = self._cache.get(kept_as, lambda preview: preview.made_from == made_from, make)
+        return renderers.assets | preview.files
 
     def guide(self, path: str, snapshot: CountySnapshot) -> bytes | None:
         """Return a page or asset of the guides to filling in; None for any other path."""
         with self._lock:
             renderers = self._renderers_for(snapshot)
-            if path in renderers.assets:
-                return renderers.assets[path]
+        if path in renderers.assets:
+            return renderers.assets[path]
+        with renderers.lock:
             if renderers.guides is None:
                 county = snapshot.county
                 renderers.guides = portal_site(snapshot.config, county.townships, (), renderers.renderer)
@@ -110,9 +121,10 @@ def _render_village(renderers: _SiteRenderers, change: DraftChange, day: date) -
     staged = package_with(village, change.tables, change.lines, config)
     records = check_receipts(staged, config, partial(look_up, store))
     village_data = load_village(records, config, day, read_history(village, config))
-    site = village_site(village_data, renderers.renderer, relatives_of(renderers.snapshot.county, village))
+    with renderers.lock:
+        site = village_site(
+            village_data, renderers.renderer, relatives_of(renderers.snapshot.county, village)
+        )
+        pages = list(print_site(renderers.page_renderer, site))
     receipts = (receipt_file(config, path, receipt) for path, receipt in receipt_paths(village_data).items())
-    return {
-        file.path: file.content
-        for file in (*print_site(renderers.page_renderer, site), *site.files, *receipts)
-    }
+    return {file.path: file.content for file in (*pages, *site.files, *receipts)}

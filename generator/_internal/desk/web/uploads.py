@@ -144,6 +144,8 @@ class UploadStore:
         self._folder = folder
         self._removals = folder.with_name(f"{folder.name}-removed")
         self._lock = threading.Lock()
+        # What ``listed`` has read, until it is written again.
+        self._known: dict[str, Upload] = {}
 
     def begin(
         self,
@@ -160,14 +162,18 @@ class UploadStore:
         folder = self._folder / key
         folder.mkdir(parents=True, mode=0o700)
         names: dict[str, str] = {}
-        for number, (name, content) in enumerate(files):
-            stored = f"{number}.bin"
-            (folder / stored).write_bytes(content)
-            names[_unused_name(name, names)] = stored
+        for number, (name, _content) in enumerate(files):
+            names[_unused_name(name, names)] = f"{number}.bin"
         upload = Upload(
             key, moment, names, hints=hints, document=document, is_taken_up=is_taken_up, places=places
         )
-        self._write(upload)
+        try:
+            for stored, (_name, content) in zip(names.values(), files, strict=True):
+                (folder / stored).write_bytes(content)
+            self._write(upload)
+        except OSError:
+            self.drop(key)  # half a file would keep a full disk full
+            raise
         return upload
 
     def copy_from(self, store: UploadStore, upload: Upload, moment: datetime) -> Upload:
@@ -269,7 +275,7 @@ class UploadStore:
         """Store a picture until the clerk has redacted it, and return its name."""
         self.load(key)
         name = hashlib.sha256(content).hexdigest()
-        (self._folder / key / f"{name}.jpg").write_bytes(content)
+        write_atomic(self._folder / key / f"{name}.jpg", content)
         return name
 
     def held_picture(self, key: str, name: str) -> bytes:
@@ -281,13 +287,17 @@ class UploadStore:
 
     def let_go_of_pictures(self, key: str) -> None:
         """Delete an upload's unredacted pictures: the blacked-out parts must not survive anywhere."""
-        for path in (self._folder / key).glob("*.jpg"):
+        for path in (self._folder / key).glob("*.jpg*"):
             path.unlink(missing_ok=True)
 
     def drop(self, key: str) -> None:
         """Delete an upload and its files."""
         if _KEY.fullmatch(key):
+            # Its state first: what a kill leaves of the rest is no upload.
+            with suppress(OSError):
+                (self._folder / key / _STATE).unlink()
             shutil.rmtree(self._folder / key, ignore_errors=True)
+            self._known.pop(key, None)
 
     def remove(self, upload: Upload, reason: RemovalReason, moment: datetime) -> None:
         """Delete an upload that nobody asked to delete, and keep the reason for its owner."""
@@ -316,11 +326,12 @@ class UploadStore:
 
     def listed(self, moment: datetime) -> Iterator[Upload]:
         """Yield the open uploads, newest first; delete those older than KEPT_DAYS."""
-        folders = sorted(self._folder.iterdir()) if self._folder.is_dir() else []
+        keys = sorted(folder.name for folder in self._folder.iterdir()) if self._folder.is_dir() else []
         uploads = []
-        for folder in folders:
+        for key in keys:
             try:
-                uploads.append(self.load(folder.name))
+                with self._lock:
+                    uploads.append(self._known.get(key) or self._known.setdefault(key, self.load(key)))
             except UploadNotFoundError:
                 continue
         for upload in sorted(uploads, key=lambda upload: upload.begun, reverse=True):
@@ -332,6 +343,7 @@ class UploadStore:
     def _write(self, upload: Upload) -> None:
         text = json.dumps(_to_json(upload), ensure_ascii=False, indent=1)
         write_atomic(self._folder / upload.key / _STATE, text.encode("utf-8"))
+        self._known.pop(upload.key, None)
 
 
 def _read_removal(path: Path) -> Removal | None:

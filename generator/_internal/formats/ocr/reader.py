@@ -12,6 +12,7 @@ import io
 import json
 import os
 import sys
+import threading
 import warnings
 from collections import OrderedDict
 from collections.abc import Callable, Iterator, Sequence
@@ -70,6 +71,8 @@ class _OcrState:
     """The state of this process: the county's folder of models, and the most recent results."""
 
     folder: Path | None = None
+    # One picture at a time: each takes a core, and hundreds of megabytes.
+    turn = threading.Lock()
     read: OrderedDict[str, PictureText] = OrderedDict()  # noqa: RUF012 (one for the whole process)
 
 
@@ -124,7 +127,8 @@ def read_picture(content: bytes, may_keep: Callable[[PictureText], bool] | None 
         cached = read_cache(path)
         text = picture_text_from(json.loads(cached)) if cached is not None else None
         if text is None:
-            text = _read(open_picture(content), models)
+            with _OcrState.turn:
+                text = _read(open_picture(content), models)
             if may_keep is not None and may_keep(text):
                 # Without write access the picture is simply read again next time.
                 with suppress(HaltError, OSError):

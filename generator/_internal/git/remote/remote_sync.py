@@ -24,13 +24,14 @@ _SIGNATURES = (b"# v2 git bundle\n", b"# v3 git bundle\n")
 class PushResult:
     """The result of a push: the refs that the remote refused, and its output lines (``output_lines``).
 
-    ``is_behind`` is true if the remote has commits that we lack.
+    ``is_behind`` is true if the remote has commits that we lack, ``is_declined`` if a hook there said no.
     """
 
     has_arrived: bool
     is_behind: bool = False
     refused: tuple[str, ...] = ()
     output_lines: tuple[str, ...] = ()
+    is_declined: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,14 +88,32 @@ def fetch(repo_root: Path, source: str, refspecs: Sequence[str], *, is_trusted: 
     return result.returncode == 0
 
 
-def push(repo_root: Path, remote: str, refspecs: Sequence[str]) -> PushResult:
+def list_heads(repo_root: Path, remote: str) -> dict[str, str] | None:
+    """Return the commit of each branch of ``remote``, by full ref name; None if it does not answer."""
+    try:
+        words = ("ls-remote", "--heads", "--", remote)
+        result = try_git(repo_root, *words, extra=no_prompts(), seconds=_TIMEOUT_SECONDS)
+    except TimeoutError:
+        return None
+    pairs = (line.split("\t") for line in result.stdout.decode("utf-8", "surrogateescape").splitlines())
+    return None if result.returncode else {ref: commit for commit, ref in pairs}
+
+
+def push(
+    repo_root: Path,
+    remote: str,
+    refspecs: Sequence[str],
+    *,
+    seconds: float = _TIMEOUT_SECONDS,
+    options: Sequence[str] = (),
+) -> PushResult:
     """Push the refs and return the result."""
     try:
         result = try_git(
             repo_root,
-            *("push", "--porcelain", "--no-follow-tags", "--", remote, *refspecs),
+            *("push", "--porcelain", "--no-follow-tags", *options, "--", remote, *refspecs),
             extra=no_prompts() | CARRIED,
-            seconds=_TIMEOUT_SECONDS,
+            seconds=seconds,
         )
     except TimeoutError:
         return PushResult(False)
@@ -106,7 +125,8 @@ def push(repo_root: Path, remote: str, refspecs: Sequence[str]) -> PushResult:
     errors = result.stderr.decode("utf-8", "replace").split("\n")
     remote_lines = [line.removeprefix("remote:").strip() for line in errors if line.startswith("remote:")]
     messages = tuple(line for line in remote_lines if line)
-    return PushResult(result.returncode == 0 or bool(statuses), is_behind, refused, messages)
+    is_declined = any("hook declined" in field for fields in rejected for field in fields[2:])
+    return PushResult(result.returncode == 0 or bool(statuses), is_behind, refused, messages, is_declined)
 
 
 def refs_below(repo_root: Path, *prefixes: str) -> dict[str, str]:

@@ -120,9 +120,12 @@ def requested_folders(context: AppContext) -> Iterator[str]:
     if "key" in arguments:
         yield from context.uploads.load(arguments["key"]).places
     if "name" in arguments:
-        for submission in context.office.submissions():
-            if submission_slug(submission.name) == arguments["name"]:
-                yield from context.folders_of(submission)
+        # The whole county's are many, and needed only to tell another village's from none.
+        for listed in (context.submissions, context.office.submissions):
+            found = [entry for entry in listed() if submission_slug(entry.name) == arguments["name"]]
+            if found:
+                yield from context.folders_of(found[0])
+                break
     county = context.whole_county().county
     for name in (arguments.get("village"), *request.values.getlist("village")):
         if name and (village := county.village_named(name)):

@@ -94,9 +94,5 @@ def file(kind: str, key: str, path: str) -> Response:
 def _changes(context: AppContext, kind: str, key: str) -> tuple[Sequence[DraftChange], object]:
     if kind == UPLOAD:
         imported = context.read(context.uploads.load(key))
-        return changes_of(imported, imported.upload.form), (
-            key,
-            id(imported.report),
-            tuple(sorted(imported.upload.form.items())),
-        )
+        return changes_of(imported, imported.upload.form), key
     return changes_of_submission(context, submission_named(context, key)), key

@@ -1,0 +1,173 @@
+"""Follows a server whose history was purged, so that the desk's clones keep nothing of what was erased.
+
+A purge rewrites the history to remove leaked personal data, and commits a record that maps old commits to new
+ones and names the files concerned. It does not say what the value was.
+"""
+
+from __future__ import annotations
+
+import tempfile
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import datetime
+from pathlib import Path
+
+from generator._internal.desk.submissions.journal import move_or_refuse
+from generator._internal.desk.submissions.record_roots import RecordRoots
+from generator._internal.desk.submissions.submission_contents import BRANCH, DONE, WAITING, done_ref
+from generator._internal.desk.submissions.submission_index import ARCHIVES, WAITING_FOLDER
+from generator._internal.desk.submissions.submission_message import (
+    NUMBER,
+    PREPARED,
+    RETURNED,
+    format_message,
+    message_subject,
+    parse_message,
+)
+from generator._internal.desk.sync.hand_back import (
+    SET_ASIDE,
+    Move,
+    commits_of_submission,
+    own_commits,
+    replay,
+    with_reviewers,
+)
+from generator._internal.git.commit_messages import CommitMessage
+from generator._internal.git.purge.erased_history import prune, stale_refs, stored_remains
+from generator._internal.git.purge.purge_record import PurgeRecord, read_purge_record
+from generator._internal.git.remote.remote_sync import refs_below
+from generator._internal.git.repository import CommitAuthor, Repository
+from generator._internal.git.run_git import git_lines
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.publication_log import PURGES
+
+
+def purges_in(repository: Repository, commit: str, *, unless_in: str = "") -> list[PurgeRecord]:
+    """Return the purge records in ``commit``, less those of the commit ``unless_in``.
+
+    The server has judged their signatures.
+    """
+    paths, known = (
+        git_lines(repository.repo_root, "ls-tree", "--name-only", tip, "--", f"{PURGES}/") if tip else ()
+        for tip in (commit, unless_in)
+    )
+    names = [f"{commit}:{path}" for path in paths if path.endswith(".json") and path not in known]
+    records = []
+    for content in repository.read(names) if names else ():
+        with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
+            (Path(folder) / "record.json").write_bytes(content or b"")
+            try:
+                records.append(read_purge_record(Path(folder) / "record.json"))
+            except SetupError:
+                continue
+    return records
+
+
+class Purge:
+    """New purges of one repository, whose server's main branch is now at ``theirs``."""
+
+    def __init__(self, repository: Repository, theirs: str, records: Sequence[PurgeRecord]) -> None:
+        self._repository, self._theirs, self._records = repository, theirs, records
+        self._rewritten = {old: new for record in records for old, new in record.commits.items()}
+        self._surviving = frozenset(git_lines(repository.repo_root, "rev-list", theirs))
+
+    def unsent(self) -> list[CommitMessage]:
+        """Return the own commits of the main branch that the server never had, oldest first."""
+        sent = (
+            commit for commit in self._line("HEAD") if commit in self._rewritten or commit in self._surviving
+        )
+        last = next(sent, None)
+        return own_commits(self._repository, "HEAD", f"^{last}") if last else []
+
+    def follow(self, record_roots: RecordRoots, moment: datetime) -> bool:
+        """Move the main branch and every submission onto the new history; return whether a commit is lost.
+
+        Of the ``unsent`` commits only those about reviewers are kept.
+        A submission that may hold the value, and that the server has not rewritten, goes back to its clerk
+        without its tables.
+        """
+        repository, main = self._repository, record_roots.main_repository
+        head = repository.tip("HEAD")
+        unsent = self.unsent() if repository is main else []
+        new_head, saved = with_reviewers(repository, self._theirs, unsent)
+        moves: list[Move] = [(repository.branch(), new_head, head)]
+        moves += [(ref, "", commit) for ref, commit in refs_below(repository.repo_root, SET_ASIDE).items()]
+        for ref, tip in refs_below(repository.repo_root, WAITING_FOLDER, *ARCHIVES).items():
+            moved = self._moved(tip, 2 if ref.startswith(DONE) and repository is main else 1)
+            if moved is not None:
+                moves += [(ref, moved, tip)] if moved != tip else []
+            elif repository is main:
+                moves += self._emptied(main, ref, tip, self._theirs, moment)
+            else:
+                moves.append((ref, "", tip))
+                if in_main := main.find(ref) if ref.startswith(WAITING) else None:
+                    move_or_refuse(main, list(self._emptied(main, ref, in_main, f"{in_main}^", moment)))
+        move_or_refuse(repository, moves)
+        repository.follow(list(repository.changes(head, new_head)), head)
+        return saved < len(unsent)
+
+    def _line(self, tip: str) -> Sequence[str]:
+        return git_lines(self._repository.repo_root, "rev-list", "--first-parent", tip)
+
+    def _latest(self, commit: str) -> str:
+        """Return what the purges made of a commit."""
+        for _purge in self._records:
+            commit = self._rewritten.get(commit, commit)
+        return commit
+
+    def _moved(self, tip: str, count: int) -> str | None:
+        """Return a submission's commit in the new history; None if it may hold what was erased."""
+        repository = self._repository
+        if tip in self._rewritten and (rewritten := repository.find(self._latest(tip))):
+            return rewritten
+        commits = commits_of_submission(repository, tip, count)
+        if not commits[0].parents:
+            return None
+        base = commits[0].parents[0]
+        names = repository.changes(base, tip)
+        for record in self._records:
+            if any(map(record.names, names)) or (record.messages and tip in record.commits):
+                return None
+        if base in self._surviving and tip not in self._rewritten:
+            return tip
+        bases = (self._latest(commit) for commit in self._line(base))
+        moved = next((commit for commit in bases if commit in self._surviving), self._theirs)
+        for entry in commits:
+            moved = replay(repository, entry, moved)
+        return moved
+
+    def _emptied(self, main: Repository, ref: str, tip: str, base: str, moment: datetime) -> Iterator[Move]:
+        """Yield the moves that leave of a submission only its titles, and the request to hand it in again."""
+        (entry,) = commits_of_submission(main, tip, 1)
+        message = parse_message(entry.text)
+        yield ref, "", tip
+        # A purge may have changed the names of files too.
+        patterns = [replace(record, removed=()) for record in self._records]
+        sheets = [
+            replace(sheet, register="", notes=())
+            for sheet in message.sheets
+            if not any(record.names(sheet.path) and sheet.path not in record.paths for record in patterns)
+        ]
+        if ref.startswith(DONE) or not sheets:
+            return
+        number = BRANCH + ref.removeprefix(WAITING_FOLDER)
+        reason = _("县里清除了个人信息，这一份里可能也有，所以没有留下。请核对原表，再交一次。")
+        trailers = {NUMBER: number, PREPARED: message.get(PREPARED), RETURNED: reason}
+        text = format_message(message_subject(_("退回"), sheets), sheets, trailers)
+        commit = main.tip(base)
+        # Two commits, as every returned submission has.
+        for lines in (format_message(message_subject(_("待审核"), sheets), sheets, {}), text):
+            commit = main.commit(commit, {}, lines, CommitAuthor(_("填报台"), moment), parents=(commit,))
+        yield done_ref("returned", number), commit, main.find(done_ref("returned", number)) or ""
+
+
+def sweep(repository: Repository, remains: set[str], records: Sequence[PurgeRecord]) -> set[str]:
+    """Delete ``remains``, objects that ``records`` erased, and the refs to them; return what is left."""
+    stale = set(stale_refs(repository.repo_root, remains & {old for r in records for old in r.commits}))
+    refs = refs_below(repository.repo_root)
+    stale -= {repository.branch(), *(ref for ref in refs if ref.endswith("/HEAD"))}
+    if stale:
+        move_or_refuse(repository, [(ref, "", refs[ref]) for ref in sorted(stale)])
+    prune(repository.repo_root)
+    return stored_remains(repository.repo_root, records)

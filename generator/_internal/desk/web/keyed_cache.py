@@ -1,0 +1,56 @@
+"""A cache for many users at once: work on one entry holds up nobody who wants another."""
+
+from __future__ import annotations
+
+import threading
+from collections import OrderedDict
+from collections.abc import Callable, Hashable
+from dataclasses import dataclass, field
+from typing import Generic, TypeVar
+
+_Value = TypeVar("_Value")
+
+
+@dataclass(slots=True)
+class _Slot(Generic[_Value]):
+    value: _Value | None = None
+    weight: int = 0
+    users: int = 0
+    lock: threading.Lock = field(default_factory=threading.Lock)
+
+
+class KeyedCache(Generic[_Value]):
+    """Keeps the values used last, up to a total of ``capacity`` by what ``weigh`` says of each."""
+
+    def __init__(self, capacity: int, weigh: Callable[[_Value], int]) -> None:
+        self._capacity, self._weigh = capacity, weigh
+        self._lock = threading.Lock()
+        self._slots: OrderedDict[Hashable, _Slot[_Value]] = OrderedDict()
+
+    def get(self, key: Hashable, is_current: Callable[[_Value], bool], make: Callable[[], _Value]) -> _Value:
+        """Return the value of ``key``, made anew unless it ``is_current``; one thread at a time makes it."""
+        with self._lock:
+            slot = self._slots.setdefault(key, _Slot())
+            self._slots.move_to_end(key)
+            slot.users += 1
+        try:
+            with slot.lock:
+                if slot.value is None or not is_current(slot.value):
+                    slot.value, slot.weight = None, 0
+                    slot.value = make()
+                    slot.weight = self._weigh(slot.value)
+                return slot.value
+        finally:
+            with self._lock:
+                self._trim()
+                slot.users -= 1
+                if slot.value is None and not slot.users:
+                    del self._slots[key]
+
+    def _trim(self) -> None:
+        excess = sum(slot.weight for slot in self._slots.values()) - self._capacity
+        for key, slot in list(self._slots.items()):
+            if excess <= 0:
+                return
+            if not slot.users:
+                excess -= self._slots.pop(key).weight

@@ -1,0 +1,234 @@
+"""On the county's desk an approval publishes, and nothing that meets it on the way is lost."""
+
+from __future__ import annotations
+
+import os
+import re
+from pathlib import Path
+
+import pytest
+
+from generator._internal.desk.submissions.submission_service import (
+    GitRefusedError,
+    Submission,
+    SubmissionStatus,
+    SubmittedTable,
+)
+from generator._internal.desk.web.county_cache import CountyCache
+from tests.support.cli import cunwu
+from tests.support.desk.county import FINANCE, MICRO, MORNING, PASSPHRASE, REGISTER, after
+from tests.support.desk.publishing import LIST_NAME, Publishing, new_publishing
+from tests.support.git.repositories import Repo
+
+pytestmark = pytest.mark.slow
+NEIGHBOUR = "content/qingxi/zhuyuan/finance/2026-08.csv"
+TECHNICAL = re.compile("git|仓库|远端|分支|电脑|/")
+VALUE = "误写的一句话"
+
+
+@pytest.fixture
+def county() -> Publishing:
+    return new_publishing()
+
+
+def approved(county: Publishing, table: SubmittedTable | None = None) -> Submission:
+    handed = county.desk.hand_in(table or county.desk.table())
+    return county.desk.sign_off(handed.name, county.office.reviewers()[0])
+
+
+def on_server(repository: Repo, file: str) -> bytes:
+    return repository.output("show", f"main:{file}")
+
+
+def test_an_approval_and_a_push_at_the_same_time_both_land(county: Publishing):
+    table, theirs = county.desk.table(), county.desk.read(NEIGHBOUR) + b"\n"
+    landed = approved(county, table)
+    county.push_by_hand(NEIGHBOUR, theirs)
+    assert landed.commit in (county.office.unsent() or ())
+
+    assert county.settle() == ""
+
+    assert (on_server(county.server, FINANCE), county.desk.read(NEIGHBOUR)) == (table.content, theirs)
+    assert county.office.unsent() == frozenset() and county.is_in_step()
+
+
+def test_the_server_holds_what_waits_and_what_was_returned(county: Publishing):
+    handed = county.desk.hand_in(county.shorter_list())
+    county.settle()
+    assert all(handed.name in side.git("branch") for side in (county.server, county.server_lists))
+
+    county.office.reject(handed.name, county.office.reviewers()[0].name, PASSPHRASE, "缺一户", after(3))
+    county.settle()
+
+    for side in (county.server, county.server_lists):
+        refs = side.git("for-each-ref", "--format=%(refname)").split()
+        assert refs == [f"refs/cunwu/returned/{handed.name.removeprefix('desk/')}", "refs/heads/main"]
+
+
+def test_an_approval_of_a_table_that_a_push_changed_is_reviewed_again(county: Publishing):
+    theirs, table = county.desk.read(FINANCE) + b"\n", county.desk.table()
+    earlier = approved(county, county.desk.table(NEIGHBOUR))
+    clashing = approved(county, table)
+    reviewer = county.desk.enrol(role="乡镇经管站")
+    later = approved(county, county.desk.table(MICRO))
+    county.push_by_hand(FINANCE, theirs)
+
+    assert county.settle() == ""
+
+    assert on_server(county.server, FINANCE) == theirs and county.is_in_step()
+    states = [county.submission(one.name).state for one in (earlier, clashing, later)]
+    assert states == [SubmissionStatus.LANDED, SubmissionStatus.STALE, SubmissionStatus.WAITING]
+    assert "县里也改了这张表" in county.submission(clashing.name).answer
+    assert "请再审核一次" in county.submission(later.name).answer
+    assert county.office.tables_of(clashing.name) == ((FINANCE, theirs, table.content),)
+    county.desk.sign_off(later.name, reviewer, minutes=20)
+    county.settle()
+    assert county.is_in_step() and county.submission(later.name).answer == ""
+    assert clashing.commit not in county.server.git("rev-list", "--all")
+
+
+def test_a_list_that_both_sides_changed_is_reviewed_again(county: Publishing):
+    theirs = (county.lists.root / LIST_NAME).read_bytes() + b"\n"
+    register, landed = county.desk.read(REGISTER), approved(county, county.shorter_list())
+    county.push_by_hand(LIST_NAME, theirs, is_list=True)
+
+    assert county.settle() == ""
+
+    assert county.submission(landed.name).state is SubmissionStatus.STALE
+    assert on_server(county.server_lists, LIST_NAME) == theirs
+    assert on_server(county.server, REGISTER) == register and county.is_in_step()
+
+
+def test_a_refused_approval_blocks_nothing_and_takes_its_list_back(county: Publishing):
+    before, table = on_server(county.server_lists, LIST_NAME), county.shorter_list()
+    earlier, refused = approved(county), approved(county, table)
+    script = f'read old new ref; ! git merge-base --is-ancestor {refused.commit} "$new" 2>/dev/null'
+    county.hook("pre-receive", script)
+
+    assert county.settle() == ""
+
+    assert earlier.commit in county.server.git("rev-list", "main") and county.is_in_step()
+    assert on_server(county.server_lists, LIST_NAME) == before
+    again = county.submission(refused.name)
+    assert again.state is SubmissionStatus.WAITING and "没有放行" in again.answer
+    county.desk.sign_off(refused.name, county.office.reviewers()[0], minutes=20)
+    county.settle()
+    assert on_server(county.server_lists, LIST_NAME) == table.content and county.is_in_step()
+
+
+def test_a_server_that_cannot_judge_is_tried_again_and_nothing_is_taken_back(county: Publishing):
+    words = "个人信息检查没有做完，所以没有放行。请看上面的提示，改好后重试。"
+    hook, landed = county.hook("pre-receive", f"echo {words} >&2; exit 1"), approved(county)
+
+    problem = county.settle()
+
+    assert "会自己再试" in problem and not TECHNICAL.search(problem)
+    assert county.submission(landed.name).state is SubmissionStatus.LANDED
+    assert landed.commit in (county.office.unsent() or ())
+    hook.unlink()
+    assert county.settle() == "" and county.is_in_step()
+
+
+def test_a_publication_that_failed_is_said_and_asked_for_again_after_a_restart(county: Publishing):
+    asked = county.folder / "asked"
+    county.hook("post-receive", "echo '没有发布，网站保持原样：/srv/county.git' >&2")
+    county.hook("post-receive", f'echo "${{GIT_PUSH_OPTION_0:-}}" >>"{asked}"', of_lists=True)
+    approved(county)
+
+    county.settle()
+    county.restart()
+
+    assert "没有更新成" in county.office.unpublished() and not TECHNICAL.search(county.office.unpublished())
+    assert not asked.exists()
+    assert county.settle() == "" and asked.read_text().split() == ["publish"]
+
+
+def test_a_hand_in_does_not_wait_for_a_publication_that_the_approval_started(county: Publishing):
+    begun, may_end = county.folder / "begun", county.folder / "may-end"
+    for pipe in (begun, may_end):
+        os.mkfifo(pipe)
+    handed = county.desk.hand_in()
+    county.settle()
+    county.hook("post-receive", f'rm "$0"; echo >"{begun}"; cat "{may_end}"')
+    counties = CountyCache(county.desk.root)
+    county.office.start_publisher(lambda: after(9), lambda: counties.now().county, counties.look)
+    try:
+        landed = county.desk.sign_off(handed.name, county.office.reviewers()[0])
+        begun.read_text()
+
+        other = county.desk.hand_in(county.desk.table(MICRO))
+
+        assert [entry.name for entry in county.office.submissions()] == [other.name, handed.name]
+        assert landed.commit in (county.office.unsent() or ())
+    finally:
+        if not (county.server.root / "hooks/post-receive").exists():
+            may_end.write_text("")
+        county.office.stop_publisher()
+    assert county.server.git("rev-parse", "main") == landed.commit
+
+
+def purge(county: Publishing, clone: Repo) -> None:
+    clone.git("pull", "--quiet", "--ff-only")
+    (county.folder / "value").write_text(VALUE, encoding="utf-8")
+    told = ("--kind", "name", "--role", "县管理员", "--reason", "误写", "--unsigned", "--yes")
+    done = cunwu("privacy", "purge", "--root", clone.root, "--value-from", county.folder / "value", *told)
+    assert list(clone.root.glob("purges/*.json")), done.stdout + done.stderr
+    clone.git("push", "--quiet", "--force", "origin", "main")
+
+
+def holds_value(clone: Repo) -> bool:
+    files = (path.read_bytes() for path in Path(clone.root).rglob("*") if path.is_file())
+    stored = clone.output("cat-file", "--batch", "--batch-all-objects")
+    return any(VALUE.encode() in content for content in (stored, *files))
+
+
+def with_value(content: bytes) -> bytes:
+    head, first, rest = content.split(b"\n", 2)
+    return b"\n".join((head, first + VALUE.encode(), rest))
+
+
+def test_a_purge_leaves_nothing_in_the_desks_clone_and_the_value_does_not_come_back(county: Publishing):
+    leaked = with_value(county.desk.read(FINANCE))
+    county.push_by_hand(FINANCE, leaked)
+    county.settle()
+    with_it = county.desk.hand_in(county.desk.table(content=leaked + b"\n"))
+    waiting = county.desk.hand_in(county.desk.table(MICRO))
+    county.settle()
+    unsent = approved(county, county.desk.table(NEIGHBOUR))
+    reviewer = county.desk.enrol("qingxi", role="乡镇经管站")
+    purge(county, county.keeper)
+
+    assert county.settle() == ""
+
+    assert not holds_value(county.desk.repo) and county.is_in_step()
+    assert VALUE not in county.server.git("log", "--patch", "--all")
+    returned = county.submission(with_it.name)
+    assert returned.state is SubmissionStatus.RETURNED and "再交一次" in returned.answer
+    assert "请再审核一次" in county.submission(unsent.name).answer
+    for name in (waiting.name, unsent.name):
+        county.desk.sign_off(name, reviewer, minutes=20)
+    with pytest.raises(GitRefusedError, match="清除过的个人信息"):
+        county.desk.hand_in(county.desk.table(content=leaked), minutes=30)
+    assert county.settle() == "" and county.is_in_step()
+
+
+def test_a_purge_of_the_lists_leaves_nothing_in_the_desks_clone(county: Publishing):
+    county.push_by_hand(LIST_NAME, with_value((county.lists.root / LIST_NAME).read_bytes()), is_list=True)
+    county.settle()
+    handed = county.desk.hand_in(county.shorter_list())
+    purge(county, county.keeper_lists)
+
+    assert county.settle() == ""
+
+    assert not holds_value(county.lists) and county.is_in_step()
+    assert county.submission(handed.name).state is SubmissionStatus.RETURNED
+
+
+def test_a_refusal_on_the_countys_desk_says_nothing_of_git(county: Publishing):
+    (county.desk.root / ".git/MERGE_HEAD").write_text(county.desk.repo.git("rev-parse", "HEAD"))
+
+    with pytest.raises(GitRefusedError, match="技术人员") as refusal:
+        county.desk.hand_in()
+
+    assert not TECHNICAL.search(str(refusal.value))
+    assert county.office.problem(MORNING.date()) == ""
