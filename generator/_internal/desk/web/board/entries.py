@@ -153,8 +153,12 @@ class EntryMaker:
         return [entry for group in self._in_progress(None, work, {}).values() for entry in group]
 
     def count_waiting(self, work: VillageWork, turn: Turn) -> int:
-        """Return how many drafts and submissions wait for ``turn``; no record is read."""
-        return sum(entry.turn is turn for entry in self.without_village(work))
+        """Return how many drafts, submissions and follow-ups wait for ``turn``; no record is read."""
+        names = {submission_slug(submissions[0].name) for submissions in work.submissions.values()}
+        kinds = (FollowUpKind.POSTING, FollowUpKind.REVERT)
+        asked = filter(None, (self._follow_ups.get(name, kind) for name in names for kind in kinds))
+        turns = [Turn.CLERK if follow_up.is_declined else Turn.SUPERVISOR for follow_up in asked]
+        return [*turns, *(entry.turn for entry in self.without_village(work))].count(turn)
 
     def _in_progress(
         self, village: Village | None, work: VillageWork, records: Mapping[RecordKey, RecordStatus]
@@ -165,7 +169,9 @@ class EntryMaker:
             entries = [self._draft(upload) for upload in drafts]
             entries += [self._waiting(submission) for submission in submissions if _is_open(submission)]
             if submissions and submissions[0].state is SubmissionStatus.RETURNED:
-                is_taken_up = any(upload.begun >= submissions[0].moment for upload in drafts)
+                is_taken_up = key is not None and any(
+                    upload.begun >= submissions[0].moment for upload in drafts
+                )
                 entries += [] if is_taken_up else self._returned(submissions[0])
             if entries:
                 found[key] = [

@@ -9,6 +9,7 @@ import json
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
+from functools import cached_property
 from pathlib import Path
 
 from generator._internal.system.atomic_write import write_atomic
@@ -32,13 +33,18 @@ class FollowUp:
 
 
 class FollowUps:
-    """The follow-ups below the desk's home folder, by a submission's short name and their kind."""
+    """The follow-ups below the desk's home folder, by a submission's short name and their kind.
+
+    One object serves one request: it lists the folder once.
+    """
 
     def __init__(self, home_folder: Path) -> None:
         self._folder = home_folder / "follow-ups"
 
     def get(self, name: str, kind: FollowUpKind) -> FollowUp | None:
         """Return a follow-up, or None."""
+        if f"{name}.{kind}" not in self._stored:
+            return None
         try:
             return FollowUp(*json.loads(self._path(name, kind).read_bytes()))
         except (OSError, ValueError, TypeError):
@@ -53,6 +59,10 @@ class FollowUps:
     def drop(self, name: str, kind: FollowUpKind) -> None:
         """Delete a follow-up, if there is one."""
         self._path(name, kind).unlink(missing_ok=True)
+
+    @cached_property
+    def _stored(self) -> frozenset[str]:
+        return frozenset(path.stem for path in self._folder.glob("*.json"))
 
     def _path(self, name: str, kind: FollowUpKind) -> Path:
         return self._folder / f"{name}.{kind}.json"

@@ -65,7 +65,7 @@ class RecordStatus:
 
 @dataclass(frozen=True, slots=True)
 class _CachedVillage:
-    inputs: tuple[int, FileStats]
+    inputs: tuple[PackageReader, Village, FileStats]
     first_day: date
     next_change: date
     records: Mapping[RecordKey, RecordStatus]
@@ -77,11 +77,11 @@ class StatusCache:
     def __init__(self) -> None:
         self._lock = threading.Lock()
         self._villages: dict[str, _CachedVillage] = {}
-        self._reader: tuple[int, PackageReader] | None = None
+        self._reader: tuple[CountyConfig, PackageReader] | None = None
 
     def of(self, village: Village, snapshot: CountySnapshot, day: date) -> Mapping[RecordKey, RecordStatus]:
         """Return the status of a village's records on ``day``, the newest period first."""
-        inputs = (snapshot.generation, village_stats(village, snapshot.config))
+        inputs = (self._reader_for(snapshot.config), village, village_stats(village, snapshot.config))
         cached = self._villages.get(village.folder)
         if cached is None or cached.inputs != inputs or not cached.first_day <= day < cached.next_change:
             checked = self.checked(village, snapshot, day)
@@ -96,11 +96,20 @@ class StatusCache:
 
     def checked(self, village: Village, snapshot: CountySnapshot, day: date) -> CheckedVillage:
         """Read and check a village, as a build does."""
+        reader = self._reader_for(snapshot.config)
         with self._lock:
-            if self._reader is None or self._reader[0] != snapshot.generation:
-                self._reader = (snapshot.generation, PackageReader(snapshot.config))
-            package, _receipts = read_with_receipts(self._reader[1], village, snapshot.config)
+            package, _receipts = read_with_receipts(reader, village, snapshot.config)
         return check_village(package, snapshot.config, day)
+
+    def _reader_for(self, config: CountyConfig) -> PackageReader:
+        """Return the same reader while the configuration is equal: a new reviewer reloads it unchanged."""
+        known = self._reader
+        if known is None or known[0] is not config:
+            known = self._reader = (
+                config,
+                known[1] if known and known[0] == config else PackageReader(config),
+            )
+        return known[1]
 
 
 def _statuses(checked: CheckedVillage, config: CountyConfig) -> dict[RecordKey, RecordStatus]:
