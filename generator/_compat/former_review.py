@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 
-from generator._internal.desk.submissions.submission_service import Submission
+from generator._internal.desk.submissions.submission_service import Reviewer, Submission
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.table_location import TablePath, parse_table_path
 from generator._internal.desk.web.views import diff_view
@@ -82,3 +82,14 @@ def table_totals(item: DisclosureItem, rows: Sequence[Row]) -> Iterator[tuple[st
 def _amount(number: Decimal, unit: str) -> str:
     written = f"{number:,.2f}" if unit == "元" else f"{number:,}"
     return f"{written} {translate_term(unit)}".strip()
+
+
+@dataclass(frozen=True, slots=True)
+class LandedView:
+    """One approved submission, who may sign for it, and whether it still has to be posted or pushed."""
+
+    name: str
+    submission: Submission
+    reviewers: list[Reviewer]
+    is_unposted: bool
+    is_unsent: bool
