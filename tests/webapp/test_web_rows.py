@@ -153,11 +153,11 @@ def test_progress_needs_no_reason_and_changes_only_its_cells(clerk, county):
     expected[2] |= {"进度": "已完工", "完工日": "2026-10-15", "已付": "120000.00"}
 
     page = send(clerk, clerk.get(ROAD), {"进度": "已完工", "完工日": "10月15日", "已付": "12万"})
-    hand_in(clerk, page)
+    reviewers_page = clerk.follow(hand_in(clerk, page))
     approve(clerk)
 
     assert rows_of(county, "projects") == expected
-    assert clerk.context.office.submissions()[0].reason == "1 条有新情况：已付、完工日、进度"
+    assert "更新：1 条有新情况：已付、完工日、进度" in reviewers_page.text
 
 
 @pytest.mark.parametrize("cells", [{"预算": "140000"}, {"已付": "9万"}, {"备注": ""}])

@@ -68,6 +68,7 @@ class TableReview:
     changes: TableChanges | None = None
     is_list: bool = False
     is_nil: bool = False
+    is_update: bool = False
 
     @property
     def receipts(self) -> int:
@@ -107,7 +108,11 @@ def table_reviews(context: AppContext, submission: Submission) -> list[TableRevi
         if after and before is not None and is_waiting(submission):
             review = replace(review, changes=table_changes(location, before, after, for_reviewer=True))
         line = lines.get((location.village.slug, location.item.name, location.stem))
-        reviews.append(replace(_with_notes(review, notes.get(path, ())), posting=_posting(line)))
+        # A correction has a line in the register; a typed row that corrects nothing has none.
+        is_update = line is None and any(kind == TYPED for kind, _text in notes.get(path, ()))
+        reviews.append(
+            replace(_with_notes(review, notes.get(path, ())), posting=_posting(line), is_update=is_update)
+        )
     return reviews
 
 

@@ -78,7 +78,9 @@ def _sections(draft: RowDraft) -> tuple[list[Field], list[Field], list[Field]]:
     """Return the columns that a new row needs, those of its progress, and the rest."""
     item, rule = draft.item, draft.item.things
     moving = {*status_columns(item), item.schema.name_of("answered")}
-    moving |= {rule.done, rule.of, *rule.steps} if rule else set()
+    if rule:
+        amounts = (c for c in item.schema.fields if c.unit == "元" and not c.is_required and not c.role)
+        moving |= {rule.done, rule.of, *rule.steps, *(column.name for column in amounts)}
     columns = [
         column
         for column in item.schema.filled_in
