@@ -19,6 +19,7 @@ from tests.support.desk.clerks import (
     INCOME,
     OPENING,
     TITLE,
+    git_county,
     hand_in,
     ledger,
     waiting,
@@ -63,6 +64,14 @@ def test_the_supervisor_sees_the_sheet_with_the_clerks_edit_until_she_approves(d
     assert "摘要 修水渠 → 修三组水渠" in page.text
     assert file.content == ledger()
     assert (stored(desk), supervisor.get(f"{address}/original/0").status) == ([0, 0], 404)
+
+
+def test_a_sheet_that_names_its_own_county_is_shown_whole(tmp_path):
+    desk = Desk(git_county(tmp_path / "county"), tmp_path / "home")
+    clerk = desk.person("clerk")
+    hand_in(clerk, clerk.put_in("账.csv", ledger(title=f"示范县清溪镇{TITLE}")))
+
+    assert f"示范县清溪镇{TITLE}" in clerk.get(f"{waiting(clerk)}/original").text
 
 
 def test_a_withdrawn_submission_loses_its_original_at_once(desk):

@@ -97,6 +97,7 @@ class AppContext:
     account: Account | None = None
     statuses: StatusCache = field(default_factory=StatusCache)
     served: ServedSite = field(default_factory=ServedSite)
+    cleaned_on: date | None = None
 
     @classmethod
     def open(
@@ -140,7 +141,10 @@ class AppContext:
         delete_old(uploads, originals, moment)
         snapshot = self.whole_county()
         is_erased = delete_erased(self.home, uploads, originals, snapshot, moment)
-        if delete_expired_lists(uploads, originals, snapshot, moment) or is_erased:
+        has_expired = delete_expired_lists(uploads, originals, snapshot, moment)
+        # A display ends at midnight, and a cache may still hold its list from a draft that is long gone.
+        is_new_day, self.cleaned_on = self.cleaned_on not in (None, moment.date()), moment.date()
+        if has_expired or is_erased or is_new_day:
             # New caches, so that a request that is still running fills only the old ones.
             self.reader, self.previewer, self.pending = ImportCache(uploads), Previewer(), PendingForms()
         if is_erased:

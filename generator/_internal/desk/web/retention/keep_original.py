@@ -86,7 +86,11 @@ def keep_original(
 
 def _others(imported: ImportedUpload, village: Village) -> re.Pattern[str]:
     """Return the pattern of the other villages' names, also without 村 or 社区."""
-    names = {re.sub("(?<=..)(村|社区)$", "", other.name) for other in imported.snapshot.county.villages}
+    # A sheet's title names the offices above its village.
+    others = (
+        other for other in imported.snapshot.county.villages if other.kind not in ("township", "county")
+    )
+    names = {re.sub("(?<=..)(村|社区)$", "", other.name) for other in others}
     return re.compile(
         "|".join(re.escape(name) for name in sorted(names) if name not in village.name) or "(?!)"
     )
