@@ -41,8 +41,8 @@ test: ## lint, types, tests, and which tests were slowest
 	.venv/bin/ruff format --check .
 	.venv/bin/mypy & types=$$!; $(python) -m pytest -n 2 --dist worksteal --durations 15; tests=$$?; wait $$types && exit $$tests
 
-soak: ## the long tests, and every property with all its examples
-	@sh scripts/setup.sh test
+soak: ## the long tests, fuzzing, and every property with all its examples
+	@sh scripts/setup.sh soak
 	$(python) -m pytest -m "soak or hypothesis" --hypothesis-profile soak
 
 format: ## put the code in the form `make test` asks for

@@ -38,4 +38,5 @@ apart() { # name, then further arguments: what is installed in a folder of its o
 apart peers --no-deps
 apart models --no-deps
 apart conda --no-deps
+apart fuzz --no-deps
 apart audit

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Makes .venv ready for one kind of work:  scripts/setup.sh run|test|bench
+# Makes .venv ready for one kind of work:  scripts/setup.sh run|test|soak|bench
 #
 # Installs exactly what requirements/<kind>.lock names, checked by hash, and the project itself as an
 # editable install. Adds the Debian packages that are missing when it may (as root, or by sudo without
@@ -9,6 +9,10 @@ set -eu
 cd "$(dirname "$0")/.."
 root=$(pwd -P)
 kind=${1:-}
+fuzzer=
+if [ "$kind" = soak ]; then # the tests' lock, and the fuzzer apart
+    kind=test fuzzer=1
+fi
 lock=requirements/$kind.lock
 venv_python=.venv/bin/python
 system_python=/usr/bin/python3
@@ -17,7 +21,7 @@ cjk_font=/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc
 
 case $kind in
     run | test | bench) ;;
-    *) echo "usage: scripts/setup.sh run|test|bench" >&2; exit 2 ;;
+    *) echo "usage: scripts/setup.sh run|test|soak|bench" >&2; exit 2 ;;
 esac
 
 say() { # English, Chinese
@@ -189,6 +193,18 @@ if [ "$kind" = test ] && ! cmp -s requirements/models.lock build/models/.lock; t
         --require-hashes --no-deps -r requirements/models.lock ||
         fail "The packages of requirements/models.lock could not be installed." "文字识别的模型安装失败。"
     cp requirements/models.lock build/models/.lock
+fi
+
+# The fuzzer is compiled for one version of Python.
+fuzzer_state() {
+    cat .venv/.made requirements/fuzz.lock
+}
+if [ -n "$fuzzer" ] && ! fuzzer_state | cmp -s - build/fuzz/.lock; then
+    rm -rf build/fuzz
+    "$venv_python" -m pip install --quiet --disable-pip-version-check --target build/fuzz \
+        --require-hashes --no-deps -r requirements/fuzz.lock ||
+        fail "The packages of requirements/fuzz.lock could not be installed." "模糊测试的工具安装失败。"
+    fuzzer_state >build/fuzz/.lock
 fi
 
 # The tests check the workflows with actionlint. Debian and PyPI have none, so it comes from conda-forge.

@@ -174,23 +174,34 @@ class SheetDetails:
     unseen: set[tuple[int, int]] = field(default_factory=set)
     struck_by_rule: list[str] = field(default_factory=list)
     cells: int = 0
+    height: int = field(default=0, init=False)
+    width: int = field(default=0, init=False)
 
     def count_cells(self, more: int, height: int, width: int) -> None:
-        """Count ``more`` cells in a sheet of this height and width; raises WorkbookTooLargeError."""
+        """Count ``more`` cells that reach this height and width; raises WorkbookTooLargeError."""
         self.cells += more
+        self.height, self.width = max(self.height, height), max(self.width, width)
         if self.cells > CELL_LIMIT:
             raise WorkbookTooLargeError(self.name, CELL_LIMIT)
-        if height * width > AREA_LIMIT:
+        if self.height * self.width > AREA_LIMIT:
             raise WorkbookTooLargeError(self.name, AREA_LIMIT)
 
     def grid(
         self, rows: Sequence[Sequence[Cell]], noted_rows: frozenset[int], *, counts_from_1904: bool
     ) -> Grid:
-        """Return the sheet with its ``rows``."""
+        """Return the sheet with its ``rows``; a merge ends just beyond them at the latest."""
+        width = len(rows[0]) if rows else 0
+        merges = (
+            Merge(
+                merge.top, merge.left, min(merge.bottom, len(rows)), min(merge.right, max(merge.left, width))
+            )
+            for merge in self.merges
+            if merge.top < len(rows)
+        )
         return Grid(
             self.name,
             rows,
-            tuple(merge for merge in self.merges if merge.top < len(rows)),
+            tuple(merges),
             frozenset(self.hidden_rows),
             frozenset(self.hidden_columns),
             self.is_hidden,

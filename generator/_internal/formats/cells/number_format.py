@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
-from decimal import ROUND_HALF_UP, Decimal
+from decimal import MAX_PREC, ROUND_HALF_UP, Context, Decimal
 from fractions import Fraction
 from functools import lru_cache
 
@@ -17,10 +17,13 @@ _TOKEN = re.compile(
     r"|(?P<general>General|G/通用格式)|E[+-](?P<exponent>[0#?]+)|(?P<digit>[0#?])|(?P<other>.)",
     re.IGNORECASE | re.DOTALL,
 )
-_CONDITION = re.compile(r"(<=|>=|<>|<|>|=)(-?[0-9.]+)")
+_CONDITION = re.compile(r"(<=|>=|<>|<|>|=)(-?(?:[0-9]+\.?[0-9]*|\.[0-9]+))")
 _NUMERALS = re.compile(r"DBNum([12])", re.IGNORECASE)
 _CURRENCY = re.compile(r"\$([^-\]]*)")
 _EXACT_PLACES = 15
+# Excel allows a format 255 characters. One that is far longer counts as hiding its number.
+_LONGEST = 1_024
+_ALL_DIGITS = Context(MAX_PREC)
 # Splits a displayed number into prefix, digits and suffix; Chinese digits are the fallback.
 _DISPLAYED, _DISPLAYED_IN_CHINESE = (
     re.compile(rf"(?P<before>[^{digits}.]*)(?P<digits>[.{digits}](?:.*[{digits}])?)(?P<after>[^{digits}]*)")
@@ -91,6 +94,8 @@ def is_red_colour(colour: str) -> bool:
 
 def shown_in(text: str, number: Decimal) -> ShownNumber:
     """Split ``text``, the display of ``number`` in a file that stores both."""
+    if len(text) > _LONGEST:
+        return ShownNumber(text, "", "")
     match = _DISPLAYED.fullmatch(text.strip()) or _DISPLAYED_IN_CHINESE.fullmatch(text.strip())
     if match is None:
         return ShownNumber(text, "", "")
@@ -124,7 +129,7 @@ def shown_text(text: str, code: str) -> str:
 @lru_cache(maxsize=512)
 def hides_year(code: str) -> bool:
     """Return whether a format shows the day of a date, and not of which year."""
-    letters = "".join(match["other"] or "" for match in _TOKEN.finditer(code)).lower()
+    letters = "".join(match["other"] or "" for match in _TOKEN.finditer(code[:_LONGEST])).lower()
     return "d" in letters and not set("ye") & set(letters)
 
 
@@ -166,7 +171,7 @@ def _plain_places(section: _Section, sign: str) -> int | None:
 def _sections(code: str) -> tuple[_Section, ...]:
     sections: list[list[tuple[str, str]]] = [[]]
     brackets: list[list[str]] = [[]]
-    for match in _TOKEN.finditer(code):
+    for match in _TOKEN.finditer(code if len(code) <= _LONGEST else ""):
         kind, text = match.lastgroup or "other", match[match.lastgroup or "other"]
         if kind == "other" and text == ";":
             sections.append([])
@@ -276,7 +281,7 @@ def _fill_placeholders(number: Decimal, body: Sequence[tuple[str, str]]) -> tupl
     kinds = [kind for kind, _text in body]
     point = kinds.index("point") if "point" in kinds else len(body)
     decimals = sum(kind == "digit" for kind in kinds[point:])
-    written = f"{number.quantize(Decimal(1).scaleb(-decimals), ROUND_HALF_UP):f}"
+    written = f"{number.quantize(Decimal(1).scaleb(-decimals), ROUND_HALF_UP, _ALL_DIGITS):f}"
     whole, _point, fraction = written.partition(".")
     whole = whole.lstrip("0")
     shown: list[str] = []

@@ -16,7 +16,7 @@ from generator._internal.formats.office.xml_parts import parse_xml
 from generator._internal.formats.office.zip_reader import ZipMembers
 from generator._internal.formats.text_piece import Extracted, Piece, Row
 
-_ROW_OF = re.compile(r"\d+$")
+_ROW_OF = re.compile(r"\d{1,7}$")
 _LONGEST_NUMBER = 40
 _HEADER_PARTS = frozenset(
     f"{kind}{part}" for kind in ("odd", "even", "first") for part in ("Header", "Footer")

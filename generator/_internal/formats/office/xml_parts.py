@@ -39,6 +39,8 @@ def parse_xml(
     """
     parser = expat.ParserCreate()
     parser.buffer_text = True
+    # Other readers of the same file know nothing of the defaults that a DTD declares.
+    parser.specified_attributes = True
     depth = 0
 
     def refuse(*_declaration: object) -> None:

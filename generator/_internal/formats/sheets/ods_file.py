@@ -31,6 +31,7 @@ from generator._internal.formats.cells.number_format import (
 from generator._internal.formats.office.xml_parts import local, parse_xml
 from generator._internal.formats.office.zip_reader import UnpackError
 from generator._internal.formats.sheets.shared_formulas import in_a1_notation
+from generator._internal.formats.sheets.workbook_size import MOST_COLUMNS, WorkbookSize
 from generator._internal.formats.text_piece import DAMAGED
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -81,14 +82,25 @@ def _local(name: str) -> str:
     return "" if name.startswith(_EXTENSION) else local(name)
 
 
+def _count(attributes: dict[str, str], name: str) -> int:
+    """Return how many times a row, column or cell stands; raises UnpackError unless at least once."""
+    count = int(attributes.get(name, "1"))
+    if count < 1:
+        raise UnpackError(DAMAGED)
+    return count
+
+
 class _OdsReader:
     """Streams a document: styles first, then sheet by sheet, row by row."""
 
     def __init__(self) -> None:
         self._styles, self._colours = OdsStyles(), OdsColours()
         self._sheets: list[_Sheet] = []
+        self._size = WorkbookSize()
         self._counts_from_1904 = self._shows_numbers = False
-        self._column = self._blank_rows = self._row_repeat = self._embedded_depth = 0
+        self._column = self._blank_rows = self._embedded_depth = 0
+        # 0 outside a row.
+        self._row_repeat = 0
         self._row: list[Cell] = []
         self._columns: list[str] = []
         self._row_style = self._range = ""
@@ -109,15 +121,18 @@ class _OdsReader:
             self._texts, self._is_struck = [], False
         elif self._cell is not None:
             self._in_text(name, attributes)
+        elif name in ("table", "table-row") and self._row_repeat:
+            raise UnpackError(DAMAGED)
         elif name == "table-row":
             self._row, self._column = [], 0
-            self._row_repeat = int(attributes.get("number-rows-repeated", "1"))
+            self._row_repeat = _count(attributes, "number-rows-repeated")
             self._row_style = attributes.get("default-cell-style-name", "")
             self._is_row_hidden = attributes.get("visibility") in _HIDDEN_ROWS
             self._has_note = False
         elif name == "table-column":
             self._start_column(attributes)
         elif name == "table":
+            self._count_last_sheet()
             self._sheets.append(
                 _Sheet(attributes.get("name", ""), self._styles.is_hidden(attributes.get("style-name", "")))
             )
@@ -136,13 +151,17 @@ class _OdsReader:
             if not self._colours.is_in_number_style:
                 self._styles.start(name, attributes)
 
+    def _count_last_sheet(self) -> None:
+        if self._sheets:
+            self._size.count_sheet(self._sheets[-1])
+
     def _mark_filtered(self) -> None:
         for sheet in self._sheets:
             sheet.is_filtered |= bool(sheet.hidden_rows)
 
     def _start_column(self, attributes: dict[str, str]) -> None:
-        repeat = min(int(attributes.get("number-columns-repeated", "1")), 16_384)
         first = len(self._columns)
+        repeat = min(_count(attributes, "number-columns-repeated"), MOST_COLUMNS - first)
         self._columns += [attributes.get("default-cell-style-name", "")] * repeat
         if attributes.get("visibility") in _HIDDEN_ROWS:
             self._sheets[-1].hidden_columns.update(range(first, first + repeat))
@@ -171,13 +190,16 @@ class _OdsReader:
             self._cell = None
         elif name == "table-row":
             self._end_row()
+            self._row, self._row_repeat = [], 0
 
     def _end_cell(self, attributes: dict[str, str], *, is_covered: bool) -> None:
+        if not self._row_repeat:
+            raise UnpackError(DAMAGED)
         sheet, row, column = self._sheets[-1], self._row_number, self._column
-        repeat = int(attributes.get("number-columns-repeated", "1"))
+        repeat = _count(attributes, "number-columns-repeated")
         self._column += repeat
-        across = int(attributes.get("number-columns-spanned", "1"))
-        down = int(attributes.get("number-rows-spanned", "1"))
+        across = max(int(attributes.get("number-columns-spanned", "1")), 1)
+        down = max(int(attributes.get("number-rows-spanned", "1")), 1)
         if across > 1 or down > 1:
             sheet.merges.append(Merge(row, column, row + down - 1, column + across - 1))
         cell = BLANK if is_covered else _cell_of(attributes, "\n".join(self._texts))
@@ -189,6 +211,7 @@ class _OdsReader:
         if is_red and (cell.stored or 0) < 0 and cell.text[:1].isdigit():
             cell = _cell_of(attributes, f"-{cell.text}")  # red ink stands for the minus
         sheet.count_cells(repeat * self._row_repeat, row + self._row_repeat, self._column)
+        self._size.count_text(repeat * self._row_repeat * len(cell.text))
         if cell.number is not None:
             self._shows_numbers |= any(self._texts)
             sheet.silent += [] if any(self._texts) else [(row, column)]
@@ -225,6 +248,7 @@ class _OdsReader:
 
     def grids(self) -> tuple[Grid, ...]:
         """Return the sheets that were read."""
+        self._count_last_sheet()
         noted = frozenset(row for sheet in self._sheets for row in sheet.noted_rows)
         return tuple(self._grid(sheet, noted) for sheet in self._sheets)
 

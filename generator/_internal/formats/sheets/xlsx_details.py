@@ -16,6 +16,7 @@ from generator._internal.formats.office.xlsx_parts import MAIN, read_notes, read
 from generator._internal.formats.office.xml_parts import parse_xml
 from generator._internal.formats.office.zip_reader import UnpackError
 from generator._internal.formats.sheets.shared_formulas import SheetFormulas
+from generator._internal.formats.sheets.workbook_size import MOST_COLUMNS, WorkbookSize
 from generator._internal.formats.text_piece import DAMAGED
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -68,13 +69,21 @@ class WorkbookStructure:
 
 def read_structure(parts: Mapping[str, bytes]) -> WorkbookStructure:
     """Return the structure of the .xlsx with these ``parts``; raises UnpackError or WorkbookTooLargeError."""
-    styles, struck_texts = read_styles(parts)
-    sheets = []
+    if any(_ENDLESS_COUNT.search(content) for content in parts.values()):
+        raise UnpackError(DAMAGED)
+    (styles, texts), size = read_styles(parts), WorkbookSize()
+    sheets, unread = [], dict(parts)
     for listed in read_sheet_list(parts, parts[MAIN]):
         sheet = SheetStructure(listed.name, is_hidden=listed.state in _HIDDEN_STATES)
         if listed.part in parts and "/worksheets/" in f"/{listed.part}":
-            _SheetReader(sheet, styles, struck_texts).read(parts[listed.part])
+            if listed.part not in unread:
+                raise UnpackError(DAMAGED)
+            _SheetReader(sheet, styles, texts, size).read(unread.pop(listed.part))
         sheets.append(sheet)
+    # Calamine has its own way from a sheet to its part, so the limits hold for every part with cells.
+    for name, content in unread.items():
+        if b"sheetData" in content.replace(b"\0", b""):
+            _SheetReader(SheetStructure(name), styles, texts, size).read(content)
     notes = (note for name in parts if _NOTES.search(name) for note in read_notes(parts[name]))
     noted = frozenset(position[0] for cell, _text in notes if (position := parse_cell_name(cell)))
     is_1904, is_waiting = (bool(flag.search(parts[MAIN])) for flag in (_COUNTS_FROM_1904, _AWAITS_COMPUTING))
@@ -82,18 +91,23 @@ def read_structure(parts: Mapping[str, bytes]) -> WorkbookStructure:
 
 
 class _SheetReader:
-    """Streams one sheet and records only its unusual cells."""
+    """Streams one sheet and records only its unusual cells.
 
-    def __init__(self, sheet: SheetStructure, styles: Styles, struck_texts: frozenset[str]) -> None:
-        self._sheet = sheet
+    Calamine reserves the whole area between a sheet's cells, and ends the process where it cannot. So cells
+    are placed exactly as it places them, and one whose place is in doubt is refused.
+    """
+
+    def __init__(self, sheet: SheetStructure, styles: Styles, texts: RichTexts, size: WorkbookSize) -> None:
+        self._sheet, self._texts, self._size = sheet, texts, size
         self._styles = dict(enumerate(styles.cells))
         self._struck_rules = styles.struck_rules
-        self._struck_texts = struck_texts
         self._style = _PLAIN
         self._is_struck = False
         self._range = ""
         self._row = self._column = -1
-        self._last_row = self._last_column = 0
+        self._position = (0, 0)
+        # 1 inside a row, 2 inside a cell.
+        self._depth = self._hidden_columns = 0
         self._type = self._value = ""
         self._has_formula = self._has_value = self._in_value = self._in_formula = False
         self._formula = ""
@@ -102,24 +116,28 @@ class _SheetReader:
     def read(self, content: bytes) -> None:
         """Stream the sheet in ``content``."""
         parse_xml(content, self._start, self._end, self._text)
+        self._size.count_sheet(self._sheet)
 
     def _start(self, name: str, attributes: dict[str, str]) -> None:
         if name == "c":
             self._start_cell(attributes)
         elif name in ("v", "t"):
             self._has_value = self._in_value = True
+        elif name == "is":
+            self._has_value = True
         elif name == "f":
             self._has_formula = self._in_formula = True
             self._formula, self._group = "", attributes.get("si")
         elif name == "row":
+            self._enter(1)
             self._row = int(attributes["r"]) - 1 if "r" in attributes else self._row + 1
             self._column = -1
             if attributes.get("hidden") in ("1", "true") or attributes.get("ht") == "0":
                 self._sheet.hidden_rows.add(self._row)
         elif name == "col":
             if attributes.get("hidden") in ("1", "true") or attributes.get("width") == "0":
-                first, last = max(int(attributes["min"]) - 1, 0), min(int(attributes["max"]), 16_384)
-                self._sheet.hidden_columns.update(range(first, last))
+                first, last = max(int(attributes["min"]) - 1, 0), min(int(attributes["max"]), MOST_COLUMNS)
+                self._hide_columns(range(first, last))
         elif name == "mergeCell":
             self._sheet.merges.append(_merge(attributes["ref"]))
         elif name == "filterColumn":
@@ -133,9 +151,25 @@ class _SheetReader:
         elif name == "cfRule" and attributes.get("dxfId") in self._struck_rules:
             self._sheet.struck_by_rule.append(self._range)
 
+    def _enter(self, depth: int) -> None:
+        self._depth += 1
+        if self._depth != depth:
+            raise UnpackError(DAMAGED)
+
+    def _hide_columns(self, columns: range) -> None:
+        # Some programs state a column twice, and none a dozen times.
+        self._hidden_columns += len(columns)
+        if self._hidden_columns > 12 * MOST_COLUMNS:
+            raise UnpackError(DAMAGED)
+        self._sheet.hidden_columns.update(columns)
+
     def _start_cell(self, attributes: dict[str, str]) -> None:
-        position = parse_cell_name(attributes.get("r", ""))
-        self._row, self._column = position or (self._row, self._column + 1)
+        self._enter(2)
+        name = attributes.get("r")
+        position = (self._row, self._column + 1) if name is None else parse_cell_name(name.upper())
+        if position is None or position[0] < 0:
+            raise UnpackError(DAMAGED)
+        self._position, self._column = position, position[1]
         self._type = attributes.get("t", "n")
         self._style = self._styles.get(int(attributes.get("s", "0")), _PLAIN)
         self._is_struck = self._style.is_struck
@@ -153,14 +187,16 @@ class _SheetReader:
             self._in_value = False
         elif name == "f":
             self._in_formula = False
-        elif name == "c" and (self._has_value or self._has_formula):
-            self._end_cell()
+        elif name in ("c", "row"):
+            self._depth -= 1
+            if name == "c" and (self._has_value or self._has_formula):
+                self._end_cell()
 
     def _end_cell(self) -> None:
-        sheet, position = self._sheet, (self._row, self._column)
-        self._last_row = max(self._last_row, self._row)
-        self._last_column = max(self._last_column, self._column)
-        sheet.count_cells(1, self._last_row + 1, self._last_column + 1)
+        sheet, position = self._sheet, self._position
+        sheet.count_cells(1, position[0] + 1, position[1] + 1)
+        if self._type == "s":
+            self._size.count_text(self._texts.length_of(self._value))
         if self._has_formula:
             sheet.formulas.add(position, self._formula, self._group)
         if self._has_formula and self._value == "" and self._type != "str":
@@ -171,7 +207,7 @@ class _SheetReader:
             sheet.long_numbers.add(position)
         elif self._type != "b" and not self._shows_full_value():
             sheet.formats[position] = self._style.code
-        if self._is_struck or (self._type == "s" and self._value in self._struck_texts):
+        if self._is_struck or (self._type == "s" and self._value in self._texts.struck):
             sheet.struck.add(position)
         if self._style.is_white or (self._type in _TEXTS and self._style.code.endswith(";;;")):
             sheet.unseen.add(position)
@@ -203,7 +239,8 @@ def _merge(reference: str) -> Merge:
     start, end = parse_cell_name(first), parse_cell_name(last or first)
     if start is None or end is None:
         raise UnpackError(DAMAGED)
-    return Merge(*start, *end)
+    (top, bottom), (left, right) = map(sorted, zip(start, end, strict=True))
+    return Merge(top, left, bottom, right)
 
 
 @dataclass(frozen=True, slots=True)
@@ -273,28 +310,40 @@ class Styles:
 
 
 class RichTexts:
-    """Gathers which of the shared texts have a part that is struck out."""
+    """Gathers the lengths of the shared texts, and which have a part that is struck out."""
 
     def __init__(self) -> None:
         self.struck: set[str] = set()
-        self._number = -1
+        self._lengths: list[int] = []
+        self._longest = 0
 
     def start(self, name: str, attributes: dict[str, str]) -> None:
         """Handle an opening tag."""
         if name == "si":
-            self._number += 1
+            self._lengths.append(0)
         elif name == "strike" and is_on(attributes):
-            self.struck.add(str(self._number))
+            self.struck.add(str(len(self._lengths) - 1))
+
+    def text(self, text: str) -> None:
+        """Count the characters of a text."""
+        if self._lengths:
+            self._lengths[-1] += len(text)
+            self._longest = max(self._longest, self._lengths[-1])
+
+    def length_of(self, number: str) -> int:
+        """Return the length of the text that a cell names; the longest, where it names none."""
+        is_known = number.isascii() and number.isdigit() and int(number) < len(self._lengths)
+        return self._lengths[int(number)] if is_known else self._longest
 
 
-def read_styles(parts: Mapping[str, bytes]) -> tuple[Styles, frozenset[str]]:
-    """Return the styles of a workbook, and the numbers of its shared texts that are struck out in part."""
+def read_styles(parts: Mapping[str, bytes]) -> tuple[Styles, RichTexts]:
+    """Return the styles of a workbook, and what is known of its shared texts."""
     styles, texts = Styles(), RichTexts()
     if "xl/styles.xml" in parts:
         parse_xml(parts["xl/styles.xml"], styles.start, styles.end)
     if "xl/sharedStrings.xml" in parts:
-        parse_xml(parts["xl/sharedStrings.xml"], texts.start)
-    return styles, frozenset(texts.struck)
+        parse_xml(parts["xl/sharedStrings.xml"], texts.start, text=texts.text)
+    return styles, texts
 
 
 def is_on(attributes: dict[str, str]) -> bool:
@@ -321,5 +370,7 @@ _PLAIN = CellStyle()
 _TEXTS = ("s", "str", "inlineStr")
 _NUMBER = lazy_regex(r"-?[0-9]+(?:\.[0-9]+)?")
 _NOTES = lazy_regex(r"comments?[0-9]*\.xml$", re.IGNORECASE)
+# Calamine reserves memory for as many shared texts as a file announces.
+_ENDLESS_COUNT = re.compile(rb"""uniqueCount\s*=\s*["']\+?[0-9]{8}""")
 _COUNTS_FROM_1904 = re.compile(rb"""\sdate1904\s*=\s*["'](?:1|true)["']""")
 _AWAITS_COMPUTING = re.compile(rb"""\s(?:fullCalcOnLoad|calcMode)\s*=\s*["'](?:1|true|manual)["']""")

@@ -37,8 +37,16 @@ def read_grids(parts: Mapping[str, bytes], structure: WorkbookStructure) -> tupl
     """
     try:
         workbook = CalamineWorkbook.from_filelike(io.BytesIO(packed(parts)))
+        # Calamine finds a sheet by its name.
+        if len(set(workbook.sheet_names)) < len(workbook.sheet_names):
+            raise UnpackError(DAMAGED)
         tables = [_values(workbook, index) for index in range(len(workbook.sheet_names))]
-    except (CalamineError, ValueError, OSError) as error:
+    except (CalamineError, ValueError, OSError, OverflowError) as error:
+        raise UnpackError(DAMAGED) from error
+    except BaseException as error:
+        # A panic in Rust is no Exception, and its class cannot be imported.
+        if type(error).__name__ != "PanicException":
+            raise
         raise UnpackError(DAMAGED) from error
     if len(tables) != len(structure.sheets):
         raise UnpackError(DAMAGED)
@@ -65,7 +73,8 @@ def _grid(values: Sequence[Sequence[object]], sheet: SheetStructure, structure: 
     for (line, column), cell in special_cells.items():
         rows[line][column] = cell
     for (line, column), code in sheet.formats.items():
-        rows[line][column] = formatted_cell(rows[line][column], code)
+        if line < height and column < width:
+            rows[line][column] = formatted_cell(rows[line][column], code)
     if sheet.hides_zeros:
         rows = [[unseen_zero(cell) for cell in row] for row in rows]
     grid = sheet.grid(rows, structure.noted_rows, counts_from_1904=structure.counts_from_1904)

@@ -10,7 +10,8 @@ from xml.etree.ElementTree import Element, TreeBuilder
 
 from generator._internal.formats.cells.numerals import chinese_number
 from generator._internal.formats.office.xml_parts import local, parse_xml
-from generator._internal.formats.office.zip_reader import ZipMembers
+from generator._internal.formats.office.zip_reader import UnpackError, ZipMembers
+from generator._internal.formats.text_piece import DAMAGED
 from generator._internal.importer.documents.reading.text_blocks import (
     Block,
     DocumentTable,
@@ -63,7 +64,11 @@ def read_word_body(package: ZipMembers) -> tuple[Block, ...]:
     reader = _WordReader(package)
     body = word_tree(package.read(BODY))
     is_coloured = any(_is_colour(page.get("color")) for page in body.iter("background"))
-    blocks = [*reader.blocks_on(body, is_coloured=is_coloured), *reader.notes]
+    try:
+        blocks = [*reader.blocks_on(body, is_coloured=is_coloured), *reader.notes]
+    except RecursionError:
+        # Boxes in boxes or notes on notes, hundreds deep.
+        raise UnpackError(DAMAGED) from None
     margins = (name for name in package.names if name.startswith(("word/header", "word/footer")))
     if any(any(word_tree(package.read(name)).itertext()) for name in margins if name.endswith(".xml")):
         blocks.append(Omission(_("页眉、页脚")))
@@ -253,7 +258,14 @@ def _texts(blocks: list[Block]) -> Iterator[str]:
         if isinstance(block, Paragraph):
             yield block.text
         elif isinstance(block, DocumentTable):
-            yield from (text for row in block.rows for text in row if text)
+            # The rows of a merged cell repeat its text.
+            repeats = {
+                (row + 1, left) for top, left, bottom, _right in block.merges for row in range(top, bottom)
+            }
+            for row, cells in enumerate(block.rows):
+                yield from (
+                    text for column, text in enumerate(cells) if text and (row, column) not in repeats
+                )
 
 
 def _lines(buffer: _ParagraphBuffer, number: tuple[str, int] | None) -> Iterator[Block]:

@@ -1,0 +1,1 @@
+"""Fuzzing of the readers that meet files from the network."""
