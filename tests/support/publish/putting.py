@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from generator._compat.former_releases import precompress_release, stage
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import manifest_of
 from generator._internal.model.site import File
-from generator._internal.publish.releases.check_release import precompress_release
 from generator._internal.publish.releases.release_folders import (
     activate,
     files_below,
@@ -15,7 +15,7 @@ from generator._internal.publish.releases.release_folders import (
     open_target,
     prepare_symlink,
 )
-from generator._internal.publish.releases.stage_release import StagedRelease, place_staged, stage
+from generator._internal.publish.releases.stage_release import StagedRelease, place_staged
 
 
 def staged_of(site: Path, target: Path, number: int) -> StagedRelease:

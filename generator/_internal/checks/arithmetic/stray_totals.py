@@ -35,10 +35,12 @@ def stray_total_findings(resource: Resource) -> Iterator[Finding]:
     if resource.item.is_document or declared_total(resource.item)[0]:
         return
     table = resource.table
-    if "of_which" not in resource.item.check_names:
+    # A stated balance proves each row an entry, unless its figures prove it a sum.
+    has_stated_balances = table.schema.name_of("balance") is not None and not table.is_completed
+    if not has_stated_balances and "of_which" not in resource.item.check_names:
         yield from _stray_of_which_rows(resource)
     labels = _total_labels(table)
-    if len(table) - 1 not in labels and _ends_with_sum(table):
+    if not has_stated_balances and len(table) - 1 not in labels and _ends_with_sum(table):
         yield Finding.of("total-unlabelled", Place(resource.path, table.lines[-1]))
     if not labels or not any(field.is_numeric for field in table.schema.fields):
         return
@@ -49,7 +51,6 @@ def stray_total_findings(resource: Resource) -> Iterator[Finding]:
         [i for i in range(start + 1, end) if not row_names[i].startswith(OF_WHICH)]
         for start, end in pairwise(bounds)
     ]
-    has_stated_balances = table.schema.name_of("balance") is not None and not table.is_completed
     for number, index in enumerate(bounds[1:-1]):
         column, label = labels[index]
         place = Place(resource.path, table.lines[index], column)
@@ -71,10 +72,8 @@ def entry_rows(item: DisclosureItem, table: Table) -> Sequence[int]:
 
 
 def _stray_of_which_rows(resource: Resource) -> Iterator[Finding]:
-    """Yield an error for each row 「其中」 with an amount; a stated balance would prove it an entry."""
+    """Yield an error for each row 「其中」 with an amount."""
     table = resource.table
-    if table.schema.name_of("balance") and not table.is_completed:
-        return
     money = [field.name for field in table.schema.fields if field.role in ("amount", "income", "expense")]
     for field in table.schema.fields if money else ():
         if field.is_numeric and field.role != "number":
@@ -94,7 +93,7 @@ def _ends_with_sum(table: Table) -> bool:
 
     One figure is often the sum of two others by chance, so that takes more rows or more columns.
     """
-    if len(table) < _MIN_ROWS or (table.schema.name_of("balance") and not table.is_completed):
+    if len(table) < _MIN_ROWS:
         return False
     count = 0
     for field in table.schema.fields:

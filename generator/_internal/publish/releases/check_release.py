@@ -10,7 +10,6 @@ import hashlib
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
-from operator import call
 from pathlib import Path
 from types import MappingProxyType
 
@@ -39,17 +38,6 @@ class ReleaseProblems:
 
     def __bool__(self) -> bool:
         return bool(self.findings or self.leaks)
-
-
-def check_release(staged: StagedRelease, scan: Scan, rules_digest: str) -> ReleaseProblems:
-    """Return the problems of a staged release whose trees are filled; new files are read from there.
-
-    Files that passed the privacy rules of ``rules_digest`` are not scanned again.
-    """
-    # The scan knows every office's telephone, so each process gets it once and not with every village.
-    make_check = partial(partial, check_tree, scan, rules_digest)
-    results = [*parallel_map(call, tree_tasks(staged), make_state=make_check)]
-    return release_problems(staged, results, scan, rules_digest)
 
 
 def tree_tasks(staged: StagedRelease) -> list[TreeTask]:
@@ -91,12 +79,6 @@ def leaks_of_reused(staged: StagedRelease, scan: Scan, rules_digest: str) -> Ite
     portal_files = staged.copied if has_same_rules else staged.copied | staged.linked
     if portal_files:
         yield from _errors(scan(staged.folder, portal_files))
-
-
-def precompress_release(staged: StagedRelease) -> int:
-    """Write the missing compressed copies; return how many had to be made."""
-    tasks = [(tree, staged.before.get(tree.metadata.part)) for tree in staged.fresh]
-    return sum(parallel_map(compress_tree, tasks)) + precompress_portal(staged)
 
 
 def precompress_portal(staged: StagedRelease) -> int:

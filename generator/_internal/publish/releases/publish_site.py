@@ -204,7 +204,6 @@ def publish_site(
             name,
             is_whole=options.is_whole,
             carried=plan.carried,
-            fills=False,
         ) as staged:
             log_step(_("核对网页，查个人信息"))
             rules = ReleaseRules(config, county, options.scan, options.rules_digest, entry.as_of)

@@ -96,13 +96,12 @@ def stage(
     *,
     is_whole: bool = False,
     carried: Container[str] = (),
-    fills: bool = True,
 ) -> StagedRelease:
     """Write the files of ``site``, as ``manifest`` names them, into a release below ``target``.
 
     An unchanged village is not read: its tree was checked when it was made. With ``is_whole`` every file is
-    copied anew. The files and village manifests ``carried`` come from the served release. Without
-    ``fills`` the new trees stay empty, for ``fill_tree``. Raises SetupError, OSError.
+    copied anew. The files and village manifests ``carried`` come from the served release. The new
+    trees stay empty, for ``fill_tree``. Raises SetupError, OSError.
     """
     for location in (RELEASES, TREES):
         remove_unfinished(target / location)
@@ -126,8 +125,6 @@ def stage(
                 before[manifest_name] = replaced
             fresh.append(tree)
         link_tree(folder, tree)
-    for tree in fresh if fills else ():
-        fill_tree(site, tree, before.get(tree.metadata.part))
     tops = {top_folder for tree in (*fresh, *reused) for top_folder in tree.metadata.tops}
     copied, linked = {MANIFEST}, set()
     (folder / MANIFEST).write_bytes(manifest.content())

@@ -1,14 +1,15 @@
-"""Compares a table's village and period with the columns that are left out of its records."""
+"""Compares a table's village and period with its groups' names, and with the columns that are left out."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import islice
 from string import digits
 
 from generator._internal.formats.cells.grid import Grid, column_name
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.importer.cell_findings import CellFinding
-from generator._internal.importer.recognise.identity.path_parts import read_part
+from generator._internal.importer.recognise.identity.path_parts import GROUP, read_part
 from generator._internal.importer.recognise.identity.title_dates import as_quoted, written_time
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable
@@ -21,9 +22,12 @@ _OF_PAID_PERIOD = lazy_regex("^(?:发放|补[贴助]|津贴)?(?:期[间别次]|�
 
 
 def column_conflicts(
-    draft: ParsedTable, grid: Grid, tables: Sequence[SheetTable], sheet: SheetContext
+    draft: ParsedTable, grid: Grid, tables: Sequence[SheetTable], sheet: SheetContext, *, is_titled: bool
 ) -> Iterator[CellFinding]:
-    """Yield an error for each left-out column that names another village of the county or another period."""
+    """Yield an error for each column that names another village of the county or another period.
+
+    Groups may be named after a neighbour where the title names the table's own village (``is_titled``).
+    """
     index, village = sheet.context.directory, draft.village
     records = [record for record in draft.records if record.row < len(grid.rows) and not record.is_opening]
     table = next((table for table in tables if records and records[0].row in table.rows), None)
@@ -35,6 +39,8 @@ def column_conflicts(
     has_known_village = village.kind not in ("village", "community") or any(
         record.village for record in records
     )
+    if not has_known_village and not is_titled:
+        yield from islice(_other_groups(draft, sheet), 1)
     for heading in table.heading.labels if table else ():
         label = normalise_label(heading.text)
         if heading.column in imported_columns or column_name(heading.column) in reported or label in answered:
@@ -57,6 +63,15 @@ def column_conflicts(
                 continue
             yield sheet.reporter.finding(code, row, heading.column, one=one, other=as_quoted(other))
             break
+
+
+def _other_groups(draft: ParsedTable, sheet: SheetContext) -> Iterator[CellFinding]:
+    column, village = draft.item.schema.name_of("group") or "", draft.village
+    for group, row in {record.cells.get(column, ""): record.row for record in draft.records}.items():
+        name = GROUP.sub("", normalise_label(group))
+        named = read_part(name, sheet.context.directory).villages if name else ()
+        if named and village not in named:
+            yield sheet.reporter.finding("sheet-village-conflict", row, one=village.name, other=named[0].name)
 
 
 def _fits_period(value: str, label: str, draft: ParsedTable, sheet: SheetContext) -> bool:

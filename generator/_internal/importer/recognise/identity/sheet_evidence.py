@@ -61,21 +61,30 @@ def with_checked_evidence(
     """Return the drafts of one sheet, each with an error for what the sheet's texts contradict."""
     sheet, checked = _Sheet(grid, drafts, context), []
     for draft, texts in zip(drafts, texts_around(drafts, grid, tables, context), strict=True):
-        checks = (_other_village, _other_groups, _other_owner, _other_time, _other_scheme, _not_final)
+        checks = (_other_village, _other_owner, _other_time, _other_scheme, _not_final)
         firsts = (next(check(draft, texts, sheet), None) for check in checks)
         found = [*draft.findings, *filter(None, firsts)]
         codes = {finding.finding.code for finding in found}
-        found += (f for f in column_conflicts(draft, grid, tables, context) if f.finding.code not in codes)
+        conflicts = column_conflicts(draft, grid, tables, context, is_titled=_is_titled(draft, texts, sheet))
+        found += (f for f in conflicts if f.finding.code not in codes)
         checked.append(with_checked_wording(replace(draft, findings=tuple(found)), texts, context))
     return checked
+
+
+def _titles(texts: Sequence[SheetText]) -> str:
+    return " ".join(text.text for text in texts if text.where is Where.TITLE)
+
+
+def _is_titled(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> bool:
+    """Return whether the title names the table's own village."""
+    return draft.village in villages_in(sheet.context.context.directory, _titles(texts))
 
 
 def _other_village(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> Iterator[CellFinding]:
     index, village = sheet.context.context.directory, draft.village
     if village.kind not in ("village", "community"):
         return
-    titles = " ".join(text.text for text in texts if text.where is Where.TITLE)
-    is_titled = village in villages_in(index, titles)
+    is_titled = _is_titled(draft, texts, sheet)
     # A sheet of several villages may be named after, or signed by, any of them.
     known = {other.village for other in sheet.drafts}
     has_known_village = is_titled or len(known) > 1 or any(record.village for record in draft.records)
@@ -98,24 +107,9 @@ def _other_village(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet
             other = next(offices).name
         elif text.where is not Where.TITLE and not text.is_name and not text.is_note:
             other = foreign_namesake(index, text.value, named) or ("" if named else _signer(text))
-            other = "" if other in normalise_label(titles) else other
+            other = "" if other in normalise_label(_titles(texts)) else other
         if other:
             yield sheet.finding("sheet-village-conflict", text, one=village.name, other=as_quoted(other))
-
-
-def _other_groups(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> Iterator[CellFinding]:
-    """Yield an error where groups are named after another village, unless the title names the table's own."""
-    index, column = sheet.context.context.directory, draft.item.schema.name_of("group")
-    titles = " ".join(text.text for text in texts if text.where is Where.TITLE)
-    if column is None or draft.village.kind not in ("village", "community"):
-        return
-    if draft.village in villages_in(index, titles) or any(record.village for record in draft.records):
-        return
-    for group, row in {record.cells.get(column, ""): record.row for record in draft.records}.items():
-        text = SheetText(Where.COLUMN, GROUP.sub("", normalise_label(group)), column, row)
-        named = sheet.read(text).villages if text.value else ()
-        if named and draft.village not in named:
-            yield sheet.finding("sheet-village-conflict", text, one=draft.village.name, other=named[0].name)
 
 
 def _as_written(village: Village, text: str) -> str:
