@@ -115,8 +115,10 @@ class CountyRecords:
 
     def check(self, as_of: date, *, workers: int = 1) -> CheckResult[FindingDicts]:
         """Return all that ``cunwu check`` finds in the records as on ``as_of``."""
-        # Tables that are asked for after this must not contradict it.
+        # Villages and tables that are asked for after this must not contradict it.
         self._records.clear()
+        for name in ("villages", "_county", "_checker"):
+            vars(self).pop(name, None)
         result = check_county(self._config.root, as_of=as_of, workers=workers)
         return CheckResult(FindingDicts(result.findings), result.villages, result.rows)
 

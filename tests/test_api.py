@@ -123,3 +123,16 @@ def test_a_table_has_the_findings_of_check_and_warns_where_rows_go_out_in_bulk(t
 def test_a_period_that_no_table_can_have_is_an_error(county: CountyRecords, period: str):
     with pytest.raises(ValueError, match="2026-0"):
         list(county.tables("finance", period=period))
+
+
+def test_a_check_finds_the_villages_anew(tmp_path: Path):
+    root = counties.lean(counties.county_at(tmp_path))
+    county = open_county(root)
+    assert list(county.tables("finance", village="xi"))
+    (root / "content/dong/xi").rename(root / "content/dong/nan")
+    counties.changed(root, "content/dong/nan/village.yaml", ("slug: xi", "slug: nan"))
+
+    county.check(counties.AS_OF)
+
+    assert "nan" in county.villages and "xi" not in county.villages
+    assert list(county.tables("finance", village="nan"))

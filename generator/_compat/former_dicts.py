@@ -84,7 +84,11 @@ def village_facts(village: Village) -> dict[str, Any]:
 
 
 def obligation_summary(checked_village: CheckedVillage, corrections: int) -> dict[str, Any]:
-    packed = pack_summary(checked_village.package.village, obligation_details(checked_village, corrections))
+    packed = pack_summary(
+        checked_village.package.village,
+        obligation_details(checked_village, corrections),
+        checked_village.as_of,
+    )
     fields = json.loads(unpack_text(packed))
     return {
         key: fields[key] for key in (*_NO_FACTS, "counts", "held", "short", "corrected", "late", "newest")

@@ -173,3 +173,13 @@ def test_every_change_is_explained_by_an_example():
     assert {name: bool(command.help) for name, command in group.commands.items()} == dict.fromkeys(
         ("merge", "split", "rename", "move"), True
     )
+
+
+def test_a_file_written_on_windows_keeps_its_line_ends(county: Path):
+    path = county / "content/qingxi/qingshi/village.yaml"
+    path.write_bytes(path.read_bytes().replace(b"\n", b"\r\n"))
+
+    change(county, "rename", "青石村", "--name", "青山村", "--code", "999901209000")
+
+    assert known(county)["qingshi"].name == "青山村"
+    assert path.read_bytes().count(b"\n") == path.read_bytes().count(b"\r\n")

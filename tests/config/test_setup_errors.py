@@ -131,6 +131,12 @@ def error_in(root: Path) -> SetupError:
         # laws
         (
             FINANCE,
+            "支出, type: number, unit: 元",
+            "支出, type: number, unit: 万元",
+            "disclosure.laws.running_balance",
+        ),
+        (
+            FINANCE,
             "running_balance: {by: [主体, 账户]",
             "runing_balance: {by: [主体, 账户]",
             "disclosure.laws.runing_balance",

@@ -246,3 +246,13 @@ def test_an_expense_that_was_reversed_is_not_the_largest(county: SmallCounty):
     (summary,) = county.book().summaries.values()
 
     assert summary.largest["村集体"].amount == 480
+
+
+def test_a_ledger_kept_in_wan_is_summed_up_in_yuan(county: SmallCounty):
+    schema = (county.root / "schemas/finance.yaml").read_text("utf-8")
+    county.write("schemas/finance.yaml", schema.replace("unit: 元", "unit: 万元"))
+    county.put("finance/2026-08.csv", AUGUST)
+
+    text = Parsed(page_at(county.site(), "").content).text
+
+    assert "9,700,000.00" in text and "花了 30.0 万元" in text

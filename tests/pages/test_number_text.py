@@ -60,3 +60,10 @@ def test_days_are_written_with_spaces_and_without_leading_zeros():
     assert day(date(2026, 3, 5)) == "2026 年 3 月 5 日"
     assert month_day(date(2026, 12, 31)) == "12 月 31 日"
     assert (day(None), month_day(None)) == ("", "")
+
+
+@pytest.mark.parametrize(
+    ("value", "said"), [("0.5283", "5,283 元"), ("30", "30.0 万元"), ("12345", "1.2 亿元")]
+)
+def test_an_amount_kept_in_wan_is_worded_like_any_other_money(value: str, said: str):
+    assert rounded_amount(Decimal(value), "万元") == said

@@ -202,3 +202,17 @@ def test_a_damaged_receipt_is_fetched_again_by_the_night():
 
     assert server.night().returncode == 0
     assert receipt.read_bytes() == sound
+
+
+@pytest.mark.soak
+def test_a_sync_fails_where_what_it_erased_stays_in_the_backups():
+    server, _lists = server_with_lists()
+    server.run("backup", server.store)
+    server.disk.rename(server.folder / "unplugged")
+    server.write("site_config/erased_receipts.txt", f"{'ab' * 32} 拍到了身份证\n")
+    server.commit()
+
+    done = cunwu("sync", cwd=server.root)
+
+    assert "已发布" in done.stderr and "没有备份好" in done.stderr
+    assert done.returncode == 1 and "已同步" not in done.stdout

@@ -13,6 +13,9 @@ from tests.support.sample import ROOT
 OPENING = "001,2026-{month}-01,,结转,村委会,银行,上月结转,,,,\n"
 SEPTEMBER = f"{HEAD}{OPENING.format(month='09')}002,2026-09-03,记-001,买树苗,村委会,银行,维修养护,,70.00,,\n"
 JULY = f"{HEAD}001,2026-07-01,,期初,村委会,银行,期初,,,50000.00,\n"
+SECOND = f"""{HEAD}001,2026-08-01,,期初,村委会,银行,期初,,,0.00,
+002,2026-08-02,记-101,收利息,村委会,银行,维修养护,,-20.00,,
+"""
 STATEMENT = """行次,主体,类别,项目,金额,说明
 1,村委会,上期结余,银行,50000.00,
 2,村委会,上期结余,合计,,
@@ -97,9 +100,20 @@ def test_a_statement_follows_a_corrected_ledger_silently_and_a_new_ledger_with_a
     county.publish()
     assert published(county) == [("2026-08.csv", "改动", "300.00")]
 
-    second = f"{HEAD}001,2026-08-01,,期初,村委会,银行,期初,,,0.00,\n"
-    second += "002,2026-08-02,记-101,收利息,村委会,银行,维修养护,,-20.00,,\n"
-    county.write(f"{VILLAGE}/finance/2026-08--second.csv", second)
+    county.write(f"{VILLAGE}/finance/2026-08--second.csv", SECOND)
     county.publish()
 
+    assert published(county) == [("2026-08.csv", "改动", "300.00"), ("2026Q3.csv", "改动", "20.00")]
+
+
+def test_a_corrected_ledger_does_not_hide_what_a_second_one_adds_to_the_statement(county: ShownCounty):
+    county.write(f"{VILLAGE}/finance/2026-07.csv", JULY)
+    county.write(f"{VILLAGE}/finance_summary/2026Q3.csv", STATEMENT)
+    county.publish()
+    county.edit(AUGUST, "1000.00", "1300.00")
+    county.write(f"{VILLAGE}/finance/2026-08--second.csv", SECOND)
+
+    county.publish()
+
+    assert "1,350.00" in county.served("finance_summary/2026Q3/index.html")
     assert published(county) == [("2026-08.csv", "改动", "300.00"), ("2026Q3.csv", "改动", "20.00")]

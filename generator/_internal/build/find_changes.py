@@ -92,7 +92,8 @@ def find_changed_villages(
     """
     config, public = context.config, roots[0]
     folders = {village.folder for village in county.villages}
-    relations, display_path = VillageRelations(county), config.display_path(config.settings.content)
+    relations = VillageRelations(county, context.as_of)
+    display_path = config.display_path(config.settings.content)
     history = HistoryCache(config.settings.content, display_path, public.state, cache, context.setup)
     log = LogCache(config, folders, cache, context.setup)
     head, is_shallow = (public.state.head, public.state.is_shallow) if public.state else ("", False)

@@ -182,7 +182,9 @@ def _built_site(
         source_digest=_source_digest(digest, timeline),
         as_of=village_data.checked_village.as_of,
         valid_until=_valid_until(village_data),
-        summary=pack_summary(village_data.village, summary_details(village_data, site)),
+        summary=pack_summary(
+            village_data.village, summary_details(village_data, site), village_data.checked_village.as_of
+        ),
         errors=[masked(finding) for finding in findings if finding.is_error],
         warnings=leaks + sum(not finding.is_error for finding in findings),
         reminders=[masked(finding) for finding in findings if finding.code == "display-endless"],

@@ -55,9 +55,9 @@ def check_village(package: Package, config: CountyConfig, as_of: date) -> Checke
     completed = complete_package(package)
     checked = _checked_resources(completed, context)
     held = {resource.path for resource in checked if resource.is_held_back}
-    if held and completed is not package:
-        # Empty cells may have been computed from a balance that has now proved wrong.
-        checked = _checked_resources(complete_package(package, held), context)
+    # Empty cells may have been computed from a balance that has now proved wrong.
+    if held and (revised := complete_package(package, held)) != completed:
+        checked = _checked_resources(revised, context)
     package = replace(package, resources=checked)
     obligations = obligations_of(package, config, as_of)
     findings = (
@@ -163,8 +163,8 @@ def _next_change(
         days |= {day for day in (line.posted_from, _day_after(line.posted_to)) if day is not None}
     for resource in package.resources:
         days |= ageing_days(resource)
-    closed = package.village.valid_to
-    if closed is None or as_of <= closed:
+    days.update(filter(None, [_day_after(package.village.valid_to)]))
+    if not package.village.is_closed_on(as_of):
         for versions in config.catalogue.versions.values():
             kinds = {version.period_kind for version in versions}
             days |= {Period.holding(as_of, kind).end + _ONE_DAY for kind in kinds if kind is not None}

@@ -46,6 +46,10 @@ class Village:
             self.valid_to is None or day <= self.valid_to
         )
 
+    def is_closed_on(self, day: date) -> bool:
+        """Return whether the village's last day lies before ``day``."""
+        return self.valid_to is not None and self.valid_to < day
+
 
 @dataclass(frozen=True, slots=True)
 class Township:

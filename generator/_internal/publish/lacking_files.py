@@ -12,6 +12,7 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.period import read_stem
 from generator._internal.model.receipt import KINDS, Stored
 from generator._internal.model.resource import Package, RegisterKind
+from generator._internal.publish.display_periods import PublicationRegisters
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.receipt_store import erased_receipts, look_up, store_of
@@ -29,14 +30,16 @@ class LackingFiles:
     stale: tuple[str, ...] = ()
 
 
-def _only_registered(package: Package, config: CountyConfig, today: date) -> Iterator[str]:
+def _only_registered(package: Package, registers: PublicationRegisters, today: date) -> Iterator[str]:
     """Yield the lists that the register displays ``today`` and of which not even a commitment is here."""
     present = {(resource.item.name, resource.stem) for resource in package.resources}
+    spans = registers.spans(package.village.slug, today)
     for line in package.publications:
         if line.kind == RegisterKind.NOTHING_TO_REPORT or (line.item, line.stem) in present:
             continue
-        item = config.catalogue.governing(line.item, read_stem(line.stem)[0])
-        is_displayed = line.posted_from and line.posted_to and line.posted_from <= today <= line.posted_to
+        item = registers.config.catalogue.governing(line.item, read_stem(line.stem)[0])
+        span = spans.get((line.item, line.stem))
+        is_displayed = span is not None and span == (line.posted_from, line.posted_to) and today <= span[1]
         if item is not None and item.is_private and is_displayed:
             yield f"{package.village.folder}/{line.item}/{line.stem}.csv"
 
@@ -52,7 +55,9 @@ def lacking_files(config: CountyConfig, today: date) -> LackingFiles:
     lists: list[str] = []
     receipts: list[str] = []
     stale: list[str] = []
-    for village in walk_county(config).villages:
+    county = walk_county(config)
+    registers = PublicationRegisters(config, county=county)
+    for village in county.villages:
         package = reader.read_package(village)
         checked = check_village(package, config, today)
         lists += (
@@ -63,7 +68,7 @@ def lacking_files(config: CountyConfig, today: date) -> LackingFiles:
             and obligation.display
             and obligation.display.is_running
         )
-        lists += _only_registered(package, config, today)
+        lists += _only_registered(package, registers, today)
         stale += (finding.place.file for finding in checked.findings if finding.code == "seal-stale")
         package = check_receipts(package, config, ask)[0]
         findings = (

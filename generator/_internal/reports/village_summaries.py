@@ -6,6 +6,7 @@ import hashlib
 import json
 import sys
 from collections.abc import Iterable, Mapping, Sequence
+from datetime import date
 from functools import lru_cache
 from operator import itemgetter
 from types import MappingProxyType
@@ -94,10 +95,10 @@ _LISTS = {
 }
 
 
-def pack_summary(village: Village, details: SummaryDetails) -> bytes:
+def pack_summary(village: Village, details: SummaryDetails, as_of: date = date.max) -> bytes:
     """Return a village's summary as compressed JSON, the form in which the cache keeps it."""
     fields = details._asdict()
-    fields.update(zip(_BASIC_KEYS, _basic_fields(village), strict=True))
+    fields.update(zip(_BASIC_KEYS, _basic_fields(village, as_of), strict=True))
     fields |= {key: [entry._asdict() for entry in getattr(details, key)] for key in _LISTS}
     return pack_text(json.dumps(fields, ensure_ascii=False, sort_keys=True, default=dict))
 
@@ -112,8 +113,8 @@ def _unpack_basic_fields(content: bytes) -> _Facts:
     return cast("_Facts", itemgetter(*_BASIC_KEYS)(json.loads(unpack_text(content))))
 
 
-def _basic_fields(village: Village) -> _Facts:
-    is_closed = village.valid_to is not None
+def _basic_fields(village: Village, as_of: date) -> _Facts:
+    is_closed = village.is_closed_on(as_of)
     return village.slug, village.name, village.kind, village.township, is_closed, village.households
 
 
@@ -128,17 +129,22 @@ class VillageSummary:
     """One village's summary: its name and other basic fields stay in memory; ``details`` are unpacked on use.
 
     ``digest`` covers the summary and ``leftovers`` (see PortalVillage). Passing the ``village`` that the
-    summary was made from spares unpacking it.
+    summary was made from, and the day ``as_of``, spares unpacking it.
     """
 
     __slots__ = ("_cache", "content", "digest", "households", "is_closed", "kind", "name", "slug", "township")
 
     def __init__(
-        self, content: bytes, cache: SummaryCache, leftovers: str = "", village: Village | None = None
+        self,
+        content: bytes,
+        cache: SummaryCache,
+        leftovers: str = "",
+        village: Village | None = None,
+        as_of: date = date.max,
     ) -> None:
         self.content, self._cache = content, cache
         self.digest = hashlib.blake2b(content, digest_size=16).digest() + leftovers.encode()
-        basic_fields = _unpack_basic_fields(content) if village is None else _basic_fields(village)
+        basic_fields = _unpack_basic_fields(content) if village is None else _basic_fields(village, as_of)
         self.slug, self.name, kind, township, self.is_closed, self.households = basic_fields
         self.kind, self.township = sys.intern(kind), sys.intern(township)
 

@@ -154,7 +154,7 @@ def _new_village_files(
 
 def _with_lines(path: Path, lines: Mapping[str, str]) -> str:
     """Return the text of a village's file with some keys set anew; all the rest stays as it is written."""
-    text = path.read_text(encoding="utf-8-sig")
+    text = path.read_bytes().decode("utf-8-sig")
     end = "\r\n" if "\r\n" in text else "\n"
     if not text.endswith("\n"):
         text += end

@@ -36,7 +36,7 @@ class Editor:
         ledgers = sorted(self.server.root.glob("content/*/*/finance/20??-??.csv"))
         return self.draw.choice(ledgers or [self.folder() / "finance/2026-08.csv"])
 
-    def sub(self, path: Path | str, pattern: str, text: str) -> None:
+    def sub(self, path: Path | str, pattern: str, text: str | Callable[[re.Match[str]], str]) -> None:
         """Replace the first match in a file, unless the file is gone or holds a mistake."""
         path = self.server.root / path
         if path.is_file() and path not in self.faults:
@@ -144,7 +144,12 @@ def village_name(edit: Editor) -> None:
 
 
 def unit(edit: Editor) -> None:
-    edit.toggle(SCHEMA, "unit: 万元", "unit: 元")
+    # The columns of a ledger have one unit.
+    edit.sub(SCHEMA, r"(?s)unit: (万?)元.*", _in_other_unit)
+
+
+def _in_other_unit(match: re.Match[str]) -> str:
+    return re.sub("unit: 万?元", "unit: 元" if match[1] else "unit: 万元", match[0])
 
 
 def template(edit: Editor) -> None:

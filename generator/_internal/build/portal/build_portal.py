@@ -81,6 +81,7 @@ def write_portal(
             summary_cache,
             village.leftovers,
             None if village.leftovers else by_slug[village.slug],
+            context.as_of,
         )
         for village in villages
     ]

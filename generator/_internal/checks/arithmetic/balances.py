@@ -21,10 +21,11 @@ from generator._internal.checks.options import (
     Columns,
     ColumnWords,
     NumberColumn,
+    OptionError,
     Text,
     column_with_role,
 )
-from generator._internal.messages import N_
+from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
@@ -94,8 +95,7 @@ class RunningBalance(Check):
 
     def require_columns(self, item: DisclosureItem) -> None:
         """Require number columns for income, expense and balance."""
-        for role in ("income", "expense", "balance"):
-            column_with_role(item.schema, role, is_number=True)
+        _require_amounts(item, ("income", "expense", "balance"))
 
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield a finding where a balance is not the series' last one plus income minus expense."""
@@ -186,8 +186,7 @@ class PeriodBalance(Check):
 
     def require_columns(self, item: DisclosureItem) -> None:
         """Require a number column for each of the four figures, unless they appear in rows."""
-        for role in () if self.kind else _BALANCE_ROLES:
-            column_with_role(item.schema, role, is_number=True)
+        _require_amounts(item, () if self.kind else _BALANCE_ROLES)
 
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield a finding where opening + income − expense is not the closing."""
@@ -234,6 +233,14 @@ class PeriodBalance(Check):
             )
             for series, found in sums.items()
         ]
+
+
+def _require_amounts(item: DisclosureItem, roles: Sequence[str]) -> None:
+    """Raise OptionError unless each of ``roles`` has a number column, and all that state a unit the same."""
+    columns = [column_with_role(item.schema, role, is_number=True) for role in roles]
+    if len({column.unit for column in columns} - {""}) > 1:
+        stated = "、".join(f"{column.name}（{column.unit}）" for column in columns if column.unit)
+        raise OptionError(_("这几列要相加减，单位（unit）要一样：{columns}").format(columns=stated))
 
 
 def balance_check(item: DisclosureItem) -> RunningBalance | PeriodBalance | None:

@@ -92,7 +92,13 @@ def _sync(root: Path, address: str) -> bool:
     main = main_branch(_run_remote_git(repo_root, "ls-remote", "--symref", "--", remote, "HEAD"))
     if upstream != main:
         unsynced.append(off_main(repo_root, main))
-    if PUBLISHING_HOOK in "\n".join((output, *private_sync.server_output)):
+    said = "\n".join((output, *private_sync.server_output))
+    # After a push the server backs up only to replace the backups that hold what was just erased.
+    if _("没有备份好：{problem}").format(problem="") in said:
+        unsynced.append(
+            _("送到了，但服务器没有备份好，清除的内容可能还在以前的备份里：请管理员运行 cunwu doctor")
+        )
+    if PUBLISHING_HOOK in said:
         unsynced.append(_("送到了，但服务器的钩子没有运行，没有发布：请管理员运行 cunwu doctor"))
     for line in unsynced:
         click.echo(line, err=True)

@@ -123,7 +123,7 @@ def _render_village(renderers: _SiteRenderers, change: DraftChange, day: date) -
     village_data = load_village(records, config, day, read_history(village, config))
     with renderers.lock:
         site = village_site(
-            village_data, renderers.renderer, relatives_of(renderers.snapshot.county, village)
+            village_data, renderers.renderer, relatives_of(renderers.snapshot.county, village, day)
         )
         pages = list(print_site(renderers.page_renderer, site))
     receipts = (receipt_file(config, path, receipt) for path, receipt in receipt_paths(village_data).items())

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
+from operator import sub
 
 from generator._internal.history.corrections.correction_kinds import CorrectionKind
 from generator._internal.model.shown_records import CARRIES, UNSEALED, WHOLE, ShownState
@@ -107,6 +108,14 @@ def _amount(text: str) -> Decimal:
 def totals_difference(before: Aspects, after: Aspects) -> Decimal:
     """Return by how many 元 the totals differ."""
     return sum((abs(old - new) for old, new in zip(totals_in(before), totals_in(after), strict=True)), ZERO)
+
+
+def unexplained_difference(
+    change: tuple[Aspects, Aspects], causes: Sequence[tuple[Aspects, Aspects]]
+) -> Decimal:
+    """Return by how many 元 the totals changed beyond ``causes``; each pair is aspects before and after."""
+    moves = (map(sub, totals_in(after), totals_in(before)) for before, after in (change, *causes))
+    return sum((abs(own - sum(others)) for own, *others in zip(*moves, strict=True)), ZERO)
 
 
 def is_taken_off(before: Aspects, after: Aspects) -> bool:

@@ -79,9 +79,9 @@ class Correction:
     the new public version, where the publication log names them. ``gone`` is the content of a deleted file.
     ``author`` is who pushed or signed, according to the log; ``role`` and the day ``claimed`` come from the
     commit and are unverified. ``shown`` is set where something other than the data file changed the page.
-    ``list_money`` is the amount according to the log, where the rows do not give it (as for a list of
-    persons); ``opened`` is the change of opening balances that no earlier period explains; both are in 元.
-    ``commits`` are the full ids of the commits that made it.
+    ``logged_money`` is the amount according to the log, where the rows do not give it (a list of persons,
+    debts with empty balances); ``opened`` is the change of opening balances that no earlier period explains;
+    both are in 元. ``commits`` are the full ids of the commits that made it.
     """
 
     path: str
@@ -101,7 +101,7 @@ class Correction:
     author: str = ""
     claimed: date | None = None
     shown: ShownChange | None = None
-    list_money: Decimal = ZERO
+    logged_money: Decimal = ZERO
     opened: Decimal = ZERO
     commits: tuple[str, ...] = ()
 

@@ -35,7 +35,7 @@ def moved_money(correction: Correction) -> Decimal:
     # The head of a document sums up its lists.
     head = max((_head_amount(correction, table) for table in tables), default=ZERO)
     rows = sum((_manual_amount(table) for table in tables), correction.opened)
-    return correction.list_money or max(head, rows) or sum(map(_balance_amount, tables), ZERO)
+    return correction.logged_money or max(head, rows) or sum(map(_balance_amount, tables), ZERO)
 
 
 def may_hide_money(correction: Correction) -> bool:

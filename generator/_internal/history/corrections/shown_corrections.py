@@ -29,6 +29,7 @@ from generator._internal.history.corrections.aspect_changes import (
     kind_of,
     moved_totals,
     totals_difference,
+    unexplained_difference,
     whole_amount,
 )
 from generator._internal.history.corrections.correction_kinds import (
@@ -159,9 +160,8 @@ class _VillageCorrections:
                 continue
             # A township's office also holds the aspects of a deleted village itself, under its name.
             if record.rpartition("/")[2] != VILLAGE and record in self.seen and aspects != state[record]:
-                before, after = read_aspects(state[record]), read_aspects(aspects)
-                self._add_record(record, before, after, line, (old, new))
-                self._add_carried(record, before, after, line)
+                self._add_record(record, state, line, (old, new))
+                self._add_carried(record, read_aspects(state[record]), read_aspects(aspects), line)
         has_records = any(aspects for record, aspects in state.items() if record != VILLAGE)
         for name in ("village", "settings", "look") if new and has_records else ():
             if old.get(name) != new.get(name) and (has_new_rules or name != "look"):
@@ -179,8 +179,9 @@ class _VillageCorrections:
                 )
 
     def _add_record(
-        self, record: str, before: Aspects, after: Aspects, line: LoggedLine, village: tuple[Aspects, Aspects]
+        self, record: str, state: Mapping[str, str], line: LoggedLine, village: tuple[Aspects, Aspects]
     ) -> None:
+        before, after = read_aspects(state[record]), read_aspects(line.shown[record])
         index = self._file_corrections.get(line.number, {}).get(record_of(record))
         has_new_rules, last, rules_changed_while_hidden = has_other_rules(*village), before, False
         names = list(changed_aspects(before, after, has_new_rules=has_new_rules))
@@ -209,7 +210,7 @@ class _VillageCorrections:
                 self._set_list_amount(index, last, after, line)
             elif not after and (whole := whole_amount(last)):
                 # The file may leave its balances empty.
-                self.entries[index] = replace(self.entries[index], list_money=whole)
+                self.entries[index] = replace(self.entries[index], logged_money=whole)
             # The file's correction covers all that, but not that the rows are no longer to be seen.
             covered = (
                 "money",
@@ -220,8 +221,10 @@ class _VillageCorrections:
             names = [name for name in names if after and name not in covered]
             # The line that declared a correction goes back with it.
             names = [name for name in names if not (line.is_back and name == "declared")]
-        elif names == ["money"] and self._follows_correction(record, line):
-            return
+        money = moved_totals(last, after, names)
+        if index is None and names == ["money"] and (sources := self._corrected_sources(record, state, line)):
+            money = min(money, unexplained_difference((last, after), sources))
+            names = names if money else []
         if not names:
             return
         kind = kind_of(names, before, after)
@@ -244,24 +247,24 @@ class _VillageCorrections:
             (*(line.by.get(name, "") for name in files & changed), *([""] if has_unknown_author else []))
         )
         path, subject = self._subject(record)
-        money = moved_totals(last, after, names)
         self._add(path, subject, kind, ShownChange(tuple(names), last, after, money), line, author)
 
-    def _follows_correction(self, record: str, line: LoggedLine) -> bool:
-        """Return whether ``line`` corrects a table that the statement ``record`` sums up."""
+    def _corrected_sources(
+        self, record: str, state: Mapping[str, str], line: LoggedLine
+    ) -> Sequence[tuple[Aspects, Aspects]]:
+        """Return the aspects before and after of each table that ``line`` corrects and ``record`` sums up.
+
+        The log has no totals of a table that is held back, so its correction explains nothing.
+        """
         statement = self._subject(record)[1]
-        if statement.item is None:
-            return False
-        sources = {rule.item for rule in statement.item.rules(CrossTotal)}
-        corrected = (
-            self.entries[place].subject for place in self._file_corrections.get(line.number, {}).values()
-        )
-        return any(
-            table.name in sources
-            and table.item is not None
-            and statement.period.start <= table.period.start <= statement.period.end
-            for table in corrected
-        )
+        items = {rule.item for rule in statement.item.rules(CrossTotal)} if statement.item else set()
+        sources = []
+        for name in self._file_corrections.get(line.number, {}).keys() & line.shown.keys():
+            table, before, after = self._subject(name)[1], state.get(name, ""), line.shown[name]
+            is_within = statement.period.start <= table.period.start <= statement.period.end
+            if table.name in items and table.item and is_within and not (is_held(before) or is_held(after)):
+                sources.append((read_aspects(before), read_aspects(after)))
+        return sources
 
     def _add_carried(self, record: str, before: Aspects, after: Aspects, line: LoggedLine) -> None:
         """Add a correction where later balances changed with a table whose own change nobody was shown."""
@@ -284,7 +287,7 @@ class _VillageCorrections:
         if entry.is_renamed and entry.after is not None:
             after = read_aspects(line.shown.get(record_of(entry.after.path), ""))
         money = totals_difference(last, after)
-        self.entries[index] = replace(entry, list_money=money)
+        self.entries[index] = replace(entry, logged_money=money)
         if UNSEALED in last and entry.kind in (CorrectionKind.CHANGED, CorrectionKind.PUT_BACK):
             # What differs between the two commitments was reported while the list had none.
             change = ShownChange((UNSEALED, "money"), last, after, money)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import date
 from decimal import ROUND_HALF_UP, Decimal
 
+from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.messages.translate import cached_per_language
 from generator._internal.model.period import month_name
@@ -42,6 +43,8 @@ def rounded_amount(value: Decimal, unit: str = YUAN) -> str:
 
     Rounding is the same in every language: in a language without 万, 12.3 万元 is ¥123,000.
     """
+    if factor := money_factor(unit):
+        value, unit = value * factor, YUAN
     if abs(value) < _WAN:
         return in_unit(plain_amount(value), unit)
     tenths, scale = _tenth(value / _WAN), _WAN

@@ -11,6 +11,7 @@ from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.calendar.obligations import Obligation, ObligationStatus
 from generator._internal.config.catalogue.reminders import TITLE
 from generator._internal.config.settings import BASIC_ITEMS
+from generator._internal.formats.cells.units import money_factor
 from generator._internal.history.corrections.correction_phrases import record_title
 from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.item import DisclosureItem, Reminder
@@ -205,12 +206,13 @@ def _latest_year(village_data: VillageData) -> tuple[list[LedgerSummary], int, l
 
 
 def _cards(year: int, summaries: list[LedgerSummary]) -> Iterator[MoneyCard]:
+    factor = (money_factor(summaries[-1].unit) if summaries else None) or 1
     for entity_totals in sum_periods(summaries):
         yield MoneyCard(
             entity=translate_term(entity_totals.entity),
-            income=amount(entity_totals.income),
-            expense=amount(entity_totals.expense),
-            closing=amount(entity_totals.closing),
+            income=amount(factor * entity_totals.income),
+            expense=amount(factor * entity_totals.expense),
+            closing=amount(factor * entity_totals.closing),
             sentence=year_sentence(year, entity_totals, summaries),
         )
 
@@ -340,7 +342,7 @@ def menu_entries(village_data: VillageData) -> Iterator[MenuEntry]:
 def dissolved_village_notice(village_data: VillageData) -> str:
     """Return the notice for a village that was merged, split or moved; "" while it still exists."""
     village = village_data.village
-    if village.valid_to is None or village.valid_to >= village_data.checked_village.as_of:
+    if not village.is_closed_on(village_data.checked_village.as_of):
         return ""
     return _("{name}已于 {day}撤销，本站保留原有公开内容，不再更新").format(
         name=village.name, day=day(village.valid_to)

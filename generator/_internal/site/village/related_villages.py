@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import date
 from typing import TYPE_CHECKING, NamedTuple
 
 from generator._internal.messages import N_
@@ -35,7 +36,7 @@ class VillageLink(NamedTuple):
 class VillageRelations:
     """An index of the relations between a county's villages; built once for all of them."""
 
-    def __init__(self, county: County) -> None:
+    def __init__(self, county: County, as_of: date = date.max) -> None:
         self._by_township: dict[str, list[VillageLink]] = {}
         self._by_slug: dict[str, Village] = {}
         self._positions: dict[str, int] = {}
@@ -43,7 +44,8 @@ class VillageRelations:
         for position, village in enumerate(county.villages):
             self._by_slug[village.slug], self._positions[village.slug] = village, position
             if village.kind in _KINDS:
-                link = VillageLink(village.name, _CLOSED if village.valid_to else "", f"{village.slug}/")
+                note = _CLOSED if village.is_closed_on(as_of) else ""
+                link = VillageLink(village.name, note, f"{village.slug}/")
                 self._by_township.setdefault(village.township, []).append(link)
             for slug in dict.fromkeys(village.successors):
                 self._predecessors.setdefault(slug, []).append(village)
@@ -65,6 +67,6 @@ class VillageRelations:
             yield VillageLink(self._by_slug[slug].name, note, f"{slug}/")
 
 
-def relatives_of(county: County, office: Village) -> tuple[ListLink, ...]:
-    """Return what the home page of one ``office`` lists."""
-    return tuple(link.line() for link in VillageRelations(county).of(office))
+def relatives_of(county: County, office: Village, as_of: date = date.max) -> tuple[ListLink, ...]:
+    """Return what the home page of one ``office`` lists on the day ``as_of``."""
+    return tuple(link.line() for link in VillageRelations(county, as_of).of(office))

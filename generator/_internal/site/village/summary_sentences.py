@@ -64,22 +64,24 @@ def year_sentence(year: int, account: EntityTotals, summaries: list[LedgerSummar
     """Return what one entity received and spent so far this year, and on what most."""
     earned = by_category((summary.income_by for summary in summaries), account.entity)
     paid = by_category((summary.expense_by for summary in summaries), account.entity)
+    unit = (summaries[-1].unit if summaries else "") or "元"
     return join_sentences(
         _("{year} 年{entity}收入 {income}；花了 {expense}。").format(
             year=year,
             entity=translate_term(account.entity),
-            income=_with_largest_category(rounded_amount(account.income), earned),
-            expense=_with_largest_category(rounded_amount(account.expense), paid),
+            income=_with_largest_category(account.income, earned, unit),
+            expense=_with_largest_category(account.expense, paid, unit),
         ),
         _("每一笔都能查到。"),
     )
 
 
-def _with_largest_category(total: str, categories: list[tuple[str, Decimal]]) -> str:
+def _with_largest_category(value: Decimal, categories: list[tuple[str, Decimal]], unit: str) -> str:
+    total = rounded_amount(value, unit)
     if not categories or not categories[0][1]:
         return total
     return _("{total}，最多的是{category}（{amount}）").format(
-        total=total, category=translate_term(categories[0][0]), amount=rounded_amount(categories[0][1])
+        total=total, category=translate_term(categories[0][0]), amount=rounded_amount(categories[0][1], unit)
     )
 
 
