@@ -125,13 +125,13 @@ def test_from_an_untouched_sheet_to_the_public_page(
     else:
         page.set_input_files("#files", str(sheet))
         watched.press(page.get_by_role("button", name="检查这些表"))
-    assert page.locator("h1").inner_text() == "有 2 处要改"
+    assert page.locator(".verdict").inner_text() == "有 2 处要改"
     watched.screen("sheet")
 
     page.locator('input[name="cell.H4"]').fill("3000")
     page.locator('select[name="cell.G5"]').select_option("维修养护")
     watched.press(page.get_by_role("button", name="保存并重新检查").first)
-    assert page.locator("h1").inner_text() == "都对上了，可以往下走"
+    assert page.locator(".verdict").inner_text() == "都对上了，可以往下走"
     assert "原来：三千" in page.locator("#H4").inner_text()
     watched.screen("mended")
 

@@ -10,7 +10,6 @@ from pathlib import Path
 import pytest
 from openpyxl import load_workbook
 
-from generator._internal.desk.web.views.hints import hint_of
 from generator._internal.importer.excel_output.annotated_workbook import sheet_hint
 from generator._internal.messages.findings.import_findings import SHEETS
 from generator._internal.model.finding import Finding, Place
@@ -133,6 +132,7 @@ def test_a_number_of_households_that_is_of_another_list_is_left_out_with_one_cli
     rows = ("共3户", "姓名,组,面积,标准,金额", "王小一,一组,2,100,200", "李小二,一组,3.5,100,350")
     page = clerk.put_in("账.csv", "\n".join(("青石村2026年第四季度耕地地力保护补贴发放表", *rows)).encode())
     page = answer(clerk, page, "rows", answer=page.field("answer"))
+    page = clerk.get(f"{work_of(page)}?ask=1")  # past the question about the words of that row
     assert "合计 2 户 550.00" in give(clerk, page, act="skip").text
 
 
@@ -168,7 +168,7 @@ def test_any_row_can_be_left_out_and_the_reviewer_is_informed_its_place_only(cle
     page = clerk.get(f"{work_of(put_in(clerk))}?row=4")
     assert 'value="4=不收"' in page.html
     page = answer(clerk, page, "rows", answer="4=不收")
-    assert "<small>不收</small>" in page.html
+    assert "4 不收 2026-10-09" in page.text
     review = review_of(clerk, page).text
     assert "原表有 1 行，编制的人选了「不收」：第 4 行" in review
     assert "修水渠" not in review
@@ -203,8 +203,8 @@ def test_whose_debit_is_meant_is_not_asked_again_next_month(clerk: Clerk):
 
 def test_a_checked_total_is_marked_as_checked_and_every_cell_is_counted(clerk: Clerk):
     page = put_in(clerk, *ROWS, ",,合计,,,3000.00,1200.00")
-    assert "<small>已核对</small>" in page.html
-    assert "<small>不收</small>" not in page.html
+    assert 'title="合计：与上面各行核对相符">小计/合计</a>' in page.html
+    assert ">不收</a>" not in page.html
     assert "有内容的 23 格：12 格收进记录；11 格看懂了" in page.text
 
 
@@ -226,9 +226,8 @@ def test_an_upload_stored_before_there_were_answers_opens(clerk: Clerk, tmp_path
     assert "未核对" in clerk.get(work_of(page)).text
 
 
-def test_no_hint_at_the_desk_or_in_the_marked_copy_names_a_command():
+def test_no_hint_in_the_marked_copy_names_a_command():
     for code, wording in SHEETS.items():
         facts = re.findall(r"{(\w+)", wording.message + wording.hint)
         finding = Finding.of(code, Place("账.csv"), **dict.fromkeys(facts, "甲"))
-        for hint in (hint_of(finding), sheet_hint(finding)):
-            assert not any(word in hint for word in ("--", "cunwu", "命令行")), code
+        assert not any(word in sheet_hint(finding) for word in ("--", "cunwu", "命令行")), code

@@ -13,6 +13,7 @@ from generator._internal.formats.cells.quoting import (
     quoted_heading,
     typed,
 )
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.messages import N_
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
@@ -57,7 +58,7 @@ class SkippedCells:
 
     ``amounts`` are those of a verified total, by column. ``bounds`` are the first and last column, from 0, if
     only some cells of the row are meant. ``is_understood`` marks cells that were recognised and hold no data,
-    such as a heading.
+    such as a heading. ``role`` is that of a row with figures.
     """
 
     sheet: str
@@ -67,6 +68,7 @@ class SkippedCells:
     amounts: Mapping[str, str] = field(default_factory=dict)
     is_understood: bool = False
     bounds: tuple[int, int] | None = None
+    role: Role | None = None
 
 
 @dataclass(frozen=True, slots=True)

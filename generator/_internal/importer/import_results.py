@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
+from decimal import Decimal
 from pathlib import Path
 
 from generator._internal.formats.cells.grid import BLANK, Workbook
@@ -12,6 +13,7 @@ from generator._internal.importer.cell_findings import HIDDEN, CellFinding, Skip
 from generator._internal.importer.documents.fields.document_account import SourceLine
 from generator._internal.importer.prove.verdict import TableVerdict
 from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.write.cite_things import LinkOffer
 from generator._internal.importer.write.import_target import ImportState, TargetFile
 from generator._internal.importer.write.register_entry import DraftRegisterLine, register_line_text
 from generator._internal.importer.write.table_csv import header_of
@@ -25,6 +27,7 @@ class ImportedTable:
     publications.csv, ``entry`` that line's cells, and ``is_registered`` whether the line is written.
     A table with a typed row ``includes`` the version that the row was put into; ``update`` says what is new
     in it, if it corrects nothing.
+    A ledger has the ``last_closings`` of its accounts, and ``links`` to the things that its entries name.
     """
 
     file: str
@@ -39,6 +42,8 @@ class ImportedTable:
     verdict: TableVerdict = field(default_factory=TableVerdict)
     includes: bytes | None = None
     update: str = ""
+    last_closings: Mapping[tuple[str, ...], Decimal] = field(default_factory=dict)
+    links: tuple[LinkOffer, ...] = ()
 
     @property
     def is_proved(self) -> bool:

@@ -47,6 +47,7 @@ from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.recognise_tables import recognise_tables
 from generator._internal.importer.recognise.rows.row_answers import answers_for
 from generator._internal.importer.write.borrowed_openings import hold_borrowed_openings
+from generator._internal.importer.write.cite_things import LinkKey, LinkOffer, citable_things, with_citations
 from generator._internal.importer.write.follow_corrections import follow_corrections
 from generator._internal.importer.write.import_target import ImportState, is_outside, target_of
 from generator._internal.importer.write.keep_numbers import with_kept_numbers
@@ -57,6 +58,8 @@ from generator._internal.importer.write.whole_books import clash_with_records, r
 from generator._internal.importer.write.write_tables import write_tables
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
+from generator._internal.model.resource import Package
+from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.records.find_files import County, walk_county
 from generator._internal.records.package_reader import PackageReader
@@ -69,7 +72,8 @@ class ImportOptions:
     ``asked`` is the identity requested for all sheets but those in ``sheets``, keyed by file and sheet name;
     ``cell_edits`` are cell edits by file, sheet and cell; ``receipts`` are attached to rows; ``has_compared``
     confirms that a person has compared the OCR result with the pictures. ``rows`` say what a row is, by file,
-    sheet and cell; ``figures`` are read from the passbook or the payment order.
+    sheet and cell; ``figures`` are read from the passbook or the payment order. ``links`` are the
+    answers about entries that name a project or a contract; with None, no link is offered.
     """
 
     asked: GivenIdentity = field(default_factory=GivenIdentity)
@@ -86,6 +90,7 @@ class ImportOptions:
     masks_names: bool = False  # mask names mentioned with an illness, welfare or a child
     files: Mapping[str, GivenIdentity] = field(default_factory=dict)  # in place of ``asked``, by file
     check_identity: IdentityCheck | None = None
+    links: Mapping[LinkKey, bool] | None = None
 
 
 def import_tables(
@@ -157,7 +162,11 @@ def import_tables(
             _add_empty_period(file, draft, config, report, hides)
             continue
         proved, verdict = prove_table(with_doubts(draft, pictures, report.skipped), closings)
-        _add_table(file, proved, verdict, config, options, report, as_of)
+        proved, links = _with_links(proved, joined, read_package, config, options)
+        if table := _add_table(file, proved, verdict, config, options, report, as_of):
+            table.links = links
+            if draft.item.layout == "ledger":
+                table.last_closings = closings(draft.village, draft.item, draft.period)
     _hold_unfinished(report)
     compare_given(report.placed, options.figures)
     drafts = [imported.draft for imported in report.placed]
@@ -174,6 +183,21 @@ def import_tables(
     if options.writes:
         write_tables(report, config)
     return report
+
+
+def _with_links(
+    draft: ParsedTable,
+    joined: Sequence[tuple[str, ParsedTable]],
+    read_package: Callable[[Village], Package],
+    config: CountyConfig,
+    options: ImportOptions,
+) -> tuple[ParsedTable, tuple[LinkOffer, ...]]:
+    if options.links is None or draft.item.layout != "ledger":
+        return draft, ()
+    new = (
+        with_kept_numbers(other, config) for _file, other in joined if other.item.things and other.is_sound
+    )
+    return with_citations(draft, citable_things(draft, read_package(draft.village), new), options.links)
 
 
 def _with_checked_identity(
@@ -214,7 +238,7 @@ def _add_table(
     options: ImportOptions,
     report: ImportReport,
     as_of: date,
-) -> None:
+) -> ImportedTable | None:
     def worded(table: ParsedTable) -> ParsedTable:
         return with_masked_names(table, config, as_of) if options.masks_names else table
 
@@ -227,7 +251,7 @@ def _add_table(
     if target is None:
         finding = Finding.of("sheet-no-private-root", Place(file), item=draft.item.title)
         report.findings.append((file, CellFinding(finding, draft.sheet)))
-        return
+        return None
     table = ImportedTable(file, draft, target, target.state, [*draft.findings, *kept_findings, *new_findings])
     table.verdict = replace(verdict, is_understood=all(f.finding.code != UNREAD for f in draft.findings))
     report.placed.append(table)
@@ -260,6 +284,7 @@ def _add_table(
         }
         finding = Finding.of("sheet-differs", Place(target.display_path), path=target.display_path, **counts)
         table.findings.append(CellFinding(finding, draft.sheet))
+    return table
 
 
 def _difference(draft: ParsedTable, other: ParsedTable) -> str:

@@ -109,6 +109,7 @@ def collisions(now: Upload, ours: Upload) -> Iterator[EditConflict]:
         (_("写法"), _flat(now.values), _flat(ours.values)),
         (_("这一行是"), _row_texts(now), _row_texts(ours)),
         (_("核对的数"), _figure_texts(now), _figure_texts(ours)),
+        (_("这一笔属于"), _link_texts(now), _link_texts(ours)),
         ("", now.document or {}, ours.document or {}),
     ):
         for name in sorted({*old, *new}):
@@ -124,6 +125,10 @@ def collisions(now: Upload, ours: Upload) -> Iterator[EditConflict]:
 def _row_texts(upload: Upload) -> dict[str, str]:
     titles = answer_titles()
     return {" ".join(key): titles[word] for key, word in upload.rows.items()}
+
+
+def _link_texts(upload: Upload) -> dict[str, str]:
+    return {" ".join(key): _("是") if answer else _("不是") for key, answer in upload.links.items()}
 
 
 def _figure_texts(upload: Upload) -> dict[str, str]:

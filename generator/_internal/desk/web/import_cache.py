@@ -60,6 +60,9 @@ ROW_QUESTIONS = (
     "sheet-opening-earlier",
 )
 SIDES_QUESTION, FIGURE_DIFFERS = "sheet-sides-open", "sheet-given-differs"
+OUTSIDE = "sheet-village-outside"
+# Findings that the masked wording would fix.
+NAME_CODES = frozenset(f"private-{kind}" for kind in NAMED_KINDS)
 _QUESTIONS = ("sheet-column-missing", SIDES_QUESTION, *HEADING_QUESTIONS)
 _CacheKey = tuple[str, int, tuple[ReceiptChange, ...], int, date, TableSoFar | None]
 # Findings that the desk handles itself: its form gives the register line, approval writes the list
@@ -131,9 +134,8 @@ class ImportedUpload:
     @property
     def has_names(self) -> bool:
         """Return whether an error is about a name that the masked wording would fix."""
-        codes = {f"private-{kind}" for kind in NAMED_KINDS}
         return any(
-            finding.finding.is_error and finding.finding.code in codes for _file, finding in self.findings
+            found.finding.is_error and found.finding.code in NAME_CODES for _file, found in self.findings
         )
 
     @property
@@ -261,24 +263,18 @@ class ImportCache:
 
 
 def _within_places(report: ImportReport, upload: Upload) -> ImportReport:
-    """Return the report, or only a refusal if a table is another village's: findings quote its records."""
+    """Return the report, or only a refusal if a table is another village's.
+
+    Findings would quote its records, and the columns added to a sheet hold its balances.
+    """
     drafts = [(table.file, table.draft) for table in report.placed]
     drafts += [(empty.file, empty.draft) for empty in report.nothing]
     refusals = [
-        (
-            file,
-            CellFinding(
-                Finding.of("sheet-village-outside", Place(file), name=draft.village.name), draft.sheet
-            ),
-        )
+        (file, CellFinding(Finding.of(OUTSIDE, Place(file), name=draft.village.name)))
         for file, draft in drafts
         if folders_without_permission(upload.places, [draft.village.folder])
     ]
-    return (
-        ImportReport(findings=refusals, forms=report.forms, workbooks=report.workbooks)
-        if refusals
-        else report
-    )
+    return ImportReport(findings=refusals, forms=report.forms) if refusals else report
 
 
 def _matches_one_account(figure: GivenFigure, report: ImportReport) -> bool:
@@ -315,9 +311,16 @@ def _digest(table: ImportedTable) -> str:
 
 
 def _import_options(upload: Upload, snapshot: CountySnapshot) -> ImportOptions:
-    sheets = {key: given_identity(upload.hints_of(*key), snapshot) for key in upload.sheets}
+    # The clerk of one village is not asked whose sheet it is.
+    own = next((village for village in snapshot.county.villages if upload.places == (village.folder,)), None)
+
+    def identity(hints: TableHints) -> GivenIdentity:
+        return replace(given_identity(hints, snapshot), usual_village=own)
+
+    sheets = {key: identity(upload.hints_of(*key)) for key in upload.sheets}
     return ImportOptions(
-        asked=given_identity(upload.hints, snapshot),
+        asked=identity(upload.hints),
+        links=upload.links,
         confirmed=ColumnMapping(upload.columns, upload.values, upload.constants),
         sheets=sheets,
         cell_edits=upload.edits,

@@ -62,6 +62,7 @@ class Upload:
     of its source lines not to publish. ``has_compared`` confirms that the clerk has compared the OCR result
     with the pictures. An upload that ``is_taken_up`` was begun from files submitted earlier, not from the
     clerk's spreadsheet. With ``masks_names``, sensitive names are replaced before submission.
+    ``links`` say whether an entry belongs to the project or contract that it names.
 
     ``places`` are those of the account that began it: it holds tables of no other village, and opens only for
     accounts that have all of them. ``found`` lets the month board show it without importing it.
@@ -90,6 +91,7 @@ class Upload:
     masks_names: bool = False
     places: tuple[str, ...] = (EVERYWHERE,)
     found: ImportSummary = field(default_factory=ImportSummary, compare=False)
+    links: Mapping[tuple[str, str, str], bool] = field(default_factory=dict)
 
     def hints_of(self, file: str, sheet: str) -> TableHints:
         """Return a sheet's hints; its own override those for the whole upload."""
@@ -397,6 +399,7 @@ def _to_json(upload: Upload) -> dict[str, object]:
         "places": list(upload.places),
         "found": list(upload.found.paths),
         "problem": upload.found.problem,
+        "links": [[*key, is_accepted] for key, is_accepted in upload.links.items()],
     }
 
 
@@ -447,4 +450,5 @@ def _from_json(key: str, stored_json: dict[str, Any]) -> Upload:
         masks_names=stored_json.get("masks_names", False),
         places=tuple(stored_json.get("places", [EVERYWHERE])),
         found=ImportSummary(tuple(stored_json.get("found", ())), stored_json.get("problem", "")),
+        links={(file, sheet, name): answer for file, sheet, name, answer in stored_json.get("links", ())},
     )

@@ -501,7 +501,7 @@ SHEETS: dict[str, Wording] = {
     ),
     "sheet-village-outside": Wording(
         N_("这是{name}的表，不归这里交"),
-        N_("村名写错了，请改正；是别的村的，请从文件里去掉这张表，再放一次"),
+        N_("村名写错了，请在原表里改正，再放一次；是别的村的，请从文件里去掉这张表，再放一次"),
         example="表.xlsx | name=竹园村",
     ),
     "sheet-village-conflict": Wording(

@@ -36,6 +36,7 @@ ROUTE_ACTIONS = {
     "answers.row": Action.PREPARE,
     "answers.figure": Action.PREPARE,
     "answers.names": Action.PREPARE,
+    "answers.link": Action.PREPARE,
     # Forms
     "document.begin": Action.PREPARE,
     "document.choose_item_and_village": Action.PREPARE,

@@ -1,10 +1,10 @@
-"""Routes that take the clerk's answers about a sheet: the kind of a row, or the bank balance."""
+"""Routes that take the clerk's answers about a sheet: the kind of a row, the bank balance, a link."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 
-from flask import Blueprint, request
+from flask import Blueprint, request, url_for
 from werkzeug.wrappers import Response
 
 from generator._internal.desk.submissions.privacy_check import reason_of
@@ -50,7 +50,7 @@ def row(key: str) -> Response:
             rows = {p: w for p, w in rows.items() if (*p[:2], row_of(p[2])) != (file, sheet, number)}
         return replace(upload, rows={**rows, (file, sheet, cell): word})
 
-    return apply_edit(context, key, edit, _next_url(key))
+    return apply_edit(context, key, edit, next_url(key))
 
 
 @answers.post("/works/<key>/figures")
@@ -67,7 +67,7 @@ def figure(key: str) -> Response:
         entered_figure = None if form.get("act") == "skip" else _parse_given_figure(form, names)
         return replace(upload, figures={**upload.figures, names: entered_figure})
 
-    return apply_edit(context, key, edit, _next_url(key))
+    return apply_edit(context, key, edit, next_url(key))
 
 
 @answers.post("/works/<key>/names")
@@ -77,7 +77,25 @@ def names(key: str) -> Response:
     def edit(upload: Upload, form: Form) -> Upload:
         return replace(upload, masks_names=form.get("act") == "mask")
 
-    return apply_edit(current_context(), key, edit, _next_url(key))
+    return apply_edit(current_context(), key, edit, next_url(key))
+
+
+@answers.post("/works/<key>/links")
+def link(key: str) -> Response:
+    """Store whether an entry belongs to the project or contract that it names, or take that back."""
+    context = current_context()
+
+    def edit(upload: Upload, form: Form) -> Upload:
+        named = (form.get("file", ""), form.get("sheet", ""), form.get("link", ""))
+        links = {other: answer for other, answer in upload.links.items() if other != named}
+        if form.get("act") not in ("yes", "no"):
+            return replace(upload, links=links)
+        offers = (offer for table in context.read(upload).report.placed for offer in table.links)
+        if named not in ((offer.record.file, offer.record.sheet, offer.name) for offer in offers):
+            raise BadFormError(_("这张表已经变了。请返回，刷新以后再填。"))
+        return replace(upload, links={**links, named: form["act"] == "yes"})
+
+    return apply_edit(context, key, edit, next_url(key))
 
 
 def _parse_given_figure(form: Form, names: tuple[str, ...]) -> GivenFigure:
@@ -90,5 +108,9 @@ def _parse_given_figure(form: Form, names: tuple[str, ...]) -> GivenFigure:
         raise BadFormError(str(refused)) from None
 
 
-def _next_url(key: str) -> str:
-    return sheet_url(key, request.form.get("file", ""), request.form.get("sheet", ""))
+def next_url(key: str) -> str:
+    """Return where an answer leads: to the question that is now number ``onward``, else to its sheet."""
+    form = request.form
+    if "onward" in form:
+        return url_for("sheet.show", key=key, ask=form["onward"][:9])
+    return sheet_url(key, form.get("file", ""), form.get("sheet", ""), form.get("stay") or None)

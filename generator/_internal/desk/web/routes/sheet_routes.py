@@ -5,48 +5,24 @@ An upload ("work" in URLs and templates) is a clerk's files with all edits so fa
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import replace
 
-from flask import Blueprint, Response, redirect, render_template, request, url_for
+from flask import Blueprint, Response, redirect, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator._internal.desk.web.app_context import current_context
-from generator._internal.desk.web.edit_conflicts import Form, apply_edit, sheet_url
+from generator._internal.desk.web.edit_conflicts import Form, apply_edit
 from generator._internal.desk.web.form_input import CELL_LIMIT, BadFormError, parse_table_hints, text_field
-from generator._internal.desk.web.import_cache import ImportedUpload
+from generator._internal.desk.web.reconcile.sheet_page import recalculated_grid, sheet_page
+from generator._internal.desk.web.routes.answer_routes import next_url
 from generator._internal.desk.web.routes.document_routes import document_page
 from generator._internal.desk.web.routes.home_routes import download
 from generator._internal.desk.web.uploads import Upload
-from generator._internal.desk.web.views.choices import item_choices, village_choices
-from generator._internal.desk.web.views.disposition_view import GridMarks, dispositions_of, marks_of
-from generator._internal.desk.web.views.following_view import upload_notices
-from generator._internal.desk.web.views.proof_view import headline, withheld_balances, without_cells
-from generator._internal.desk.web.views.receipt_views import tables_with
-from generator._internal.desk.web.views.row_choices import answer_titles, choices_made, row_parts
-from generator._internal.desk.web.views.sheet_view import SheetView, Viewport, view_sheet
-from generator._internal.desk.web.views.upload_view import (
-    Tab,
-    filled_by_rule,
-    findings_of,
-    identity_view,
-    mapping_view,
-    recognised_tables,
-    tabs_of,
-)
 from generator._internal.formats.cells.grid import Grid, parse_cell_name
 from generator._internal.importer.excel_output.annotated_workbook import marked_copy
-from generator._internal.importer.import_results import ImportedTable
-from generator._internal.importer.prove.verdict import money
-from generator._internal.importer.read.cell_edits import with_following
 from generator._internal.messages import _
 
 sheet = Blueprint("sheet", __name__)
-
-
-def _number(name: str, limit: int = 2_000_000) -> int:
-    text = request.args.get(name, "")
-    return min(int(text), limit) if text.isascii() and text.isdigit() else 0
 
 
 @sheet.get("/works/<key>")
@@ -54,76 +30,9 @@ def show(key: str) -> str:
     """Return the page of an upload at one of its sheets."""
     context = current_context()
     imported = context.read(context.uploads.load(key))
-    snapshot, upload = imported.snapshot, imported.upload
-    if upload.document is not None:
+    if imported.upload.document is not None:
         return document_page(context, imported)
-    tabs = tabs_of(imported)
-    requested = (request.args.get("file", ""), request.args.get("sheet", ""))
-    tab = next((tab for tab in tabs if (tab.file, tab.sheet) == requested), None) or _first_with_errors(tabs)
-    view, marks, tables = None, None, []
-    if tab is not None and tab.grid is not None:
-        tables = [entry for entry in imported.report.placed if (tab.file, tab.sheet) in entry.sheets]
-        view, marks = _marked_view(imported, tab, tab.grid, tables)
-    return render_template(
-        "sheet.html.j2",
-        work=upload,
-        tabs=tabs,
-        tab=tab,
-        view=view,
-        tables=recognised_tables(imported),
-        findings=findings_of(imported, tab, _number("findings")),
-        errors=imported.errors,
-        has_names=imported.has_names,
-        notices=upload_notices(imported),
-        has_doubts=any(finding.finding.code.startswith("picture-") for _file, finding in imported.findings),
-        headline=headline(imported),
-        marks=marks,
-        money=money,
-        dispositions=dispositions_of(imported.report, tab) if tab else [],
-        by_rule=filled_by_rule(tab) if tab else [],
-        has_tables=bool(tables),
-        is_proved=bool(tables) and all(table.is_proved for table in tables),
-        answer_titles=answer_titles(tables),
-        answered=choices_made(upload, tab.file, tab.sheet) if tab else [],
-        open_row=_number("row"),
-        row_parts=row_parts(tables, _number("row")) if _number("row") else [],
-        ready=len(imported.tables),
-        has_receipts=bool(tables_with(imported)),
-        place=identity_view(imported, tab) if tab else None,
-        mapping=mapping_view(imported, tab, tables, context.hides(snapshot)) if tab else None,
-        villages=village_choices(snapshot),
-        items=item_choices(snapshot),
-    )
-
-
-def _marked_view(
-    imported: ImportedUpload, tab: Tab, grid: Grid, tables: Sequence[ImportedTable]
-) -> tuple[SheetView, GridMarks]:
-    upload, is_personal = imported.upload, current_context().hides(imported.snapshot)
-    skip_reasons = {
-        entry.row: entry.why
-        for file, entry in imported.report.skipped
-        if (file, entry.sheet) == (tab.file, tab.sheet) and entry.row is not None
-    }
-    viewport = Viewport(_number("rows"), _number("left"), request.args.get("cell", ""), _number("row"))
-    edits = {cell: text for (f, s, cell), text in upload.edits.items() if (f, s) == (tab.file, tab.sheet)}
-    withheld = withheld_balances(imported, tab.file, tab.sheet)
-    recalculated = without_cells(_grid(upload, tab.file, tab.sheet), withheld)
-    view = view_sheet(
-        without_cells(grid, withheld),
-        edits,
-        tab.findings,
-        tables,
-        skip_reasons,
-        viewport,
-        is_personal,
-        recalculated,
-    )
-    return view, marks_of(imported.report, tab, tables, view, withheld)
-
-
-def _first_with_errors(tabs: Sequence[Tab]) -> Tab | None:
-    return next((tab for tab in tabs if tab.errors), tabs[0] if tabs else None)
+    return sheet_page(context, imported)
 
 
 @sheet.post("/works/<key>/cells")
@@ -131,22 +40,10 @@ def edit_cells(key: str) -> AnyResponse:
     """Store cell edits, or revert one."""
     context = current_context()
     file, name = request.form.get("file", ""), request.form.get("sheet", "")
-    grid = _grid(context.uploads.load(key), file, name)
-    next_url = sheet_url(key, file, name, request.form.get("stay") or None)
+    grid = recalculated_grid(context.read(context.uploads.load(key)), file, name)
     return apply_edit(
-        context, key, lambda upload, form: _with_cell_edits(upload, form, grid, file, name), next_url
+        context, key, lambda upload, form: _with_cell_edits(upload, form, grid, file, name), next_url(key)
     )
-
-
-def _grid(upload: Upload, file: str, name: str) -> Grid:
-    context = current_context()
-    workbook = context.read(upload).report.workbooks.get(file)
-    edits = {(sheet, cell): text for (edited, sheet, cell), text in upload.edits.items() if edited == file}
-    workbook = with_following(workbook, edits) if workbook else None
-    grid = next((entry for entry in workbook.grids if entry.name == name), None) if workbook else None
-    if grid is None:
-        raise BadFormError(_("没有这个工作表。请回到首页，从单子里进入。"))
-    return grid
 
 
 def _with_cell_edits(upload: Upload, form: Form, grid: Grid, file: str, name: str) -> Upload:
@@ -187,14 +84,13 @@ def place(key: str) -> AnyResponse:
             return replace(upload, hints=hints, sheets={})
         return replace(upload, sheets={**upload.sheets, (file, name): hints})
 
-    return apply_edit(context, key, edit, sheet_url(key, file, name))
+    return apply_edit(context, key, edit, next_url(key))
 
 
 @sheet.post("/works/<key>/words")
 def words(key: str) -> AnyResponse:
     """Store which column each heading is, fixed values for missing columns, and replacement values."""
     context = current_context()
-    file, name = request.form.get("file", ""), request.form.get("sheet", "")
 
     def edit(upload: Upload, form: Form) -> Upload:
         columns, constants, values = dict(upload.columns), dict(upload.constants), dict(upload.values)
@@ -221,7 +117,7 @@ def words(key: str) -> AnyResponse:
                 values[column, spelling] = text_field(form, f"word.{number}")
         return replace(upload, columns=columns, constants=constants, values=values)
 
-    return apply_edit(context, key, edit, sheet_url(key, file, name))
+    return apply_edit(context, key, edit, next_url(key))
 
 
 @sheet.get("/works/<key>/marked/<int:number>")

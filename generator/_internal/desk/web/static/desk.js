@@ -126,6 +126,12 @@
 
   var grid = document.querySelector("form.grid");
   if (!grid) return;
+  // The button for saving appears with the first cell that is open for typing; a category saves itself.
+  var save = grid.querySelector("[data-save]");
+  save.hidden = !grid.querySelector("td.open:not(.unsure)");
+  grid.addEventListener("change", function (event) {
+    if (save.hidden && event.target.matches(".pinned select")) save.click();
+  });
   grid.addEventListener("click", function (event) {
     var cell = event.target.closest("td");
     if (!cell || !cell.id || cell.classList.contains("open") || event.target.closest("button, a")) return;
@@ -149,6 +155,7 @@
     if (!words) input.size = Math.max(6, Math.min(24, text.length * 2));
     cell.textContent = ""; cell.append(was, input); if (kept) cell.append(kept);
     cell.classList.add("open");
+    if (!words || !cell.classList.contains("pinned")) save.hidden = false;
     input.focus(); if (input.select) input.select();
   }
   // Enter goes to the next open cell, as in a spreadsheet; in the last one it saves.

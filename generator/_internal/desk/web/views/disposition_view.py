@@ -13,12 +13,10 @@ from generator._internal.desk.web.views.sheet_view import SheetView
 from generator._internal.desk.web.views.upload_view import UNSURE_CATEGORY, Tab
 from generator._internal.formats.cells.grid import Grid, cell_name, column_name
 from generator._internal.importer.account.cell_dispositions import DISPOSITION_WORDS, CellSpan, Disposition
-from generator._internal.importer.cell_findings import SkippedCells
 from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.messages import _
 
 _LISTED_SPANS = 12
-_LONGEST_TAG = 4
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,23 +30,13 @@ class DispositionView:
 
 
 @dataclass(frozen=True, slots=True)
-class RowTag:
-    """The label under a row's number, the full reason, and whether the whole row is left out."""
-
-    word: str
-    why: str
-    is_out: bool
-
-
-@dataclass(frozen=True, slots=True)
 class GridMarks:
-    """The marks of the rows on a page: style classes by cell, tags by row number.
+    """The marks of the rows on a page: style classes by cell.
 
     ``pinned`` are the style classes of the columns of categories, which stay in sight, by letter.
     """
 
     cells: Mapping[str, str]
-    rows: Mapping[int, RowTag]
     pinned: Mapping[str, str]
 
 
@@ -87,10 +75,6 @@ def marks_of(
     """Return the marks for the rows that ``view`` shows."""
     assert tab.grid is not None
     dispositions = _dispositions_by_row(tab.grid, _spans(report, tab), {row.number - 1 for row in view.rows})
-    skipped: dict[int | None, list[SkippedCells]] = {}
-    for file, entry in report.skipped:
-        if (file, entry.sheet) == (tab.file, tab.sheet):
-            skipped.setdefault(entry.row, []).append(entry)
     cells = {
         cell_name(row, column): "unplaced" if disposition is Disposition.OPEN else "aside"
         for row, by_column in dispositions.items()
@@ -99,17 +83,7 @@ def marks_of(
     }
     cells |= {finding.cell: "unsure" for finding in tab.read_back if finding.finding.code == UNSURE_CATEGORY}
     cells |= {cell_name(*position): "withheld" for position in withheld}
-    checked = _checked_rows(tab, tables, skipped)
-    tags = {
-        row.number: _tag(
-            dispositions.get(row.number - 1, {}), skipped[row.number], is_checked=row.number in checked
-        )
-        for row in view.rows
-        if row.number in skipped and row.state != "error"
-    }
-    return GridMarks(
-        cells, {number: tag for number, tag in tags.items() if tag}, _pinned_column_classes(tables)
-    )
+    return GridMarks(cells, _pinned_column_classes(tables))
 
 
 def _dispositions_by_row(
@@ -121,35 +95,6 @@ def _dispositions_by_row(
             if row in rows and span.column < grid.width and not grid.rows[row][span.column].is_blank:
                 dispositions.setdefault(row, {})[span.column] = span.disposition
     return dispositions
-
-
-def _checked_rows(
-    tab: Tab, tables: Sequence[ImportedTable], skipped: Mapping[int | None, Sequence[SkippedCells]]
-) -> set[int | None]:
-    """Return the numbers of the rows whose totals and balances hold; an error leaves them all unsure."""
-    if not tables or not all(table.draft.is_sound for table in tables):
-        return set()
-    stated_balances = (stated for table in tables for stated in table.draft.claims)
-    balances = {
-        stated.row + 1 for stated in stated_balances if (stated.file, stated.sheet) == (tab.file, tab.sheet)
-    }
-    return {
-        row for row, entries in skipped.items() if row in balances or any(entry.amounts for entry in entries)
-    }
-
-
-def _tag(
-    dispositions: Mapping[int, Disposition], entries: Sequence[SkippedCells], *, is_checked: bool
-) -> RowTag | None:
-    """Return the tag of a row that is no record; a table beside it may have one in the same row."""
-    if {Disposition.TAKEN, Disposition.OPEN} & set(dispositions.values()):
-        return None
-    why = _("；").join(dict.fromkeys(entry.why for entry in entries))
-    if not any(entry.is_understood for entry in entries):
-        return RowTag(_("不收"), why, True)
-    if is_checked:
-        return RowTag(_("已核对"), why, False)
-    return RowTag(why if len(why) <= _LONGEST_TAG else _("不是记录"), why, False)
 
 
 def _pinned_column_classes(tables: Iterable[ImportedTable]) -> dict[str, str]:

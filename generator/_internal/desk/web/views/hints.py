@@ -61,7 +61,7 @@ _HINTS: Mapping[str, str] = {
         "一个工作表里有两种表的，请把另一种移到别的工作表；表头叫法不同的，在「对上列名」里选"
     ),
     "sheet-words-unknown": N_("是的，请删去这几个字；不是的，请不要交"),
-    "sheet-words-unread": N_("是的，请删去这几个字；不是的，请不要交"),
+    "sheet-words-unread": N_("是的，按「是，照收」，或删去这几个字；不是的，请不要交"),
     "sheet-scheme-conflict": N_("请把这一处改成这种补贴的名字；是另一种的，请单独交"),
     "sheet-twice": N_("请只留一张；两张都要的，在「这张表是」里给其中一张写上份名"),
     "sheet-receipts-moved": N_("请在「附票据」里对照着看；不是这一笔的，在那里拿掉"),
@@ -76,15 +76,23 @@ _HINTS: Mapping[str, str] = {
     "sheet-households": N_("请核对是不是漏了行；这个户数说的不是这张表的，点「不收」"),
     "sheet-row-answer": N_("请在「您答过的」里撤回这一条，再答一次"),
     "sheet-sides-open": N_("请点一下，这张表是哪一种；会记住，下月不用再选"),
-    "sheet-given-differs": N_("请核对是不是漏了一笔、写错了一笔；两边都没有错的（未达账项），在上面写明原因"),
+    "sheet-given-differs": N_("请核对是不是漏了一笔、写错了一笔；两边都没有错的（未达账项），写明原因"),
     "sheet-given-unplaced": N_("请在这张表的数目下面再填一次"),
     "sheet-cell-picture": N_("是票据的，请在「附票据」里附上"),
     "sheet-later-differs": N_("请先核对这张表有没有漏记、多记；没有错的，提交时后面各期跟着改"),
     "sheet-too-many-rows": N_("请分成几份，在「这张表是」里各写一个份名；或告诉县里，把编号的位数放宽"),
     "sheet-receipts-unread": N_("这一处不用改表，请告诉县里"),
     **dict.fromkeys(
-        ("health", "welfare", "minor"), N_("请把姓名写成「某某」；认错了或确需公开的，请告诉县里")
+        ("private-health", "private-welfare", "private-minor"),
+        N_("请把姓名写成「某某」；认错了或确需公开的，请告诉县里"),
     ),
+    **dict.fromkeys(
+        ("file-saved-again", "holidays-unknown", "list-missing", "seal-form", "seal-missing", "seal-stale"),
+        N_("这一处不用改表，请告诉县里"),
+    ),
+    "header-personal": N_("请把这一整列从表里删掉，再放一次；以前交过的，请告诉县里"),
+    "receipt-missing": N_("请在「附票据」里拿掉这一张，重新附上"),
+    "attach-no-column": N_("请附在整期上；要附在某一行的，请告诉县里"),
     "document-item-unknown": N_("请选它是哪一项"),
     "document-no-table": N_("请核对文件和所选的公开项目"),
     **dict.fromkeys(

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
-from generator._internal.desk.web.import_cache import FIGURE_DIFFERS, ImportedUpload
+from generator._internal.desk.web.import_cache import FIGURE_DIFFERS, OUTSIDE, ImportedUpload
 from generator._internal.desk.web.uploads import Upload
 from generator._internal.formats.cells.grid import BLANK, Grid
 from generator._internal.importer.import_results import ImportedTable
@@ -104,6 +104,8 @@ def _needs_figure(table: ImportedTable, sums: TableSums, upload: Upload) -> bool
 
 def headline(imported: ImportedUpload) -> str:
     """Return what the clerk must do next; 都对上了 only where every table to hand in is proved."""
+    if any(found.finding.code == OUTSIDE for _file, found in imported.findings):
+        return _("有别的村的表，不能交")
     if imported.questions:
         text = _("有 {count} 个问题要答").format(count=imported.questions)
         if len(imported.report.placed) > 1 and not imported.row_questions:

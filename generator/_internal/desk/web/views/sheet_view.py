@@ -83,12 +83,16 @@ class SheetView:
 
 @dataclass(frozen=True, slots=True)
 class Viewport:
-    """The requested part of a sheet: first row (0: around the findings) and column, open cell or row."""
+    """The requested part of a sheet: first row (0: around the findings) and column, open cell or row.
+
+    The page with the row ``focus`` is shown, but that row is not opened.
+    """
 
     first: int = 0
     left: int = 0
     cell: str = ""
     row: int = 0
+    focus: int = 0
 
 
 def view_sheet(
@@ -107,9 +111,9 @@ def view_sheet(
     by_cell, by_row = _by_place(findings)
     personal = _personal_columns(findings)
     choices = _enum_values(imported_tables)
-    records = {record.row for table in imported_tables for record in table.draft.records}
+    records = {r.row for table in imported_tables for r in table.draft.records if r.sheet == grid.name}
     opened = parse_cell_name(wanted.cell)
-    open_row = wanted.row or (opened[0] + 1 if opened else 0)
+    open_row = wanted.row or (opened[0] + 1 if opened else wanted.focus)
     chosen, first, missing = _chosen_rows(height, sorted(by_row), wanted, open_row)
     visible_columns = range(wanted.left, min(width, wanted.left + PAGE_COLUMNS))
 

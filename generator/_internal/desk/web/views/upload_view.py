@@ -6,7 +6,7 @@ An upload is a clerk's files with all edits so far. A finding is an error or a w
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from generator._internal.config.county_config import mask_digits
@@ -16,7 +16,7 @@ from generator._internal.desk.web.import_cache import (
     SIDES_QUESTION,
     ImportedUpload,
 )
-from generator._internal.desk.web.uploads import TableHints, Upload
+from generator._internal.desk.web.uploads import Upload
 from generator._internal.desk.web.views.diff_view import change_counts
 from generator._internal.desk.web.views.hints import hint_of
 from generator._internal.desk.web.views.proof_view import ProofView, proof_of
@@ -26,6 +26,7 @@ from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import Role, answer_word
 from generator._internal.importer.cell_findings import HIDDEN, TO_CORRECT, CellFinding
 from generator._internal.importer.import_results import ImportedTable
+from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.messages import N_, _
 
@@ -39,7 +40,7 @@ _STATES = {
 }
 # Further findings after which the clerk is asked for a sheet's village, item and period.
 _IDENTITY_CODES = frozenset({"period-kind", "item-not-applicable", "schema-not-valid", "sheet-twice"})
-_ALLOWED_ANSWERS = {
+ALLOWED_ANSWERS = {
     "sheet-households": (Role.OTHER,),
     "sheet-month-differs": (Role.ENTRY,),
     "sheet-opening-earlier": (Role.OPENING,),
@@ -188,20 +189,10 @@ def findings_of(imported: ImportedUpload, tab: Tab | None, first: int) -> Findin
     first = first if first < len(findings) else 0
     listed, last_hint = [], ""
     for cell_finding in findings[first : first + PAGE_FINDINGS]:
-        finding, hint = cell_finding.finding, hint_of(cell_finding.finding)
+        view = finding_view(cell_finding, tab)
         # Consecutive findings with the same hint show it once.
-        new_hint = "" if hint == last_hint else hint
-        last_hint = hint
-        column = finding.place.column or ""
-        ocr_cells = tab.grid.seen if tab is not None and tab.grid is not None else {}
-        is_in_picture = finding.is_error and parse_cell_name(cell_finding.cell) in ocr_cells
-        view = FindingView(
-            cell_finding.cell, column, finding.message, new_hint, finding.is_error, is_in_picture
-        )
-        view = replace(view, answers=tuple(map(answer_word, _ALLOWED_ANSWERS.get(finding.code, ()))))
-        listed.append(
-            replace(view, asks_row=finding.code in ROW_QUESTIONS, sides=_debit_credit_headings(cell_finding))
-        )
+        listed.append(replace(view, hint="") if view.hint == last_hint else view)
+        last_hint = view.hint
     after = first + PAGE_FINDINGS
     return FindingsView(
         tuple(listed),
@@ -209,6 +200,23 @@ def findings_of(imported: ImportedUpload, tab: Tab | None, first: int) -> Findin
         len(findings),
         max(0, first - PAGE_FINDINGS) if first else None,
         after if after < len(findings) else None,
+    )
+
+
+def finding_view(cell_finding: CellFinding, tab: Tab | None) -> FindingView:
+    """Return one finding of a sheet with the ways to answer it."""
+    finding = cell_finding.finding
+    ocr_cells = tab.grid.seen if tab is not None and tab.grid is not None else {}
+    return FindingView(
+        cell_finding.cell,
+        finding.place.column or "",
+        finding.message,
+        hint_of(finding),
+        finding.is_error,
+        is_in_picture=finding.is_error and parse_cell_name(cell_finding.cell) in ocr_cells,
+        asks_row=finding.code in ROW_QUESTIONS,
+        sides=_debit_credit_headings(cell_finding),
+        answers=tuple(map(answer_word, ALLOWED_ANSWERS.get(finding.code, ()))),
     )
 
 
@@ -225,23 +233,29 @@ def _order(finding: CellFinding) -> tuple[bool, str, int, str]:
     return (not finding.finding.is_error, finding.finding.code, row, finding.cell)
 
 
-@dataclass(frozen=True, slots=True)
-class IdentityView:
-    """The village, item and period given for a sheet; ``is_asked`` when the clerk must supply them."""
-
-    hints: TableHints
-    is_asked: bool
+def is_about_identity(finding: CellFinding) -> bool:
+    """Return whether a finding is answered by giving a sheet's village, item or period."""
+    code = finding.finding.code
+    return code in _IDENTITY_CODES or code.startswith(("sheet-item-", "sheet-village-", "sheet-period-"))
 
 
-def identity_view(imported: ImportedUpload, tab: Tab) -> IdentityView:
-    """Return the form for a sheet's village, item and period."""
-    codes = {finding.finding.code for finding in tab.findings}
-    is_unidentified = any(
-        code.startswith(("sheet-item-", "sheet-village-", "sheet-period-")) for code in codes
-    )
-    return IdentityView(
-        imported.upload.hints_of(tab.file, tab.sheet), is_unidentified or bool(codes & _IDENTITY_CODES)
-    )
+def unsure_categories(tab: Tab, table: ImportedTable) -> Iterator[tuple[Record, str]]:
+    """Yield each entry of a sheet whose category is a guess, and its summary without our citations."""
+    guesses = {
+        (found.finding.place.line, found.finding.facts["value"])
+        for found in tab.read_back
+        if found.finding.code == UNSURE_CATEGORY
+    }
+    category, lead = (table.draft.item.schema.name_of(role) for role in ("category", "lead"))
+    if not (guesses and category and lead):
+        return
+    for record in table.draft.records:
+        is_here = (record.file, record.sheet) == (tab.file, tab.sheet)
+        if is_here and (record.row + 1, record.cells[category]) in guesses:
+            summary = record.cells[lead]
+            for offer in (offer for offer in table.links if offer.is_accepted and offer.is_of(record)):
+                summary = summary.replace(offer.thing.citation, "")
+            yield record, summary
 
 
 @dataclass(frozen=True, slots=True)
@@ -280,15 +294,9 @@ def mapping_view(
     for finding in tab.findings:
         if finding.finding.code == "cell-enum" and (text := _text_at(imported, tab, finding.cell)):
             spellings.setdefault((finding.finding.place.column or "", text), "")
-    unsure = {r.finding.place.line for r in tab.read_back if r.finding.code == UNSURE_CATEGORY}
-    for draft in (table.draft for table in imported_tables):
-        category_column, summary_column = (
-            draft.item.schema.name_of(role) or "" for role in ("category", "lead")
-        )
-        unsure_records = (r for r in draft.records if r.row + 1 in unsure and r.sheet == tab.sheet)
-        spellings |= {
-            (category_column, record.cells[summary_column]): "" for record in unsure_records if summary_column
-        }
+    for table in imported_tables:
+        category = table.draft.item.schema.name_of("category") or ""
+        spellings |= {(category, summary): "" for _record, summary in unsure_categories(tab, table)}
     spellings |= upload.values
     if not (headings or names or spellings):
         return None

@@ -23,7 +23,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 UNREAD = "sheet-words-unread"
 # A clerk answers with --map 标题:words=照收.
-_TOPIC, _TAKE = "标题", "照收"
+_TOPIC, _TAKE = CONFIRMATION = "标题", "照收"
 # What may differ between the parts of one table.
 _OF_SPLIT_TABLES = lazy_regex(
     rf"(?i){GROUP.pattern}|第?[{NUMERALS}]+[社队]|[第共]?[{NUMERALS}]+页|续[表页]?|接上页|附[件表]|(?:工作)?[表簿]格?"

@@ -42,6 +42,7 @@ class GivenIdentity:
     ``folders`` are the names of those that the file is in, below its village's: they may say what it holds.
     A period that ``is_proposed`` was read from the file's path, not specified by the user.
     ``outer_folders`` are the rest of its path; None for a file that a person picked, and so has looked at.
+    ``usual_village`` is taken for a sheet that names none.
     """
 
     item: str = ""
@@ -52,6 +53,7 @@ class GivenIdentity:
     folders: tuple[str, ...] = ()
     is_proposed: bool = False
     outer_folders: tuple[str, ...] | None = None
+    usual_village: Village | None = None
 
 
 @dataclass(frozen=True)
@@ -173,6 +175,8 @@ def village_of(county_index: CountyIndex, given: GivenIdentity, texts: Sequence[
         unknown = _SOME_VILLAGE.search(normalise_label(text))
         if unknown is not None:
             raise UnidentifiedTableError("sheet-village-unknown", name=unknown[0])
+    if given.usual_village is not None:
+        return given.usual_village
     raise UnidentifiedTableError("sheet-village-absent")
 
 

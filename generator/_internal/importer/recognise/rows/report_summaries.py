@@ -85,7 +85,7 @@ def pass_summary(
     else:
         why = _("您说了这一行不收") if is_dropped else _("{word}：含表外各期，没有核对")
         is_understood = False
-    context.skip(line.row, why.format(word=word), stated, block=block, is_understood=is_understood)
+    context.skip(line.row, why.format(word=word), stated, block=block, is_understood=is_understood, role=role)
 
 
 def _check_other_columns(

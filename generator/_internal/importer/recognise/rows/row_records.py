@@ -16,6 +16,7 @@ from generator._internal.formats.cells.cell_parser import Answer, CellProblem, P
 from generator._internal.formats.cells.grid import BLANK, Cell, Grid, parse_cell_name, text_cell
 from generator._internal.formats.cells.header_names import side_marked
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.formats.cells.units import measure_in
 from generator._internal.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
 from generator._internal.importer.prove.claim import Claim
@@ -129,10 +130,13 @@ class ReadContext:
         *,
         block: TableBlock | None = None,
         is_understood: bool = True,
+        role: Role | None = None,
     ) -> None:
         """Note that a row, or its part in ``block``, is no record."""
         bounds = None if block is None else (block.first, block.last)
-        entry = SkippedCells(self.reporter.sheet, row + 1, None, why, amounts or {}, is_understood, bounds)
+        entry = SkippedCells(
+            self.reporter.sheet, row + 1, None, why, amounts or {}, is_understood, bounds, role
+        )
         self.reading.skipped.append(entry)
 
 

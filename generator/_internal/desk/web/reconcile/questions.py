@@ -1,0 +1,159 @@
+"""Lists what an upload asks of the clerk, in the order in which the page asks it: one thing at a time."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Iterator, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+from enum import StrEnum
+
+from generator._internal.desk.web.import_cache import (
+    FIGURE_DIFFERS,
+    NAME_CODES,
+    OUTSIDE,
+    ROW_QUESTIONS,
+    SIDES_QUESTION,
+    ImportedUpload,
+    is_question,
+)
+from generator._internal.desk.web.views.proof_view import SumsView, proof_of
+from generator._internal.desk.web.views.row_choices import row_of
+from generator._internal.desk.web.views.upload_view import (
+    ALLOWED_ANSWERS,
+    Tab,
+    is_about_identity,
+    unsure_categories,
+)
+from generator._internal.importer.cell_findings import HIDDEN, CellFinding
+from generator._internal.importer.import_results import ImportedTable
+from generator._internal.importer.recognise.answers.saved_answers import wording_of
+from generator._internal.importer.recognise.identity.sheet_wording import UNREAD
+from generator._internal.importer.recognise.rows.make_lines import ledger_sides
+from generator._internal.importer.recognise.rows.row_records import Record
+from generator._internal.importer.write.cite_things import LinkOffer
+from generator._internal.importer.write.import_target import ImportState
+
+
+class Topic(StrEnum):
+    """What a question is about. An earlier answer may settle or change the later questions."""
+
+    OUTSIDE = "outside"
+    IDENTITY = "identity"
+    SIDES = "sides"
+    COLUMNS = "columns"
+    ROW = "row"
+    NAMES = "names"
+    PICTURE = "picture"
+    FIX = "fix"
+    WORDING = "wording"
+    FIGURE = "figure"
+    CATEGORY = "category"
+    LINK = "link"
+
+
+@dataclass(frozen=True, slots=True)
+class AskedEntry:
+    """A ledger entry: its summary, its amount, and the categories of its side with the one that it has."""
+
+    summary: str
+    amount: Decimal
+    column: str
+    category: str
+    categories: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Question:
+    """One question, the sheet and row (0: none) that it is about, and what its topic needs.
+
+    One that ``blocks`` keeps its table from being submitted.
+    """
+
+    topic: Topic
+    tab: Tab
+    row: int = 0
+    blocks: bool = False
+    finding: CellFinding | None = None
+    account: SumsView | None = None
+    entry: AskedEntry | None = None
+    link: LinkOffer | None = None
+
+
+def questions_of(
+    imported: ImportedUpload, tabs: Sequence[Tab], hides: Callable[[str], bool]
+) -> list[Question]:
+    """Return the open questions of all sheets, those that block first; one answer is asked for once."""
+    questions: dict[Hashable, Question] = {}
+    for tab in tabs:
+        for key, question in (*_about_findings(tab), *_about_tables(imported, tab, hides)):
+            questions.setdefault((question.topic, key), question)
+    order = list(Topic)
+    return sorted(questions.values(), key=lambda question: (not question.blocks, order.index(question.topic)))
+
+
+def _about_findings(tab: Tab) -> Iterator[tuple[Hashable, Question]]:
+    for found in sorted(tab.findings, key=lambda found: (not found.finding.is_error, row_of(found.cell))):
+        topic = _topic_of(found)
+        key: Hashable = (tab.file, tab.sheet, found)
+        if topic in (Topic.SIDES, Topic.COLUMNS):
+            key = found.finding.message
+        elif topic in (Topic.IDENTITY, Topic.PICTURE):
+            key = (tab.file, tab.sheet)
+        elif topic is Topic.WORDING:
+            key = str(found.finding.facts["words"])
+        elif topic is Topic.NAMES:
+            key = None
+        if topic is not None:
+            yield key, Question(topic, tab, row_of(found.cell), found.finding.is_error, found)
+
+
+def _topic_of(found: CellFinding) -> Topic | None:
+    code, is_error = found.finding.code, found.finding.is_error
+    topics = (
+        (Topic.OUTSIDE, code == OUTSIDE),
+        (Topic.IDENTITY, is_error and is_about_identity(found)),
+        (Topic.SIDES, code == SIDES_QUESTION),
+        (Topic.COLUMNS, is_question(found)),
+        (Topic.ROW, code in ROW_QUESTIONS or code in ALLOWED_ANSWERS),
+        (Topic.NAMES, is_error and code in NAME_CODES),
+        (Topic.PICTURE, code.startswith("picture-")),
+        (Topic.WORDING, code == UNREAD and found.finding.facts["words"] != HIDDEN),
+        (Topic.FIX, is_error and code != FIGURE_DIFFERS),
+    )
+    return next((topic for topic, applies in topics if applies), None)
+
+
+def _about_tables(
+    imported: ImportedUpload, tab: Tab, hides: Callable[[str], bool]
+) -> Iterator[tuple[Hashable, Question]]:
+    upload = imported.upload
+    for table in imported.report.placed:
+        path = table.target.display_path
+        if (tab.file, tab.sheet) not in table.sheets or path in upload.given_up:
+            continue
+        for account in proof_of(table, upload).accounts:
+            if account.is_asked or account.is_unexplained:
+                yield account.key, Question(Topic.FIGURE, tab, blocks=account.is_unexplained, account=account)
+        if not table.is_sound:
+            continue
+        for record, summary in unsure_categories(tab, table) if table.state != ImportState.SAME else ():
+            # The answer is stored under the wording in the sheet, which a masked summary no longer has.
+            is_masked = upload.masks_names and "某某" in summary
+            if wording_of(summary) and not is_masked and not hides(summary):
+                entry = _entry(table, record, summary)
+                yield wording_of(summary), Question(Topic.CATEGORY, tab, record.row + 1, entry=entry)
+        for offer in table.links:
+            record = offer.record
+            if offer.is_accepted is None and (record.file, record.sheet) == (tab.file, tab.sheet):
+                summary = record.cells[table.draft.item.schema.name_of("lead") or ""]
+                entry = _entry(table, record, HIDDEN if hides(summary) else summary)
+                key = (tab.file, tab.sheet, offer.name)
+                yield key, Question(Topic.LINK, tab, record.row + 1, entry=entry, link=offer)
+
+
+def _entry(table: ImportedTable, record: Record, summary: str) -> AskedEntry:
+    item = table.draft.item
+    income, expense = (Decimal(record.cells.get(name) or 0) for name in ledger_sides(item) or ("", ""))
+    column = item.schema.name_of("category") or ""
+    categories = tuple(item.suggested.get("income" if income else "expense", ()))
+    return AskedEntry(summary, income or expense, column, record.cells.get(column, ""), categories)

@@ -1,0 +1,178 @@
+"""Draws the reconciliation page of an upload: one sheet, its totals, and one question."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from flask import render_template, request
+
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.form_input import BadFormError
+from generator._internal.desk.web.import_cache import ImportedUpload
+from generator._internal.desk.web.reconcile.comparison import AccountComparison, comparisons_of
+from generator._internal.desk.web.reconcile.questions import Question, Topic, questions_of
+from generator._internal.desk.web.reconcile.row_kinds import grid_layout, row_answers
+from generator._internal.desk.web.views.choices import item_choices, village_choices
+from generator._internal.desk.web.views.disposition_view import dispositions_of, marks_of
+from generator._internal.desk.web.views.following_view import upload_notices
+from generator._internal.desk.web.views.proof_view import headline, withheld_balances, without_cells
+from generator._internal.desk.web.views.receipt_views import tables_with
+from generator._internal.desk.web.views.row_choices import answer_titles, choices_made, row_parts
+from generator._internal.desk.web.views.sheet_view import Viewport, view_sheet
+from generator._internal.desk.web.views.upload_view import (
+    Tab,
+    filled_by_rule,
+    finding_view,
+    findings_of,
+    mapping_view,
+    recognised_tables,
+    tabs_of,
+)
+from generator._internal.formats.cells.grid import Grid
+from generator._internal.importer.import_results import ImportedTable
+from generator._internal.importer.prove.verdict import money
+from generator._internal.importer.read.cell_edits import with_following
+from generator._internal.importer.recognise.identity.sheet_wording import CONFIRMATION
+from generator._internal.messages import _
+
+_LARGEST_NUMBER = 2_000_000
+
+
+def sheet_page(context: AppContext, imported: ImportedUpload) -> str:
+    """Return the page at the requested sheet, else at the sheet of the requested question."""
+    upload, hides = imported.upload, context.hides(imported.snapshot)
+    tabs = tabs_of(imported)
+    questions = questions_of(imported, tabs, hides)
+    tab, number = _chosen(imported, tabs, questions)
+    question = questions[number] if number < len(questions) else None
+    here = (tab.file, tab.sheet) if tab else None
+    views = list(zip(imported.report.placed, recognised_tables(imported), strict=True))
+    shown = [(table, view, comparisons_of(table, upload)) for table, view in views if here in table.sheets]
+    tables = [table for table, _view, _accounts in shown]
+    accounts = [account for _table, _view, accounts in shown for account in accounts]
+    links = (offer for table in tables for offer in table.links if offer.is_accepted is not None)
+    return render_template(
+        "sheet.html.j2",
+        work=upload,
+        tabs=tabs,
+        tab=tab,
+        tables=[(view, accounts) for _table, view, accounts in shown],
+        other_tables=[view for table, view in views if here not in table.sheets],
+        accounts=accounts,
+        headline=_difference(imported, accounts) or headline(imported),
+        errors=imported.errors,
+        ready=len(imported.tables),
+        is_all_proved=bool(imported.tables) and all(table.is_proved for table in imported.tables),
+        is_proved=bool(tables) and all(table.is_proved for table in tables),
+        questions=questions,
+        number=number,
+        question=question,
+        asked=finding_view(question.finding, tab) if question and question.finding else None,
+        findings=findings_of(imported, tab, _number("findings")),
+        notices=upload_notices(imported),
+        dispositions=dispositions_of(imported.report, tab) if tab else [],
+        by_rule=filled_by_rule(tab) if tab else [],
+        answer_titles=answer_titles(tables),
+        answered=choices_made(upload, tab.file, tab.sheet) if tab else [],
+        links=[offer for offer in links if (offer.record.file, offer.record.sheet) == here],
+        confirmation=CONFIRMATION,
+        confirmed=[
+            words for (topic, words), answer in upload.values.items() if (topic, answer) == CONFIRMATION
+        ],
+        has_receipts=bool(tables_with(imported)),
+        mapping=mapping_view(imported, tab, tables, hides) if tab else None,
+        villages=village_choices(context.snapshot()),
+        items=item_choices(imported.snapshot),
+        money=money,
+        **_grid_values(context, imported, tab, tables, question),
+    )
+
+
+def recalculated_grid(imported: ImportedUpload, file: str, name: str) -> Grid:
+    """Return a sheet with the results that its formulas have after the edits; raises BadFormError."""
+    workbook = imported.report.workbooks.get(file)
+    edits = {key[1:]: text for key, text in imported.upload.edits.items() if key[0] == file}
+    grids = with_following(workbook, edits).grids if workbook else ()
+    grid = next((entry for entry in grids if entry.name == name), None)
+    if grid is None:
+        raise BadFormError(_("没有这个工作表。请回到首页，从单子里进入。"))
+    return grid
+
+
+def _number(name: str) -> int:
+    text = request.args.get(name, "")
+    return min(int(text[:9]), _LARGEST_NUMBER) if text.isascii() and text.isdigit() else 0
+
+
+def _chosen(
+    imported: ImportedUpload, tabs: Sequence[Tab], questions: Sequence[Question]
+) -> tuple[Tab | None, int]:
+    """Return the sheet to show and the index of its question; past the last one if it has none."""
+    requested = (request.args.get("file", ""), request.args.get("sheet", ""))
+    tab = next((tab for tab in tabs if (tab.file, tab.sheet) == requested), None)
+    if tab is not None:
+        return tab, next((n for n, one in enumerate(questions) if one.tab is tab), len(questions))
+    if (number := _number("ask")) < len(questions):
+        return questions[number].tab, number
+    with_tables = {sheet for table in imported.report.placed for sheet in table.sheets}
+    ordered = sorted(tabs, key=lambda tab: (not tab.errors, (tab.file, tab.sheet) not in with_tables))
+    return next(iter(ordered), None), len(questions)
+
+
+def _difference(imported: ImportedUpload, accounts: Sequence[AccountComparison]) -> str:
+    """Return the headline of a sheet whose own figures disagree, or ""."""
+    lines = (line for account in accounts if account.proof is None for line in account.lines)
+    line = next((line for line in lines if line.difference), None)
+    if line is None or imported.questions:
+        return ""
+    return _("{what}差 {difference} 元，还不能交").format(what=line.title, difference=money(line.difference))
+
+
+def _grid_values(
+    context: AppContext,
+    imported: ImportedUpload,
+    tab: Tab | None,
+    tables: Sequence[ImportedTable],
+    question: Question | None,
+) -> dict[str, object]:
+    if tab is None or tab.grid is None:
+        return {"view": None, "marks": None}
+    picked = _number("pick") or _number("row")
+    # A long sheet with errors opens at an excerpt of all of them.
+    focus = picked or (question.row if question and (not question.blocks or _number("ask")) else 0)
+    viewport = Viewport(_number("rows"), _number("left"), request.args.get("cell", ""), _number("row"), focus)
+    edits = {key[2]: text for key, text in imported.upload.edits.items() if key[:2] == (tab.file, tab.sheet)}
+    withheld = withheld_balances(imported, tab.file, tab.sheet)
+    recalculated = without_cells(recalculated_grid(imported, tab.file, tab.sheet), withheld)
+    hides = context.hides(imported.snapshot)
+    reasons = {
+        entry.row: entry.why
+        for file, entry in imported.report.skipped
+        if (file, entry.sheet) == (tab.file, tab.sheet) and entry.row is not None
+    }
+    view = view_sheet(
+        without_cells(tab.grid, withheld), edits, tab.findings, tables, reasons, viewport, hides, recalculated
+    )
+    marks = marks_of(imported.report, tab, tables, view, withheld)
+    is_sorting = question is not None and question.topic is Topic.CATEGORY and not picked
+    is_unsure_first = is_sorting and "in-order" not in request.args and not _number("rows")
+    if not picked and question is not None and question.topic is Topic.ROW:
+        picked = question.row
+    return {
+        "view": view,
+        "marks": marks,
+        "layout": grid_layout(
+            imported.report,
+            tab,
+            tables,
+            view,
+            marks,
+            is_unsure_first=is_unsure_first,
+            shows_added="added" in request.args,
+        ),
+        "is_sorting": is_sorting,
+        "is_unsure_first": is_unsure_first,
+        "picked": picked,
+        "row_parts": row_parts(tables, picked) if picked else [],
+        "row_answers": row_answers(tables),
+    }
