@@ -82,6 +82,20 @@ def test_a_picked_row_changes_its_kind_with_one_click_and_the_sums_follow(clerk:
     assert (kinds(page)[5], "都对上了" in page.text) == ("不收", True)
 
 
+@pytest.mark.parametrize(("word", "verdict"), [("合计", "都对上了"), ("记录", "支出差 100.00 元，还不能交")])
+def test_a_row_that_adds_up_those_above_it_and_is_the_difference_is_asked_about(
+    clerk: Clerk, word: str, verdict: str
+):
+    rows = (*UNSURE, "2026-10-12,,环境整治,村集体,银行,,100.00", "2026-10-20,记-5,电费,村集体,银行,,5.00")
+    page = put_in(clerk, OPENING, *ROWS, *rows, total("1305.00"))
+    assert "第 8 行是不是上面 2 笔的小计" in page.text
+    assert "80.00 ＋ 20.00 ＝ 100.00" in page.text
+
+    page = on_card(clerk, page, "rows", answer=f"8={word}")
+
+    assert (verdict in page.text, "是不是上面" in page.text) == (True, False)
+
+
 def test_unsure_categories_come_first_once_it_balances_and_are_asked_one_by_one(clerk: Clerk):
     page = put_in(clerk, *ROWS, *UNSURE)
     assert (filled_buttons(page), "算哪一类" in page.text) == (["对一下"], False)

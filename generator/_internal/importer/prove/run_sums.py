@@ -7,7 +7,7 @@ its figures can be read as a total.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from itertools import combinations
@@ -73,6 +73,7 @@ class RunSums:
         self._current: _Checkpoint = (0, (_ZERO,) * len(self._names))
         self._top = self._account = self._level = self._section = self._group = self._day = self._current
         self._second = self._current
+        self._before_each: list[_Checkpoint] = []
         self._by_label: dict[str, _Checkpoint] = {}
         self._last: tuple[tuple[str, ...], str] = ((), "")
         # A total of a two-sided sheet includes the opening or the closing; that of a later page, 承前页.
@@ -90,6 +91,7 @@ class RunSums:
         amounts = [line.amounts.get(name, _ZERO) for name in self._facts.names]
         gross = sum(amounts, _ZERO)
         self._entries.append(line)
+        self._before_each.append(self._current)
         self._current = (
             len(self._entries),
             tuple(map(add, self._current[1], (*amounts, line.flow, gross, line.slack))),
@@ -123,19 +125,27 @@ class RunSums:
             for run in self.runs(line, stated, is_last=is_last):
                 if not run.differing() or self._fits_with_extras(run):
                     return run
+            # A subtotal that the clerk points out may begin anywhere.
+            if line.is_answered and not is_last:
+                tails = self._runs_from(reversed(self._before_each[:-1]), stated)
+                if tail := next((run for run in tails if not run.differing()), None):
+                    return tail
         is_nil = line.worded and line.as_total and not any(line.as_total[0].values())
         if is_nil and self._section is self._current:
             return Run(self._entries, 0, 0, dict.fromkeys(self._names, _ZERO), line.as_total[0])
         return None
 
     def runs(self, line: FigureLine, stated: Amounts, *, is_last: bool) -> Iterator[Run]:
-        """Yield the runs that a total in this place may be of, the likeliest first."""
+        """Return the runs that a total in this place may be of, the likeliest first."""
         starts = [self._by_label.get(line.label, self._level), self._level, self._account, self._top]
         # 合计 below the last entry is wrong if it leaves out the first rows, or the first group.
         if not (is_last and speaks_of_all(line.label)):
             starts = [self._section, *starts, self._group, self._day]
         if line.worded is None and not self._facts.sides:
             starts.append(self._second)
+        return self._runs_from(starts, stated)
+
+    def _runs_from(self, starts: Iterable[_Checkpoint], stated: Amounts) -> Iterator[Run]:
         end, end_sums = self._current
         positions = {name: self._indexes[name] for name in (*stated, _SLACK)}
         for start, start_sums in dict(starts).items():

@@ -10,10 +10,11 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 
-from generator._internal.desk.web.uploads import Upload
+from generator._internal.desk.web.import_cache import ImportedUpload
 from generator._internal.desk.web.views.proof_view import SumsView, proof_of
 from generator._internal.desk.web.views.row_choices import row_of
 from generator._internal.formats.cells.row_words import Role
+from generator._internal.importer.cell_findings import SkippedCells
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.prove.verdict import TableSums, Witness
 from generator._internal.importer.recognise.last_balances import series_columns
@@ -24,6 +25,7 @@ from generator._internal.messages import _
 # Errors which leave every row read, so that the sums can be shown.
 _OF_ARITHMETIC = frozenset({"sheet-total", "sheet-total-balance", "continuity", "running-balance"})
 _ZERO = Decimal(0)
+_Skipped = Sequence[tuple[str, SkippedCells]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,15 +69,20 @@ class AccountComparison:
     proof: SumsView | None
 
 
-def comparisons_of(table: ImportedTable, upload: Upload) -> list[AccountComparison]:
+def comparisons_of(table: ImportedTable, imported: ImportedUpload) -> list[AccountComparison]:
     """Return the comparison of each account of a table; none while its rows are not all read."""
+    upload, skipped = imported.upload, imported.report.skipped
     accounts = proof_of(table, upload).accounts
     if not accounts:
-        return [] if upload.is_taken_up else list(_of_wrong_ledger(table))
+        return [] if upload.is_taken_up else list(_of_wrong_ledger(table, skipped))
     comparisons = []
     for account in accounts:
         sums = account.sums
-        lines = _list_lines(table, sums) if sums.opening is None else _Ledger(table, sums).lines()
+        lines = (
+            _list_lines(table, sums, skipped)
+            if sums.opening is None
+            else _Ledger(table, sums, skipped).lines()
+        )
         if upload.is_taken_up:
             # The balances in a file of ours may be computed ones.
             lines = [replace(line, hers=None, ours=line.ours or line.hers) for line in lines]
@@ -93,7 +100,7 @@ def comparisons_of(table: ImportedTable, upload: Upload) -> list[AccountComparis
     return comparisons
 
 
-def _of_wrong_ledger(table: ImportedTable) -> Iterator[AccountComparison]:
+def _of_wrong_ledger(table: ImportedTable, skipped: _Skipped) -> Iterator[AccountComparison]:
     draft, sides = table.draft, ledger_sides(table.draft.item)
     balance = draft.item.schema.name_of("balance")
     errors = {finding.finding.code for finding in table.findings if finding.finding.is_error}
@@ -108,13 +115,15 @@ def _of_wrong_ledger(table: ImportedTable) -> Iterator[AccountComparison]:
         opening = _amount(first, balance) - _amount(first, sides[0]) + _amount(first, sides[1])
         received, paid = sum(income, _ZERO), sum(expense, _ZERO)
         sums = TableSums(names, opening + received - paid, opening, received, len(income), paid, len(expense))
-        *lines, closing = _Ledger(table, sums).lines()
+        *lines, closing = _Ledger(table, sums, skipped).lines()
         # She may yet be asked for the passbook, and must not be able to copy our balance.
         yield AccountComparison(names, (*lines, closing) if closing.hers else tuple(lines), None)
 
 
-def _list_lines(table: ImportedTable, sums: TableSums) -> list[ComparedLine]:
-    stated = (figure for _name, figure in _stated_totals(table, table.sheets) if figure.amount == sums.result)
+def _list_lines(table: ImportedTable, sums: TableSums, skipped: _Skipped) -> list[ComparedLine]:
+    stated = (
+        figure for _name, figure in _stated_totals(skipped, table.sheets) if figure.amount == sums.result
+    )
     hers = next(stated, None) if Witness.TOTALS in sums.witnesses else None
     ours = SourcedFigure(sums.result, _("各行相加"))
     return [ComparedLine("", _("合计"), hers, ours, f"{sums.incomes} {sums.counts}")]
@@ -123,8 +132,8 @@ def _list_lines(table: ImportedTable, sums: TableSums) -> list[ComparedLine]:
 class _Ledger:
     """One account of a ledger, and what its sheets state about it."""
 
-    def __init__(self, table: ImportedTable, sums: TableSums) -> None:
-        self._table, self._sums = table, sums
+    def __init__(self, table: ImportedTable, sums: TableSums, skipped: _Skipped) -> None:
+        self._table, self._sums, self._skipped = table, sums, skipped
         self._records = _records_of(table, sums.names)
         self._balance = table.draft.item.schema.name_of("balance") or ""
         sheets = {(record.file, record.sheet) for record in self._records}
@@ -165,7 +174,7 @@ class _Ledger:
         return ComparedLine("", _("上月结余"), hers, ours)
 
     def _side(self, sign: str, title: str, column: str, amount: Decimal, count: int) -> ComparedLine:
-        totals = _stated_totals(self._table, self._sheets)
+        totals = _stated_totals(self._skipped, self._sheets)
         equal = (figure for name, figure in totals if name == column and figure.amount == amount)
         hers = self._reported("sheet-total", column, amount) or next(equal, None)
         ours = SourcedFigure(amount, _("各笔相加"))
@@ -181,7 +190,7 @@ class _Ledger:
         return stated
 
     def _claimed(self, role: Role, amount: Decimal) -> Iterator[SourcedFigure]:
-        for claim in reversed(self._table.draft.claims):
+        for claim in self._table.draft.claims:
             if (claim.role, claim.amount) == (role, amount) and (claim.file, claim.sheet) in self._sheets:
                 yield _in_row(amount, claim.row + 1)
 
@@ -196,14 +205,11 @@ class _Ledger:
 
 
 def _stated_totals(
-    table: ImportedTable, sheets: Collection[tuple[str, str]]
+    skipped: _Skipped, sheets: Collection[tuple[str, str]]
 ) -> Iterator[tuple[str, SourcedFigure]]:
     """Yield column and figure of each total in ``sheets``, the lowest first."""
-    names = {sheet for _file, sheet in sheets}
-    # A skipped row does not know its file, so sheets of one name in two files cannot be told apart.
-    names -= {sheet for file, sheet in table.sheets if (file, sheet) not in sheets}
-    for entry in reversed(table.draft.skipped):
-        if entry.role is Role.TOTAL and entry.is_understood and entry.row and entry.sheet in names:
+    for file, entry in reversed(skipped):
+        if entry.role is Role.TOTAL and entry.is_understood and entry.row and (file, entry.sheet) in sheets:
             yield from ((name, _in_row(Decimal(text), entry.row)) for name, text in entry.amounts.items())
 
 

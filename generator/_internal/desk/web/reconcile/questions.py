@@ -6,6 +6,7 @@ from collections.abc import Callable, Hashable, Iterator, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from enum import StrEnum
+from itertools import accumulate
 
 from generator._internal.desk.web.import_cache import (
     FIGURE_DIFFERS,
@@ -16,8 +17,9 @@ from generator._internal.desk.web.import_cache import (
     ImportedUpload,
     is_question,
 )
+from generator._internal.desk.web.uploads import Upload
 from generator._internal.desk.web.views.proof_view import SumsView, proof_of
-from generator._internal.desk.web.views.row_choices import row_of
+from generator._internal.desk.web.views.row_choices import choices_made, row_of
 from generator._internal.desk.web.views.upload_view import (
     ALLOWED_ANSWERS,
     Tab,
@@ -44,6 +46,7 @@ class Topic(StrEnum):
     ROW = "row"
     NAMES = "names"
     PICTURE = "picture"
+    SUBTOTAL = "subtotal"
     FIX = "fix"
     WORDING = "wording"
     FIGURE = "figure"
@@ -66,7 +69,8 @@ class AskedEntry:
 class Question:
     """One question, the sheet and row (0: none) that it is about, and what its topic needs.
 
-    One that ``blocks`` keeps its table from being submitted.
+    One that ``blocks`` keeps its table from being submitted. ``parts`` are the rows and amounts that a
+    suspected subtotal adds up.
     """
 
     topic: Topic
@@ -77,6 +81,7 @@ class Question:
     account: SumsView | None = None
     entry: AskedEntry | None = None
     link: LinkOffer | None = None
+    parts: tuple[tuple[int, Decimal], ...] = ()
 
 
 def questions_of(
@@ -135,6 +140,7 @@ def _about_tables(
             if account.is_asked or account.is_unexplained:
                 yield account.key, Question(Topic.FIGURE, tab, blocks=account.is_unexplained, account=account)
         if not table.is_sound:
+            yield from (((tab.file, tab.sheet, one.row), one) for one in _about_subtotals(upload, tab, table))
             continue
         for record, summary in unsure_categories(tab, table) if table.state != ImportState.SAME else ():
             # The answer is stored under the wording in the sheet, which a masked summary no longer has.
@@ -149,6 +155,25 @@ def _about_tables(
                 entry = _entry(table, record, HIDDEN if hides(summary) else summary)
                 key = (tab.file, tab.sheet, offer.name)
                 yield key, Question(Topic.LINK, tab, record.row + 1, entry=entry, link=offer)
+
+
+def _about_subtotals(upload: Upload, tab: Tab, table: ImportedTable) -> Iterator[Question]:
+    """Ask about an entry that is both the sum of those above it and what a total is short of."""
+    records = [
+        record for record in table.draft.records if (record.file, record.sheet) == (tab.file, tab.sheet)
+    ]
+    answered = {choice.row for choice in choices_made(upload, tab.file, tab.sheet)}
+    for finding in (found.finding for found in tab.findings if found.finding.code == "sheet-total"):
+        excess = Decimal(str(finding.facts["counted"])) - Decimal(str(finding.facts["stated"]))
+        cells = ((record.row + 1, record.cells.get(finding.place.column or "")) for record in records)
+        amounts = [(row, Decimal(text)) for row, text in cells if text and Decimal(text)]
+        for index, (row, amount) in enumerate(amounts):
+            if amount == excess and row not in answered:
+                sums = accumulate(part for _row, part in reversed(amounts[:index]))
+                count = next((n for n, total in enumerate(sums, start=1) if n > 1 and total == amount), 0)
+                if count:
+                    parts = tuple(amounts[index - count : index])
+                    yield Question(Topic.SUBTOTAL, tab, row, blocks=True, parts=parts)
 
 
 def _entry(table: ImportedTable, record: Record, summary: str) -> AskedEntry:

@@ -47,7 +47,7 @@ def sheet_page(context: AppContext, imported: ImportedUpload) -> str:
     question = questions[number] if number < len(questions) else None
     here = (tab.file, tab.sheet) if tab else None
     views = list(zip(imported.report.placed, recognised_tables(imported), strict=True))
-    shown = [(table, view, comparisons_of(table, upload)) for table, view in views if here in table.sheets]
+    shown = [(table, view, comparisons_of(table, imported)) for table, view in views if here in table.sheets]
     tables = [table for table, _view, _accounts in shown]
     accounts = [account for _table, _view, accounts in shown for account in accounts]
     links = (offer for table in tables for offer in table.links if offer.is_accepted is not None)
@@ -156,7 +156,7 @@ def _grid_values(
     marks = marks_of(imported.report, tab, tables, view, withheld)
     is_sorting = question is not None and question.topic is Topic.CATEGORY and not picked
     is_unsure_first = is_sorting and "in-order" not in request.args and not _number("rows")
-    if not picked and question is not None and question.topic is Topic.ROW:
+    if not picked and question is not None and question.topic in (Topic.ROW, Topic.SUBTOTAL):
         picked = question.row
     return {
         "view": view,

@@ -59,6 +59,7 @@ class FigureLine:
     slack: Decimal = Decimal(0)
     may_be_entry: bool = False
     voucher: str = ""
+    is_answered: bool = False  # the clerk has said what this very row is
 
     @property
     def sole_figure(self) -> Decimal | None:

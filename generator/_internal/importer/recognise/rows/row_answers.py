@@ -42,7 +42,7 @@ class RowAnswers:
     def apply(self, line: FigureLine, block: TableBlock) -> None:
         """Give a line the role that the clerk gave it or its label, and remember a new answer."""
         if role := self.of_row(line.row, block):
-            line.worded = role
+            line.worded, line.is_answered = role, True
             # That one payment is left out says nothing of next month's.
             if role is Role.ENTRY or not line.likeness:
                 self.remembered.learn(_TOPIC, _label_key(line), answer_word(role))
