@@ -24,6 +24,7 @@ from generator._internal.desk.web.views.upload_view import (
     filled_by_rule,
     finding_view,
     findings_of,
+    identity_view,
     mapping_view,
     recognised_tables,
     tabs_of,
@@ -80,6 +81,7 @@ def sheet_page(context: AppContext, imported: ImportedUpload) -> str:
             words for (topic, words), answer in upload.values.items() if (topic, answer) == CONFIRMATION
         ],
         has_receipts=bool(tables_with(imported)),
+        place=identity_view(imported, tab) if tab else None,
         mapping=mapping_view(imported, tab, tables, hides) if tab else None,
         villages=village_choices(context.snapshot()),
         items=item_choices(imported.snapshot),

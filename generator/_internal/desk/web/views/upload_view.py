@@ -16,7 +16,7 @@ from generator._internal.desk.web.import_cache import (
     SIDES_QUESTION,
     ImportedUpload,
 )
-from generator._internal.desk.web.uploads import Upload
+from generator._internal.desk.web.uploads import TableHints, Upload
 from generator._internal.desk.web.views.diff_view import change_counts
 from generator._internal.desk.web.views.hints import hint_of
 from generator._internal.desk.web.views.proof_view import ProofView, proof_of
@@ -231,6 +231,20 @@ def _order(finding: CellFinding) -> tuple[bool, str, int, str]:
     position = parse_cell_name(finding.cell)
     row = position[0] + 1 if position else int(finding.cell) if finding.cell.isdigit() else 0
     return (not finding.finding.is_error, finding.finding.code, row, finding.cell)
+
+
+@dataclass(frozen=True, slots=True)
+class IdentityView:
+    """The village, item and period given for a sheet; ``is_asked`` when the clerk must supply them."""
+
+    hints: TableHints
+    is_asked: bool
+
+
+def identity_view(imported: ImportedUpload, tab: Tab) -> IdentityView:
+    """Return the form for a sheet's village, item and period."""
+    hints = imported.upload.hints_of(tab.file, tab.sheet)
+    return IdentityView(hints, any(map(is_about_identity, tab.findings)))
 
 
 def is_about_identity(finding: CellFinding) -> bool:
