@@ -148,6 +148,17 @@ def test_a_payment_is_on_its_projects_page_only_if_she_says_so(
         assert "付三组道路硬化工程款" in clerk.get(f"/preview/work/{key}/qingshi/projects/no-2026-02/").text
 
 
+def test_a_published_payment_is_linked_by_uploading_its_sheet_again(with_projects: Path, tmp_path: Path):
+    clerk = Clerk(with_projects, tmp_path / "home")
+    rows = (OPENING, *ROWS, ROAD, total("2000.00"))
+    (table,) = clerk.context.read(clerk.context.uploads.load(work_of(put_in(clerk, *rows))[-16:])).tables
+    (with_projects / TARGET).write_bytes(table.target.content)
+
+    page = on_card(clerk, put_in(clerk, *rows), "links", "link", act="yes")
+
+    assert "改 1 行 要换掉已有的内容" in page.text
+
+
 def test_a_contract_is_offered_unless_the_summary_cites_it_already(with_projects: Path, tmp_path: Path):
     clerk = Clerk(with_projects, tmp_path / "home")
 
