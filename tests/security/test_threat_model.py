@@ -1,4 +1,4 @@
-"""threats.md: each threat names tests, and each of them is there."""
+"""threats.md and asvs.md: each row names tests, and each of them is there."""
 
 from __future__ import annotations
 
@@ -12,10 +12,11 @@ import pytest
 ROOT = Path(__file__).parents[2]
 TEXT = (ROOT / "SECURITY.md").read_text(encoding="utf-8")
 THREATS = Path(__file__).with_name("threats.md").read_text(encoding="utf-8")
+ASVS = Path(__file__).with_name("asvs.md").read_text(encoding="utf-8")
 ROWS = [
     [cell.strip() for cell in line.strip("|").split("|")]
-    for line in THREATS.splitlines()
-    if line.startswith("|") and not re.match(r"\|(-+\||\s*threat \|)", line)
+    for line in (THREATS + ASVS).splitlines()
+    if line.startswith("|") and not re.match(r"\|(-+\||\s*(threat|chapter) \|)", line)
 ]
 
 

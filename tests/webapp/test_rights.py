@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import re
+from io import BytesIO
 
 import pytest
 
 from generator._internal.desk.web.county.route_rights import OPEN_ROUTES, ROUTE_ACTIONS
+from generator._internal.desk.web.uploads import TableHints
 from tests.support.desk.accounts import PASSWORD, QINGSHI, ZHUYUAN, Desk, Person
 from tests.support.desk.clerks import TARGET, git, hand_in, ledger, waiting, work_of
 
@@ -141,3 +143,27 @@ def test_a_supervisor_cannot_sign_with_a_colleagues_key_even_knowing_the_passwor
     supervisor.post(waiting(supervisor), {"act": "pass", "passphrase": PASSWORD, "reviewer": signers["老赵"]})
 
     assert f"（{signers['老钱']}）" in git(county, "log", "-1", "--format=%B")
+
+
+def test_an_account_that_brings_too_many_files_is_stopped_and_keeps_its_drafts(desk):
+    clerk, neighbour = desk.person("clerk"), desk.person("clerk", ZHUYUAN)
+    draft = work_of(clerk.put_in("账.csv", ledger()))
+    for _upload in range(299):
+        desk.county_desk.throttle.may_upload(desk.county_desk.accounts.named(clerk.name).number)
+
+    refused, other = (
+        one.post("/works", {"files": (BytesIO(ledger()), "账.csv")}) for one in (clerk, neighbour)
+    )
+
+    assert (refused.status, "以前的都在" in refused.text) == (429, True)
+    assert (clerk.get(draft).status, other.status) == (200, 302)
+
+
+def test_a_village_with_two_hundred_drafts_gets_no_more(desk):
+    clerk = desk.person("clerk")
+    for _draft in range(200):
+        desk.context.uploads.begin([("账.csv", b"")], TableHints(), desk.now, places=(QINGSHI,))
+
+    refused = clerk.post("/works", {"files": (BytesIO(ledger()), "账.csv")})
+
+    assert (refused.status, "没交完的太多了" in refused.text) == (422, True)

@@ -24,6 +24,7 @@ CHAPTERS = (
     "tutorial",
     "villagers",
     "clerks",
+    "desk",
     "importing",
     "findings",
     "auditors",
