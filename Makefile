@@ -1,6 +1,6 @@
 # Every target works from a fresh clone: it prepares .venv first (see scripts/setup.sh).
 .DEFAULT_GOAL := site
-.PHONY: site serve desk check quick test soak format bench bench-city lighthouse audit lock catalogue docs clean
+.PHONY: site serve desk check quick test soak format bench bench-city bench-desk lighthouse audit lock catalogue docs clean
 MAKEFLAGS += --no-print-directory
 
 PORT ?= 8000
@@ -57,6 +57,10 @@ bench: ## measure the build against its yardsticks
 bench-city: ## build 4,338 villages: time, memory, disk; OPTIONS="--tmpfs --villages 500"
 	@sh scripts/setup.sh test
 	$(python) -m tests.bench.city $(OPTIONS)
+
+bench-desk: ## the county's desk under 100 clerks; OPTIONS="--villages 30 --clerks 10 --seconds 20 --think 2"
+	@sh scripts/setup.sh test
+	$(python) -m tests.bench.desk $(OPTIONS)
 
 lighthouse: ## measure the pages as a cheap phone on a slow line meets them (needs node and npm)
 	@sh scripts/setup.sh test

@@ -52,9 +52,9 @@ class Books:
             books.balances[entity, "现金"] = chance.randrange(200_000, 500_000)
         return books
 
-    def ledger(self, month: str, chance: Random) -> str:
+    def ledger(self, month: str, chance: Random, count: int = ROWS, last_day: int = 28) -> str:
         """Return one month as CSV and carry the balances on."""
-        rows = [*self._openings(month), *self._movements(month, chance)]
+        rows = [*self._openings(month), *self._movements(month, chance, count, last_day)]
         lines = (f"{number:03d},{row}" for number, row in enumerate(rows, 1))
         return "\n".join((HEADER, *lines, ""))
 
@@ -63,9 +63,9 @@ class Books:
         for (entity, account), balance in self.balances.items():
             yield f"{month}-01,,{label},{entity},{account},{kind},,,{yuan(balance)},"
 
-    def _movements(self, month: str, chance: Random) -> Iterator[str]:
-        count = ROWS - len(self.balances)
-        days = sorted(chance.randrange(1, 29) for _ in range(count - 1))
+    def _movements(self, month: str, chance: Random, rows: int, last_day: int) -> Iterator[str]:
+        count = rows - len(self.balances)
+        days = sorted(chance.randrange(1, last_day + 1) for _ in range(count - 1))
         yield from self._transfer(f"{month}-{days[0]:02d},记-001")
         for voucher, day in enumerate(days[1:], 2):
             yield self._movement(f"{month}-{day:02d},记-{voucher:03d}", chance)

@@ -16,7 +16,7 @@ from generator._internal.desk.submissions.submission_service import (
 )
 from generator._internal.desk.web.county_cache import CountyCache
 from tests.support.cli import cunwu
-from tests.support.desk.county import FINANCE, MICRO, MORNING, PASSPHRASE, REGISTER, after
+from tests.support.desk.county import FINANCE, MICRO, PASSPHRASE, REGISTER, after
 from tests.support.desk.publishing import LIST_NAME, Publishing, new_publishing
 from tests.support.git.repositories import Repo
 
@@ -231,4 +231,3 @@ def test_a_refusal_on_the_countys_desk_says_nothing_of_git(county: Publishing):
         county.desk.hand_in()
 
     assert not TECHNICAL.search(str(refusal.value))
-    assert county.office.problem(MORNING.date()) == ""

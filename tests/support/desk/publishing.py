@@ -11,7 +11,7 @@ from generator._internal.desk.submissions.submission_service import (
     SubmittedTable,
 )
 from tests.support.counties import changed
-from tests.support.desk.county import LIST, MORNING, DeskCounty, after, new_county
+from tests.support.desk.county import LIST, DeskCounty, after, new_county
 from tests.support.desk.lists import brought
 from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made
@@ -40,7 +40,7 @@ class Publishing:
         """Run the publisher until it has nothing to do or fails, and return its problem."""
         for _round in range(20):
             if not self.office.publish_round(after(minutes)):
-                return self.office.problem(MORNING.date())
+                return self.office.problem()
         raise AssertionError("the publisher finds no end")
 
     def hook(self, name: str, script: str, *, of_lists: bool = False) -> Path:

@@ -65,7 +65,9 @@ def serve_county_desk(
     from generator._internal.desk.web.county.county_desk import CountyDesk
     from generator._internal.desk.web.county.supervisor_keys import retire_unused_keys
     from generator._internal.desk.web.retention.clean_up_timer import start_clean_up
+    from generator._internal.system.allocator import share_memory_between_threads
 
+    share_memory_between_threads()
     county_desk = CountyDesk.open(checked_address(address), home_folder, site)
     county_desk = replace(county_desk, demo_password=demo_password)
     context = AppContext.open(root, home_folder, _now, AccessControl(port), county_desk)

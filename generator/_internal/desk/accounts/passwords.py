@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import threading
 import unicodedata
 from collections.abc import Iterable
 from functools import cache
@@ -17,6 +18,8 @@ _FEWEST_GUESSES = 10**8
 _SCORED_LENGTH = 72  # zxcvbn takes no more
 # OWASP's smallest setting for Argon2id, 19 MiB, so that many can sign in at once on a small server.
 _HASHER = PasswordHasher(time_cost=2, memory_cost=19 * 1024, parallelism=1)
+# Each takes its memory and a core, so more at once would gain nothing.
+_HASHING = threading.Semaphore(2)
 # zxcvbn's lists are American. Neighbours know these numbers: mobile, identity card, birthday.
 _KNOWN_NUMBER = re.compile(r"\d{17}[\dXx]|1[3-9]\d{9}|(?:19|20)\d\d(?:0[1-9]|1[0-2])[0-3]\d")
 _COMMON_WORDS = (
@@ -45,13 +48,15 @@ def password_problem(password: str, own_words: Iterable[str] = ()) -> str:
 
 def hash_password(password: str) -> str:
     """Return the salted Argon2id hash of a password."""
-    return _HASHER.hash(password)
+    with _HASHING:
+        return _HASHER.hash(password)
 
 
 def is_password(password: str, stored_hash: str) -> bool:
     """Return whether a password has this hash; without a hash the answer takes just as long."""
     try:
-        return _HASHER.verify(stored_hash or _unused_hash(), password) and bool(stored_hash)
+        with _HASHING:
+            return _HASHER.verify(stored_hash or _unused_hash(), password) and bool(stored_hash)
     except VerificationError:
         return False
 

@@ -187,9 +187,13 @@ class SubmissionService:
         self._problem = self._logged_problem = ""
         return has_more
 
-    def problem(self, today: date) -> str:
-        """Return, in words for anybody, what last kept the county's desk from publishing; "" if nothing."""
-        return _(self._problem) if self._problem else self.unpublished() or self._publisher.state.loss(today)
+    def problem(self) -> str:
+        """Return, in words for anybody, what keeps the county's desk from publishing; "" if nothing does."""
+        return _(self._problem) if self._problem else self.unpublished()
+
+    def loss(self, today: date) -> str:
+        """Return the sentence on postings or keys that the server lately could not have, or ""."""
+        return self._publisher.state.loss(today)
 
     def hand_in(
         self, new_submission: NewSubmission, moment: datetime, *, over: Sequence[str] = ()

@@ -18,7 +18,9 @@ _DAYS_TOLD = 7
 # there, or it came after such a commit.
 CONFLICT, REFUSED, ERASED, LATER = "conflict", "refused", "erased", "later"
 _REVIEW_AGAIN = {
-    CONFLICT: N_("审核通过的同时，县里也改了这张表，所以这一份没有公开，两边的内容都在。请重新审核。"),
+    CONFLICT: N_(
+        "审核通过的同时，县里也改了这张表，所以这一份没有公开，两边的内容都在。请退回，让编制的人对照着再交。"
+    ),
     REFUSED: N_("审核通过了，但县里公开前的检查没有放行，这一份没有公开。请告诉县里的技术人员，再重新审核。"),
     ERASED: N_("审核通过的同时，县里清除了一处个人信息，这一份没有来得及公开。请再审核一次。"),
     LATER: N_("审核通过时，排在前面的一份没有办成，这一份也没有公开。内容没有动，请再审核一次。"),

@@ -67,6 +67,8 @@ def create_app(context: AppContext) -> Flask:
     app.extensions[NAME] = context
     app.jinja_options = {"trim_blocks": True, "lstrip_blocks": True}
     app.jinja_env.autoescape = True  # templates end in .j2, by which Flask would not know them
+    # For macros too, which see no context.
+    app.jinja_env.globals["is_county_desk"] = context.county_desk is not None
     app.jinja_env.add_extension("jinja2.ext.i18n")
     app.jinja_env.install_gettext_callables(  # type: ignore[attr-defined]
         _, lambda singular, plural, n: _(singular if n == 1 else plural), newstyle=True
@@ -147,7 +149,6 @@ def _template_globals() -> dict[str, object]:
     # Not read anew: the page that reports broken settings has these too.
     snapshot = context.counties.last()
     return {
-        "is_county_desk": is_county_desk,
         "is_far": not is_county_desk and not context.gate.is_local(request.remote_addr),
         "path": request.path,
         "county_name": snapshot.config.settings.county_name,

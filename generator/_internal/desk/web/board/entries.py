@@ -213,10 +213,11 @@ class EntryMaker:
         title = "、".join(submission.titles)
         url = f"/review/{submission_slug(submission.name)}" if self._reads else ""
         if submission.state is SubmissionStatus.STALE:
-            note = _("交上去以后这张表又变了，不能再审核；请撤回或退回")
+            note = submission.answer or _("交上去以后这张表又变了，不能再审核；请撤回或退回")
             return Entry(title, State.STALE, Turn.CLERK, note, url, Button(_("去看看"), url) if url else None)
         days = (self._context.clock().date() - submission.moment.date()).days
         note = _("交上去 {days} 天了，还没审").format(days=days) if days > 0 else _("今天交的")
+        note = submission.answer or note
         button = Button(_("去审核"), url) if self._approves else None
         reminder = self._reminder(_("{title}已经交了，请您审核：{link}"), title, url)
         return Entry(title, State.WAITING, Turn.SUPERVISOR, note, url, button, reminder=reminder)

@@ -144,7 +144,7 @@ def month_board(context: AppContext, snapshot: CountySnapshot, choice: Mapping[s
             if (members := [row for row in listed if row.turn is turn])
         ],
         trouble=trouble,
-        refusal=proof.refusal if context.may(Action.READ) else "",
+        refusal=proof.refusal if context.may(Action.READ) or context.county_desk else "",
     )
 
 

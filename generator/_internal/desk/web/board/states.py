@@ -88,7 +88,7 @@ class PublicationProof:
         """Return what is known now."""
         if context.county_desk is not None:
             return cls(
-                context.served.release(context.county_desk.site), frozenset(), context.office.unpublished()
+                context.served.release(context.county_desk.site), frozenset(), context.office.problem()
             )
         unsent = context.office.unsent() if has_submissions else None
         return cls(None, unsent or frozenset(), context.office.unpublished())

@@ -47,6 +47,7 @@ def show() -> str:
         "home.html.j2",
         can_read=not ocr_problem(),
         board=month_board(context, snapshot, request.args),
+        loss=context.office.loss(context.clock().date()),
         only_village=villages[0].slug if len(villages) == 1 else "",
         villages=village_choices(snapshot),
         items=item_choices(snapshot),

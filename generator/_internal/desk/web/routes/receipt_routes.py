@@ -7,6 +7,8 @@ from collections.abc import Sequence
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.desk.submissions.plain_words import log_problem
 from generator._internal.desk.web.app_context import AppContext, current_context
 from generator._internal.desk.web.county.receipt_rights import may_see_receipt
 from generator._internal.desk.web.form_input import BadFormError, display_file_name, text_field
@@ -111,7 +113,7 @@ def _page(
         whole=_address(imported.upload.key, table),
         findings=findings,
         captions=[*captions, *[""] * AT_ONCE][:AT_ONCE],
-        trouble=unavailable_reason(config),
+        trouble=_why_unavailable(config),
         store=config.settings.receipts,
         can_read=not ocr_problem(),
         limit=FILE_LIMIT // 1_000_000,
@@ -138,7 +140,7 @@ def attach(key: str) -> AnyResponse:
     """Show the files for redaction; attach them if the clerk has checked them, or show the findings."""
     context, imported, table, row = asked_row(key)
     config = imported.snapshot.config
-    why_unavailable = unavailable_reason(config)
+    why_unavailable = _why_unavailable(config)
     if why_unavailable:
         raise BadFormError(f"{why_unavailable}。")
     captions = [text_field(request.form, f"caption.{number}") for number in range(AT_ONCE)]
@@ -268,7 +270,7 @@ def choose() -> str:
         villages=village_choices(snapshot),
         village=village,
         tables=published_tables(context, village.folder) if village else [],
-        trouble=unavailable_reason(snapshot.config),
+        trouble=_why_unavailable(snapshot.config),
     )
 
 
@@ -303,3 +305,11 @@ def file(sha256: str) -> Response:
     if stored.kind == "pdf":
         return download(content, f"{sha256[:8]}.pdf")
     return Response(content, mimetype="image/jpeg")
+
+
+def _why_unavailable(config: CountyConfig) -> str:
+    reason = unavailable_reason(config)
+    if reason and current_context().county_desk is not None:
+        log_problem(reason)
+        return _("县里还没有设好票据存在哪里，现在不能附。请告诉县里的技术人员。")
+    return reason

@@ -1,0 +1,17 @@
+"""Keeps a process with many threads from holding on to the memory that each of them once used."""
+
+from __future__ import annotations
+
+import ctypes
+import sys
+
+# glibc's malloc.h
+_M_MMAP_THRESHOLD, _M_ARENA_MAX = -3, -8
+
+
+def share_memory_between_threads() -> None:
+    """Have glibc keep two heaps instead of one a thread, and give large blocks back; elsewhere nothing."""
+    mallopt = getattr(ctypes.CDLL(None), "mallopt", None) if sys.platform == "linux" else None
+    if mallopt is not None:
+        mallopt(_M_ARENA_MAX, 2)
+        mallopt(_M_MMAP_THRESHOLD, 4 * 1024 * 1024)

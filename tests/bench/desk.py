@@ -1,0 +1,204 @@
+"""The county's desk under a hundred clerks: real HTTP, against the real process and its server."""
+
+from __future__ import annotations
+
+import argparse
+import math
+import re
+import sys
+import tempfile
+import threading
+import time
+from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from random import Random
+from statistics import median
+
+from tests.bench.desk_clerks import MONTH, Office, StepFailed, Tally
+from tests.bench.desk_server import DeskServer, install, running_desk
+from tests.bench.report import Target, Topic
+from tests.support.git.repositories import Repo
+from tests.support.ocr.models import MODELS
+from tests.support.ocr.photographs import ledger_page, ledger_rows, photographed
+
+VILLAGES, CLERKS, SECONDS, THINK = 300, 100, 360, 45.0
+# Villages that are measured one after the other on an idle desk; the first only warms it up.
+ALONE = 4
+PHOTOGRAPHS = 2
+# How long after the end the server may take to have everything.
+DRAIN = 180
+NOTES = {
+    "villages": "villages in the county",
+    "clerks": "clerks at work at once, each with her supervisor",
+    "think_s": "mean pause after each page",
+    "ledger_s": "a workbook of 300 rows to its reconciliation, on an idle desk; median",
+    "served_s": "from sending the approval to the served page, on an idle desk; median",
+    "requests": "steps timed under load",
+    "hand_ins": "hand-ins that the desk confirmed under load",
+    "approvals": "approvals that it confirmed",
+    "page_p95_s": "boards, submission forms and reviews under load; 95th percentile",
+    "ledger_p95_s": "the workbook to its reconciliation under load",
+    "preview_p95_s": "the preview of the public page under load",
+    "hand_in_p95_s": "a hand-in and the page after it under load",
+    "approval_p95_s": "an approval and the page after it under load",
+    "served_p95_s": "approval to the served page under load",
+    "errors": "steps that failed, and tracebacks in the desk's log",
+    "lost": "confirmed hand-ins that the server holds neither as a branch nor as a record",
+    "rss_mb": "largest resident memory of the desk's process, before any photograph",
+    "ledger_beside_ocr_s": "the workbook to its reconciliation while photographs are read; median",
+}
+TARGETS = (
+    Target("page_p95_s", 0.5),
+    Target("errors", 0),
+    Target("lost", 0),
+    Target("ledger_s", 1.5),
+    Target("ledger_p95_s", 1.5),
+    Target("ledger_beside_ocr_s", 1.5),
+    Target("served_s", 3),
+    Target("served_p95_s", 3),
+    Target("rss_mb", 500),
+)
+TOPIC = Topic(NOTES, TARGETS)
+
+
+class TimeIsUp(Exception):
+    """The clerks stop where they are."""
+
+
+def percentile(seconds: Sequence[float], share: float = 0.95) -> float:
+    """Return the smallest of ``seconds`` that ``share`` of them do not exceed."""
+    return sorted(seconds)[math.ceil(share * len(seconds)) - 1]
+
+
+def alone(offices: Sequence[Office]) -> dict[str, float]:
+    """Return the figures of a desk at which one village works."""
+    for office in offices:
+        # Long enough for the hand-in to have reached the server, as it has when a person reads it.
+        office.month(lambda: time.sleep(2 * office.has_handed_in))  # noqa: B023 (called at once)
+        office.await_page(time.monotonic() + DRAIN, 0.02)
+    kinds = ("ledger", "served")
+    return {f"{kind}_s": median(office.tally.seconds[kind][0] for office in offices[1:]) for kind in kinds}
+
+
+def work(office: Office, tally: Tally, until: float, think_seconds: float) -> None:
+    """Do one village's month, and then keep looking at its board."""
+    chance, office.tally = Random(office.village.slug), tally
+
+    def pause(seconds: float) -> None:
+        time.sleep(max(0, min(seconds, until - time.monotonic())))
+        if time.monotonic() >= until:
+            raise TimeIsUp
+
+    def think() -> None:
+        pause(chance.uniform(0.5, 1.5) * think_seconds)
+
+    try:
+        pause(chance.uniform(0, 2) * think_seconds)
+        office.month(think)
+        office.await_page(until + DRAIN, 0.2)
+        while True:
+            think()
+            office.board()
+    except TimeIsUp:
+        return
+    except StepFailed as failure:
+        tally.errors.append(str(failure))
+
+
+def under_load(server: DeskServer, offices: Sequence[Office], seconds: int, think: float) -> dict[str, float]:
+    """Return the figures of all ``offices`` working at once."""
+    tally, until = Tally(), time.monotonic() + seconds
+    with ThreadPoolExecutor(len(offices)) as pool:
+        list(pool.map(lambda office: work(office, tally, until, think), offices))
+    for error in tally.errors[:10]:
+        print(error, file=sys.stderr)
+    while (lost := _lost(server, offices)) and time.monotonic() < until + DRAIN:
+        time.sleep(1)
+    return {
+        "requests": sum(len(times) for kind, times in tally.seconds.items() if kind != "served"),
+        "hand_ins": sum(office.has_handed_in for office in offices),
+        "approvals": sum(office.is_approved for office in offices),
+        **{f"{kind}_p95_s": percentile(times) for kind, times in tally.seconds.items()},
+        "errors": len(tally.errors) + server.log.read_text("utf-8").count("Traceback"),
+        "lost": lost,
+    }
+
+
+def _lost(server: DeskServer, offices: Sequence[Office]) -> int:
+    store = Repo(server.paths.repository, bare=True)
+    branches, files = store.git("branch"), store.git("ls-tree", "-r", "--name-only", "HEAD")
+    return sum(
+        office.has_handed_in
+        and f"desk/{office.village.slug}-finance" not in branches
+        and f"{office.village.folder}/finance/{MONTH}.csv" not in files
+        for office in offices
+    )
+
+
+def beside_photographs(photographer: Office, other: Office) -> dict[str, float]:
+    """Return how long a workbook takes while another clerk's photographs are read."""
+    chance, title = Random(1), f"{photographer.village.name}2026年10月财务收支公开表"
+    pictures = [photographed(ledger_page(ledger_rows(chance, 12), title), chance) for _ in range(PHOTOGRAPHS)]
+    photographer.tally = other.tally = tally = Tally()
+    boards = photographer.board(), other.board()
+
+    def read_all() -> None:
+        for picture in pictures:
+            photographer.upload(boards[0], "ledger.jpg", picture, "photograph")
+
+    reading = threading.Thread(target=read_all)
+    reading.start()
+    while reading.is_alive() and len(tally.seconds["ledger"]) < 5:
+        other.upload(boards[1], "ledger.xlsx", other.ledger)
+    reading.join()
+    if len(tally.seconds["photograph"]) < PHOTOGRAPHS:
+        raise StepFailed("the photographs were not read")
+    return {"ledger_beside_ocr_s": median(tally.seconds["ledger"])}
+
+
+def measure(folder: Path, villages: int, clerks: int, seconds: int, think: float) -> dict[str, float]:
+    """Return all figures; ``folder`` takes the county and its server."""
+    print(f"publishing {villages} villages for the first time …", file=sys.stderr)
+    server = install(folder, villages, ALONE + clerks + 1)
+    figures: dict[str, float] = {"villages": villages, "clerks": clerks, "think_s": think}
+    with running_desk(server) as process:
+        *offices, spare = (Office(server, village) for village in server.villages)
+        figures |= alone(offices[:ALONE])
+        print(f"{clerks} clerks for {seconds} s …", file=sys.stderr)
+        figures |= under_load(server, offices[ALONE:], seconds, think)
+        peak = re.findall(r"VmHWM:\s*(\d+)", Path(f"/proc/{process}/status").read_text("utf-8"))
+        figures["rss_mb"] = int(peak[0]) / 1024
+        if MODELS.is_dir():
+            figures |= beside_photographs(offices[0], spare)
+        else:
+            print(f"no models in {MODELS}: photographs were not measured", file=sys.stderr)
+    return {name: figures[name] for name in NOTES if name in figures}
+
+
+def main() -> None:
+    """Measure and print; exit 1 after an error or a lost hand-in."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--villages", type=int, default=VILLAGES)
+    parser.add_argument("--clerks", type=int, help=f"default: {CLERKS}, or a third of fewer villages")
+    parser.add_argument("--seconds", type=int, default=SECONDS, help="how long they work")
+    parser.add_argument("--think", type=float, default=THINK, help="mean seconds between two of one's steps")
+    parser.add_argument("--folder", type=Path, help="a new folder to work in, which is kept")
+    options = parser.parse_args()
+    clerks = options.clerks or max(1, min(CLERKS, options.villages // 3))
+    if options.villages <= clerks + ALONE:
+        parser.error(f"{clerks} clerks need {clerks + ALONE + 1} villages")
+    if options.folder and options.folder.exists():
+        parser.error(f"{options.folder} exists")
+    with tempfile.TemporaryDirectory(prefix="cunwu-bench-desk-") as temporary:
+        folder = (options.folder or Path(temporary)).resolve()
+        try:
+            figures = measure(folder, options.villages, clerks, options.seconds, options.think)
+        except StepFailed as failure:
+            raise SystemExit(str(failure)) from None
+    print(TOPIC.table(figures), "", *TOPIC.verdicts(figures), sep="\n")
+    raise SystemExit(bool(figures["errors"] or figures["lost"]))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,130 @@
+"""The bench county on an installed server, and its desk in a process of its own with accounts."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import signal
+import subprocess
+import sys
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from datetime import datetime
+from pathlib import Path
+
+from generator._internal.config.county_config import load_config
+from generator._internal.config.people import FILE as PEOPLE
+from generator._internal.config.people import Person, with_person
+from generator._internal.desk.accounts.account import AccountRole
+from generator._internal.desk.admission.reviewer_lists import with_signer
+from generator._internal.desk.sync.review_signatures import SIGNERS
+from generator._internal.desk.web.county.county_desk import CountyDesk
+from generator._internal.model.village import Village
+from generator._internal.programs.locked_keys import make_locked_key
+from generator._internal.publish.server.desk_service import DeskPaths
+from generator._internal.records.find_files import walk_county
+from tests.bench.county import write_county
+from tests.support.browser.web_servers import free_port
+from tests.support.counties import changed
+from tests.support.desk.running import wait_until
+from tests.support.git.repositories import Repo
+from tests.support.ocr.models import MODELS
+
+PASSWORD = "shuiqu-hetao-denglong"
+_PROGRAM = (sys.executable, "-P", "-m", "generator.cli")
+_LONGEST_STEP = 3600
+
+
+@dataclass(frozen=True)
+class DeskServer:
+    """A server below ``folder``; each of ``villages`` has a clerk and a supervisor."""
+
+    folder: Path
+    port: int
+    villages: Sequence[Village]
+
+    @property
+    def address(self) -> str:
+        return f"http://127.0.0.1:{self.port}"
+
+    @property
+    def paths(self) -> DeskPaths:
+        return DeskPaths(self.folder / "server/county.git")
+
+    @property
+    def county(self) -> Path:
+        return self.folder / "county"
+
+    @property
+    def site(self) -> Path:
+        return self.folder / "www"
+
+    @property
+    def log(self) -> Path:
+        return self.folder / "desk.log"
+
+
+def install(folder: Path, villages: int, staffed: int) -> DeskServer:
+    """Make the county, give ``staffed`` of its villages accounts, and publish it for the first time."""
+    root = write_county(folder / "county", villages)
+    for name in ("content", "content_private"):
+        shutil.rmtree(root / name / ".git")
+    lists = Repo(folder / "county-private")
+    (root / "content_private").rename(lists.root / "content")
+    lists.commit()
+    setting = ('"private_content": "content_private"', "private_content: ../county-private/content")
+    changed(root, "site_config/county.yaml", setting)
+    (root / ".gitignore").write_text("/site/\n/site-audit/\n/build/\n/receipts/\n", encoding="utf-8")
+    known = [
+        village for village in walk_county(load_config(root)).villages if "/_" not in f"/{village.folder}"
+    ]
+    server = DeskServer(folder, free_port(), known[:staffed])
+    desk = ("--desk", server.address, "--desk-port", server.port)
+    _run("install-server", server.paths.repository, server.site, "--no-night", *desk)
+    _make_accounts(server)
+    Repo(root).commit()
+    _run("sync", server.paths.repository, "--root", root)
+    return server
+
+
+def _make_accounts(server: DeskServer) -> None:
+    home, moment = server.paths.home, datetime.now().astimezone()
+    accounts = CountyDesk.open(server.address, home).accounts
+    files = [server.county / PEOPLE, server.county / SIGNERS]
+    people, signers = (path.read_bytes() if path.is_file() else b"" for path in files)
+    for village in server.villages:
+        reviewer = Person(f"{village.slug}-0001", AccountRole.SUPERVISOR.label, (village.folder,))
+        public = make_locked_key(home / "keys" / reviewer.name, reviewer.name, PASSWORD)
+        people, signers = with_person(people or None, reviewer), with_signer(signers, reviewer.name, public)
+        for role, signer in ((AccountRole.CLERK, ""), (AccountRole.SUPERVISOR, reviewer.name)):
+            invitation = accounts.invite(f"{role}-{village.code}", role, (village.folder,), moment)
+            accounts.accept(invitation, PASSWORD, moment, signer=signer)
+    for path, content in zip(files, (people, signers), strict=True):
+        path.write_bytes(content)
+
+
+def _run(*words: str | int | Path) -> None:
+    command = [*_PROGRAM, *map(str, words)]
+    done = subprocess.run(command, capture_output=True, text=True, timeout=_LONGEST_STEP, check=False)
+    if done.returncode:
+        raise SystemExit(f"cunwu {words[0]} failed:\n{done.stdout[-2000:]}{done.stderr[-2000:]}")
+
+
+@contextmanager
+def running_desk(server: DeskServer) -> Iterator[int]:
+    """Run the desk as its service does, and yield its process id."""
+    places = ("--server", server.paths.repository, "--home", server.paths.home, "--site", server.site)
+    command = [*_PROGRAM, "desk", *places, "--address", server.address, "--port", server.port]
+    models = {"CUNWU_OCR_MODELS": str(MODELS), "XDG_CACHE_HOME": str(server.folder / "cache")}
+    with server.log.open("wb") as log:
+        process = subprocess.Popen(
+            list(map(str, command)), stdout=log, stderr=log, env=os.environ | models, start_new_session=True
+        )
+    try:
+        wait_until(lambda: "填报台已经打开" in server.log.read_text("utf-8"), server.log)
+        yield process.pid
+    finally:
+        # With the publication that it may have started.
+        os.killpg(process.pid, signal.SIGKILL)
+        process.wait()

@@ -1,0 +1,156 @@
+"""A desk that is killed in the middle of a write finishes or undoes it when it is opened again."""
+
+from __future__ import annotations
+
+import os
+import signal
+import traceback
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+
+from generator._internal.desk.submissions.submission_service import SubmissionService, SubmissionStatus
+from tests.support.desk.county import CLERK, FINANCE, MICRO, PASSPHRASE, after, new_county
+from tests.support.desk.lists import apart, brought, listing
+from tests.support.desk.publishing import LIST_NAME, Publishing, new_publishing
+from tests.support.git.repositories import Repo
+
+pytestmark = pytest.mark.slow
+
+
+def kill_at_move(clone: Repo, state: str) -> None:
+    """Have git kill the desk and itself once, when a ref's move is "prepared" (locked) or "committed"."""
+    hook = clone.root / ".git/hooks/reference-transaction"
+    hook.parent.mkdir(exist_ok=True)
+    hook.write_text(f'#!/bin/sh\n[ "$1" != {state} ] || {{ rm "$0"; kill -9 0; }}\n', encoding="utf-8")
+    hook.chmod(0o755)
+
+
+def kill_at_checkout(clone: Repo) -> None:
+    """Have git kill the desk and itself once, while it writes a file and holds the index's lock."""
+    clone.git("config", "filter.kill.smudge", "rm .git/info/attributes; kill -9 0")
+    clone.write(".git/info/attributes", "*.csv filter=kill\n")
+
+
+def killed(write: Callable[[], object]) -> None:
+    """Run ``write`` in a process group of its own, which must end by SIGKILL."""
+    child = os.fork()
+    if not child:
+        try:
+            os.setsid()
+            write()
+        except Exception:
+            traceback.print_exc()
+        finally:
+            os._exit(1)
+    assert os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]) == -signal.SIGKILL
+
+
+def reopened(county: Publishing) -> None:
+    county.restart()
+    county.office.recover()
+    for clone in (county.desk.repo, county.lists):
+        assert clone.git("status", "--porcelain") == ""
+        assert [path.name for path in clone.root.glob(".git/**/*.lock") if "cunwu" not in path.name] == []
+
+
+MOMENTS: dict[str, tuple[Callable[[Publishing], None], SubmissionStatus]] = {
+    "after the lists' move": (lambda c: kill_at_move(c.lists, "committed"), SubmissionStatus.WAITING),
+    "with the records' refs locked": (
+        lambda c: kill_at_move(c.desk.repo, "prepared"),
+        SubmissionStatus.WAITING,
+    ),
+    "after the records' move": (lambda c: kill_at_move(c.desk.repo, "committed"), SubmissionStatus.LANDED),
+    "while files are written": (lambda c: kill_at_checkout(c.desk.repo), SubmissionStatus.LANDED),
+}
+
+
+@pytest.mark.parametrize("moment", MOMENTS)
+def test_an_approval_of_a_list_is_whole_or_has_not_happened(moment: str):
+    county, (prepare, state) = new_publishing(), MOMENTS[moment]
+    before, table = (county.lists.root / LIST_NAME).read_bytes(), county.shorter_list()
+    handed, reviewer = county.desk.hand_in(table), county.office.reviewers()[0]
+    prepare(county)
+
+    killed(lambda: county.desk.sign_off(handed.name, reviewer))
+    reopened(county)
+
+    assert county.submission(handed.name).state is state
+    if state is SubmissionStatus.WAITING:
+        assert county.lists.output("show", f"main:{LIST_NAME}") == before
+        county.desk.sign_off(handed.name, reviewer)
+    assert county.settle() == "" and county.is_in_step()
+    assert county.server_lists.output("show", f"main:{LIST_NAME}") == table.content
+
+
+def test_a_hand_in_that_reached_only_the_lists_leaves_nothing_there():
+    county = new_publishing()
+    kill_at_move(county.lists, "committed")
+
+    killed(lambda: county.desk.hand_in(county.shorter_list()))
+    reopened(county)
+
+    assert (county.office.submissions(), county.lists.git("branch", "--list", "desk/*")) == ([], "")
+
+
+def test_a_return_that_reached_only_the_lists_leaves_the_submission_to_be_approved():
+    county = new_publishing()
+    handed, reviewer = county.desk.hand_in(county.shorter_list()), county.office.reviewers()[0]
+    kill_at_move(county.lists, "committed")
+
+    killed(lambda: county.office.reject(handed.name, reviewer.name, PASSPHRASE, "缺一户", after(3)))
+    reopened(county)
+
+    assert county.desk.sign_off(handed.name, reviewer).state is SubmissionStatus.LANDED
+
+
+def test_a_revert_that_reached_only_the_lists_leaves_the_list_public():
+    county = new_publishing()
+    table, reviewer = county.shorter_list(), county.office.reviewers()[0]
+    name = county.desk.sign_off(county.desk.hand_in(table).name, reviewer).name
+    kill_at_move(county.lists, "committed")
+
+    killed(lambda: county.office.undo(name, CLERK, "交错了", after(9), reviewer.name, PASSPHRASE))
+    reopened(county)
+
+    assert county.submission(name).state is SubmissionStatus.LANDED
+    assert (county.lists.root / LIST_NAME).read_bytes() == table.content
+
+
+def test_a_publication_that_was_killed_with_the_desk_is_asked_for_again():
+    county = new_publishing()
+    county.desk.sign_off(county.desk.hand_in().name, county.office.reviewers()[0])
+    county.hook("post-receive", 'rm "$0"; kill -9 0')
+    county.hook("post-receive", f'echo "${{GIT_PUSH_OPTION_0:-}}" >>"{county.folder}/asked"', of_lists=True)
+
+    killed(county.settle)
+    reopened(county)
+
+    assert county.settle() == "" and county.is_in_step()
+    assert (county.folder / "asked").read_text().split() == ["publish"]
+
+
+def test_one_pc_writes_an_approved_list_that_lies_outside_git(tmp_path: Path):
+    county, lists = apart(tmp_path, has_git=False)
+    table, reviewer = brought(county, lists), county.enrol()
+    handed = county.hand_in(table)
+    kill_at_move(county.repo, "committed")
+
+    killed(lambda: county.sign_off(handed.name, reviewer))
+    SubmissionService(county.root, county.home).recover()
+
+    assert listing(lists) == table.content and county.is_clean()
+
+
+def test_one_pc_keeps_what_somebody_has_edited_since_the_kill(tmp_path: Path):
+    county = new_county(tmp_path)
+    micro, reviewer = county.table(MICRO), county.enrol()
+    handed = county.hand_in(county.table(), micro)
+    kill_at_move(county.repo, "committed")
+    killed(lambda: county.sign_off(handed.name, reviewer))
+    county.repo.write(FINANCE, "手改的\n")
+
+    SubmissionService(county.root, county.home).recover()
+
+    assert (county.read(FINANCE), county.read(MICRO)) == ("手改的\n".encode(), micro.content)
