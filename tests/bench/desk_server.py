@@ -72,6 +72,7 @@ def install(folder: Path, villages: int, staffed: int) -> DeskServer:
         shutil.rmtree(root / name / ".git")
     lists = Repo(folder / "county-private")
     (root / "content_private").rename(lists.root / "content")
+    lists.git("config", "gc.auto", "0")
     lists.commit()
     setting = ('"private_content": "content_private"', "private_content: ../county-private/content")
     changed(root, "site_config/county.yaml", setting)
@@ -83,7 +84,9 @@ def install(folder: Path, villages: int, staffed: int) -> DeskServer:
     desk = ("--desk", server.address, "--desk-port", server.port)
     _run("install-server", server.paths.repository, server.site, "--no-night", *desk)
     _make_accounts(server)
-    Repo(root).commit()
+    records = Repo(root)
+    records.git("config", "gc.auto", "0")
+    records.commit()
     _run("sync", server.paths.repository, "--root", root)
     return server
 

@@ -15,10 +15,13 @@ from generator._internal.desk.submissions.submission_service import (
     SubmittedTable,
 )
 from generator._internal.desk.web.county_cache import CountyCache
+from generator._internal.desk.web.views.submission_view import submission_slug
 from tests.support.cli import cunwu
-from tests.support.desk.county import FINANCE, MICRO, PASSPHRASE, REGISTER, after
+from tests.support.desk.accounts import Desk
+from tests.support.desk.county import FINANCE, MICRO, PASSPHRASE, REGISTER, after, machine
 from tests.support.desk.publishing import LIST_NAME, Publishing, new_publishing
 from tests.support.git.repositories import Repo
+from tests.support.publish.erasure import LEDGER, holders, open_server
 
 pytestmark = pytest.mark.slow
 NEIGHBOUR = "content/qingxi/zhuyuan/finance/2026-08.csv"
@@ -222,6 +225,37 @@ def test_a_purge_of_the_lists_leaves_nothing_in_the_desks_clone(county: Publishi
 
     assert not holds_value(county.lists) and county.is_in_step()
     assert county.submission(handed.name).state is SubmissionStatus.RETURNED
+
+
+def test_the_desk_follows_a_signed_purge_through_the_servers_own_hooks(tmp_path: Path):
+    server = open_server(tmp_path)
+    server.push()
+    desk = machine(tmp_path, tmp_path / "srv/county.git", "desk")
+    (desk.root / "content_private").mkdir()
+    handed = desk.hand_in(desk.table(LEDGER, desk.read(LEDGER) + b"\n"))
+    while desk.office.publish_round(after(1)):
+        assert holders(tmp_path / "desk")
+
+    assert server.erase().returncode == 0
+    while desk.office.publish_round(after(2)):
+        continue
+
+    assert (desk.office.problem(), holders(tmp_path / "desk"), holders(tmp_path / "srv")) == ("", [], [])
+    assert [(one.name, one.state) for one in desk.office.submissions()] == [(handed.name, "waiting")]
+    assert desk.office.tables_of(handed.name)[0][2] == desk.read(LEDGER) + b"\n"
+
+
+def test_the_supervisor_reads_why_her_approval_is_back(county: Publishing):
+    desk = Desk(county.desk.root, county.desk.home)
+    supervisor, theirs = desk.person("supervisor"), county.desk.read(FINANCE) + b"\n"
+    name = approved(county).name
+    county.push_by_hand(FINANCE, theirs)
+
+    while desk.context.office.publish_round(desk.now):
+        continue
+
+    for address in ("/", f"/review/{submission_slug(name)}"):
+        assert "县里也改了这张表" in supervisor.get(address).text
 
 
 def test_a_refusal_on_the_countys_desk_says_nothing_of_git(county: Publishing):

@@ -30,8 +30,8 @@ from generator._internal.messages import N_, _
 
 # The push lasts until the server has published, which for a whole county takes minutes.
 _PUSH_SECONDS = 3600.0
-# The words of the server's hooks; see git/hooks/templates/.
-_NOT_PUBLISHED = N_("没有发布，网站保持原样")
+# The words of the server's hooks; see git/hooks/templates/, and publish.sh, which is not translated.
+_NOT_PUBLISHED = "没有发布，网站保持原样"
 _NOT_JUDGED = (
     N_("程序自己出了错，没有检查完，所以没有放行。请管理员看上面的提示。"),
     N_("个人信息检查没有做完，所以没有放行。请看上面的提示，改好后重试。"),
@@ -177,4 +177,4 @@ def is_refusal(result: PushResult) -> bool:
 
 def is_unpublished(output_lines: Sequence[str]) -> bool:
     """Return whether the server said that it has not published."""
-    return any(_(_NOT_PUBLISHED) in line or PUBLISHING_HOOK in line for line in output_lines)
+    return any(_NOT_PUBLISHED in line or PUBLISHING_HOOK in line for line in output_lines)

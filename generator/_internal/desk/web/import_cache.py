@@ -26,7 +26,6 @@ from generator._internal.importer.import_row import TableSoFar, import_row
 from generator._internal.importer.import_tables import ImportOptions, import_tables
 from generator._internal.importer.prove.given_figures import names_of
 from generator._internal.importer.prove.verdict import GivenFigure, Witness
-from generator._internal.importer.receipts.receipt_changes import ReceiptChange
 from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.model.finding import Finding, Place
@@ -64,7 +63,7 @@ OUTSIDE = "sheet-village-outside"
 # Findings that the masked wording would fix.
 NAME_CODES = frozenset(f"private-{kind}" for kind in NAMED_KINDS)
 _QUESTIONS = ("sheet-column-missing", SIDES_QUESTION, *HEADING_QUESTIONS)
-_CacheKey = tuple[str, int, tuple[ReceiptChange, ...], int, date, TableSoFar | None]
+_CacheKey = tuple[Upload, int, date, TableSoFar | None]
 # Findings that the desk handles itself: its form gives the register line, approval writes the list
 # commitment, and the page shows what is replaced.
 IGNORED_CODES = frozenset({"sheet-register-open", "seal-missing", "seal-stale", "sheet-differs"})
@@ -191,15 +190,8 @@ class ImportCache:
 
         ``so_far`` is the table that a typed row goes into.
         """
-        # The text of a document may be replaced within one version.
-        key = (
-            "/".join((upload.key, *upload.files.values())),
-            upload.version,
-            upload.receipts,
-            snapshot.generation,
-            day,
-            so_far,
-        )
+        # The submission form is saved with every hand-in, and is not imported.
+        key = (replace(upload, version=0, form={}, seen={}), snapshot.generation, day, so_far)
 
         def is_current(cached: _CachedImport) -> bool:
             return cached.made_from == key and all(
@@ -210,16 +202,25 @@ class ImportCache:
             report = _within_places(self._report(upload, snapshot, day, so_far), upload)
             villages = {table.draft.village.slug: table.draft.village for table in report.placed}
             stats = {affected: village_stats(affected, snapshot.config) for affected in villages.values()}
-            noted = self._with_first_digests(upload, report)
-            if so_far is not None:
-                # A row is put into the table as it is now, not as it was when the draft was begun.
-                digest = "" if so_far.published is None else hashlib.sha256(so_far.published).hexdigest()
-                noted = replace(noted, seen={table.target.display_path: digest for table in report.placed})
-            imported = ImportedUpload(noted, report, snapshot)
-            self._uploads.note_found(noted, imported.summary)
-            return _CachedImport(key, imported, stats)
+            return _CachedImport(key, self._noted(ImportedUpload(upload, report, snapshot), so_far), stats)
 
-        return self._cache.get(upload.key, is_current, make).imported
+        imported = self._cache.get(upload.key, is_current, make).imported
+        if imported.upload.version == upload.version:
+            return imported
+        return self._noted(replace(imported, upload=upload), so_far)
+
+    def _noted(self, imported: ImportedUpload, so_far: TableSoFar | None) -> ImportedUpload:
+        """Return an import whose digests and summary are stored with its upload."""
+        upload = self._with_first_digests(imported.upload, imported.report)
+        if so_far is not None:
+            # A row is put into the table as it is now, not as it was when the draft was begun.
+            digest = "" if so_far.published is None else hashlib.sha256(so_far.published).hexdigest()
+            upload = replace(
+                upload, seen={table.target.display_path: digest for table in imported.report.placed}
+            )
+        imported = replace(imported, upload=upload)
+        self._uploads.note_found(upload, imported.summary)
+        return imported
 
     def _report(
         self, upload: Upload, snapshot: CountySnapshot, day: date, so_far: TableSoFar | None
