@@ -37,13 +37,10 @@ PICTURES = ROOT / "generator/_internal/site/pictures"
 VILLAGE_PICTURE = ROOT / "docs/village.png"
 CHROMIUM = "/usr/bin/chromium"
 FLAGS = ("--no-sandbox", "--disable-gpu", "--disable-background-networking", "--disable-component-update")
-# The browser's own words (choose a file, the order of a date) are English where it has no other language
-# installed; a clerk's browser says them in Chinese.
+# The browser's order of a date is English where it has no other language installed; a clerk's is Chinese.
 LOCAL_WORDS = """() => {
     for (const one of document.querySelectorAll("input[type=date]"))
         { const day = one.value; one.type = "text"; one.value = day.replaceAll("-", "/"); }
-    for (const one of document.querySelectorAll("form.fields input[type=file]"))
-        { one.type = "text"; one.value = "选择文件　未选择任何文件"; }
 }"""
 ISO_DAYS = """() => { for (const one of document.querySelectorAll("input[name^=posted]"))
     one.value = one.value.replaceAll("/", "-"); }"""
@@ -51,7 +48,7 @@ PARTS = ("content", "content_private", "schemas", "site_config", "mkdocs.yml")
 MOMENT = datetime(2026, 11, 5, 9, 30, tzinfo=timezone(timedelta(hours=8)))
 WIDTH, SCALE, MARGIN, LIMIT = 390, 2, 12, 40_000
 # As many colours as the limit allows; letters stay sharp with few.
-COLOURS = (64, 40, 28, 20, 14)
+COLOURS = (64, 40, 28, 20, 14, 10, 7)
 # Two things are wrong, as they are in real sheets: a sum in words, and a category with a slip of the pen.
 SHEET = """青石村2026年10月财务收支公开表
 序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注
@@ -148,11 +145,11 @@ def _walk(browser: Browser, address: str, folder: Path) -> dict[str, int]:
         sizes[name] = _keep(page, name, top, bottom)
 
     page.goto(address)
-    keep("1-put-in", "h1", "button.main")
+    keep("1-put-in", "h1", ".month-drop")
     with page.expect_navigation():
         page.set_input_files("#files", str(sheet))
     page.locator("#G4").evaluate("one => one.closest('.scroll').scrollLeft = one.offsetLeft - 60")
-    keep("2-mend", "form.grid", ".scroll")
+    keep("2-mend", ".verdict", ".scroll")
     page.locator('input[name="cell.H4"]').fill("3000")
     page.locator('select[name="cell.G5"]').select_option("维修养护")
     page.get_by_role("button", name="保存并重新检查").first.click()
@@ -160,11 +157,11 @@ def _walk(browser: Browser, address: str, folder: Path) -> dict[str, int]:
     page.get_by_role("link", name="修水渠").click()
     page.set_input_files('input[name="file.0"]', str(photo))
     page.locator('input[name="caption.0"]').fill("水渠维修收据")
+    page.get_by_role("button", name="看一看，再附上").click()
     page.get_by_label("我已看过").check()
     page.get_by_role("button", name="附上").click()
     page.locator(".receipts img").evaluate("one => one.decode()")
-    page.evaluate(LOCAL_WORDS)
-    keep("3-receipt", "#row", "button:has-text('附上')")
+    keep("3-receipt", "h1", ".receipts")
     page.get_by_role("link", name="下一步：看看公开后的样子").click()
     page.frame_locator("iframe.phone-frame").locator("h1").wait_for()
     page.wait_for_load_state("networkidle")
@@ -178,7 +175,9 @@ def _walk(browser: Browser, address: str, folder: Path) -> dict[str, int]:
     page.evaluate(ISO_DAYS)
     page.get_by_role("button", name="提交", exact=True).click()
     page.locator("input[name=passphrase]").fill(PASSPHRASE)
-    keep("6-review", "h1", ".rv-two")
+    # The whole page would be too large a picture: what lies between the totals and the buttons is left out.
+    page.locator(".rv-card ~ :not(.rv-dock)").evaluate_all("all => all.forEach(one => one.remove())")
+    keep("6-review", ".rv-card", ".rv-two")
     context.close()
     return sizes
 
