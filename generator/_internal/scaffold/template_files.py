@@ -36,7 +36,7 @@ _PACKAGES = Path("requirements") / "run.lock"
 _COMMENT = "#"
 # What a server's hook runs: its path outlasts upgrades.
 PUBLISH_SCRIPT = PACKAGE_FOLDER / "scaffold/files/publish.sh"
-_SAMPLE = ("content", "content_private", "site_config/county.yaml")
+_SAMPLE = ("content", "content_private", "site_config/county.yaml", "site_config/demo_receipts")
 
 
 def shipped_folder() -> Path:
