@@ -10,7 +10,9 @@ import pypdf
 import pytest
 
 from generator._internal.desk.web.board import month_board
+from generator._internal.desk.web.board.warm_up import start_warm_up
 from tests.support.cli import cunwu
+from tests.support.counties import changed
 from tests.support.desk.accounts import PASSWORD, QINGSHI, ZHUYUAN, Desk, Person
 from tests.support.desk.clerks import (
     EXPENSE,
@@ -25,6 +27,7 @@ from tests.support.desk.clerks import (
     waiting,
     work_of,
 )
+from tests.support.git.repositories import Repo
 
 DAYS = {"posted_from": "2026-10-20", "posted_to": "2026-11-05", "place": "村委会公开栏"}
 SIGNED = {"passphrase": PASSWORD}
@@ -178,6 +181,56 @@ def test_a_table_is_called_public_only_while_the_served_site_has_this_very_conte
     assert heading(clerk.get(corrected)) == "正在公开"
 
 
+@pytest.mark.slow
+def test_telephone_numbers_are_called_public_only_once_the_served_page_has_them(county: Path, tmp_path: Path):
+    site = tmp_path / "www"
+    publish(county, site)
+    desk = Desk(county, tmp_path / "home", site)
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    # Two of three numbers go, so the old page has every number of the new one.
+    form = {
+        "title.0": "青石村村务监督委员会",
+        "phone.0": "000-10010001",
+        "hours.0": "周一、周三、周五 9:00–17:00",
+    }
+    clerk.post("/contacts/qingshi", form | {"seen": clerk.get("/contacts/qingshi").field("seen")})
+    address = supervisor.post(waiting(supervisor), {"act": "pass", **SIGNED}).onward
+    assert heading(clerk.get(address)) == "正在公开"
+
+    publish(county, site)
+
+    page = clerk.get(address)
+    assert (heading(page), "https://cunwu.example/qingshi/" in page.text) == ("已经公开", True)
+
+
+def test_a_village_is_checked_before_anybody_opens_the_board(desk: Desk):
+    start_warm_up(desk.context).join()
+
+    village = desk.context.whole_county().county.village_named("zhuyuan")
+    assert village is not None and ("finance", "2026-09") in desk.context.statuses.last(village)
+
+
+def test_a_returned_nil_declaration_can_be_made_again(desk: Desk):
+    clerk, supervisor = desk.person("clerk", ZHUYUAN), desk.person("supervisor", ZHUYUAN)
+    clerk.post("/nil", {"village": "zhuyuan", "period": "finance/2026-09"})
+    assert 'value="finance/2026-09"' not in clerk.get("/nil?village=zhuyuan").html
+
+    supervisor.post(waiting(supervisor), {"act": "return", "reason": "再查一查", **SIGNED})
+
+    assert 'value="finance/2026-09"' in clerk.get("/nil?village=zhuyuan").html
+
+
+def test_a_revert_that_nobody_could_sign_is_refused_when_the_clerk_asks(desk: Desk):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    address = approved(clerk, supervisor)
+    supervisor.follow(supervisor.post(f"{address}/posting", DAYS | SIGNED))
+
+    page = clerk.post(f"{address}/undo", {"reason": "交早了"})
+
+    assert (page.status, "不能整份撤回" in page.text) == (409, True)
+    assert "撤回等签字" not in banner(supervisor)
+
+
 def test_a_list_of_persons_gets_no_message_for_the_group(desk: Desk, county: Path):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     lines = (
@@ -191,6 +244,28 @@ def test_a_list_of_persons_gets_no_message_for_the_group(desk: Desk, county: Pat
 
     assert (heading(page), "不要发到群里" in page.text, "微信群" in page.text) == ("已通过", True, False)
     assert lines[1].split(",")[2] not in page.html
+
+
+def test_a_list_in_a_repository_beside_the_county_has_its_original_and_leaves_the_draft(
+    county: Path, tmp_path: Path
+):
+    lists = county.parent / "county-private"
+    lists.mkdir()
+    (county / "content_private").rename(lists / "content")
+    changed(county, "site_config/county.yaml", (": content_private", ": ../county-private/content"))
+    Repo(lists).commit("名单")
+    Repo(county).commit("名单另放")
+    clerk = Desk(county, tmp_path / "home").person("clerk")
+    sheet = (
+        "青石村2026年第四季度高龄津贴发放表\n编号,组,户主,数量,单位,标准,金额\n001,一组,冉某戊,3,月,50,150\n"
+    )
+    files = [(io.BytesIO(sheet.encode()), "名单.csv"), (io.BytesIO("甲,乙\n1,2\n".encode()), "不认得.csv")]
+    draft = clerk.follow(clerk.post("/works", {"files": files}))
+
+    hand_in(clerk, draft)
+
+    assert "冉某戊" in clerk.get(f"{waiting(clerk)}/original").text
+    assert "没有可以提交的表" in clerk.get(f"{work_of(draft)}/submit").text
 
 
 def test_a_clerk_s_days_of_posting_count_once_the_supervisor_signs_them(desk: Desk, county: Path):

@@ -79,7 +79,8 @@ def test_the_preview_is_the_published_page_less_what_only_the_signing_can_tell(c
 
     for address, html in seen.items():
         built = (county / "site" / address / "index.html").read_text(encoding="utf-8")
-        assert settled(html) == settled(built), address
+        # A preview installs no worker.
+        assert settled(html) == settled(re.sub(' data-worker="[^"]*"', "", built)), address
 
 
 def settled(html: str) -> str:

@@ -14,6 +14,8 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
 
+from generator._internal.model.village import Village
+
 NAME = "shown.json"
 # Stands for the village itself among its records: for what all of its pages have in common.
 VILLAGE = "."
@@ -80,6 +82,13 @@ def aspect_digest(*values: object) -> str:
     texts = (value if isinstance(value, str) else repr(value) for value in values)
     text = "\1".join(texts).encode("utf-8", "backslashreplace")
     return hashlib.blake2b(text, digest_size=_DIGEST_BYTES).hexdigest().translate(_LETTERS)
+
+
+def village_aspect(village: Village) -> str:
+    """Return the digest of what a village's pages show of its own file."""
+    names = (village.slug, village.name, village.code, village.kind, village.households)
+    phones = [(office.title, office.phone, office.hours) for office in village.contacts]
+    return aspect_digest(names, phones, village.valid_to, village.successors)
 
 
 def aspects_text(**aspects: str) -> str:

@@ -62,6 +62,7 @@ def serve_county_desk(
     from generator._internal.desk.web.access_control import AccessControl
     from generator._internal.desk.web.app import create_app
     from generator._internal.desk.web.app_context import AppContext
+    from generator._internal.desk.web.board.warm_up import start_warm_up
     from generator._internal.desk.web.county.county_desk import CountyDesk
     from generator._internal.desk.web.county.supervisor_keys import retire_unused_keys
     from generator._internal.desk.web.retention.clean_up_timer import start_clean_up
@@ -90,6 +91,7 @@ def serve_county_desk(
     if problem := retire_unused_keys(context):
         click.echo(problem, err=True)
     start_clean_up(context)
+    start_warm_up(context)
     sys.setswitchinterval(_SWITCH_SECONDS)
     click.echo(_("填报台已经打开，请用浏览器打开 {address}").format(address=f"{county_desk.address}/"))
     sys.stdout.flush()

@@ -45,6 +45,10 @@ from generator._internal.records.source_file import SALT_SUFFIX
 _TRIES = 5
 
 
+class _ChangedSinceError(GitRefusedError):
+    """What an approval wrote has been changed since, so that it cannot be reverted."""
+
+
 class Revert:
     """Takes submissions back without losing their content."""
 
@@ -98,6 +102,18 @@ class Revert:
         else:
             raise GitRefusedError(_("这份提交已经退回或撤回过了"))
         return find_submission(main_repository, self._contents_store, number).submission
+
+    def is_changed_since(self, number: str) -> bool:
+        """Return whether a later change, such as a recorded posting, bars an approved submission's revert."""
+        stored = self._find_submission(number)
+        try:
+            self._unversioned_tables(stored)
+            for record_root in self._record_roots.all():
+                if record_root.repository is not None:
+                    self._files_before_approval(record_root, number, stored)
+        except _ChangedSinceError:
+            return True
+        return False
 
     def _find_submission(self, number: str) -> SubmissionRecord:
         self._record_roots.main_repository.branch()
@@ -230,11 +246,11 @@ class Revert:
                 header = after.splitlines(keepends=True)[0]
                 files[name] = without_lines(now, before if before is not None else header, after)
                 if files[name] is None:
-                    raise GitRefusedError(
+                    raise _ChangedSinceError(
                         _("{path} 里这一行后来又改过，不能自动撤回，请改用更正").format(path=display_path)
                     )
             elif now != after:
-                raise GitRefusedError(
+                raise _ChangedSinceError(
                     _("{path} 后来又改过，不能撤回这一次；请先撤回后来的那次，或者提交更正").format(
                         path=display_path
                     )
@@ -253,7 +269,7 @@ class Revert:
         unversioned = [table for table in contents[stored.number] if table.record_root.repository is None]
         for table in unversioned:
             if table.now != table.ours:
-                raise GitRefusedError(_("{path} 后来又改过，不能撤回这一次").format(path=table.sheet.path))
+                raise _ChangedSinceError(_("{path} 后来又改过，不能撤回这一次").format(path=table.sheet.path))
         return unversioned
 
 

@@ -338,6 +338,10 @@ class SubmissionService:
                 name, role, reason, moment, reviewer, passphrase, is_confirmed=is_confirmed
             )
 
+    def is_changed_since(self, name: str) -> bool:
+        """Return whether a later change bars the revert of an approved submission."""
+        return self._revert.is_changed_since(name)
+
     def add_posting(
         self, name: str, posting: Posting, reviewer: str, passphrase: str, moment: datetime
     ) -> None:

@@ -29,6 +29,7 @@ from generator._internal.model.shown_records import (
     ShownVillage,
     aspect_digest,
     aspects_text,
+    village_aspect,
 )
 from generator._internal.model.table import ZERO, Table
 from generator._internal.site.downloads.data_package import publish_resource
@@ -88,17 +89,16 @@ class ShownAspects:
 
     def _village(self, village_data: VillageData) -> str:
         village, settings = village_data.village, village_data.config.settings
-        names = (village.slug, village.name, village.code, village.kind, village.households)
         county = (settings.county_name, settings.title, settings.is_demo, settings.filing_numbers)
         asking = (settings.asking.form_url, settings.asking.email, settings.asking.sms)
-        phones = [[(c.title, c.phone, c.hours) for c in owner.contacts] for owner in (village, settings)]
+        phones = [(c.title, c.phone, c.hours) for c in settings.contacts]
         categories = list(settings.categories.items())
         languages = settings.languages or (SOURCE,)
         rules = (settings.profile, sorted(settings.thresholds.items()), settings.suggested_days)
         return aspects_text(
             setup=aspect_digest(self._appearance.setup, rules),
-            village=aspect_digest(names, phones[0], village.valid_to, village.successors),
-            settings=aspect_digest(county, asking, phones[1], categories, languages),
+            village=village_aspect(village),
+            settings=aspect_digest(county, asking, phones, categories, languages),
             look=self._appearance.frame,
         )
 

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import threading
+from dataclasses import replace
 from datetime import timedelta
 from urllib.parse import quote
 
 from flask import Response, render_template, request
 
 from generator._internal.build.posters.render_posters import open_posters
-from generator._internal.desk.submissions.contacts import is_contacts_path
+from generator._internal.desk.submissions.contacts import contacts_in
 from generator._internal.desk.submissions.submission_service import Submission, SubmissionStatus
 from generator._internal.desk.web.access_control import PREVIEW_POLICY
 from generator._internal.desk.web.app_context import AppContext
@@ -23,6 +24,7 @@ from generator._internal.desk.web.board.published_view import (
 )
 from generator._internal.desk.web.board.states import PublicationProof, State
 from generator._internal.desk.web.form_input import BadFormError
+from generator._internal.desk.web.rows.contacts_view import village_of
 from generator._internal.desk.web.views.submission_view import reviewers_for, submission_slug
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -52,8 +54,13 @@ def published_page(
         if table.location.display_path not in changed
     ]
     state = min((table.state for table in tables), key=lambda state: state.rank, default=None)
-    if is_contacts_path(submission.paths[0]) and not changed:
-        state = State.UNSENT if submission.commit in proof.unsent else State.APPROVED
+    links = [(table.number, table.address) for table in tables if table.state in _SHAREABLE and table.address]
+    if not changed and (village := village_of(submission.paths[0], snapshot)):
+        # The snapshot may be older than the approval.
+        _path, _now, content = next(iter(context.office.tables_of(submission.name)))
+        state = proof.state_of_contacts(replace(village, contacts=contacts_in(content) or ()), submission)
+        site_url = snapshot.config.settings.site_url.rstrip("/")
+        links = [(0, f"{site_url}/{village.slug}/")] if site_url and state in _SHAREABLE else []
     is_awaited = state is State.PUBLISHING and not problem and context.clock() - submission.moment < _AWAITED
     ready = [table for table in tables if table.state in _SHAREABLE]
     unposted = [table for table in tables if table.record.is_unposted]
@@ -66,7 +73,7 @@ def published_page(
         changed=[
             title for path, title in zip(submission.paths, submission.titles, strict=True) if path in changed
         ],
-        ready=ready,
+        links=links,
         messages=[] if is_awaited else list(group_messages(context, snapshot, ready)),
         printable=[table for table in tables if not table.record.is_nil and not table.record.error],
         unposted=unposted,

@@ -11,7 +11,14 @@ from generator._internal.desk.web.board.record_status import RecordStatus
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_line, state_after
 from generator._internal.model.shown_records import NAME as SHOWN
-from generator._internal.model.shown_records import ShownState, ShownVillage, read_aspects, read_shown
+from generator._internal.model.shown_records import (
+    VILLAGE,
+    ShownState,
+    ShownVillage,
+    read_aspects,
+    read_shown,
+    village_aspect,
+)
 from generator._internal.model.village import Village
 from generator._internal.publish.releases.release_folders import current_release
 
@@ -32,6 +39,19 @@ class ServedRelease:
         if read_aspects(shown.records[record.name]).get("state") in (ShownState.HELD, ShownState.MISSING):
             return False
         return record.is_nil or self.digests.get(f"{shown.folder}/{record.name}") == record.digest
+
+    def shows_contacts(self, village: Village) -> bool:
+        """Return whether the village's pages were built with these offices, and its first has the numbers."""
+        shown = self._village(village)
+        if self.folder is None or shown is None:
+            return False
+        if read_aspects(shown.records.get(VILLAGE, "")).get("village") != village_aspect(village):
+            return False
+        try:
+            page = (self.folder / village.slug / "index.html").read_bytes()
+        except OSError:
+            return False
+        return all(office.phone.encode() in page for office in village.contacts)
 
     def _village(self, village: Village) -> ShownVillage | None:
         if self.folder is not None and village.slug not in self._villages:

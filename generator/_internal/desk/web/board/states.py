@@ -93,6 +93,16 @@ class PublicationProof:
         unsent = context.office.unsent() if has_submissions else None
         return cls(None, unsent or frozenset(), context.office.unpublished())
 
+    def state_of_contacts(self, village: Village, submission: Submission) -> State:
+        """Return the state of the telephone numbers that ``village`` has by an approved submission."""
+        if submission.commit in self.unsent:
+            return State.UNSENT
+        if self.release is None:
+            return State.APPROVED
+        if self.release.shows_contacts(village):
+            return State.LIVE
+        return State.REFUSED if self.refusal else State.PUBLISHING
+
     def state_of(self, village: Village, record: RecordStatus, submission: Submission | None) -> State:
         """Return the state of something on record; ``submission`` is the one that brought it, if known."""
         if record.error:

@@ -22,6 +22,8 @@ from generator._internal.desk.submissions.submission_service import (
 from generator._internal.desk.web.app_context import AppContext, current_context
 from generator._internal.desk.web.build_submission import NOTHING
 from generator._internal.desk.web.form_input import BadFormError, text_field
+from generator._internal.desk.web.review.table_review import is_waiting
+from generator._internal.desk.web.table_location import submitted_path
 from generator._internal.desk.web.views.choices import village_choices
 from generator._internal.messages import _
 from generator._internal.model.period import Period
@@ -72,7 +74,7 @@ def _open_periods(context: AppContext, village: Village) -> list[Obligation]:
     """Return a village's open obligations that are not submitted; else those that open after this month."""
     snapshot = context.snapshot()
     package = PackageReader(snapshot.config).read_package(village)
-    waiting = {path for entry in context.handed_in()[0] if not entry.commit for path in entry.paths}
+    waiting = {path for entry in context.handed_in()[0] if is_waiting(entry) for path in entry.paths}
     display_path_of = snapshot.config.display_path
     today = context.day(snapshot)
     for day in (today, Period.holding(today, "month").end + timedelta(days=1)):
@@ -82,7 +84,8 @@ def _open_periods(context: AppContext, village: Village) -> list[Obligation]:
             for entry in obligations
             if entry.is_open
             and entry.resource is None
-            and display_path_of(_nil_table(village, entry, context).path) not in waiting
+            and submitted_path(display_path_of(_nil_table(village, entry, context).path), snapshot)
+            not in waiting
         ]
         if unanswered:
             return unanswered

@@ -6,6 +6,7 @@ In URLs, "work" stands for an upload: a clerk's files that are not submitted yet
 from __future__ import annotations
 
 import mimetypes
+import re
 from collections.abc import Sequence
 
 from flask import Blueprint, Response, redirect, render_template, url_for
@@ -21,6 +22,8 @@ from generator._internal.desk.web.views.submission_view import changes_of_submis
 from generator._internal.messages import _
 
 preview = Blueprint("preview", __name__)
+# A preview is not kept for reading offline: the desk's policy forbids workers.
+_WORKER = re.compile(rb' data-worker="[^"<>]*"(?=></script>)')
 UPLOAD, _SUBMISSION = "work", "submission"
 # The kind and key in the URLs of the guides to filling in.
 GUIDE = ("guide", "all")
@@ -86,6 +89,8 @@ def file(kind: str, key: str, path: str) -> Response:
         )
         return Response(page, 404, mimetype="text/html")
     media_type = mimetypes.guess_type(name)[0] or "application/octet-stream"
+    if media_type == "text/html":
+        content = _WORKER.sub(b"", content)
     response = Response(content, mimetype=media_type)
     response.headers["Content-Security-Policy"] = PREVIEW_POLICY
     return response

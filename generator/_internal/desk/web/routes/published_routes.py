@@ -103,6 +103,7 @@ def undo(name: str) -> AnyResponse:
             raise BadFormError(_("撤回要写是谁撤回的、为什么。撤回也会留下记录。"))
         if context.county_desk is None or submission.state is not SubmissionStatus.LANDED:
             return _undo(submission, role, reason)
+        _require_unchanged(submission)
         FollowUps(context.home).put(name, FollowUpKind.REVERT, FollowUp(role, {"reason": reason_of(reason)}))
     except (BadFormError, GitRefusedError) as problem:
         return _refusal_page(problem, submission)
@@ -119,9 +120,18 @@ def sign_undo(name: str) -> AnyResponse:
     try:
         if asked is None or asked.is_declined or asked.fields["reason"] != request.form.get("reason"):
             raise GitRefusedError(_("没有撤回：村里没有这样的请求，或者刚改过。请再看一遍。"))
+        _require_unchanged(submission)
         return _undo(submission, asked.role, asked.fields["reason"])
     except (BadFormError, GitRefusedError) as problem:
         return _refusal_page(problem, submission)
+
+
+def _require_unchanged(submission: Submission) -> None:
+    is_public = submission.state is SubmissionStatus.LANDED
+    if is_public and current_context().office.is_changed_since(submission.name):
+        raise GitRefusedError(
+            _("这一份通过以后又登记过张贴，或者又改过，不能整份撤回。有错的，请交一份更正。")
+        )
 
 
 def _undo(submission: Submission, role: str, reason: str) -> AnyResponse:

@@ -28,7 +28,7 @@ from generator._internal.desk.web.review.evidence_routes import original_of
 from generator._internal.desk.web.review.table_review import is_waiting
 from generator._internal.desk.web.routes.preview_routes import previewed_pages, work_base
 from generator._internal.desk.web.rows.take_up import take_up_form
-from generator._internal.desk.web.table_location import parse_table_path
+from generator._internal.desk.web.table_location import parse_table_path, submitted_path
 from generator._internal.desk.web.uploads import EditConflictError, TableHints, Upload, UploadNotFoundError
 from generator._internal.desk.web.views.following_view import upload_notices
 from generator._internal.desk.web.views.receipt_views import tables_with
@@ -105,7 +105,7 @@ def hand_in(key: str) -> AnyResponse:
     is_whole = is_complete and not upload.given_up
     kept = [keep_original(context, imported, done, is_whole=is_whole) for done in submitted.done]
     if submitted.done:
-        _mark_submitted(context, key, submitted.done)
+        _mark_submitted(context, imported, submitted.done)
     titles = "、".join(title for submission in submitted.done for title in submission.titles)
     message = _("已提交，等第二个人审核：{titles}。").format(titles=titles)
     if context.county_desk is not None:
@@ -179,10 +179,17 @@ def _form_problem(imported: ImportedUpload, form: Mapping[str, str]) -> str:
     return ""
 
 
-def _mark_submitted(context: AppContext, key: str, done: Sequence[Submission]) -> None:
+def _target_paths(imported: ImportedUpload, submitted: Sequence[str]) -> tuple[str, ...]:
+    """Return the paths of a submission as the upload's own tables write them."""
+    paths = (table.target.display_path for table in imported.report.placed)
+    own = {submitted_path(path, imported.snapshot): path for path in paths}
+    return tuple(own.get(path, path) for path in submitted)
+
+
+def _mark_submitted(context: AppContext, imported: ImportedUpload, done: Sequence[Submission]) -> None:
     """Mark the submitted tables as done, so that the upload keeps only the rest."""
-    submitted = tuple(path for submission in done for path in submission.paths)
-    upload = context.uploads.load(key)
+    submitted = _target_paths(imported, [path for submission in done for path in submission.paths])
+    upload = context.uploads.load(imported.upload.key)
     context.uploads.save(replace(upload, given_up=(*upload.given_up, *submitted)))
 
 
@@ -240,7 +247,7 @@ def _from_records(context: AppContext, submission: Submission) -> Upload:
 def give_up(key: str) -> AnyResponse:
     """Give up the tables that another clerk submitted first; the rest of the upload stays."""
     context = current_context()
-    paths = tuple(request.form.getlist("paths"))
+    paths = _target_paths(context.read(context.uploads.load(key)), request.form.getlist("paths"))
 
     def edit(upload: Upload, _form: Form) -> Upload:
         return replace(upload, given_up=tuple(dict.fromkeys((*upload.given_up, *paths))))
