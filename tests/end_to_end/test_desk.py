@@ -10,11 +10,12 @@ from pathlib import Path
 from random import Random
 
 import pytest
-from playwright.sync_api import Browser, Locator, Page
+from playwright.sync_api import Browser
 
 from generator._internal.build.build_county import BuildPaths, run_build
 from generator._internal.formats.ocr.reader import VARIABLE, read_picture
 from tests.support.browser.browsing import DESK, PHONE
+from tests.support.browser.watched import Watched
 from tests.support.cli import cunwu
 from tests.support.desk.clerks import (
     EXPENSE,
@@ -38,12 +39,6 @@ PRINTED = (
     ("2026-10-05", "记-001", "收鱼塘承包费", "发包收入", "3,000.00", "", "615,903.18"),
     ("2026-10-09", "记-002", "修水渠", "杂事", "", "1,200.00", "614,703.18"),
 )
-SIDEWAYS = "document.documentElement.scrollWidth - document.documentElement.clientWidth"
-# What a finger could not hit; the file chooser is hit by its label.
-SMALL = """Array.from(
-    document.querySelectorAll('button, .btn, .main, select, input:not([type=hidden]):not([type=file])'))
-    .filter(one => one.offsetParent && one.getBoundingClientRect().height < 32 && one.type !== 'checkbox')
-    .map(one => one.outerHTML)"""
 
 
 @pytest.fixture
@@ -77,33 +72,6 @@ def address(county: Path, tmp_path: Path) -> Iterator[str]:
             yield match[0]
         finally:
             process.terminate()
-
-
-class Watched:
-    """A page whose complaints and stray requests are kept, and each of whose screens is measured."""
-
-    def __init__(self, browser: Browser, address: str, size: dict[str, int], *, scripts: bool) -> None:
-        context = browser.new_context(viewport=size, java_script_enabled=scripts)  # type: ignore[arg-type]
-        self.page: Page = context.new_page()
-        self.address, self._has_scripts = address, scripts
-        self.complaints: list[str] = []
-        self.page.on("pageerror", lambda error: self.complaints.append(str(error)))
-        self.page.on("request", lambda request: self._look(request.url))
-
-    def _look(self, url: str) -> None:
-        if not url.startswith(self.address):
-            self.complaints.append(url)
-
-    def press(self, what: Locator) -> None:
-        """Press what leads to another screen; return when that one is there, with its styles."""
-        with self.page.expect_navigation():
-            what.click()
-
-    def screen(self, name: str) -> None:
-        """Assert that the screen fits its width and holds nothing too small to press."""
-        if self._has_scripts:
-            assert self.page.evaluate(SIDEWAYS) <= 0, name
-            assert self.page.evaluate(SMALL) == [], name
 
 
 @pytest.mark.parametrize(

@@ -41,6 +41,12 @@ def bring_axe(page: Page) -> None:
     page.evaluate(_AXE)
 
 
+def violations_of_whole(page: Page) -> list[dict[str, Any]]:
+    """Return what axe finds on a page that is to be used afterwards; frames and styles are not fetched."""
+    page.evaluate(_AXE)
+    return violations(page, {**ALL, "iframes": False, "preload": False})
+
+
 def violations(page: Page, asked: dict[str, Any] = ALL) -> list[dict[str, Any]]:
     """Return what axe finds on ``page`` as it is drawn now."""
     found: list[dict[str, Any]] = page.evaluate(_RUN, asked)

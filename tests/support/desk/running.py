@@ -74,7 +74,7 @@ class Visitor:
         except urllib.error.HTTPError as refusal:
             answer = refusal
         with answer:
-            return Seen(answer.status, answer.read().decode())
+            return Seen(answer.status, answer.read().decode(errors="replace"))
 
     def post(self, path: str, **form: str) -> Seen:
         """Open a page, and send its form."""
