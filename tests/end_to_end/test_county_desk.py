@@ -1,6 +1,6 @@
 """The county's desk as new users meet it: installed, behind nginx with TLS, and worked by clicks alone.
 
-A picture of every screen is left in the test's folder ``screens``.
+Every screen is saved in the test's folder ``screens``; ``-o tmp_path_retention_policy=all`` keeps it.
 """
 
 from __future__ import annotations
