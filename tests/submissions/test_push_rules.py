@@ -452,3 +452,55 @@ def test_a_county_in_a_folder_of_its_repository_has_the_same_rules(tmp_path: Pat
     found = check_push(repo.root, start, "HEAD", "qingshi", prefix="county/")
 
     assert [(one.code, one.place.file) for one in found] == [("change-outside", f"county/{THEIRS}")]
+
+
+VILLAGE, NEW_REGISTER = "content/baiyun/xincun/village.yaml", "content/baiyun/xincun/publications.csv"
+
+
+def add_village(repo: Repo) -> str:
+    start = repo.git("rev-parse", "HEAD")
+    repo.write("content/baiyun/township.yaml", "name: 白云乡\n")
+    repo.write(NEW_REGISTER, "项目,期间\n")
+    change(repo, VILLAGE, "name: 新村\n")
+    change(repo, VILLAGE, "name: 新民村\n")
+    return start
+
+
+def test_a_keeper_adds_and_renames_a_village_without_a_reviewer_and_the_desk_does_not(strict: Repo):
+    start = add_village(strict)
+
+    assert codes(strict, "admin", start) == []
+    assert {code for code, _file in codes(strict, "desk", start, is_desk=True)} == {"sign-off-missing"}
+
+
+def test_a_keeper_neither_fills_nor_empties_a_register_nor_deletes_a_village(strict: Repo):
+    add_village(strict)
+    for path, text in (
+        (NEW_REGISTER, "项目,期间\nfinance,2026-01\n"),
+        (NEW_REGISTER, "项目,期间\n"),
+        (REGISTER, "项目,期间\nfinance,2026-01\n"),
+        ("content/baiyun/xincun/finance/village.yaml", "a: 1\n"),
+        (VILLAGE, None),
+    ):
+        start = strict.git("rev-parse", "HEAD")
+        strict.write(path, text) if text else strict.git("rm", "--quiet", path)
+        strict.commit("改")
+
+        assert codes(strict, "admin", start) == [("change-outside", path), ("sign-off-missing", path)]
+
+
+@pytest.mark.parametrize(
+    ("people", "passes"),
+    [
+        ("editors: [{name: zhou, role: 甲, places: [.]}]\nkeepers: [{name: admin, role: 乙}]\n", False),
+        ("editors: [{name: zhou, role: 甲, places: [baiyun]}]\n", False),
+        ("editors: [{name: zhou, role: 甲, places: [.]}]\n", True),
+        ("reviewers:\n", True),
+    ],
+)
+def test_an_editor_adds_a_village_unreviewed_only_where_there_is_no_keeper(strict: Repo, people, passes):
+    change(strict, "site_config/people.yaml", people)
+
+    found = {code for code, _file in codes(strict, "zhou", add_village(strict))}
+
+    assert found == (set() if passes else {"sign-off-missing"})

@@ -102,7 +102,7 @@ class RemoteMerge:
         repository = record_root.repository
         assert repository is not None
         self._require_signed(repository, theirs, ours)
-        self._require_signed_off(record_root, theirs, ours)
+        self._require_signed_off(record_root, theirs, ours, is_trusted=is_trusted)
         if not is_trusted:
             changed = repository.changes(base, theirs)
             self._require_only_records(record_root, changed, ours, theirs)
@@ -138,8 +138,13 @@ class RemoteMerge:
                     )
                 )
 
-    def _require_signed_off(self, record_root: RecordRoot, theirs: str, ours: str) -> None:
-        """Raise GitRefusedError if the county requires a sign-off and a new commit lacks one."""
+    def _require_signed_off(
+        self, record_root: RecordRoot, theirs: str, ours: str, *, is_trusted: bool
+    ) -> None:
+        """Raise GitRefusedError if the county requires a sign-off and a new commit lacks one.
+
+        Changes to villages come as settings do: from the remote, which knows who pushed them.
+        """
         repository = record_root.repository
         if repository is None or repository.repo_root != self._record_roots.main_repository.repo_root:
             return
@@ -148,7 +153,7 @@ class RemoteMerge:
         if not permissions.needs_sign_off:
             return
         commits = list_commits(repository.repo_root, theirs, since=ours)
-        for finding in unsigned_changes(repository, commits, permissions):
+        for finding in unsigned_changes(repository, commits, permissions, reorganises=is_trusted):
             raise GitRefusedError(
                 _("{file}：{message}，没有收下。{hint}").format(
                     file=finding.place.file, message=finding.message, hint=finding.hint

@@ -18,6 +18,7 @@ from generator._internal.config.people import FILE as PEOPLE
 from generator._internal.config.permissions import Permissions, load_rules
 from generator._internal.desk.sync.review_signatures import SIGNERS, unsigned_changes
 from generator._internal.desk.sync.reviewer_changes import permitted_lists
+from generator._internal.desk.sync.village_changes import is_reorganisation, may_reorganise
 from generator._internal.git.git_log import Commit, list_commits
 from generator._internal.git.purge.purge_record import PurgeRecord, is_named, read_purge_record, verify_record
 from generator._internal.git.queries import reaches
@@ -99,7 +100,8 @@ def check_push(
         ]
         findings += _unsigned_commit_findings(repository, others, prefix)
     if permissions.needs_sign_off and not is_proposed:
-        findings += unsigned_changes(repository, commits, permissions)
+        reorganises = not is_desk and may_reorganise(permissions.people, user)
+        findings += unsigned_changes(repository, commits, permissions, reorganises=reorganises)
     return findings
 
 
@@ -154,11 +156,13 @@ def _forbidden_changes(
     scopes = [scope for person in permissions.people.named(user) for scope in person.places]
     is_keeper = permissions.people.keeps(user)
     reported: set[str] = set()
-    for commit_id, paths in _changed_files(repository, commits, span):
+    for before, commit_id, paths in _changed_files(repository, commits, span):
         for path in paths:
             scope = permissions.place_of(path)
             is_permitted = is_keeper if not scope else not folders_without_permission(scopes, (scope,))
             if is_permitted or path in allowed or path in reported:
+                continue
+            if is_keeper and is_reorganisation(repository, (before, commit_id), path, permissions):
                 continue
             reported.add(path)
             code = "change-outside" if scope else "change-setup"
@@ -167,22 +171,23 @@ def _forbidden_changes(
 
 def _changed_files(
     repository: Repository, commits: Sequence[Commit], span: tuple[str, str]
-) -> Iterator[tuple[str, list[str]]]:
-    """Yield the files that each commit changes, oldest first, then those of the whole range.
+) -> Iterator[tuple[str, str, list[str]]]:
+    """Yield each commit's first parent, itself and the files it changes, oldest first; then the whole range.
 
     A merge counts for the files that differ from all its parents. Changes that a merge drops show
     up in the whole range.
     """
+    base, tip = span
     for commit in reversed(commits):
+        before = commit.parents[0] if commit.parents else base
         if len(commit.parents) > 1:
             options = ("diff-tree", "-r", "-c", "--no-commit-id", "--name-only", "-z", commit.id)
             listed = git_output(repository.repo_root, *options) or ""
-            yield commit.id, sorted(path for path in listed.split("\0") if path)
+            yield before, commit.id, sorted(path for path in listed.split("\0") if path)
         else:
             paths = {path for change in commit.changes for path in (change.path, change.former) if path}
-            yield commit.id, sorted(paths)
-    base, tip = span
-    yield tip, sorted(repository.changes(base, tip))
+            yield before, commit.id, sorted(paths)
+    yield base, tip, sorted(repository.changes(base, tip))
 
 
 def _unsigned_commit_findings(

@@ -11,6 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from generator._internal.config.people import FILE as PEOPLE
 from generator._internal.config.people import Person, folders_without_permission, people_in
 from generator._internal.config.permissions import Permissions
+from generator._internal.desk.sync.village_changes import is_reorganisation
 from generator._internal.git.git_log import Commit
 from generator._internal.git.repository import Blob, Repository
 from generator._internal.git.run_git import git_output
@@ -21,13 +22,14 @@ _REGISTER = "/publications.csv"
 
 
 def unsigned_changes(
-    repository: Repository, commits: Sequence[Commit], permissions: Permissions
+    repository: Repository, commits: Sequence[Commit], permissions: Permissions, *, reorganises: bool = False
 ) -> Iterator[Finding]:
     """Yield a finding for each change of records in ``commits`` without a valid second signature.
 
     A commit is valid if its signer is a listed reviewer who covers all its records and is not its author. The
     commits that it merges need no signature of their own. An unsigned merge may add nothing, and a revert may
-    only restore earlier content. People and keys are read from each commit's parent.
+    only restore earlier content. People and keys are read from each commit's parent. If the sender
+    ``reorganises``, adding or changing a village is no change of records.
     """
     reviewed_ids: set[str] = set()
     commits_by_id = {commit.id: commit for commit in commits}
@@ -39,6 +41,13 @@ def unsigned_changes(
         if commit.id in reviewed_ids:
             continue
         changed = _changed_records(repository, commit, permissions)
+        if reorganises and commit.parents:
+            span = (commit.parents[0], commit.id)
+            changed = {
+                path: blob
+                for path, blob in changed.items()
+                if not is_reorganisation(repository, span, path, permissions)
+            }
         if not changed:
             continue
         reviewer = _reviewer(repository, commit, permissions)

@@ -51,7 +51,9 @@ PERMISSIONS: dict[str, Wording] = {
     ),
     "sign-off-missing": Wording(
         N_("提交 {commit} 改了公开的记录，没有第二个人签名审核"),
-        N_("请在填报台提交，由负责这个村的审核人用自己的密钥通过"),
+        N_(
+            "请在填报台提交，由负责这个村的审核人用自己的密钥通过；新建村、村有变化，由 keepers 里的管理员推送"
+        ),
         example="finance/2026-01.csv | commit=9998865",
     ),
     "sign-off-own": Wording(
