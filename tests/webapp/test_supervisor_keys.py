@@ -107,3 +107,35 @@ def test_a_reviewer_written_over_several_lines_is_taken_out_alone():
 
     assert without_person((kept + gone).encode(), "a") == kept.encode()
     assert without_person(b"reviewers: [{name: a, role: b, places: [.]}]\n", "a") is None
+
+
+def test_the_administrator_sees_a_supervisor_who_was_taken_off_the_list(desk, county):
+    _clerk, supervisor, administrator = map(desk.person, ("clerk", "supervisor", "administrator"))
+    account, people = account_of(desk, supervisor), county / "site_config/people.yaml"
+    assert "不能审核" not in administrator.get("/accounts").text
+    people.write_bytes(without_person(people.read_bytes(), account.signer) or b"")
+    git(county, "commit", "--quiet", "--all", "--message=删去")
+
+    board, address = administrator.get("/"), f"/accounts/{account.number}"
+
+    assert "青石村缺审核的" in board.text and "请按「重设口令」" in board.text and address in board.html
+    assert "不能审核" in administrator.get("/accounts").text
+    assert "请按「重设口令」" in administrator.get(address).text
+    supervisor.accept(
+        re.findall(r"/invitation/[\w-]+", administrator.post(address, {"act": "reset"}).html)[0]
+    )
+    assert "青石村缺" not in administrator.get("/").text
+
+
+def test_the_administrator_sees_an_account_whose_village_has_ended_or_is_gone(desk, county):
+    clerk, administrator = desk.person("clerk"), desk.person("administrator")
+    address = f"/accounts/{account_of(desk, clerk).number}"
+    with (county / "content/qingxi/qingshi/village.yaml").open("a", encoding="utf-8") as village:
+        village.write('valid_to: "2026-01-31"\n')
+    assert "村已撤销" in administrator.get(address).text
+
+    git(county, "mv", "content/qingxi/qingshi", "content/qingxi/qingshi2")
+    git(county, "commit", "--quiet", "--all", "--message=搬")
+
+    assert "管的地方没有了" in administrator.get("/accounts").text
+    assert all("请按「停用」，另发邀请" in administrator.get(page).text for page in ("/", address))

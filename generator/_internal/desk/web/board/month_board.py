@@ -21,6 +21,7 @@ from generator._internal.desk.web.board.entries import (
     work_by_village,
 )
 from generator._internal.desk.web.board.states import PublicationProof, State
+from generator._internal.desk.web.county.account_faults import AccountFault, account_faults
 from generator._internal.desk.web.county_cache import CountySnapshot
 from generator._internal.desk.web.views.choices import place_titles
 from generator._internal.messages import _
@@ -272,8 +273,10 @@ def _staffing_banner(context: AppContext, snapshot: CountySnapshot) -> Banner | 
     if not context.may(Action.MANAGE):
         return None
     by_place: dict[str, list[Account]] = {}
-    for account in context.require_county_desk().accounts.all():
-        for place in account.places:
+    accounts = context.require_county_desk().accounts.all()
+    faults = account_faults(context, accounts)
+    for account in accounts:
+        for place in account.places if account.number not in faults else ():
             by_place.setdefault(place, []).append(account)
     gaps, today = [], context.day(snapshot)
     for village in snapshot.county.villages:
@@ -291,4 +294,9 @@ def _staffing_banner(context: AppContext, snapshot: CountySnapshot) -> Banner | 
         return None
     text = "；".join(gaps[:_MOST_NAMED]) + ("……" if len(gaps) > _MOST_NAMED else "。")
     heading = _("{count} 个村的人还不齐").format(count=len(gaps))
+    for account in accounts:
+        fault = faults.get(account.number)
+        if fault is not None and fault is not AccountFault.CLOSED_VILLAGE:
+            text += _("「{name}」：{advice}").format(name=account.name, advice=fault.advice)
+            return Banner(heading, text, Button(_("去看这个账号"), f"/accounts/{account.number}"))
     return Banner(heading, text + _("还没接受邀请的不算。"), Button(_("去邀请"), "/accounts"))

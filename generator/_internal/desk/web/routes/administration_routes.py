@@ -10,6 +10,7 @@ from generator._internal.config.people import EVERYWHERE
 from generator._internal.desk.accounts.account import Account, AccountError, AccountRole
 from generator._internal.desk.accounts.account_store import LONGEST_NAME, Invitation, plain_name
 from generator._internal.desk.web.app_context import current_context
+from generator._internal.desk.web.county.account_faults import account_faults
 from generator._internal.desk.web.county.supervisor_keys import retire_unused_keys
 from generator._internal.desk.web.county_cache import CountySnapshot
 from generator._internal.desk.web.form_input import BadFormError, text_field
@@ -31,7 +32,11 @@ def show() -> str:
 def _page(problem: str = "") -> str:
     context = current_context()
     snapshot, wanted = context.whole_county(), text_field(request.args, "find", 60)
-    views = [account_view(entry, snapshot) for entry in context.require_county_desk().accounts.all()]
+    accounts = context.require_county_desk().accounts.all()
+    faults = account_faults(context, accounts)
+    views = [account_view(entry, snapshot, faults.get(entry.number)) for entry in accounts]
+    # The list is cut short, and must not hide these.
+    views.sort(key=lambda view: not view.advice)
     found = [view for view in views if plain_name(wanted) in plain_name(view.search_text)]
     return render_template(
         "accounts.html.j2",
@@ -106,7 +111,7 @@ def show_account(number: int) -> str:
     county_desk = context.require_county_desk()
     return render_template(
         "account_one.html.j2",
-        view=account_view(chosen, context.whole_county()),
+        view=account_view(chosen, context.whole_county(), account_faults(context, [chosen]).get(number)),
         is_own=chosen == context.account,
         sessions=county_desk.sessions.count(chosen, context.clock()),
         events=event_lines(county_desk.accounts.events(chosen, context.clock().tzinfo)),

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from generator._internal.desk.accounts.account import Account, AccountState
 from generator._internal.desk.accounts.account_store import AccountEvent
 from generator._internal.desk.accounts.database import EventKind
+from generator._internal.desk.web.county.account_faults import AccountFault
 from generator._internal.desk.web.county_cache import CountySnapshot
 from generator._internal.desk.web.views.choices import place_titles
 from generator._internal.messages import N_, _
@@ -39,6 +40,7 @@ class AccountView:
     state: str
     look: str
     icon: str
+    advice: str = ""
 
     @property
     def search_text(self) -> str:
@@ -46,10 +48,15 @@ class AccountView:
         return " ".join((self.account.name, self.account.role.label, self.places, self.state))
 
 
-def account_view(account: Account, snapshot: CountySnapshot) -> AccountView:
+def account_view(
+    account: Account, snapshot: CountySnapshot, fault: AccountFault | None = None
+) -> AccountView:
     """Return an account as pages show it."""
+    places = place_titles(account.places, snapshot)
+    if fault is not None:
+        return AccountView(account, places, fault.word, "held", "held", fault.advice)
     word, look, icon = _STATES[account.state]
-    return AccountView(account, place_titles(account.places, snapshot), _(word), look, icon)
+    return AccountView(account, places, _(word), look, icon)
 
 
 def event_lines(events: Iterable[AccountEvent]) -> list[tuple[str, str]]:

@@ -1,0 +1,69 @@
+"""Finds the accounts that cannot do their work, because the county's files changed after they were made."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from enum import Enum
+from functools import cache
+
+from generator._internal.config.people import EVERYWHERE, folders_without_permission
+from generator._internal.desk.accounts.account import Account, AccountRole, AccountState
+from generator._internal.desk.submissions.submission_service import GitRefusedError
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.messages import N_, _
+from generator._internal.model.finding import SetupError
+
+
+class AccountFault(Enum):
+    """What is wrong with an account: the word for its state, and what the administrator does about it."""
+
+    NO_PLACE = (N_("管的地方没有了"), N_("这个账号管的地方已经不在县里的名单上。请按「停用」，另发邀请。"))
+    CLOSED_VILLAGE = (
+        N_("村已撤销"),
+        N_("这个账号只管已经撤销的村。接续的村，请另发邀请；旧账办完了，按「停用」。"),
+    )
+    NO_KEY = (
+        N_("不能审核"),
+        N_(
+            "签字的密钥不在县里的审核人名单上，或者用不了。还要审核的，请按「重设口令」；离任了的，按「停用」。"
+        ),
+    )
+
+    @property
+    def word(self) -> str:
+        """Return what stands in place of the account's state."""
+        return _(self.value[0])
+
+    @property
+    def advice(self) -> str:
+        """Return the cause, and the button to press on the account's page."""
+        return _(self.value[1])
+
+
+def account_faults(context: AppContext, accounts: Iterable[Account]) -> dict[int, AccountFault]:
+    """Return the faults of those ``accounts`` that are not closed, by account number."""
+    snapshot = context.whole_county()
+    county, today = snapshot.county, context.day(snapshot)
+    known = {EVERYWHERE, *(one.folder for one in county.townships), *(one.folder for one in county.villages)}
+    closed = {village.folder for village in county.villages if village.is_closed_on(today)}
+
+    @cache
+    def places_by_key() -> dict[str, tuple[str, ...]] | None:
+        try:
+            return {one.name: one.places for one in context.office.reviewers() if one.has_key}
+        except (GitRefusedError, SetupError):
+            return None  # no single account's fault; the board reports it
+
+    faults = {}
+    for account in accounts:
+        if account.state is AccountState.CLOSED:
+            continue
+        signs = account.role is AccountRole.SUPERVISOR and account.state is AccountState.ACTIVE
+        keys = places_by_key() if signs else None
+        if known.isdisjoint(account.places):
+            faults[account.number] = AccountFault.NO_PLACE
+        elif keys is not None and folders_without_permission(keys.get(account.signer, ()), account.places):
+            faults[account.number] = AccountFault.NO_KEY
+        elif closed.issuperset(account.places):
+            faults[account.number] = AccountFault.CLOSED_VILLAGE
+    return faults
