@@ -44,6 +44,7 @@ def move_lists(server: HookedServer) -> None:
     for root in (server.root, server.work):
         shutil.move(root / "content_private", root.parent / "名 单")
     setting('private_content: "../名 单"  # 不进仓库')(server)
+    server.edit("site_config/county.yaml", "\nprivate_content:", '\n"private_content" :')
 
 
 def sign_log(server: HookedServer) -> None:

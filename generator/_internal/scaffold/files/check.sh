@@ -37,7 +37,8 @@ note() { # 结果，标题：不通过的记下来，接着查别的
 }
 
 mkdir -p "$out"
-lists=$(sed -n 's/^private_content:[[:space:]]*//p' site_config/county.yaml | tr -d "\"'")
+lists=$(tr -d "\"'" <site_config/county.yaml | sed -n 's/^private_content[[:space:]]*:[[:space:]]*//p' |
+    sed -e 's/[[:space:]]#.*//' -e 's/^#.*//' -e 's/[[:space:]]*$//')
 # 合并请求里没有名单。
 [ -z "$lists" ] || mkdir -p "$lists"
 

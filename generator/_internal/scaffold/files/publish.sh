@@ -38,8 +38,8 @@ run() { # 程序的路径里可以有空格以外的任何字；参数原样交�
     return "$ended"
 }
 private() { # county.yaml 里写的名单文件夹
-    sed -n 's/^private_content:[[:space:]]*//p' site_config/county.yaml |
-        sed -e 's/[[:space:]]#.*//' -e 's/^#.*//' -e 's/[[:space:]]*$//' | tr -d "\"'"
+    tr -d "\"'" <site_config/county.yaml | sed -n 's/^private_content[[:space:]]*:[[:space:]]*//p' |
+        sed -e 's/[[:space:]]#.*//' -e 's/^#.*//' -e 's/[[:space:]]*$//'
 }
 
 command -v "${program%% *}" >/dev/null 2>&1 ||
