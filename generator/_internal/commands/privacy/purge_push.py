@@ -104,15 +104,27 @@ def push_purge(root: Path, remote: PurgedRemote, record: str) -> bool:
         if ref != remote.main and ref not in remote.sites
     }
     lease = f"--force-with-lease={remote.main}:{remote.refs[remote.main]}"
-    output = _push(root, lease, remote.name, f"HEAD:{remote.main}")
-    if output is None:
+    has_arrived, output = _push(root, lease, remote.name, f"HEAD:{remote.main}")
+    click.echo(output, nl=False)
+    if not has_arrived:
         click.echo(_("没有推送成，服务器和网站上还有。请照上面的提示改好，再运行一次同样的命令"), err=True)
         return False
     # After the main branch: a server checks the other refs from where they leave it.
-    for ref, name in others.items():
-        if name != remote.refs[ref]:
-            _push(root, "--force", remote.name, f"{name}:{ref}")
+    answers = {
+        ref: _push(root, "--force", remote.name, f"{name}:{ref}")
+        for ref, name in others.items()
+        if name != remote.refs[ref]
+    }
     now = _remote_refs(root, remote.name)
+    for ref, (is_taken, answer) in answers.items():
+        if is_taken or ref in now or not now:
+            click.echo(answer, nl=False)
+        else:
+            message = _(
+                "远端删去了清除以前的 {ref}，没有收改写以后的。"
+                "是等待审核的表，全县的填报台会自己补上或退回；别的，请原来推送的人重新做"
+            )
+            click.echo(message.format(ref=ref))
     stale = [ref for ref, old in remote.refs.items() if now.get(ref) == old != others.get(ref)]
     for ref in stale:
         message = _("远端的 {ref} 还是清除以前的：放网站的分支请用 cunwu publish --branch 换掉，别的请删去")
@@ -192,12 +204,10 @@ def _remote_log(county: Path) -> bytes:
     return try_git(county, "cat-file", "blob", f"{_local_ref(name, main)}:{LOG}").stdout
 
 
-def _push(root: Path, force: str, remote: str, refspec: str) -> str | None:
-    """Print and return what the remote says to a push; None where it refuses."""
+def _push(root: Path, force: str, remote: str, refspec: str) -> tuple[bool, str]:
+    """Return whether the remote takes a push, and what it says."""
     process = try_git(root, "push", "--quiet", force, "--", remote, refspec)
-    output = process.stderr.decode("utf-8", "replace")
-    click.echo(output, nl=False)
-    return None if process.returncode else output
+    return not process.returncode, process.stderr.decode("utf-8", "replace")
 
 
 def _remote_refs(root: Path, remote: str) -> dict[str, str]:
