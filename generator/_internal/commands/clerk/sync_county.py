@@ -15,6 +15,7 @@ from generator._internal.config.settings import load_settings
 from generator._internal.desk.sync.carry_along import CarryAlong, lists_address
 from generator._internal.desk.sync.left_behind import left_behind, off_main
 from generator._internal.git.hooks.install_hooks import install_hooks
+from generator._internal.git.queries import reaches
 from generator._internal.git.remote.carried_note import forget_carried
 from generator._internal.git.remote.catch_up import catch_up, commit_of
 from generator._internal.git.remote.receipt_refs import PUBLISHING_HOOK, remote_settings, set_remote
@@ -32,6 +33,8 @@ from generator._internal.messages import N_, _
 from generator._internal.model.finding import HaltError, SetupError
 from generator._internal.programs.server_user import require_owner
 from generator._internal.publish.verify.publication_proof import publication_proof
+
+_TRIES = 5
 
 
 @click.command(name="sync")
@@ -80,11 +83,9 @@ def _sync(root: Path, address: str) -> bool:
     _sync_private(private_sync, publishes=not has_new_commits)
     output = "\n".join(private_sync.server_output)
     if has_new_commits:
-        arguments = ("push", "--quiet", "--set-upstream", "--", remote, f"{branch}:{upstream}")
-        process = try_git(repo_root, *arguments, extra=CARRIED)
-        output = process.stderr.decode("utf-8", "replace")
+        has_arrived, output = _push(repo_root, remote, f"{branch}:{upstream}", tracked)
         click.echo(output, nl=False, err=True)
-        if process.returncode:
+        if not has_arrived:
             return False
     # The server has committed the log meanwhile.
     _pull(repo_root, remote, tracked)
@@ -112,6 +113,23 @@ def _sync(root: Path, address: str) -> bool:
         return False
     click.echo(proof.message, err=proof.has_failed)
     return not proof.has_failed
+
+
+def _push(repo_root: Path, remote: str, refspec: str, tracked: str) -> tuple[bool, str]:
+    """Return whether the push arrived, and what there is to say; if another came first, follow it."""
+    for _try in range(_TRIES):
+        seen = commit_of(repo_root, tracked)
+        process = try_git(
+            repo_root, "push", "--quiet", "--set-upstream", "--", remote, refspec, extra=CARRIED
+        )
+        output = process.stderr.decode("utf-8", "replace")
+        if not process.returncode:
+            return True, output
+        try_git(repo_root, "fetch", "--quiet", "--prune", "--", remote)
+        if commit_of(repo_root, tracked) in (seen, None) or reaches(repo_root, tracked, "HEAD"):
+            return False, output
+        catch_up(repo_root, tracked)
+    return False, _("远端一直有新内容进来，没有送成，请过一会儿再运行一次 cunwu sync") + "\n"
 
 
 def _connect(repo_root: Path, branch: str, address: str) -> str:

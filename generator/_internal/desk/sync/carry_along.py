@@ -46,6 +46,7 @@ from generator._internal.records.receipt_store import (
 )
 
 _ORIGIN, _TEMPORARY_REMOTE = "origin", "cunwu-lists"
+_TRIES = 5
 _HEADS = "refs/heads/"
 # Git setting of the private clone: the public URL for which its remote is deliberately hosted elsewhere.
 _SEPARATE_REMOTE_KEY = "cunwu.apart"
@@ -150,9 +151,21 @@ class CarryAlong:
             self._catch_up(repo_root, tracked)
         else:
             self.notes.append(_("名单没有传送：{why}").format(why=_("连不上名单的仓库，或没有权限")))
-        if commit_of(repo_root, "HEAD") not in (None, commit_of(repo_root, tracked)):
-            self.server_output += carrier.push([f"HEAD:{upstream}"], publishes=publishes)
-            self.has_sent = True
+        for tries_left in reversed(range(_TRIES)):
+            seen = commit_of(repo_root, tracked)
+            if commit_of(repo_root, "HEAD") in (None, seen):
+                break
+            try:
+                self.server_output += carrier.push([f"HEAD:{upstream}"], publishes=publishes)
+            except HaltError:
+                # Another push may have come first.
+                carrier.git("fetch", "--quiet", "--prune", "--no-tags", "--", carrier.remote)
+                if not tries_left or commit_of(repo_root, tracked) == seen:
+                    raise
+                self._catch_up(repo_root, tracked)
+            else:
+                self.has_sent = True
+                break
         assert self._settings.private_content is not None  # the clone was found by it
         self._settings.private_content.mkdir(exist_ok=True)
         if unsaved_files(repo_root, [self._settings.private_content, repo_root / PURGES]):

@@ -23,6 +23,7 @@ from generator._internal.git.remote.remote_sync import (
     create_bundle,
     fetch,
     holds_bundle,
+    list_heads,
     no_prompts,
     push,
     push_address,
@@ -263,6 +264,11 @@ class Sync:
         )
         if result.is_behind:
             return False
+        if upstream in result.refused:
+            # Another push may have come first while the server checked this one.
+            seen = repository.find(f"refs/remotes/{remote}/{upstream.removeprefix(_HEADS)}")
+            if (list_heads(repository.repo_root, remote) or {}).get(upstream, seen) != seen:
+                return False
         self._server_output += result.output_lines
         if not result.has_arrived or result.refused:
             server_output = " ".join(result.output_lines[:5])
