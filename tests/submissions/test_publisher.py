@@ -11,6 +11,7 @@ import pytest
 from generator._internal.desk.submissions.submission_service import (
     GitRefusedError,
     Submission,
+    SubmissionService,
     SubmissionStatus,
     SubmittedTable,
 )
@@ -265,3 +266,77 @@ def test_a_refusal_on_the_countys_desk_says_nothing_of_git(county: Publishing):
         county.desk.hand_in()
 
     assert not TECHNICAL.search(str(refusal.value))
+
+
+def test_a_submission_stays_here_while_approvals_keep_coming_but_not_for_ever(county: Publishing):
+    approved(county)
+    county.settle()
+    handed = county.desk.hand_in(county.desk.table(MICRO))
+    county.settle()
+    assert handed.name not in county.server.git("branch")
+
+    approved(county, county.desk.table(NEIGHBOUR))
+    county.settle(minutes=16)
+
+    assert handed.name in county.server.git("branch")
+
+
+def test_a_submission_is_sent_once_the_approvals_pause(county: Publishing):
+    approved(county)
+    handed = county.desk.hand_in(county.desk.table(MICRO))
+    county.settle()
+
+    county.settle(minutes=11)
+
+    assert handed.name in county.server.git("branch")
+
+
+def overtake(county: Publishing, repository: Repo) -> str:
+    """Have another commit land on the server while it checks the next push; return that commit."""
+    other = repository.git("commit-tree", "-p", "main", "-m", "别人的", "main^{tree}")
+    script = f'rm "$0"; unset GIT_QUARANTINE_PATH; git update-ref refs/heads/main {other}'
+    county.hook("pre-receive", script, of_lists=repository is county.server_lists)
+    return other
+
+
+def test_sync_tries_again_when_another_push_comes_first(county: Publishing):
+    county.keeper.git("pull", "--quiet", "--ff-only")
+    county.keeper.write(NEIGHBOUR, county.desk.read(NEIGHBOUR) + b"\n")
+    county.keeper_lists.write("README.md", "名单\n")
+    for clone in (county.keeper, county.keeper_lists):
+        clone.commit("手改")
+    others = {side: overtake(county, side) for side in (county.server, county.server_lists)}
+
+    done = cunwu("sync", cwd=county.keeper.root)
+
+    assert (done.returncode, "rejected" in done.stderr) == (0, False), done.stderr
+    for side, other in others.items():
+        assert side.git("log", "-1", "--format=%P %s", "main") == f"{other} 手改"
+
+
+def test_the_desk_of_one_pc_takes_a_keepers_village_and_tries_again_when_overtaken(county: Publishing):
+    settings, village = "site_config/county.yaml", "content/qingxi/zhuyuan/village.yaml"
+    county.push_by_hand(settings, county.desk.read(settings) + b"sign_off: required\n")
+    office = SubmissionService(county.desk.root, county.desk.home)
+    office.push()
+    county.push_by_hand(village, county.desk.read(village) + b"# x\n")
+    landed, other = approved(county), overtake(county, county.server)
+
+    assert "已送到县里" in office.push()
+
+    assert {landed.commit, other} <= set(county.server.git("rev-list", "main").split())
+
+
+def test_a_purge_says_in_words_that_the_server_dropped_a_branch(county: Publishing):
+    clone = county.keeper_lists
+    county.push_by_hand(LIST_NAME, with_value((county.lists.root / LIST_NAME).read_bytes()), is_list=True)
+    county.server_lists.git("branch", "desk/one", "main")
+    county.hook("pre-receive", "grep -q refs/heads/main", of_lists=True)
+    county.hook("post-receive", "git update-ref -d refs/heads/desk/one", of_lists=True)
+    (county.folder / "value").write_text(VALUE, encoding="utf-8")
+    told = ("--kind", "name", "--role", "县管理员", "--reason", "误写", "--unsigned", "--yes", "--push")
+
+    done = cunwu("privacy", "purge", "--root", clone.root, "--value-from", county.folder / "value", *told)
+
+    assert "删去了清除以前的 refs/heads/desk/one" in done.stdout and "不要删它的克隆" in done.stdout
+    assert "rejected" not in done.stdout + done.stderr

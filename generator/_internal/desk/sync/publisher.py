@@ -1,8 +1,8 @@
 """Keeps the county's desk and its server in step, so that an approval publishes.
 
 Each round takes in what the server has, sends lists, receipts and the main branch, and then one submission.
-The server publishes while the main branch is pushed. The desk's write lock is held only while refs and files
-move here, never while the server is spoken to.
+The server publishes while the main branch is pushed; while approvals keep coming, submissions stay here. The
+desk's write lock is held only while refs and files move here, never while the server is spoken to.
 """
 
 from __future__ import annotations
@@ -38,6 +38,8 @@ from generator._internal.records.receipt_store import ERASED as ERASED_RECEIPTS
 _STEPS = 10
 _FIRST_RETRY, _LAST_RETRY = timedelta(seconds=30), timedelta(minutes=30)
 _UPKEEP = timedelta(hours=1)
+# Submissions are sent once no approval has been for this long, or when they have been held for the longest.
+_QUIET, _LONGEST_HOLD = timedelta(seconds=20), timedelta(minutes=5)
 # Pushed to the lists' repository only for the push's sake, which asks the server to publish.
 _PUBLISH_REF = "refs/cunwu/publish"
 
@@ -87,6 +89,8 @@ class Publisher:
         self._retry_at: datetime | None = None
         self._retry_after = _FIRST_RETRY
         self._upkeep_at: datetime | None = None
+        self._quiet_at: datetime | None = None
+        self._held_since: datetime | None = None
 
     def run_round(self, moment: datetime) -> bool:
         """Do one round, and return whether another is needed at once; raises what stops it."""
@@ -95,7 +99,7 @@ class Publisher:
             return False
         heads = [clone.server_heads() for clone in clones]
         situation = (heads, [clone.stamp() for clone in clones])
-        if situation == self._settled:
+        if situation == self._settled and (self._held_since is None or self._is_holding(moment)):
             return self._when_idle(clones, moment)
         for clone, its_heads in zip(clones, heads, strict=True):
             if its_heads != clone.known_heads():
@@ -108,10 +112,22 @@ class Publisher:
                 for c, its in zip(clones, heads, strict=True)
             ]
         self._carry_receipts(outgoing)
-        if self._send_branches(outgoing, moment) or any(map(self._send_submission, reversed(outgoing))):
+        if self._send_branches(outgoing, moment):
+            self._quiet_at = moment + _QUIET
+            return True
+        is_holding = self._is_holding(moment)
+        if not is_holding and any(map(self._send_submission, reversed(outgoing))):
+            return True
+        self._held_since = (self._held_since or moment) if is_holding else None
+        if any(map(self._delete_finished, reversed(outgoing))):
             return True
         self._settled = situation
         return self._when_idle(clones, moment)
+
+    def _is_holding(self, moment: datetime) -> bool:
+        """Return whether submissions stay here for now: an approval would wait while the server scans one."""
+        is_busy = self._quiet_at is not None and moment < self._quiet_at
+        return is_busy and moment - (self._held_since or moment) < _LONGEST_HOLD
 
     def _connected(self) -> list[ServerClone]:
         """Return the clones that have a server, the main one first; none if that has none."""
@@ -190,6 +206,8 @@ class Publisher:
             if purge.follow(self._record_roots, moment):
                 self._note_loss(moment)
         self._carried = ()
+        # The server's copies of submissions may hold what was erased, so their replacements do not wait.
+        self._held_since = moment - _LONGEST_HOLD
 
     def _sweep(self, clone: ServerClone) -> None:
         """Delete what purges have erased; a fetch may bring it again until the server has swept too."""
@@ -300,15 +318,15 @@ class Publisher:
             self._retry_at = None
 
     def _send_submission(self, side: _Outgoing) -> bool:
-        """Push one submission, or delete finished ones; return whether there was anything to do.
+        """Push one submission; return whether there was anything to do.
 
         One at a time: the server scans each, and an approval must not wait for them all.
         """
         clone = side.clone
-        if side.tip is None:
+        if side.tip is None or not side.refs:
             return False
         known = clone.known_refs()
-        merged = refs_holding(clone.folder, side.tip, WAITING_FOLDER) if side.refs else set()
+        merged = refs_holding(clone.folder, side.tip, WAITING_FOLDER)
         for ref, commit in side.refs.items():
             is_sent = known.get(ref) == commit or (ref in known and ref.startswith(ARCHIVES))
             if not is_sent and ref not in merged and commit not in self._refused:
@@ -316,12 +334,21 @@ class Publisher:
                     # It stays here, where it is reviewed all the same.
                     self._refused.add(commit)
                 return True
+        return False
+
+    def _delete_finished(self, side: _Outgoing) -> bool:
+        """Delete the server's branches of finished submissions in one push; return whether there were any."""
+        clone = side.clone
+        left = {ref for ref in side.heads if ref.startswith(WAITING_FOLDER)} - set(side.refs) - self._refused
+        if side.tip is None or not left:
+            return False
+        known = clone.known_refs()
         finished = {f"{WAITING_FOLDER}{ref.rpartition('/')[2]}" for ref in known if ref.startswith(ARCHIVES)}
         below = f"refs/remotes/{clone.remote}/{BRANCH}"
         finished |= {
             WAITING_FOLDER + r.removeprefix(below) for r in refs_holding(clone.folder, side.tip, below)
         }
-        gone = sorted((finished & set(side.heads)) - set(side.refs) - self._refused)
+        gone = sorted(finished & left)
         if gone and not clone.delete_refs(gone):
             self._refused.update(gone)
         return bool(gone)

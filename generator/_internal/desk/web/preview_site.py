@@ -84,15 +84,17 @@ class Previewer:
             sites = [_render_village(renderers, change, day) for change in changes]
             return _Preview(made_from, {path: content for site in sites for path, content in site.items()})
 
-        preview = self._cache.get(kept_as, lambda preview: preview.made_from == made_from, make)
-        return renderers.assets | preview.files
+        return self._cache.get(kept_as, lambda preview: preview.made_from == made_from, make).files
+
+    def asset(self, path: str, snapshot: CountySnapshot) -> bytes | None:
+        """Return a file of the theme, which all previews share; None for any other path."""
+        with self._lock:
+            return self._renderers_for(snapshot).assets.get(path)
 
     def guide(self, path: str, snapshot: CountySnapshot) -> bytes | None:
-        """Return a page or asset of the guides to filling in; None for any other path."""
+        """Return a page or file of the guides to filling in; None for any other path."""
         with self._lock:
             renderers = self._renderers_for(snapshot)
-        if path in renderers.assets:
-            return renderers.assets[path]
         with renderers.lock:
             if renderers.guides is None:
                 county = snapshot.county

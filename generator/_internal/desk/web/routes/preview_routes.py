@@ -76,9 +76,10 @@ def file(kind: str, key: str, path: str) -> Response:
     context = current_context()
     snapshot = context.whole_county()
     name = f"{path}index.html" if path.endswith("/") else path
-    if (kind, key) == GUIDE:
+    content = context.previewer.asset(name, snapshot)
+    if content is None and (kind, key) == GUIDE:
         content = context.previewer.guide(name, snapshot)
-    else:
+    elif content is None:
         changes, cache_key = _changes(context, kind, key)
         content = context.previewer.files(changes, snapshot, context.day(snapshot), cache_key).get(name)
     if content is None:
