@@ -18,7 +18,8 @@ from generator._internal.desk.submissions.submission_service import (
 from generator._internal.desk.web.county_cache import CountyCache
 from generator._internal.desk.web.views.submission_view import submission_slug
 from tests.support.cli import cunwu
-from tests.support.desk.accounts import Desk
+from tests.support.desk.accounts import PASSWORD, Desk
+from tests.support.desk.clerks import HEADING, OPENING, TARGET, hand_in, ledger, work_of
 from tests.support.desk.county import FINANCE, MICRO, PASSPHRASE, REGISTER, after, machine
 from tests.support.desk.publishing import LIST_NAME, Publishing, new_publishing
 from tests.support.git.repositories import Repo
@@ -257,6 +258,52 @@ def test_the_supervisor_reads_why_her_approval_is_back(county: Publishing):
 
     for address in ("/", f"/review/{submission_slug(name)}"):
         assert "县里也改了这张表" in supervisor.get(address).text
+
+
+def settled(desk: Desk) -> None:
+    while desk.context.office.publish_round(desk.now):
+        continue
+
+
+@pytest.mark.parametrize("is_raced", [True, False])
+def test_the_original_is_kept_until_the_server_has_the_approval(county: Publishing, is_raced: bool):
+    desk = Desk(county.desk.root, county.desk.home)
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    address = hand_in(clerk, clerk.put_in("账.csv", ledger())).onward
+    settled(desk)
+    onward = supervisor.post(address, {"act": "pass", "passphrase": PASSWORD}).onward
+    desk.context.clean_up()
+    if is_raced:
+        county.push_by_hand(TARGET, f"{HEADING}\n{OPENING}\n".encode())
+
+    settled(desk)
+    desk.context.clean_up()
+
+    assert len(list(desk.context.originals.listed())) == is_raced
+    if is_raced:
+        page = supervisor.follow(supervisor.get(onward)).text
+        assert "上次的「通过」没有生效" in page and "才算办完" not in page
+        assert "先办这一件 青石村 2026年10月 财务收支：通过没生效" in supervisor.get("/").text
+        assert "修水渠" in supervisor.get(f"{address}/original").text
+
+
+def test_a_purge_takes_originals_as_it_arrives_and_spares_later_work_and_links(county: Publishing):
+    county.push_by_hand(NEIGHBOUR, with_value(county.desk.read(NEIGHBOUR)))
+    county.settle()
+    landed = approved(county, county.desk.table(MICRO))
+    desk = Desk(county.desk.root, county.desk.home)
+    clerk = desk.person("clerk")
+    hand_in(clerk, clerk.put_in("账.csv", ledger()))
+    clerk.put_in("账.csv", ledger())
+    settled(desk)
+    purge(county, county.keeper)
+
+    settled(desk)
+
+    assert [*desk.context.originals.listed(), *desk.context.uploads.listed(desk.now)] == []
+    later = work_of(clerk.put_in("账.csv", ledger()))
+    desk.context.clean_up()
+    assert [clerk.get(url).status for url in (later, f"/done/{submission_slug(landed.name)}")] == [200, 200]
 
 
 def test_a_refusal_on_the_countys_desk_says_nothing_of_git(county: Publishing):

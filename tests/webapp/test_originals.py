@@ -234,6 +234,17 @@ def test_a_purge_takes_every_draft_original_and_cache_once_and_the_owner_is_told
     assert stored(desk) == [1, 0]
 
 
+def test_the_desk_of_one_pc_follows_a_purge_before_it_answers_again(clerk, county):
+    address = hand_in(clerk, clerk.put_in("账.csv", ledger())).onward
+    record = PurgeRecord(date(2026, 11, 22), "id", "县", "误传", (), (), (), 0, True, "", "", {}, "")
+    write_record(county, record, None)
+
+    assert "修水渠" not in clerk.get(f"{address}/original").text
+    later = work_of(clerk.put_in("账.csv", ledger()))
+    clerk.context.clean_up()
+    assert clerk.get(later).status == 200
+
+
 def test_an_erased_receipt_takes_only_the_drafts_that_may_hold_it(desk, county):
     clerk = desk.person("clerk")
     with_receipt, without = (work_of(clerk.put_in("账.csv", ledger())) for _ in range(2))

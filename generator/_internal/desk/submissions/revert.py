@@ -131,7 +131,7 @@ class Revert:
         """Archive the submission's branches; in the main repository, add a commit with the reason."""
         number, message = stored.number, stored.message
         lines = {NUMBER: number, PREPARED: message.get(PREPARED), REASON: message.get(REASON), **trailers}
-        text = format_message(message_subject(verb, message.sheets), message.sheets, lines)
+        text = format_message(message_subject(verb, message.sheets), message.sheets, lines, message.instead)
         reject_personal_data(self._record_roots, {}, text, author.moment.date())
         for record_root in reversed(self._record_roots.all()):
             repository = record_root.repository

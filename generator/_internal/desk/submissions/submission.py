@@ -61,7 +61,8 @@ class Submission:
     """A stored submission: ``name`` is its branch, ``titles`` describe its tables.
 
     ``paths`` are display paths. ``reviewer`` (a role) and ``commit`` are "" until approval. ``answer`` is the
-    reason for a rejection or revert, and ``moment`` the time of the last change of status.
+    reason for a rejection or revert, and ``moment`` the time of the last change of status. ``withdrawn_by``
+    is the role that withdrew it while it waited, if that is not its author's.
     """
 
     name: str
@@ -74,6 +75,12 @@ class Submission:
     reviewer: str = ""
     commit: str = ""
     answer: str = ""
+    withdrawn_by: str = ""
+
+    @property
+    def is_sent_back(self) -> bool:
+        """Return whether somebody else has ended its wait, so that its author has to hear of it."""
+        return self.state is SubmissionStatus.RETURNED or bool(self.withdrawn_by)
 
 
 @dataclass(frozen=True, slots=True)

@@ -28,10 +28,13 @@ from generator._internal.git.queries import reaches
 from generator._internal.git.ref_stamp import file_stamp, ref_stamp
 from generator._internal.git.remote.remote_sync import refs_below
 from generator._internal.git.repository import Repository
+from generator._internal.messages import N_, _
 
 KEPT_PER_VILLAGE = 50
 WAITING_FOLDER = f"{WAITING}{BRANCH}"
 ARCHIVES = (f"{DONE}returned/", f"{DONE}withdrawn/")
+# Why a submission is withdrawn whose rows a later one holds.
+MERGED = N_("并进了后交的一份")
 _MOST_NAMED_REFS = 100
 Villages = frozenset[str]
 
@@ -218,7 +221,11 @@ def archived_submissions(repository: Repository, refs: Sequence[str]) -> Iterato
         if message.sheets and log_entry.parents:
             state = SubmissionStatus.RETURNED if kind == "returned" else SubmissionStatus.UNDONE
             answer = message.get(RETURNED if kind == "returned" else WITHDRAWN)
-            yield _record(BRANCH + name, log_entry, message, state, log_entry.parents[0], answer)
+            record = _record(BRANCH + name, log_entry, message, state, log_entry.parents[0], answer)
+            is_own = log_entry.author == message.get(PREPARED) or answer in (MERGED, _(MERGED))
+            if kind != "returned" and not is_own:
+                record = replace(record, submission=replace(record.submission, withdrawn_by=log_entry.author))
+            yield record
 
 
 def approved_submissions(commits: Iterable[CommitMessage]) -> Iterator[SubmissionRecord]:

@@ -17,6 +17,7 @@ from generator._internal.desk.admission.admission_request import AdmissionReques
 from generator._internal.desk.admission.admissions import Admissions
 from generator._internal.desk.submissions.approve import Approval
 from generator._internal.desk.submissions.journal import is_unfinished, journalled, remove_stale_locks
+from generator._internal.desk.submissions.merged_submissions import included_in, wait_again
 from generator._internal.desk.submissions.plain_words import log_problem, plain_words
 from generator._internal.desk.submissions.posting import Posting, Postings
 from generator._internal.desk.submissions.record_roots import RecordRoots
@@ -31,6 +32,7 @@ from generator._internal.desk.submissions.submission import (
     SubmittedTable,
 )
 from generator._internal.desk.submissions.submission_contents import BRANCH, SubmissionContents
+from generator._internal.desk.submissions.submission_index import MERGED, SubmissionRecord
 from generator._internal.desk.submissions.submission_status import (
     find_submission,
     list_submissions,
@@ -87,6 +89,8 @@ class SubmissionService:
         self._publisher = Publisher(self._record_roots, self._sync, remote_merge, self._writing, home_folder)
         self._thread: PublisherThread | None = None
         self._on_change: Callable[[], object] = lambda: None
+        # Called at the end of every write, before another begins.
+        self.after_write: Callable[[], object] = lambda: None
         self._problem = self._logged_problem = ""
         # The web app serves several browsers at once, so operations on the repository take turns.
         self._lock = threading.RLock()
@@ -118,6 +122,8 @@ class SubmissionService:
             finally:
                 if self._thread is not None and stamp != ref_stamp(repository.store):
                     self._look_for_changes()
+                with suppress(SetupError, OSError):
+                    self.after_write()
 
     def _worded(self, refusal: GitRefusedError) -> GitRefusedError:
         """Return a refusal in the words of this desk; raises OSError if a full disk is behind it."""
@@ -229,7 +235,7 @@ class SubmissionService:
         with suppress(GitRefusedError):
             stored = find_submission(self._record_roots.main_repository, self._contents_store, outcome.name)
             for name in stored.message.instead:
-                self._revert.undo(name, new_submission.role, _("并进了后交的一份"), moment)
+                self._revert.undo(name, new_submission.role, _(MERGED), moment)
 
     def submissions(self, is_wanted: Callable[[Submission], bool] | None = None) -> list[Submission]:
         """Return the waiting submissions, then each village's last fifty finished ones, each newest first.
@@ -331,12 +337,31 @@ class SubmissionService:
     ) -> Submission:
         """Revert an approved submission with a reviewer's signature, or withdraw a waiting one.
 
+        What was merged into a withdrawn one waits again.
         A revert that changes other tables too is refused, with what would change, until it ``is_confirmed``.
         """
         with self._locked():
-            return self._revert.undo(
+            undone = self._revert.undo(
                 name, role, reason, moment, reviewer, passphrase, is_confirmed=is_confirmed
             )
+            if not undone.commit:
+                wait_again(self._record_roots.main_repository, self._included_in(name))
+            return undone
+
+    def _included_in(self, name: str) -> list[SubmissionRecord]:
+        repository = self._record_roots.main_repository
+        return included_in(repository, self._contents_store, name)
+
+    def included_in(self, name: str) -> list[Submission]:
+        """Return the submissions that a form has merged into this one."""
+        return [record.submission for record in self._included_in(name)]
+
+    def authors_of(self, name: str) -> set[str]:
+        """Return the roles that handed in a submission, or one that was merged into it."""
+        stored = find_submission(self._record_roots.main_repository, self._contents_store, name)
+        return {stored.submission.role}.union(
+            *(self.authors_of(one.number) for one in self._included_in(name))
+        )
 
     def is_changed_since(self, name: str) -> bool:
         """Return whether a later change bars the revert of an approved submission."""
@@ -363,6 +388,10 @@ class SubmissionService:
         """Return the commits that were not sent yet; None where there is nowhere to send them."""
         self._record_roots.refresh()
         return self._sync.unsent()
+
+    def unconfirmed(self) -> frozenset[str]:
+        """Return the commits that the county's desk may yet have to take back: the server lacks them."""
+        return (self.unsent() if self._is_county_desk else None) or frozenset()
 
     def unpublished(self) -> str:
         """Return why the server did not publish the last push, or "" if it did."""

@@ -73,6 +73,8 @@ def create_app(context: AppContext) -> Flask:
     app.jinja_env.install_gettext_callables(  # type: ignore[attr-defined]
         _, lambda singular, plural, n: _(singular if n == 1 else plural), newstyle=True
     )
+    # First, and also for a purge that somebody pulled by hand.
+    app.before_request(context.follow_erasures)
     if context.county_desk is None:
         app.before_request(_check_access)
     else:

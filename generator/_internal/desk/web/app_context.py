@@ -23,6 +23,7 @@ from generator._internal.desk.submissions.submission_service import (
     SubmissionService,
 )
 from generator._internal.desk.web.access_control import AccessControl
+from generator._internal.desk.web.board.follow_ups import FollowUp, FollowUpKind, FollowUps
 from generator._internal.desk.web.board.record_status import StatusCache
 from generator._internal.desk.web.board.served_site import ServedSite
 from generator._internal.desk.web.county.county_desk import CountyDesk
@@ -32,10 +33,10 @@ from generator._internal.desk.web.import_cache import ImportCache, ImportedUploa
 from generator._internal.desk.web.preview_site import Previewer
 from generator._internal.desk.web.retention.clean_up import (
     delete_decided,
-    delete_erased,
     delete_expired_lists,
     delete_old,
 )
+from generator._internal.desk.web.retention.erasure_watch import ErasureWatch
 from generator._internal.desk.web.retention.original_store import OriginalStore
 from generator._internal.desk.web.rows.row_drafts import TablesSoFar, row_draft
 from generator._internal.desk.web.uploads import TableHints, Upload, UploadStore
@@ -98,6 +99,7 @@ class AppContext:
     statuses: StatusCache = field(default_factory=StatusCache)
     served: ServedSite = field(default_factory=ServedSite)
     cleaned_on: date | None = None
+    erasures: ErasureWatch | None = None
 
     @classmethod
     def open(
@@ -125,6 +127,8 @@ class AppContext:
         snapshot = context.whole_county()
         require_valid_checks(snapshot.config.catalogue)
         require_private_root(snapshot.config)
+        context.erasures = ErasureWatch(home_folder, uploads, context.originals)
+        context.office.after_write = context.follow_erasures
         return context
 
     @property
@@ -140,18 +144,31 @@ class AppContext:
         moment, uploads, originals = self.clock(), self.uploads, self.originals
         delete_old(uploads, originals, moment)
         snapshot = self.whole_county()
-        is_erased = delete_erased(self.home, uploads, originals, snapshot, moment)
+        self.follow_erasures()
         has_expired = delete_expired_lists(uploads, originals, snapshot, moment)
         # A display ends at midnight, and a cache may still hold its list from a draft that is long gone.
         is_new_day, self.cleaned_on = self.cleaned_on not in (None, moment.date()), moment.date()
-        if has_expired or is_erased or is_new_day:
-            # New caches, so that a request that is still running fills only the old ones.
-            self.reader, self.previewer, self.pending = ImportCache(uploads), Previewer(), PendingForms()
-        if is_erased:
-            self.statuses = StatusCache()
+        if has_expired or is_new_day:
+            self._forget_drafts()
         # Originals first: one that is kept meanwhile belongs to a submission that is newer than the listing.
         if kept := list(originals.listed()):
-            delete_decided(originals, kept, self.office.submissions(), moment)
+            # Asked twice: an approval may be made, or taken back, while the submissions are listed.
+            before, submissions = self.office.unconfirmed(), self.office.submissions()
+            delete_decided(originals, kept, submissions, before | self.office.unconfirmed(), moment)
+
+    def follow_erasures(self) -> None:
+        """Delete what a purge or an erased receipt concerns; for the context that requests copy."""
+
+        def forget_caches() -> None:
+            self._forget_drafts()
+            self.statuses = StatusCache()
+
+        if self.erasures is not None:
+            self.erasures.look(self.counties.last().config, self.clock(), forget_caches)
+
+    def _forget_drafts(self) -> None:
+        # New caches, so that a request that is still running fills only the old ones.
+        self.reader, self.previewer, self.pending = ImportCache(self.uploads), Previewer(), PendingForms()
 
     def start_publishing(self) -> None:
         """Have the county's desk publish in the background, and watch its clone for all requests."""
@@ -231,6 +248,22 @@ class AppContext:
         """Return the folders of the villages that a submission changes; an unknown path counts for all."""
         config = self.counties.last().config
         return {parse_record_path(path, config).village or EVERYWHERE for path in submission.paths}
+
+    def is_dismissed(self, submission: Submission, dismissal: FollowUp | None) -> bool:
+        """Return whether a submission is off this person's board; nobody dismisses it for its authors."""
+        if dismissal is None or self.account is None:
+            return dismissal is not None
+        role = self.account.role.label
+        return role in (dismissal.role, *dismissal.fields) or role not in self.office.authors_of(
+            submission.name
+        )
+
+    def dismiss(self, name: str, submission: Submission) -> None:
+        """Take the submission with the short ``name`` off this person's board."""
+        follow_ups = FollowUps(self.home)
+        earlier = follow_ups.get(name, FollowUpKind.DISMISSAL)
+        roles = dict.fromkeys((earlier.role, *earlier.fields) if earlier else (), "")
+        follow_ups.put(name, FollowUpKind.DISMISSAL, FollowUp(self.role_in({"role": submission.role}), roles))
 
     def day(self, snapshot: CountySnapshot) -> date:
         """Return the day on which records are checked: the county's pinned day, else today."""

@@ -73,11 +73,15 @@ def _have_same_content(first: Upload, second: Upload) -> bool:
     return replace(first, version=0, seen={}) == replace(second, version=0, seen={})
 
 
-def _conflict_page(
-    context: AppContext, upload: Upload, changed: Upload, form: MultiDict[str, str]
-) -> Response:
+def changes_since(context: AppContext, upload: Upload, version: str) -> list[EditConflict]:
+    """Return what was changed in an upload since ``version``, if known; ``ours`` is the text of then."""
+    earlier = context.uploads.earlier(upload, version)
+    return _shown_collisions(context, upload, earlier) if earlier else []
+
+
+def _shown_collisions(context: AppContext, upload: Upload, changed: Upload) -> list[EditConflict]:
     is_personal = context.hides(context.snapshot())
-    conflicts = [
+    return [
         replace(
             conflict,
             now=HIDDEN if is_personal(conflict.now) else conflict.now,
@@ -85,9 +89,21 @@ def _conflict_page(
         )
         for conflict in collisions(upload, changed)
     ]
+
+
+def _conflict_page(
+    context: AppContext, upload: Upload, changed: Upload, form: MultiDict[str, str]
+) -> Response:
+    conflicts = _shown_collisions(context, upload, changed)
+    meanwhile = changes_since(context, upload, form.get("version", ""))
     pending = context.pending.put({name: form.getlist(name) for name in form if name != "csrf_token"})
     page = render_template(
-        "stale.html.j2", work=upload, collisions=conflicts, pending=pending, action=request.path
+        "stale.html.j2",
+        work=upload,
+        collisions=conflicts,
+        meanwhile=[change for change in meanwhile if change.where not in {one.where for one in conflicts}],
+        pending=pending,
+        action=request.path,
     )
     return Response(page, 409, mimetype="text/html")
 
@@ -99,6 +115,8 @@ def collisions(now: Upload, ours: Upload) -> Iterator[EditConflict]:
         if pair[0] != pair[1]:
             texts = [_("（表上原来的）") if text is None else text or _("（空）") for text in pair]
             yield EditConflict(" ".join(key), texts[0], texts[1])
+    if now.hints != ours.hints:
+        yield EditConflict(_("这张表是"), _hints_text(now.hints), _hints_text(ours.hints))
     for sheet in sorted({*now.sheets, *ours.sheets}):
         before, after = now.sheets.get(sheet, TableHints()), ours.sheets.get(sheet, TableHints())
         if before != after:

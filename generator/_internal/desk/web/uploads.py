@@ -27,6 +27,7 @@ KEPT_DAYS = 30
 _KEY = re.compile(r"[0-9a-f]{16}")
 _PICTURE = re.compile(r"[0-9a-f]{64}")
 _STATE = "work.json"
+_KEPT_VERSIONS = 20
 
 
 @dataclass(frozen=True, slots=True)
@@ -228,8 +229,26 @@ class UploadStore:
                 files=files,
                 found=current.found,
             )
+            # Only to tell a second person what has changed, so it may be missing.
+            with suppress(OSError):
+                shutil.copyfile(
+                    self._folder / upload.key / _STATE, self._version_file(upload.key, current.version)
+                )
             self._write(changed)
             return changed
+
+    def earlier(self, upload: Upload, version: str) -> Upload | None:
+        """Return one of the last versions of an upload, or None."""
+        try:
+            found = _from_json(
+                upload.key, json.loads(self._version_file(upload.key, int(version)).read_bytes())
+            )
+        except (OSError, ValueError, KeyError, TypeError):
+            return None
+        return found if str(found.version) == version else None
+
+    def _version_file(self, key: str, version: int) -> Path:
+        return self._folder / key / f"version-{version % _KEPT_VERSIONS}.json"
 
     def note_seen(self, upload: Upload, seen: Mapping[str, str]) -> Upload:
         """Record the digests of newly seen targets; this is no edit, so the version stays."""

@@ -18,7 +18,11 @@ from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.run_program import run_program
 
-_OPTIONS = ("--force", "--partial", "--quiet", "--prune-empty", "never", "--prune-degenerate", "never")
+_OPTIONS = (
+    *("--force", "--partial", "--quiet", "--prune-empty", "never", "--prune-degenerate", "never"),
+    # A submission's name ends in a commit's id, and links and the lists' repository know it by that name.
+    "--preserve-commit-hashes",
+)
 _STATE_FOLDER = "filter-repo"
 
 

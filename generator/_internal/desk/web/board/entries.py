@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date
+from datetime import date, timedelta
 from enum import StrEnum
 
 from generator._internal.desk.accounts.rights import Action
@@ -14,7 +14,8 @@ from generator._internal.desk.web.board.follow_ups import FollowUpKind, FollowUp
 from generator._internal.desk.web.board.record_status import RecordKey, RecordStatus
 from generator._internal.desk.web.board.states import PublicationProof, State
 from generator._internal.desk.web.county_cache import CountySnapshot
-from generator._internal.desk.web.uploads import Upload
+from generator._internal.desk.web.rows.row_drafts import is_row, is_typed
+from generator._internal.desk.web.uploads import KEPT_DAYS, Upload
 from generator._internal.desk.web.views.submission_view import submission_slug
 from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem
@@ -109,6 +110,29 @@ def _is_open(submission: Submission) -> bool:
     return submission.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE)
 
 
+def _is_superseded(
+    upload: Upload,
+    key: RecordKey | None,
+    submissions: Sequence[Submission],
+    records: Mapping[RecordKey, RecordStatus],
+) -> bool:
+    """Return whether a draft's table was handed in another way since; a typed row only adds to its table."""
+    if is_row(upload):
+        return False
+    if key is None:
+        return (
+            bool(upload.found.paths)
+            and not upload.found.problem
+            and set(upload.found.paths) <= set(upload.given_up)
+        )
+    record, ending = records.get(key), f"/{key[0]}/{key[1]}"
+    digests = [digest for path, digest in upload.seen.items() if path.rpartition(".")[0].endswith(ending)]
+    if record is not None and record.name and not record.is_nil and digests and not any(digests):
+        return True
+    standing = (SubmissionStatus.WAITING, SubmissionStatus.LANDED)
+    return any(one.state in standing and one.moment > upload.begun for one in submissions)
+
+
 def correction_button(label: str, village: Village, record: RecordStatus) -> Button:
     """Return the button that begins a draft from a record."""
     url = "/documents" if record.item.is_document else "/works/correction"
@@ -135,15 +159,16 @@ class EntryMaker:
         records = self._context.statuses.of(village, self._snapshot, self._today)
         in_progress = self._in_progress(village, work, records)
         entries = [entry for group in in_progress.values() for entry in group]
+        busy = {key for key, group in in_progress.items() if any(entry.is_pressing for entry in group)}
         for key, record in records.items():
             is_in_month = month.start <= record.last_day <= month.end
             if not record.name:
-                entries += [] if key in in_progress else [self._owed(village, record)]
+                entries += [] if key in busy else [self._owed(village, record)]
             elif is_in_month or record.error or key in work.submissions:
                 submissions = work.submissions.get(key, ())
                 landed = next((one for one in submissions if one.state is SubmissionStatus.LANDED), None)
                 entry = self._on_record(village, record, landed)
-                if key in in_progress and entry.turn is Turn.CLERK:
+                if key in busy and entry.turn is Turn.CLERK:
                     entry = replace(entry, turn=Turn.NOBODY, button=None, task="")
                 entries += [entry] if is_in_month or entry.is_pressing else []
         return sorted(entries, key=lambda entry: (entry.state.rank, entry.day))
@@ -166,18 +191,37 @@ class EntryMaker:
         found: dict[RecordKey | None, list[Entry]] = {}
         for key in {**work.drafts, **work.submissions}:
             drafts, submissions = work.drafts.get(key, ()), work.submissions.get(key, ())
-            entries = [self._draft(upload) for upload in drafts]
+            entries = [
+                self._old_draft(upload)
+                if _is_superseded(upload, key, submissions, records)
+                else self._draft(upload)
+                for upload in drafts
+            ]
             entries += [self._waiting(submission) for submission in submissions if _is_open(submission)]
-            if submissions and submissions[0].state is SubmissionStatus.RETURNED:
-                is_taken_up = key is not None and any(
-                    upload.begun >= submissions[0].moment for upload in drafts
-                )
-                entries += [] if is_taken_up else self._returned(submissions[0])
+            for submission in submissions:
+                if submission.is_sent_back and not self._is_followed(submission, key, submissions, drafts):
+                    entries += self._returned(submission)
             if entries:
                 found[key] = [
                     self._for_table(entry, key, records) if key and village else entry for entry in entries
                 ]
         return found
+
+    def _is_followed(
+        self,
+        returned: Submission,
+        key: RecordKey | None,
+        others: Sequence[Submission],
+        drafts: Sequence[Upload],
+    ) -> bool:
+        """Return whether later work stands for a returned submission; nothing stands for typed rows."""
+        is_recent = self._context.clock() - returned.moment <= timedelta(days=KEPT_DAYS)
+        is_followed = returned is not others[0] or (
+            key is not None and any(upload.begun >= returned.moment for upload in drafts)
+        )
+        return is_followed and not (
+            is_recent and key is not None and is_typed(self._context.office, returned)
+        )
 
     def _for_table(self, entry: Entry, key: RecordKey, records: Mapping[RecordKey, RecordStatus]) -> Entry:
         item, record = self._snapshot.config.catalogue.versions[key[0]][-1], records.get(key)
@@ -199,6 +243,10 @@ class EntryMaker:
             button,
         )
 
+    def _old_draft(self, upload: Upload) -> Entry:
+        note = _("{name}：这张表已经另交了一份；不要了就点开丢弃").format(name=self._draft_name(upload))
+        return replace(self._draft(upload), state=State.OLD_DRAFT, turn=Turn.NOBODY, note=note, button=None)
+
     def _draft_name(self, upload: Upload) -> str:
         names = list(upload.files)
         if upload.document is None and names:
@@ -212,12 +260,17 @@ class EntryMaker:
     def _waiting(self, submission: Submission) -> Entry:
         title = "、".join(submission.titles)
         url = f"/review/{submission_slug(submission.name)}" if self._reads else ""
+        if submission.answer:
+            button = Button(_("去看看"), url) if self._approves else None
+            reminder = self._reminder(_("{title}，请您看一下：{link}"), title, url)
+            return Entry(
+                title, State.TAKEN_BACK, Turn.SUPERVISOR, submission.answer, url, button, reminder=reminder
+            )
         if submission.state is SubmissionStatus.STALE:
-            note = submission.answer or _("交上去以后这张表又变了，不能再审核；请撤回或退回")
+            note = _("交上去以后这张表又变了，不能再审核；请撤回或退回")
             return Entry(title, State.STALE, Turn.CLERK, note, url, Button(_("去看看"), url) if url else None)
         days = (self._context.clock().date() - submission.moment.date()).days
         note = _("交上去 {days} 天了，还没审").format(days=days) if days > 0 else _("今天交的")
-        note = submission.answer or note
         button = Button(_("去审核"), url) if self._approves else None
         reminder = self._reminder(_("{title}已经交了，请您审核：{link}"), title, url)
         return Entry(title, State.WAITING, Turn.SUPERVISOR, note, url, button, reminder=reminder)
@@ -230,11 +283,17 @@ class EntryMaker:
 
     def _returned(self, submission: Submission) -> Iterator[Entry]:
         name = submission_slug(submission.name)
-        if self._follow_ups.get(name, FollowUpKind.DISMISSAL) is not None:
+        if self._context.is_dismissed(submission, self._follow_ups.get(name, FollowUpKind.DISMISSAL)):
+            return
+        account = self._context.account
+        if account and account.role.label == submission.withdrawn_by:
             return
         entry = Entry("、".join(submission.titles), State.RETURNED, Turn.CLERK)
         if self._reads:
-            note = _("退回的原因：「{reason}」").format(reason=submission.answer)
+            text = (
+                _("{role}收回了：「{reason}」") if submission.withdrawn_by else _("退回的原因：「{reason}」")
+            )
+            note = text.format(role=submission.withdrawn_by, reason=submission.answer)
             button = Button(_("接着改"), f"/submissions/{name}/take-up", {}) if self._prepares else None
             entry = replace(entry, note=note, url=f"/done/{name}", button=button)
         yield entry

@@ -20,7 +20,7 @@ class FollowUpKind(StrEnum):
 
     POSTING = "posting"  # the days of posting are to be signed
     REVERT = "revert"  # a revert is to be signed
-    DISMISSAL = "dismissal"  # a returned submission will not be corrected
+    DISMISSAL = "dismissal"  # a returned submission leaves the board; its fields name earlier roles
 
 
 @dataclass(frozen=True, slots=True)

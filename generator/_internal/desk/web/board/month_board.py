@@ -217,7 +217,7 @@ def _row(
     ordered = sorted(entries, key=lambda entry: turns.index(entry.turn))
     pressing = [entry for entry in ordered if entry.is_pressing]
     first = next(iter(pressing), None) or next(
-        (entry for cell in cells for entry in cell if entry.note), None
+        (entry for cell in cells for entry in cell if entry.note and entry.state is not State.OLD_DRAFT), None
     )
     alone = {id(cell[0]) for cell in cells[: len(columns)] if len(cell) == 1}
     others = [

@@ -44,7 +44,7 @@ def published_page(
     name, follow_ups = submission_slug(submission.name), FollowUps(context.home)
     common = {"name": name, "submission": submission, "problem": problem}
     if submission.state is not SubmissionStatus.LANDED:
-        is_dismissed = follow_ups.get(name, FollowUpKind.DISMISSAL) is not None
+        is_dismissed = context.is_dismissed(submission, follow_ups.get(name, FollowUpKind.DISMISSAL))
         return render_template("done_closed.html.j2", is_dismissed=is_dismissed, **common)
     snapshot, proof = context.snapshot(), PublicationProof.at(context)
     changed = changed_paths(context, submission)

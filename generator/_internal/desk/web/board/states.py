@@ -17,6 +17,7 @@ class State(StrEnum):
     """Where a table stands, the most pressing first."""
 
     HELD = "held"
+    TAKEN_BACK = "taken-back"  # an approval that the server could not have
     RETURNED = "returned"
     STALE = "stale"
     DRAFT = "draft"
@@ -30,6 +31,7 @@ class State(StrEnum):
     APPROVED = "approved"  # whether it is public cannot be known here
     FILED = "filed"  # as APPROVED, but the register names no reviewer
     NIL = "nil"
+    OLD_DRAFT = "old-draft"  # its table was handed in another way
 
     @property
     def word(self) -> str:
@@ -54,6 +56,7 @@ class State(StrEnum):
 
 _LOOKS = {
     State.HELD: (N_("暂停公开"), "held", "held"),
+    State.TAKEN_BACK: (N_("通过没生效"), "overdue", "stop"),
     State.RETURNED: (N_("被退回"), "back", "back"),
     State.STALE: (N_("原来的变了"), "back", "ask"),
     State.DRAFT: (N_("没交完"), "draft", "draft"),
@@ -67,6 +70,7 @@ _LOOKS = {
     State.APPROVED: (N_("已通过"), "live", "tick"),
     State.FILED: (N_("已收录"), "none", "tick"),
     State.NIL: (N_("本期无"), "none", "none"),
+    State.OLD_DRAFT: (N_("旧草稿"), "none", "draft"),
 }
 _RANKS = {state: rank for rank, state in enumerate(State)}
 

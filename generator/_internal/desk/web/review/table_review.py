@@ -24,6 +24,7 @@ from generator._internal.desk.submissions.submission_service import Submission, 
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.review.table_rows import RowCard, row_cards
 from generator._internal.desk.web.review.unusual_rows import Unusual, unusual_in
+from generator._internal.desk.web.rows.asked_rows import asked_text
 from generator._internal.desk.web.rows.contacts_view import contact_changes, village_of
 from generator._internal.desk.web.table_location import TablePath, parse_table_path
 from generator._internal.desk.web.views.diff_view import TableChanges, table_changes
@@ -32,6 +33,7 @@ from generator._internal.git.queries import LastCommits
 from generator._internal.importer.prove.preview_checks import package_with
 from generator._internal.messages import _, translate_term
 from generator._internal.model.resource import Publication, Resource
+from generator._internal.site.parts.html_tables import heading
 from generator._internal.site.parts.number_text import day
 from generator._internal.site.public_table import masked
 from generator._internal.site.village.period.period_page import Equation, period_answer
@@ -107,6 +109,8 @@ def table_reviews(context: AppContext, submission: Submission) -> list[TableRevi
             review = _review(villages[location.village.slug], location, after, is_waiting(submission))
         if after and before is not None and is_waiting(submission):
             review = replace(review, changes=table_changes(location, before, after, for_reviewer=True))
+        if after:
+            review = _with_subjects(review, location, villages[location.village.slug])
         line = lines.get((location.village.slug, location.item.name, location.stem))
         # A correction has a line in the register; a typed row that corrects nothing has none.
         is_update = line is None and any(kind == TYPED for kind, _text in notes.get(path, ()))
@@ -143,6 +147,34 @@ def _review(village: VillageData, location: TablePath, content: bytes, shows_per
         text=table_changes(location, None, content) if item.is_document else None,
         is_list=item.is_private,
     )
+
+
+def _with_subjects(review: TableReview, location: TablePath, village: VillageData) -> TableReview:
+    """Return a table of questions that says in words which page or payment each is about."""
+    name = location.item.schema.name_of("asked")
+    if name is None or location.item.is_document:
+        return review
+    resources = [resource for group in village.items.values() for resource in group]
+    titles = (name, heading(location.item.schema.field_named(name)))
+
+    def shown(title: str, text: str) -> str:
+        return asked_text(text, resources) if title in titles else text
+
+    rows = tuple(
+        replace(row, cells=tuple((title, shown(title, text)) for title, text in row.cells))
+        for row in review.rows
+    )
+    changes = review.changes
+    if changes is not None:
+        changed = (
+            replace(
+                row,
+                cells=tuple((title, shown(title, old), shown(title, new)) for title, old, new in row.cells),
+            )
+            for row in changes.rows
+        )
+        changes = replace(changes, rows=tuple(changed))
+    return replace(review, rows=rows, changes=changes)
 
 
 def _continuity(village: VillageData, resource: Resource) -> tuple[tuple[str, ...], tuple[str, ...]]:

@@ -12,7 +12,16 @@ from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
-from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
+from flask import (
+    Blueprint,
+    Response,
+    flash,
+    get_flashed_messages,
+    redirect,
+    render_template,
+    request,
+    url_for,
+)
 from werkzeug.exceptions import NotFound
 from werkzeug.wrappers import Response as AnyResponse
 
@@ -38,6 +47,7 @@ from generator._internal.desk.web.routes.home_routes import download
 from generator._internal.desk.web.views.submission_view import (
     submission_named,
     submission_slug,
+    tell_of_included,
 )
 from generator._internal.messages import _
 
@@ -76,6 +86,8 @@ def show_submission(name: str) -> str | AnyResponse:
     context = current_context()
     submission = submission_named(context, name)
     if submission.state in _OPEN:
+        if submission.answer:
+            get_flashed_messages()  # 审核通过 is no longer true
         return redirect(url_for("review.show_submission", name=name))
     return published_page(context, submission)
 
@@ -142,8 +154,11 @@ def _undo(submission: Submission, role: str, reason: str) -> AnyResponse:
     context.office.undo(submission.name, role, reason, context.clock(), *signature, is_confirmed=is_confirmed)
     for kind in FollowUpKind:
         FollowUps(context.home).drop(submission_slug(submission.name), kind)
-    context.originals.drop(submission.name)
+    if role == submission.role or is_public:
+        context.originals.drop(submission.name)
     flash(_("已撤回：{titles}。原来的内容都还在记录里。").format(titles="、".join(submission.titles)))
+    if not is_public:
+        tell_of_included(context, submission)
     return redirect(url_for("done.show"))
 
 
@@ -215,8 +230,8 @@ def dismiss(name: str) -> AnyResponse:
     """Take back what a clerk asked for, or take a returned submission off the board."""
     context = current_context()
     submission, kind = submission_named(context, name), _kind_in_form()
-    if kind is FollowUpKind.DISMISSAL and submission.state is SubmissionStatus.RETURNED:
-        FollowUps(context.home).put(name, kind, FollowUp(submission.role))
+    if kind is FollowUpKind.DISMISSAL and submission.is_sent_back:
+        context.dismiss(name, submission)
         return redirect(url_for("home.show"))
     FollowUps(context.home).drop(name, kind)
     return redirect(url_for("done.show_submission", name=name))

@@ -107,7 +107,10 @@ def _is_approved(name: str) -> bool:
 
 
 def _show_approved(submission: Submission) -> AnyResponse:
-    flash(_("审核通过，已写进公开的记录：{titles}。").format(titles="、".join(submission.titles)))
+    text = _("审核通过，已写进公开的记录：{titles}。")
+    if submission.commit in current_context().office.unconfirmed():
+        text = _("审核通过：{titles}。这一页写了「已经公开」，才算办完。")
+    flash(text.format(titles="、".join(submission.titles)))
     return redirect(url_for("done.show_submission", name=submission_slug(submission.name)))
 
 
@@ -129,7 +132,9 @@ def _approve_or_reject(name: str) -> AnyResponse:
         raise GitRefusedError(_("没有通过：这一份和前后各期接不上，见上面的说明。请退回。"))
     outcome = context.office.sign_off(submission.name, reviewer, passphrase, context.clock())
     if isinstance(outcome, Submission):
-        context.originals.drop(submission.name)
+        # Until the server has the approval it may be taken back; the clean-up deletes the original then.
+        if outcome.commit not in context.office.unconfirmed():
+            context.originals.drop(submission.name)
         return _show_approved(outcome)
     conflicts = [clash_view(context, conflict) for conflict in outcome]
     page = render_template("review_clash.html.j2", name=name, submission=submission, clashes=conflicts)

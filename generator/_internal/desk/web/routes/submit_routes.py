@@ -6,6 +6,7 @@ tables whose balances are recomputed because of it. ``over`` are the paths whose
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
@@ -20,7 +21,7 @@ from generator._internal.desk.submissions.submission_service import (
 )
 from generator._internal.desk.web.app_context import AppContext, current_context
 from generator._internal.desk.web.build_submission import build_submissions, needs_reason, open_columns
-from generator._internal.desk.web.edit_conflicts import Form, apply_edit
+from generator._internal.desk.web.edit_conflicts import Form, apply_edit, changes_since
 from generator._internal.desk.web.form_input import BadFormError, parse_submission_form
 from generator._internal.desk.web.import_cache import ImportedUpload
 from generator._internal.desk.web.retention.keep_original import keep_original
@@ -32,7 +33,12 @@ from generator._internal.desk.web.table_location import parse_table_path, submit
 from generator._internal.desk.web.uploads import EditConflictError, TableHints, Upload, UploadNotFoundError
 from generator._internal.desk.web.views.following_view import upload_notices
 from generator._internal.desk.web.views.receipt_views import tables_with
-from generator._internal.desk.web.views.submission_view import clash_view, submission_named, submission_slug
+from generator._internal.desk.web.views.submission_view import (
+    clash_view,
+    submission_named,
+    submission_slug,
+    tell_of_included,
+)
 from generator._internal.desk.web.views.upload_view import recognised_tables
 from generator._internal.importer.documents.document_yaml import fields_of
 from generator._internal.importer.write.import_target import ImportState
@@ -49,7 +55,12 @@ def show(key: str) -> str:
 
 
 def _form(
-    context: AppContext, imported: ImportedUpload, problem: str, posted: Mapping[str, str] | None = None
+    context: AppContext,
+    imported: ImportedUpload,
+    problem: str,
+    posted: Mapping[str, str] | None = None,
+    *,
+    is_changed: bool = False,
 ) -> str:
     form = dict(imported.upload.form) if posted is None else dict(posted)
     if not form.get("role"):
@@ -74,6 +85,10 @@ def _form(
         asks_why=any(map(needs_reason, imported.tables)),
         open_columns=open_columns(imported.tables),
         problem=problem,
+        attached=_attached(imported.upload),
+        meanwhile=changes_since(context, imported.upload, request.form.get("version", ""))
+        if is_changed
+        else [],
         is_all_same=bool(imported.report.placed)
         and all(entry.state == ImportState.SAME for entry in imported.report.placed),
     )
@@ -90,15 +105,21 @@ def hand_in(key: str) -> AnyResponse:
         flash(_("这一份已经交了，或者丢弃了。"))
         return redirect(url_for("home.show"))
     form = parse_submission_form(request.form) | {"role": context.role_in(request.form)}
-    if request.form.get("version", "") != str(imported.upload.version) or request.form.get("act") == "look":
+    attached = _attached(imported.upload)
+    if (
+        request.form.get("version", "") != str(imported.upload.version)
+        or request.form.get("attached", attached) != attached
+    ):
+        return _look_again(context, imported, form)
+    if request.form.get("act") == "look" or "pending" in request.form:
         return apply_edit(context, key, _with_form, url_for("submit.show", key=key))
     problem = _form_problem(imported, form)
     if problem:
         return Response(_form(context, imported, problem, form), 422, mimetype="text/html")
     try:
         upload = context.uploads.save(replace(imported.upload, form=form))
-    except EditConflictError:
-        return redirect(url_for("submit.show", key=key))
+    except EditConflictError as stale:
+        return _look_again(context, context.read(stale.current), form)
     imported = context.read(upload)
     is_complete = imported.is_all_handed_in
     submitted = _submit_each(context, imported, form)
@@ -136,6 +157,17 @@ def hand_in(key: str) -> AnyResponse:
         # The reviewer often sits beside the clerk.
         return redirect(url_for("review.show_submission", name=submission_slug(submitted.done[0].name)))
     return redirect(url_for("review.show"))
+
+
+def _attached(upload: Upload) -> str:
+    """Return a digest of an upload's receipts, which change without its version."""
+    return hashlib.sha256(repr(upload.receipts).encode()).hexdigest()[:16]
+
+
+def _look_again(context: AppContext, imported: ImportedUpload, form: Mapping[str, str]) -> Response:
+    """Return the preview of an upload that has changed since it was shown: nobody submits it unseen."""
+    problem = _("还没有提交：您看过以后，这份草稿或它的票据在别处改过。下面是现在的样子，请再看一遍再提交。")
+    return Response(_form(context, imported, problem, form, is_changed=True), 409, mimetype="text/html")
 
 
 @dataclass(slots=True)
@@ -207,7 +239,8 @@ def take_up(name: str) -> AnyResponse:
             if upload is not None:
                 context.uploads.drop(upload.key)
             raise
-    if not is_waiting(submission):
+        tell_of_included(context, submission)
+    if not is_waiting(submission) and submission.withdrawn_by != context.role_in({"role": submission.role}):
         context.originals.drop(submission.name)
     if upload is None and (form := take_up_form(context, submission)) is not None:
         return form
@@ -238,7 +271,7 @@ def _from_records(context: AppContext, submission: Submission) -> Upload:
         files.append((f"{location.title}.csv", content))
         sheets[f"{location.title}.csv", location.title] = hints
     if not files:
-        raise BadFormError(_("这一份里没有表，不能在这里接着改。"))
+        raise BadFormError(_("这一份里没有留下表，不能在这里接着改。要交的，请把表重新放进首页。"))
     upload = context.begin_upload(files, TableHints(), is_taken_up=True)
     return context.uploads.save(replace(upload, sheets=sheets, form={"role": submission.role}))
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 from generator._internal.config.county_config import CountyConfig
@@ -36,8 +36,7 @@ def asked_view(village: Village, reference: str, config: CountyConfig) -> AskedV
     # Most questions are about the monthly ledger.
     for resource in sorted(resources, key=lambda entry: entry.item.cadence != "monthly"):
         groups.setdefault(resource.item.title, []).append(Choice(reference_of(resource), _title(resource)))
-    matching = (entry for entry in resources if f"{reference}-".startswith(f"{reference_of(entry)}-"))
-    chosen = max(matching, key=lambda entry: len(entry.stem), default=None)
+    chosen = _resource_of(reference, resources)
     page, rows = (reference_of(chosen), list(_rows(chosen))) if chosen else (reference, [])
     # A reference that was typed into a spreadsheet stays as it is.
     if reference and chosen is None:
@@ -46,6 +45,22 @@ def asked_view(village: Village, reference: str, config: CountyConfig) -> AskedV
         rows.append(Choice(reference, reference))
     pages = tuple(ChoiceGroup(title, tuple(choices)) for title, choices in groups.items())
     return AskedView(pages, page, tuple(rows), reference)
+
+
+def asked_text(reference: str, resources: Iterable[Resource]) -> str:
+    """Return the page and the row that a reference points to, in words; the reference if there is none."""
+    resource = _resource_of(reference, resources)
+    if resource is None:
+        return reference
+    if reference == reference_of(resource):
+        return _title(resource)
+    row = next((row.title for row in _rows(resource) if row.value == reference), reference)
+    return f"{_title(resource)} {row}"
+
+
+def _resource_of(reference: str, resources: Iterable[Resource]) -> Resource | None:
+    matching = (entry for entry in resources if f"{reference}-".startswith(f"{reference_of(entry)}-"))
+    return max(matching, key=lambda entry: len(entry.stem), default=None)
 
 
 def asked_in(form: Mapping[str, str]) -> str:

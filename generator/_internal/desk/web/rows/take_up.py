@@ -9,7 +9,7 @@ from flask import flash, redirect, url_for
 from werkzeug.wrappers import Response
 
 from generator._internal.desk.submissions.contacts import is_contacts_path
-from generator._internal.desk.submissions.submission_service import Submission
+from generator._internal.desk.submissions.submission_service import Submission, SubmissionStatus
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.form_input import BadFormError
 from generator._internal.desk.web.rows.contacts_view import village_of
@@ -37,6 +37,9 @@ def take_up_form(context: AppContext, submission: Submission) -> Response | None
     uploads = [begin_row(context, draft) for draft in _own_rows(context, submission)]
     if not uploads:
         raise BadFormError(_("这一份里的内容已经在表里，或者在等审核，不用再交。"))
+    if submission.is_sent_back:
+        # The drafts stand for it now.
+        context.dismiss(submission_slug(submission.name), submission)
     if len(uploads) > 1:
         flash(_("这一份里有 {count} 条，另外的在首页等着您接着改。").format(count=len(uploads)))
     return redirect(url_for("sheet.show", key=uploads[0].key))
@@ -46,6 +49,10 @@ def _own_rows(context: AppContext, submission: Submission) -> Iterator[RowDraft]
     snapshot = context.snapshot()
     tables = TablesSoFar(context.office, snapshot.config)
     bases = context.office.bases_of(submission.name)
+    if submission.state is SubmissionStatus.UNDONE and not submission.commit:
+        # What was merged into it waits again by itself.
+        for earlier in context.office.included_in(submission.name):
+            bases |= {path: content for path, _now, content in context.office.tables_of(earlier.name)}
     for path, _now, content in context.office.tables_of(submission.name):
         location = parse_table_path(path, snapshot)
         if location is None:

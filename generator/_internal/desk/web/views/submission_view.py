@@ -7,6 +7,8 @@ from __future__ import annotations
 
 import hashlib
 
+from flask import flash
+
 from generator._internal.config.people import folders_without_permission
 from generator._internal.desk.submissions.submission_message import csv_cells
 from generator._internal.desk.submissions.submission_service import Conflict, Reviewer, Submission
@@ -35,6 +37,13 @@ def submission_named(context: AppContext, short: str) -> Submission:
         if submission_slug(submission.name) == short:
             return submission
     raise UploadNotFoundError(short)
+
+
+def tell_of_included(context: AppContext, withdrawn: Submission) -> None:
+    """Say on the next page that what was merged into a withdrawn submission waits again."""
+    for earlier in context.office.included_in(withdrawn.name):
+        text = _("{role}先交的内容原来并在这一份里，没有跟着收回，还在等审核。")
+        flash(text.format(role=earlier.role))
 
 
 def reviewers_for(context: AppContext, submission: Submission) -> list[Reviewer]:

@@ -1,0 +1,102 @@
+"""Deletes drafts and originals at the moment at which an erasure reaches the desk.
+
+An erasure is a purge of either repository, or the deletion of a receipt. The desk looks after each of its
+writes and before each request, so what it finds was begun before the erasure arrived.
+"""
+
+from __future__ import annotations
+
+import shutil
+import threading
+from collections.abc import Callable
+from contextlib import suppress
+from datetime import datetime
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.desk.web.retention.original_store import OriginalStore
+from generator._internal.desk.web.uploads import RemovalReason, Upload, UploadNotFoundError, UploadStore
+from generator._internal.git.purge.purge_record import list_records
+from generator._internal.git.ref_stamp import file_stamp
+from generator._internal.history.county_erasures import ErasureNote, county_erasures, purged_lists
+from generator._internal.model.publication_log import LogKind
+from generator._internal.privacy.redact.receipt_format import ReceiptRejectedError, form_of
+from generator._internal.records.receipt_store import ERASED
+from generator._internal.system.atomic_write import write_atomic
+
+# In the desk's folder: the digests of the erasures that have reached it.
+_ERASURES = "erasures"
+
+
+class ErasureWatch:
+    """Acts once on each erasure of a county."""
+
+    def __init__(self, home_folder: Path, uploads: UploadStore, originals: OriginalStore) -> None:
+        self._home, self._uploads, self._originals = home_folder, uploads, originals
+        self._lock = threading.Lock()
+        self._marker = marker = home_folder / _ERASURES
+        self._known = set(marker.read_text("ascii", "replace").split() if marker.is_file() else ())
+        self._stamp: object = None
+
+    def look(self, config: CountyConfig, moment: datetime, forget_caches: Callable[[], None]) -> None:
+        """Delete whatever may hold a value that was erased since the last look; others wait meanwhile."""
+        root, private = config.root, config.settings.private_content
+        with self._lock:
+            records = (
+                path for top in (root, purged_lists(root, private)) if top for path in list_records(top)
+            )
+            stamp = [file_stamp(path) for path in (root / ERASED, *records)]
+            if stamp == self._stamp:
+                return
+            if new := [note for note in county_erasures(root, private) if note.digest not in self._known]:
+                self._delete(new, moment)
+                forget_caches()
+                self._known |= {note.digest for note in new}
+            # On a full disk the next look writes it, and deletes nothing again.
+            with suppress(OSError):
+                if self._known:
+                    write_atomic(self._marker, "\n".join(sorted(self._known)).encode())
+                self._stamp = stamp
+
+    def _delete(self, new: list[ErasureNote], moment: datetime) -> None:
+        """Delete for new erasures; a purge record does not tell the value, so nothing from before stays."""
+        uploads, originals = self._uploads, self._originals
+        is_purged = any(note.kind is not LogKind.RECEIPT_ERASURE for note in new)
+        digests = {note.digest for note in new}
+        for upload in list(uploads.listed(moment)):
+            if is_purged or _may_hold_receipt(uploads, upload, digests):
+                uploads.remove(upload, RemovalReason.PURGE if is_purged else RemovalReason.RECEIPT, moment)
+            else:
+                uploads.let_go_of_pictures(upload.key)
+        for original in list(originals.listed()):
+            draft, numbers = originals.draft(original), range(len(original.files))
+            with suppress(UploadNotFoundError):  # it was dropped meanwhile
+                if (
+                    is_purged
+                    or (draft and _may_hold_receipt(originals.drafts_of(original.submission), draft, digests))
+                    or any(_is_picture(originals.file(original, number)) for number in numbers)
+                ):
+                    originals.drop(original.submission)
+        if is_purged:
+            # Bundles that were made to be carried hold the history from before the purge.
+            for folder in (self._home / "bundles", *uploads.incomplete(), *originals.incomplete()):
+                shutil.rmtree(folder, ignore_errors=True)
+
+
+def _may_hold_receipt(uploads: UploadStore, upload: Upload, digests: set[str]) -> bool:
+    """Return whether an upload has one of the receipts attached, or a picture, which may be its source."""
+    try:
+        contents = [content for _name, content in uploads.contents(upload)]
+    except UploadNotFoundError:
+        return False
+    return any(change.receipt.sha256 in digests for change in upload.receipts) or any(
+        map(_is_picture, contents)
+    )
+
+
+def _is_picture(content: bytes) -> bool:
+    try:
+        form_of(content)
+    except ReceiptRejectedError:
+        return False
+    return True

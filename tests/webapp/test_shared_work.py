@@ -1,0 +1,113 @@
+"""Several people work on one village's tables, and nobody's entry goes or is sent without her knowing."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tests.support.desk.accounts import PASSWORD, Desk, Person
+from tests.support.desk.clerks import hand_in, ledger, waiting, work_of
+from tests.support.desk.rows import ShownForm, register_county, rows_of, send
+
+APPROVE, RETURN = ({"act": act, "passphrase": PASSWORD, "reason": "请写清楚"} for act in ("pass", "return"))
+QUESTION = {"渠道": "微信", "类别": "财务", "承办": "村委会", "结果": "办理中", "受理日": "2026-11-19"}
+
+
+@pytest.fixture
+def county(tmp_path: Path) -> Path:
+    return register_county(tmp_path / "county")
+
+
+def asked(person: Person, words: str) -> str:
+    """Hand in a villager's question, and return the submission's short name."""
+    person.desk.wait(minutes=1)
+    page = send(person, person.get("/rows/qingshi/petitions/form"), {**QUESTION, "诉求": words})
+    return hand_in(person, page).onward[-16:]
+
+
+def test_withdrawing_the_last_of_merged_rows_leaves_the_earlier_ones_waiting(desk: Desk, county: Path):
+    clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
+    before = len(rows_of(county, "petitions"))
+    asked(clerk, "路灯不亮")
+    asked(township, "水管漏水")
+
+    page = township.follow(township.post(f"/done/{asked(township, '填错了村')}/undo", {"reason": "填错"}))
+    assert "还在等审核" in page.text
+    form = township.follow(township.post(f"/submissions/{waiting(clerk)[-16:]}/take-up", {"withdraw": "1"}))
+    desk.person("supervisor").post(waiting(clerk), APPROVE)
+
+    assert (ShownForm(form).values["field.诉求"], len(desk.context.uploads.removals())) == ("水管漏水", 0)
+    assert len(list(desk.context.uploads.listed(desk.now))) == 1
+    assert [row["诉求"] for row in rows_of(county, "petitions")[before:]] == ["路灯不亮"]
+
+
+def test_returned_rows_stay_on_their_authors_board_whatever_the_other_does(desk: Desk):
+    clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
+    asked(clerk, "路灯不亮")
+    name = asked(township, "水管漏水")
+    desk.person("supervisor").post(f"/review/{name}", RETURN)
+
+    township.post(f"/done/{name}/dismiss", {"kind": "dismissal"})
+    asked(township, "垃圾没人收")
+    assert ["请写清楚" in one.get("/").text for one in (clerk, township)] == [True, False]
+
+    clerk.post(f"/submissions/{name}/take-up")
+    assert ["请写清楚" in one.get("/").text for one in (clerk, township)] == [False, False]
+
+
+def test_a_clerk_gets_back_her_sheet_that_the_township_withdrew(desk: Desk):
+    clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
+    name = hand_in(clerk, clerk.put_in("账.csv", ledger())).onward[-16:]
+
+    township.post(f"/done/{name}/undo", {"reason": "先别交"})
+    desk.context.clean_up()
+
+    told = "乡镇代理会计收回了：「先别交」"
+    assert [told in one.get("/").text for one in (clerk, township)] == [True, False]
+    assert "账.csv" in clerk.follow(clerk.post(f"/submissions/{name}/take-up")).text
+
+
+def test_a_draft_that_changed_after_its_preview_is_shown_again_with_the_change(desk: Desk):
+    clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
+    work = work_of(clerk.put_in("账.csv", ledger()))
+    seen = clerk.get(f"{work}/submit").field("version")
+    township.mend(township.get(work), {"D5": "付招待费"})
+
+    page = clerk.post(f"{work}/submit", {"version": seen, "place": "村口"})
+
+    assert (page.status, page.field("place"), desk.context.office.submissions()) == (409, "村口", [])
+    assert "D5 （表上原来的） 付招待费" in page.text
+    assert "公开后就是这样" in page.text
+    assert clerk.post(f"{work}/submit", {"version": page.field("version")}).status == 302
+
+
+def test_an_abandoned_draft_is_not_the_next_thing_once_its_month_is_published(desk: Desk):
+    clerk = desk.person("clerk")
+    abandoned = work_of(clerk.put_in("旧的.csv", ledger()))
+    hand_in(clerk, clerk.put_in("账.csv", ledger()))
+    desk.person("supervisor").post(waiting(clerk), APPROVE)
+
+    page = clerk.get("/")
+
+    assert "旧的.csv：还没提交" not in page.text
+    assert "旧的.csv：这张表已经另交了一份" in page.text
+    assert "还没登记哪天贴的" in page.text
+    assert f'href="{abandoned}"' in page.html
+
+
+def test_the_supervisor_reads_which_payment_a_question_is_about(desk: Desk, county: Path):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    payment = next(row for row in rows_of(county, "finance", "2026-09") if row["序号"] == "012")
+    page = send(
+        clerk, clerk.get("/rows/qingshi/petitions/form"), asked_page="qingshi-finance-2026-09", act="list"
+    )
+    hand_in(
+        clerk,
+        send(clerk, page, {**QUESTION, "诉求": "为什么这样多"}, asked_row="qingshi-finance-2026-09-012"),
+    )
+
+    for address in (waiting(supervisor), f"{waiting(supervisor)}/rows"):
+        text = supervisor.get(address).text
+        assert f"第 12 号 {payment['日期']} {payment['摘要']}" in text
+        assert "qingshi-finance-2026-09-012" not in text
