@@ -164,8 +164,13 @@ def _attached(upload: Upload) -> str:
     return hashlib.sha256(repr(upload.receipts).encode()).hexdigest()[:16]
 
 
-def _look_again(context: AppContext, imported: ImportedUpload, form: Mapping[str, str]) -> Response:
+def _look_again(context: AppContext, imported: ImportedUpload, form: Mapping[str, str]) -> AnyResponse:
     """Return the preview of an upload that has changed since it was shown: nobody submits it unseen."""
+    upload = imported.upload
+    shown = context.uploads.earlier(upload, request.form.get("version", ""))
+    if shown and replace(shown, version=upload.version, seen=upload.seen, form=form) == upload:
+        # The second request of a double click, whose first may be submitting it now.
+        return redirect(url_for("submit.show", key=upload.key))
     problem = _("还没有提交：您看过以后，这份草稿或它的票据在别处改过。下面是现在的样子，请再看一遍再提交。")
     return Response(_form(context, imported, problem, form, is_changed=True), 409, mimetype="text/html")
 
