@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import os
 import re
 import sys
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
@@ -46,12 +48,16 @@ def test_the_demonstration_lets_every_role_in_beside_its_site_and_is_made_once(t
         assert "青石村" in Visitor(site).get("/qingshi/").text
         assert list((home / "server/county-desk/clones/county-private/content").rglob("*.csv"))
 
-    with running(started(home), said):
+    with running(started(home), said, env=os.environ | {"TZ": "UTC"}):
         site_again, desk = addresses(said)
 
         assert site_again == site
         assert "正在建立" not in said.read_text("utf-8")
         assert "· 报账员</a>" in Visitor(desk).post("/sign-in", login="clerk", password="yanshi-kouling").text
+        clerk = Visitor(desk)
+        clerk.post("/sign-in", demo="clerk")
+        signed_in = re.findall(r"\d{4}-\d\d-\d\d \d\d:\d\d", clerk.get("/account").text)[0]
+        assert abs(datetime.fromisoformat(f"{signed_in}+08:00") - datetime.now(UTC)) < timedelta(minutes=10)
 
 
 def test_the_demonstration_leaves_a_real_desk_s_folder_alone(tmp_path: Path):

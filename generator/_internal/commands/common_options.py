@@ -138,3 +138,8 @@ def report_pinned_day(asked: date | None, settings: Settings) -> None:
 def china_date(moment: datetime) -> date:
     """Return the day on a villager's calendar at ``moment``: a server elsewhere must not judge by its own."""
     return moment.astimezone(_CHINA).date()
+
+
+def china_now() -> datetime:
+    """Return the present time in China, whatever zone the machine is set to."""
+    return datetime.now(_CHINA)

@@ -5,11 +5,11 @@ from __future__ import annotations
 import re
 import sys
 from dataclasses import replace
-from datetime import datetime
 from pathlib import Path
 
 import click
 
+from generator._internal.commands.common_options import china_now
 from generator._internal.config.people import EVERYWHERE
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -42,9 +42,9 @@ def invite_administrator(address: str, home_folder: Path, name: str) -> str:
         raise SetupError(_("「{name}」不是管理员，请换一个登录名").format(name=name))
     try:
         invitation = (
-            accounts.reset(existing, _now())
+            accounts.reset(existing, china_now())
             if existing
-            else accounts.invite(name, AccountRole.ADMINISTRATOR, (EVERYWHERE,), _now())
+            else accounts.invite(name, AccountRole.ADMINISTRATOR, (EVERYWHERE,), china_now())
         )
     except AccountError as refused:
         raise SetupError(str(refused)) from None
@@ -71,7 +71,7 @@ def serve_county_desk(
     share_memory_between_threads()
     county_desk = CountyDesk.open(checked_address(address), home_folder, site)
     county_desk = replace(county_desk, demo_password=demo_password)
-    context = AppContext.open(root, home_folder, _now, AccessControl(port), county_desk)
+    context = AppContext.open(root, home_folder, china_now, AccessControl(port), county_desk)
     app = create_app(context)
     try:
         serve = listen(
@@ -96,7 +96,3 @@ def serve_county_desk(
     click.echo(_("填报台已经打开，请用浏览器打开 {address}").format(address=f"{county_desk.address}/"))
     sys.stdout.flush()
     serve()
-
-
-def _now() -> datetime:
-    return datetime.now().astimezone()

@@ -7,7 +7,6 @@ import shutil
 import sys
 import threading
 import webbrowser
-from datetime import datetime
 from functools import partial
 from http.server import SimpleHTTPRequestHandler
 from pathlib import Path
@@ -18,6 +17,7 @@ import click
 from generator._internal.commands.auditor.git_diff_driver import driver_commands
 from generator._internal.commands.clerk.county_desk import serve_county_desk
 from generator._internal.commands.clerk.server_link import link_to_server, serving
+from generator._internal.commands.common_options import china_now
 from generator._internal.config.engine_version import engine_version
 from generator._internal.config.people import EVERYWHERE
 from generator._internal.config.settings import load_settings
@@ -123,17 +123,17 @@ def _run(*words: str | int | Path) -> None:
 def _make_accounts(root: Path, home_folder: Path, address: str) -> None:
     """Give each role an account, named after it; one that a visitor has closed or reset opens again."""
     county_desk = CountyDesk.open(address, home_folder)
-    context = AppContext.open(root, home_folder, _now, AccessControl(0), county_desk)
+    context = AppContext.open(root, home_folder, china_now, AccessControl(0), county_desk)
     accounts = county_desk.accounts
     for role, place in _PLACES.items():
         existing = accounts.named(role)
         if existing and existing.state is AccountState.ACTIVE:
             continue
         invitation = (
-            accounts.reset(existing, _now()) if existing else accounts.invite(role, role, (place,), _now())
+            accounts.reset(existing, china_now())
+            if existing
+            else accounts.invite(role, role, (place,), china_now())
         )
-        accounts.accept(invitation, PASSWORD, _now(), signer=new_key(context, invitation.account, PASSWORD))
-
-
-def _now() -> datetime:
-    return datetime.now().astimezone()
+        accounts.accept(
+            invitation, PASSWORD, china_now(), signer=new_key(context, invitation.account, PASSWORD)
+        )

@@ -6,13 +6,12 @@ import os
 import sys
 import threading
 import webbrowser
-from datetime import datetime
 from pathlib import Path
 
 import click
 
 from generator._internal.commands.clerk.county_desk import invite_administrator, serve_county_desk
-from generator._internal.commands.common_options import root_option
+from generator._internal.commands.common_options import china_now, root_option
 from generator._internal.messages import N_, _
 
 
@@ -107,7 +106,7 @@ def desk(
     hosts = ["127.0.0.1", *([lan_host] if lan_host else [])]
     port = free_port(port, hosts)
     access = AccessControl(port, lan_host)
-    context = AppContext.open(root, home, lambda: datetime.now().astimezone(), access)
+    context = AppContext.open(root, home, china_now, access)
     start_clean_up(context)
     app = create_app(context)
     # Listen before printing the address: a browser that opens it at once must get an answer.

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from datetime import datetime
 from pathlib import Path
 
 import click
 
-from generator._internal.commands.common_options import root_option
+from generator._internal.commands.common_options import china_now, root_option
 from generator._internal.config.people import EVERYWHERE
 from generator._internal.desk.admission.admission_request import read_request
 from generator._internal.desk.admission.by_administrator import AdmittedAt, admit_as_administrator
@@ -34,7 +33,7 @@ def admit(code: str, root: Path, is_confirmed: bool, is_offline: bool) -> None:
         click.echo(text.format(role=request.person.role, places=places, number=request.check_number))
         if not is_confirmed and not click.confirm(_("向本人问过核对号，而且这个人不是交表的人？")):
             raise GitRefusedError(_("没有批准"))
-        moment = datetime.now().astimezone()
+        moment = china_now()
         admitted_at = admit_as_administrator(record_roots, request, moment, is_offline=is_offline)
     except GitRefusedError as refusal:
         click.echo(str(refusal), err=True)

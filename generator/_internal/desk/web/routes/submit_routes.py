@@ -84,6 +84,7 @@ def _form(
         others=len(imported.report.placed) - len(imported.tables),
         asks_why=any(map(needs_reason, imported.tables)),
         open_columns=open_columns(imported.tables),
+        has_list=any(table.draft.item.is_private for table in imported.tables),
         problem=problem,
         attached=_attached(imported.upload),
         meanwhile=changes_since(context, imported.upload, request.form.get("version", ""))

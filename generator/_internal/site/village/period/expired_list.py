@@ -44,7 +44,7 @@ def closed_sentences(village_data: VillageData, resource: Resource) -> tuple[str
 
 def lookup_sentence() -> str:
     """Return how a household learns of its own entry once names are not shown."""
-    return _("要查自己家的一份，本人到村里的服务窗口，或者打下面的电话。")
+    return _("要查自己家的一份，请本人向村里的服务窗口查询。")
 
 
 def until_notice(village_data: VillageData, resource: Resource) -> Markup:
