@@ -95,7 +95,7 @@ def test_two_quarters_are_compared_by_the_money_that_moved(published: Case, clon
 def test_a_changed_amount_leads_from_the_page_to_the_commit_and_its_reason(published: Case, clone: Path):
     page = (published.site / PAGE).read_text(encoding="utf-8")
     told = re.sub(r"<[^>]+>", "", page)
-    commit = re.search(r"版本 ?<code>([0-9a-f]{7,})</code></small>\s*</div>", page)
+    commit = re.search(r"版本 ?<code>([0-9a-f]{7,})</code></small>\s*</details>", page)
 
     assert f"支出 {published.wrong} → {published.right}" in told
     assert f"原因：{REASON}" in told

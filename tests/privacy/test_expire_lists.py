@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from datetime import date
 from itertools import count
@@ -102,6 +103,16 @@ def test_rows_and_salt_are_dropped_the_day_after_the_display(root: Path, day: st
 def test_expiring_twice_drops_nothing_more(root: Path):
     assert len(expire(root, "2026-03-10")) == 1
     assert expire(root, "2026-03-10") == []
+
+
+def test_a_list_that_was_posted_only_after_its_correction_goes_when_that_posting_ends(root: Path):
+    line = "补贴发放,2025Q4--elderly,2,更正,民政专干,监委会,2026-04-01,2026-04-02,2026-04-20,公开栏,漏报"
+    path = root / REGISTER
+    first = "(2025Q4--elderly,1,公开,[^,]*,[^,]*,[^,]*),[^,]*,[^,]*"
+    path.write_text(re.sub(first, r"\1,,", path.read_text(encoding="utf-8")) + line + "\n", encoding="utf-8")
+
+    assert expire(root, "2026-04-20") == []
+    assert len(expire(root, "2026-04-21")) == 1
 
 
 def test_a_list_that_is_displayed_again_stays(root: Path):

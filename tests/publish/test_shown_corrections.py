@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shutil
 from dataclasses import replace
 from pathlib import Path
@@ -307,3 +308,45 @@ def test_a_log_of_an_older_program_goes_on_without_a_correction(county: ShownCou
     county.publish()
     assert county.told() == [(MONTH, "登记改了", "0.00")]
     county.run("verify", county.www / "current")
+
+
+UNPOSTED = "财务收支,2026-08,2,更正,报账员,村务监督委员会,2026-09-25,,,,抄错了\n"
+
+
+def test_a_line_of_correction_may_get_its_posting_and_go_with_a_revert_but_not_change(county: ShownCounty):
+    county.edit(AUGUST, "1000.00", "1200.00")
+    county.append(REGISTER, UNPOSTED)
+    county.publish()
+    county.edit(REGISTER, ",,,,抄错了", ",2026-09-25,2026-10-09,村口,抄错了")
+    county.publish()
+    assert [kind for _title, kind, _money in county.told()] == ["改动"]
+
+    def kinds_after(*edits: tuple[str, str, str]) -> list[str]:
+        for edit in edits:
+            county.edit(*edit)
+        county.run("build", "--workers", "1")
+        page = (county.root / "site/qingshi/corrections/index.html").read_text("utf-8")
+        kinds = sorted(re.findall("· (改动|登记改了)", page))
+        county.git("checkout", "--quiet", "--", AUGUST, REGISTER)
+        return kinds
+
+    gone = (REGISTER, UNPOSTED.replace(",,,,", ",2026-09-25,2026-10-09,村口,"), "")
+    assert kinds_after(gone, (AUGUST, "1200.00", "1000.00")) == ["改动", "改动"]
+    assert kinds_after(gone, (AUGUST, "1200.00", "1100.00")) == ["改动", "改动", "登记改了"]
+    assert kinds_after(gone) == ["改动", "登记改了"]
+    assert kinds_after((REGISTER, "2026-10-09,村口", "2026-10-19,村口")) == ["改动", "登记改了"]
+
+
+@pytest.mark.parametrize(("first_day", "kinds"), [("2026-09-25", []), ("2026-09-10", ["登记改了"])])
+def test_a_posting_that_is_filled_in_later_is_reported_only_if_it_is_dated_back(
+    county: ShownCounty, first_day: str, kinds: list[str]
+):
+    county.write(
+        f"{VILLAGE}/finance/2026-09.csv", f"{HEAD}001,2026-09-01,,结转,村委会,银行,上月结转,,,49000.00,\n"
+    )
+    county.append(REGISTER, "财务收支,2026-09,1,公开,报账员,村务监督委员会,2026-09-09,,,,\n")
+    county.publish()
+    county.edit(REGISTER, "2026-09-09,,,,", f"2026-09-09,{first_day},2026-10-20,村口,")
+    county.publish()
+
+    assert [kind for _title, kind, _money in county.told()] == kinds

@@ -52,7 +52,7 @@ def _newest(checked_village: CheckedVillage) -> dict[str, list[str]]:
 
 
 def _late_record(obligation: Obligation) -> LateRecord:
-    posted = obligation.publication.posted_from if obligation.publication and obligation.is_posted else None
+    posted = obligation.first_posted_on if obligation.is_posted else None
     return LateRecord(
         item=obligation.item.title,
         period=obligation.period.title,

@@ -23,7 +23,7 @@ from generator._internal.checks.registry import check_resource, check_sequence
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.period import Period, read_stem
-from generator._internal.model.resource import Package, Publication, RegisterKind, Resource
+from generator._internal.model.resource import Package, Publication, Resource, postings_of
 
 _ONE_DAY = timedelta(days=1)
 
@@ -116,8 +116,7 @@ def _lists_without_end_date(package: Package, config: CountyConfig) -> Iterator[
             continue
         key = (item.name, resource.stem)
         lines = (line for line in package.publications if (line.item, line.stem) == key)
-        posted = (line for line in lines if line.kind != RegisterKind.NOTHING_TO_REPORT and line.posted_from)
-        line = max(posted, key=lambda line: line.attempt, default=None)
+        line = next(reversed(postings_of(lines)), None)
         if line is None or line.posted_from is None or line.posted_to is not None:
             continue
         # Nobody will display what was posted before the county began to disclose here.

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
@@ -106,6 +106,20 @@ class Publication:
     note: str
     line: int
     receipts: str = ""
+
+
+def postings_of(lines: Iterable[Publication], day: date = date.max) -> list[Publication]:
+    """Return those of one record's ``lines`` whose posting has begun by ``day``, in order of attempt.
+
+    The first decides whether the record was posted in time, and the last for how long it is displayed. A
+    correction without a posting of its own changes neither.
+    """
+    posted = (
+        line
+        for line in lines
+        if line.kind != RegisterKind.NOTHING_TO_REPORT and line.posted_from and line.posted_from <= day
+    )
+    return sorted(posted, key=lambda line: (line.attempt, line.posted_to or date.min))
 
 
 @dataclass(frozen=True, slots=True)

@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.manifest import read_manifest
 from generator._internal.model.period import read_stem
+from generator._internal.model.resource import Publication, postings_of
 from generator._internal.model.site import TOTALS_HEADER, file_name
 from generator._internal.model.village import Village
 from generator._internal.publish.private_pages import is_list_file
@@ -66,17 +67,16 @@ class PublicationRegisters:
     def spans(self, slug: str, as_of: date) -> dict[tuple[str, str], tuple[date, date]]:
         """Return, by item and file stem, the first and last day of each display that began by ``as_of``."""
         village = self._villages.get(slug)
-        latest: dict[tuple[str, str], tuple[int, date, date]] = {}
-        # A newest posting without a last day displays nothing.
-        endless = date.min
+        records: dict[tuple[str, str], list[Publication]] = {}
         for line in self._reader.read_publications(village) if village else ():
-            if line.posted_from is None or line.posted_from > as_of:
-                continue
-            key, display = (line.item, line.stem), (line.attempt, line.posted_from, line.posted_to or endless)
-            latest[key] = max(
-                latest.get(key, display), display, key=lambda candidate: (candidate[0], candidate[2])
-            )
-        return {key: (first, last) for key, (_attempt, first, last) in latest.items() if last != endless}
+            records.setdefault((line.item, line.stem), []).append(line)
+        # A newest posting without a last day displays nothing.
+        return {
+            key: (line.posted_from, line.posted_to)
+            for key, lines in records.items()
+            for line in postings_of(lines, as_of)[-1:]
+            if line.posted_from and line.posted_to
+        }
 
     def village(self, slug: str) -> Village | None:
         """Return the village at ``slug``, None where the county has none there any more."""

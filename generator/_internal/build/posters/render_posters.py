@@ -10,7 +10,6 @@ from pathlib import Path
 from generator._internal.checks.receipt_checks import read_with_receipts
 from generator._internal.checks.registry import require_valid_checks
 from generator._internal.config.county_config import load_config
-from generator._internal.history.timeline import NO_TIMELINE
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, SetupError
 from generator._internal.model.publication_log import NAME as LOG
@@ -112,10 +111,9 @@ def open_posters(root: Path, village: str, as_of: date, today: date | None = Non
         raise SetupError(_("找不到村「{village}」").format(village=village))
     guard = PrivacyGate(config, county.townships, as_of)
     leaks = [leak for leak in guard.leaks_of_records(chosen) if leak.is_error]
-    versions, _timeline = read_history(chosen, config)
     records = read_with_receipts(PackageReader(config), chosen, config)
     village_data = load_village(
-        records, config, as_of, (versions, NO_TIMELINE), today=max(as_of, today or as_of)
+        records, config, as_of, read_history(chosen, config), today=max(as_of, today or as_of)
     )
     renderer = Renderer(root / "site_config" / "theme")
     return Posters(village_data, tuple(map(finding_of, leaks)), renderer, guard, _log_head(root))

@@ -17,7 +17,7 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem
-from generator._internal.model.resource import Package, Publication, RegisterKind, Resource
+from generator._internal.model.resource import Package, Publication, RegisterKind, Resource, postings_of
 from generator._internal.model.village import Village
 
 
@@ -78,6 +78,22 @@ class Obligation:
     display: DisplayPeriod | None = None
     days_late: int = 0
     is_posted: bool = False
+
+    @property
+    def lines(self) -> tuple[Publication, ...]:
+        """Return its lines in the register."""
+        return (self.publication, *self.corrections) if self.publication else self.corrections
+
+    @property
+    def first_posting(self) -> Publication | None:
+        """Return the first line with a day of posting, even a future one; that may be a correction."""
+        return next(iter(postings_of(self.lines)), None)
+
+    @property
+    def first_posted_on(self) -> date | None:
+        """Return the day of ``first_posting``."""
+        line = self.first_posting
+        return line.posted_from if line else None
 
     @property
     def is_open(self) -> bool:
@@ -156,24 +172,19 @@ def _obligation_with_file(
         publication=first,
         corrections=corrections,
     )
-    if first is None or first.posted_from is None or first.posted_from > as_of:
+    posted = postings_of(lines, as_of)
+    if not posted:
         if not resource.is_held_back:
             return obligation(ObligationStatus.UNPOSTED)
         if due is None or item.period_kind is None or period.start < config.settings.disclosure_start:
             return obligation(ObligationStatus.HELD)
         state, days = _unpublished_status(due, as_of)
         return obligation(state, days_late=days)
-    posted = [
-        line
-        for line in lines
-        if line.kind != RegisterKind.NOTHING_TO_REPORT and line.posted_from and line.posted_from <= as_of
-    ]
-    latest = max(posted, key=lambda line: line.attempt)
-    display = _display(item, latest, resource.village.kind, config, as_of)
+    display = _display(item, posted[-1], resource.village.kind, config, as_of)
     if due is None or not due.is_binding:
         state, days = ObligationStatus.POSTED, 0
     else:
-        days = max(0, (first.posted_from - due.day).days)
+        days = max(0, ((posted[0].posted_from or as_of) - due.day).days)
         state = ObligationStatus.LATE if days else ObligationStatus.ON_TIME
     if resource.is_held_back:
         state = ObligationStatus.HELD
@@ -287,9 +298,9 @@ def calendar_findings(
             and not _is_archived(obligation, config)
         ):
             yield Finding.of("publication-missing", Place(obligation.resource.path), **message_args)
-        elif obligation.is_posted and obligation.days_late and obligation.publication is not None:
-            place = Place(register, obligation.publication.line, "张贴起")
-            posted = obligation.publication.posted_from
+        elif obligation.is_posted and obligation.days_late and obligation.first_posting is not None:
+            place = Place(register, obligation.first_posting.line, "张贴起")
+            posted = obligation.first_posted_on
             yield Finding.of(
                 "publication-late", place, posted=posted, days=obligation.days_late, **message_args
             )
@@ -321,7 +332,7 @@ def _folder_of(package: Package, item: DisclosureItem, config: CountyConfig) -> 
 
 def _is_announced(obligation: Obligation) -> bool:
     """Return whether the register names a day of posting, even a future one."""
-    return obligation.publication is not None and obligation.publication.posted_from is not None
+    return obligation.first_posting is not None
 
 
 def _is_archived(obligation: Obligation, config: CountyConfig) -> bool:

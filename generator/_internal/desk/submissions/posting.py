@@ -15,6 +15,7 @@ from pathlib import Path
 
 from generator._internal.desk.submissions.approve import require_second_person
 from generator._internal.desk.submissions.privacy_check import reject_personal_data, validate_cell
+from generator._internal.desk.submissions.publication_lines import POSTING_COLUMNS
 from generator._internal.desk.submissions.record_roots import RecordRoots, TableLocation
 from generator._internal.desk.submissions.reviewers import Reviewers, require_saved
 from generator._internal.desk.submissions.submission import Submission, SubmissionStatus
@@ -32,7 +33,8 @@ from generator._internal.git.ref_stamp import file_stamp
 from generator._internal.git.repository import CommitAuthor, GitRefusedError
 from generator._internal.messages import _
 
-_POSTED_FROM, _POSTED_TO, _PLACE, _ATTEMPT = "张贴起", "张贴止", "地点", "次"
+_POSTED_FROM, _POSTED_TO, _PLACE = POSTING_COLUMNS
+_ATTEMPT = "次"
 
 
 @dataclass(frozen=True, slots=True)

@@ -30,6 +30,8 @@ from generator._internal.records.source_file import COMMITMENT_SUFFIX, SALT_SUFF
 from generator._internal.records.table_reader import TableReader
 
 _SALT_BYTES = 32
+# The columns of a posting: its first day, its last day and its place.
+POSTING_COLUMNS = ("张贴起", "张贴止", "地点")
 
 
 def with_publication_lines(
@@ -89,17 +91,30 @@ def _lines(content: bytes | None) -> Iterator[dict[str, str]]:
 def without_lines(now: bytes, before: bytes, after: bytes) -> bytes | None:
     """Return a register without the lines by which ``after`` differs from ``before``.
 
-    Returns None if one of those lines has since been changed or removed.
+    Returns None if one of those lines has since been removed, or changed other than by getting its posting.
     """
     lines = now.splitlines(keepends=True)
     old_lines = before.splitlines()
     added = [line for line in after.splitlines() if line not in old_lines]
     for line in added:
-        index = next((i for i, current in enumerate(lines) if current.rstrip(b"\r\n") == line), None)
+        index = next((i for i, current in enumerate(lines) if _is_line(current, line, lines[0])), None)
         if index is None:
             return None
         del lines[index]
     return b"".join(lines)
+
+
+def _is_line(current: bytes, approved: bytes, header: bytes) -> bool:
+    """Return whether a line is the ``approved`` one, with at most its posting filled in."""
+    texts = (line.decode("utf-8-sig", "replace").rstrip("\r\n") for line in (header, approved, current))
+    names, old, new = (next(csv.reader([text.replace("\0", "")]), []) for text in texts)
+    return old == new or (
+        len(names) == len(old) == len(new)
+        and all(
+            was == cell or (not was and name in POSTING_COLUMNS)
+            for name, was, cell in zip(names, old, new, strict=True)
+        )
+    )
 
 
 def commitments_of(

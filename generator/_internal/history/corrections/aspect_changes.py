@@ -12,11 +12,12 @@ from decimal import Decimal
 from operator import sub
 
 from generator._internal.history.corrections.correction_kinds import CorrectionKind
+from generator._internal.history.corrections.register_aspects import is_declaration_lost, is_register_changed
 from generator._internal.model.shown_records import CARRIES, UNSEALED, WHOLE, ShownState
 from generator._internal.model.table import ZERO
 
 Aspects = Mapping[str, str]
-OF_REGISTER = frozenset(("register", "posted", "until", "declared"))
+OF_REGISTER = frozenset(("register", "posted", "until", "declared", "signed"))
 _HIDDEN_STATES = (None, ShownState.HELD, ShownState.CUT, ShownState.MISSING, ShownState.ENDED)
 
 
@@ -58,10 +59,10 @@ def changed_aspects(before: Aspects, after: Aspects, *, has_new_rules: bool) -> 
         elif before.get("order") != after.get("order") and "order" in before and "order" in after:
             yield "order"
     if before and after:
-        if before.get("register") != after.get("register"):
+        if is_register_changed(before, after):
             yield "register"
         # A line that declares a correction is reported as that correction; its loss would hide one.
-        if set(before.get("declared", "").split("+")) - {"", *after.get("declared", "").split("+")}:
+        if is_declaration_lost(before, after):
             yield "declared"
 
 

@@ -33,8 +33,8 @@ class RegisterLine:
 
     @property
     def day(self) -> date:
-        """Return when the corrected sheet was posted, or else reviewed."""
-        return self.line.posted_from or self.line.reviewed_on or date.min
+        """Return when the corrected sheet was posted, but no day before it was reviewed."""
+        return max(self.line.posted_from or date.min, self.line.reviewed_on or date.min)
 
     def correction(self) -> Correction:
         """Return a correction for which this line is the only evidence."""

@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from itertools import pairwise
 from math import inf
 
 from generator._internal.checks.check_village import CheckedVillage
@@ -38,7 +39,8 @@ from generator._internal.history.corrections.correction_kinds import (
     CorrectionKind,
     ShownChange,
 )
-from generator._internal.history.logged_lines import LoggedLine, is_held, logged_lines
+from generator._internal.history.corrections.register_aspects import declared_in
+from generator._internal.history.logged_lines import LoggedLine, is_held, logged_lines, served_versions
 from generator._internal.history.public_versions import REGISTER_FILE, VILLAGE_FILE, PublicVersion, record_of
 from generator._internal.model.item import TableSchema
 from generator._internal.model.publication_log import SET_UP
@@ -88,7 +90,7 @@ def with_shown(
     lines = logged_lines(logged)
     if now is not None and lines:
         lines.append(_next_line(lines, now, checked_village.as_of))
-    corrections = _VillageCorrections(history, checked_village.package, config)
+    corrections = _VillageCorrections(history, checked_village.package, config, logged)
     state: dict[str, str] = {}
     for line in lines:
         # Older program versions logged no aspects: the first line that has them is the baseline.
@@ -96,6 +98,7 @@ def with_shown(
             corrections.compare(state, line)
         corrections.name_authors(line)
         state |= line.shown
+        corrections.earlier.append(line)
         corrections.seen |= {
             record for record, aspects in line.shown.items() if aspects and not is_held(aspects)
         }
@@ -117,9 +120,13 @@ def _joint_author_text(authors: Iterable[str]) -> str:
 class _VillageCorrections:
     """A village's corrections while the lines of the log are gone through."""
 
-    def __init__(self, history: CorrectionHistory, package: Package, config: CountyConfig) -> None:
+    def __init__(
+        self, history: CorrectionHistory, package: Package, config: CountyConfig, logged: str
+    ) -> None:
         self.entries, self._package, self._config = list(history.entries), package, config
-        self._purged = history.purged
+        self._purged, self._logged = history.purged, logged
+        # The lines of the log that have been gone through.
+        self.earlier: list[LoggedLine] = []
         # The records whose content was shown; one that was held back from the start is new when it comes.
         self.seen: set[str] = set()
         # By record, its aspects and the village's when it was last shown, while it is held back or gone.
@@ -197,6 +204,10 @@ class _VillageCorrections:
             names += changed_aspects(
                 content_of(last_aspects), content_of(after), has_new_rules=rules_changed_while_hidden
             )
+        if "declared" in names and self._is_reverted(record, before, after, line):
+            names.remove("declared")
+        if not OF_REGISTER.intersection(names) and self._is_dated_back(record, before, after):
+            names.append("register")
         file_stem = record.rpartition("/")[2].partition(".")[0]
         if file_stem not in self._purged.get(line.number, (file_stem,)):
             # A purge changed the digests of the register's lines, and nobody corrected them.
@@ -248,6 +259,39 @@ class _VillageCorrections:
         )
         path, subject = self._subject(record)
         self._add(path, subject, kind, ShownChange(tuple(names), last, after, money), line, author)
+
+    def _is_dated_back(self, record: str, before: Aspects, after: Aspects) -> bool:
+        """Return whether a first posting was filled in with a day before the log first showed the record."""
+        if "signed" not in before or "posted" in before or "posted" not in after:
+            return False
+        first = next(line for line in self.earlier if line.shown.get(record))
+        return after["posted"] < min(first.day, first.as_of).isoformat()
+
+    def _is_reverted(self, record: str, before: Aspects, after: Aspects, line: LoggedLine) -> bool:
+        """Return whether a file is back at an earlier version, and only the lines declared since then went.
+
+        The change and its undoing are both reported with the file, so the loss of those lines hides nothing.
+        """
+        kept = declared_in(after)
+        if declared_in(before)[: len(kept)] != kept:
+            return False
+        versions = served_versions(self._logged).get(record_of(record), ())
+        shown = [version for version in versions if version.line <= self.earlier[-1].number]
+        if line.number:
+            digest = next((version.digest for version in versions if version.line == line.number), "")
+        elif (index := self._file_corrections.get(0, {}).get(record_of(record))) is not None:
+            upcoming = self.entries[index].after
+            digest = upcoming.digest if upcoming else ""
+        else:
+            digest = next((one.sha256 for one in self._package.resources if record_name(one) == record), "")
+        if not digest or not shown or shown[-1].digest == digest:
+            return False
+        replaced_at = (following.line for version, following in pairwise(shown) if version.digest == digest)
+        return any(len(declared_in(self._aspects_before(record, n))) == len(kept) for n in replaced_at)
+
+    def _aspects_before(self, record: str, number: int) -> Aspects:
+        lines = (line for line in reversed(self.earlier) if line.number < number and record in line.shown)
+        return read_aspects(next((line.shown[record] for line in lines), ""))
 
     def _corrected_sources(
         self, record: str, state: Mapping[str, str], line: LoggedLine

@@ -13,7 +13,7 @@ from pathlib import Path
 from generator._internal.checks.check_village import check_village
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.list_commitment import commitment_of
-from generator._internal.model.resource import Package, RegisterKind, Resource
+from generator._internal.model.resource import Package, RegisterKind, Resource, postings_of
 from generator._internal.model.village import Village
 from generator._internal.records.commitment_file import commitment_text
 from generator._internal.records.find_files import County
@@ -129,7 +129,9 @@ def _last_display_day(package: Package, resource: Resource, as_of: date) -> date
         if (line.item, line.stem) == (resource.item.name, resource.stem)
         and line.kind != RegisterKind.NOTHING_TO_REPORT
     ]
-    ends = [line.posted_to for line in lines]
+    # A version that was corrected before anybody posted it will never be displayed.
+    newest = max((line.attempt for line in postings_of(lines)), default=0)
+    ends = [line.posted_to for line in lines if line.posted_from or line.attempt >= newest]
     if not ends or any(end is None or end >= as_of for end in ends):
         return None
     return max(end for end in ends if end is not None)

@@ -84,7 +84,7 @@ def _flags(
         yield "indirect"
         yield from ("vanished",) if correction.kind == CorrectionKind.REMOVED else ()
         return
-    publication = obligation.publication if obligation is not None else None
+    publication = obligation.first_posting if obligation is not None else None
     if (
         publication is not None
         and publication.posted_to is not None
@@ -126,7 +126,7 @@ def _is_closed(village_data: VillageData, obligation: Obligation, day: date) -> 
     """Return whether the next period of the same item was posted before ``day``."""
     slug = obligation.resource.slug if obligation.resource is not None else ""
     for other in village_data.checked_village.obligations:
-        publication = other.publication
+        publication = other.first_posting
         is_next = other.item.name == obligation.item.name and other.period == obligation.period.following
         has_slug = other.resource is not None and other.resource.slug == slug
         if is_next and has_slug and publication is not None and publication.posted_from is not None:

@@ -124,17 +124,9 @@ def _entry_of(village_data: VillageData, resource: Resource, page: Page) -> tupl
     """Return when a resource was last posted, and its entry."""
     obligation = village_data.obligations.get(resource.path)
     as_of = village_data.checked_village.as_of
-    publications = (
-        [obligation.publication, *obligation.corrections]
-        if obligation is not None and obligation.publication is not None
-        else []
-    )
+    publications = obligation.lines if obligation is not None else ()
     corrected = village_data.corrections.of(resource.path)
-    days = [
-        publication.posted_from
-        for publication in publications
-        if publication is not None and publication.posted_from is not None
-    ]
+    days = [publication.posted_from for publication in publications if publication.posted_from is not None]
     posted = [day for day in days if day <= as_of]
     # An unregistered record is dated to the first day of its period, which is never in the future.
     published = (posted[0] if posted else resource.period.start).isoformat()

@@ -99,6 +99,6 @@ def note_of(obligation: Obligation, times: int = 0) -> str:
     posted = _("已在网上公开，没有张贴登记")
     if obligation.state is ObligationStatus.HELD:
         posted = _("更正前不在网上公布")
-    elif obligation.publication is not None and obligation.publication.posted_from is not None:
-        posted = _("{day}张贴").format(day=day(obligation.publication.posted_from))
+    elif obligation.first_posted_on is not None:
+        posted = _("{day}张贴").format(day=day(obligation.first_posted_on))
     return posted + (ngettext(" · 更正 {count} 次", times).format(count=times) if times else "")

@@ -7,6 +7,7 @@ Here a "record" is one data file. ``correction.shown`` is set if a page changed 
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
@@ -46,6 +47,8 @@ _MOST_ROWS, _FIRST_ROWS = 60, 3
 _ChangedRow = tuple[int, int, RowAt | RowChange, TableChange]
 # Enough digits of a hash to distinguish versions and to find them in the publication log.
 _DIGITS = 12
+# The desk writes a reviewer as her role with her account after it.
+_ACCOUNT = re.compile("（([A-Za-z0-9_.@-]+)）(?=、|$)")
 NAME = "corrections/replaced.json"
 
 
@@ -93,11 +96,7 @@ def period_corrections(village_data: VillageData, path: str) -> CorrectionsView 
     if not corrections:
         return None
     obligation = village_data.obligations.get(path)
-    posted = (
-        obligation.publication.posted_from
-        if obligation is not None and obligation.publication is not None
-        else None
-    )
+    posted = obligation.first_posted_on if obligation is not None else None
     logged = village_data.corrections.logged.get(path)
     if logged is not None and (posted is None or logged <= posted):
         first = _("首次公开：{day}（公开日志）").format(day=day(logged))
@@ -166,7 +165,7 @@ def correction_view(village_data: VillageData, correction: Correction, most: int
         ),
         rows=tuple(rows),
         commit=correction.commit,
-        source=_source(correction),
+        source=_source(correction, office_phones),
     )
 
 
@@ -181,18 +180,19 @@ def _heading(correction: Correction, office_phones: frozenset[str]) -> str:
     kind = kind_titles()[correction.kind]
     phrases = [day(correction.day), translate_term(redact_text(correction.role, "", office_phones)), kind]
     if correction.reviewed:
-        phrases.append(
-            _("{role}审核").format(role=translate_term(redact_text(correction.reviewed, "", office_phones)))
-        )
+        roles = redact_text(_ACCOUNT.sub("", correction.reviewed), "", office_phones)
+        phrases.append(_("{role}审核").format(role=translate_term(roles)))
     return " · ".join(phrase for phrase in phrases if phrase)
 
 
-def _source(correction: Correction) -> str:
+def _source(correction: Correction, office_phones: frozenset[str]) -> str:
     """Return who made a correction as far as the log proves it, and that the heading's role is a claim."""
     author = author_text(correction)
     proved = _("公开日志：{author}").format(author=author) if author else ""
     claim = _("上面的身份是提交里自己写的") if correction.commit and correction.role else ""
-    return _("；").join(phrase for phrase in (proved, claim) if phrase)
+    accounts = redact_text(_("、").join(_ACCOUNT.findall(correction.reviewed)), "", office_phones)
+    reviewer = _("提交里写的审核人：{account}").format(account=accounts) if accounts else ""
+    return _("；").join(phrase for phrase in (proved, claim, reviewer) if phrase)
 
 
 def _log_evidence(village_data: VillageData, correction: Correction) -> Iterator[str]:

@@ -261,7 +261,7 @@ def _recent(village_data: VillageData) -> Iterator[ListLink]:
 
 
 def _posting_date(obligation: Obligation) -> str:
-    posted = obligation.publication.posted_from if obligation.publication and obligation.is_posted else None
+    posted = obligation.first_posted_on if obligation.is_posted else None
     return (posted or obligation.period.start).isoformat()
 
 

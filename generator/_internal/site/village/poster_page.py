@@ -195,8 +195,7 @@ def _latest_publication(obligation: Obligation | None) -> Publication | None:
     """Return the register line that the poster shows: the last correction, else the first posting."""
     if obligation is None:
         return None
-    lines = [line for line in (obligation.publication, *obligation.corrections) if line is not None]
-    return max(lines, key=lambda line: line.attempt, default=None)
+    return max(obligation.lines, key=lambda line: line.attempt, default=None)
 
 
 def _signatures(obligation: Obligation | None) -> Iterator[Signature]:

@@ -18,10 +18,11 @@ from generator._internal.checks.elections.ballots import Ballots
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.diff.manual_changes import MONEY_ROLES
 from generator._internal.formats.cells.units import money_factor
+from generator._internal.history.corrections.register_aspects import nil_aspects, register_aspects
 from generator._internal.history.corrections.shown_corrections import record_name
 from generator._internal.messages.languages import SOURCE
 from generator._internal.model.item import DisclosureItem
-from generator._internal.model.resource import Publication, RegisterKind, Resource
+from generator._internal.model.resource import Publication, Resource
 from generator._internal.model.shown_records import (
     NIL,
     VILLAGE,
@@ -77,12 +78,8 @@ class ShownAspects:
             for resource in village_data.checked_village.package.resources
         }
         for (item, file_stem), period_lines in lines.items():
-            if nil := [
-                _sign_off(line) + line.note
-                for line in period_lines
-                if line.kind == RegisterKind.NOTHING_TO_REPORT
-            ]:
-                records[f"{item}/{file_stem}.{NIL}"] = aspects_text(nil="yes", register=aspect_digest(*nil))
+            if nil := nil_aspects(period_lines):
+                records[f"{item}/{file_stem}.{NIL}"] = nil
         content = village_data.config.display_path(village_data.config.settings.content)
         folder = f"{content}/{village_data.village.folder}"
         return ShownVillage(folder, {VILLAGE: self._village(village_data), **records})
@@ -104,20 +101,7 @@ class ShownAspects:
 
     def _record(self, village_data: VillageData, resource: Resource, lines: Sequence[Publication]) -> str:
         obligation = village_data.obligations.get(resource.path)
-        first = obligation.publication if obligation is not None else None
-        register = aspects_text(
-            posted=first.posted_from.isoformat() if first is not None and first.posted_from else "",
-            until=first.posted_to.isoformat() if first is not None and first.posted_to else "",
-            register=aspect_digest(
-                *(_sign_off(line) for line in lines if line.kind != RegisterKind.CORRECTED),
-                *(line.receipts for line in lines if line.receipts and line.kind != RegisterKind.CORRECTED),
-            ),
-            declared="+".join(
-                aspect_digest(_sign_off(line), line.note, line.receipts)
-                for line in lines
-                if line.kind == RegisterKind.CORRECTED
-            ),
-        )
+        register = register_aspects(lines)
         if resource.is_held_back:
             held = aspects_text(state=ShownState.HELD, carries=_carried_forward(resource))
             return ",".join(filter(None, (held, register)))
@@ -201,11 +185,6 @@ def _columns(item: DisclosureItem, hidden: set[str]) -> Iterator[object]:
         for field in schema.fields:
             if field.name not in hidden:
                 yield field.name, field.type, field.role, field.unit, str(field.step), field.privacy
-
-
-def _sign_off(line: Publication) -> str:
-    days = f"{line.reviewed_on} {line.posted_from} {line.posted_to}"
-    return f"{line.kind}\n{line.prepared_by}\n{line.reviewed_by}\n{days}\n{line.location}"
 
 
 def _list_state(resource: Resource, obligation: Obligation | None) -> str:

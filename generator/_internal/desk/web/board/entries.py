@@ -344,7 +344,7 @@ class EntryMaker:
         site_url = self._snapshot.config.settings.site_url.rstrip("/")
         if not url and site_url and entry.state is State.LIVE and self._reads:
             entry = replace(entry, url=f"{site_url}/{village.slug}/{record.item.name}/{record.stem}/")
-        last = record.line.posted_to if record.line else None
+        last = record.posting.posted_to if record.posting else None
         is_on_board = last is not None and last >= self._today
         return replace(entry, note=_("张贴到 {day}").format(day=month_day(last))) if is_on_board else entry
 
@@ -356,6 +356,7 @@ class EntryMaker:
         revert = self._follow_ups.get(name, FollowUpKind.REVERT)
         posting = self._follow_ups.get(name, FollowUpKind.POSTING) if record.is_unposted else None
         asked = revert or posting
+        is_to_post = record.is_unposted and not record.is_nil and not record.is_displayed_as_before
         url = f"{entry.url}#{'revert' if revert else 'wall'}"
         if asked is not None and not asked.is_declined:
             task = _("撤回等签字") if revert else _("张贴的日子等签字")
@@ -366,8 +367,9 @@ class EntryMaker:
             return replace(entry, turn=Turn.SUPERVISOR, task=task, button=button, reminder=reminder)
         if asked is not None:
             task, label = _("监委会没有同意撤回") if revert else _("监委会说张贴的日子不对"), _("去看看")
-        elif record.is_unposted and not record.is_nil and entry.state in (State.LIVE, State.APPROVED):
-            task, label = _("还没登记哪天贴的"), _("登记张贴")
+        elif is_to_post and entry.state in (State.LIVE, State.APPROVED):
+            task = _("更正的还没登记哪天贴的") if record.posting else _("还没登记哪天贴的")
+            label = _("登记张贴")
         else:
             return None
         return replace(

@@ -79,6 +79,8 @@ def published_page(
         unposted=unposted,
         needs_last_day=any(table.record.item.is_private and not table.record.is_nil for table in unposted),
         line=next((table.record.line for table in tables if table.record.line), None),
+        earlier=unposted[0].record.posting if unposted else None,
+        is_displayed_as_before=all(table.record.is_displayed_as_before for table in unposted),
         proposal=posting_proposal(context, snapshot, unposted) if unposted else None,
         posting=follow_ups.get(name, FollowUpKind.POSTING),
         revert=follow_ups.get(name, FollowUpKind.REVERT),
@@ -94,7 +96,8 @@ def poster_response(context: AppContext, table: PublishedTable) -> Response:
 
     Nothing is stored, so no list outlives its display. Raises BadFormError if it may not be printed.
     """
-    today, line = context.day(context.snapshot()), table.record.line
+    today, record = context.day(context.snapshot()), table.record
+    line = record.posting if record.is_unposted else record.line
     # A list may be printed before the day on which it goes up.
     day = max(today, line.posted_from) if line and line.posted_from else today
     with _PRINTER:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import hashlib
 import threading
-from collections.abc import Mapping
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import date
 from pathlib import Path
 
@@ -16,12 +16,14 @@ from generator._internal.config.catalogue.due_dates import DueDate
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.settings import BASIC_ITEMS
 from generator._internal.desk.web.county_cache import CountySnapshot, FileStats, village_stats
+from generator._internal.history.corrections.register_aspects import nil_aspects, register_aspects
 from generator._internal.history.corrections.shown_corrections import record_name
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
-from generator._internal.model.resource import Publication, Resource
+from generator._internal.model.resource import Publication, Resource, postings_of
 from generator._internal.model.shown_records import NIL
 from generator._internal.model.village import Village
+from generator._internal.privacy.redact.mask_records import masked_village
 from generator._internal.records.package_reader import PackageReader
 
 # An item's name and a file's stem.
@@ -34,7 +36,9 @@ class RecordStatus:
 
     ``name`` is what the publication log calls it within the village, "" if nothing is on record. ``digest``
     is the SHA-256 that the log gives for this content. ``error`` is why it is held back, and ``line`` its
-    newest line in the register.
+    newest line in the register. ``posting`` is the line by which the site displays it, or else will; that may
+    be an older one. ``is_on_display`` says whether it does today, and ``aspects`` are those that the site
+    logs of all its lines.
     """
 
     item: DisclosureItem
@@ -45,6 +49,9 @@ class RecordStatus:
     digest: str = ""
     error: str = ""
     line: Publication | None = None
+    posting: Publication | None = None
+    is_on_display: bool = False
+    aspects: str = ""
 
     @property
     def is_nil(self) -> bool:
@@ -53,8 +60,13 @@ class RecordStatus:
 
     @property
     def is_unposted(self) -> bool:
-        """Return whether its line in the register lacks the day of posting."""
+        """Return whether its newest line in the register lacks the day of posting."""
         return self.line is not None and self.line.posted_from is None
+
+    @property
+    def is_displayed_as_before(self) -> bool:
+        """Return whether it is a correction that the posting of an earlier version still displays."""
+        return self.is_unposted and self.is_on_display
 
     @property
     def last_day(self) -> date:
@@ -116,24 +128,38 @@ def _statuses(checked: CheckedVillage, config: CountyConfig) -> dict[RecordKey, 
     # As on the public page, a merely suggested period is asked only of the items that a village keeps.
     kept = {obligation.item.name for obligation in checked.obligations if not obligation.is_open}
     kept |= set(config.settings.items or (() if kept & set(BASIC_ITEMS) else BASIC_ITEMS))
+    # The site logs the register as it shows it: masked.
+    register_only = replace(checked, package=replace(checked.package, resources=()), obligations=())
+    lines: dict[RecordKey, list[Publication]] = {}
+    for line in masked_village(register_only, config.root).package.publications:
+        lines.setdefault((line.item, line.stem), []).append(line)
     statuses = (
-        _status(obligation, config)
+        _status(obligation, lines, config, checked.as_of)
         for obligation in checked.obligations
         if obligation.resource or obligation.basis or obligation.item.name in kept
     )
     return {(status.item.name, status.stem): status for status in statuses}
 
 
-def _status(obligation: Obligation, config: CountyConfig) -> RecordStatus:
+def _status(
+    obligation: Obligation, lines: Mapping[RecordKey, Sequence[Publication]], config: CountyConfig, day: date
+) -> RecordStatus:
     item, period, resource, due = obligation.item, obligation.period, obligation.resource, obligation.due
-    lines = filter(None, (obligation.publication, *obligation.corrections))
-    line = max(lines, key=lambda line: line.attempt, default=None)
+    line = max(obligation.lines, key=lambda line: line.attempt, default=None)
     if resource is not None:
         error = next((finding.message for finding in resource.findings if finding.is_error), "")
         name, digest = record_name(resource), _logged_digest(resource, config.settings.content)
-        return RecordStatus(item, period, resource.stem, due, name, digest, error, line)
+        postings = postings_of(obligation.lines, day)[-1:] or postings_of(obligation.lines)[:1]
+        return replace(
+            RecordStatus(item, period, resource.stem, due, name, digest, error, line),
+            posting=next(iter(postings), None),
+            is_on_display=obligation.display is not None and obligation.display.is_running,
+            aspects=register_aspects(lines.get((item.name, resource.stem), ())),
+        )
     if obligation.state is ObligationStatus.NIL and line is not None:
-        return RecordStatus(item, period, line.stem, due, f"{item.name}/{line.stem}.{NIL}", line=line)
+        name, aspects = f"{item.name}/{line.stem}.{NIL}", nil_aspects(lines[item.name, line.stem])
+        posting = line if line.posted_from else None
+        return RecordStatus(item, period, line.stem, due, name, line=line, posting=posting, aspects=aspects)
     return RecordStatus(item, period, period.text, due)
 
 

@@ -32,11 +32,18 @@ class ServedRelease:
     _villages: dict[str, ShownVillage | None] = field(default_factory=dict)
 
     def shows(self, village: Village, record: RecordStatus) -> bool:
-        """Return whether the village's pages were built from this very content, and do not hold it back."""
+        """Return whether the village's pages show this very content, by these very lines of the register.
+
+        A list that is on display today counts only if it is displayed there.
+        """
         shown = self._village(village)
         if shown is None or record.name not in shown.records:
             return False
-        if read_aspects(shown.records[record.name]).get("state") in (ShownState.HELD, ShownState.MISSING):
+        served, expected = read_aspects(shown.records[record.name]), read_aspects(record.aspects)
+        hidden = (ShownState.CLOSED, ShownState.ENDED) if record.is_on_display else ()
+        if served.get("state") in (ShownState.HELD, ShownState.MISSING, *hidden):
+            return False
+        if any(served.get(name) != expected.get(name) for name in ("register", "declared")):
             return False
         return record.is_nil or self.digests.get(f"{shown.folder}/{record.name}") == record.digest
 

@@ -19,7 +19,7 @@ from generator._internal.messages.translate import cached_per_language, current_
 from generator._internal.model.finding import Finding
 from generator._internal.model.item import TableSchema
 from generator._internal.model.receipt import ROLE
-from generator._internal.model.resource import UNSTATED, Resource
+from generator._internal.model.resource import UNSTATED, Resource, postings_of
 from generator._internal.model.site import Page
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import Table
@@ -416,12 +416,17 @@ def _held_line(finding: Finding) -> tuple[str, str, str]:
 
 
 def _sign_off(obligation: Obligation | None) -> tuple[str, ...]:
-    if obligation is None or obligation.publication is None:
+    if obligation is None or not obligation.lines:
         return (_("没有登记审核和张贴。"),)
-    line = obligation.publication
-    return _sign_off_lines(
+    line = obligation.lines[0]
+    phrases = _sign_off_lines(
         line.prepared_by, line.reviewed_by, line.reviewed_on, line.posted_from, line.posted_to, line.location
     )
+    again = (
+        _("更正后 {posting}").format(posting=posting_text(later.posted_from, later.posted_to, later.location))
+        for later in postings_of(obligation.lines[1:])
+    )
+    return (*phrases, *again)
 
 
 @cached_per_language(4_096)
@@ -439,11 +444,16 @@ def _sign_off_lines(
     else:
         phrases.append(_("{role} {day}审核").format(role=translate_term(reviewed_by), day=day(reviewed_on)))
     if posted_from is not None:
-        posted = _("{start}张贴").format(start=day(posted_from))
-        if posted_to is not None:
-            posted = _("{start}至 {end}张贴").format(start=day(posted_from), end=day(posted_to))
-        phrases.append(posted + (_("（{place}）").format(place=location) if location else ""))
+        phrases.append(posting_text(posted_from, posted_to, location))
     return tuple(phrases)
+
+
+def posting_text(posted_from: date | None, posted_to: date | None, location: str) -> str:
+    """Return when and where something is posted."""
+    posted = _("{start}张贴").format(start=day(posted_from))
+    if posted_to is not None:
+        posted = _("{start}至 {end}张贴").format(start=day(posted_from), end=day(posted_to))
+    return posted + (_("（{place}）").format(place=location) if location else "")
 
 
 def _source_reference(village_data: VillageData, resource: Resource, digest: str) -> SourceReference:
