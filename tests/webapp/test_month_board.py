@@ -223,7 +223,8 @@ def test_a_returned_nil_declaration_can_be_made_again(desk: Desk):
 def test_a_revert_that_nobody_could_sign_is_refused_when_the_clerk_asks(desk: Desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     address = approved(clerk, supervisor)
-    supervisor.follow(supervisor.post(f"{address}/posting", DAYS | SIGNED))
+    desk.wait(minutes=1)
+    approved(clerk, supervisor, ledger(OPENING, INCOME, EXPENSE.replace("水渠", "三组水渠")), reason="写全")
 
     page = clerk.post(f"{address}/undo", {"reason": "交早了"})
 

@@ -104,7 +104,7 @@ class Revert:
         return find_submission(main_repository, self._contents_store, number).submission
 
     def is_changed_since(self, number: str) -> bool:
-        """Return whether a later change, such as a recorded posting, bars an approved submission's revert."""
+        """Return whether a later change, such as a correction, bars an approved submission's revert."""
         stored = self._find_submission(number)
         try:
             self._unversioned_tables(stored)

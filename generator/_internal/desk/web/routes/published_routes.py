@@ -141,9 +141,7 @@ def sign_undo(name: str) -> AnyResponse:
 def _require_unchanged(submission: Submission) -> None:
     is_public = submission.state is SubmissionStatus.LANDED
     if is_public and current_context().office.is_changed_since(submission.name):
-        raise GitRefusedError(
-            _("这一份通过以后又登记过张贴，或者又改过，不能整份撤回。有错的，请交一份更正。")
-        )
+        raise GitRefusedError(_("这一份通过以后又改过，不能整份撤回。有错的，请交一份更正。"))
 
 
 def _undo(submission: Submission, role: str, reason: str) -> AnyResponse:
