@@ -159,6 +159,20 @@ def test_a_published_payment_is_linked_by_uploading_its_sheet_again(with_project
     assert "改 1 行 要换掉已有的内容" in page.text
 
 
+def test_a_correction_keeps_a_published_link_until_it_is_taken_back(with_projects: Path, tmp_path: Path):
+    clerk = Clerk(with_projects, tmp_path / "home")
+    rows = (OPENING, *ROWS, ROAD, total("2000.00"))
+    linked = on_card(clerk, put_in(clerk, *rows), "links", "link", act="yes")
+    (table,) = clerk.context.read(clerk.context.uploads.load(work_of(linked)[-16:])).tables
+    (with_projects / TARGET).write_bytes(table.target.content)
+
+    page = put_in(clerk, *rows)
+
+    assert ("与已公开的相同" in page.text, "的吗" in page.text) == (True, False)
+    taken_back = answer(clerk, page, "links", link=page.field("link"), act=page.field("act"))
+    assert "改 1 行 要换掉已有的内容" in taken_back.text
+
+
 def test_a_contract_is_offered_unless_the_summary_cites_it_already(with_projects: Path, tmp_path: Path):
     clerk = Clerk(with_projects, tmp_path / "home")
 

@@ -20,6 +20,7 @@ from generator._internal.checks.calendar.obligations import (
 from generator._internal.checks.check_context import CheckContext
 from generator._internal.checks.receipt_checks import form_findings, line_findings
 from generator._internal.checks.registry import check_resource, check_sequence
+from generator._internal.checks.succession import outside_findings
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.period import Period, read_stem
@@ -63,6 +64,7 @@ def check_village(package: Package, config: CountyConfig, as_of: date) -> Checke
     findings = (
         *package.findings,
         *register_findings(package, config),
+        *outside_findings(package),
         *line_findings(package, config),
         *calendar_findings(package, obligations, config),
         *_missing_lists(obligations, config),

@@ -1,4 +1,4 @@
-"""Checks that the closing balances of merged or split villages reach their successors."""
+"""Checks that the closing balances of merged or split villages reach their successors, and names those."""
 
 from __future__ import annotations
 
@@ -7,10 +7,13 @@ from datetime import timedelta
 
 from generator._internal.checks.arithmetic.continuity import Continuity, carried_flows
 from generator._internal.checks.figures import money
+from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
+from generator._internal.model.period import Period
 from generator._internal.model.resource import Package, Resource
 from generator._internal.model.table import ZERO
 from generator._internal.model.village import Village
+from generator._internal.records.find_files import County
 
 _ONE_DAY = timedelta(days=1)
 
@@ -68,3 +71,42 @@ def _are_consecutive(last: Sequence[Sequence[Resource]], first: Sequence[Sequenc
     end = min(tables[0].period.end for tables in last)
     begin = max(tables[0].period.start for tables in first)
     return begin <= end + _ONE_DAY and not any(r.is_held_back for tables in (*last, *first) for r in tables)
+
+
+def outside_findings(package: Package) -> Iterator[Finding]:
+    """Yield a warning for each record of a period before its village began or after it ended."""
+    village = package.village
+    for resource in package.resources:
+        if not village.exists_during(resource.period.start, resource.period.end):
+            span = f"{village.valid_from or '…'} ~ {village.valid_to or '…'}"
+            yield Finding.of("period-outside", Place(resource.path), period=resource.period.title, span=span)
+
+
+def outside_text(village: Village, period: Period, county: County) -> str:
+    """Return why ``period`` is not one of the village's, and whose it is; "" if it is."""
+    if village.exists_during(period.start, period.end):
+        return ""
+    refusal = _("{period}的不能记在它名下。").format(period=period.title)
+    if village.is_closed_on(period.start):
+        return ending_text(village, county) + refusal
+    earlier = [other for other in county.villages if village.slug in other.successors]
+    text = _("{village}从 {day} 起才有，以前是{others}。") if earlier else _("{village}从 {day} 起才有。")
+    name = _full_names([village], county)
+    return text.format(village=name, day=village.valid_from, others=_full_names(earlier, county)) + refusal
+
+
+def ending_text(village: Village, county: County) -> str:
+    """Return when a closed village ended, and where it goes on."""
+    heirs = [other for other in county.villages if other.slug in village.successors]
+    text = _("{village}到 {day} 为止，以后由{others}接着公开。") if heirs else _("{village}到 {day} 为止。")
+    return text.format(
+        village=_full_names([village], county), day=village.valid_to, others=_full_names(heirs, county)
+    )
+
+
+def _full_names(villages: Sequence[Village], county: County) -> str:
+    """Return the names with their townships: a village that moved may have kept its own."""
+    townships = {township.folder: township.name for township in county.townships}
+    return _("、").join(
+        one.name if one.kind == "township" else townships.get(one.township, "") + one.name for one in villages
+    )

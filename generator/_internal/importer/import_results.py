@@ -17,6 +17,7 @@ from generator._internal.importer.write.cite_things import LinkOffer
 from generator._internal.importer.write.import_target import ImportState, TargetFile
 from generator._internal.importer.write.register_entry import DraftRegisterLine, register_line_text
 from generator._internal.importer.write.table_csv import header_of
+from generator._internal.model.resource import RegisterKind
 
 
 @dataclass(slots=True)
@@ -51,6 +52,12 @@ class ImportedTable:
         errors = (finding.finding.code for finding in self.findings if finding.finding.is_error)
         is_doubted = any(not code.startswith(("seal-", "sheet-differs")) for code in errors)
         return self.state != ImportState.HELD and not is_doubted and self.verdict.is_proved
+
+    @property
+    def replaces_nil(self) -> bool:
+        """Return whether this is the first table of a period that was published as 本期无."""
+        kind = self.entry.cells.get("类型") if self.entry else None
+        return self.state == ImportState.NEW and kind == RegisterKind.CORRECTED
 
     @property
     def sheets(self) -> tuple[tuple[str, str], ...]:

@@ -25,9 +25,10 @@ from generator._internal.importer.prove.preview_checks import public_phone_numbe
 from generator._internal.importer.prove.prove_reading import with_doubts
 from generator._internal.importer.prove.prove_table import prove_table
 from generator._internal.importer.prove.verdict import GivenFigure, TableVerdict
+from generator._internal.importer.read.balance_formulas import with_balance_formulas
 from generator._internal.importer.read.cell_edits import with_edits
 from generator._internal.importer.read.open_file import open_workbook
-from generator._internal.importer.receipts.keep_receipts import with_kept_receipts
+from generator._internal.importer.receipts.keep_receipts import unmoved_receipt_findings, with_kept_receipts
 from generator._internal.importer.receipts.receipt_changes import ReceiptChange, with_new_receipts
 from generator._internal.importer.recognise.answers.saved_mappings import SavedMappings
 from generator._internal.importer.recognise.columns.added_columns import completed
@@ -91,6 +92,7 @@ class ImportOptions:
     files: Mapping[str, GivenIdentity] = field(default_factory=dict)  # in place of ``asked``, by file
     check_identity: IdentityCheck | None = None
     links: Mapping[LinkKey, bool] | None = None
+    has_own_files: bool = False  # the files are our records, whose balances follow the edits
 
 
 def import_tables(
@@ -135,6 +137,8 @@ def import_tables(
             report.findings.append((file, CellFinding(content)))
             continue
         workbook, file_findings = open_workbook(content, file)
+        if options.has_own_files:
+            workbook = _with_following_balances(workbook, options, config)
         if workbook.form:
             report.forms[file] = workbook.form
         report.workbooks[file] = workbook
@@ -185,6 +189,15 @@ def import_tables(
     return report
 
 
+def _with_following_balances(workbook: Workbook, options: ImportOptions, config: CountyConfig) -> Workbook:
+    grids = []
+    for grid in workbook.grids:
+        given = options.sheets.get((workbook.file, grid.name), options.asked)
+        item = config.catalogue.governing(given.item, given.period) if given.item and given.period else None
+        grids.append(with_balance_formulas(grid, item) if item else grid)
+    return replace(workbook, grids=tuple(grids))
+
+
 def _with_links(
     draft: ParsedTable,
     joined: Sequence[tuple[str, ParsedTable]],
@@ -197,7 +210,9 @@ def _with_links(
     new = (
         with_kept_numbers(other, config) for _file, other in joined if other.item.things and other.is_sound
     )
-    return with_citations(draft, citable_things(draft, read_package(draft.village), new), options.links)
+    package = read_package(draft.village)
+    published = next((r.table for r in package.of_item(draft.item.name) if r.stem == draft.stem), None)
+    return with_citations(draft, citable_things(draft, package, new), options.links, published)
 
 
 def _with_checked_identity(
@@ -245,6 +260,7 @@ def _add_table(
     # First so that rows match the stored ones, and again for the captions of receipts.
     draft = worded(with_row_limit(draft, file))
     draft, kept_findings = with_kept_receipts(with_kept_numbers(draft, config), config)
+    kept_findings += unmoved_receipt_findings(draft, config)
     draft, new_findings = with_new_receipts(draft, options.receipts, config)
     draft = worded(draft)
     target = target_of(draft, config)

@@ -46,6 +46,10 @@ class Village:
             self.valid_to is None or day <= self.valid_to
         )
 
+    def exists_during(self, start: date, end: date) -> bool:
+        """Return whether the village exists on some day from ``start`` to ``end``."""
+        return not self.is_closed_on(start) and (self.valid_from is None or self.valid_from <= end)
+
     def is_closed_on(self, day: date) -> bool:
         """Return whether the village's last day lies before ``day``."""
         return self.valid_to is not None and self.valid_to < day

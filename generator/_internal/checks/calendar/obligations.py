@@ -111,7 +111,9 @@ def obligations_of(package: Package, config: CountyConfig, as_of: date) -> tuple
     for resource in package.resources:
         with_file.add((resource.item.name, resource.period))
         lines = register.get((resource.item.name, resource.stem), [])
-        obligations.append(_obligation_with_file(resource, lines, config, as_of))
+        of_period = register.get((resource.item.name, resource.period.text), [])
+        was_nil = any(line.kind == RegisterKind.NOTHING_TO_REPORT for line in of_period)
+        obligations.append(_obligation_with_file(resource, lines, config, as_of, was_nil=was_nil))
     required = {(item.name, period): item for item, period in _required_periods(package, config, as_of)}
     for (_name, period), item in (required | _declared_nil(package, config)).items():
         if (item.name, period) not in with_file:
@@ -130,7 +132,7 @@ def _declared_nil(package: Package, config: CountyConfig) -> dict[tuple[str, Per
     """Return the items and periods that the register declares 本期无, even if they are not yet due."""
     declared = {}
     for line in package.publications:
-        if line.kind == RegisterKind.NOTHING_TO_REPORT:
+        if is_standing_nil(line, package.publications):
             period = read_stem(line.stem)[0]
             item = config.catalogue.governing(line.item, period)
             if item is not None and item.period_kind == period.kind:
@@ -156,11 +158,14 @@ def _required_periods(
 
 
 def _obligation_with_file(
-    resource: Resource, lines: Sequence[Publication], config: CountyConfig, as_of: date
+    resource: Resource, lines: Sequence[Publication], config: CountyConfig, as_of: date, *, was_nil: bool
 ) -> Obligation:
     item, period = resource.item, resource.period
     first = next((line for line in lines if line.kind == RegisterKind.PUBLISHED), None)
     corrections = tuple(line for line in lines if line.kind == RegisterKind.CORRECTED)
+    if first is None and was_nil:
+        # The correction of a 本期无 is the table's first publication.
+        first = next(iter(corrections), None)
     due, basis = due_of(item, period, resource.village.kind, config)
     obligation = partial(
         Obligation,
@@ -356,13 +361,20 @@ def _display_findings(obligation: Obligation, register: str) -> Iterator[Finding
         yield Finding.of("display-short", place, days=display.days, least=display.least, **message_args)
 
 
+def is_standing_nil(line: Publication, register: Sequence[Publication]) -> bool:
+    """Return whether a line declares 本期无, and no later correction has put a record in its place."""
+    return line.kind == RegisterKind.NOTHING_TO_REPORT and not any(
+        (other.kind, other.item) == (RegisterKind.CORRECTED, line.item)
+        and other.attempt > line.attempt
+        and line.stem in (other.stem, other.stem.partition("--")[0])
+        for other in register
+    )
+
+
 def nil_lines(package: Package, item: str) -> list[Publication]:
-    """Return the lines of the register that declare a period of ``item`` 本期无."""
-    return [
-        line
-        for line in package.publications
-        if line.item == item and line.kind == RegisterKind.NOTHING_TO_REPORT
-    ]
+    """Return the lines of the register by which a period of ``item`` is still 本期无."""
+    register = package.publications
+    return [line for line in register if line.item == item and is_standing_nil(line, register)]
 
 
 def register_findings(package: Package, config: CountyConfig) -> Iterator[Finding]:
@@ -371,7 +383,7 @@ def register_findings(package: Package, config: CountyConfig) -> Iterator[Findin
     for line in package.publications:
         path = files.get((line.item, line.stem))
         place = Place(package.publications_path, line.line, "期间")
-        if line.kind == RegisterKind.NOTHING_TO_REPORT and path is not None:
+        if path is not None and is_standing_nil(line, package.publications):
             yield Finding.of("register-contradiction", place, file=path)
         elif line.kind != RegisterKind.NOTHING_TO_REPORT and path is None:
             title = config.catalogue.versions[line.item][-1].title

@@ -35,7 +35,7 @@ from generator._internal.desk.submissions.submission_message import (
     message_subject,
 )
 from generator._internal.desk.submissions.submission_status import SubmissionRecord, find_submission
-from generator._internal.desk.submissions.submit import last_role
+from generator._internal.desk.submissions.submit import last_role, refuse_outside
 from generator._internal.desk.sync.review_signatures import plain_role
 from generator._internal.git.repository import Blob, CommitAuthor, GitRefusedError, Repository
 from generator._internal.messages import _
@@ -86,6 +86,7 @@ class Approval:
             tables = self.waiting_tables(stored)
             person = self._reviewers.require(reviewer, [table.location.folder for table in tables])
             require_second_person(stored.submission.role, person)
+            refuse_outside(self._record_roots, [table.location for table in tables if table.now is None])
             moved = [table for table in tables if table.has_moved]
             if moved:
                 return tuple(table.clash(last_role(table.record_root, table.name)) for table in moved)

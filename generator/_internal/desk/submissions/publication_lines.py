@@ -59,14 +59,19 @@ def with_publication_lines(
                 _("{path} 这一行不完整，没有收下").format(path=record_roots.display_path(path))
             )
         item_names = (table.location.item.title, table.location.item.name)
+        kind = cells.get("类型", "")
+        # The 本期无 that one of a period's several tables corrects is registered under the period alone.
+        nil = (table.location.stem.partition("--")[0], RegisterKind.NOTHING_TO_REPORT)
         attempts = [
             int(line["次"])
             for line in _lines(before)
             if line.get("项目") in item_names
-            and line.get("期间") == table.location.stem
+            and (
+                line.get("期间") == table.location.stem
+                or (kind == RegisterKind.CORRECTED and (line.get("期间"), line.get("类型")) == nil)
+            )
             and (line.get("次") or "").isdecimal()
         ]
-        kind = cells.get("类型", "")
         cells["次"] = str(max(attempts, default=0) + 1)
         if kind in ("", RegisterKind.PUBLISHED, RegisterKind.CORRECTED):
             cells["类型"] = RegisterKind.CORRECTED if attempts else RegisterKind.PUBLISHED

@@ -12,6 +12,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from pathlib import Path
 
+from generator._internal.checks.succession import outside_text
 from generator._internal.desk.submissions.contacts import CONTACTS, STEM, require_only_contacts
 from generator._internal.desk.submissions.privacy_check import (
     reason_of,
@@ -159,6 +160,7 @@ def _submit(
     paths = {new.entry.path for new in incoming}
     waiting = [(record, tables) for record, tables in waiting if paths & set(record.message.paths)]
     _refuse_erased(incoming)
+    refuse_outside(record_roots, [new.location for new in incoming if new.committed is None])
     _refuse_duplicate(incoming, [tables for _record, tables in waiting])
     conflicts = list(_conflicts(incoming))
     replaced = []
@@ -272,6 +274,19 @@ def _refuse_erased(incoming: Sequence[_IncomingTable]) -> None:
             if record.names(new.name) and not set(record.lines).isdisjoint(line_digests(new.table.content)):
                 text = _("{title}里有一行是县里清除过的个人信息，没有收下。请照现在公开的那一行改好，再交。")
                 raise GitRefusedError(text.format(title=new.entry.title))
+
+
+def refuse_outside(record_roots: RecordRoots, new: Sequence[TableLocation]) -> None:
+    """Raise GitRefusedError for a new record of a period before its village began or after it ended."""
+    locations = [location for location in new if location.item is not CONTACTS]
+    if not locations:
+        return
+    county = record_roots.counties()
+    villages = {village.folder: village for village in county.villages}
+    for location in locations:
+        village = villages.get(location.folder)
+        if village and (text := outside_text(village, read_stem(location.stem)[0], county)):
+            raise GitRefusedError(text)
 
 
 def _refuse_duplicate(

@@ -11,6 +11,7 @@ import hashlib
 from dataclasses import dataclass, replace
 from datetime import date
 
+from generator._internal.checks.succession import ending_text, outside_text
 from generator._internal.config.people import folders_without_permission
 from generator._internal.desk.web.county_cache import CountySnapshot, FileStats, village_stats
 from generator._internal.desk.web.keyed_cache import KeyedCache
@@ -28,10 +29,12 @@ from generator._internal.importer.prove.given_figures import names_of
 from generator._internal.importer.prove.verdict import GivenFigure, Witness
 from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
 from generator._internal.importer.write.import_target import ImportState
-from generator._internal.model.finding import Finding, Place
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place, Severity
 from generator._internal.model.period import read_stem
 from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.fact_words import NAMED_KINDS
+from generator._internal.records.find_files import County
 
 # A hundred ledgers of 300 rows; the smallest upload counts as one of 100 rows.
 _CACHED_CELLS, _CELLS_OF_ANY = 450_000, 1_000
@@ -199,7 +202,8 @@ class ImportCache:
             )
 
         def make() -> _CachedImport:
-            report = _within_places(self._report(upload, snapshot, day, so_far), upload)
+            report = _within_places(self._report(upload, snapshot, day, so_far), upload, snapshot.county)
+            _hold_outside_periods(report, snapshot.county)
             villages = {table.draft.village.slug: table.draft.village for table in report.placed}
             stats = {affected: village_stats(affected, snapshot.config) for affected in villages.values()}
             return _CachedImport(key, self._noted(ImportedUpload(upload, report, snapshot), so_far), stats)
@@ -263,7 +267,29 @@ class ImportCache:
         return self._uploads.note_seen(upload, new)
 
 
-def _within_places(report: ImportReport, upload: Upload) -> ImportReport:
+def _hold_outside_periods(report: ImportReport, county: County) -> None:
+    """Hold back each new table of a period in which its village did not exist."""
+    for table in report.placed:
+        text = outside_text(table.draft.village, table.draft.period, county)
+        if text and table.target.state == ImportState.NEW:
+            hint = _("请核对村和期间；您的账号不管那个村的，请县管理员另发邀请")
+            finding = Finding("period-outside", Place(table.file), text, hint, Severity.ERROR)
+            table.findings.append(CellFinding(finding, table.draft.sheet))
+            table.state = ImportState.HELD
+
+
+def _outside_finding(file: str, village: Village, upload: Upload, county: County) -> Finding:
+    """Return the refusal of another village's table; the clerk of its predecessor is told of the change."""
+    finding = Finding.of(OUTSIDE, Place(file), name=village.name)
+    for old in county.villages:
+        if village.slug in old.successors and not folders_without_permission(upload.places, [old.folder]):
+            return replace(
+                finding, message=ending_text(old, county), hint=_("您的账号还不管那里，请县管理员另发邀请。")
+            )
+    return finding
+
+
+def _within_places(report: ImportReport, upload: Upload, county: County) -> ImportReport:
     """Return the report, or only a refusal if a table is another village's.
 
     Findings would quote its records, and the columns added to a sheet hold its balances.
@@ -271,7 +297,7 @@ def _within_places(report: ImportReport, upload: Upload) -> ImportReport:
     drafts = [(table.file, table.draft) for table in report.placed]
     drafts += [(empty.file, empty.draft) for empty in report.nothing]
     refusals = [
-        (file, CellFinding(Finding.of(OUTSIDE, Place(file), name=draft.village.name)))
+        (file, CellFinding(_outside_finding(file, draft.village, upload, county)))
         for file, draft in drafts
         if folders_without_permission(upload.places, [draft.village.folder])
     ]
@@ -326,6 +352,7 @@ def _import_options(upload: Upload, snapshot: CountySnapshot) -> ImportOptions:
         sheets=sheets,
         cell_edits=upload.edits,
         receipts=upload.receipts,
+        has_own_files=upload.is_taken_up,
         replaces=True,
         writes=False,
         has_compared=upload.has_compared,

@@ -134,7 +134,12 @@ def package_with(
 
     A list of persons gets its list commitment here, as it will on approval.
     """
-    package = PackageReader(config).read_package(village)
+    return with_staged(PackageReader(config).read_package(village), tables, lines)
+
+
+def with_staged(package: Package, tables: Iterable[StagedTable], lines: Iterable[Publication]) -> Package:
+    """Return ``package`` with ``tables`` and ``lines`` of its register in place."""
+    village = package.village
     resources = {resource.path: resource for resource in package.resources}
     for table in tables:
         resources[table.display_path] = _staged_resource(village, table, resources.get(table.display_path))

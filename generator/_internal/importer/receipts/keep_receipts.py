@@ -19,6 +19,7 @@ from generator._internal.importer.write.import_target import path_of
 from generator._internal.importer.write.table_csv import Row, parse_table_rows
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
+from generator._internal.model.receipt import ROLE
 
 # The roles by which a person recognises a payment: if one changes, the receipt may belong to another row.
 _IDENTIFYING_ROLES = ("date", "lead", "income", "expense", "amount", "voucher")
@@ -57,6 +58,21 @@ def with_kept_receipts(draft: ParsedTable, config: CountyConfig) -> tuple[Parsed
         moved += list(_moved_findings(draft, record, cells, columns[0]))
     gone = [_finding(draft, config, "sheet-receipts-gone", key="、".join(key)) for key in old]
     return replace(draft, records=tuple(records)), [*moved, *gone]
+
+
+def unmoved_receipt_findings(draft: ParsedTable, config: CountyConfig) -> Iterator[CellFinding]:
+    """Yield a finding for each changed row whose sheet still has the receipts of the stored row."""
+    schema, path = draft.item.schema, path_of(draft, config)
+    column = schema.name_of(ROLE)
+    if not any(column in positions for positions in draft.columns) or path is None or not path.is_file():
+        return
+    assert column is not None
+    names = [field.name for field in schema.fields]
+    old = dict(_filled_rows(parse_table_rows(path.read_bytes(), schema) or (), schema, [column]))
+    for record in draft.records:
+        before = dict(zip(names, old.get(key_of(schema, record.cells), ()), strict=False))
+        if before and before[column] == record.cells.get(column):
+            yield from _moved_findings(draft, record, before, column)
 
 
 def _filled_rows(

@@ -14,11 +14,13 @@ from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Package
+from generator._internal.model.table import Table
 from generator._internal.system.lazy_regex import lazy_regex
 
 # A summary may leave these words out of a name.
 _GENERAL_ENDING = lazy_regex("(?:建设|工程|项目|承包|租赁|合同|协议)+$")
 _CITABLE_KEY = lazy_regex("[A-Za-z0-9-]+")
+_CITATION = lazy_regex(r"（\w+ [A-Za-z0-9-]+）")
 _SHORTEST_NAME = 3
 # File, sheet and ``LinkOffer.name``.
 LinkKey = tuple[str, str, str]
@@ -40,11 +42,15 @@ class CitableThing:
 
 @dataclass(frozen=True, slots=True)
 class LinkOffer:
-    """An entry as the sheet has it, a thing that it names, and the clerk's answer if there is one."""
+    """An entry as the sheet has it, a thing that it names, and the clerk's answer if there is one.
+
+    A link that ``is_published`` counts as accepted until she says otherwise.
+    """
 
     record: Record
     thing: CitableThing
     is_accepted: bool | None = None
+    is_published: bool = False
 
     @property
     def name(self) -> str:
@@ -81,9 +87,15 @@ def citable_things(
 
 
 def with_citations(
-    draft: ParsedTable, things: Sequence[CitableThing], answers: Mapping[LinkKey, bool]
+    draft: ParsedTable,
+    things: Sequence[CitableThing],
+    answers: Mapping[LinkKey, bool],
+    published: Table | None = None,
 ) -> tuple[ParsedTable, tuple[LinkOffer, ...]]:
-    """Return a ledger with the accepted citations in its summaries, and all offers, answered or not."""
+    """Return a ledger with the accepted citations in its summaries, and all offers, answered or not.
+
+    ``published`` is the table that it corrects.
+    """
     lead = draft.item.schema.name_of("lead")
     if lead is None or not things:
         return draft, ()
@@ -96,12 +108,24 @@ def with_citations(
             cited = summary + offer.thing.citation
             if _cites_kind(summary, offer.thing) or (longest and len(cited) > longest):
                 continue
-            is_accepted = answers.get((record.file, record.sheet, offer.name))
-            offers.append(replace(offer, is_accepted=is_accepted))
+            is_published = published is not None and _is_cited_in(published, offer, lead)
+            is_accepted = answers.get((record.file, record.sheet, offer.name), is_published or None)
+            offers.append(replace(offer, is_accepted=is_accepted, is_published=is_published))
             summary = cited if is_accepted else summary
         is_same = summary == record.cells[lead]
         records.append(record if is_same else replace(record, cells={**record.cells, lead: summary}))
     return replace(draft, records=tuple(records)), tuple(offers)
+
+
+def _is_cited_in(published: Table, offer: LinkOffer, lead: str) -> bool:
+    """Return whether there are entries of the same day and summary, and all of them cite the thing."""
+    cells, day = offer.record.cells, published.schema.name_of("date") or ""
+    same = [
+        text
+        for date, text in zip(published.texts.get(day, ()), published.texts.get(lead, ()), strict=False)
+        if date == cells.get(day) and _CITATION.sub("", text) == _CITATION.sub("", cells[lead])
+    ]
+    return bool(same) and all(offer.thing.citation in text for text in same)
 
 
 def _names_of(thing: CitableThing) -> tuple[str, ...]:

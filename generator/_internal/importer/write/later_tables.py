@@ -14,11 +14,11 @@ from generator._internal.checks.arithmetic.continuity import Continuity
 from generator._internal.checks.check_village import check_village
 from generator._internal.checks.cross_table import CrossTotal
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.importer.prove.preview_checks import StagedTable
+from generator._internal.importer.prove.preview_checks import StagedTable, with_staged
 from generator._internal.importer.write.carry_forward import carried_contents
 from generator._internal.model.finding import Finding
 from generator._internal.model.item import DisclosureItem
-from generator._internal.model.resource import Package, Resource
+from generator._internal.model.resource import Package, Publication, Resource
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.table_reader import TableReader
 
@@ -85,17 +85,24 @@ def consequences_of(
 
 
 def broken_by(
-    package: Package, changes: Sequence[StagedTable], config: CountyConfig, as_of: date
+    package: Package,
+    changes: Sequence[StagedTable],
+    config: CountyConfig,
+    as_of: date,
+    lines: Sequence[Publication] = (),
 ) -> list[BrokenTable]:
-    """Return the tables that ``changes`` alone, with nothing following, would cut off from their sources."""
-    changes = [change for change in changes if _is_table(change.item)]
-    before = _only_affected_items(package, changes)
-    paths, items = {change.display_path for change in changes}, {change.item.name for change in changes}
-    wrong = _errors(before, config, as_of)
+    """Return the records that ``changes`` and new register ``lines`` would hold back, with nothing following.
+
+    The whole village is checked with and without them, so no kind of change or of rule is left out.
+    """
+    paths = {change.display_path for change in changes}
+    items = {change.item.name for change in changes} | {line.item for line in lines}
+    after = _errors(with_staged(package, changes, lines), config, as_of)
+    before = _errors(package, config, as_of) if after.keys() - paths else {}
     return [
-        BrokenTable(resource, finding, resource.item.name in items)
-        for path, (resource, finding) in _errors(_with_changes(before, changes), config, as_of).items()
-        if (finding.code == "continuity" if path in paths else path not in wrong)
+        BrokenTable(resource, finding, _is_table(resource.item) and resource.item.name in items)
+        for path, (resource, finding) in after.items()
+        if (finding.code == "continuity" if path in paths else path not in before)
     ]
 
 

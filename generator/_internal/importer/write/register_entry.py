@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
+from generator._internal.checks.calendar.obligations import is_standing_nil
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.formats.cells.damaged_text import harmless
 from generator._internal.importer.recognise.parsed_table import ParsedTable
@@ -52,7 +53,12 @@ def entry_for(
     A location that ``hides`` finds personal is left empty.
     """
     existing = [line for line in lines if (line.item, line.stem) == (draft.item.name, draft.stem)]
-    if existing and not is_correction:
+    if not draft.says_nothing and all(line.kind == RegisterKind.NOTHING_TO_REPORT for line in existing):
+        # A record for a period that was published as 本期无 corrects that.
+        stems = (draft.stem, draft.period.text)
+        of_period = (line for line in lines if line.item == draft.item.name and line.stem in stems)
+        existing = [line for line in of_period if is_standing_nil(line, lines)]
+    elif existing and not is_correction:
         return None
     footer = draft.footer
     cells = {

@@ -391,6 +391,12 @@ RECORDS: dict[str, Wording] = {
         N_("请核对 12 位区划代码；合并、改名的，旧村请写 valid_to"),
         example="content/qingxi/yi/village.yaml「code」 | number=999901201000 | other=溪口村",
     ),
+    "period-outside": Wording(
+        N_("{period}不在本村的起止日期（{span}）里"),
+        N_("请撤回这一份，交到那时的村名下；起止日期写错了的，请改 village.yaml"),
+        "warning",
+        example="finance/2026-02.csv | period=2026年2月 | span=2001-01-01 ~ 2026-01-31",
+    ),
     "successor-unknown": Wording(
         N_("successors 里的「{slug}」不是本县的村"),
         N_("请写接续的村的 slug；还没有建的，请先建"),
@@ -441,7 +447,7 @@ RECORDS: dict[str, Wording] = {
     ),
     "register-contradiction": Wording(
         N_("登记为「本期无」，但有 {file} 这份文件"),
-        N_("请删去登记的这一行，或移走文件"),
+        N_("这一期确实有的，请在登记簿加一行「更正」，写明原因；没有的，请移走文件"),
         example="publications.csv 第 8 行「期间」 | file=content/qingxi/qingshi/finance/2026-02.csv",
     ),
 }

@@ -16,7 +16,7 @@ from generator._internal.desk.web.views.row_choices import row_of
 from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.cell_findings import SkippedCells
 from generator._internal.importer.import_results import ImportedTable
-from generator._internal.importer.prove.verdict import TableSums, Witness
+from generator._internal.importer.prove.verdict import TableSums, Witness, money
 from generator._internal.importer.recognise.last_balances import series_columns
 from generator._internal.importer.recognise.rows.make_lines import ledger_sides
 from generator._internal.importer.recognise.rows.row_records import Record
@@ -98,6 +98,27 @@ def comparisons_of(table: ImportedTable, imported: ImportedUpload) -> list[Accou
             lines.append(ComparedLine("", title, hers, SourcedFigure(sums.result, _("按表算的"))))
         comparisons.append(AccountComparison(sums.names, () if account.is_asked else tuple(lines), account))
     return comparisons
+
+
+def opening_gaps(table: ImportedTable, imported: ImportedUpload) -> Iterator[tuple[Decimal, str]]:
+    """Yield how far each account opens from its last known closing, and a sentence with both figures."""
+    for account in proof_of(table, imported.upload).accounts:
+        sums, last = account.sums, table.last_closings.get(account.sums.names)
+        if not account.is_asked and sums.opening is not None and last not in (None, sums.opening):
+            assert last is not None
+            text = _(
+                "{title} {account}：上月结余是 {opening}，前面最近一期账的结余是 {closing}。"
+                "中间有没公开的账，才会不一样；请核对，审核的人也会看到这两个数。"
+            )
+            yield (
+                abs(last - sums.opening),
+                text.format(
+                    title=table.draft.period.title,
+                    account=" ".join(sums.names),
+                    opening=money(sums.opening),
+                    closing=money(last),
+                ),
+            )
 
 
 def _of_wrong_ledger(table: ImportedTable, skipped: _Skipped) -> Iterator[AccountComparison]:

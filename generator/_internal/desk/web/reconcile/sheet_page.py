@@ -3,18 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from decimal import Decimal
 
 from flask import render_template, request
 
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.form_input import BadFormError
 from generator._internal.desk.web.import_cache import ImportedUpload
-from generator._internal.desk.web.reconcile.comparison import AccountComparison, comparisons_of
+from generator._internal.desk.web.reconcile.comparison import AccountComparison, comparisons_of, opening_gaps
 from generator._internal.desk.web.reconcile.questions import Question, Topic, questions_of
 from generator._internal.desk.web.reconcile.row_kinds import grid_layout, row_answers
 from generator._internal.desk.web.views.choices import item_choices, village_choices
 from generator._internal.desk.web.views.disposition_view import dispositions_of, marks_of
-from generator._internal.desk.web.views.following_view import upload_notices
+from generator._internal.desk.web.views.following_view import OtherTableNotice, upload_notices
 from generator._internal.desk.web.views.proof_view import headline, withheld_balances, without_cells
 from generator._internal.desk.web.views.receipt_views import tables_with
 from generator._internal.desk.web.views.row_choices import answer_titles, choices_made, row_parts
@@ -51,6 +52,8 @@ def sheet_page(context: AppContext, imported: ImportedUpload) -> str:
     shown = [(table, view, comparisons_of(table, imported)) for table, view in views if here in table.sheets]
     tables = [table for table, _view, _accounts in shown]
     accounts = [account for _table, _view, accounts in shown for account in accounts]
+    gaps = [gap for table in imported.tables for gap in opening_gaps(table, imported)]
+    doubt = _doubt(imported, [difference for difference, _text in gaps])
     links = (offer for table in tables for offer in table.links if offer.is_accepted is not None)
     return render_template(
         "sheet.html.j2",
@@ -60,17 +63,20 @@ def sheet_page(context: AppContext, imported: ImportedUpload) -> str:
         tables=[(view, accounts) for _table, view, accounts in shown],
         other_tables=[view for table, view in views if here not in table.sheets],
         accounts=accounts,
-        headline=_difference(imported, accounts) or headline(imported),
+        headline=_difference(imported, accounts) or headline(imported, doubt),
+        doubt=doubt,
         errors=imported.errors,
         ready=len(imported.tables),
-        is_all_proved=bool(imported.tables) and all(table.is_proved for table in imported.tables),
+        is_all_proved=bool(imported.tables)
+        and not doubt
+        and all(table.is_proved for table in imported.tables),
         is_proved=bool(tables) and all(table.is_proved for table in tables),
         questions=questions,
         number=number,
         question=question,
         asked=finding_view(question.finding, tab) if question and question.finding else None,
         findings=findings_of(imported, tab, _number("findings")),
-        notices=upload_notices(imported),
+        notices=[*(OtherTableNotice(text) for _amount, text in gaps), *upload_notices(imported)],
         dispositions=dispositions_of(imported.report, tab) if tab else [],
         by_rule=filled_by_rule(tab) if tab else [],
         answer_titles=answer_titles(tables),
@@ -128,6 +134,21 @@ def _difference(imported: ImportedUpload, accounts: Sequence[AccountComparison])
     if line is None or imported.questions:
         return ""
     return _("{what}差 {difference} 元，还不能交").format(what=line.title, difference=money(line.difference))
+
+
+def _doubt(imported: ImportedUpload, gaps: Sequence[Decimal]) -> str:
+    """Return the headline for a difference that blocks nothing, in any table to hand in; or ""."""
+    proved = (table for table in imported.tables if table.is_proved)
+    lines = (
+        line for table in proved for account in comparisons_of(table, imported) for line in account.lines
+    )
+    differences = [(_("上月结余"), gap) for gap in gaps] or [
+        (one.title, one.difference) for one in lines if one.difference
+    ]
+    if not differences:
+        return ""
+    what, difference = differences[0]
+    return _("{what}差 {difference} 元，请先核对").format(what=what, difference=money(difference))
 
 
 def _grid_values(

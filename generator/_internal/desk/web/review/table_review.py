@@ -9,7 +9,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
+from generator._internal.checks.arithmetic.continuity import Continuity, account_prefix, carried_flows
 from generator._internal.checks.check_village import check_village
+from generator._internal.checks.figures import money
 from generator._internal.desk.submissions.submission_message import (
     DECIDED,
     LEFT_OUT,
@@ -139,6 +141,7 @@ def _review(village: VillageData, location: TablePath, content: bytes, shows_per
         translate_term(summary.unit) if summary is not None else "",
         tuple(finding.translated()[0] for finding in resource.findings if finding.is_error),
         checked=checked,
+        doubted=tuple(_opening_gaps(village, resource)),
         unchecked=unchecked,
         rows=rows,
         unusual=unusual_in(
@@ -195,6 +198,31 @@ def _continuity(village: VillageData, resource: Resource) -> tuple[tuple[str, ..
     return (), (_("上期结余和{period}的结余不完全一样").format(period=title),)
 
 
+def _opening_gaps(village: VillageData, resource: Resource) -> Iterator[str]:
+    """Yield both figures for each account that does not open with its last published closing."""
+    if resource.is_held_back or not resource.item.has_check(Continuity):
+        return
+    earlier = (
+        other
+        for other in village.items[resource.item.name]
+        if other.slug == resource.slug and other.period.end < resource.period.start
+    )
+    shown = (r for r in earlier if not r.is_held_back and not r.is_forgotten and r.item.has_check(Continuity))
+    last = max(shown, key=lambda other: other.period.end, default=None)
+    if last is None:
+        return
+    closings = {flow.series: flow.closing for flow in carried_flows(last)}
+    text = _("{account}上期结余是 {opening}，而最近公开的{period}结余是 {closing}")
+    for flow in carried_flows(resource):
+        if (closing := closings.get(flow.series, flow.opening)) != flow.opening:
+            yield text.format(
+                account=account_prefix(resource, flow),
+                opening=money(flow.opening),
+                period=last.period.title,
+                closing=money(closing),
+            )
+
+
 def _with_notes(review: TableReview, notes: _Notes) -> TableReview:
     def of(*kinds: str) -> Iterator[str]:
         return (text for kind, text in notes if kind in kinds)
@@ -203,7 +231,7 @@ def _with_notes(review: TableReview, notes: _Notes) -> TableReview:
     return replace(
         review,
         checked=(*of(PROVED), *review.checked),
-        doubted=(*of(UNPROVED), *outstanding),
+        doubted=(*review.doubted, *of(UNPROVED), *outstanding),
         unchecked=(*review.unchecked, *of(UNCOMPARED, TYPED)),
         decided=tuple(of(LEFT_OUT, DECIDED)),
         accounts=tuple(of(SUMS)) if review.equations else (),

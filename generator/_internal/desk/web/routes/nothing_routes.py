@@ -5,7 +5,8 @@ An obligation is one item that a village must disclose for one period; it is ope
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import hashlib
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 
@@ -20,11 +21,12 @@ from generator._internal.desk.submissions.submission_service import (
     SubmittedTable,
 )
 from generator._internal.desk.web.app_context import AppContext, current_context
-from generator._internal.desk.web.build_submission import NOTHING
+from generator._internal.desk.web.build_submission import NOTHING, open_line
 from generator._internal.desk.web.form_input import BadFormError, text_field
+from generator._internal.desk.web.preview_site import DraftChange
 from generator._internal.desk.web.review.table_review import is_waiting
-from generator._internal.desk.web.table_location import submitted_path
 from generator._internal.desk.web.views.choices import village_choices
+from generator._internal.desk.web.views.following_view import OtherTableNotice, nil_notices
 from generator._internal.messages import _
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
@@ -41,6 +43,7 @@ class OpenPeriod:
     value: str
     title: str
     is_late: bool
+    is_running: bool
 
 
 @nothing.get("/nil")
@@ -49,47 +52,56 @@ def show() -> str:
     return _page(request.args)
 
 
-def _page(form: Mapping[str, str], problem: str = "") -> str:
+def _page(form: Mapping[str, str], problem: str = "", notices: Sequence[OtherTableNotice] = ()) -> str:
     context = current_context()
     snapshot = context.snapshot()
     name = text_field(form, "village", 60)
     village = snapshot.county.village_named(name) if name else None
     obligations_due = [] if village is None else _open_periods(context, village)
+    today = context.day(snapshot)
+    running = [entry for entry in obligations_due if entry.period.end >= today]
+    ended = [entry for entry in obligations_due if entry.period.end < today]
     roles = [entry.role for entry in context.handed_in()[0]]
     return render_template(
         "nothing.html.j2",
         villages=village_choices(snapshot),
         village=village,
         periods=[
-            OpenPeriod(_form_value(entry), f"{entry.period.title} {entry.item.title}", entry.days_late > 0)
-            for entry in obligations_due[:_MAX_LISTED]
+            OpenPeriod(
+                _form_value(entry),
+                f"{entry.period.title} {entry.item.title}",
+                entry.days_late > 0,
+                entry.period.end >= today,
+            )
+            for entry in (*ended[:_MAX_LISTED], *running[:_MAX_LISTED])
         ],
         chosen=set(request.form.getlist("period")),
         role=form.get("role", "") or next(iter(roles), ""),
         problem=problem,
+        notices=notices,
+        told=_told(notices),
     )
 
 
 def _open_periods(context: AppContext, village: Village) -> list[Obligation]:
-    """Return a village's open obligations that are not submitted; else those that open after this month."""
+    """Return a village's open obligations that are not submitted, then those that end with this month."""
     snapshot = context.snapshot()
     package = PackageReader(snapshot.config).read_package(village)
     waiting = {path for entry in context.handed_in()[0] if is_waiting(entry) for path in entry.paths}
     display_path_of = snapshot.config.display_path
     today = context.day(snapshot)
+    unanswered: dict[str, Obligation] = {}
     for day in (today, Period.holding(today, "month").end + timedelta(days=1)):
-        obligations = obligations_of(package, snapshot.config, day)
-        unanswered = [
-            entry
-            for entry in obligations
-            if entry.is_open
-            and entry.resource is None
-            and submitted_path(display_path_of(_nil_table(village, entry, context).path), snapshot)
-            not in waiting
-        ]
-        if unanswered:
-            return unanswered
-    return []
+        for entry in obligations_of(package, snapshot.config, day):
+            is_open = entry.is_open and entry.resource is None
+            if is_open and display_path_of(_nil_table(village, entry, context).path) not in waiting:
+                unanswered.setdefault(_form_value(entry), entry)
+    return list(unanswered.values())
+
+
+def _told(notices: Sequence[OtherTableNotice]) -> str:
+    """Return what a form carries to show that the clerk has seen these very notices."""
+    return hashlib.sha256("".join(notice.text for notice in notices).encode()).hexdigest()
 
 
 def _form_value(obligation: Obligation) -> str:
@@ -124,6 +136,16 @@ def hand_in() -> AnyResponse:
         ]
         if not tables:
             raise BadFormError(_("请在没有发生的项目前打勾。"))
+        lines = tuple(open_line(table.item, table.stem, NOTHING) for table in tables)
+        notices = nil_notices(context, DraftChange(village, (), lines))
+        is_barred = any(notice.is_barred for notice in notices)
+        if is_barred or (notices and request.form.get("told") != _told(notices)):
+            text = (
+                _("没有提交。")
+                if is_barred
+                else _("还没有提交：别的表也受影响。看过了还要交的，请再按一次。")
+            )
+            return Response(_page(request.form, text, notices), 409, mimetype="text/html")
         new = NewSubmission(tuple(tables), context.role_in(request.form))
         outcome = context.office.hand_in(new, context.clock())
         if not isinstance(outcome, Submission):

@@ -129,7 +129,7 @@ def _approve_or_reject(name: str) -> AnyResponse:
     if submission.state is SubmissionStatus.WAITING and any(
         notice.is_barred for notice in review_notices(context, submission)
     ):
-        raise GitRefusedError(_("没有通过：这一份和前后各期接不上，见上面的说明。请退回。"))
+        raise GitRefusedError(_("没有通过，原因见上面的说明。请退回。"))
     outcome = context.office.sign_off(submission.name, reviewer, passphrase, context.clock())
     if isinstance(outcome, Submission):
         # Until the server has the approval it may be taken back; the clean-up deletes the original then.

@@ -31,7 +31,7 @@ from generator._internal.desk.web.routes.preview_routes import previewed_pages, 
 from generator._internal.desk.web.rows.take_up import take_up_form
 from generator._internal.desk.web.table_location import parse_table_path, submitted_path
 from generator._internal.desk.web.uploads import EditConflictError, TableHints, Upload, UploadNotFoundError
-from generator._internal.desk.web.views.following_view import upload_notices
+from generator._internal.desk.web.views.following_view import hand_in_notices
 from generator._internal.desk.web.views.receipt_views import tables_with
 from generator._internal.desk.web.views.submission_view import (
     clash_view,
@@ -78,7 +78,7 @@ def _form(
         ],
         pages=previewed_pages(context, [*paths, *following]),
         following=[title for title, _address in previewed_pages(context, following)[: len(following)]],
-        notices=upload_notices(imported),
+        notices=hand_in_notices(context, imported),
         base=work_base(imported.upload.key),
         has_receipts=bool(tables_with(imported)),
         others=len(imported.report.placed) - len(imported.tables),

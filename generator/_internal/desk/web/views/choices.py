@@ -34,7 +34,8 @@ def village_choices(snapshot: CountySnapshot) -> list[ChoiceGroup]:
     groups: dict[str, list[Choice]] = {}
     for village in snapshot.county.villages:
         title = names.get(village.township, snapshot.config.settings.county_name)
-        groups.setdefault(title, []).append(Choice(village.slug, village.name))
+        ended = _("（到 {day} 为止）").format(day=village.valid_to) if village.valid_to else ""
+        groups.setdefault(title, []).append(Choice(village.slug, village.name + ended))
     return [ChoiceGroup(title, tuple(choices)) for title, choices in groups.items()]
 
 

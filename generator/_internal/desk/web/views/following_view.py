@@ -1,15 +1,23 @@
-"""Shows how a submission changes the derived amounts of tables that are already published."""
+"""Tells clerk and reviewer what a submission would do to the records that are already published."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import dataclass
 
+from generator._internal.checks.calendar.obligations import nil_lines
+from generator._internal.checks.succession import outside_text
 from generator._internal.desk.submissions.submission_service import Submission
 from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.build_submission import changes_of
 from generator._internal.desk.web.import_cache import FOLLOWING_CODES, ImportedUpload
+from generator._internal.desk.web.preview_site import DraftChange
+from generator._internal.desk.web.views.hints import hint_of
 from generator._internal.desk.web.views.submission_view import changes_of_submission
-from generator._internal.importer.write.later_tables import broken_by
+from generator._internal.importer.write.later_tables import BrokenTable, broken_by
 from generator._internal.messages import _
+from generator._internal.model.period import read_stem
+from generator._internal.model.resource import Package, RegisterKind
 from generator._internal.records.package_reader import PackageReader
 
 
@@ -31,6 +39,55 @@ def upload_notices(imported: ImportedUpload) -> list[OtherTableNotice]:
     ]
 
 
+def hand_in_notices(context: AppContext, imported: ImportedUpload) -> list[OtherTableNotice]:
+    """Return what a clerk must know before submitting an upload, whatever its kind."""
+    findings = [found.finding for table in imported.tables for found in table.findings]
+    named = {finding.facts["title"] for finding in findings if finding.code == "sheet-other-wrong"}
+    receipts = (finding for finding in findings if finding.code == "sheet-receipts-moved")
+    return [
+        *upload_notices(imported),
+        *(
+            OtherTableNotice(_("{message}。{hint}。").format(message=one.message, hint=hint_of(one)))
+            for one in receipts
+        ),
+        *(
+            OtherTableNotice(_withheld_text(broken))
+            for change in changes_of(imported, {})
+            for broken in _broken(context, change)
+            if broken.resource.title not in named
+        ),
+    ]
+
+
+def nil_notices(context: AppContext, change: DraftChange) -> list[OtherTableNotice]:
+    """Return a notice for each record that declaring periods 本期无 would hold back."""
+    return [
+        OtherTableNotice(
+            _nil_text(broken) if broken.is_same_item else _withheld_text(broken), broken.is_same_item
+        )
+        for broken in _broken(context, change)
+    ]
+
+
+def _broken(context: AppContext, change: DraftChange, package: Package | None = None) -> list[BrokenTable]:
+    snapshot = context.snapshot()
+    package = package or PackageReader(snapshot.config).read_package(change.village)
+    return broken_by(package, change.tables, snapshot.config, context.day(snapshot), change.lines)
+
+
+def _withheld_text(broken: BrokenTable) -> str:
+    text = _("通过以后「{title}」会对不上，页面会写「待更正」：{problem}。那一张也要更正。")
+    return text.format(title=broken.resource.title, problem=broken.finding.message)
+
+
+def _nil_text(broken: BrokenTable) -> str:
+    text = _(
+        "登记了「本期无」，已经公开的「{title}」就接不上，会暂停公开：{problem}。"
+        "中间有收支的，要交那一期的表；是已经公开的写错了，要先更正。"
+    )
+    return text.format(title=broken.resource.title, problem=broken.finding.message)
+
+
 def review_notices(context: AppContext, submission: Submission) -> list[OtherTableNotice]:
     """Return notices on a submission's recomputed tables, and on those that its approval would break.
 
@@ -48,13 +105,30 @@ def review_notices(context: AppContext, submission: Submission) -> list[OtherTab
             if (line.item, line.stem) == (item, period.text) and line.note not in ("", submission.reason)
         ]
         package = PackageReader(config).read_package(change.village)
-        for broken in broken_by(package, change.tables, config, context.day(snapshot)):
-            if broken.is_same_item:
+        notices += _period_notices(context, change, package)
+        for broken in _broken(context, change, package):
+            text = _withheld_text(broken)
+            if broken.is_same_item and not change.tables:
+                text = _nil_text(broken)
+            elif broken.is_same_item:
                 text = _(
                     "「{title}」会接不上：{problem}。请退回；编制的人「拿出来接着改」，按现在的记录再交一次。"
-                )
-            else:
-                text = _("通过以后「{title}」会对不上，页面会写「待更正」：{problem}。那一张也要更正。")
-            text = text.format(title=broken.resource.title, problem=broken.finding.message)
+                ).format(title=broken.resource.title, problem=broken.finding.message)
             notices.append(OtherTableNotice(text, broken.is_same_item))
     return notices
+
+
+def _period_notices(context: AppContext, change: DraftChange, package: Package) -> Iterator[OtherTableNotice]:
+    """Yield where a new record's period was published as 本期无, or is not one of its village's."""
+    county = context.whole_county().county
+    on_record = {(resource.item.name, resource.stem) for resource in package.resources}
+    for line in change.lines:
+        if (line.item, line.stem) in on_record:
+            continue
+        period = read_stem(line.stem)[0]
+        if text := outside_text(change.village, period, county):
+            yield OtherTableNotice(text + _("请退回。"), is_barred=True)
+        was_nil = any(nil.stem in (line.stem, period.text) for nil in nil_lines(package, line.item))
+        if was_nil and line.kind != RegisterKind.NOTHING_TO_REPORT:
+            text = _("{period}原来公开的是「本期无」。通过以后换成这一份，村民会在「更正记录」里看到。")
+            yield OtherTableNotice(text.format(period=period.title))

@@ -102,8 +102,8 @@ def _needs_figure(table: ImportedTable, sums: TableSums, upload: Upload) -> bool
     return table.verdict.wants_figure and is_to_submit and is_unreconciled
 
 
-def headline(imported: ImportedUpload) -> str:
-    """Return what the clerk must do next; 都对上了 only where every table to hand in is proved."""
+def headline(imported: ImportedUpload, doubt: str = "") -> str:
+    """Return what the clerk must do next; 都对上了 only if all is proved, and without a ``doubt``."""
     if any(found.finding.code == OUTSIDE for _file, found in imported.findings):
         return _("有别的村的表，不能交")
     if imported.questions:
@@ -124,6 +124,8 @@ def headline(imported: ImportedUpload) -> str:
         return _("没有要提交的") if imported.report.placed else _("还没有读出表来")
     if any(account.is_asked for account in accounts):
         return _("还未核对：请先对一下存折或付款单")
+    if doubt:
+        return doubt
     if unproved := sum(not table.is_proved for table in imported.tables):
         return _("可以往下走，有 {count} 张表未核对").format(count=unproved)
     return _("都对上了，可以往下走")

@@ -39,7 +39,9 @@ _STATES = {
     ImportState.HELD: (N_("改好错误才能提交"), "held"),
 }
 # Further findings after which the clerk is asked for a sheet's village, item and period.
-_IDENTITY_CODES = frozenset({"period-kind", "item-not-applicable", "schema-not-valid", "sheet-twice"})
+_IDENTITY_CODES = frozenset(
+    {"period-kind", "period-outside", "item-not-applicable", "schema-not-valid", "sheet-twice"}
+)
 ALLOWED_ANSWERS = {
     "sheet-households": (Role.OTHER,),
     "sheet-month-differs": (Role.ENTRY,),
@@ -129,6 +131,8 @@ def _table(table: ImportedTable, upload: Upload) -> TableView:
     draft = table.draft
     title, kind = _STATES[table.state]
     state = _(title)
+    if table.replaces_nil:
+        state, kind = _("更正原来的「本期无」"), "replaced"
     if table.update:
         state, kind = _("更新"), "new"
     if table.target.display_path in upload.given_up:

@@ -162,6 +162,8 @@ def village_of(county_index: CountyIndex, given: GivenIdentity, texts: Sequence[
         if chosen is None and (other := foreign_namesake(county_index, text, found)):
             raise UnidentifiedTableError("sheet-village-unknown", name=other)
         if chosen is None and len(found) > 1:
+            found = _of_the_time(found, given, texts)
+        if chosen is None and len(found) > 1:
             raise UnidentifiedTableError(
                 "sheet-village-several", names="、".join(village.name for village in found)
             )
@@ -178,6 +180,18 @@ def village_of(county_index: CountyIndex, given: GivenIdentity, texts: Sequence[
     if given.usual_village is not None:
         return given.usual_village
     raise UnidentifiedTableError("sheet-village-absent")
+
+
+def _of_the_time(found: list[Village], given: GivenIdentity, texts: Sequence[str]) -> list[Village]:
+    """Return those of several namesakes that existed at the table's time: a village that moved is two."""
+    if len({village.name for village in found}) > 1:
+        return found
+    stated = (times_of([find_dates(text)], None).fitting for text in texts)
+    periods = (given.period,) if given.period else next(filter(None, stated), ())
+    # 2026年10月 says more than the day on which the sheet was made.
+    periods = tuple(period for period in periods if period.kind != "day") or periods
+    existing = [one for one in found if any(one.exists_during(p.start, p.end) for p in periods)]
+    return existing or found
 
 
 def foreign_namesake(county_index: CountyIndex, text: str, found: Sequence[Village]) -> str:

@@ -1,0 +1,38 @@
+"""Tells a closed village's people, and the administrators, that it goes on where they have no rights."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from generator._internal.checks.succession import ending_text
+from generator._internal.desk.accounts.account import Account
+from generator._internal.desk.accounts.rights import Action, is_allowed
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.messages import _
+
+
+def moved_notices(context: AppContext) -> Iterator[str]:
+    """Yield a sentence for each closed village with an account in use that does not reach its successors."""
+    if context.account is None:
+        return
+    county = context.whole_county().county
+    closed = [village for village in county.villages if village.valid_to and village.successors]
+    manages = context.may(Action.MANAGE)
+    accounts = context.require_county_desk().accounts.all() if manages and closed else [context.account]
+    for village in closed:
+        heirs = [other.folder for other in county.villages if other.slug in village.successors]
+        left = [
+            account.name
+            for account in accounts
+            if village.folder in account.places and _is_left_behind(account, village.folder, heirs)
+        ]
+        if left and manages:
+            text = _("这些账号还只管原来的村：{names}。请另发邀请；原来的事办完了，停用旧的。")
+            yield ending_text(village, county) + text.format(names=_("、").join(left))
+        elif left:
+            yield ending_text(village, county) + _("您的账号还不管那里，请县管理员另发邀请。")
+
+
+def _is_left_behind(account: Account, folder: str, heirs: list[str]) -> bool:
+    reaches = (is_allowed(account, Action.OVERVIEW, [heir]) for heir in heirs)
+    return is_allowed(account, Action.OVERVIEW, [folder]) and not any(reaches)

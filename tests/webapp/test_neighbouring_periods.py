@@ -1,0 +1,155 @@
+"""What a hand-in does to the periods around it, and to a village that has ended, is said beforehand."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from generator._internal.build.build_county import BuildPaths, run_build
+from tests.support.cli import cunwu
+from tests.support.desk.accounts import PASSWORD, QINGSHI, Desk, Person
+from tests.support.desk.clerks import (
+    EXPENSE,
+    INCOME,
+    OPENING,
+    TARGET,
+    TITLE,
+    Page,
+    git,
+    hand_in,
+    ledger,
+    waiting,
+    work_of,
+)
+from tests.support.desk.receipts import attach
+from tests.support.sample import AS_OF
+
+NIL = {"village": "qingshi", "period": "finance/2026-10"}
+CORRECT = {"village": "qingshi", "item": "finance", "stem": "2026-10"}
+OWN_FILE = ("青石村 2026年10月 财务收支.csv", "青石村 2026年10月 财务收支")
+
+
+def november(opening: int) -> bytes:
+    return ledger(
+        f"001,2026-11-01,,上月结转,村集体,银行,上月结转,,,{opening}.18,",
+        f"002,2026-11-05,记-001,收鱼塘承包费,村集体,银行,发包收入,100.00,,{opening + 100}.18,",
+        title=TITLE.replace("10月", "11月"),
+    )
+
+
+def approve(supervisor: Person, address: str = "") -> Page:
+    return supervisor.post(address or waiting(supervisor), {"act": "pass", "passphrase": PASSWORD})
+
+
+@pytest.fixture
+def december(county: Path) -> None:
+    settings = county / "site_config/county.yaml"
+    settings.write_text(
+        re.sub(r"(?m)^as_of:.*$", 'as_of: "2026-12-18"', settings.read_text("utf-8")), "utf-8"
+    )
+    git(county, "commit", "--quiet", "--all", "--message=年底")
+
+
+def test_an_opening_that_differs_across_a_gap_is_shown_to_both_and_bars_a_nil_between(december, desk: Desk):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    assert 'value="finance/2026-12"' in clerk.get("/nil?village=qingshi").html
+    clerk.follow(clerk.post("/nil", NIL))
+    nil = waiting(supervisor)
+
+    page = clerk.put_in("账.csv", november(99000))
+    assert "上月结余差 513,903.00 元，请先核对" in page.text
+    assert re.findall("都对上了|没有发现问题|verdict go", page.html) == []
+    address = hand_in(clerk, page).onward
+    assert "上期结余是 99,000.18，而最近公开的2026年9月结余是 612,903.18" in supervisor.get(address).text
+    assert approve(supervisor, address).status == 302
+
+    warning = "已经公开的「2026年11月 财务收支」就接不上，会暂停公开"
+    assert warning in supervisor.get(nil).text
+    assert approve(supervisor, nil).status == 409
+    clerk.post(f"/done/{nil[-16:]}/undo", {"reason": "有收支"})
+    refused = clerk.post("/nil", NIL)
+    assert (refused.status, warning in refused.text) == (409, True)
+    assert clerk.post("/nil", NIL | {"told": refused.field("told")}).status == 409
+
+
+def test_a_table_in_place_of_a_nil_is_a_correction_with_a_public_reason(december, desk: Desk, county: Path):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    clerk.post("/nil", NIL)
+    approve(supervisor)
+
+    page = clerk.put_in("账.csv", ledger())
+    assert "更正原来的「本期无」" in page.text
+    assert hand_in(clerk, page).status == 422
+    hand_in(clerk, page, reason="漏了两笔")
+    assert "2026年10月原来公开的是「本期无」" in supervisor.get(waiting(supervisor)).text
+    assert approve(supervisor).status == 302
+
+    line = (county / "content" / QINGSHI / "publications.csv").read_text("utf-8").splitlines()[-1]
+    assert re.fullmatch("财务收支,2026-10,2,更正,.*,漏了两笔", line)
+    assert "register-contradiction" not in cunwu("check", cwd=county).stdout
+    run_build(county, BuildPaths.below(county), as_of=AS_OF, workers=1)
+    built = (county / "site/qingshi/finance/2026-10/index.html").read_text("utf-8")
+    assert ("614,703.18" in built, "漏了两笔" in built) == (True, True)
+
+
+def test_a_list_in_place_of_a_nil_is_registered_as_its_correction(december, desk: Desk, county: Path):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    clerk.follow(clerk.post("/nil", NIL | {"period": "subsidy/2026Q4"}))
+    approve(supervisor)
+    sheet = (county / "content_private" / QINGSHI / "subsidy/2026Q3--elderly.csv").read_text("utf-8")
+    sheet = re.sub("2026-0[789]-", "2026-10-", sheet)
+
+    page = clerk.put_in("青石村2026年第四季度高龄津贴.csv", sheet.encode(), item="subsidy", slug="elderly")
+    clerk.follow(hand_in(clerk, page, reason="年底补发"))
+    assert approve(supervisor).status == 302
+
+    line = (county / "content" / QINGSHI / "publications.csv").read_text("utf-8").splitlines()[-1]
+    assert re.fullmatch("补贴发放,2026Q4--elderly,2,更正,.*,年底补发", line)
+
+
+def test_our_own_balances_follow_a_corrected_amount_and_prove_nothing(desk: Desk, county: Path):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    page = clerk.put_in("账.csv", ledger(OPENING, INCOME, EXPENSE))
+    attach(clerk, work_of(page), "002")
+    hand_in(clerk, page)
+    approve(supervisor)
+
+    page = clerk.mend(clerk.follow(clerk.post("/works/correction", CORRECT)), {"H3": "2,500"}, *OWN_FILE)
+
+    assert "614203.18 按公式重算，原来：614703.18" in page.text
+    assert "002 这一行原来的票据留着，但收入和原来不同" in clerk.get(f"{work_of(page)}/submit").text
+    hand_in(clerk, page, reason="金额抄错")
+    assert "已核对" not in supervisor.get(waiting(supervisor)).text
+    approve(supervisor)
+    assert re.findall(r"61\d+\.18", (county / TARGET).read_text("utf-8")) == [
+        "612903.18",
+        "615403.18",
+        "614203.18",
+    ]
+
+
+def test_a_village_that_moved_takes_no_later_period_and_its_people_are_told(desk: Desk, county: Path):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    late = hand_in(clerk, clerk.put_in("账.csv", november(612903))).onward
+    into = ("--into", "qingshi2=青石村=999901202009", "--on", "2026-11-01")
+    moved = cunwu("village", "move", "qingshi", "baiyun", *into, cwd=county)
+    assert moved.returncode == 0, moved.stdout + moved.stderr
+    git(county, "add", "--all")
+    git(county, "commit", "--quiet", "--allow-empty", "--message=划走")
+    told = re.compile("清溪镇青石村到 2026-10-31 为止，以后由白云.青石村接着公开")
+
+    refused = approve(supervisor, late)
+    assert (refused.status, bool(told.search(refused.text))) == (409, True)
+    assert told.search(clerk.get("/").text)
+    assert clerk.name in desk.person("administrator").get("/").text
+    assert told.search(clerk.put_in("账.csv", november(1)).text)
+    chosen = clerk.put_in("账.csv", november(1), village="qingshi")
+    assert "2026年11月的不能记在它名下" in chosen.text
+    assert hand_in(clerk, clerk.put_in("账.csv", ledger())).status == 302
+    heir = desk.person("clerk", "baiyun/qingshi2")
+    assert "都对上了" in heir.put_in("账.csv", november(1)).text
+    assert (
+        "从 2026-11-01 起才有，以前是清溪镇青石村" in heir.put_in("账.csv", ledger(), village="qingshi2").text
+    )
