@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.build.build_county import BuildPaths, run_build
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import PASSWORD, QINGSHI, Desk, Person
 from tests.support.desk.clerks import (
@@ -24,7 +23,6 @@ from tests.support.desk.clerks import (
     work_of,
 )
 from tests.support.desk.receipts import attach
-from tests.support.sample import AS_OF
 
 NIL = {"village": "qingshi", "period": "finance/2026-10"}
 CORRECT = {"village": "qingshi", "item": "finance", "stem": "2026-10"}
@@ -41,6 +39,12 @@ def november(opening: int) -> bytes:
 
 def approve(supervisor: Person, address: str = "") -> Page:
     return supervisor.post(address or waiting(supervisor), {"act": "pass", "passphrase": PASSWORD})
+
+
+def publish(county: Path) -> Path:
+    assert "register-contradiction" not in cunwu("build", "--workers", "1", cwd=county).stdout
+    assert cunwu("publish", county.parent / "www", cwd=county).returncode == 0
+    return county.parent / "www/current"
 
 
 @pytest.fixture
@@ -74,10 +78,12 @@ def test_an_opening_that_differs_across_a_gap_is_shown_to_both_and_bars_a_nil_be
     assert clerk.post("/nil", NIL | {"told": refused.field("told")}).status == 409
 
 
+@pytest.mark.slow
 def test_a_table_in_place_of_a_nil_is_a_correction_with_a_public_reason(december, desk: Desk, county: Path):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     clerk.post("/nil", NIL)
     approve(supervisor)
+    publish(county)
 
     page = clerk.put_in("账.csv", ledger())
     assert "更正原来的「本期无」" in page.text
@@ -88,10 +94,10 @@ def test_a_table_in_place_of_a_nil_is_a_correction_with_a_public_reason(december
 
     line = (county / "content" / QINGSHI / "publications.csv").read_text("utf-8").splitlines()[-1]
     assert re.fullmatch("财务收支,2026-10,2,更正,.*,漏了两笔", line)
-    assert "register-contradiction" not in cunwu("check", cwd=county).stdout
-    run_build(county, BuildPaths.below(county), as_of=AS_OF, workers=1)
-    built = (county / "site/qingshi/finance/2026-10/index.html").read_text("utf-8")
-    assert ("614,703.18" in built, "漏了两笔" in built) == (True, True)
+    site = publish(county)
+    assert "614,703.18" in (site / "qingshi/finance/2026-10/index.html").read_text("utf-8")
+    record = (site / "qingshi/corrections/index.html").read_text("utf-8")
+    assert (record.count("漏了两笔"), record.count("原来登记的是「本期无」")) == (1, 1)
 
 
 def test_a_list_in_place_of_a_nil_is_registered_as_its_correction(december, desk: Desk, county: Path):

@@ -43,7 +43,7 @@ class OpenPeriod:
     value: str
     title: str
     is_late: bool
-    is_running: bool
+    is_running: bool = False
 
 
 @nothing.get("/nil")
