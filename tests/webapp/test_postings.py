@@ -51,7 +51,7 @@ class Village:
         return address
 
 
-def test_a_list_is_displayed_by_the_posting_of_its_correction_until_that_is_reverted(
+def test_a_list_is_displayed_by_the_posting_of_its_correction_and_the_desk_says_no_more_than_is_served(
     county: Path, tmp_path: Path
 ):
     village = Village(county, tmp_path, is_posted=False)
@@ -70,6 +70,7 @@ def test_a_list_is_displayed_by_the_posting_of_its_correction_until_that_is_reve
         False,
         True,
     )
+    assert ("名单校验值" in page, "名单校验值" in unfolded) == (True, False)
     poster = pypdf.PdfReader(io.BytesIO(clerk.get(f"{address}/poster/0").content)).pages[0].extract_text()
     (day,) = re.findall("更正（[^）]*）", re.sub(r"\s|<[^>]+>", "", page))
     assert day in re.sub(r"\s", "", poster)

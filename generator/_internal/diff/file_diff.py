@@ -31,6 +31,8 @@ from generator._internal.records.source_file import COMMITMENT_SUFFIX
 
 # The tables of one version by part.
 Tables = Mapping[str, TextTable]
+# The fact about a list of persons that changes with any of its cells.
+LIST_DIGEST = N_("名单校验值")
 _DIGEST_DIGITS = 12
 
 
@@ -165,7 +167,7 @@ def _list_facts(count: int, totals: Mapping[str, Decimal], root: str = "") -> li
     """Return the public facts about a list of persons."""
     facts: list[Row] = [(_("户数（人数）"), str(count))]
     facts += [(list_total_title(name), str(total)) for name, total in totals.items()]
-    return [*facts, (_("名单校验值"), root[:_DIGEST_DIGITS])] if root else facts
+    return [*facts, (_(LIST_DIGEST), root[:_DIGEST_DIGITS])] if root else facts
 
 
 def _sums(table: TextTable, schema: TableSchema) -> dict[str, Decimal]:

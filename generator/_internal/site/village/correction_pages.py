@@ -20,7 +20,7 @@ from generator._internal.diff.diff_phrases import (
     refusal_text,
     row_label,
 )
-from generator._internal.diff.file_diff import TableChange
+from generator._internal.diff.file_diff import LIST_DIGEST, TableChange
 from generator._internal.diff.redaction import redact_text
 from generator._internal.diff.table_diff import CellChange, RowAt, RowChange
 from generator._internal.history.corrections.correction_kinds import CorrectionKind
@@ -142,7 +142,10 @@ def correction_view(village_data: VillageData, correction: Correction, most: int
     hides_cells = resource is None or resource.is_held_back
     office_phones = offices_of(village_data)
     changed = [] if hides_cells or not most else _changed_rows(correction)
-    rows = [_row(row, order, table, office_phones) for _line, order, row, table in changed[:most]]
+    is_list = resource is not None and resource.item.is_private
+    rows = [
+        _row(row, order, table, office_phones, is_list=is_list) for _line, order, row, table in changed[:most]
+    ]
     if len(changed) > most:
         more = (
             _("还有 {count} 行，在这一份的网页上")
@@ -192,7 +195,7 @@ def _source(correction: Correction, office_phones: frozenset[str]) -> str:
     claim = _("上面的身份是提交里自己写的") if correction.commit and correction.role else ""
     accounts = redact_text(_("、").join(_ACCOUNT.findall(correction.reviewed)), "", office_phones)
     reviewer = _("提交里写的审核人：{account}").format(account=accounts) if accounts else ""
-    return _("；").join(phrase for phrase in (proved, claim, reviewer) if phrase)
+    return _("；").join(phrase for phrase in (proved, claim, reviewer, *_list_digests(correction)) if phrase)
 
 
 def _log_evidence(village_data: VillageData, correction: Correction) -> Iterator[str]:
@@ -250,13 +253,34 @@ def _changed_rows(correction: Correction) -> list[_ChangedRow]:
     return changed
 
 
-def _row(row: RowAt | RowChange, order: int, table: TableChange, office_phones: frozenset[str]) -> str:
+def _row(
+    row: RowAt | RowChange,
+    order: int,
+    table: TableChange,
+    office_phones: frozenset[str],
+    *,
+    is_list: bool = False,
+) -> str:
     if isinstance(row, RowAt):
         row_text = _whole_row(row, table, office_phones)
         return _("新增 {row}").format(row=row_text) if order else _("删去 {row}").format(row=row_text)
+    if is_list and _is_list_digest(row):
+        return _("名单里的内容改了；改的是谁，这里不写")
     label = redact_text(row_label(row.after, table.difference, table.schema), "", office_phones)
     cells = _("；").join(cell_text(_redacted_cell(cell, office_phones)) for cell in row.cells)
     return _("{row}：{cells}").format(row=label, cells=cells)
+
+
+def _is_list_digest(row: RowChange) -> bool:
+    return row.after.cells[0] in (LIST_DIGEST, _(LIST_DIGEST))
+
+
+def _list_digests(correction: Correction) -> Iterator[str]:
+    """Yield the old and the new hash of a corrected list of persons."""
+    item = correction.subject.item
+    for table in correction.changes.tables if item is not None and item.is_private else ():
+        for row in filter(_is_list_digest, table.entered.changed):
+            yield from (f"{_(LIST_DIGEST)} {cell.before} → {cell.after}" for cell in row.cells)
 
 
 def _whole_row(row: RowAt, table: TableChange, office_phones: frozenset[str]) -> str:
