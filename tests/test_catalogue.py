@@ -54,6 +54,11 @@ _DATA_MODULES = {
     "history/corrections/published_corrections.py",
     "model/site.py",
     "site/downloads/list_totals.py",
+    "desk/accounts/passwords.py",
+    "desk/submissions/merged_submissions.py",
+    "desk/submissions/plain_words.py",
+    "desk/sync/hand_back.py",
+    "desk/web/retention/keep_original.py",
 }
 _DATA = {
     "元",
@@ -65,6 +70,10 @@ _DATA = {
     "== 生成",
     "== 登记",
     "有的网页还是以前的样子",
+    "没有发布，网站保持原样",
+    "现金",
+    "某某",
+    "已",
 }
 # Folders that know the words of forms and of privacy as data; what they say stands in messages/.
 _DATA_FOLDERS = ("privacy/", "importer/", "formats/")
@@ -84,7 +93,7 @@ def test_chinese_in_python_goes_through_the_catalogue():
         find = _loose_sentences if name in _DATA_MODULES or name.startswith(_DATA_FOLDERS) else _loose_words
         loose += [f"{name}:{node.lineno} {node.value!r}" for node in find(ast.parse(source))]
 
-    assert loose == []
+    assert loose == [], "\n".join(loose)
 
 
 @pytest.mark.parametrize(

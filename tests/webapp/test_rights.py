@@ -110,6 +110,8 @@ def test_another_villages_sheet_can_be_neither_compared_previewed_nor_handed_in(
     key = work_of(page).rpartition("/")[2]
 
     assert "这是青石村的表，不归这里交" in page.text
+    found = desk.context.read(desk.context.uploads.load(key)).findings
+    assert [finding.finding.code for _file, finding in found] == ["sheet-village-outside"]
     assert "612" not in page.text
     assert (refused.status, neighbour.get(f"/preview/work/{key}/qingshi/").status) == (422, 404)
     assert git(county, "branch", "--list", "desk/*") == ""
