@@ -218,3 +218,30 @@ def test_no_finding_that_the_desk_can_show_speaks_of_an_option_or_a_command():
             wrong.append(code)
 
     assert wrong == []
+
+
+@pytest.mark.parametrize(
+    ("amounts", "links"),
+    [
+        (("700.00", "60.00"), [True, None]),
+        (("700.00",), [True]),
+        (("50.00", "700.00"), [None, True]),
+        (("770.00", "50.00"), [True, None]),
+        (("50.00",), [None]),
+        (("770.00", "60.00"), [None, None]),
+    ],
+)
+def test_of_two_payments_with_one_day_and_summary_the_linked_one_keeps_its_link(
+    with_projects: Path, tmp_path: Path, amounts: tuple[str, ...], links: list[bool | None]
+):
+    clerk = Clerk(with_projects, tmp_path / "home")
+
+    def read(*paid: str):
+        rows = (re.sub(r"\d+\.00", amount, ROAD, count=1) for amount in paid)
+        page = put_in(clerk, OPENING, *ROWS, *rows)
+        return clerk.context.read(clerk.context.uploads.load(work_of(page)[-16:])).report.placed[0]
+
+    first = read("700.00", "50.00").target.content.decode()
+    (with_projects / TARGET).write_text(first.replace("硬化工程款", "硬化工程款（项目 2026-02）", 1), "utf-8")
+
+    assert [offer.is_accepted for offer in read(*amounts).links] == links

@@ -8,7 +8,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from decimal import Decimal
 
+from generator._internal.diff.text_table import cell_number
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.rows.row_records import Record
@@ -108,7 +110,7 @@ def with_citations(
             cited = summary + offer.thing.citation
             if _cites_kind(summary, offer.thing) or (longest and len(cited) > longest):
                 continue
-            is_published = published is not None and _is_cited_in(published, offer, lead)
+            is_published = published is not None and _is_cited_in(published, offer, draft.records, lead)
             is_accepted = answers.get((record.file, record.sheet, offer.name), is_published or None)
             offers.append(replace(offer, is_accepted=is_accepted, is_published=is_published))
             summary = cited if is_accepted else summary
@@ -117,15 +119,37 @@ def with_citations(
     return replace(draft, records=tuple(records)), tuple(offers)
 
 
-def _is_cited_in(published: Table, offer: LinkOffer, lead: str) -> bool:
-    """Return whether there are entries of the same day and summary, and all of them cite the thing."""
-    cells, day = offer.record.cells, published.schema.name_of("date") or ""
-    same = [
-        text
-        for date, text in zip(published.texts.get(day, ()), published.texts.get(lead, ()), strict=False)
-        if date == cells.get(day) and _CITATION.sub("", text) == _CITATION.sub("", cells[lead])
-    ]
-    return bool(same) and all(offer.thing.citation in text for text in same)
+def _is_cited_in(published: Table, offer: LinkOffer, records: Sequence[Record], lead: str) -> bool:
+    """Return whether the published entry that an offer's entry stands for cites the thing.
+
+    It has the same day and summary. Of several, it is the one with the same amounts, else the one that no
+    other of ``records`` stands for. Where that leaves a choice, all of them must cite the thing.
+    """
+    day = published.schema.name_of("date") or ""
+    money = [name for role in ("income", "expense") if (name := published.schema.name_of(role))]
+
+    def entry(cells: Mapping[str, str]) -> tuple[str | None, str]:
+        return cells.get(day), _CITATION.sub("", cells.get(lead, ""))
+
+    def amounts(cells: Mapping[str, str]) -> list[Decimal]:
+        return [cell_number(cells.get(name, "")) for name in money]
+
+    own, texts = offer.record.cells, published.texts
+    rows = (
+        {name: column[index] for name, column in texts.items()}
+        for index, date in enumerate(texts.get(day, ()))
+        if date == own.get(day)
+    )
+    old = [row for row in rows if entry(row) == entry(own)]
+    new = [record for record in records if entry(record.cells) == entry(own)] if old else []
+    same = [row for row in old if amounts(row) == amounts(own)]
+    twins = [record for record in new if amounts(record.cells) == amounts(own)]
+    if same and len(same) == len(twins):
+        # Only their order tells equal payments apart.
+        same = [row for row, record in zip(same, twins, strict=True) if offer.is_of(record)]
+    left = [row for row in old if all(amounts(row) != amounts(record.cells) for record in new)]
+    candidates = same or left or old
+    return bool(candidates) and all(offer.thing.citation in row[lead] for row in candidates)
 
 
 def _names_of(thing: CitableThing) -> tuple[str, ...]:
