@@ -222,3 +222,21 @@ def test_no_money_is_claimed_only_where_no_figure_of_money_changed(
     assert county.report("file", "money", "is_money_known") == [
         (f"{VILLAGE}/{file}", money or "0.00", bool(money))
     ]
+
+
+def test_a_line_that_takes_the_number_of_a_reverted_one_explains_its_own_change(county: Audited):
+    for rows, lines in ((RIGHT, [DECLARED]), (ROWS, []), (LARGE, [DECLARED.replace("抄错了", "漏了票")])):
+        county.put(*rows)
+        county.county.register(LINE, *lines)
+        county.step("2026-10-11")
+
+    assert county.told() == ["changed 2026-10-11 漏了票", "changed 2026-10-11", "changed 2026-10-11"]
+
+
+def test_the_amount_of_a_withdrawn_ledger_says_what_was_added_up(county: Audited):
+    county.put(ROWS[0], "5,取现,村集体,银行,内部转账,,300.00,", "5,取现,村集体,现金,内部转账,300.00,,")
+    county.step("2026-10-10")
+    (county.county.root / SEPTEMBER).unlink()
+    county.step("2026-10-11")
+
+    assert "金额共 600.00 元（每一笔收入、支出都加在一起；内部转账的转出、转入也各算一笔）" in county.list()

@@ -71,6 +71,7 @@ def test_a_list_is_displayed_by_the_posting_of_its_correction_and_the_desk_says_
         True,
     )
     assert ("名单校验值" in page, "名单校验值" in unfolded) == (True, False)
+    assert ("看不出改了几行" in page, re.findall(r"改动 \d+ 行", page)) == (True, [])
     poster = pypdf.PdfReader(io.BytesIO(clerk.get(f"{address}/poster/0").content)).pages[0].extract_text()
     (day,) = re.findall("更正（[^）]*）", re.sub(r"\s|<[^>]+>", "", page))
     assert day in re.sub(r"\s", "", poster)

@@ -9,8 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from decimal import Decimal
 
-from generator._internal.history.corrections.aspect_changes import is_taken_off, totals_in
+from generator._internal.history.corrections.aspect_changes import is_taken_off, totals_in, whole_amount
 from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind, ShownChange
+from generator._internal.history.corrections.moved_money import is_sum_of_rows
 from generator._internal.messages import _
 from generator._internal.model.shown_records import CARRIES, NIL, UNSEALED, ShownState
 
@@ -62,12 +63,29 @@ def shown_lines(change: ShownChange | None) -> Iterator[str]:
         else:
             yield _aspect_text(name, change)
     if change.money and "state" in change.names and is_taken_off(change.before, change.after):
-        yield withdrawn_text(change.money)
+        income, expense, _other = totals_in(change.before)
+        measure = _("收入和支出加在一起") if income and expense else ""
+        yield withdrawn_text(change.money, _row_measure() if whole_amount(change.before) else measure)
 
 
-def withdrawn_text(money: Decimal) -> str:
-    """Return how much money stood in a record that is no longer shown."""
-    return _("这一份里的金额共 {amount} 元").format(amount=f"{money:,.2f}")
+def withdrawn_text(money: Decimal, measure: str = "") -> str:
+    """Return how much money stood in a record that is no longer shown; ``measure`` says what was added up."""
+    text = _("这一份里的金额共 {amount} 元").format(amount=f"{money:,.2f}")
+    return _("{sum}（{measure}）").format(sum=text, measure=measure) if measure else text
+
+
+def deleted_measure(correction: Correction) -> str:
+    """Return what the amount of a deleted file adds up; "" unless it is the sum of its rows."""
+    item = correction.subject.item
+    if item is None or item.is_document or item.is_private or not is_sum_of_rows(correction):
+        return ""
+    if item.layout == "ledger":
+        return _("每一笔收入、支出都加在一起；内部转账的转出、转入也各算一笔")
+    return _row_measure()
+
+
+def _row_measure() -> str:
+    return _("每行取一个金额，各行相加")
 
 
 def _aspect_text(name: str, change: ShownChange) -> str:

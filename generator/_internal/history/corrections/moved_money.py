@@ -38,6 +38,11 @@ def moved_money(correction: Correction) -> Decimal:
     return correction.logged_money or max(head, rows) or sum(map(_balance_amount, tables), ZERO)
 
 
+def is_sum_of_rows(correction: Correction) -> bool:
+    """Return whether the amount of a deleted file is that of its rows, and no balance or logged total."""
+    return moved_money(correction) == sum(map(_manual_amount, correction.gone.tables), ZERO)
+
+
 def may_hide_money(correction: Correction) -> bool:
     """Return whether a correction in which no amount can be counted may have changed one all the same."""
     item, shown = correction.subject.item, correction.shown

@@ -134,7 +134,8 @@ def _parse(content: bytes) -> _Rows:
 def _first_version_with(versions: Sequence[_Rows], wanted: _Row) -> tuple[int | None, bool]:
     """Return the first version with the line ``wanted``, and whether the line is proved to be new in it.
 
-    It is not where the version before is lost, or where its reason was another one at first.
+    It is not where the version before is lost, or where its reason was another one at first. A line that
+    has left the register, as by a revert, gives its number free: the next one with that number is new.
     """
     is_new = True
     identity = [wanted.get(name) for name in IDENTITY]
@@ -142,5 +143,6 @@ def _first_version_with(versions: Sequence[_Rows], wanted: _Row) -> tuple[int | 
         same = [row for row in (rows or {}).values() if list(map(row.get, IDENTITY)) == identity]
         if any(row.get(NOTE) == wanted.get(NOTE) for row in same):
             return index, is_new and (not index or versions[index - 1] is not None)
-        is_new = is_new and not same
+        if rows is not None:
+            is_new = not same
     return None, False

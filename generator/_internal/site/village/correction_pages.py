@@ -26,6 +26,7 @@ from generator._internal.diff.table_diff import CellChange, RowAt, RowChange
 from generator._internal.history.corrections.correction_kinds import CorrectionKind
 from generator._internal.history.corrections.correction_phrases import (
     author_text,
+    deleted_measure,
     no_reason_text,
     record_title,
     shown_lines,
@@ -217,7 +218,7 @@ def _withdrawn(correction: Correction) -> Iterator[str]:
     """Yield a line with the amount of money in a deleted file, if it had any."""
     is_deleted = correction.kind == CorrectionKind.REMOVED and correction.shown is None
     if is_deleted and (money := moved_money(correction)):
-        yield withdrawn_text(money)
+        yield withdrawn_text(money, deleted_measure(correction))
 
 
 def _summary_lines(correction: Correction, office_phones: frozenset[str]) -> Iterator[str]:
@@ -227,6 +228,11 @@ def _summary_lines(correction: Correction, office_phones: frozenset[str]) -> Ite
         yield _("这一版和前一版没法逐行比较：{reason}").format(
             reason=refusal_text(refusal, correction.changes.unread)
         )
+    item = correction.subject.item
+    if item is not None and item.is_private and correction.changes.tables:
+        # What is compared are the facts about the list, which are not its rows.
+        yield _("名单改了；这里只比户数和合计，看不出改了几行")
+        return
     for table in correction.changes.tables:
         edits = table.entered
         counts = counts_text(len(edits.added), len(edits.removed), len(edits.changed))
