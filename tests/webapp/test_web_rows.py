@@ -234,3 +234,58 @@ def test_a_clerk_sees_the_forms_of_her_own_village_only(desk):
 
     assert 'href="/rows"' in neighbour.get("/").html
     assert ("青石" in neighbour.get("/rows").html, neighbour.get(ROAD).status) == (False, 403)
+
+
+@pytest.mark.parametrize(("is_published", "answer"), [(False, "125000.00"), (True, "120000.00")])
+def test_a_figure_that_a_colleague_changed_meanwhile_is_asked_about(clerk, county, is_published, answer):
+    opened = clerk.get(ROAD)
+    stored = send(clerk, opened, {"已付": "125000"})
+    hand_in(clerk, send(clerk, opened, {"已付": "120000"}))
+    if is_published:
+        approve(clerk)
+
+    refused = clerk.post(f"{work_of(stored)}/submit", {"version": stored.field("version"), "role": "报账员"})
+    assert (refused.status, "现在是「120000.00」" in refused.text) == (422, True)
+    assert f'href="{work_of(stored)}"' in refused.html
+    asked = send(clerk, opened, {"已付": "125000", "进度": "已完工", "完工日": "10月15日"})
+    assert "现在是「120000.00」" in asked.text
+    assert ShownForm(asked).values["field.已付"] == "125000.00"
+    hand_in(clerk, send(clerk, asked, {"已付": answer}))
+    approve(clerk)
+
+    assert [rows_of(county, "projects")[2][name] for name in ("已付", "进度")] == [answer, "已完工"]
+
+
+def test_a_returned_figure_does_not_replace_a_later_one_unasked(clerk):
+    enrolled(clerk)
+    hand_in(clerk, send(clerk, clerk.get(ROAD), {"已付": "125000"}))
+    returned = waiting(clerk)
+    reviewed(clerk, returned, act="return", reason="再核对")
+    hand_in(clerk, send(clerk, clerk.get(ROAD), {"已付": "120000"}))
+
+    page = clerk.follow(clerk.post(f"/submissions/{returned.rpartition('/')[2]}/take-up"))
+
+    assert "现在是「120000.00」" in page.text
+
+
+def test_a_question_taken_back_gets_the_next_number_when_its_own_is_given_away(clerk, county):
+    count = len(rows_of(county, "petitions"))
+    hand_in(clerk, ask(clerk, "路灯不亮"))
+    name = waiting(clerk).rpartition("/")[2]
+    page = clerk.follow(clerk.post(f"/submissions/{name}/take-up", {"withdraw": "1"}))
+    hand_in(clerk, ask(clerk, "水管漏水"))
+
+    assert ShownForm(clerk.get(work_of(page))).values["field.编号"] == ""
+    hand_in(clerk, send(clerk, page))
+    approve(clerk)
+
+    assert [(row["编号"], row["诉求"]) for row in rows_of(county, "petitions")[count:]] == [
+        (f"Q-2026-{count + 1:03}", "水管漏水"),
+        (f"Q-2026-{count + 2:03}", "路灯不亮"),
+    ]
+
+
+def test_a_typed_number_that_is_taken_is_refused_in_the_words_of_a_form(clerk):
+    page = send(clerk, clerk.get(QUESTIONS), {**QUESTION, "编号": "Q-2026-001"})
+
+    assert ("已经有一条用了这个编号" in page.text, "删去一行" in page.text) == (True, False)

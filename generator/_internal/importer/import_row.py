@@ -28,7 +28,7 @@ from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.importer.write.follow_corrections import follow_corrections
 from generator._internal.importer.write.import_target import ImportState, is_outside, target_of
 from generator._internal.importer.write.table_csv import difference, parse_table_rows
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_term
 from generator._internal.model.finding import Finding, Place, Severity
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.period import Period
@@ -44,7 +44,11 @@ _NAMED_COLUMNS = 8
 
 @dataclass(frozen=True, slots=True)
 class RowDraft:
-    """What was typed for one row: only the ``cells`` that differ, and the row's ``key``, () for a new one."""
+    """What was typed for one row: only the ``cells`` that differ, and the row's ``key``, () for a new one.
+
+    ``shown`` is what those cells held when they were typed over. ``former_number`` is the number that a new
+    row had in a submission that came back; it keeps that number only while no other row has it.
+    """
 
     village: Village
     item: DisclosureItem
@@ -52,6 +56,8 @@ class RowDraft:
     slug: str = ""
     key: tuple[str, ...] = ()
     cells: Mapping[str, str] = field(default_factory=dict)
+    shown: Mapping[str, str] = field(default_factory=dict)
+    former_number: str = ""
 
     @property
     def stem(self) -> str:
@@ -107,7 +113,11 @@ def import_row(
     package, rows = read_package(draft.village), so_far.rows(item)
     if problem := _why_closed(draft, rows, package, config):
         return ImportReport(findings=[("", _error(problem))])
+    meanwhile = list(_changed_meanwhile(draft, rows or []))
+    draft = without_lost_number(draft, rows or [])
     rows, index = _with_row(draft, rows or [], package)
+    if taken := _taken_key(draft, rows, index):
+        return ImportReport(findings=[("", taken)])
     records = tuple(Record(row, number, 0) for number, row in enumerate(rows, start=1))
     parsed = ParsedTable("", item, draft.village, draft.period, draft.slug, records, ({},))
     parsed, findings = with_new_receipts(parsed, receipts, config)
@@ -122,6 +132,9 @@ def import_row(
     )
     follow_corrections(report, read_package, config, as_of, replaces=True)
     table.findings = list(_of_row(table.findings, index + 2))
+    if meanwhile:
+        table.state = ImportState.HELD
+        table.findings += meanwhile
     if not so_far.is_open:
         table.state = ImportState.HELD
         text = _("这张表另有一份在等审核。填的已经存着，等那一份审核完或退回，再来交这一条")
@@ -146,8 +159,45 @@ def _why_closed(
     return ""
 
 
-def _error(message: str) -> CellFinding:
-    return CellFinding(Finding("row-closed", Place(""), message, "", Severity.ERROR))
+def _error(message: str, column: str = "", hint: str = "") -> CellFinding:
+    return CellFinding(Finding("row-closed", Place(""), message, hint, Severity.ERROR), cell=column)
+
+
+def _changed_meanwhile(draft: RowDraft, rows: Sequence[Mapping[str, str]]) -> Iterator[CellFinding]:
+    """Yield an error for each typed cell that holds something else than the form showed."""
+    row = next((row for row in rows if draft.key and key_of(draft.item.schema, row) == draft.key), {})
+    for name, now in row.items():
+        if name in draft.cells and now not in (draft.shown.get(name, now), draft.cells[name]):
+            text = _("您填的时候，{column}是「{old}」；后来别处改过，现在是「{now}」").format(
+                column=translate_term(name), old=draft.shown[name] or _("（空）"), now=now or _("（空）")
+            )
+            hint = _("格子里是您填的。请核对哪个对，把对的留在格子里，再按「下一步」")
+            yield _error(text, name, hint)
+
+
+def _taken_key(draft: RowDraft, rows: Sequence[Mapping[str, str]], index: int) -> CellFinding | None:
+    """Return an error if the new row at ``index`` has the key of another."""
+    names, keys = draft.item.schema.primary_key, [key_of(draft.item.schema, row) for row in rows]
+    if draft.key or not names or not any(keys[index]) or keys.count(keys[index]) == 1:
+        return None
+    text = _("表里已经有一条用了这个{column}").format(column=_("、").join(map(translate_term, names)))
+    return _error(text, names[0], _("是新的一条，请换一个；要改原来那一条，请丢弃这一份，从单子里选它"))
+
+
+def without_lost_number(draft: RowDraft, rows: Sequence[Mapping[str, str]]) -> RowDraft:
+    """Return the draft without its former number, if another row has got that meanwhile."""
+    column = numbered_column(draft.item)
+    if not (column and draft.former_number and any(row[column.name] == draft.former_number for row in rows)):
+        return draft
+    return replace(draft, cells={name: cell for name, cell in draft.cells.items() if name != column.name})
+
+
+def _used_numbers(
+    item: DisclosureItem, column: Field, rows: Sequence[Mapping[str, str]], package: Package
+) -> list[str]:
+    # The page of a project or a contract has its number for good, whatever the year.
+    others = [entry.table for entry in package.resources if item.things and entry.item.name == item.name]
+    return [*(row[column.name] for row in rows), *(k for t in others for k in t.texts.get(column.name, ()))]
 
 
 def _with_row(
@@ -163,12 +213,7 @@ def _with_row(
         return [*rows[:index], _with_balance(item, rows[index] | typed, typed), *rows[index + 1 :]], index
     row = _with_balance(item, {column.name: "" for column in item.schema.fields} | typed, typed)
     if (column := numbered_column(item)) and not row[column.name]:
-        # The page of a project or a contract has its number for good, whatever the year.
-        others = [entry.table for entry in package.resources if item.things and entry.item.name == item.name]
-        used = [
-            *(old[column.name] for old in rows),
-            *(k for t in others for k in t.texts.get(column.name, ())),
-        ]
+        used = _used_numbers(item, column, rows, package)
         row[column.name] = _next_number(column, used, draft.period.start.year)
     index = len(rows)
     for rule in item.rules(Ascending):

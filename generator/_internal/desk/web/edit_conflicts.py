@@ -128,7 +128,7 @@ def collisions(now: Upload, ours: Upload) -> Iterator[EditConflict]:
         (_("这一行是"), _row_texts(now), _row_texts(ours)),
         (_("核对的数"), _figure_texts(now), _figure_texts(ours)),
         (_("这一笔属于"), _link_texts(now), _link_texts(ours)),
-        ("", now.document or {}, ours.document or {}),
+        ("", _typed_fields(now), _typed_fields(ours)),
     ):
         for name in sorted({*old, *new}):
             if old.get(name) != new.get(name):
@@ -143,6 +143,11 @@ def collisions(now: Upload, ours: Upload) -> Iterator[EditConflict]:
 def _row_texts(upload: Upload) -> dict[str, str]:
     titles = answer_titles()
     return {" ".join(key): titles[word] for key, word in upload.rows.items()}
+
+
+def _typed_fields(upload: Upload) -> dict[str, str]:
+    """Return a form's fields without those that the draft of a row keeps for itself."""
+    return {name: text for name, text in (upload.document or {}).items() if not name.startswith("#")}
 
 
 def _link_texts(upload: Upload) -> dict[str, str]:

@@ -28,6 +28,7 @@ from generator._internal.desk.web.retention.keep_original import keep_original
 from generator._internal.desk.web.review.evidence_routes import original_of
 from generator._internal.desk.web.review.table_review import is_waiting
 from generator._internal.desk.web.routes.preview_routes import previewed_pages, work_base
+from generator._internal.desk.web.rows.row_drafts import is_row
 from generator._internal.desk.web.rows.take_up import take_up_form
 from generator._internal.desk.web.table_location import parse_table_path, submitted_path
 from generator._internal.desk.web.uploads import EditConflictError, TableHints, Upload, UploadNotFoundError
@@ -209,7 +210,9 @@ def _with_form(upload: Upload, form: Form) -> Upload:
 
 def _form_problem(imported: ImportedUpload, form: Mapping[str, str]) -> str:
     if not imported.tables:
-        return _("没有可以提交的表：先把错误改好。")
+        # A row can become wrong while its preview is open, by what a colleague hands in.
+        errors = (found.finding.message for _file, found in imported.findings if found.finding.is_error)
+        return _("没有可以提交的表：先把错误改好。") + (next(errors, "") if is_row(imported.upload) else "")
     if not form["role"]:
         return _("请写是谁编制的，例如「报账员」。")
     if any(map(needs_reason, imported.tables)) and not form["reason"]:

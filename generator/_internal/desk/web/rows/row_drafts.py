@@ -26,8 +26,8 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import read_stem
 from generator._internal.model.village import Village
 
-# The field of a stored draft that holds the key of its row.
-_KEY = "#row"
+# The fields of a stored draft that hold its ``key``, ``shown`` and ``former_number``.
+_KEY, _SHOWN, _NUMBER = "#row", "#shown", "#number"
 _LISTED_PERIODS = 2
 
 
@@ -39,7 +39,10 @@ def is_row(upload: Upload) -> bool:
 def stored(draft: RowDraft) -> tuple[TableHints, dict[str, str]]:
     """Return the hints and the fields as which a row is stored in an upload."""
     hints = TableHints(draft.village.slug, draft.item.name, draft.period.text, draft.slug)
-    return hints, {**draft.cells, _KEY: json.dumps(draft.key, ensure_ascii=False)}
+    key, shown = (
+        json.dumps(value, ensure_ascii=False, sort_keys=True) for value in (draft.key, dict(draft.shown))
+    )
+    return hints, {**draft.cells, _KEY: key, _SHOWN: shown, _NUMBER: draft.former_number}
 
 
 def row_draft(upload: Upload, snapshot: CountySnapshot) -> RowDraft | None:
@@ -50,7 +53,10 @@ def row_draft(upload: Upload, snapshot: CountySnapshot) -> RowDraft | None:
     key, catalogue = tuple(json.loads(cells.pop(_KEY))), snapshot.config.catalogue
     village = snapshot.county.village_named(upload.hints.village)
     item = catalogue.governing(upload.hints.item, period) if upload.hints.item in catalogue.versions else None
-    return RowDraft(village, item, period, upload.hints.slug, key, cells) if village and item else None
+    if village is None or item is None:
+        return None
+    shown, number = json.loads(cells.pop(_SHOWN, "{}")), cells.pop(_NUMBER, "")
+    return RowDraft(village, item, period, upload.hints.slug, key, cells, shown, number)
 
 
 def is_typed(office: SubmissionService, submission: Submission) -> bool:

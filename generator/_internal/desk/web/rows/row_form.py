@@ -25,7 +25,7 @@ from generator._internal.formats.cells.date_parser import read_day
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.documents.document_fields import tidy_cell
-from generator._internal.importer.import_row import RowDraft, numbered_column
+from generator._internal.importer.import_row import RowDraft, numbered_column, without_lost_number
 from generator._internal.importer.receipts.receipt_changes import key_of
 from generator._internal.messages import _, translate_term
 from generator._internal.model.item import DisclosureItem, Field
@@ -40,8 +40,9 @@ def row_page(context: AppContext, draft: RowDraft, imported: ImportedUpload | No
     item, config = draft.item, context.snapshot().config
     tables = TablesSoFar(context.office, config)
     so_far = tables.of(draft)
-    before = next((row for row in so_far.rows(item) or [] if key_of(item.schema, row) == draft.key), {})
-    cells = {**before, **draft.cells}
+    rows = so_far.rows(item) or []
+    before = next((row for row in rows if key_of(item.schema, row) == draft.key), {})
+    cells = {**before, **without_lost_number(draft, rows).cells}
     by_column: defaultdict[str, list[CellFinding]] = defaultdict(list)
     for _file, finding in imported.findings if imported else ():
         by_column[finding.cell].append(finding)
@@ -56,7 +57,8 @@ def row_page(context: AppContext, draft: RowDraft, imported: ImportedUpload | No
         draft=draft,
         work=imported.upload if imported else None,
         title=row_title(item, before) if before else "",
-        before=before,
+        # Sending the form accepts these cells: only a page with the findings has told of a change.
+        before=before if imported else {**before, **draft.shown},
         sections=sections,
         periods=periods_for(context, tables, draft),
         asked=asked_view(draft.village, cells.get(asked, ""), config) if asked else None,
@@ -167,7 +169,9 @@ def typed_row(context: AppContext, draft: RowDraft, form: Mapping[str, str]) -> 
         if text != shown[name] and (cell := _cell(item.schema.field_named(name), text, today)) != shown[name]:
             cells[name] = cell
     if draft.key:
-        return replace(draft, cells=cells)
+        return replace(draft, cells=cells, shown={name: shown.get(name, "") for name in cells})
+    if (numbered := numbered_column(item)) and cells.get(numbered.name) != draft.former_number:
+        draft = replace(draft, former_number="")
     choices = periods_for(context, TablesSoFar(context.office, snapshot.config), draft)
     draft = next((table for table, _title in choices if table.stem == form.get("period")), draft)
     with suppress(ValueError):

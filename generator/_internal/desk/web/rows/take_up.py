@@ -67,7 +67,7 @@ def _own_rows(context: AppContext, submission: Submission) -> Iterator[RowDraft]
             cells = {name: cell for name, cell in row.items() if cell != before.get(key, {}).get(name, "")}
             if cells.items() <= now.get(key, {}).items():
                 continue
-            if key not in before and key in now and (column := numbered_column(item)):
-                # Another row has got its number meanwhile.
-                del cells[column.name]
-            yield replace(table, key=key if key in before else (), cells=cells)
+            if key in before:
+                yield replace(table, key=key, cells=cells, shown={name: before[key][name] for name in cells})
+            else:
+                yield replace(table, cells=cells, former_number=key[0] if numbered_column(item) else "")
