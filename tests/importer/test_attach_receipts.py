@@ -311,6 +311,14 @@ def test_a_missing_receipt_cannot_be_detached(tmp_path: Path):
         assert outcome.content == outcome.before
 
 
+def test_an_erased_receipt_cannot_be_attached_again(tmp_path: Path):
+    root = county_with_store(tmp_path)
+    (receipt,) = attached(root, spot_in(root, ROW), offer()).receipts
+    written(root, "site_config/erased_receipts.txt", f"{receipt.sha256} 有人脸\n")
+
+    assert codes(attached(root, spot_in(root, ROW), offer())) == ["attach-erased"]
+
+
 def test_more_receipts_than_a_cell_holds_are_refused_and_none_is_stored(tmp_path: Path):
     root = county_with_store(tmp_path)
     offers = []

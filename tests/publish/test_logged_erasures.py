@@ -175,6 +175,33 @@ def test_a_new_server_publishes_no_stale_clone_of_lists_until_the_purge_is_done_
     assert holders(server.folder / "srv", LISTED[0]) == []
 
 
+@pytest.mark.slow
+def test_a_name_that_only_a_waiting_list_holds_leaves_the_server():
+    server, lists = server_with_lists()
+    store, name = server.folder / "srv/county-private.git", "钱某福"
+    lists.git("switch", "--quiet", "--create", "desk/one")
+    lists.write("content/waiting.csv", f"{name}\n")
+    lists.commit("待审核")
+    lists.git("push", "--quiet", "origin", "desk/one")
+    lists.git("switch", "--quiet", "main")
+    # This one arrives after the purge has fetched.
+    commit = f'git -C "{store}" commit-tree -p main -F "{server.folder}/name" main^{{tree}}'
+    late = f'git -C "{store}" branch desk/late $({commit})'
+    lists.write(".git/hooks/pre-push", f'#!/bin/sh\nrm "$0"\nunset GIT_DIR\n{late}\n')
+    (lists.root / ".git/hooks/pre-push").chmod(0o755)
+    for key, value in (("user.name", "管理员"), ("user.email", "a@example.invalid")):
+        for repository in (lists, Repo(store, bare=True)):
+            repository.git("config", key, value)
+    (server.folder / "name").write_text(name, "utf-8")
+
+    words = ("--value-from", server.folder / "name", *WHY, "--unsigned", "--push")
+    done = cunwu("privacy", "purge", *words, cwd=lists.root)
+
+    assert (done.returncode, "会被扣下" in done.stdout) == (0, False), done.stdout + done.stderr
+    assert name.encode() not in Repo(store, bare=True).output("cat-file", "--batch", "--batch-all-objects")
+    assert Repo(store, bare=True).git("branch", "--list", "desk/*").split() == ["desk/one"]
+
+
 @pytest.mark.soak
 def test_a_purge_of_lists_ends_a_rollback(server):
     server.edit(AUGUST, "维修水渠", "维修东渠")

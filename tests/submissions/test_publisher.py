@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import re
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -17,6 +18,7 @@ from generator._internal.desk.submissions.submission_service import (
 )
 from generator._internal.desk.web.county_cache import CountyCache
 from generator._internal.desk.web.views.submission_view import submission_slug
+from generator._internal.model.table import ERASED
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import PASSWORD, Desk
 from tests.support.desk.clerks import HEADING, OPENING, TARGET, hand_in, ledger, work_of
@@ -198,8 +200,9 @@ def test_a_purge_leaves_nothing_in_the_desks_clone_and_the_value_does_not_come_b
     county.settle()
     with_it = county.desk.hand_in(county.desk.table(content=leaked + b"\n"))
     waiting = county.desk.hand_in(county.desk.table(MICRO))
+    unsent = county.desk.hand_in(county.desk.table(NEIGHBOUR))
     county.settle()
-    unsent = approved(county, county.desk.table(NEIGHBOUR))
+    county.desk.sign_off(unsent.name, county.office.reviewers()[0])
     reviewer = county.desk.enrol("qingxi", role="乡镇经管站")
     purge(county, county.keeper)
 
@@ -227,6 +230,63 @@ def test_a_purge_of_the_lists_leaves_nothing_in_the_desks_clone(county: Publishi
 
     assert not holds_value(county.lists) and county.is_in_step()
     assert county.submission(handed.name).state is SubmissionStatus.RETURNED
+
+
+@pytest.mark.parametrize("is_list", [False, True])
+@pytest.mark.parametrize("arrives_meanwhile", [False, True])
+def test_a_submission_that_the_purge_never_saw_is_emptied_and_returned(
+    county: Publishing, is_list: bool, arrives_meanwhile: bool
+):
+    keeper, server = (county.keeper_lists, county.server_lists) if is_list else (county.keeper, county.server)
+    county.push_by_hand("README.md", VALUE.encode(), is_list=is_list)
+    table = county.shorter_list() if is_list else county.desk.table()
+    handed = county.desk.hand_in(replace(table, content=with_value(table.content)))
+    clone = county.lists if is_list else county.desk.repo
+    purge(county, keeper)
+    if arrives_meanwhile:
+        clone.git("push", "--quiet", "origin", handed.name)
+
+    assert county.settle() == ""
+
+    returned = county.submission(handed.name)
+    assert returned.state is SubmissionStatus.RETURNED and "再交一次" in returned.answer
+    assert VALUE not in server.git("log", "--patch", "--all") and not holds_value(clone)
+    desk = Desk(county.desk.root, county.desk.home)
+    assert desk.person("clerk").get(f"/done/{submission_slug(handed.name)}").status == 200
+
+
+def test_a_list_that_a_purge_changed_is_shown_again_once_it_is_handed_in_unchanged(county: Publishing):
+    county.desk.sign_off(county.desk.hand_in(county.shorter_list()).name, county.office.reviewers()[0])
+    county.settle()
+    content = (county.lists.root / LIST_NAME).read_text("utf-8-sig")
+    head, first, _rest = content.split("\n", 2)
+    name = first.split(",")[next(n for n, title in enumerate(head.split(",")) if title in ("户主", "姓名"))]
+    county.push_by_hand(LIST_NAME, content.replace(name, ERASED).encode(), is_list=True)
+    county.settle()
+    desk = Desk(county.desk.root, county.desk.home)
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    which = {"village": "qingshi", "item": "subsidy", "stem": Path(LIST_NAME).stem}
+    assert "暂停公开" in clerk.get("/").text
+
+    address = hand_in(clerk, clerk.follow(clerk.post("/works/correction", which)), reason="清除了姓名").onward
+    assert supervisor.get(address).status == 200
+    supervisor.post(address, {"act": "pass", "passphrase": PASSWORD})
+    settled(desk)
+
+    assert "暂停公开" not in clerk.get("/").text and county.is_in_step()
+    assert "不用再交" in clerk.follow(clerk.post("/works/correction", which)).text
+
+
+def test_the_desk_of_one_pc_says_who_must_register_its_account(county: Publishing):
+    county.hook(
+        "pre-receive", "echo 'site_config/people.yaml 错误：名单里没有「pc」 [user-unknown]' >&2; exit 1"
+    )
+    approved(county)
+
+    with pytest.raises(GitRefusedError, match="请县里的管理员登记这个账号") as refusal:
+        SubmissionService(county.desk.root, county.desk.home).push()
+
+    assert not re.search("[a-z]|网络", str(refusal.value))
 
 
 def test_the_desk_follows_a_signed_purge_through_the_servers_own_hooks(tmp_path: Path):

@@ -178,7 +178,12 @@ def test_a_table_is_called_public_only_while_the_served_site_has_this_very_conte
     publish(county, site)
     assert heading(clerk.get(corrected)) == "已经公开"
     assert cunwu("rollback", site, cwd=county).returncode == 0
-    assert heading(clerk.get(corrected)) == "正在公开"
+    page = clerk.get(corrected)
+    assert (heading(page), 'http-equiv="refresh"' in page.html) == ("县里换回了旧网页", False)
+    assert "县里换回了旧网页" in clerk.get("/").text
+    desk.wait(minutes=1)
+    sheet = ledger(OPENING, INCOME, EXPENSE.replace("修水渠", "修四组水渠"))
+    assert heading(clerk.get(approved(clerk, supervisor, sheet, reason="组写错了"))) == "正在公开"
 
 
 @pytest.mark.slow

@@ -93,6 +93,7 @@ class ImportOptions:
     check_identity: IdentityCheck | None = None
     links: Mapping[LinkKey, bool] | None = None
     has_own_files: bool = False  # the files are our records, whose balances follow the edits
+    renews_commitments: bool = False  # an unchanged list is a correction if no commitment matches it
 
 
 def import_tables(
@@ -169,6 +170,9 @@ def import_tables(
         proved, links = _with_links(proved, joined, read_package, config, options)
         if table := _add_table(file, proved, verdict, config, options, report, as_of):
             table.links = links
+            if options.renews_commitments and _needs_commitment(table, read_package):
+                table.target = replace(table.target, state=ImportState.DIFFERENT)
+                table.state = ImportState.REPLACED
             if draft.item.layout == "ledger":
                 table.last_closings = closings(draft.village, draft.item, draft.period)
     _hold_unfinished(report)
@@ -187,6 +191,18 @@ def import_tables(
     if options.writes:
         write_tables(report, config)
     return report
+
+
+def _needs_commitment(table: ImportedTable, read_package: Callable[[Village], Package]) -> bool:
+    """Return whether a table repeats a list on record whose commitment is stale or missing."""
+    draft = table.draft
+    if table.state != ImportState.SAME or not draft.item.is_private:
+        return False
+    return any(
+        not (kept.commitment and kept.salt and kept.commitment.binds(kept.table, kept.salt))
+        for kept in read_package(draft.village).of_item(draft.item.name)
+        if kept.stem == draft.stem
+    )
 
 
 def _with_following_balances(workbook: Workbook, options: ImportOptions, config: CountyConfig) -> Workbook:

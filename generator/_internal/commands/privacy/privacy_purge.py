@@ -38,6 +38,7 @@ from generator._internal.git.run_git import git_output
 from generator._internal.git.ssh_signatures import Signer
 from generator._internal.messages import N_, _
 from generator._internal.messages.findings.privacy_findings import KINDS
+from generator._internal.messages.findings.record_findings import RENEW_COMMITMENT
 from generator._internal.privacy.scan.embedded_texts import embedded_texts
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.scan_git import scan_message
@@ -105,6 +106,8 @@ def purge(
         if matches.is_empty and not paths:
             _print_lines(_unread_lines(matches))
             click.echo(_("仓库的历史、提交说明和 git 自己的文件里都没有找到，什么也没有改"))
+            if remote is not None:
+                click.echo(_("填报台上还没有送到服务器的表没有查：刚交的，请过五分钟再运行一次"))
             is_done = finish_here(root, patterns) & confirm_purge(root, patterns)
             # The same command once more must not call a purge done that the server has not published.
             if remote is not None and (records := list(list_records(root))):
@@ -122,6 +125,8 @@ def purge(
         request = replace(request, onto=remote.tracking if remote else "")
         signer = None if unsigned else purge_signer(root, key)
         before = inspect_records(root, patterns, draws_pages=False)
+        present = (root / path for path in matches.texts if (root / path).is_file())
+        changes_files = any(patterns.occur_in(path.read_bytes()) for path in present)
         outcome = purge_history(root, request, matches, embedded_texts, signer)
     except PurgeRefusedError as refusal:
         click.echo(_("没有执行，什么也没有改：{problem}").format(problem=refusal), err=True)
@@ -136,8 +141,8 @@ def purge(
         )
         _print_lines(f"       {command}" for command in push_commands(root) or _PUSH)
     is_done &= confirm_purge(root, patterns, before)
-    if matches.texts and county_beside(root) is not None:
-        click.echo(_("改了字的名单对不上原来的承诺，会被扣下：请在县的仓库里重新运行 cunwu privacy seal"))
+    if changes_files and county_beside(root) is not None:
+        click.echo(_("改了字的名单对不上原来的承诺，会被扣下。") + _(RENEW_COMMITMENT))
     _print_lines(_follow_up_lines())
     if not (outcome.is_clean and is_done):
         raise SystemExit(1)
@@ -293,6 +298,7 @@ def _follow_up_lines() -> Iterator[str]:
     yield _("执行以后，还要由人做：")
     yield _("  1. 所有人删掉旧的克隆重新克隆，单机的填报台也是：旧克隆里还有，它的推送会被服务器拒绝")
     yield _("     服务器上全县的填报台会自己清理，不要删它的克隆")
+    yield _("     这次没有查到的、等待审核的表，它会清空并退回，请交表的人核对后再交")
     yield _("  2. 请托管平台清理缓存、合并请求和已关闭的分支；复刻（fork）、别的远端和备份要逐个清除")
     yield _("  3. 刷新 CDN 和搜索引擎的缓存，揭下印有它的张贴页；票据图像上有的，从票据库里删去")
     yield _("  4. 告知当事人并按规定报告：内容公开过就可能有人存下，仍要当作已经泄露来处理")

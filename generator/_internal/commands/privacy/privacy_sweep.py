@@ -166,12 +166,14 @@ def _sweep_repository(top_folder: Path, purges: Sequence[str], *, is_server: boo
 
     A server also deletes the branches and tags that lead to them. Elsewhere they are somebody's work.
     """
+    from generator._internal.desk.submissions.submission_index import WAITING_FOLDER
     from generator._internal.git.purge.erased_history import (
         git_folder,
         proved_records,
         prune,
         stale_refs,
         stored_remains,
+        unseen_refs,
     )
     from generator._internal.git.run_git import git_output, run_git
 
@@ -181,7 +183,9 @@ def _sweep_repository(top_folder: Path, purges: Sequence[str], *, is_server: boo
         return
     records = proved_records(top_folder, "HEAD", "HEAD")
     main = git_output(top_folder, "symbolic-ref", "--quiet", "HEAD")
-    for ref in stale_refs(top_folder, stored_remains(top_folder, records)):
+    # A submission that arrived while the purge ran may hold the value.
+    unseen = unseen_refs(top_folder, records, WAITING_FOLDER) if is_server and records else []
+    for ref in dict.fromkeys([*stale_refs(top_folder, stored_remains(top_folder, records)), *unseen]):
         if ref != main and (is_server or ref.startswith("refs/remotes/")):
             run_git(top_folder, "update-ref", "--no-deref", "-d", ref)
             if folder == top_folder:

@@ -164,10 +164,7 @@ def finish_here(root: Path, patterns: ValuePatterns) -> bool:
         if patterns.occur_in(path.read_bytes()) or any(cells_with_value(path, "-", patterns))
     ]
     for path in lists:
-        message = _(
-            "名单 {path} 里也有，公示期内照样显示。不该有的，请在名单的仓库里再清除一次，"
-            "然后运行 cunwu privacy seal，提交并推送"
-        )
+        message = _("名单 {path} 里也有，公示期内照样显示。不该有的，请在名单的仓库里再清除一次")
         click.echo(message.format(path=patterns.removed_from_text(str(path))), err=True)
     return not lists
 

@@ -1,7 +1,8 @@
 """Follows a server whose history was purged, so that the desk's clones keep nothing of what was erased.
 
 A purge rewrites the history to remove leaked personal data, and commits a record that maps old commits to new
-ones and names the files concerned. It does not say what the value was.
+ones and names the files concerned. It does not say what the value was, so a submission that the purge never
+searched may hold it.
 """
 
 from __future__ import annotations
@@ -84,8 +85,8 @@ class Purge:
         """Move the main branch and every submission onto the new history; return whether a commit is lost.
 
         Of the ``unsent`` commits only those about reviewers are kept.
-        A submission that may hold the value, and that the server has not rewritten, goes back to its clerk
-        without its tables.
+        A submission that may hold the value, because the purge never saw it or the server lacks its rewritten
+        commit, goes back to its clerk without its tables.
         """
         repository, main = self._repository, record_roots.main_repository
         head = repository.tip("HEAD")
@@ -99,8 +100,11 @@ class Purge:
                 moves += [(ref, moved, tip)] if moved != tip else []
             elif repository is main:
                 moves += self._emptied(main, ref, tip, self._theirs, moment)
+                for other in record_roots.repositories()[1:]:
+                    if in_other := other.find(ref):
+                        move_or_refuse(other, list(_without_list(other, ref, in_other, "HEAD", moment)))
             else:
-                moves.append((ref, "", tip))
+                moves += _without_list(repository, ref, tip, self._theirs, moment)
                 if in_main := main.find(ref) if ref.startswith(WAITING) else None:
                     move_or_refuse(main, list(self._emptied(main, ref, in_main, f"{in_main}^", moment)))
         move_or_refuse(repository, moves)
@@ -116,9 +120,19 @@ class Purge:
             commit = self._rewritten.get(commit, commit)
         return commit
 
+    def _is_examined(self, commit: str) -> bool:
+        """Return whether every purge has searched a commit, or what an earlier one made of it."""
+        versions = {commit}
+        for _purge in self._records:
+            versions |= {self._rewritten.get(version, version) for version in versions}
+        is_merged = not self._surviving.isdisjoint(versions)
+        return is_merged or all(any(map(record.has_seen, versions)) for record in self._records)
+
     def _moved(self, tip: str, count: int) -> str | None:
         """Return a submission's commit in the new history; None if it may hold what was erased."""
         repository = self._repository
+        if not self._is_examined(tip):
+            return None
         if tip in self._rewritten and (rewritten := repository.find(self._latest(tip))):
             return rewritten
         commits = commits_of_submission(repository, tip, count)
@@ -160,6 +174,20 @@ class Purge:
         for lines in (format_message(message_subject(_("待审核"), sheets), sheets, {}), text):
             commit = main.commit(commit, {}, lines, CommitAuthor(_("填报台"), moment), parents=(commit,))
         yield done_ref("returned", number), commit, main.find(done_ref("returned", number)) or ""
+
+
+def _without_list(lists: Repository, ref: str, tip: str, base: str, moment: datetime) -> Iterator[Move]:
+    """Yield the moves that drop a submission's list.
+
+    A waiting one is archived as an empty commit, so that the server's copy is deleted and not adopted.
+    """
+    yield ref, "", tip
+    if ref.startswith(WAITING):
+        archived, parent = done_ref("returned", BRANCH + ref.removeprefix(WAITING_FOLDER)), lists.tip(base)
+        commit = lists.commit(
+            parent, {}, _("退回") + "\n", CommitAuthor(_("填报台"), moment), parents=(parent,)
+        )
+        yield archived, commit, lists.find(archived) or ""
 
 
 def sweep(repository: Repository, remains: set[str], records: Sequence[PurgeRecord]) -> set[str]:

@@ -26,7 +26,7 @@ from generator._internal.desk.sync.publisher_state import CONFLICT, ERASED, REFU
 from generator._internal.desk.sync.server_clone import ServerClone, ServerError, is_refusal, is_unpublished
 from generator._internal.desk.sync.sync import Sync
 from generator._internal.git.commit_messages import CommitMessage
-from generator._internal.git.purge.erased_history import stored_remains
+from generator._internal.git.purge.erased_history import prune, stored_remains
 from generator._internal.git.queries import reaches
 from generator._internal.git.remote.catch_up import catch_up
 from generator._internal.git.remote.remote_sync import PushResult, merge_base, refs_below, refs_holding
@@ -203,6 +203,8 @@ class Publisher:
             if unsent:
                 self._take_back(unsent, ERASED, moment)
                 return
+            self.state.owes_pruning = True
+            self.state.save(self._home)
             if purge.follow(self._record_roots, moment):
                 self._note_loss(moment)
         self._carried = ()
@@ -355,6 +357,13 @@ class Publisher:
 
     def _when_idle(self, clones: Sequence[ServerClone], moment: datetime) -> bool:
         """Ask again for a publication that is owed, and look after the clones."""
+        if self.state.owes_pruning and self._held_since is None:
+            # Not before now: the server's copies were still being followed.
+            with self._locked(is_atomic=False):
+                for clone in clones:
+                    prune(clone.folder)
+            self.state.owes_pruning = False
+            self.state.save(self._home)
         if self.state.is_owed and len(clones) > 1 and (self._retry_at is None or moment >= self._retry_at):
             self._retry_at = moment + self._retry_after
             result = clones[1].ask_to_publish(_PUBLISH_REF)

@@ -34,7 +34,8 @@ class PublisherState:
     A publication ``is_owed`` from before records are sent until the server has published them, and
     ``has_failed`` if the server said that it did not. ``handed_back`` has the cause for each approval that
     was taken back, and ``still_public`` the submissions whose revert was. ``lost_on`` is the last day on
-    which anything else was.
+    which anything else was. ``owes_pruning`` holds from a purge until the clones have deleted the submissions
+    that it emptied.
     """
 
     is_owed: bool = False
@@ -42,6 +43,7 @@ class PublisherState:
     handed_back: dict[str, str] = field(default_factory=dict)
     still_public: list[str] = field(default_factory=list)
     lost_on: str = ""
+    owes_pruning: bool = False
 
     @classmethod
     def load(cls, home_folder: Path) -> PublisherState:

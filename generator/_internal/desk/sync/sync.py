@@ -7,10 +7,11 @@ A submission is a clerk's branch that awaits review. A record root is a reposito
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from pathlib import Path
 
+from generator._internal.desk.submissions.plain_words import log_problem
 from generator._internal.desk.submissions.record_roots import RecordRoot, RecordRoots
 from generator._internal.desk.submissions.reviewers import Reviewers
 from generator._internal.desk.submissions.submission_contents import BRANCH, DONE, WAITING
@@ -49,6 +50,20 @@ _SIZE_LIMIT = 512 * 1024 * 1024
 _TRIES = 3
 _NAME = re.compile(r"desk/[a-z0-9][a-z0-9_-]{0,150}")
 _DONE_NAME = re.compile(r"(?:returned|withdrawn)/[a-z0-9][a-z0-9_-]{0,150}")
+
+# What to tell the clerk, by the code of the finding for which the server's hook refused a push.
+_DECLINED = {
+    "user-unknown": N_(
+        "县里没有收下：这台电脑的账号还没有在县里登记。请县里的管理员登记这个账号和它负责的村，再按「送出」。"
+    ),
+    "change-outside": N_(
+        "县里没有收下：其中有的村不归这台电脑的账号负责。请县里的管理员给这个账号加上那个村，再按「送出」。"
+    ),
+    "change-setup": N_("县里没有收下：这台电脑上改过县里的设置，它的账号不能改。请县里的管理员来处理。"),
+    "push-erased": N_(
+        "县里没有收下：这台电脑上还有县里清除过的个人信息。请县里的管理员重新装好这台电脑上的记录，再交一次。"
+    ),
+}
 
 
 class Sync:
@@ -270,6 +285,9 @@ class Sync:
             if (list_heads(repository.repo_root, remote) or {}).get(upstream, seen) != seen:
                 return False
         self._server_output += result.output_lines
+        if result.is_declined:
+            log_problem("\n".join(result.output_lines))
+            raise GitRefusedError(_why_declined(result.output_lines))
         if not result.has_arrived or result.refused:
             server_output = " ".join(result.output_lines[:5])
             raise GitRefusedError(
@@ -360,6 +378,15 @@ def fetch_submissions(repository: Repository, remote: str) -> bool:
     """Fetch the branches and the archived submissions of ``remote``; return whether it answered."""
     refspecs = (f"+{_HEADS}*:refs/remotes/{remote}/*", f"+{DONE}*:refs/remotes/cunwu-{remote}/*")
     return fetch(repository.repo_root, remote, refspecs, is_trusted=True)
+
+
+def _why_declined(output_lines: Sequence[str]) -> str:
+    """Return who must do what about a push that reached the server, and that its hook refused."""
+    for code, text in _DECLINED.items():
+        if any(f"[{code}]" in line for line in output_lines):
+            return _(text)
+    text = _("县里检查以后没有收下，不是网络的问题。请把后面的话转告县里的管理员：{said}")
+    return text.format(said=" ".join(output_lines[:5]))
 
 
 def _is_submission(repository: Repository, commit: str) -> bool:

@@ -129,6 +129,16 @@ def stale_refs(repo_root: Path, remains: set[str]) -> list[str]:
     ]
 
 
+def unseen_refs(repo_root: Path, records: Sequence[PurgeRecord], *prefixes: str) -> list[str]:
+    """Return the refs below ``prefixes`` that are from before a purge, and that none has searched."""
+    return [
+        ref
+        for ref, tip in refs_below(repo_root, *prefixes).items()
+        if not any(record.has_seen(tip) for record in records)
+        and git_output(repo_root, "diff", "--name-only", "--diff-filter=A", tip, "HEAD", "--", PURGES)
+    ]
+
+
 def prune(repo_root: Path) -> None:
     """Delete the remains of an old history: reflogs, message files and unreachable objects.
 

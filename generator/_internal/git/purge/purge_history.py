@@ -162,6 +162,7 @@ def purge_history(
         versions=versions,
         lines=tuple(sorted(lines)),
         objects=tuple(sorted(before.gone | before.edited | unmapped)),
+        examined=tuple(sorted(git_lines(root, "rev-list", "--all", "--not", "HEAD", "--"))),
     )
     try:
         written = write_record(root, record, signer)

@@ -26,7 +26,7 @@ ALLOWED = "site_config/allowed_signers"
 _FORMAT = "cunwu-purge/1"
 _SIGNATURE = ".sig"
 # Earlier releases wrote records without these.
-_OPTIONAL = ("versions", "lines", "objects")
+_OPTIONAL = ("versions", "lines", "objects", "examined")
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +38,8 @@ class PurgeRecord:
     ``commits`` maps every rewritten commit's old id to its new one. ``signer`` is "" if unsigned.
     ``versions`` maps the SHA-256 of each rewritten file to its new one. ``lines`` are the digests of the
     lines that held a value, ``objects`` git's ids of the files and tags that are gone: by these a server
-    refuses to take them again.
+    refuses to take them again. ``examined`` are the commits beside the main branch that the rescan covered,
+    such as waiting submissions.
     """
 
     day: date
@@ -57,6 +58,11 @@ class PurgeRecord:
     versions: Mapping[str, str] = field(default_factory=dict)
     lines: tuple[str, ...] = ()
     objects: tuple[str, ...] = ()
+    examined: tuple[str, ...] = ()
+
+    def has_seen(self, commit: str) -> bool:
+        """Return whether the purge searched ``commit``, which is beside the main branch."""
+        return commit in self.commits or commit in self.examined
 
     def names(self, path: str) -> bool:
         """Return whether the purge changed or dropped ``path``, which may itself have held the value."""
@@ -155,4 +161,5 @@ def _record(stored: dict[str, Any]) -> PurgeRecord:
         versions={str(old): str(new) for old, new in stored.get("versions", {}).items()},
         lines=tuple(map(str, stored.get("lines", ()))),
         objects=tuple(map(str, stored.get("objects", ()))),
+        examined=tuple(map(str, stored.get("examined", ()))),
     )

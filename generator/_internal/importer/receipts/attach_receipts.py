@@ -39,7 +39,13 @@ from generator._internal.privacy.scan.privacy_gate import finding_of
 from generator._internal.privacy.scan.stored_names import always_new
 from generator._internal.records.column_parsers import CELL_LIMIT
 from generator._internal.records.find_files import County, walk_county
-from generator._internal.records.receipt_store import ReceiptStore, store_of, stored_of
+from generator._internal.records.receipt_store import (
+    ReceiptStore,
+    erased_receipts,
+    erasure_reasons,
+    store_of,
+    stored_of,
+)
 from generator._internal.records.source_file import read_bytes
 
 FILE_LIMIT = 32_000_000
@@ -166,6 +172,7 @@ def attach_files(
             findings += _suffix_findings(upload, name)
             leaks += scanner.scan(name, _extract_text(content), is_content=True)
             digest = hashlib.sha256(content).hexdigest()
+            findings += _erasure_findings({digest, hashlib.sha256(upload.content).hexdigest()}, name, config)
             cleaned_files[Receipt(upload.caption, digest)] = (kind, content)
         findings += map(finding_of, allowlist.keep(leaks, as_of))
     outcome = replace(outcome, findings=tuple(dict.fromkeys(findings)), covered=covered)
@@ -286,6 +293,12 @@ def _black_out_numbers(
         return covered_pdf(content, bars_on)
     bars = bars_on(content)
     return (_clean_upload(replace(upload, bars=(*upload.bars, *bars)))[1] if bars else content), len(bars)
+
+
+def _erasure_findings(digests: set[str], name: str, config: CountyConfig) -> Iterator[Finding]:
+    for digest in digests & erased_receipts(config.root):
+        reason = erasure_reasons(config.root).get(digest) or _("没有写")
+        yield Finding.of("attach-erased", Place(name), reason=reason)
 
 
 def _suffix_findings(upload: UploadedFile, name: str) -> Iterator[Finding]:

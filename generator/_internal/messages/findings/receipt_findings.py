@@ -115,6 +115,11 @@ ATTACHING: dict[str, Wording] = {
         N_("请把票据留在纸质档案里，需要时当面查阅"),
         example="publications.csv | why=这一项列着个人的姓名，图上的遮不住",
     ),
+    "attach-erased": Wording(
+        N_("这一张是县里销毁过的，不能再附。销毁的原因：{reason}"),
+        N_("请把不该公开的地方遮住再附，或者留在纸质档案里"),
+        example="收据.jpg | reason=拍到了身份证",
+    ),
     "attach-too-many": Wording(
         N_("这里一共要附 {count} 张票据，一格写不下；一处最多四十到六十张，说明越短越多"),
         N_("请把票据分别附在各自的那一行上，或者把几张合成一个 PDF"),

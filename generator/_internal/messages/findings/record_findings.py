@@ -4,6 +4,11 @@ from __future__ import annotations
 
 from generator._internal.messages.translate import N_, Wording
 
+RENEW_COMMITMENT = N_(
+    "请核对名单，在填报台按「去更正」，没有错就原样再交，由审核人签字；"
+    "不要求签字的县，也可以在公开登记簿写一行「更正」，再运行 cunwu privacy seal"
+)
+
 RECORDS: dict[str, Wording] = {
     # Files and folders
     "file-unreadable": Wording(
@@ -425,7 +430,7 @@ RECORDS: dict[str, Wording] = {
     ),
     "seal-stale": Wording(
         N_("名单和写下的承诺不符：名单后来改过，或承诺被人改过"),
-        N_("请核对名单；确实更正过的，在公开登记簿写一行「更正」，再运行 cunwu privacy seal"),
+        RENEW_COMMITMENT,
         example="subsidy/2025Q4--elderly.csv",
     ),
     "seal-form": Wording(

@@ -13,6 +13,7 @@ from pathlib import Path
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.git.run_git import git_output, try_git
 from generator._internal.messages import _
+from generator._internal.messages.findings.record_findings import RENEW_COMMITMENT
 from generator._internal.model.finding import SetupError
 from generator._internal.model.manifest import HELD, KEPT
 from generator._internal.model.publication_log import NAME as LOG
@@ -69,7 +70,7 @@ def examine_named_files(places: ServerPaths, config: CountyConfig, today: date) 
             "seals",
             Health.BAD,
             message,
-            _("请交它们的人核对，运行 cunwu privacy seal，提交，再运行 cunwu sync"),
+            _(RENEW_COMMITMENT),
         )
     if lacking.receipts:
         message = _("{count} 份记录的票据不在这里，或被改动了：{paths}").format(

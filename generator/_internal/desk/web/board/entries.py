@@ -339,7 +339,7 @@ class EntryMaker:
             entry = replace(entry, state=State.NIL)
         if landed is not None and (with_task := self._with_task(entry, village, record, landed)):
             return with_task
-        if state in (State.PUBLISHING, State.REFUSED):
+        if state in (State.PUBLISHING, State.REFUSED, State.ROLLED_BACK):
             return replace(entry, turn=Turn.SERVER, note=_("村民的网页上还不是这一份"))
         site_url = self._snapshot.config.settings.site_url.rstrip("/")
         if not url and site_url and entry.state is State.LIVE and self._reads:

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass
 from enum import StrEnum
+from functools import cache, partial
 
 from generator._internal.desk.submissions.submission_service import Submission
 from generator._internal.desk.web.app_context import AppContext
@@ -11,6 +13,7 @@ from generator._internal.desk.web.board.record_status import RecordStatus
 from generator._internal.desk.web.board.served_site import ServedRelease
 from generator._internal.messages import N_, _
 from generator._internal.model.village import Village
+from generator._internal.publish.releases.rollback_hold import still_held
 
 
 class State(StrEnum):
@@ -26,6 +29,7 @@ class State(StrEnum):
     UNSENT = "unsent"
     WAITING = "waiting"
     REFUSED = "refused"  # by the server, which says why
+    ROLLED_BACK = "rolled-back"  # the county serves an earlier site until the village changes
     PUBLISHING = "publishing"
     LIVE = "live"  # the served site proves it
     APPROVED = "approved"  # whether it is public cannot be known here
@@ -65,6 +69,7 @@ _LOOKS = {
     State.UNSENT: (N_("还没送出"), "back", "up"),
     State.WAITING: (N_("等审核"), "review", "clock"),
     State.REFUSED: (N_("县里没有发布"), "overdue", "stop"),
+    State.ROLLED_BACK: (N_("县里换回了旧网页"), "back", "back"),
     State.PUBLISHING: (N_("正在公开"), "review", "up"),
     State.LIVE: (N_("已公开"), "live", "done"),
     State.APPROVED: (N_("已通过"), "live", "tick"),
@@ -80,20 +85,21 @@ class PublicationProof:
     """What this desk knows of the public site.
 
     ``release`` is None without a readable site folder. ``unsent`` are the commits that the desk of one PC has
-    not sent, and ``refusal`` is why the server did not publish the last push.
+    not sent, and ``refusal`` is why the server did not publish the last push. ``rolled_back`` returns the
+    folders of the villages that a rollback holds.
     """
 
     release: ServedRelease | None
     unsent: frozenset[str]
     refusal: str
+    rolled_back: Callable[[], set[str]] = set
 
     @classmethod
     def at(cls, context: AppContext, *, has_submissions: bool = True) -> PublicationProof:
         """Return what is known now."""
         if context.county_desk is not None:
-            return cls(
-                context.served.release(context.county_desk.site), frozenset(), context.office.problem()
-            )
+            release = context.served.release(context.county_desk.site)
+            return cls(release, frozenset(), context.office.problem(), cache(partial(_rolled_back, context)))
         unsent = context.office.unsent() if has_submissions else None
         return cls(None, unsent or frozenset(), context.office.unpublished())
 
@@ -105,7 +111,7 @@ class PublicationProof:
             return State.APPROVED
         if self.release.shows_contacts(village):
             return State.LIVE
-        return State.REFUSED if self.refusal else State.PUBLISHING
+        return self._not_shown(village)
 
     def state_of(self, village: Village, record: RecordStatus, submission: Submission | None) -> State:
         """Return the state of something on record; ``submission`` is the one that brought it, if known."""
@@ -117,4 +123,15 @@ class PublicationProof:
             return State.APPROVED if record.line is not None else State.FILED
         if self.release.shows(village, record):
             return State.LIVE
+        return self._not_shown(village)
+
+    def _not_shown(self, village: Village) -> State:
+        if village.folder in self.rolled_back():
+            return State.ROLLED_BACK
         return State.REFUSED if self.refusal else State.PUBLISHING
+
+
+def _rolled_back(context: AppContext) -> set[str]:
+    site, snapshot = context.county_desk.site if context.county_desk else None, context.snapshot()
+    folders = [village.folder for village in snapshot.county.villages]
+    return still_held(snapshot.config, site, folders) if site else set()
