@@ -98,3 +98,21 @@ def test_a_corrected_list_keeps_its_earlier_posting_and_a_revert_takes_the_new_o
     page = village.publish()
     assert village.register.read_bytes() == before
     assert ('data-until="2026-10-27"' in page, "改过 2 次" in page) == (True, True)
+
+
+def test_days_that_are_signed_again_bring_the_names_back_and_the_page_says_that_they_changed(
+    county: Path, tmp_path: Path
+):
+    village = Village(county, tmp_path, is_posted=False)
+    supervisor, address = village.supervisor, village.correct()
+    past = {"posted_from": "2026-10-01", "posted_to": "2026-10-16"}
+    supervisor.follow(supervisor.post(f"{address}/posting", DAYS | past))
+    assert "data-until" not in village.publish()
+
+    supervisor.follow(supervisor.post(f"{address}/posting", DAYS | {"again": "1"}))
+
+    page = village.publish()
+    assert 'data-until="2026-11-05"' in page
+    # The correction, the days that were dated back, and their change.
+    assert "改过 3 次" in page
+    assert re.search("已经公开.*正在网上公示，到 2026-11-05 为止", village.clerk.get(address).text)

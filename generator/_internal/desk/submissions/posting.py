@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import csv
 import io
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from pathlib import Path
@@ -107,8 +107,20 @@ class Postings:
                 found.paths.add(path)
         return found
 
-    def add(self, number: str, posting: Posting, reviewer: str, passphrase: str, moment: datetime) -> None:
-        """Fill in an approved submission's posting; raises GitRefusedError if it is already there."""
+    def add(
+        self,
+        number: str,
+        posting: Posting,
+        reviewer: str,
+        passphrase: str,
+        moment: datetime,
+        *,
+        again: Collection[str] = (),
+    ) -> None:
+        """Fill in an approved submission's posting; raises GitRefusedError if it is already there.
+
+        With ``again``, the posting of the tables at those display paths is replaced instead.
+        """
         stored = find_submission(self._record_roots.main_repository, self._contents_store, number)
         if stored.submission.state is not SubmissionStatus.LANDED:
             raise GitRefusedError(_("这一份现在没有公开，不能登记张贴"))
@@ -121,17 +133,22 @@ class Postings:
             raise GitRefusedError(_("公开登记簿不在 git 仓库里，请管理员直接填写"))
         tip = repository.tip(repository.branch())
         files: dict[str, bytes] = {}
-        for location in locations:
+        for path, location in zip(stored.message.paths, locations, strict=True):
+            if again and path not in again:
+                continue
             name = record_root.name(self._record_roots.register_of(location))
             before = files.get(name) or repository.read([f"{tip}:{name}"])[0] or b""
-            after = _with_posting(before, location, posting.cells())
-            if after is not None:
+            after = _with_posting(before, location, posting.cells(), replaces=bool(again))
+            if after is not None and after != before:
                 files[name] = after
         if not files:
-            raise GitRefusedError(_("登记簿里已经写了张贴的日子"))
+            raise GitRefusedError(
+                _("和已经登记的一样，不用再登记") if again else _("登记簿里已经写了张贴的日子")
+            )
         require_saved(repository, files)
         trailers = {PREPARED: stored.submission.role, REVIEWED: f"{person.role}（{person.name}）"}
-        text = format_message(message_subject(_("登记张贴"), stored.message.sheets), (), trailers)
+        verb = _("重新登记张贴") if again else _("登记张贴")
+        text = format_message(message_subject(verb, stored.message.sheets), (), trailers)
         reject_personal_data(self._record_roots, files, text, moment.date())
         with self._reviewers.opened(reviewer, passphrase, moment) as key:
             author = CommitAuthor(person.role, moment)
@@ -141,8 +158,10 @@ class Postings:
         repository.follow(list(files), tip)
 
 
-def _with_posting(register: bytes, location: TableLocation, cells: dict[str, str]) -> bytes | None:
-    """Return the register with the table's latest line filled in; None if that line has a posting date."""
+def _with_posting(
+    register: bytes, location: TableLocation, cells: dict[str, str], *, replaces: bool = False
+) -> bytes | None:
+    """Return the register with the table's latest line filled in; None if its posting date is to stay."""
     try:
         lines = register.decode("utf-8").splitlines(keepends=True)
     except UnicodeDecodeError:
@@ -154,10 +173,10 @@ def _with_posting(register: bytes, location: TableLocation, cells: dict[str, str
     number, row = max(
         table_rows, key=lambda pair: int(pair[1][_ATTEMPT]) if pair[1][_ATTEMPT].isdecimal() else 0
     )
-    if row[_POSTED_FROM]:
+    if row[_POSTED_FROM] and not replaces:
         return None
     end = lines[number][len(lines[number].rstrip("\r\n")) :]
-    filled = {name: text or cells.get(name, "") for name, text in row.items()}
+    filled = row | {name: text for name, text in cells.items() if replaces or not row.get(name)}
     lines[number] = csv_line([filled[name] for name in header]) + end
     return "".join(lines).encode("utf-8")
 

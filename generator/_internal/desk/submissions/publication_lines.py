@@ -96,7 +96,7 @@ def _lines(content: bytes | None) -> Iterator[dict[str, str]]:
 def without_lines(now: bytes, before: bytes, after: bytes) -> bytes | None:
     """Return a register without the lines by which ``after`` differs from ``before``.
 
-    Returns None if one of those lines has since been removed, or changed other than by getting its posting.
+    Returns None if one of those lines has since been removed, or changed other than in its posting.
     """
     lines = now.splitlines(keepends=True)
     old_lines = before.splitlines()
@@ -110,14 +110,13 @@ def without_lines(now: bytes, before: bytes, after: bytes) -> bytes | None:
 
 
 def _is_line(current: bytes, approved: bytes, header: bytes) -> bool:
-    """Return whether a line is the ``approved`` one, with at most its posting filled in."""
+    """Return whether a line is the ``approved`` one, but for its posting."""
     texts = (line.decode("utf-8-sig", "replace").rstrip("\r\n") for line in (header, approved, current))
     names, old, new = (next(csv.reader([text.replace("\0", "")]), []) for text in texts)
     return old == new or (
         len(names) == len(old) == len(new)
         and all(
-            was == cell or (not was and name in POSTING_COLUMNS)
-            for name, was, cell in zip(names, old, new, strict=True)
+            was == cell or name in POSTING_COLUMNS for name, was, cell in zip(names, old, new, strict=True)
         )
     )
 

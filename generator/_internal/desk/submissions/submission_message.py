@@ -18,7 +18,9 @@ PROVED, UNPROVED, SUMS, OUTSTANDING, LEFT_OUT = "已核对", "未核对", "数�
 TYPED = "表单"
 # What nothing was compared with, and what the clerk typed or chose at the desk.
 UNCOMPARED, DECIDED = "没对过", "自定"
-NOTES = (PROVED, UNPROVED, SUMS, OUTSTANDING, LEFT_OUT, UNCOMPARED, DECIDED, TYPED)
+# What the import told the clerk: its reminders, and what it filled in by rule.
+REMINDED, BY_RULE = "提醒", "按规则"
+NOTES = (PROVED, UNPROVED, SUMS, OUTSTANDING, LEFT_OUT, UNCOMPARED, DECIDED, TYPED, REMINDED, BY_RULE)
 _SEPARATOR = ": "
 
 

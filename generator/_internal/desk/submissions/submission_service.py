@@ -368,11 +368,21 @@ class SubmissionService:
         return self._revert.is_changed_since(name)
 
     def add_posting(
-        self, name: str, posting: Posting, reviewer: str, passphrase: str, moment: datetime
+        self,
+        name: str,
+        posting: Posting,
+        reviewer: str,
+        passphrase: str,
+        moment: datetime,
+        *,
+        again: Sequence[str] = (),
     ) -> None:
-        """Record where and when a submission was posted, which is usually known only after approval."""
+        """Record where and when a submission was posted, which is usually known only after approval.
+
+        ``again`` are the display paths whose recorded posting was wrong.
+        """
         with self._locked():
-            self._postings.add(name, posting, reviewer, passphrase, moment)
+            self._postings.add(name, posting, reviewer, passphrase, moment, again=again)
 
     def unposted(self, is_wanted: Callable[[Submission], bool] | None = None) -> frozenset[str]:
         """Return the display paths of approved tables that have no posting date yet."""

@@ -24,8 +24,9 @@ from generator._internal.desk.submissions.submission_message import (
 from generator._internal.desk.submissions.submission_service import NewSubmission, SubmittedTable
 from generator._internal.desk.web.import_cache import ImportedUpload
 from generator._internal.desk.web.preview_site import DraftChange
+from generator._internal.desk.web.review.clerk_reminders import reminder_notes
 from generator._internal.desk.web.uploads import Upload
-from generator._internal.desk.web.views.proof_view import status_of
+from generator._internal.desk.web.views.proof_view import changes_only_receipts, status_of
 from generator._internal.desk.web.views.row_choices import answer_titles, choices_made
 from generator._internal.formats.cells.grid import parse_cell_name
 from generator._internal.formats.cells.row_words import ANSWERS, Role
@@ -106,7 +107,9 @@ def build_submission(imported: ImportedUpload, form: Mapping[str, str]) -> NewSu
             content=imported_table.target.content,
             seen=imported.upload.seen.get(imported_table.target.display_path, ""),
             register=register_of(imported_table, form),
-            notes=tuple(notes_on(imported_table, imported.upload)) if id(imported_table) in uploaded else (),
+            notes=(*notes_on(imported_table, imported.upload), *reminder_notes(imported_table, imported))
+            if id(imported_table) in uploaded
+            else (),
             includes=imported_table.includes,
         )
         for imported_table in (*imported.tables, *imported.following)
@@ -177,6 +180,9 @@ def notes_on(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]]:
             places = _joined_locations(_("第 {number} 段").format(number=n) for n in sorted(upload.left_out))
             text = _("原文有 {count} 段，编制的人选了不收：{places}")
             yield LEFT_OUT, text.format(count=len(upload.left_out), places=places)
+        return
+    if changes_only_receipts(table) and not table.is_proved:
+        yield UNCOMPARED, status_of(table, upload)
         return
     yield PROVED if table.is_proved else UNPROVED, status_of(table, upload)
     for sums in table.verdict.tallies:

@@ -354,7 +354,9 @@ class EntryMaker:
         """Return the entry with a revert or a posting that somebody has to attend to; None without one."""
         name = submission_slug(landed.name)
         revert = self._follow_ups.get(name, FollowUpKind.REVERT)
-        posting = self._follow_ups.get(name, FollowUpKind.POSTING) if record.is_unposted else None
+        posting = self._follow_ups.get(name, FollowUpKind.POSTING)
+        if posting and not (record.is_unposted or posting.is_again):
+            posting = None
         asked = revert or posting
         is_to_post = record.is_unposted and not record.is_nil and not record.is_displayed_as_before
         url = f"{entry.url}#{'revert' if revert else 'wall'}"

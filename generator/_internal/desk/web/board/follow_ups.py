@@ -31,6 +31,11 @@ class FollowUp:
     fields: Mapping[str, str] = field(default_factory=dict)
     is_declined: bool = False
 
+    @property
+    def is_again(self) -> bool:
+        """Return whether it asks to replace a posting that is on record."""
+        return bool(self.fields.get("again"))
+
 
 class FollowUps:
     """The follow-ups below the desk's home folder, by a submission's short name and their kind.

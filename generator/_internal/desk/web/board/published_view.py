@@ -94,6 +94,11 @@ def changed_paths(context: AppContext, submission: Submission) -> set[str]:
     return {path for path, now, ours in versions if (now or b"") != ours}
 
 
+def tables_to_post(tables: Sequence[PublishedTable], *, is_again: bool) -> list[PublishedTable]:
+    """Return the tables that lack a posting, or all whose posting can be entered again."""
+    return [table for table in tables if (table.record.line if is_again else table.record.is_unposted)]
+
+
 def group_messages(
     context: AppContext, snapshot: CountySnapshot, tables: Sequence[PublishedTable]
 ) -> Iterator[GroupMessage]:
@@ -128,7 +133,10 @@ def _closing_line(equation: Equation, unit: str) -> str:
 def posting_proposal(
     context: AppContext, snapshot: CountySnapshot, tables: Sequence[PublishedTable]
 ) -> PostingProposal:
-    """Return a posting from today, for as long as the statutes ask, where the village last posted."""
+    """Return a posting from today, for as long as the statutes ask, where the village last posted.
+
+    A posting that is on record is proposed as it is.
+    """
     today, village = context.day(snapshot), tables[0].location.village
     least, basis = max(
         least_display(table.record.item, village.kind, snapshot.config, today) for table in tables
@@ -144,4 +152,7 @@ def posting_proposal(
         "posted_to": (today + timedelta(days=least - 1)).isoformat() if least else "",
         "place": newest.location if newest else "",
     }
+    if (line := tables[0].record.line) and line.posted_from:
+        days = {"posted_from": str(line.posted_from), "posted_to": str(line.posted_to or "")}
+        fields = days | {"place": line.location}
     return PostingProposal(fields, least, basis)

@@ -7,11 +7,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from datetime import timedelta
+from datetime import date, timedelta
 
 from generator._internal.checks.arithmetic.continuity import Continuity, account_prefix, carried_flows
+from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.check_village import check_village
 from generator._internal.checks.figures import money
+from generator._internal.config.county_config import CountyConfig
 from generator._internal.desk.submissions.submission_message import (
     DECIDED,
     LEFT_OUT,
@@ -24,6 +26,8 @@ from generator._internal.desk.submissions.submission_message import (
 )
 from generator._internal.desk.submissions.submission_service import Submission, SubmissionStatus
 from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.review.clerk_reminders import by_rule_in, reminders_in
+from generator._internal.desk.web.review.list_names import names_text
 from generator._internal.desk.web.review.table_rows import RowCard, row_cards
 from generator._internal.desk.web.review.unusual_rows import Unusual, unusual_in
 from generator._internal.desk.web.rows.asked_rows import asked_text
@@ -34,7 +38,8 @@ from generator._internal.desk.web.views.submission_view import changes_of_submis
 from generator._internal.git.queries import LastCommits
 from generator._internal.importer.prove.preview_checks import package_with
 from generator._internal.messages import _, translate_term
-from generator._internal.model.resource import Publication, Resource
+from generator._internal.model.period import read_stem
+from generator._internal.model.resource import Package, Publication, Resource
 from generator._internal.site.parts.html_tables import heading
 from generator._internal.site.parts.number_text import day
 from generator._internal.site.public_table import masked
@@ -51,7 +56,8 @@ class TableReview:
     ``equations`` and ``sentences`` are the lead of its public page, and ``counts`` a ledger's numbers of
     incomes and expenses. ``errors`` would keep it off that page. ``accounts`` are the sums of each account
     as the sheet has them, transfers included. ``text`` is a whole document, and ``changes`` what a correction
-    changes.
+    changes. ``names`` says whether a list's names are displayed. A table ``is_outdated`` once it is approved
+    and has been changed again.
     """
 
     title: str
@@ -65,7 +71,9 @@ class TableReview:
     unchecked: tuple[str, ...] = ()
     decided: tuple[str, ...] = ()
     accounts: tuple[str, ...] = ()
+    by_rule: tuple[str, ...] = ()
     posting: str = ""
+    names: str = ""
     rows: tuple[RowCard, ...] = ()
     unusual: tuple[Unusual, ...] = ()
     text: TableChanges | None = None
@@ -73,6 +81,7 @@ class TableReview:
     is_list: bool = False
     is_nil: bool = False
     is_update: bool = False
+    is_outdated: bool = False
 
     @property
     def receipts(self) -> int:
@@ -91,13 +100,20 @@ def table_reviews(context: AppContext, submission: Submission) -> list[TableRevi
     config, notes = snapshot.config, context.office.notes_of(submission.name)
     villages: dict[str, VillageData] = {}
     lines: dict[tuple[str, str, str], Publication] = {}
+    versions = context.office.tables_of(submission.name)
+    is_landed = submission.state is SubmissionStatus.LANDED
+    outdated = {path for path, now, ours in versions if is_landed and (now or b"") != ours}
     for change in changes_of_submission(context, submission):
         package = package_with(change.village, change.tables, change.lines, config)
-        checked = check_village(package, config, context.day(snapshot))
-        villages[change.village.slug] = village_data(checked, config, LastCommits("", {}, frozenset()))
+        if outdated:
+            # The other periods have moved on, and would not fit these tables any more.
+            paths, items = {t.display_path for t in change.tables}, {t.item.name for t in change.tables}
+            kept = (one for one in package.resources if one.path in paths or one.item.name not in items)
+            package = replace(package, resources=tuple(kept))
+        villages[change.village.slug] = checked_data(package, config, context.day(snapshot))
         lines |= {(change.village.slug, line.item, line.stem): line for line in change.lines}
     reviews = []
-    for path, before, after in context.office.tables_of(submission.name):
+    for path, before, after in versions:
         location = parse_table_path(path, snapshot)
         if village := village_of(path, snapshot):
             numbers = contact_changes(village, path, before, after)
@@ -108,7 +124,16 @@ def table_reviews(context: AppContext, submission: Submission) -> list[TableRevi
             continue
         review = TableReview(location.title, (_("本期无：没有要公开的内容"),), is_nil=True)
         if after:
-            review = _review(villages[location.village.slug], location, after, is_waiting(submission))
+            review = review_of(
+                villages[location.village.slug],
+                location,
+                after,
+                notes.get(path, ()),
+                shows_persons=is_waiting(submission),
+                is_alone=bool(outdated),
+            )
+        if not is_waiting(submission):
+            review = replace(review, names="", is_outdated=path in outdated)
         if after and before is not None and is_waiting(submission):
             review = replace(review, changes=table_changes(location, before, after, for_reviewer=True))
         if after:
@@ -122,16 +147,40 @@ def table_reviews(context: AppContext, submission: Submission) -> list[TableRevi
     return reviews
 
 
-def _review(village: VillageData, location: TablePath, content: bytes, shows_persons: bool) -> TableReview:
+def checked_data(package: Package, config: CountyConfig, today: date) -> VillageData:
+    """Return a village as its pages would be written from ``package``."""
+    return village_data(check_village(package, config, today), config, LastCommits("", {}, frozenset()))
+
+
+def lines_of(package: Package, location: TablePath) -> list[Publication]:
+    """Return the register's lines about a table."""
+    key = (location.item.name, location.stem)
+    return [line for line in package.publications if (line.item, line.stem) == key]
+
+
+def review_of(
+    village: VillageData,
+    location: TablePath,
+    content: bytes,
+    notes: _Notes = (),
+    *,
+    shows_persons: bool = False,
+    is_alone: bool = False,
+) -> TableReview:
+    """Return a table of ``village``; of one that ``is_alone``, without its neighbours, nothing is checked."""
     item = location.item
     resource = next(one for one in village.items[item.name] if one.path == location.display_path)
     summary = village.summaries.get(resource.path)
     equations, sentences = period_answer(village, resource)
-    rows: tuple[RowCard, ...] = ()
+    shown = None
     if not item.is_document and (shows_persons or not item.is_private):
         is_masked = item.is_private and item.names_during != "full"
-        rows = row_cards(masked(resource.table) if is_masked else resource.table)
-    checked, unchecked = _continuity(village, resource)
+        shown = masked(resource.table) if is_masked else resource.table
+    rows = row_cards(shown) if shown is not None else ()
+    checked, unchecked = ((), ()) if is_alone else _continuity(village, resource)
+    if is_alone:
+        resource = replace(resource, findings=())
+    package, today = village.checked_village.package, village.checked_village.as_of
     has_entries = summary is not None and summary.income_count + summary.expense_count > 0
     return TableReview(
         location.title,
@@ -141,11 +190,16 @@ def _review(village: VillageData, location: TablePath, content: bytes, shows_per
         translate_term(summary.unit) if summary is not None else "",
         tuple(finding.translated()[0] for finding in resource.findings if finding.is_error),
         checked=checked,
-        doubted=tuple(_opening_gaps(village, resource)),
+        doubted=() if is_alone else tuple(_opening_gaps(village, resource)),
+        names=names_text(item, lines_of(package, location), today),
         unchecked=unchecked,
         rows=rows,
         unusual=unusual_in(
-            resource, summary, rows, keeps_receipts=village.config.settings.receipts is not None
+            resource,
+            summary,
+            rows,
+            reminders_in(notes, shown),
+            keeps_receipts=village.config.settings.receipts is not None,
         ),
         text=table_changes(location, None, content) if item.is_document else None,
         is_list=item.is_private,
@@ -186,6 +240,10 @@ def _continuity(village: VillageData, resource: Resource) -> tuple[tuple[str, ..
     if summary is None:
         return (), ()
     eve = resource.period.start - timedelta(days=1)
+    nil = (read_stem(line.stem)[0] for line in nil_lines(village.checked_village.package, resource.item.name))
+    for period in sorted(nil, key=lambda period: period.end, reverse=True):
+        if period.end == eve:
+            eve = period.start - timedelta(days=1)
     earlier = (r for r in village.items[resource.item.name] if (r.slug, r.period.end) == (resource.slug, eve))
     last = next((village.summaries[r.path] for r in earlier if r.path in village.summaries), None)
     if last is None:
@@ -234,6 +292,7 @@ def _with_notes(review: TableReview, notes: _Notes) -> TableReview:
         doubted=(*review.doubted, *of(UNPROVED), *outstanding),
         unchecked=(*review.unchecked, *of(UNCOMPARED, TYPED)),
         decided=tuple(of(LEFT_OUT, DECIDED)),
+        by_rule=tuple(by_rule_in(notes)),
         accounts=tuple(of(SUMS)) if review.equations else (),
     )
 

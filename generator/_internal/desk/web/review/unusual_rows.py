@@ -1,13 +1,14 @@
-"""Picks what a reviewer should look at twice: the checks' reminders, and plain facts about payments."""
+"""Picks what a reviewer should look at twice: reminders, and plain facts about payments."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.desk.web.import_cache import IGNORED_CODES
+from generator._internal.desk.web.review.clerk_reminders import Reminder
 from generator._internal.desk.web.review.table_rows import RowCard
 from generator._internal.messages import _, translate_term
 from generator._internal.model.receipt import ROLE
@@ -33,10 +34,22 @@ class Unusual:
 
 
 def unusual_in(
-    resource: Resource, summary: LedgerSummary | None, rows: Sequence[RowCard], *, keeps_receipts: bool
+    resource: Resource,
+    summary: LedgerSummary | None,
+    rows: Sequence[RowCard],
+    reminded: Iterable[Reminder],
+    *,
+    keeps_receipts: bool,
 ) -> tuple[Unusual, ...]:
     """Return what is unusual in a table: reminders first, then payments by their amount."""
     remarks = list(_reminders(resource, len(rows)))
+    # The checks have just said theirs again, and with the values.
+    checked = {finding.code for finding in resource.findings}
+    remarks += [
+        Remark(one.index, one.text, _("请核对，把情况写明") if one.index is not None else "")
+        for one in reminded
+        if one.code not in checked
+    ]
     if summary is not None and rows:
         payments = _payments(resource)
         if keeps_receipts and resource.item.schema.name_of(ROLE):

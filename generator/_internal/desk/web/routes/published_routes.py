@@ -35,8 +35,14 @@ from generator._internal.desk.submissions.submission_service import (
 )
 from generator._internal.desk.web.app_context import current_context
 from generator._internal.desk.web.board.follow_ups import FollowUp, FollowUpKind, FollowUps
+from generator._internal.desk.web.board.posting_notices import PostingNotices, posting_notices
 from generator._internal.desk.web.board.published_page import poster_response, published_page
-from generator._internal.desk.web.board.published_view import published_tables
+from generator._internal.desk.web.board.published_view import (
+    PublishedTable,
+    changed_paths,
+    published_tables,
+    tables_to_post,
+)
 from generator._internal.desk.web.board.states import PublicationProof
 from generator._internal.desk.web.form_input import (
     BadFormError,
@@ -176,9 +182,9 @@ def post(name: str) -> AnyResponse:
     submission = submission_named(context, name)
     try:
         posting = _posting_in_form()
-        context.office.add_posting(
-            submission.name, posting, *context.signature_in(request.form), context.clock()
-        )
+        _require_told(submission)
+        signature, again = context.signature_in(request.form), _paths_to_post_again(submission)
+        context.office.add_posting(submission.name, posting, *signature, context.clock(), again=again)
     except (BadFormError, GitRefusedError) as problem:
         return _refusal_page(problem, submission)
     FollowUps(context.home).drop(name, FollowUpKind.POSTING)
@@ -194,13 +200,44 @@ def ask_posting(name: str) -> AnyResponse:
     try:
         if submission.state is not SubmissionStatus.LANDED:
             raise GitRefusedError(_("这一份现在没有公开，不能登记张贴"))
+        if not _tables_to_post(submission):
+            raise GitRefusedError(_("登记簿里已经写了张贴的日子"))
         cells = _posting_in_form().cells().values()
     except (BadFormError, GitRefusedError) as problem:
         return _refusal_page(problem, submission)
     fields = dict(zip(("posted_from", "posted_to", "place"), cells, strict=True))
+    if request.form.get("again"):
+        fields["again"] = "1"
     FollowUps(context.home).put(name, FollowUpKind.POSTING, FollowUp(context.role_in(request.form), fields))
     flash(_("已请监委会签字，签了才算登记。"))
     return redirect(url_for("done.show_submission", name=name))
+
+
+def _tables_to_post(submission: Submission) -> list[PublishedTable]:
+    """Return the tables that the form's days are for: those that are still the submission's."""
+    context = current_context()
+    changed = changed_paths(context, submission)
+    tables = published_tables(context, context.snapshot(), submission, PublicationProof.at(context))
+    own = [table for table in tables if table.location.display_path not in changed]
+    return tables_to_post(own, is_again=bool(request.form.get("again")))
+
+
+def _paths_to_post_again(submission: Submission) -> list[str]:
+    if not request.form.get("again"):
+        return []
+    paths = [submission.paths[table.number] for table in _tables_to_post(submission)]
+    if not paths:
+        raise GitRefusedError(_("这一份现在没有公开，不能登记张贴"))
+    return paths
+
+
+def _require_told(submission: Submission) -> None:
+    """Refuse days of which there is something to say that the signer's page did not say."""
+    if "told" not in request.form:
+        return
+    notices = posting_notices(current_context(), _tables_to_post(submission), request.form)
+    if notices != PostingNotices() and notices.digest != request.form["told"]:
+        raise GitRefusedError(_("还没有登记。请先看下面「哪天贴出去的？」里的说明，没有错，再签一次。"))
 
 
 def _posting_in_form() -> Posting:

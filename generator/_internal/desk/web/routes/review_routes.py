@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
@@ -10,7 +12,8 @@ from generator._internal.desk.submissions.submission_service import (
     Submission,
     SubmissionStatus,
 )
-from generator._internal.desk.web.app_context import current_context
+from generator._internal.desk.web.app_context import AppContext, current_context
+from generator._internal.desk.web.board.follow_ups import FollowUp, FollowUpKind, FollowUps
 from generator._internal.desk.web.form_input import BadFormError
 from generator._internal.desk.web.review.evidence_routes import original_of
 from generator._internal.desk.web.review.return_reasons import reason_in, return_reasons
@@ -43,8 +46,21 @@ def show() -> str:
     return render_template(
         "review.html.j2",
         waiting=[(submission_slug(entry.name), entry) for entry in waiting],
+        requests=list(_requests(context)),
         reviewers=[(entry, place_titles(entry.places, context.snapshot())) for entry in service.reviewers()],
     )
+
+
+def _requests(context: AppContext) -> Iterator[tuple[str, Submission, FollowUpKind, FollowUp]]:
+    """Yield the reverts and postings to be signed, but not those of a submission that was corrected since."""
+    follow_ups, later = FollowUps(context.home), set[str]()
+    for submission in context.submissions():
+        if submission.state is SubmissionStatus.LANDED and not later.issuperset(submission.paths):
+            later.update(submission.paths)
+            name = submission_slug(submission.name)
+            for kind in (FollowUpKind.REVERT, FollowUpKind.POSTING):
+                if (asked := follow_ups.get(name, kind)) and not asked.is_declined:
+                    yield name, submission, kind, asked
 
 
 @review.get("/review/<name>")

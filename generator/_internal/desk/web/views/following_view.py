@@ -13,6 +13,7 @@ from generator._internal.desk.web.build_submission import changes_of
 from generator._internal.desk.web.import_cache import FOLLOWING_CODES, ImportedUpload
 from generator._internal.desk.web.preview_site import DraftChange
 from generator._internal.desk.web.views.hints import hint_of
+from generator._internal.desk.web.views.questioned_rows import questioned_rows
 from generator._internal.desk.web.views.submission_view import changes_of_submission
 from generator._internal.importer.write.later_tables import BrokenTable, broken_by
 from generator._internal.messages import _
@@ -44,19 +45,22 @@ def hand_in_notices(context: AppContext, imported: ImportedUpload) -> list[Other
     findings = [found.finding for table in imported.tables for found in table.findings]
     named = {finding.facts["title"] for finding in findings if finding.code == "sheet-other-wrong"}
     receipts = (finding for finding in findings if finding.code == "sheet-receipts-moved")
-    return [
+    notices = [
         *upload_notices(imported),
         *(
             OtherTableNotice(_("{message}。{hint}。").format(message=one.message, hint=hint_of(one)))
             for one in receipts
         ),
-        *(
-            OtherTableNotice(_withheld_text(broken))
-            for change in changes_of(imported, {})
-            for broken in _broken(context, change)
-            if broken.resource.title not in named
-        ),
     ]
+    for change in changes_of(imported, {}):
+        package = PackageReader(imported.snapshot.config).read_package(change.village)
+        notices += map(OtherTableNotice, questioned_rows(package, change.tables))
+        notices += [
+            OtherTableNotice(_withheld_text(broken))
+            for broken in _broken(context, change, package)
+            if broken.resource.title not in named
+        ]
+    return notices
 
 
 def nil_notices(context: AppContext, change: DraftChange) -> list[OtherTableNotice]:
@@ -106,6 +110,7 @@ def review_notices(context: AppContext, submission: Submission) -> list[OtherTab
         ]
         package = PackageReader(config).read_package(change.village)
         notices += _period_notices(context, change, package)
+        notices += map(OtherTableNotice, questioned_rows(package, change.tables))
         for broken in _broken(context, change, package):
             text = _withheld_text(broken)
             if broken.is_same_item and not change.tables:

@@ -20,6 +20,7 @@ from generator._internal.importer.recognise.last_balances import series_columns
 from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.messages import N_, _
+from generator._internal.model.receipt import ROLE
 
 _WITNESSES = {
     Witness.TOTALS: N_("表上的合计"),
@@ -64,6 +65,7 @@ class ProofView:
     status: str
     accounts: tuple[SumsView, ...]
     categories: str = ""
+    changes_only_receipts: bool = False
 
 
 def proof_of(table: ImportedTable, upload: Upload) -> ProofView:
@@ -76,7 +78,20 @@ def proof_of(table: ImportedTable, upload: Upload) -> ProofView:
         for sums in table.verdict.tallies
     )
     categories = "" if any(account.is_asked for account in accounts) else table.verdict.categories_note()
-    return ProofView(table.is_proved, status_of(table, upload), accounts, categories)
+    return ProofView(
+        table.is_proved, status_of(table, upload), accounts, categories, changes_only_receipts(table)
+    )
+
+
+def changes_only_receipts(table: ImportedTable) -> bool:
+    """Return whether a table differs from the published one in nothing but its receipts."""
+    found, schema = table.target.difference, table.draft.item.schema
+    if table.state != ImportState.REPLACED or found.added or found.removed or found.followed:
+        return False
+    if found.is_reordered or any(sums.differs for sums in table.verdict.tallies):
+        return False
+    cells = (cell for pair in found.changed for cell in zip(schema.fields, *pair, strict=True))
+    return {field.role for field, old, new in cells if old != new} == {ROLE}
 
 
 def status_of(table: ImportedTable, upload: Upload) -> str:
@@ -86,6 +101,8 @@ def status_of(table: ImportedTable, upload: Upload) -> str:
         return _("已核对：与{witnesses}相符").format(witnesses=by)
     if any(sums.differs for sums in table.verdict.tallies):
         return _("未核对：与存折或付款单上的数不同")
+    if changes_only_receipts(table):
+        return _("数目没有改，只动了票据")
     if upload.is_taken_up and table.verdict.tallies:
         return _("未核对：是从交过的记录里拿出来的，这一次没有和原表对")
     return table.verdict.status()
@@ -99,7 +116,9 @@ def figure_key(names: Iterable[str]) -> str:
 def _needs_figure(table: ImportedTable, sums: TableSums, upload: Upload) -> bool:
     is_to_submit = table.target.state != ImportState.SAME and table.target.display_path not in upload.given_up
     is_unreconciled = not sums.witnesses and names_of(table, sums) not in upload.figures
-    return table.verdict.wants_figure and is_to_submit and is_unreconciled
+    return (
+        table.verdict.wants_figure and is_to_submit and is_unreconciled and not changes_only_receipts(table)
+    )
 
 
 def headline(imported: ImportedUpload, doubt: str = "") -> str:
@@ -126,6 +145,8 @@ def headline(imported: ImportedUpload, doubt: str = "") -> str:
         return _("还未核对：请先对一下存折或付款单")
     if doubt:
         return doubt
+    if all(map(changes_only_receipts, imported.tables)):
+        return _("数目没有改，只动了票据")
     if unproved := sum(not table.is_proved for table in imported.tables):
         return _("可以往下走，有 {count} 张表未核对").format(count=unproved)
     return _("都对上了，可以往下走")

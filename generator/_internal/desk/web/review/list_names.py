@@ -1,0 +1,34 @@
+"""Says whether the lines of a register put a list's names on the site."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+
+from generator._internal.messages import _
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.resource import Publication, postings_of
+
+
+def display_of(lines: Sequence[Publication], today: date) -> Publication | None:
+    """Return the one of a record's ``lines`` by which it is on display today, or else will be next."""
+    starts = sorted(line.posted_from for line in lines if line.posted_from and line.posted_from > today)
+    for day in (today, *starts):
+        for line in postings_of(lines, day)[-1:]:
+            if line.posted_to is not None and day <= line.posted_to:
+                return line
+    return None
+
+
+def names_text(item: DisclosureItem, lines: Sequence[Publication], today: date) -> str:
+    """Return how long the site shows a list's names; "" where the posting makes no difference."""
+    if not item.is_private or item.names_during == item.names_after:
+        return ""
+    line = display_of(lines, today)
+    if line is None:
+        return _("网页上不显示姓名。") if item.names_after == "totals" else _("网页上只显示遮住的姓名。")
+    names = _("姓名") if item.names_during == "full" else _("遮住的姓名")
+    text = _("网页上显示{names}，到 {last} 为止。")
+    if line.posted_from is not None and line.posted_from > today:
+        text = _("网页上从 {first} 起显示{names}，到 {last} 为止。")
+    return text.format(names=names, first=line.posted_from, last=line.posted_to)

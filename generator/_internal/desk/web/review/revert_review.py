@@ -1,0 +1,80 @@
+"""What a reviewer is shown before she signs a revert: each table as it is, and as it will be."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+
+from generator._internal.desk.submissions.submission_service import Submission
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.review.list_names import display_of
+from generator._internal.desk.web.review.table_review import TableReview, checked_data, lines_of, review_of
+from generator._internal.desk.web.rows.contacts_view import contact_changes, village_of
+from generator._internal.desk.web.table_location import TablePath, parse_table_path
+from generator._internal.desk.web.views.diff_view import TableChanges, table_changes
+from generator._internal.importer.prove.preview_checks import StagedTable, with_staged
+from generator._internal.messages import _
+from generator._internal.model.resource import Package, RegisterKind
+from generator._internal.records.package_reader import PackageReader
+
+
+@dataclass(frozen=True, slots=True)
+class RevertReview:
+    """One table of a revert; ``changes`` lead from ``now`` to ``after``."""
+
+    now: TableReview | None
+    after: TableReview
+    changes: TableChanges | None = None
+
+
+def revert_reviews(context: AppContext, submission: Submission, *, shows_persons: bool) -> list[RevertReview]:
+    """Return what reverting a submission does; a list's persons appear only if they will be displayed."""
+    snapshot, office = context.snapshot(), context.office
+    bases, registered = office.bases_of(submission.name), office.registers_of(submission.name)
+    reviews, tables = [], []
+    for path, now, _ours in office.tables_of(submission.name):
+        if village := village_of(path, snapshot):
+            numbers = contact_changes(village, path, now, bases[path] or b"")
+            reviews.append(RevertReview(None, TableReview(numbers.title, (numbers.summary,)), numbers))
+        elif location := parse_table_path(path, snapshot):
+            tables.append((location, now, bases[path]))
+    today = context.day(snapshot)
+    for village in dict.fromkeys(location.village for location, _now, _base in tables):
+        own = [table for table in tables if table[0].village == village]
+        package = reverted = PackageReader(snapshot.config).read_package(village)
+        for location, now, base in own:
+            package = _with_content(package, location, now)
+            reverted = _with_content(reverted, location, base)
+            if location.display_path in registered:
+                last = max(lines_of(reverted, location), key=lambda line: line.attempt, default=None)
+                lines = tuple(line for line in reverted.publications if line is not last)
+                reverted = replace(reverted, publications=lines)
+        present, future = (checked_data(one, snapshot.config, today) for one in (package, reverted))
+        for location, now, base in own:
+            shown = review_of(present, location, now) if now else None
+            if not base:
+                gone = TableReview(location.title, (_gone_text(reverted, location, is_nil=not now),))
+                reviews.append(RevertReview(shown, gone))
+                continue
+            changes = table_changes(location, now, base, for_reviewer=True)
+            is_displayed = display_of(lines_of(reverted, location), today) is not None
+            if location.item.is_private and not (shows_persons and is_displayed):
+                changes = replace(changes, rows=())
+            reviews.append(RevertReview(shown, review_of(future, location, base), changes))
+    return reviews
+
+
+def _with_content(package: Package, location: TablePath, content: bytes | None) -> Package:
+    """Return a village with this content at ``location``, or with nothing there."""
+    key = (location.item.name, location.stem)
+    others = tuple(resource for resource in package.resources if (resource.item.name, resource.stem) != key)
+    staged = StagedTable(location.item, location.period, location.slug, location.display_path, content or b"")
+    return with_staged(replace(package, resources=others), [staged] if content else [], ())
+
+
+def _gone_text(reverted: Package, location: TablePath, *, is_nil: bool) -> str:
+    if is_nil:
+        return _("「本期无」从网上拿掉，这一期又算没有公开。")
+    nil = (location.item.name, location.period.text, RegisterKind.NOTHING_TO_REPORT)
+    if any((line.item, line.stem, line.kind) == nil for line in lines_of(reverted, location)):
+        return _("这一页从网上拿掉，这一期回到「本期无」。")
+    return _("这一页从网上拿掉，村民看不到这一份了。")
