@@ -17,6 +17,8 @@ from generator._internal.records.receipt_store import ReceiptStore, receipt_stat
 
 _LIBRARIES = ("mkdocs", "mkdocs-material", "jinja2", "frictionless", "pyyaml", "markupsafe")
 SETUP = ("schemas", "site_config", "mkdocs.yml")
+# No page is rendered from these, and they change whenever a reviewer joins or takes a new password.
+_REVIEWER_LISTS = ("site_config/people.yaml", "site_config/allowed_signers")
 ENGINE = PACKAGE_FOLDER
 _RECEIPT = b" sha256:"
 _DIGEST = re.compile(rb" sha256:([0-9a-f]{64})")
@@ -39,7 +41,8 @@ def config_digest(root: Path) -> str:
     digest = hashlib.blake2b(digest_size=16)
     chapters = [path.name for path in site_chapters()]
     for base, names in ((ENGINE.parent, [ENGINE.name]), (MANUAL_FOLDER, chapters), (root, list(SETUP))):
-        for name in sorted(file for top_folder in names for file in _files(base, top_folder)):
+        files = (file for top_folder in names for file in _files(base, top_folder))
+        for name in sorted(file for file in files if file not in _REVIEWER_LISTS):
             digest.update(os.fsencode(name) + b"\0" + hashlib.sha256((base / name).read_bytes()).digest())
     for library in _LIBRARIES:
         digest.update(f"{library}={version(library)}\n".encode())

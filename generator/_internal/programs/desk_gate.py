@@ -26,6 +26,7 @@ COMMAND = (sys.executable, "-I", "-S", __file__)
 IS_READY, LOAD, SAVE = "is-ready", "load", "save"
 NOT_YET, _REFUSED, _UNREACHABLE = 1, 2, 3
 _GIT_VARIABLES = {"CUNWU_USER": "desk", "GIT_PROTOCOL": "version=2"}
+_POLITELY = ("nice", "-n", "10")
 _RESTORING = "cunwu-restoring"
 _LONGEST_REQUEST = 8192
 
@@ -56,7 +57,8 @@ def _run(places: Sequence[str], request: Sequence[str], streams: Sequence[int]) 
 
 def _git(streams: Sequence[int], *words: str) -> int:
     source, output, errors = streams
-    command = ["git", "-C", "/", *words]
+    # A push publishes, which takes both cores for seconds; the pages that people wait for go first.
+    command = [*_POLITELY, "git", "-C", "/", *words]
     return subprocess.call(
         command, stdin=source, stdout=output, stderr=errors, env=os.environ | _GIT_VARIABLES
     )

@@ -66,6 +66,8 @@ class Previewer:
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
+        # Python runs one thread at a time: previews side by side end no sooner, and slow every other page.
+        self._rendering = threading.Lock()
         self._renderers: _SiteRenderers | None = None
         self._cache: KeyedCache[_Preview] = KeyedCache(
             _CACHED_BYTES, lambda preview: _BYTES_OF_ANY + sum(map(len, preview.files.values()))
@@ -81,7 +83,8 @@ class Previewer:
             renderers = self._renderers_for(snapshot)
 
         def make() -> _Preview:
-            sites = [_render_village(renderers, change, day) for change in changes]
+            with self._rendering:
+                sites = [_render_village(renderers, change, day) for change in changes]
             return _Preview(made_from, {path: content for site in sites for path, content in site.items()})
 
         return self._cache.get(kept_as, lambda preview: preview.made_from == made_from, make).files
