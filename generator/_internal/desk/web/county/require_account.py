@@ -11,6 +11,7 @@ from flask_wtf.csrf import validate_csrf  # type: ignore[import-untyped]
 from werkzeug.wrappers import Response as AnyResponse
 from wtforms import ValidationError  # type: ignore[import-untyped]
 
+from generator._internal.desk.accounts.rights import Action
 from generator._internal.desk.web.app_context import current_context
 from generator._internal.desk.web.county.route_rights import OPEN_ROUTES, requested_action, requested_folders
 from generator._internal.desk.web.county.signing_in import signed_in_account
@@ -20,7 +21,7 @@ from generator._internal.messages import _
 
 # Before a session is known, a request may bring no more than a long form.
 _LARGEST_FORM = 2 * 1024 * 1024
-_NEVER_HELD = ("csrf_token", "passphrase", "password", "again")
+_NEVER_HELD = ("csrf_token", "passphrase", "password")
 
 
 def require_account() -> AnyResponse | None:
@@ -71,8 +72,8 @@ def _ask_to_sign_in() -> AnyResponse:
 
 
 def _held_form() -> str:
-    """Return a draft's form as JSON, to be sent again after signing in; "" for any other request."""
-    if not request.path.startswith("/works/") or (request.content_length or 0) > _LARGEST_FORM // 4:
+    """Return a clerk's form as JSON, to be sent again after signing in; "" for any other request."""
+    if requested_action() is not Action.PREPARE or (request.content_length or 0) > _LARGEST_FORM // 4:
         return ""
     request.max_content_length = _LARGEST_FORM
     try:
