@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from functools import cache
+from itertools import count
 from pathlib import Path
 
 from generator._internal.checks.arithmetic.row_arithmetic import Sums
@@ -27,6 +28,7 @@ from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.importer.write.follow_corrections import follow_corrections
 from generator._internal.importer.write.import_target import ImportState, is_outside, target_of
+from generator._internal.importer.write.row_references import referred_keys
 from generator._internal.importer.write.table_csv import difference, parse_table_rows
 from generator._internal.messages import _, translate_term
 from generator._internal.model.finding import Finding, Place, Severity
@@ -214,7 +216,8 @@ def _with_row(
     row = _with_balance(item, {column.name: "" for column in item.schema.fields} | typed, typed)
     if (column := numbered_column(item)) and not row[column.name]:
         used = _used_numbers(item, column, rows, package)
-        row[column.name] = _next_number(column, used, draft.period.start.year)
+        referred = referred_keys(package, item, draft.stem)
+        row[column.name] = _next_number(column, used, draft.period.start.year, referred)
     index = len(rows)
     for rule in item.rules(Ascending):
         if item.schema.field_named(rule.column).type == "date" and row[rule.column]:
@@ -223,12 +226,14 @@ def _with_row(
     return [*rows[:index], row, *rows[index:]], index
 
 
-def _next_number(column: Field, used: Iterable[str], year: int) -> str:
+def _next_number(column: Field, used: Iterable[str], year: int, referred: Collection[str]) -> str:
     numbers = ((text, int(match[0])) for text in used if (match := _LAST_DIGITS.search(text)))
     last = max(
         (n for text, n in numbers if text.isdecimal() or serial_text(column, n, year) == text), default=0
     )
-    return serial_text(column, last + 1, year)
+    return next(
+        text for n in count(last + 1) if (text := serial_text(column, n, year)).lower() not in referred
+    )
 
 
 def _with_balance(item: DisclosureItem, row: dict[str, str], typed: Mapping[str, str]) -> dict[str, str]:

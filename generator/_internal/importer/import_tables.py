@@ -5,7 +5,7 @@ A *draft* is a ParsedTable that is not written yet. A table's *identity* is its 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import cache
@@ -55,6 +55,7 @@ from generator._internal.importer.write.keep_numbers import with_kept_numbers
 from generator._internal.importer.write.masked_wording import with_masked_names
 from generator._internal.importer.write.register_entry import entry_for, open_finding, register_path
 from generator._internal.importer.write.row_limit import with_row_limit
+from generator._internal.importer.write.row_references import referred_keys
 from generator._internal.importer.write.whole_books import clash_with_records, rival_book, twice_finding
 from generator._internal.importer.write.write_tables import write_tables
 from generator._internal.messages import _
@@ -128,6 +129,7 @@ def import_tables(
         rows_in(packages),
         mappings.answers.of,
         mappings.usual,
+        referred=lambda village, item, stem: referred_keys(read_package(village), item, stem),
     )
     report = ImportReport()
     parsed: list[tuple[str, ParsedTable]] = []
@@ -168,7 +170,8 @@ def import_tables(
             continue
         proved, verdict = prove_table(with_doubts(draft, pictures, report.skipped), closings)
         proved, links = _with_links(proved, joined, read_package, config, options)
-        if table := _add_table(file, proved, verdict, config, options, report, as_of):
+        referred = context.referred(proved.village, proved.item, proved.stem)
+        if table := _add_table(file, proved, verdict, config, options, report, as_of, referred):
             table.links = links
             if options.renews_commitments and _needs_commitment(table, read_package):
                 table.target = replace(table.target, state=ImportState.DIFFERENT)
@@ -269,13 +272,14 @@ def _add_table(
     options: ImportOptions,
     report: ImportReport,
     as_of: date,
+    referred: Collection[str],
 ) -> ImportedTable | None:
     def worded(table: ParsedTable) -> ParsedTable:
         return with_masked_names(table, config, as_of) if options.masks_names else table
 
     # First so that rows match the stored ones, and again for the captions of receipts.
     draft = worded(with_row_limit(draft, file))
-    draft, kept_findings = with_kept_receipts(with_kept_numbers(draft, config), config)
+    draft, kept_findings = with_kept_receipts(with_kept_numbers(draft, config, referred), config)
     kept_findings += unmoved_receipt_findings(draft, config)
     draft, new_findings = with_new_receipts(draft, options.receipts, config)
     draft = worded(draft)

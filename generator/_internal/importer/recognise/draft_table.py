@@ -224,7 +224,14 @@ def draft_table(
     try:
         result.drafts.extend(
             drafts_of(
-                table_rows, plan, table_context, county_index, given_identity, reporter, sheet.context.earlier
+                table_rows,
+                plan,
+                table_context,
+                county_index,
+                given_identity,
+                reporter,
+                sheet.context.earlier,
+                sheet.context.referred,
             )
         )
     except NoDraftError as nothing:

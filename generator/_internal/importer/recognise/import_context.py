@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 from pathlib import PurePath
@@ -30,7 +30,8 @@ class ImportContext:
     former account names to current ones, and ``hides`` tests a text for personal data. ``closings`` returns
     the previous period's closing balances, ``earlier`` an item's existing rows up to a period. ``answers``
     returns the clerk's answers about labels, ``usual`` the saved defaults for missing columns. ``rows`` are
-    the roles that the clerk gives rows in this import, by file and sheet, then by cell.
+    the roles that the clerk gives rows in this import, by file and sheet, then by cell. ``referred``
+    returns the row numbers of a table, named by its stem, that other records point to.
     """
 
     directory: CountyIndex
@@ -46,6 +47,7 @@ class ImportContext:
     answers: Callable[[Village | None, str], ItemAnswers] = lambda _village, _item: ItemAnswers()
     usual: Callable[[Village | None, str], Mapping[str, str]] = lambda _village, _item: {}
     rows: Mapping[tuple[str, str], Mapping[str, Role]] = field(default_factory=dict)
+    referred: Callable[[Village, DisclosureItem, str], Collection[str]] = lambda _village, _item, _stem: ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,7 @@ A draft is a ``ParsedTable``: an imported table that is not saved yet. ``reading
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
@@ -111,6 +111,7 @@ def drafts_of(
     given: GivenIdentity,
     reporter: FindingFactory,
     earlier: EarlierRows = lambda village, item, period: (),
+    referred: Callable[[Village, DisclosureItem, str], Collection[str]] = lambda village, item, stem: (),
 ) -> Iterator[ParsedTable]:
     """Yield a draft for each village and period among the records of one table."""
     positions = tuple(
@@ -148,7 +149,8 @@ def drafts_of(
         group = records
         if numbered is not None:
             rows = earlier(villages[slug], origin.item, periods[text])
-            group = list(numbered_records(group, numbered, origin.item.schema, periods[text], rows))
+            taken = referred(villages[slug], origin.item, periods[text].text)
+            group = list(numbered_records(group, numbered, origin.item.schema, periods[text], rows, taken))
         yield ParsedTable(
             sheet=reporter.sheet,
             item=origin.item,

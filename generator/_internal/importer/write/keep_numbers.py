@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import count
 
@@ -22,11 +22,13 @@ Cells = tuple[str, ...]
 _SEARCH_WINDOW = 20
 
 
-def with_kept_numbers(draft: ParsedTable, config: CountyConfig) -> ParsedTable:
+def with_kept_numbers(
+    draft: ParsedTable, config: CountyConfig, referred: Collection[str] = ()
+) -> ParsedTable:
     """Return ``draft`` with the number that each row has in the existing file; a new row gets the next.
 
     Receipts, questions and the page of corrections all name a row by its number, so a row that is put in
-    must not shift the others.
+    must not shift the others, nor get a number that is still ``referred`` to.
     """
     schema, path = draft.item.schema, path_of(draft, config)
     if len(schema.primary_key) != 1 or path is None or not path.is_file():
@@ -40,7 +42,7 @@ def with_kept_numbers(draft: ParsedTable, config: CountyConfig) -> ParsedTable:
     pairs = _pairs(draft.item, key, before, after)
     if not pairs:
         return draft
-    numbers = _numbers(old, new, pairs)
+    numbers = _numbers(old, new, pairs, {int(text) for text in referred if _are_numbers([text])})
     records = (
         record if number == written else replace(record, cells={**record.cells, key.name: number})
         for record, written, number in zip(draft.records, new, numbers, strict=True)
@@ -86,12 +88,18 @@ def _pairs(item: DisclosureItem, key: Field, before: Sequence[Row], after: Seque
     )
 
 
-def _numbers(old: Sequence[str], new: Sequence[str], pairs: Mapping[int, int]) -> list[str]:
+def _numbers(
+    old: Sequence[str], new: Sequence[str], pairs: Mapping[int, int], referred: set[int]
+) -> list[str]:
     """Return each row's number; that of a row taken out is not given to another."""
     last = max(map(int, old))
     width = min(map(len, old))
-    beyond_last = {index: text for index, text in enumerate(new) if index not in pairs and int(text) > last}
-    used = set(map(int, beyond_last.values()))
+    beyond_last = {
+        index: text
+        for index, text in enumerate(new)
+        if index not in pairs and int(text) > last and int(text) not in referred
+    }
+    used = referred | set(map(int, beyond_last.values()))
     free = (str(number).zfill(width) for number in count(last + 1) if number not in used)
     return [
         old[pairs[index]] if index in pairs else beyond_last.get(index) or next(free)

@@ -70,6 +70,7 @@ def published_page(
     unposted = tables_to_post(tables, is_again=False)
     to_post = unposted or tables_to_post(tables, is_again=True)
     posting, revert = (follow_ups.get(name, kind) for kind in (FollowUpKind.POSTING, FollowUpKind.REVERT))
+    is_posting_lapsed = bool(changed and posting and not posting.is_declined)
     if posting and not (to_post and (unposted or posting.is_again)):
         posting = None
     proposal = posting_proposal(context, snapshot, to_post) if to_post else None
@@ -99,6 +100,7 @@ def published_page(
         proposal=proposal,
         typed=typed,
         posting=posting,
+        is_posting_lapsed=is_posting_lapsed,
         posting_notices=posting_notices(context, to_post, days),
         revert=revert,
         is_revert_barred=is_revert_barred,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from generator._internal.desk.submissions.submission_service import Submission
@@ -11,6 +12,7 @@ from generator._internal.desk.web.review.table_review import TableReview, checke
 from generator._internal.desk.web.rows.contacts_view import contact_changes, village_of
 from generator._internal.desk.web.table_location import TablePath, parse_table_path
 from generator._internal.desk.web.views.diff_view import TableChanges, table_changes
+from generator._internal.desk.web.views.questioned_rows import moved_references
 from generator._internal.importer.prove.preview_checks import StagedTable, with_staged
 from generator._internal.messages import _
 from generator._internal.model.resource import Package, RegisterKind
@@ -19,11 +21,15 @@ from generator._internal.records.package_reader import PackageReader
 
 @dataclass(frozen=True, slots=True)
 class RevertReview:
-    """One table of a revert; ``changes`` lead from ``now`` to ``after``."""
+    """One table of a revert; ``changes`` lead from ``now`` to ``after``.
+
+    ``references`` name the questions and citations whose row goes or changes.
+    """
 
     now: TableReview | None
     after: TableReview
     changes: TableChanges | None = None
+    references: Sequence[str] = ()
 
 
 def revert_reviews(context: AppContext, submission: Submission, *, shows_persons: bool) -> list[RevertReview]:
@@ -51,15 +57,16 @@ def revert_reviews(context: AppContext, submission: Submission, *, shows_persons
         present, future = (checked_data(one, snapshot.config, today) for one in (package, reverted))
         for location, now, base in own:
             shown = review_of(present, location, now) if now else None
+            references = moved_references(package, reverted, [(location.item, location.stem)])
             if not base:
                 gone = TableReview(location.title, (_gone_text(reverted, location, is_nil=not now),))
-                reviews.append(RevertReview(shown, gone))
+                reviews.append(RevertReview(shown, gone, references=references))
                 continue
             changes = table_changes(location, now, base, for_reviewer=True)
             is_displayed = display_of(lines_of(reverted, location), today) is not None
             if location.item.is_private and not (shows_persons and is_displayed):
                 changes = replace(changes, rows=())
-            reviews.append(RevertReview(shown, review_of(future, location, base), changes))
+            reviews.append(RevertReview(shown, review_of(future, location, base), changes, references))
     return reviews
 
 

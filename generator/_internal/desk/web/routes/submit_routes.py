@@ -25,6 +25,7 @@ from generator._internal.desk.web.edit_conflicts import Form, apply_edit, change
 from generator._internal.desk.web.form_input import BadFormError, parse_submission_form
 from generator._internal.desk.web.import_cache import ImportedUpload
 from generator._internal.desk.web.retention.keep_original import keep_original
+from generator._internal.desk.web.review.earlier_submissions import paths_of, returning_titles
 from generator._internal.desk.web.review.evidence_routes import original_of
 from generator._internal.desk.web.review.table_review import is_waiting
 from generator._internal.desk.web.routes.preview_routes import previewed_pages, work_base
@@ -83,7 +84,7 @@ def _form(
         base=work_base(imported.upload.key),
         has_receipts=bool(tables_with(imported)),
         others=len(imported.report.placed) - len(imported.tables),
-        asks_why=any(map(needs_reason, imported.tables)),
+        asks_why=_asks_why(context, imported),
         open_columns=open_columns(imported.tables),
         has_list=any(table.draft.item.is_private for table in imported.tables),
         problem=problem,
@@ -115,7 +116,7 @@ def hand_in(key: str) -> AnyResponse:
         return _look_again(context, imported, form)
     if request.form.get("act") == "look" or "pending" in request.form:
         return apply_edit(context, key, _with_form, url_for("submit.show", key=key))
-    problem = _form_problem(imported, form)
+    problem = _form_problem(context, imported, form)
     if problem:
         return Response(_form(context, imported, problem, form), 422, mimetype="text/html")
     try:
@@ -208,14 +209,18 @@ def _with_form(upload: Upload, form: Form) -> Upload:
     return replace(upload, form=parse_submission_form(form))
 
 
-def _form_problem(imported: ImportedUpload, form: Mapping[str, str]) -> str:
+def _asks_why(context: AppContext, imported: ImportedUpload) -> bool:
+    return any(map(needs_reason, imported.tables)) or bool(returning_titles(context, paths_of(imported)))
+
+
+def _form_problem(context: AppContext, imported: ImportedUpload, form: Mapping[str, str]) -> str:
     if not imported.tables:
         # A row can become wrong while its preview is open, by what a colleague hands in.
         errors = (found.finding.message for _file, found in imported.findings if found.finding.is_error)
         return _("没有可以提交的表：先把错误改好。") + (next(errors, "") if is_row(imported.upload) else "")
     if not form["role"]:
         return _("请写是谁编制的，例如「报账员」。")
-    if any(map(needs_reason, imported.tables)) and not form["reason"]:
+    if not form["reason"] and _asks_why(context, imported):
         return _("换掉已公开的内容，要写为什么更正，村民看得到。")
     return ""
 

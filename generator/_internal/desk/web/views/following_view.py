@@ -12,6 +12,7 @@ from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.build_submission import changes_of
 from generator._internal.desk.web.import_cache import FOLLOWING_CODES, ImportedUpload
 from generator._internal.desk.web.preview_site import DraftChange
+from generator._internal.desk.web.review.earlier_submissions import earlier_notices, paths_of
 from generator._internal.desk.web.views.hints import hint_of
 from generator._internal.desk.web.views.questioned_rows import questioned_rows
 from generator._internal.desk.web.views.submission_view import changes_of_submission
@@ -51,6 +52,7 @@ def hand_in_notices(context: AppContext, imported: ImportedUpload) -> list[Other
             OtherTableNotice(_("{message}。{hint}。").format(message=one.message, hint=hint_of(one)))
             for one in receipts
         ),
+        *map(OtherTableNotice, earlier_notices(context, paths_of(imported))),
     ]
     for change in changes_of(imported, {}):
         package = PackageReader(imported.snapshot.config).read_package(change.village)
@@ -99,7 +101,7 @@ def review_notices(context: AppContext, submission: Submission) -> list[OtherTab
     """
     snapshot = context.snapshot()
     config = snapshot.config
-    notices = []
+    notices = [OtherTableNotice(text) for text in earlier_notices(context, submission.paths)]
     for change in changes_of_submission(context, submission):
         titles = {(table.item.name, table.period): table.item.title for table in change.tables}
         notices += [

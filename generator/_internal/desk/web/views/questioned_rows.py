@@ -1,60 +1,92 @@
-"""Finds the villagers' questions that point to a row which a correction changes."""
+"""Finds the questions and citations that point to a row which a submission or a revert changes."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from generator._internal.importer.prove.preview_checks import StagedTable, with_staged
+from generator._internal.importer.write.row_references import RowReference, references_to
 from generator._internal.messages import _, translate_term
+from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Package, Resource
-from generator._internal.model.spoken_references import reference_of, row_keys, spoken_row
+from generator._internal.model.spoken_references import row_keys, spoken_row
 
 _IDENTIFYING_ROLES = ("date", "lead", "income", "expense", "amount")
+# The cells by which a person recognises each row, by the row's key in lower case.
+_Rows = dict[str, dict[str, object]]
 
 
 def questioned_rows(package: Package, tables: Sequence[StagedTable]) -> Iterator[str]:
-    """Yield a sentence for each question whose row ``tables`` remove, or may turn into another."""
-    questions = list(_questions(package))
-    published = {resource.path: resource for resource in package.resources}
-    for table in tables:
-        old = published.get(table.display_path)
-        if old is None or old.item.is_private or old.item.is_document:
-            continue
-        prefix = f"{reference_of(old)}-".lower()
-        asked = [(to.removeprefix(prefix), words) for to, words in questions if to.startswith(prefix)]
-        if not asked:
-            continue
-        new = next(one for one in with_staged(package, [table], ()).resources if one.path == old.path)
-        before, after = _rows(old), _rows(new)
-        for key, words in asked:
-            if key not in before or before[key] == after.get(key):
-                continue
-            text = _("「{title}」第 {row} 号没有了，而村民问的「{question}」还指着这一行。")
-            if key in after:
-                text = _("「{title}」第 {row} 号的{columns}改了，而村民问的「{question}」还指着这一行。")
-            changed = (name for name, cell in after.get(key, {}).items() if cell != before[key].get(name))
-            columns = _("、").join(map(translate_term, changed))
-            yield text.format(title=old.title, row=spoken_row(key), columns=columns, question=words) + _(
-                "已经不是同一笔的，要把那一条问的是哪一行也改过来。"
-            )
+    """Yield a sentence for each reference whose row ``tables`` remove, bring, or may turn into another."""
+    stems = (
+        (table.item, f"{table.period.text}--{table.slug}" if table.slug else table.period.text)
+        for table in tables
+    )
+    if referred := [(item, stem) for item, stem in stems if references_to(package, item, stem)]:
+        yield from moved_references(package, with_staged(package, tables, ()), referred)
 
 
-def _questions(package: Package) -> Iterator[tuple[str, str]]:
-    """Yield the reference and the words of each question."""
-    for resource in package.resources:
-        schema, texts = resource.item.schema, resource.table.texts
-        references, words = (texts.get(schema.name_of(role) or "", ()) for role in ("asked", "lead"))
-        if not resource.item.is_private:
-            yield from zip(map(str.lower, references), words, strict=False)
+def moved_references(
+    before: Package, after: Package, tables: Iterable[tuple[DisclosureItem, str]]
+) -> list[str]:
+    """Return a sentence for each reference that stays while its row in ``tables`` does not."""
+    sentences = []
+    for item, stem in tables:
+        old, new = (package.of_item(item.name) for package in (before, after))
+        title = next((resource.title for resource in (*old, *new) if resource.stem == stem), "")
+        kept = set(references_to(after, item, stem))
+        asked = [_asked_rows(resources, stem) for resources in (old, new)]
+        cited = [_things(resources) for resources in (old, new)]
+        for reference in references_to(before, item, stem):
+            was, now = (rows.get(reference.key.lower()) for rows in (cited if reference.cited_in else asked))
+            if reference in kept and was != now and (reference.key or now is None):
+                sentences.append(_sentence(title, reference, was, now))
+    return list(dict.fromkeys(sentences))
 
 
-def _rows(resource: Resource) -> dict[str, dict[str, object]]:
-    """Return the cells by which a person recognises each row, by the row's reference."""
-    table, schema = resource.table, resource.item.schema
-    if not len(table):
+def _sentence(
+    title: str, reference: RowReference, was: dict[str, object] | None, now: dict[str, object] | None
+) -> str:
+    who = _("「{record}」里的「{words}」") if reference.cited_in else _("村民问的「{words}」")
+    if not reference.key:
+        text = _("「{title}」没有了，而{who}还指着这一页。")
+    elif now is None:
+        text = _("「{title}」第 {row} 号没有了，而{who}还指着这一行。")
+    elif was is None:
+        text = _("{who}指着「{title}」第 {row} 号。现在没有这一行，以后它指的就是「{cells}」。")
+    else:
+        text = _("「{title}」第 {row} 号的{columns}改了，而{who}还指着这一行。")
+    changed = (name for name, cell in (now or {}).items() if cell != (was or {}).get(name))
+    return text.format(
+        title=title,
+        row=spoken_row(reference.key),
+        who=who.format(record=reference.cited_in, words=reference.words),
+        columns=_("、").join(map(translate_term, changed)),
+        cells=" ".join(str(cell) for cell in (now or {}).values() if cell),
+    ) + ("" if now is None else _("不是同一笔的，要把指着它的那一条也改过来。"))
+
+
+def _asked_rows(resources: Iterable[Resource], stem: str) -> _Rows:
+    """Return the rows that a question can be about; the page itself has the key ""."""
+    resource = next((one for one in resources if one.stem == stem), None)
+    if resource is None:
         return {}
-    names = [name for role in _IDENTIFYING_ROLES if (name := schema.name_of(role))]
-    return {
-        key.lower(): {name: record.get(name) for name in names}
-        for key, record in zip(row_keys(table, schema), table.records(), strict=True)
-    }
+    if resource.item.is_private or resource.item.is_document or not len(resource.table):
+        return {"": {}}
+    return {"": {}} | _rows(resource, row_keys(resource.table, resource.item.schema), _IDENTIFYING_ROLES)
+
+
+def _things(resources: Iterable[Resource]) -> _Rows:
+    """Return the latest name of each thing: its figures change as it goes on."""
+    rows: _Rows = {}
+    for resource in resources:
+        if resource.item.things is not None and not resource.item.is_private:
+            rows |= _rows(resource, resource.table.texts.get(resource.item.things.key, ()), ("lead",))
+    return rows
+
+
+def _rows(resource: Resource, keys: Sequence[str], roles: Sequence[str]) -> _Rows:
+    table, schema = resource.table, resource.item.schema
+    names = [name for role in roles if (name := schema.name_of(role)) and name in table.values]
+    columns = {name: table.column(name) for name in names}
+    return {key.lower(): {name: columns[name][index] for name in names} for index, key in enumerate(keys)}

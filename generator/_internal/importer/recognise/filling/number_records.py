@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import count, pairwise
 
@@ -39,10 +39,12 @@ def numbered_records(
     schema: TableSchema,
     period: Period,
     earlier: Sequence[Mapping[str, str]],
+    referred: Collection[str] = (),
 ) -> Iterator[Record]:
     """Yield the records, each with a number; ``earlier`` are the rows of this period and those before it.
 
     A contract keeps its number for good. A row with the same required text cells is the same contract.
+    A new one gets none of the numbers, in lower case, that other records have ``referred`` to.
     """
     if digits_asked(column):
         yield from renumbered(records, column)
@@ -58,7 +60,9 @@ def numbered_records(
     earlier_numbers = {tuple(row.get(name, "") for name in identifying): row[column.name] for row in earlier}
     used = {row[column.name] for row in earlier} | {record.cells[column.name] for record in records}
     unused_numbers = (
-        text for n in count(1) if (text := serial_text(column, n, period.start.year)) not in used
+        text
+        for n in count(1)
+        if (text := serial_text(column, n, period.start.year)) not in used and text.lower() not in referred
     )
     for record in records:
         number = record.cells[column.name] or earlier_numbers.pop(

@@ -1,0 +1,64 @@
+"""What the earlier submissions of a table mean for a new one: a revert, or a posting not yet signed."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from contextlib import suppress
+
+from generator._internal.desk.submissions.submission_service import (
+    GitRefusedError,
+    Submission,
+    SubmissionStatus,
+)
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.board.follow_ups import FollowUpKind, FollowUps
+from generator._internal.desk.web.import_cache import ImportedUpload
+from generator._internal.desk.web.table_location import submitted_path
+from generator._internal.desk.web.views.submission_view import submission_slug
+from generator._internal.messages import _
+
+
+def paths_of(imported: ImportedUpload) -> set[str]:
+    """Return the paths that an upload changes, as a submission writes them."""
+    tables = (*imported.tables, *imported.following)
+    return {submitted_path(table.target.display_path, imported.snapshot) for table in tables}
+
+
+def returning_titles(context: AppContext, paths: Collection[str]) -> list[str]:
+    """Return the titles of those tables that a revert took away; their return is a public correction."""
+    titles = {}
+    for submission in _approved(context, paths, SubmissionStatus.UNDONE):
+        gone = {path for path, now, ours in context.office.tables_of(submission.name) if ours and not now}
+        for path, title in zip(submission.paths, submission.titles, strict=True):
+            if path in paths and path in gone:
+                titles[path] = title
+    return list(titles.values())
+
+
+def earlier_notices(context: AppContext, paths: Collection[str]) -> Iterator[str]:
+    """Yield which of these tables return after a revert, and whose request for a posting would lapse."""
+    for title in returning_titles(context, paths):
+        yield _(
+            "「{title}」撤回过，再交算更正，要有原因。撤回以前上过网的，村民会在「更正记录」里看到前后的不同。"
+        ).format(title=title)
+    follow_ups, left = FollowUps(context.home), set(paths)
+    for submission in _approved(context, paths, SubmissionStatus.LANDED):
+        asked = follow_ups.get(submission_slug(submission.name), FollowUpKind.POSTING)
+        for path, title in zip(submission.paths, submission.titles, strict=True):
+            if path in left and asked and not asked.is_declined:
+                yield _(
+                    "「{title}」的张贴日子还在等监委会签字。这一份先通过，那些日子就不算了，要重新登记。"
+                ).format(title=title)
+        left -= set(submission.paths)
+
+
+def _approved(context: AppContext, paths: Collection[str], state: SubmissionStatus) -> list[Submission]:
+    """Return the submissions of any of ``paths`` that were approved and are in ``state``, newest first."""
+    # Without git nothing can be submitted, but the form is still shown.
+    with suppress(GitRefusedError):
+        return [
+            submission
+            for submission in context.submissions()
+            if submission.state is state and submission.commit and any(p in paths for p in submission.paths)
+        ]
+    return []
