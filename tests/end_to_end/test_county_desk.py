@@ -236,7 +236,6 @@ def list_of_persons(clerk: User, supervisor: User, public: Visitor) -> None:
     clerk.click("本月的事", "board")
     clerk.put_in("高龄津贴.csv", PERSONS, "list")
     clerk.click("下一步：看看公开后的样子", "list-preview")
-    clerk.page.get_by_text("张贴在公开栏").click()
     days = {"posted_from": "2026-11-05", "posted_to": "2026-11-25", "place": "村委会公开栏"}
     clerk.click("提交", "list-waiting", days)
     supervisor.open(clerk.copy_link(), "list-review")

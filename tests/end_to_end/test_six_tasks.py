@@ -127,7 +127,7 @@ def test_a_reader_finds_who_got_the_farmland_subsidy_and_how_one_checks_one_s_ow
     villager.tap(villager.page.get_by_role("link", name="耕地地力保护补贴"))
     text = villager.read(*villager.page.locator(".say").all()[:2])
 
-    for told in ("121 户", "69,811.50 元", "要查自己家的一份，本人到村里的服务窗口"):
+    for told in ("121 户", "69,811.50 元", "要查自己家的一份，请本人向村里的服务窗口查询"):
         assert told in text
 
 

@@ -74,10 +74,13 @@ def _are_consecutive(last: Sequence[Sequence[Resource]], first: Sequence[Sequenc
 
 
 def outside_findings(package: Package) -> Iterator[Finding]:
-    """Yield a warning for each record of a period before its village began or after it ended."""
+    """Yield a warning for each record of a period after its village ended.
+
+    Records from before ``valid_from`` are sound: a county may import earlier years.
+    """
     village = package.village
     for resource in package.resources:
-        if not village.exists_during(resource.period.start, resource.period.end):
+        if village.is_closed_on(resource.period.start):
             span = f"{village.valid_from or '…'} ~ {village.valid_to or '…'}"
             yield Finding.of("period-outside", Place(resource.path), period=resource.period.title, span=span)
 
@@ -90,7 +93,9 @@ def outside_text(village: Village, period: Period, county: County) -> str:
     if village.is_closed_on(period.start):
         return ending_text(village, county) + refusal
     earlier = [other for other in county.villages if village.slug in other.successors]
-    text = _("{village}从 {day} 起才有，以前是{others}。") if earlier else _("{village}从 {day} 起才有。")
+    if not earlier:
+        return ""
+    text = _("{village}从 {day} 起才有，以前是{others}。")
     name = _full_names([village], county)
     return text.format(village=name, day=village.valid_from, others=_full_names(earlier, county)) + refusal
 
