@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from decimal import Decimal
 from pathlib import Path
 
@@ -21,7 +21,6 @@ from tests.support.flags.books import books_of, ledger
 PIPES = "2026-03-10,买水管,维修养护,,1200.00"
 
 
-@dataclass(frozen=True)
 class EveryPayment(RedFlag):
     name, needs, rule = "every-payment", ("finance",), "超过 {large_expense} 元"
     large_expense: Decimal = Decimal(1000)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 import pytest
 
 from generator._internal.flags.lists.areas import CollectiveFieldArea, GrowingArea, LargeArea
@@ -122,7 +120,7 @@ def test_a_rate_below_the_countys_is_asked_about_unless_the_rest_was_paid(tmp_pa
 
 
 def test_a_list_is_not_held_against_a_later_years_standard(tmp_path):
-    [note] = short_paid(tmp_path, farmland(rate="95"), [replace(STANDARDS[0], year=2027)])
+    [note] = short_paid(tmp_path, farmland(rate="95"), [STANDARDS[0]._replace(year=2027)])
     assert isinstance(note, NotCompared)
 
 

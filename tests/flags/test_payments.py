@@ -238,7 +238,7 @@ def test_cash_above_the_limit_is_a_question_unless_it_is_soon_paid_out(tmp_path,
     )
     books = books_of(tmp_path, {"finance/2026-03.csv": text}, as_of=date(2026, 5, 1))
 
-    assert raised(CashAboveLimit(Decimal(limit)), books) == ["finance/2026-03:3 12100.00"] * count
+    assert raised(CashAboveLimit(cash_limit=Decimal(limit)), books) == ["finance/2026-03:3 12100.00"] * count
 
 
 @pytest.mark.parametrize(

@@ -62,7 +62,7 @@ def test_a_clerk_sees_only_what_was_asked_and_keeps_her_text_when_the_rows_chang
     assert git(county, "log", "--all", "--format=%s") == "开始\n"
 
     village = desk.context.whole_county().county.village_named("qingshi")
-    shared = replace(flag, rows=(*flag.rows, replace(flag.rows[0], village="shiqiao")))
+    shared = replace(flag, rows=(*flag.rows, flag.rows[0]._replace(village="shiqiao")))
     assert not is_for_village(Question(shared, village, FlagStatus(FlagState.ASKED, AS_OF)))
 
 

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
+from typing import NamedTuple
 
 from generator._internal.bank.bank_files import (
     EXPLANATIONS,
@@ -25,8 +26,7 @@ from generator._internal.privacy.detectors.detect_personal_data import detect_ro
 LONGEST_EXPLANATION = 200
 
 
-@dataclass(frozen=True, slots=True)
-class BankChange:
+class BankChange(NamedTuple):
     """The ``files`` to write, None to delete one; the reconciliations that result, and those to show."""
 
     files: Mapping[Path, bytes | None]
@@ -70,4 +70,4 @@ def explain_line(books: Books, explanation: Explanation) -> BankChange:
     content = explanations_content([*earlier, Explanation(reference, text, by, explanation.day)])
     change = change_with(books, {EXPLANATIONS: content}, explanation.day)
     having = [r for r in change.results if any(item.reference == reference for item in r.outstanding)]
-    return replace(change, concerned=having[:1])
+    return change._replace(concerned=having[:1])

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator._internal.bank.lines import BankAccount, BankError, Line, Statement, kind_of
 from generator._internal.config.county_config import mask_digits
@@ -28,8 +29,7 @@ LONG_NUMBER = lazy_regex(r"(?!\d{4}-\d\d-\d\d(?![\d-]))[\d*＊](?:[ -]?[\d*＊])
 _LONGEST_TEXT = 80
 
 
-@dataclass(frozen=True, slots=True)
-class Explanation:
+class Explanation(NamedTuple):
     """Why the line with this ``reference`` has no match; ``by`` is a role."""
 
     reference: str

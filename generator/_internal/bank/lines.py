@@ -7,6 +7,7 @@ from datetime import date
 from decimal import Decimal
 from enum import StrEnum
 from functools import lru_cache
+from typing import NamedTuple
 
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.wording import plain
@@ -95,8 +96,7 @@ def _kinds_named(text: str) -> tuple[LineKind, ...]:
     return tuple(kind for kind, words in _WORDS if words.search(plain(text)))
 
 
-@dataclass(frozen=True, slots=True)
-class BankAccount:
+class BankAccount(NamedTuple):
     """A village's ``number``-th account. Of its number only ``tail`` and a short ``digest`` are kept."""
 
     number: int
@@ -112,8 +112,7 @@ class BankAccount:
         return _("第 {number} 个账户").format(number=self.number)
 
 
-@dataclass(frozen=True, slots=True)
-class Statement:
+class Statement(NamedTuple):
     """All lines of one account in one month."""
 
     account: BankAccount

@@ -8,8 +8,8 @@ from __future__ import annotations
 import csv
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from dataclasses import astuple, dataclass
 from datetime import date
+from typing import NamedTuple
 
 from generator._internal.bank.bank_files import csv_content, csv_rows, day_in
 from generator._internal.bank.bank_ledger import bank_ledger
@@ -20,8 +20,7 @@ from generator._internal.checks.books.village_books import LEDGER, Books, months
 _HEADER = ("期间", "主体", "对账日期", "校验值", "以后入账")
 
 
-@dataclass(frozen=True, slots=True)
-class Mark:
+class Mark(NamedTuple):
     """An entity's ``month`` agreed with the bank on ``day``, when its rows had this ``digest``."""
 
     month: str
@@ -31,8 +30,7 @@ class Mark:
     later: str
 
 
-@dataclass(frozen=True, slots=True)
-class Reconciled:
+class Reconciled(NamedTuple):
     """What a ledger's page says: the last ``day``, and the ``entities`` unless they are all that it has."""
 
     day: date
@@ -58,7 +56,7 @@ def marks_content(results: Iterable[Reconciliation], before: bytes, today: date)
         key, digest = (result.month.text, result.entity), result.ledger.digest
         day = known[key].day if key in known and known[key].digest == digest else today
         marks.append(Mark(*key, day, digest, later))
-    return csv_content(_HEADER, map(astuple, marks)) if marks else None
+    return csv_content(_HEADER, marks) if marks else None
 
 
 def _name(line: Line) -> str:

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from datetime import timedelta
 from decimal import Decimal
 from functools import cache
+from typing import NamedTuple
 
 from generator._internal.bank.bank_files import BankFiles, Explanation, read_bank_files
 from generator._internal.bank.bank_ledger import LedgerMonth, bank_ledger
@@ -23,8 +23,7 @@ from generator._internal.model.table import ZERO
 _EARLIER = timedelta(days=59)
 
 
-@dataclass(frozen=True, slots=True)
-class Outstanding:
+class Outstanding(NamedTuple):
     """A line that only one side had at a month's end (未达账项).
 
     ``later`` are the lines that have matched it since. One without any has a ``reference`` to explain it by.
@@ -41,8 +40,7 @@ class Outstanding:
         return not self.later and self.explanation is None
 
 
-@dataclass(frozen=True, slots=True)
-class Reconciliation:
+class Reconciliation(NamedTuple):
     """One entity's month. ``lacking`` are its accounts without a statement of that month.
 
     ``gap`` is by how much the next month's statements begin otherwise than these end.

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator._internal.bank.contradictions import contradiction
 from generator._internal.bank.lines import Line, LineKind, total
@@ -29,8 +30,7 @@ _SIDES = {
 }
 
 
-@dataclass(frozen=True, slots=True)
-class SheetItem:
+class SheetItem(NamedTuple):
     """One outstanding line in words; one with a ``reference`` can be explained."""
 
     side: str

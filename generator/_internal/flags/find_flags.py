@@ -76,12 +76,11 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
             found += _attempt(name, partial(red_flag.find, books), failures)
         if len(failures) > broken:
             found.append(NotCompared(name, slug, _("程序出错，这一条没有比对")))
+    found = [without_officers(one, books) if isinstance(one, Flag) else one for one in _joined(found)]
     forget_tables()
-    found = _joined(found)
+    books.forget()
     return replace(
-        _finished(
-            [without_officers(one, books) if isinstance(one, Flag) else one for one in found], failures
-        ),
+        _finished(found, failures),
         facts={name: stated for name, stated in facts.items() if stated},
         left_out=tuple(_left_out(books)),
     )
@@ -140,7 +139,7 @@ def _finished(found: Sequence[Flag | NotCompared], failures: Sequence[str]) -> V
     masked = {reason: without_leaks(reason) for reason in {note.reason for note in notes}}
     return VillageFlags(
         tuple(sorted(flags, key=by_money)),
-        tuple(replace(note, reason=masked[note.reason]) for note in notes),
+        tuple(note._replace(reason=masked[note.reason]) for note in notes),
         failures=tuple(failures),
     )
 

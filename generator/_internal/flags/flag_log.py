@@ -9,6 +9,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from enum import StrEnum
 from pathlib import Path
+from typing import NamedTuple
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.flags.flagged_rows import without_leaks
@@ -87,8 +88,7 @@ class Step:
         return cls(flag.id, kind, day, by, text, flag.digest, flag.message)
 
 
-@dataclass(frozen=True, slots=True)
-class FlagStatus:
+class FlagStatus(NamedTuple):
     """Where a flag stands. ``steps`` hold for its rows as they are, ``old_steps`` for earlier ones.
 
     ``asked_on`` is the day of the question that waits or was answered. ``note`` is what must be said with it.
@@ -107,8 +107,7 @@ class FlagStatus:
         return max((today - self.asked_on).days, 0)
 
 
-@dataclass(frozen=True, slots=True)
-class GoneFlag:
+class GoneFlag(NamedTuple):
     """A flag that has steps and is no longer raised. Unless it ``is_closed``, it still wants a look."""
 
     id: str

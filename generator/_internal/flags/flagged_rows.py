@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import lru_cache
+from typing import NamedTuple
 
 from generator._internal.checks.books.officers import officers_of
 from generator._internal.checks.books.rows import Row
@@ -26,8 +27,7 @@ _MOST_TABLES = 1_000
 _detected = lru_cache(maxsize=256)(detect)
 
 
-@dataclass(frozen=True, slots=True)
-class _TableKeys:
+class _TableKeys(NamedTuple):
     """What tells the rows of ``table`` apart.
 
     ``serial`` is the column that only counts them. ``names`` are the columns that say what a row is about,
@@ -142,7 +142,7 @@ def without_officers(flag: Flag, books: Books) -> Flag:
     if names is None:
         return flag
     rows = (
-        replace(row, cells=tuple((column, names.sub("某某", text)) for column, text in row.cells))
+        row._replace(cells=tuple((column, names.sub("某某", text)) for column, text in row.cells))
         for row in flag.rows
     )
     return replace(flag, rows=tuple(rows))

@@ -158,6 +158,7 @@ class _VillageReader:
             timeline = history.part()[1] if history else NO_TIMELINE
             books = read_books(self._reader, village, self._config, self._as_of, timeline)
             found = village_flags(books, only_facts=history is None)
+            del books  # or the garbage collector would visit every cell
         return _packed(replace(found, facts={})), VillageFlags(facts=found.facts, failures=found.failures)
 
 

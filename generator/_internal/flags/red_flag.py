@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, fields
 from datetime import date
 from decimal import Decimal
 from functools import cache
+from inspect import get_annotations
 from typing import ClassVar, Generic, Self, TypeVar
 
 from generator._internal.checks.books.rows import Row
@@ -21,11 +21,10 @@ _MOST_NAMED = 8
 _Fact = TypeVar("_Fact")
 
 
-@dataclass(frozen=True)
 class RedFlag(ABC):
     """One trace that misuse leaves in the records. Its page of the manual is made from what it states.
 
-    Its fields are its numbers, with their defaults; ``rule`` names them in braces. A field that is called
+    Its annotated attributes are its numbers, which ``rule`` names in braces. A number that is called
     like one of the county's ``thresholds`` takes that value. ``kind`` is the misuse, ``question`` what the
     worklist asks, ``innocent`` the harmless explanations, and ``look_at`` what to see on a visit. It does not
     run in a village without a usable table of each item that it ``needs``, nor, if it ``names_persons``,
@@ -43,21 +42,25 @@ class RedFlag(ABC):
     needs: ClassVar[tuple[str, ...]]
     names_persons: ClassVar[bool] = False
 
+    # No dataclass: making sixty of those would delay every build that has a changed row.
+    def __init__(self, **numbers: object) -> None:
+        vars(self).update(numbers)
+
     @classmethod
     def of(cls, config: CountyConfig) -> Self:
         """Return this red flag with the county's thresholds."""
         lines = config.settings.thresholds
-        return cls(**{name: lines[name] for name in _numbers_of(cls) if name in lines})
+        return cls(**{name: lines[name] for name in numbers_of(cls) if name in lines})
 
     @staticmethod
     def whose(name: str, config: CountyConfig) -> str:
-        """Return whose line the field ``name`` is, for a message."""
+        """Return whose line the number ``name`` is, for a message."""
         return _("县里定的") if name in config.settings.thresholds else _("程序的默认值")
 
     @property
     def stated_rule(self) -> str:
         """Return the rule with its numbers."""
-        return _(self.rule).format(**{field.name: getattr(self, field.name) for field in fields(self)})
+        return _(self.rule).format(**{name: getattr(self, name) for name in numbers_of(type(self))})
 
     @abstractmethod
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
@@ -115,11 +118,12 @@ def title_of_rows(rows: Sequence[Row]) -> str:
 
 
 @cache
-def _numbers_of(kind: type[RedFlag]) -> tuple[str, ...]:
-    return tuple(field.name for field in fields(kind))
+def numbers_of(kind: type[RedFlag]) -> tuple[str, ...]:
+    """Return the names of a red flag's numbers."""
+    stated = {name: hint for base in reversed(kind.__mro__) for name, hint in get_annotations(base).items()}
+    return tuple(name for name, hint in stated.items() if not str(hint).startswith("ClassVar"))
 
 
-@dataclass(frozen=True)
 class CountyRedFlag(RedFlag, Generic[_Fact]):
     """A red flag that compares villages, or a village with its township or county.
 

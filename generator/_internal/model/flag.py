@@ -6,12 +6,12 @@ import hashlib
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
+from typing import NamedTuple
 
 _LETTERS = str.maketrans("0123456789", "ghjkmnpqrs")
 
 
-@dataclass(frozen=True, slots=True)
-class FlaggedRow:
+class FlaggedRow(NamedTuple):
     """A row that a flag is about: where it stands, and what it says.
 
     ``key`` is its reference on its page, and ``line`` is 0 where a whole table is meant. ``cells`` are its
@@ -64,8 +64,7 @@ class Flag:
         return short_digest(amount, *sorted(row.digest for row in self.rows))
 
 
-@dataclass(frozen=True, slots=True)
-class NotCompared:
+class NotCompared(NamedTuple):
     """Why the red flag ``name`` could not look at some or all records of a ``village``, as a sentence.
 
     ``amount`` is the money of the particular rows that it is about, if any.

@@ -8,11 +8,11 @@ from typing import Any, cast
 
 class _LazyRegex:
     def __init__(self, pattern: str, flags: int) -> None:
-        self._arguments = pattern, flags
+        self.pattern, self._flags = pattern, flags
 
     def __getattr__(self, name: str) -> Any:
         # Stored on the instance, so later calls go straight to the compiled pattern's method.
-        attribute = vars(self)[name] = getattr(re.compile(*self._arguments), name)
+        attribute = vars(self)[name] = getattr(re.compile(self.pattern, self._flags), name)
         return attribute
 
 

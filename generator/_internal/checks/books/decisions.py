@@ -4,22 +4,23 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
 from enum import Enum, auto
+from typing import NamedTuple
 
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, are_apart, plain, share_named, subject_of
+from generator._internal.system.lazy_regex import lazy_regex
 
-_MEETING = re.compile(r"会议|大会|代表会|议事会|[民员组委事长]会(?!计)|会上|开会|决议|表决|四议")
-_DAY = re.compile(
+_MEETING = lazy_regex(r"会议|大会|代表会|议事会|[民员组委事长]会(?!计)|会上|开会|决议|表决|四议")
+_DAY = lazy_regex(
     r"(?<![\d.])(?:((?:19|20)\d\d)(?:[-./年](\d\d?)(?:[-./月](\d\d?))?|(\d\d)(\d\d))|(\d\d?)月(?:(\d\d?)[日号])?)(?!\d)"
 )
-_SUM = re.compile(r"(\d[\d,]*(?:\.\d+)?)(万元?|元)")
-_RATE = re.compile(r"每[^,;。]*\d元|元[/一每]")
-_REFUSAL = re.compile(r"不同意(?!的|\d)|否决|[未没不]有?通过|暂不|不予")
+_SUM = lazy_regex(r"(\d[\d,]*(?:\.\d+)?)(万元?|元)")
+_RATE = lazy_regex(r"每[^,;。]*\d元|元[/一每]")
+_REFUSAL = lazy_regex(r"不同意(?!的|\d)|否决|[未没不]有?通过|暂不|不予")
 # Where the records of meetings are: item, part, and the columns of the day, the matter and the sum.
 _RECORDS = (
     ("meeting", "", "会议日", ("议题", "决议"), ""),
@@ -42,8 +43,7 @@ class DecisionState(Enum):
     UNKNOWN = auto()
 
 
-@dataclass(frozen=True, slots=True)
-class Decision:
+class Decision(NamedTuple):
     """Whether a matter was decided, and by which ``meeting`` on which ``day``.
 
     With OTHER_MATTER it is the meeting that was named, and ``limit`` the smaller sum that it allowed, if any.
@@ -55,8 +55,7 @@ class Decision:
     limit: Decimal | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class Meeting:
+class Meeting(NamedTuple):
     """A meeting on record, with each sentence that it passed."""
 
     row: Row

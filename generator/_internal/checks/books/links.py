@@ -26,18 +26,19 @@ from generator._internal.checks.books.wording import (
     share_named,
     subject_of,
 )
+from generator._internal.system.lazy_regex import lazy_regex
 
 # These tables show money again that another may show too, so each has the whole ledger to itself.
 _REPEATING = frozenset({"relief_funds", "operating_funds", "assist_government", "receivables", "debts"})
 # Words that say what kind of money it is, and not for what.
-_MONEY_WORDS = re.compile(
+_MONEY_WORDS = lazy_regex(
     r"承包金?|发包|租[金赁]?|流转|补[助贴偿]|奖补|转移支付|财政[所局]?|政府|上级|下?拨[付入来]?|[县镇乡]里?|捐[赠助]?|收[入回]"
     r"|[交缴转][来纳入]?|各[户组]|农户|部分|剩余|结算|[归偿]?还|[借贷]入?|本金|征地|土地|留用|工作|一次性|预收|处置"
 )
-_SIDE_COSTS = re.compile("设计|监理|审计|勘[测察]|测绘|代理|误工|误餐|会议|验收费|维修|养护|清淤|电费")
-_BALANCE = re.compile("[尾余]款|进度款|结算款")
-_OLD_DEBT = re.compile("[旧陈]欠|往年|以前年度")
-_YEARS = re.compile(r"(20\d\d)(?:年?[-—~至到](20\d\d))?(?:年|度)")
+_SIDE_COSTS = lazy_regex("设计|监理|审计|勘[测察]|测绘|代理|误工|误餐|会议|验收费|维修|养护|清淤|电费")
+_BALANCE = lazy_regex("[尾余]款|进度款|结算款")
+_OLD_DEBT = lazy_regex("[旧陈]欠|往年|以前年度")
+_YEARS = lazy_regex(r"(20\d\d)(?:年?[-—~至到](20\d\d))?(?:年|度)")
 _LATE, _DAY = timedelta(31), attrgetter("day")
 # How many entries that share a word or an amount are compared with one row.
 _MOST_CANDIDATES = 40

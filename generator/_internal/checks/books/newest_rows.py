@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import plain
 from generator._internal.model.flag import short_digest
+from generator._internal.system.lazy_regex import lazy_regex
 
-_WITH_YEAR = re.compile(r"(?:19|20)\d\d")
+_WITH_YEAR = lazy_regex(r"(?:19|20)\d\d")
 
 
 def lasting_key(row: Row) -> str:

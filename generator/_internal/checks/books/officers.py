@@ -5,23 +5,24 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from itertools import pairwise
+from typing import NamedTuple
 
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.formats.cells.damaged_text import without_unseen
 from generator._internal.formats.cells.normalise_label import without_brackets
+from generator._internal.system.lazy_regex import lazy_regex
 
 ROSTER, SUPERVISORS, ELECTION = "roster", "supervision_committee", "election"
 SUPERVISION = "监督委员会"
 _HAN = "\u3400-\u9fff"
 # A name of two characters is often a piece of another word, so it counts only between such neighbours.
-_BEFORE = re.compile(
+_BEFORE = lazy_regex(
     f"^$|[^{_HAN}]|[付给收借支还欠退垫由向与和及组村镇乡县市区任记长员部计纳书户人民主头方发款费金表理板东]"
 )
-_AFTER = re.compile(
+_AFTER = lazy_regex(
     f"$|[^{_HAN}]|"
     "施工|工程|建[筑设材]|劳务|装[修饰]|水电|机械|运输|[车工]队|班组|队|商[店行贸]|门市|经营部|五金|超市|公司|有限"
     "|家庭农场|农场|养殖|种植|专业合作社|合作社|[预暂]?[借支]|[归退交]?还|[退交]回|报[销账]|承[包租建揽]|差旅|出差|备用金"
@@ -29,8 +30,7 @@ _AFTER = re.compile(
 )
 
 
-@dataclass(frozen=True, slots=True)
-class Officer:
+class Officer(NamedTuple):
     """One post of one person, from ``start`` to ``end``; ``body`` is the roster's 组织, or SUPERVISION."""
 
     name: str
@@ -79,7 +79,7 @@ def _officers(books: Books) -> list[Officer]:
     for recall in recalls:
         name, day = _name(recall), recall.day("投票日") or recall.resource.period.end
         found = [
-            replace(o, end=day) if o.name == name and o.body.endswith("民委员会") and o.serves(day) else o
+            o._replace(end=day) if o.name == name and o.body.endswith("民委员会") and o.serves(day) else o
             for o in found
         ]
     # A masked name, such as 王某某 or 王*, is that of too many.

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
@@ -14,8 +14,7 @@ from generator._internal.records.party_file import Parties, entry_keys, fit_line
 _NOBODY = Parties()
 
 
-@dataclass(frozen=True, slots=True)
-class FittedParties:
+class FittedParties(NamedTuple):
     """The file of parties at ``path``, held against the ledger at ``ledger``, which is "" if there is none.
 
     ``unfit`` are the lines that fit no row, and are not used; None if the file cannot be read.

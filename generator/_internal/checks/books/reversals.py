@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
@@ -10,11 +9,13 @@ from decimal import Decimal
 from itertools import pairwise
 from typing import NamedTuple
 
+from generator._internal.system.lazy_regex import lazy_regex
+
 # How many earlier payments are compared with a negative entry.
 _MOST_CANDIDATES = 50
-_MONTH = re.compile(r"(\d{1,2}) ?月")
+_MONTH = lazy_regex(r"(\d{1,2}) ?月")
 # What a label has besides its subject: brackets, vouchers, days, and words for paying or taking back.
-_NO_SUBJECT = re.compile(
+_NO_SUBJECT = lazy_regex(
     r"[（(][^）)]*[）)]|(?:凭证|记)-? ?\d+ ?号?|\d+ ?月份?(?: ?\d+ ?日)?|红[字冲]|冲[销减回正]|退[回还]|收回"
     r"|[多错误][记付]|重复|支付|^[冲付]|付(?=款)|款|[\W的]"
 )

@@ -13,14 +13,15 @@ from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, party_of, share_named
 from generator._internal.model.resource import Resource
+from generator._internal.system.lazy_regex import lazy_regex
 
 ZERO = Decimal(0)
 _DAY, _MONTH, _YEAR = timedelta(1), timedelta(31), timedelta(365)
-PAID_ELSEWHERE = re.compile(
+PAID_ELSEWHERE = lazy_regex(
     r"直接?(?:[支拨]?付|拨|转|发|打)|代[管付]|专户|报账制|[不未没]有?(?:进|入|经过?|走)[^，；]{0,6}账"
 )
-_BOOKED_EARLIER = re.compile(r"预[收交缴付]|一次性?[交付缴收]|提前|期初|[上去]年[^，；]{0,6}[收交缴入]")
-_OUTSIDE_MONEY = re.compile(r"补助|奖补|财政|上级|专项|衔接|[县镇乡市省局]|捐")
+_BOOKED_EARLIER = lazy_regex(r"预[收交缴付]|一次性?[交付缴收]|提前|期初|[上去]年[^，；]{0,6}[收交缴入]")
+_OUTSIDE_MONEY = lazy_regex(r"补助|奖补|财政|上级|专项|衔接|[县镇乡市省局]|捐")
 _NOTES = ("备注", "说明", "用在哪里", "用途", "完成情况", "催收情况")
 
 
@@ -32,17 +33,17 @@ class Kind:
     words: re.Pattern[str]
 
 
-RENT = Kind(("发包收入", "租赁收入"), re.compile("承包|租|流转"))
-RECEIVABLE = Kind(("发包收入", "租赁收入", "经营收入", "其他收入"), re.compile("欠|收回|[补还][交缴款]"))
-SALE = Kind(("其他收入",), re.compile("处置|变卖|[出拍]卖|出售|转让|报废"))
-COMPENSATION = Kind((), re.compile("补偿|[征占]地|征收"))
-GRANT = Kind(("财政补助",), re.compile("拨|补助|奖补|专项"))
-RUNNING_COSTS = Kind(("财政补助",), re.compile("拨"))
-GIFT = Kind(("社会捐赠",), re.compile("捐|赞助"))
-WORKS = Kind(("工程建设",), re.compile("工程|[尾付]款|进度款|保证金|质保金|结算"))
-DIVIDEND = Kind((), re.compile("分红|收益分配|分配收益|股[利息]|红利"))
-LOAN = Kind((), re.compile("借[款入给出]|贷款|还[本贷款]|[归偿]还|本金"))
-PAYABLE = Kind((), re.compile("欠|尾款|保证金|质保金|付清"))
+RENT = Kind(("发包收入", "租赁收入"), lazy_regex("承包|租|流转"))
+RECEIVABLE = Kind(("发包收入", "租赁收入", "经营收入", "其他收入"), lazy_regex("欠|收回|[补还][交缴款]"))
+SALE = Kind(("其他收入",), lazy_regex("处置|变卖|[出拍]卖|出售|转让|报废"))
+COMPENSATION = Kind((), lazy_regex("补偿|[征占]地|征收"))
+GRANT = Kind(("财政补助",), lazy_regex("拨|补助|奖补|专项"))
+RUNNING_COSTS = Kind(("财政补助",), lazy_regex("拨"))
+GIFT = Kind(("社会捐赠",), lazy_regex("捐|赞助"))
+WORKS = Kind(("工程建设",), lazy_regex("工程|[尾付]款|进度款|保证金|质保金|结算"))
+DIVIDEND = Kind((), lazy_regex("分红|收益分配|分配收益|股[利息]|红利"))
+LOAN = Kind((), lazy_regex("借[款入给出]|贷款|还[本贷款]|[归偿]还|本金"))
+PAYABLE = Kind((), lazy_regex("欠|尾款|保证金|质保金|付清"))
 
 
 @dataclass(slots=True, eq=False)

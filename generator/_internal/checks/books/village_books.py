@@ -63,6 +63,10 @@ class Books:
             self._computed[compute] = compute(self)
         return cast(_Value, self._computed[compute])
 
+    def forget(self) -> None:
+        """Drop what ``once`` computed: some of it refers to these books, and would keep them in memory."""
+        self._computed.clear()
+
     @cached_property
     def entries(self) -> Sequence[LedgerEntry]:
         """Return the ledger's entries by day."""

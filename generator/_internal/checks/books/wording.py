@@ -7,18 +7,20 @@ import unicodedata
 from functools import lru_cache
 from itertools import pairwise
 
-_BRACKETS = re.compile(r"\([^()]*\)")
-_PLACE = re.compile(r"(\d+|[一二三四五六七八九十]+)(组|社|号)")
+from generator._internal.system.lazy_regex import lazy_regex
+
+_BRACKETS = lazy_regex(r"\([^()]*\)")
+_PLACE = lazy_regex(r"(\d+|[一二三四五六七八九十]+)(组|社|号)")
 _NUMERALS = {numeral: str(number) for number, numeral in enumerate("一二三四五六七八九十", 1)}
 # Places, figures, times, and the words for paying that any two entries may share.
-_NO_SUBJECT = re.compile(
+_NO_SUBJECT = lazy_regex(
     r"第?[一二三四五六七八九十两首\d.]+(?:组|社|号|期|次|批|笔|季度|年度?|月份?|日|公斤|平方米|个工|万?元|[个人户份只台套盏米吨亩])"
     r"|[上下]半年|[全本今去明]年度?|^(?:支付|收到|收取|购买|购置|采购|发放|报销|[付收购发])|村?集体|村委会|村民|村级"
     r"|工程|项目|建设|施工|合同|资金|专项|经费|费用|同意|[付尾余]款|进度款|[款费的和及等]|[\W\d_]"
 )
-_LEGAL_FORM = re.compile(r"(?:股份|有限|责任|集团|公司|专业|合作社|个体工商户|同志|先生|女士|师傅|老板)+$")
+_LEGAL_FORM = lazy_regex(r"(?:股份|有限|责任|集团|公司|专业|合作社|个体工商户|同志|先生|女士|师傅|老板)+$")
 _TRADE = "建筑|建设|工程|施工|安装|劳务|市政|水利|装饰|建材|队"
-_FIRM = re.compile(rf"((?:.{{2,}}(?:[省县区镇乡]|市(?![政场])))?)(.{{2,}}?)((?:{_TRADE})*)")
+_FIRM = lazy_regex(rf"((?:.{{2,}}(?:[省县区镇乡]|市(?![政场])))?)(.{{2,}}?)((?:{_TRADE})*)")
 
 
 @lru_cache(maxsize=8_192)

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import fields
 from html import escape
 from pathlib import Path
 
 import click
 
+from generator._internal.flags.red_flag import numbers_of
 from generator._internal.flags.registry import RED_FLAGS
 from generator._internal.messages import N_, Wording, _
 from generator._internal.messages.findings.arithmetic_findings import ARITHMETIC_WORDING
@@ -85,9 +85,9 @@ def red_flag_pages() -> dict[str, str]:
     pages = {}
     for kind in RED_FLAGS:
         notes = [_("规则里的数是程序的默认值。")] if "{" in kind.rule else []
-        for field in fields(kind):
-            if field.name in _THRESHOLDS:
-                notes.append(_("县里定了 thresholds.{name} 的，用县里的。").format(name=field.name))
+        for name in numbers_of(kind):
+            if name in _THRESHOLDS:
+                notes.append(_("县里定了 thresholds.{name} 的，用县里的。").format(name=name))
         notes += [_("只在有不公开的目录的机器上运行。")] if kind.names_persons else []
         sections = {
             _("规则"): (kind().stated_rule, "".join(notes)),

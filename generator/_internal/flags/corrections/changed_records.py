@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from decimal import Decimal
 
 from generator._internal.flags.corrections.correction_cases import CorrectionCase
@@ -11,7 +10,6 @@ from generator._internal.history.corrections.correction_kinds import CorrectionK
 from generator._internal.messages import N_
 
 
-@dataclass(frozen=True)
 class VanishedRows(CorrectionFlag):
     """Rows, or a whole record, that were published are gone."""
 
@@ -32,7 +30,6 @@ class VanishedRows(CorrectionFlag):
         )
 
 
-@dataclass(frozen=True)
 class BackDatedRows(CorrectionFlag):
     """A row was added that is dated before the day on which its table was posted."""
 
@@ -56,7 +53,6 @@ class BackDatedRows(CorrectionFlag):
         return False
 
 
-@dataclass(frozen=True)
 class ClosedPeriodChanged(CorrectionFlag):
     """A period was changed after the next one was posted."""
 
@@ -73,7 +69,6 @@ class ClosedPeriodChanged(CorrectionFlag):
         return correction.shown is None and case.next_posted is not None and case.next_posted < correction.day
 
 
-@dataclass(frozen=True)
 class LateCorrection(CorrectionFlag):
     """A record was changed after its posting had ended."""
 
@@ -94,7 +89,6 @@ class LateCorrection(CorrectionFlag):
         return is_over and correction.shown is None and not correction.is_update
 
 
-@dataclass(frozen=True)
 class RepeatedCorrection(CorrectionFlag):
     """One record was corrected several times."""
 
@@ -112,7 +106,6 @@ class RepeatedCorrection(CorrectionFlag):
         return case.times >= self.times and case.correction.shown is None and not case.correction.is_update
 
 
-@dataclass(frozen=True)
 class UnexplainedCorrection(CorrectionFlag):
     """A change has no reason."""
 
@@ -129,7 +122,6 @@ class UnexplainedCorrection(CorrectionFlag):
         return case.correction.shown is None and not case.correction.reason
 
 
-@dataclass(frozen=True)
 class IndirectChange(CorrectionFlag):
     """A published page changed although its file did not."""
 

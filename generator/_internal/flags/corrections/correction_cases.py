@@ -4,15 +4,14 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from datetime import date
+from typing import NamedTuple
 
 from generator._internal.checks.calendar.obligations import Obligation
 from generator._internal.history.corrections.correction_kinds import Correction
 
 
-@dataclass(frozen=True, slots=True)
-class CorrectionCase:
+class CorrectionCase(NamedTuple):
     """A correction with its record's first posting, and the day on which the next period was posted.
 
     ``times`` counts the corrections of the record's file. One that ``is_newest`` has today's line numbers.

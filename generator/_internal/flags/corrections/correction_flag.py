@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from abc import abstractmethod
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
 from decimal import Decimal
 from typing import ClassVar
 
@@ -21,7 +20,6 @@ from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_digest
 
 
-@dataclass(frozen=True)
 class CorrectionFlag(RedFlag):
     """A mark that a correction may have; the audit site's page of corrections knows it by ``key``.
 
@@ -78,7 +76,7 @@ class CorrectionFlag(RedFlag):
             else _("没有说明原因"),
         )
         # A later change of the row is a correction of its own, and does not open this one again.
-        row = replace(_first_row(case, books), digest=short_digest(subject))
+        row = _first_row(case, books)._replace(digest=short_digest(subject))
         return Flag(self.name, books.village.slug, subject, correction.day, amount or None, message, (row,))
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from abc import abstractmethod
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from datetime import timedelta
 from decimal import Decimal
 
@@ -24,7 +23,6 @@ from generator._internal.model.period import Period
 _USUAL_DELAY = timedelta(days=15)
 
 
-@dataclass(frozen=True)
 class _BankFlag(RedFlag):
     kind = N_("账和银行对不上")
     needs = (LEDGER,)
@@ -74,7 +72,6 @@ def _statement_row(books: Books, statement: Statement, line: Line | None = None)
     )
 
 
-@dataclass(frozen=True)
 class OnlyAtBank(_BankFlag):
     """The bank moved money that the ledger lacks."""
 
@@ -116,7 +113,6 @@ class OnlyAtBank(_BankFlag):
                 )
 
 
-@dataclass(frozen=True)
 class OnlyInLedger(_BankFlag):
     """The ledger has a bank row that the bank lacks."""
 
@@ -151,7 +147,6 @@ class OnlyInLedger(_BankFlag):
                     yield self.flag([line.row], abs(line.amount), message, is_likely=not is_sure)
 
 
-@dataclass(frozen=True)
 class BankBalanceDiffers(_BankFlag):
     """The balances differ by more than the outstanding lines."""
 

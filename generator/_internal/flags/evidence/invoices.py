@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from itertools import groupby
+from typing import NamedTuple
 
 from generator._internal.checks.books.named_party import is_other_seller, is_own_body
 from generator._internal.checks.books.parties import parties_of
@@ -24,9 +25,10 @@ from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_
 from generator._internal.model.receipt import Receipt
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.records.invoice_file import Invoices, village_invoices
+from generator._internal.system.lazy_regex import lazy_regex
 
-_NO_BILL = re.compile("合同|协议|纪要|决议|通知|方案|验收|照片|回单|清单|审批|申请")
-_ON_BEHALF = re.compile("代[付缴交购垫]|垫[付支]")
+_NO_BILL = lazy_regex("合同|协议|纪要|决议|通知|方案|验收|照片|回单|清单|审批|申请")
+_ON_BEHALF = lazy_regex("代[付缴交购垫]|垫[付支]")
 _PAID_BACK_WITHIN, _MOST_ROWS = 180, 20
 _GENUINE = N_("发票原件，并在税务机关的发票查验平台上查这个号码。")
 # The most that each invoice can be for, by its number.
@@ -46,8 +48,7 @@ class _Invoiced:
         return {invoice.number: invoice.most for invoice in self.invoices}
 
 
-@dataclass(frozen=True, slots=True)
-class LedgerInvoices:
+class LedgerInvoices(NamedTuple):
     """A ledger's payments with invoices, packed since a county has very many.
 
     Each line of ``payments`` is line, key, day, amount and number=limit for each invoice, between tabs.
@@ -122,7 +123,6 @@ def _most_shared(limits: Iterable[_Limits]) -> str:
     return Counter(number for one in limits for number in one).most_common(1)[0][0]
 
 
-@dataclass(frozen=True)
 class InvoiceOverused(CountyRedFlag[LedgerInvoices]):
     """One invoice number on payments that together exceed it, in one village or in several."""
 
@@ -239,7 +239,6 @@ def _overuse(number: str, count: int, paid: Decimal, covered: Decimal) -> str:
     )
 
 
-@dataclass(frozen=True)
 class InvoiceShort(RedFlag):
     """A payment whose invoices are for less than was paid."""
 
@@ -278,7 +277,6 @@ class InvoiceShort(RedFlag):
             yield self.flag([entry.row], entry.amount - covered, message)
 
 
-@dataclass(frozen=True)
 class InvoiceOtherBuyer(RedFlag):
     """An invoice that is made out to somebody other than the village."""
 
@@ -314,7 +312,6 @@ class InvoiceOtherBuyer(RedFlag):
             yield self.flag([entry.row for entry, _invoice in group], amount, message)
 
 
-@dataclass(frozen=True)
 class InvoiceOtherSeller(RedFlag):
     """An invoice from another firm than the one that its payment names."""
 
@@ -358,7 +355,6 @@ def _is_paid_back(books: Books, entry: LedgerEntry) -> bool:
     return any(abs((day - entry.day).days) <= _PAID_BACK_WITHIN for day in days)
 
 
-@dataclass(frozen=True)
 class InvoiceLate(RedFlag):
     """An invoice that is dated long after its payment."""
 
@@ -397,7 +393,6 @@ class InvoiceLate(RedFlag):
                 yield self.flag([one.entry.row], one.entry.amount, message)
 
 
-@dataclass(frozen=True)
 class InvoiceInDoubt(RedFlag):
     """An invoice whose QR code, text and XML do not say the same."""
 

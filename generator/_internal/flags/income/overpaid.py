@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
 
@@ -27,12 +26,13 @@ from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.period import Period
+from generator._internal.system.lazy_regex import lazy_regex
 
-_CHANGE = re.compile("变更|追加|增加|增项|加[做修长宽]")
-_BORROWING = re.compile("贷款|借入|向.{1,12}借|收到?(?!回)[^还]{0,12}借款|[归偿]?还.{0,12}借款")
+_CHANGE = lazy_regex("变更|追加|增加|增项|加[做修长宽]")
+_BORROWING = lazy_regex("贷款|借入|向.{1,12}借|收到?(?!回)[^还]{0,12}借款|[归偿]?还.{0,12}借款")
 PAY_CATEGORIES = ("干部报酬", "误工补贴")
-_PAY = re.compile("误工(?!餐)|(?:干部|两委|委员|组长|书记|主任).{0,8}(?:报酬|工资|补[贴助]|津贴|奖金|绩效)")
-_ARREARS = re.compile("补发|上季度|[上去]年")
+_PAY = lazy_regex("误工(?!餐)|(?:干部|两委|委员|组长|书记|主任).{0,8}(?:报酬|工资|补[贴助]|津贴|奖金|绩效)")
+_ARREARS = lazy_regex("补发|上季度|[上去]年")
 _MOST_ROWS = 24
 
 
@@ -65,7 +65,6 @@ def _over(red_flag: RedFlag, link: Link, column: str, limit: Decimal) -> Flag:
     )
 
 
-@dataclass(frozen=True)
 class ProjectOverpaid(RedFlag):
     """The ledger's payments on a project exceed its 已付 or its price."""
 
@@ -104,7 +103,6 @@ class ProjectOverpaid(RedFlag):
                     break
 
 
-@dataclass(frozen=True)
 class _Differs(Unbooked):
     """The ledger has less or more than a table states."""
 
@@ -117,7 +115,6 @@ class _Differs(Unbooked):
                 yield _over(self, link, column_title(stated), stated.amount)
 
 
-@dataclass(frozen=True)
 class DividendDiffers(_Differs):
     """The ledger paid another dividend than was decided."""
 
@@ -136,7 +133,6 @@ class DividendDiffers(_Differs):
     sums = (kinds.DIVIDEND,)
 
 
-@dataclass(frozen=True)
 class DebtDiffers(_Differs):
     """A loan or a repayment is in only one of the ledger and the table of debts."""
 
@@ -172,7 +168,6 @@ class DebtDiffers(_Differs):
                 yield self.flag([entry.row], entry.amount, message + likely_note(True), is_likely=True)
 
 
-@dataclass(frozen=True)
 class PayAboveTable(RedFlag):
     """The ledger paid officers and helpers more than the pay table discloses."""
 

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from decimal import Decimal
 from typing import ClassVar
 
@@ -22,12 +20,12 @@ from generator._internal.flags.income.linked import (
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.system.lazy_regex import lazy_regex
 
-_WRITTEN_OFF = re.compile("核销|减免|免除|免收|抵[扣顶销]|冲抵")
+_WRITTEN_OFF = lazy_regex("核销|减免|免除|免收|抵[扣顶销]|冲抵")
 _MOST_ENTRIES = 12
 
 
-@dataclass(frozen=True)
 class Unbooked(RedFlag):
     """The ledger lacks at least ``least`` 元 of a sum of one of the kinds ``sums``."""
 
@@ -104,7 +102,6 @@ def _repeats(link: Link, group: Sequence[Link]) -> bool:
     return is_at_once and all(one.stated.item != stated.item for one in group)
 
 
-@dataclass(frozen=True)
 class IncomeNotBooked(Unbooked):
     """Rent, a collected debt or the price of an asset is not in the ledger."""
 
@@ -125,7 +122,6 @@ class IncomeNotBooked(Unbooked):
     sums = (kinds.RENT, kinds.RECEIVABLE, kinds.SALE)
 
 
-@dataclass(frozen=True)
 class CompensationNotBooked(Unbooked):
     """The collective's part of a land compensation is not in the ledger."""
 
@@ -141,7 +137,6 @@ class CompensationNotBooked(Unbooked):
     sums = (kinds.COMPENSATION,)
 
 
-@dataclass(frozen=True)
 class FundNotBooked(Unbooked):
     """A grant or a donation is not in the ledger."""
 
@@ -163,7 +158,6 @@ class FundNotBooked(Unbooked):
     sums = (kinds.GRANT, kinds.RUNNING_COSTS, kinds.GIFT)
 
 
-@dataclass(frozen=True)
 class ProjectPaymentNotBooked(Unbooked):
     """What a project was paid is not in the ledger."""
 

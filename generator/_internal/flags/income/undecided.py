@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator
-from dataclasses import dataclass
 from decimal import Decimal
 from typing import ClassVar
 
@@ -20,16 +19,16 @@ from generator._internal.flags.income.overpaid import PAY_CATEGORIES
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.system.lazy_regex import lazy_regex
 
-_WAGES = re.compile("工资|报酬|补贴|误工|用工|个工|绩效|津贴")
-_RUNNING = re.compile("工资|[电水]费|保洁|清运|社保|保险|月份?")
-_HANDED_ON = re.compile("代[发缴]|补偿[费款]|安置补助|[退缴]税|税款|退还?.{0,6}(?:押金|保证金)")
-_TO_HOUSEHOLDS = re.compile("兑[付现]|分配|发|[农到各]户|村民")
+_WAGES = lazy_regex("工资|报酬|补贴|误工|用工|个工|绩效|津贴")
+_RUNNING = lazy_regex("工资|[电水]费|保洁|清运|社保|保险|月份?")
+_HANDED_ON = lazy_regex("代[发缴]|补偿[费款]|安置补助|[退缴]税|税款|退还?.{0,6}(?:押金|保证金)")
+_TO_HOUSEHOLDS = lazy_regex("兑[付现]|分配|发|[农到各]户|村民")
 # A payment of one subject in this many months is a running cost.
 _MONTHS = 3
 
 
-@dataclass(frozen=True)
 class _Undecided(RedFlag):
     """Payments above ``large_expense`` whose decision is in the state ``state``."""
 
@@ -141,7 +140,6 @@ class _Decisions:
             yield entry, decision
 
 
-@dataclass(frozen=True)
 class NoMeetingNamed(_Undecided):
     """A large payment names no meeting, and none on record decided it."""
 
@@ -157,7 +155,6 @@ class NoMeetingNamed(_Undecided):
     state = DecisionState.NONE_NAMED
 
 
-@dataclass(frozen=True)
 class MeetingNotOnRecord(_Undecided):
     """A large payment names a meeting of which there is no record."""
 
@@ -173,7 +170,6 @@ class MeetingNotOnRecord(_Undecided):
     state = DecisionState.NOT_ON_RECORD
 
 
-@dataclass(frozen=True)
 class MeetingOnOtherMatter(_Undecided):
     """A large payment names a meeting that did not decide it."""
 

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from decimal import Decimal
 from statistics import median
+from typing import NamedTuple
 
 from generator._internal.checks.books.decisions import DecisionState, decision_of
 from generator._internal.checks.books.newest_rows import lasting_key
@@ -20,11 +20,12 @@ from generator._internal.flags.red_flag import CountyRedFlag, RedFlag, title_of_
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
+from generator._internal.system.lazy_regex import lazy_regex
 
-_SHARING = re.compile(r"分红|分成")
+_SHARING = lazy_regex(r"分红|分成")
 # The first that fits is a thing's kind; those of land are spelt as in the register of resources.
 _KINDS = tuple(
-    (kind, re.compile(words))
+    (kind, lazy_regex(words))
     for kind, words in (
         ("门面", "门面|门市|[商店]铺|[铺店]面"),
         ("厂房仓库", "厂房|仓库|库房|车间"),
@@ -38,11 +39,10 @@ _KINDS = tuple(
         ("耕地", "田|耕地|旱地|菜地|机动地"),
     )
 )
-_KEY = re.compile(r"合同号? ?([A-Za-z0-9-]+)")
+_KEY = lazy_regex(r"合同号? ?([A-Za-z0-9-]+)")
 _OF_TIME = ("季", "年")
 
 
-@dataclass(frozen=True)
 class LongCheapLease(RedFlag):
     """Something is let for decades, for a tiny rent or none, and no meeting decided it."""
 
@@ -102,8 +102,7 @@ class LongCheapLease(RedFlag):
             yield ranked_by_area(flag, lease.area)
 
 
-@dataclass(frozen=True, slots=True)
-class Rents:
+class Rents(NamedTuple):
     """A village's ``prices`` of one ``kind`` and unit, ascending, and its cheapest unflagged contracts.
 
     Each of those is a price, a quantity, and a flag that has the contract's name for a message.
@@ -114,7 +113,6 @@ class Rents:
     cheapest: tuple[tuple[Decimal, Decimal, Flag], ...]
 
 
-@dataclass(frozen=True)
 class LowRent(CountyRedFlag[Rents]):
     """Something is let for under half the price of like things, in its village or else in the county."""
 

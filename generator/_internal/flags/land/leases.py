@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date
@@ -15,13 +14,14 @@ from generator._internal.checks.books.wording import plain
 from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.messages import _
 from generator._internal.model.flag import Flag
+from generator._internal.system.lazy_regex import lazy_regex
 
 _SQUARE_METRES_IN_MU = Decimal(2000) / 3
-_YEAR = re.compile(r"(?<!\d)(?:19|20|21)\d\d")
-_YEARS = re.compile(
+_YEAR = lazy_regex(r"(?<!\d)(?:19|20|21)\d\d")
+_YEARS = lazy_regex(
     r"(?<![\d.])(\d{1,3}(?:\.\d+)?)(?:周?年|$)|([一二两三四五六七八九十百壹贰叁肆伍陆柒捌玖拾佰]+)年"
 )
-_ENDLESS = re.compile(r"长期|永久|无限期")
+_ENDLESS = lazy_regex(r"长期|永久|无限期")
 ENDLESS = Decimal("Infinity")
 _STAND_IN_PER_MU = 300
 

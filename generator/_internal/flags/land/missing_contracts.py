@@ -29,12 +29,13 @@ from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.period import read_stem
 from generator._internal.model.table import ZERO
+from generator._internal.system.lazy_regex import lazy_regex
 
-_LET = re.compile(r"(?<![未不待可拟])(?:发包|出租|承包|租赁|流转|外包)")
-_NOT_BY_CONTRACT = re.compile(r"家庭承包|到户|部分")
+_LET = lazy_regex(r"(?<![未不待可拟])(?:发包|出租|承包|租赁|流转|外包)")
+_NOT_BY_CONTRACT = lazy_regex(r"家庭承包|到户|部分")
 # How many contracts that share one token are compared with a thing, so that time stays linear.
 _MOST_COMPARED = 40
-_MACHINE = re.compile(r"[机车泵]$|\d[台辆]")
+_MACHINE = lazy_regex(r"[机车泵]$|\d[台辆]")
 
 
 @dataclass(slots=True, eq=False)
@@ -52,7 +53,6 @@ class _Thing:
         return bool(self.leases) and self.covered >= (self.area or ZERO)
 
 
-@dataclass(frozen=True)
 class LetWithoutContract(RedFlag):
     """Something is let, and no contract covers it, or only a part."""
 

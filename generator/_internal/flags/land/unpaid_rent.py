@@ -21,17 +21,18 @@ from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
+from generator._internal.system.lazy_regex import lazy_regex
 
-_RENT = re.compile(r"租|承包|发包|流转|[占使]用费")
-_ANY_RENT = re.compile(r"承包[费金款户人方]?|租[金赁]费?|[旧拖尚]?欠款?")
-_DEFERRED = re.compile(
+_RENT = lazy_regex(r"租|承包|发包|流转|[占使]用费")
+_ANY_RENT = lazy_regex(r"承包[费金款户人方]?|租[金赁]费?|[旧拖尚]?欠款?")
+_DEFERRED = lazy_regex(
     r"(?<![不得准许再])(?:缓[交缴收到至]|延期|延[到至]|推迟|展期|宽限|分期[交缴还付]|减免|免[交收])"
 )
-_EVERYBODY = re.compile(r"(?:各|所有|全部|全体)(?:承[包租]|租|欠|旧欠)")
-_ARREARS = re.compile(r"欠|补[交缴收]|[上去往]年")
-_TERMS = re.compile(r"^(?!.*[已催]).*[交付缴]")
-_SPELT = re.compile(r"[一二三四五六七八九十]+(?=[月日号])")
-_YEAR_OWED = re.compile(
+_EVERYBODY = lazy_regex(r"(?:各|所有|全部|全体)(?:承[包租]|租|欠|旧欠)")
+_ARREARS = lazy_regex(r"欠|补[交缴收]|[上去往]年")
+_TERMS = lazy_regex(r"^(?!.*[已催]).*[交付缴]")
+_SPELT = lazy_regex(r"[一二三四五六七八九十]+(?=[月日号])")
+_YEAR_OWED = lazy_regex(
     r"(?:(20\d\d)年|[去上往]年|[旧陈](?=欠))[^,;。已]{0,6}(?:欠|租|承包[费款金]|未[交付缴])(?![^,;。]*已)"
 )
 
@@ -54,7 +55,6 @@ class _Debt:
         return are_alike(_ANY_RENT.sub("", self.name), text)
 
 
-@dataclass(frozen=True)
 class UnpaidRent(RedFlag):
     """Rent is unpaid after the agreed day, and no meeting allowed the delay."""
 

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from decimal import Decimal
 from operator import attrgetter
 from statistics import median
@@ -20,8 +18,9 @@ from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
+from generator._internal.system.lazy_regex import lazy_regex
 
-_NO_FIELD = re.compile("水面|建设用地|[鱼堰水池]塘$|水库$")
+_NO_FIELD = lazy_regex("水面|建设用地|[鱼堰水池]塘$|水库$")
 _FEWEST = 5
 _NEAR = Decimal("0.05")
 
@@ -42,7 +41,6 @@ class _Year:
         return [] if entry is None else [entry, *(self.before.history(household) if self.before else ())]
 
 
-@dataclass(frozen=True)
 class CollectiveFieldArea(RedFlag):
     """A household's area is that of a field of the collective."""
 
@@ -76,7 +74,6 @@ class CollectiveFieldArea(RedFlag):
             )
 
 
-@dataclass(frozen=True)
 class GrowingArea(RedFlag):
     """A household's area grows from year to year, and nobody's shrinks."""
 
@@ -142,7 +139,6 @@ class GrowingArea(RedFlag):
                     yield year, run
 
 
-@dataclass(frozen=True)
 class LargeArea(RedFlag):
     """A household's area is far above the usual."""
 

@@ -13,9 +13,10 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import party_of, places_of, plain
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ERASED, ZERO
+from generator._internal.system.lazy_regex import lazy_regex
 
 _COLUMNS = ("组", "户主", "数量", "单位", "标准", "金额", "备注")
-_FIRM = re.compile(r"合作社|农场|公司")
+_FIRM = lazy_regex(r"合作社|农场|公司")
 Household = tuple[str, str]
 
 

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from decimal import Decimal
 from itertools import groupby
 
@@ -16,13 +14,13 @@ from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
+from generator._internal.system.lazy_regex import lazy_regex
 
-_ANOTHER = re.compile(r"同名|重名|另一|地块|[二两]块|[两二]处|配偶|老伴|补[发差]")
+_ANOTHER = lazy_regex(r"同名|重名|另一|地块|[二两]块|[两二]处|配偶|老伴|补[发差]")
 _HALF = Decimal("0.5")
 _Lists = Sequence[tuple[Resource, list[ListEntry]]]
 
 
-@dataclass(frozen=True)
 class ListedTwice(RedFlag):
     """One household stands twice on the lists of one scheme and period."""
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from itertools import groupby
 from operator import attrgetter
+from typing import NamedTuple
 
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import plain
@@ -22,8 +23,7 @@ _MOST_RATES = 8
 _ROUNDING = Decimal("0.01")
 
 
-@dataclass(frozen=True, slots=True)
-class Standard:
+class Standard(NamedTuple):
     """What the county pays for a ``unit`` of a ``scheme`` from ``year`` on; None in a table held back."""
 
     scheme: str
@@ -50,7 +50,6 @@ class PaidRate:
     draft: Flag
 
 
-@dataclass(frozen=True)
 class RateBelowStandard(CountyRedFlag[Standard | PaidRate]):
     """A list's rate is below the county's."""
 

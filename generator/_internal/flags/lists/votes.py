@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
@@ -13,7 +12,6 @@ from generator._internal.model.flag import Flag
 from generator._internal.model.table import ZERO
 
 
-@dataclass(frozen=True)
 class VotesOutOfSight(RedFlag):
     """A high share voted at the carried box or by proxy."""
 

@@ -17,17 +17,18 @@ from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.period import Period
+from generator._internal.system.lazy_regex import lazy_regex
 
-_LEADERS = re.compile("(?:[村居]民)?小?组?组长|组干部")
-_SUPERVISORS = re.compile("监督委员会(?:副?主任|成员|委员)?|监委会?(?:副?主任|成员|委员)?")
-_COMMITTEES = re.compile("干部|两委|书记|主任|委员|支委")
-_FORMER = re.compile("离任|退休|卸任|离职|老干部|驻村|第一书记|挂职|选举|误工|保险")
-_HIRED = re.compile("聘|后备|文书|会计|报账员|专干|网格员|妇联|妇女|团支|民兵")
-_PAY = re.compile("报酬|工资|补贴|绩效")
-_BONUS = re.compile("绩效|奖|通讯|交通|考核")
-_ARREARS = re.compile("差额|调[增整标资]|提标")
-_COUNT = re.compile(r"(?<![\d.每])(\d{1,3}|[一二两三四五六七八九十]{1,3})[人名位](?!均)")
-_MONTH = re.compile(r"(?<![\d至到~-])(\d\d?)月(?![至到~-])")
+_LEADERS = lazy_regex("(?:[村居]民)?小?组?组长|组干部")
+_SUPERVISORS = lazy_regex("监督委员会(?:副?主任|成员|委员)?|监委会?(?:副?主任|成员|委员)?")
+_COMMITTEES = lazy_regex("干部|两委|书记|主任|委员|支委")
+_FORMER = lazy_regex("离任|退休|卸任|离职|老干部|驻村|第一书记|挂职|选举|误工|保险")
+_HIRED = lazy_regex("聘|后备|文书|会计|报账员|专干|网格员|妇联|妇女|团支|民兵")
+_PAY = lazy_regex("报酬|工资|补贴|绩效")
+_BONUS = lazy_regex("绩效|奖|通讯|交通|考核")
+_ARREARS = lazy_regex("差额|调[增整标资]|提标")
+_COUNT = lazy_regex(r"(?<![\d.每])(\d{1,3}|[一二两三四五六七八九十]{1,3})[人名位](?!均)")
+_MONTH = lazy_regex(r"(?<![\d至到~-])(\d\d?)月(?![至到~-])")
 _GROUPS = (("党组织", "村民委员会", "居民委员会"), ("村民小组", "居民小组"), (SUPERVISION,))
 _Groups = tuple[int, ...]
 
@@ -54,7 +55,6 @@ class _Paid:
         return len(list(months_between(self.period.start, self.period.end)))
 
 
-@dataclass(frozen=True)
 class MoreOfficersPaid(RedFlag):
     """The pay table or the ledger pays more officers than the roster names."""
 

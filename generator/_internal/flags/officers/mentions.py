@@ -2,30 +2,29 @@
 
 from __future__ import annotations
 
-import re
-from dataclasses import dataclass
 from datetime import date, timedelta
+from typing import NamedTuple
 
 from generator._internal.checks.books.decisions import meetings_of
 from generator._internal.checks.books.officers import SUPERVISION, Officer, officers_named, officers_of
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, plain
 from generator._internal.messages import _, translate_term
+from generator._internal.system.lazy_regex import lazy_regex
 
-_POST = re.compile(
+_POST = lazy_regex(
     r"(?<![原前老任])(?:村干部|村(?:委会)?副?主任|(?:村|支部)副?书记|村支书|监委会?主任|[一二三四五六七八九十\d]组组长)"
     r"(?!.{0,2}(?:亲|属|妻|子|女|父|母|兄|弟|姐|妹)|们|办公|会议|培训)"
 )
-_WITNESS = re.compile(
+_WITNESS = lazy_regex(
     r"\w{2,4}(?:经[手办]|审批|批准|验收|监督|负责)(?!\w)|(?:经[手办]|审批|批准|验收|监督|(?:村[里方]?|甲方)负责)人:?\w{2,4}"
 )
-_DECLARED = re.compile("回避|申报|备案|关联|利害关系")
-_CONTRACTS = re.compile("承[建揽包租做]|施工|[租包]给|交[给由]|中[选标]|借给|借款")
+_DECLARED = lazy_regex("回避|申报|备案|关联|利害关系")
+_CONTRACTS = lazy_regex("承[建揽包租做]|施工|[租包]给|交[给由]|中[选标]|借给|借款")
 _LONG_AGO, _RATIFIED_WITHIN = timedelta(730), timedelta(120)
 
 
-@dataclass(frozen=True, slots=True)
-class Mention:
+class Mention(NamedTuple):
     """The ``officer`` whom a text names, None if it gives only a post.
 
     One who ``is_early`` took office later, and no record says who held it then.

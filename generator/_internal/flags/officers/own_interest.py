@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
-from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator._internal.checks.books.decisions import meetings_of
 from generator._internal.checks.books.officers import officers_of
@@ -21,17 +20,17 @@ from generator._internal.flags.payments.likeness import PAY
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.system.lazy_regex import lazy_regex
 
-_WORKS = re.compile("工程|施工|承[揽建]|劳务|维修|修[建缮路渠]|硬化|清淤|材料|砂石|运[费输]|机械|挖机")
-_PASSED_ON = re.compile("报销|垫[付支]|代[发领付购]")
-_BEFORE_OFFICE = re.compile("(?:任职|上任|当选|就任)[以之]?前")
-_WELFARE = re.compile("低保|特困|救助")
-_OFFICER_DECLARED = re.compile("(?:干部|组长|委员|主任|书记).*(?:申报|备案|回避|本人|家庭|一户)")
+_WORKS = lazy_regex("工程|施工|承[揽建]|劳务|维修|修[建缮路渠]|硬化|清淤|材料|砂石|运[费输]|机械|挖机")
+_PASSED_ON = lazy_regex("报销|垫[付支]|代[发领付购]")
+_BEFORE_OFFICE = lazy_regex("(?:任职|上任|当选|就任)[以之]?前")
+_WELFARE = lazy_regex("低保|特困|救助")
+_OFFICER_DECLARED = lazy_regex("(?:干部|组长|委员|主任|书记).*(?:申报|备案|回避|本人|家庭|一户)")
 _YEAR = timedelta(366)
 
 
-@dataclass(frozen=True, slots=True)
-class _Job:
+class _Job(NamedTuple):
     """Work that went to somebody named like an officer; ``key`` is its project's."""
 
     mention: Mention
@@ -48,7 +47,6 @@ def _why_unknown(books: Books) -> str:
     )
 
 
-@dataclass(frozen=True)
 class OfficerBuilder(RedFlag):
     """Works given or paid to an officer."""
 
@@ -125,7 +123,6 @@ def _awards(books: Books) -> Iterator[_Job]:
             yield _Job(mention, row, day, amount, row.text("项目"), row.text("项目号"))
 
 
-@dataclass(frozen=True)
 class OfficerTenant(RedFlag):
     """A contract whose tenant is named like an officer, and which declares no relation."""
 
@@ -162,7 +159,6 @@ class OfficerTenant(RedFlag):
             yield self.flag([row], rent, message, day=day, subject=f"contracts/{key}", is_likely=True)
 
 
-@dataclass(frozen=True)
 class OfficerOnWelfare(RedFlag):
     """A head of household on a welfare list who is named like an officer."""
 

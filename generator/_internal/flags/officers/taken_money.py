@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
-from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
 
@@ -19,13 +17,13 @@ from generator._internal.flags.payments.likeness import total_of
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.system.lazy_regex import lazy_regex
 
-_TITLE = re.compile("村?(?:委会)?副?(?:主任|书记|支书|会计|出纳|文书|报账员)|同意|已审|代签")
-_BETWEEN = re.compile("[、，,；;/／]")
+_TITLE = lazy_regex("村?(?:委会)?副?(?:主任|书记|支书|会计|出纳|文书|报账员)|同意|已审|代签")
+_BETWEEN = lazy_regex("[、，,；;/／]")
 _Debt = tuple[Mention, Row, Decimal]
 
 
-@dataclass(frozen=True)
 class OfficerDebtor(RedFlag):
     """An officer has taken an advance, or owes the village money."""
 
@@ -90,7 +88,6 @@ class OfficerDebtor(RedFlag):
                     yield mention, row, left
 
 
-@dataclass(frozen=True)
 class HandlerApproves(RedFlag):
     """Payments that nobody but their handler approved."""
 

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
 from decimal import Decimal
 from itertools import pairwise
 
@@ -29,20 +27,20 @@ from generator._internal.flags.payments.repeats import is_repeat
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.system.lazy_regex import lazy_regex
 
 # The shares of the line from which a payment counts, and from which it is just under it.
 _COUNTS, _JUST_UNDER = Decimal("0.4"), Decimal("0.8")
 _SOON = 14
 # A word that is a smaller share of a summary is mentioned only in passing.
 _IN_PASSING = 0.25
-_FIGURE = re.compile(r"\d+(?:\.\d+)?")
+_FIGURE = lazy_regex(r"\d+(?:\.\d+)?")
 # Words that many unrelated purchases have in common.
 _COMMON = frozenset(
     ("维修", "更换", "材料", "用工", "人工", "安装", "修补", "修复", "清理", "配件", "运费", "抢修")
 )
 
 
-@dataclass(frozen=True)
 class SplitSpending(RedFlag):
     """Payments for one thing that each stay under the line for a decision, and together pass it."""
 
@@ -73,7 +71,7 @@ class SplitSpending(RedFlag):
         taken: set[LedgerEntry] = set()
         is_set = "large_expense" in books.config.settings.thresholds
         for line in (self.large_expense,) if is_set else (self.lower_line, self.large_expense):
-            yield from replace(self, large_expense=line)._under_line(books, taken)
+            yield from type(self)(**vars(self) | {"large_expense": line})._under_line(books, taken)
 
     def _under_line(self, books: Books, taken: set[LedgerEntry]) -> Iterator[Flag]:
         line, least = self.large_expense, self.large_expense * _COUNTS
@@ -142,7 +140,6 @@ class SplitSpending(RedFlag):
         return not any(is_on_a_project(books, e, total) or is_decided(books, e, total) for e in (first, last))
 
 
-@dataclass(frozen=True)
 class RoundSum(RedFlag):
     """A large round payment with nothing on record behind it."""
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -20,18 +19,19 @@ from generator._internal.flags.payments.likeness import NEIGHBOURS, same_payee
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.system.lazy_regex import lazy_regex
 
-ADVANCE = re.compile(
+ADVANCE = lazy_regex(
     "预[支借领]|[暂出挪]借|借[支款给出用予]|暂[付支领]|^垫[付支]|代垫|周转|备用金"
     "|(?<![优首率])先(?:[支领](?![付持援出导])|[支付拨].*后.{0,4}(?:结算|报[销账]))"
 )
 # A settlement that is only promised.
-_LATER = re.compile(
+_LATER = lazy_regex(
     "(?:[,;(](?:[以事随日之]?后|待|再)|先[支付拨领][^,;]*后)[^,;]{0,4}(?:结[算清]|报[销账]|核销|还)"
 )
-_RETURN = re.compile("还|偿|[退收交缴转]回|退|冲|核销|结[算清]|报[销账]|抵扣|扣回")
-_NO_ADVANCE = re.compile(f"利息|付息|周转[箱筐房]|{_RETURN.pattern}")
-_IN_FULL = re.compile("[余尾]款|[结剩多]余|结[清算]|核销|报[销账]")
+_RETURN = lazy_regex("还|偿|[退收交缴转]回|退|冲|核销|结[算清]|报[销账]|抵扣|扣回")
+_NO_ADVANCE = lazy_regex(f"利息|付息|周转[箱筐房]|{_RETURN.pattern}")
+_IN_FULL = lazy_regex("[余尾]款|[结剩多]余|结[清算]|核销|报[销账]")
 OWED_TO_US = ("应收款", "其他债权")
 
 
@@ -44,7 +44,6 @@ class Advance:
     last: date
 
 
-@dataclass(frozen=True)
 class OpenAdvance(RedFlag):
     """Money advanced or lent that has not come back."""
 
@@ -166,7 +165,6 @@ def _is_in_order(books: Books, debt: Row, cited: str) -> bool:
     return decision_of(books, debt.text("备注") or cited, about, left, day).state is DecisionState.DECIDED
 
 
-@dataclass(frozen=True)
 class CashAboveLimit(RedFlag):
     """More cash in the books than the limit, for longer than a payout takes."""
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator
 from decimal import Decimal
 from functools import lru_cache
@@ -13,18 +12,19 @@ from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, plain, same_party, share_named, subject_of
+from generator._internal.system.lazy_regex import lazy_regex
 
 PAY = ("干部报酬", "误工补贴")
 # How many earlier payments one is compared with, so that time stays linear when most amounts are equal.
 NEIGHBOURS = 12
 _NUMBER = r"\d+|[一二三四五六七八九十]+"
-_MARK = re.compile(
+_MARK = lazy_regex(
     rf"(?P<month>{_NUMBER})月(?!\d+[日号])|(?P<day>\d+月\d+)[日号]|(?P<quarter>{_NUMBER})季度|(?P<year>20\d\d)年"
     r"|(?P<season>[上下]半年|[春夏秋冬](?!节))|(?P<festival>春节|元旦|清明|五一|六一|端午|七一|八一|中秋|国庆|重阳)"
     rf"|(?P<part>(?:{_NUMBER})[期批笔]|第(?:{_NUMBER})次|\d/\d|首[付期批笔次]|[定订]金|[预先]付|进度款|[尾余]款|付清|质保金)"
 )
 _DIGITS = str.maketrans("一二三四五六七八九", "123456789")
-_RUNNING = re.compile(r"工资|报酬|月租|[租息]金|利息|[电水话网]费|宽带|保洁|清运|分期|月供|贷款|[还偿].*借款")
+_RUNNING = lazy_regex(r"工资|报酬|月租|[租息]金|利息|[电水话网]费|宽带|保洁|清运|分期|月供|贷款|[还偿].*借款")
 
 
 @lru_cache(maxsize=8_192)

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from functools import lru_cache
@@ -19,6 +18,7 @@ from generator._internal.flags.payments.likeness import PAY, equal_amounts, is_d
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.system.lazy_regex import lazy_regex
 
 _TREAT = (
     "烟酒|香烟|卷烟|[条包买购]烟(?![花雾苗叶囱])|中华烟|[白红啤名]酒|酒水|酒席|"
@@ -32,27 +32,26 @@ _MEAL += "|酒家|食府|[菜面茶]馆|[鱼渔]庄|私房菜|火锅|烧烤|排�
 _MEAL += "|饭菜|[酒炒]菜|[用管请午晚]饭|[客桌]饭|[中加订供]餐|餐[食票券标]|宵夜|食宿"
 _TAB = "挂[账帐]|签单|赊[账帐]"
 # What else a village buys on account.
-_GOODS = re.compile(
+_GOODS = lazy_regex(
     "五金|建材|材料|水泥|砂石|农资|肥|农药|文具|用品|[打复]印|广告|油|[电水]费|修|配件|工程|工资|往来|历史|核销"
 )
-_HOSPITALITY = re.compile(f"(?P<treat>{_TREAT})|(?P<guests>{_GUESTS})|{_MEAL}|(?P<tab>{_TAB})")
-_MEALS_ARE_DUE = re.compile(
+_HOSPITALITY = lazy_regex(f"(?P<treat>{_TREAT})|(?P<guests>{_GUESTS})|{_MEAL}|(?P<tab>{_TAB})")
+_MEALS_ARE_DUE = lazy_regex(
     "[防抗][汛洪旱火疫]|汛期|抢[险修]|救[灾火援]|[扑灭]火|巡堤|转移群众|老[人年]|助餐|敬老|幼儿|学生"
 )
-_IS_A_BUILDING = re.compile("(?:[店馆楼厅]|农家乐)[^费款]{0,4}(?:路|维修|改造|建设|屋顶|装修)")
+_IS_A_BUILDING = lazy_regex("(?:[店馆楼厅]|农家乐)[^费款]{0,4}(?:路|维修|改造|建设|屋顶|装修)")
 
-_FESTIVAL_MONEY = re.compile("过[节年][费钱]|节日?[费礼]|节日(?:补[贴助]|津贴|福利)|购物卡|红包|辛苦费")
-_ALLOWANCE = re.compile(f"补[贴助]|津贴|奖|福利|慰问|[值加]班|值守|误工|劳务|{_FESTIVAL_MONEY.pattern}")
-_OFFICERS = re.compile("(?<![老任休])干部|两委|班子|书记|支书|主任|委员(?!会)|会计|文书|组长|工作人员")
-_OTHERS = re.compile(
+_FESTIVAL_MONEY = lazy_regex("过[节年][费钱]|节日?[费礼]|节日(?:补[贴助]|津贴|福利)|购物卡|红包|辛苦费")
+_ALLOWANCE = lazy_regex(f"补[贴助]|津贴|奖|福利|慰问|[值加]班|值守|误工|劳务|{_FESTIVAL_MONEY.pattern}")
+_OFFICERS = lazy_regex("(?<![老任休])干部|两委|班子|书记|支书|主任|委员(?!会)|会计|文书|组长|工作人员")
+_OTHERS = lazy_regex(
     "老[人年党兵干]|[高敬][龄老]|困|[低五]保|学|军|残|病|儿童|保洁|志愿|群众|农户|居民|村民(?!小组|委)"
 )
-_WORK_OR_WAGE = re.compile(r"工资|报酬|\d(?:个工|工日|天|人次)")
-_FESTIVAL = re.compile("[过春]节|节[日前]|过年|年[终底关]|元旦|端午|中秋|国庆|五一")
-_PER_HEAD = re.compile(r"每人|各\d|[\d两三四五六七八九][人名]")
+_WORK_OR_WAGE = lazy_regex(r"工资|报酬|\d(?:个工|工日|天|人次)")
+_FESTIVAL = lazy_regex("[过春]节|节[日前]|过年|年[终底关]|元旦|端午|中秋|国庆|五一")
+_PER_HEAD = lazy_regex(r"每人|各\d|[\d两三四五六七八九][人名]")
 
 
-@dataclass(frozen=True)
 class Hospitality(RedFlag):
     """A payment for guests, meals, tobacco or drink."""
 
@@ -97,7 +96,6 @@ class Hospitality(RedFlag):
                 )
 
 
-@dataclass(frozen=True)
 class FestivalPayouts(RedFlag):
     """Equal allowances shortly before a public holiday."""
 

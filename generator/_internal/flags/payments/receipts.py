@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from itertools import groupby
+from typing import NamedTuple
 
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -23,12 +23,13 @@ from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_digest
 from generator._internal.model.receipt import ROLE, Receipt
 from generator._internal.model.spoken_references import row_keys
+from generator._internal.system.lazy_regex import lazy_regex
 
 # A paper that stands behind many payments, and one that acknowledges a single one.
-_STANDING = re.compile("合同|协议|纪要|决议|通知|文件|方案")
-_ACKNOWLEDGES = re.compile("收据|收条|领条|回单")
-_NEEDS_NONE = re.compile("工资|报酬|保洁[员费]|利息|手续费|分红|补偿|[还偿].*[借贷]|预支|暂借|借支")
-_HAS_NO_INVOICE = re.compile("农户|村民(?!代表|会|小组|委)|老乡|自产|[用零小]工|人工|工钱|慰问|奖励|救助")
+_STANDING = lazy_regex("合同|协议|纪要|决议|通知|文件|方案")
+_ACKNOWLEDGES = lazy_regex("收据|收条|领条|回单")
+_NEEDS_NONE = lazy_regex("工资|报酬|保洁[员费]|利息|手续费|分红|补偿|[还偿].*[借贷]|预支|暂借|借支")
+_HAS_NO_INVOICE = lazy_regex("农户|村民(?!代表|会|小组|委)|老乡|自产|[用零小]工|人工|工钱|慰问|奖励|救助")
 # The days within which a ledger's last receipts may still be scanned: several, or a single one.
 _SCANNED_WITHIN, _ONE_SCANNED_WITHIN = 60, 14
 
@@ -44,8 +45,7 @@ class _Use:
     entry: LedgerEntry | None
 
 
-@dataclass(frozen=True, slots=True)
-class TableReceipts:
+class TableReceipts(NamedTuple):
     """The receipts that a table is the first of its village to name, packed since a county has very many.
 
     Each line of ``uses`` is a digest, line, day, amount, whether it is a counted invoice, and key, between
@@ -60,7 +60,6 @@ class TableReceipts:
     uses: str
 
 
-@dataclass(frozen=True)
 class ReceiptTwice(CountyRedFlag[TableReceipts]):
     """One stored receipt on two rows, of one village or of several."""
 
@@ -196,7 +195,6 @@ def _is_one_matter(books: Books, first: _Use, second: _Use) -> bool:
     )
 
 
-@dataclass(frozen=True)
 class NoReceipt(RedFlag):
     """A payment without a receipt, in a month whose like payments have one."""
 

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
@@ -29,16 +27,16 @@ from generator._internal.flags.payments.likeness import (
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag
+from generator._internal.system.lazy_regex import lazy_regex
 
 _MARGIN = Decimal(1)
-_LABOUR = re.compile("误工|用工|补[贴助发]")
-_POST = re.compile("副?(?:书记|支书)|(?:副|妇女|妇联|治保|监委会?)?主任|文书|会计|出纳|报账员|连长|网格员")
+_LABOUR = lazy_regex("误工|用工|补[贴助发]")
+_POST = lazy_regex("副?(?:书记|支书)|(?:副|妇女|妇联|治保|监委会?)?主任|文书|会计|出纳|报账员|连长|网格员")
 _BY_RATE = (*PAY, "福利慰问")
 # A series is regular from this many months on; an allowance per case is at most this many 元.
 _REGULAR_MONTHS, _MOST_PER_CASE = 4, 1000
 
 
-@dataclass(frozen=True)
 class PaidTwice(RedFlag):
     """Payments of one day with the same words and amount."""
 
@@ -80,7 +78,6 @@ class PaidTwice(RedFlag):
                     yield self.flag([e.row for e in (*reversed(again), first)], total_of(again), message)
 
 
-@dataclass(frozen=True)
 class PaidAgain(RedFlag):
     """A payment with the amount of an earlier one, for what seems the same thing."""
 

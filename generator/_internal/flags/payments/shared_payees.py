@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import party_of
@@ -17,12 +16,12 @@ from generator._internal.flags.payments.likeness import NEIGHBOURS
 from generator._internal.flags.red_flag import CountyRedFlag
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, FlaggedRow, short_digest
+from generator._internal.system.lazy_regex import lazy_regex
 
-_NO_BUILDER = re.compile("^$|^[待无]|未定|本[村组]|自[建行]|村民|投工")
+_NO_BUILDER = lazy_regex("^$|^[待无]|未定|本[村组]|自[建行]|村民|投工")
 
 
-@dataclass(frozen=True, slots=True)
-class UntenderedWork:
+class UntenderedWork(NamedTuple):
     """A work that ``builder`` got without a tender."""
 
     township: str
@@ -32,7 +31,6 @@ class UntenderedWork:
     row: FlaggedRow
 
 
-@dataclass(frozen=True)
 class SharedPayee(CountyRedFlag[UntenderedWork]):
     """One builder with most of the untendered works of a township or the county."""
 

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
-from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
@@ -20,11 +18,11 @@ from generator._internal.flags.works.projects import projects_of
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag
 from generator._internal.model.table import ZERO
+from generator._internal.system.lazy_regex import lazy_regex
 
-_CHANGE = re.compile(r"变更|追加|增加|新增|增项|增建|加[做修建长宽]|签证|超出|调增|结算价|调整(?:为|到|合同)")
+_CHANGE = lazy_regex(r"变更|追加|增加|新增|增项|增建|加[做修建长宽]|签证|超出|调增|结算价|调整(?:为|到|合同)")
 
 
-@dataclass(frozen=True)
 class SettlementAboveContract(RedFlag):
     """A project cost more than its contract says."""
 
@@ -65,7 +63,6 @@ class SettlementAboveContract(RedFlag):
             )
 
 
-@dataclass(frozen=True)
 class ContractAboveOffer(RedFlag):
     """A contract was signed for more than the offer that won."""
 

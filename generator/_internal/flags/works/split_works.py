@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from math import ceil
@@ -26,14 +25,14 @@ from generator._internal.flags.works.projects import Project, projects_of
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag
 from generator._internal.model.table import ZERO
+from generator._internal.system.lazy_regex import lazy_regex
 
-_GRANT = re.compile(r"补助|奖补|专项|资金|拨款|财政|捐")
-_OWN = re.compile(r"集体|自筹|自有|村级|本村")
-_ANY_GRANT = re.compile(r"补助|奖补|拨款|财政|上级|中央|[省市县乡镇]级?|[局里]")
-_ANY_WORK = re.compile(r"新建|改建|扩建|修建|维修|修缮|改造|整治|提升|安装|加固|硬化")
+_GRANT = lazy_regex(r"补助|奖补|专项|资金|拨款|财政|捐")
+_OWN = lazy_regex(r"集体|自筹|自有|村级|本村")
+_ANY_GRANT = lazy_regex(r"补助|奖补|拨款|财政|上级|中央|[省市县乡镇]级?|[局里]")
+_ANY_WORK = lazy_regex(r"新建|改建|扩建|修建|维修|修缮|改造|整治|提升|安装|加固|硬化")
 
 
-@dataclass(frozen=True)
 class SplitWorks(RedFlag):
     """Projects of one builder, place and time, each under the tender line and together above it."""
 

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
-from dataclasses import dataclass
 from datetime import timedelta
 
 from generator._internal.checks.books.newest_rows import lasting_key
@@ -16,18 +14,18 @@ from generator._internal.flags.works.projects import Project, offers_of, project
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag
 from generator._internal.model.table import ZERO
+from generator._internal.system.lazy_regex import lazy_regex
 
-_NO_RIVAL = re.compile(r"[只仅]有?\s*[一1]\s*家|流标|单一来源|不足\s*[三3]\s*家")
-_REPAIR = re.compile(r"抢险|抢修|排险|水毁|灾后|应急(?:修|处|加固)")
-_URGENT = re.compile(rf"{_REPAIR.pattern}|紧急|先行?(?:[开动施]工)")
-_WITHDRAWN = re.compile(r"放弃|弃标|退出|递补|解除合同|取消.{0,4}资格")
-_RENAMED = re.compile(r"更名|改名|名称变更|变更名称|原名")
-_REPLACED = re.compile(rf"{_WITHDRAWN.pattern}|{_RENAMED.pattern}|改由|[更改]换施工")
-_OWN_TRADE = re.compile("劳务|装饰|建材")
-_TOWN = re.compile(r"^(?:.{2,3}?[省市县区镇乡])+")
+_NO_RIVAL = lazy_regex(r"[只仅]有?\s*[一1]\s*家|流标|单一来源|不足\s*[三3]\s*家")
+_REPAIR = lazy_regex(r"抢险|抢修|排险|水毁|灾后|应急(?:修|处|加固)")
+_URGENT = lazy_regex(rf"{_REPAIR.pattern}|紧急|先行?(?:[开动施]工)")
+_WITHDRAWN = lazy_regex(r"放弃|弃标|退出|递补|解除合同|取消.{0,4}资格")
+_RENAMED = lazy_regex(r"更名|改名|名称变更|变更名称|原名")
+_REPLACED = lazy_regex(rf"{_WITHDRAWN.pattern}|{_RENAMED.pattern}|改由|[更改]换施工")
+_OWN_TRADE = lazy_regex("劳务|装饰|建材")
+_TOWN = lazy_regex(r"^(?:.{2,3}?[省市县区镇乡])+")
 
 
-@dataclass(frozen=True)
 class SoleValidOffer(RedFlag):
     """A tender in which only the winner's offer could win."""
 
@@ -66,7 +64,6 @@ class SoleValidOffer(RedFlag):
             yield self.flag([tender, *offers], price, message.format(name=tender.text("项目"), count=count))
 
 
-@dataclass(frozen=True)
 class StartBeforeTender(RedFlag):
     """Work began before the offers were opened."""
 
@@ -103,7 +100,6 @@ class StartBeforeTender(RedFlag):
             )
 
 
-@dataclass(frozen=True)
 class BuilderNotWinner(RedFlag):
     """Somebody builds who did not win."""
 

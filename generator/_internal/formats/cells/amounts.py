@@ -2,24 +2,24 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import dataclass
 from decimal import Decimal
 
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.model.item import Field
+from generator._internal.system.lazy_regex import lazy_regex
 
 NOTHING = ("-", "--", "---", "—", "——", "–", "/", "\\", "无", "〇", "没有")
-_AMOUNT = re.compile(
+_AMOUNT = lazy_regex(
     r"(?P<open>\()?(?P<minus>[-−+])?(?:¥|RMB|人民币)?(?P<minus2>[-−+])?"
     r"(?P<whole>[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?P<fraction>\.[0-9]+)?"
     r"(?P<unit>[十百千万亿]{0,2})(?:元|块)?整?(?P<close>\))?"
 )
-_PLAIN = re.compile(r"-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?")
+_PLAIN = lazy_regex(r"-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?")
 _UNITS = {"": 1, "百": 100, "千": 1_000, "万": 10_000, "十万": 100_000, "百万": 1_000_000, "亿": 10**8}
-_SPACED = re.compile(r"[0-9]\s+[0-9]")
-EXPONENT = re.compile(r"[0-9](?:\.[0-9]+)?[Ee]\+?[0-9]+")
-_WHOLE_EXPONENT = re.compile(r"[-+]?[0-9](?:\.[0-9]+)?[Ee][-+]?[0-9]{1,2}")
+_SPACED = lazy_regex(r"[0-9]\s+[0-9]")
+EXPONENT = lazy_regex(r"[0-9](?:\.[0-9]+)?[Ee]\+?[0-9]+")
+_WHOLE_EXPONENT = lazy_regex(r"[-+]?[0-9](?:\.[0-9]+)?[Ee][-+]?[0-9]{1,2}")
 # From here on a spreadsheet shows any number with an exponent, and cuts its digits to fit the cell.
 _EXPONENT_DISPLAY_FROM = 10**11
 

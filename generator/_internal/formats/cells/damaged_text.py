@@ -22,8 +22,8 @@ _CLAUSE = lazy_regex(r"[\s,，。;；:：、!！()（）「」“”]")
 # Chinese spreadsheets also start a formula with the full-width signs. A leading minus is a sign or a dash,
 # unless a function, another program (DDE) or another sheet is called after it.
 _FORMULA = "[=+@\t\r＝＋＠]|[-－][^\n]*[(|!]"
-FORMULA = re.compile(_FORMULA)
-FORMULA_IN_LINES = re.compile(rf"\n(?:{_FORMULA})")
+FORMULA = lazy_regex(_FORMULA)
+FORMULA_IN_LINES = lazy_regex(rf"\n(?:{_FORMULA})")
 _COMPUTED = lazy_regex(r"[-－](?![-－]*\Z|[0-9]+(\.[0-9]+)?\Z)")
 # Blank characters that have a width; Unicode counts them as printable.
 BLANKS = "\u034f\u115f\u1160\u2800\u3164\uffa0"

@@ -38,27 +38,27 @@ _NEUTRAL = lazy_regex(
 # Values of a column 收支类型. A bank's 借贷标志 takes the bank's view, so 贷 is income.
 _SIDE_MARKS = {"收": "income", "贷": "income", "支": "expense", "付": "expense", "借": "expense"}
 _SIDES: Mapping[str, re.Pattern[str]] = {
-    "income": re.compile("收入|进账|收款|来源|捐赠"),
-    "expense": re.compile("支出|开支|付款|支付|花费|花销|用途|报销"),
+    "income": lazy_regex("收入|进账|收款|来源|捐赠"),
+    "expense": lazy_regex("支出|开支|付款|支付|花费|花销|用途|报销"),
 }
 # Ledger headings, composed of a few common words: 进账金额, 滚存余额, 登记日期.
 _MONTHLY = "(?:本[月期日次年季]|当[月期日])?"
 _AMOUNT_SUFFIX = "(?:金额|数额|款额|数目|数|额|款)?"
 _LEDGER = {
-    "date": re.compile("(?:发生|业务|经济业务|记账|登记|入账|收支|交易|凭证|支付|报账)(?:日期|时间|日)"),
-    "income": re.compile(f"{_MONTHLY}(?:收入|进账|入账|进款|来款|收款|收到|存入|转入){_AMOUNT_SUFFIX}"),
-    "expense": re.compile(f"{_MONTHLY}(?:支出|出账|开支|支付|付款|付出|花费|支取|转出){_AMOUNT_SUFFIX}"),
-    "balance": re.compile(
+    "date": lazy_regex("(?:发生|业务|经济业务|记账|登记|入账|收支|交易|凭证|支付|报账)(?:日期|时间|日)"),
+    "income": lazy_regex(f"{_MONTHLY}(?:收入|进账|入账|进款|来款|收款|收到|存入|转入){_AMOUNT_SUFFIX}"),
+    "expense": lazy_regex(f"{_MONTHLY}(?:支出|出账|开支|支付|付款|付出|花费|支取|转出){_AMOUNT_SUFFIX}"),
+    "balance": lazy_regex(
         f"(?:{_MONTHLY}|期末|月末|当前|账户|账面|滚存|剩余|现有|实际)(?:结余|余额|结存|余款|剩余|余){_AMOUNT_SUFFIX}"
     ),
-    "voucher": re.compile("(?:凭证|单据|票据|凭单|记账凭证)(?:编?号码?|字号)"),
-    "lead": re.compile(
+    "voucher": lazy_regex("(?:凭证|单据|票据|凭单|记账凭证)(?:编?号码?|字号)"),
+    "lead": lazy_regex(
         "(?:款项|资金|收支|开支|经费)?(?:来源|事由|项目|内容)?[及和与、/]?(?:用途|事由|事项|摘要|说明)"
     ),
 }
 _CODE = lazy_regex(r"(?=[A-Z]|[0-9]{4}-)([A-Z]{1,2}-?)?([12][0-9]{3}-)?([0-9]{2,4})")
 _TOTALS = ("合计", "小计", "总计", "共计", "总额", "总数")
-_DEBIT = re.compile("[借贷]方?(?:金额|发生额)?(?:/?元)?")
+_DEBIT = lazy_regex("[借贷]方?(?:金额|发生额)?(?:/?元)?")
 _SIGNED = ("收支金额", "收/支金额", "收支数额", "收支")
 _SIDE_HEADINGS = (
     "收支类型",

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import re
 from decimal import Decimal
 from functools import lru_cache
 
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
+from generator._internal.system.lazy_regex import lazy_regex
 
 _FACTORS = {
     "元": 1,
@@ -24,16 +24,16 @@ MEASURES = (
 )
 # Other ways to write a unit.
 _UNIT_ALIASES = {"m2": "平方米", "平米": "平方米", "平方": "平方米", "hm2": "公顷", "km2": "平方公里"}
-_MONEY = re.compile(r"(?:人民币)?([十百千万亿]{0,2}元)")
+_MONEY = lazy_regex(r"(?:人民币)?([十百千万亿]{0,2}元)")
 _UNIT = (
     "(?<![0-9零一二两三四五六七八九十百千万亿几数余多])"
     "([十百千万亿]{0,2}元|万(?![\u4e00-\u9fff]))(?![/每]|以[上下内])"
 )
-_UNITS = re.compile(_UNIT)
+_UNITS = lazy_regex(_UNIT)
 # 万元 is a unit wherever no number appears before it; 元 also ends words, so it needs 单位 or brackets.
-_UNIT_STATEMENT = re.compile(r"(?<![制报填工算])单位[^。;]{0,24}|\((?:人民币)?[元万]\)|^万$")
-_ENDS_IN_UNIT = re.compile("(?<![0-9])([十百千万亿]{1,2}元)$")
-_AMOUNT = re.compile(
+_UNIT_STATEMENT = lazy_regex(r"(?<![制报填工算])单位[^。;]{0,24}|\((?:人民币)?[元万]\)|^万$")
+_ENDS_IN_UNIT = lazy_regex("(?<![0-9])([十百千万亿]{1,2}元)$")
+_AMOUNT = lazy_regex(
     r"[0-9零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟][0-9,.零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟]*"
     r"[多余]?(?:[万亿]元?|[元圆块角])|[¥￥][0-9,.]+|[0-9]+\.[0-9]{2}(?![0-9.])"
 )

@@ -16,9 +16,10 @@ from generator._internal.diff.redaction import HIDDEN, without_words
 from generator._internal.history.corrections.correction_kinds import Correction
 from generator._internal.messages import _
 from generator._internal.privacy.detectors.named_facts import names_and_facts
+from generator._internal.system.lazy_regex import lazy_regex
 
-_MASK = re.compile("(?:[某*＊×Xx○〇□■]|不公开)+")
-_WORDS = re.compile("[\u3400-\u9fff·]+")
+_MASK = lazy_regex("(?:[某*＊×Xx○〇□■]|不公开)+")
+_WORDS = lazy_regex("[\u3400-\u9fff·]+")
 
 
 def without_named_facts(corrections: Sequence[Correction]) -> tuple[Correction, ...]:

@@ -6,7 +6,7 @@ import hashlib
 import re
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import date
 from functools import cache
 from itertools import accumulate
@@ -81,7 +81,7 @@ def take_statement(books: Books, file: BroughtFile, today: date) -> BankChange:
             _require_end(own[-1])
     if not joins_end and Override.WHOLE not in file.overrides:
         _require_range(export, proved.months[-1])
-    return replace(change, concerned=own)
+    return change._replace(concerned=own)
 
 
 def _account(
@@ -121,7 +121,7 @@ def _account(
     joined = {s.account for s in files.statements if proved.opening in (s.opening, s.closing)}
     same = [account for account in unnumbered if account in joined] or unnumbered
     if len(same) == 1 and not is_vouched and (fits[entity] or same[0] in joined):
-        return replace(same[0], tail=same[0].tail or tail, digest=same[0].digest or digest)
+        return same[0]._replace(tail=same[0].tail or tail, digest=same[0].digest or digest)
     if not is_vouched and not fits.get(entity):
         problem = _("对账单的余额和各笔都对不上{village}的账，像是别的账户的").format(
             village=village.name + entity

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from itertools import takewhile
@@ -12,14 +11,15 @@ from generator._internal.config.yaml_document import read_yaml
 from generator._internal.config.yaml_result import YamlText
 from generator._internal.formats.text_piece import Extracted, Piece, lines_of
 from generator._internal.privacy.detectors.fact_words import may_state_facts
+from generator._internal.system.lazy_regex import lazy_regex
 
 # A mapping with more fields is no record, and comparing each with all others would take long.
 _MAX_FIELDS = 60
-_QUOTED = re.compile(r"""(?<![^\s\[{,:-])(?:"(?:[^"\\]|\\.)*+"|'(?:[^']|'')*+')""")
-_COMMENT = re.compile(r"(?:^|\s)#")
-_UNMASKED_CHAR, _DIGIT = re.compile(r"[^*\s]"), re.compile(r"\d")
-_BLOCK = re.compile(r"[|>][+-]?\d?[+-]?\s*(?:#.*)?$")
-_KEY = re.compile(r"\s*+(?:- ++)*+([^\s:#\[{][^:#\[{]*+):(?:\s|$)")
+_QUOTED = lazy_regex(r"""(?<![^\s\[{,:-])(?:"(?:[^"\\]|\\.)*+"|'(?:[^']|'')*+')""")
+_COMMENT = lazy_regex(r"(?:^|\s)#")
+_UNMASKED_CHAR, _DIGIT = lazy_regex(r"[^*\s]"), lazy_regex(r"\d")
+_BLOCK = lazy_regex(r"[|>][+-]?\d?[+-]?\s*(?:#.*)?$")
+_KEY = lazy_regex(r"\s*+(?:- ++)*+([^\s:#\[{][^:#\[{]*+):(?:\s|$)")
 
 
 def read_yaml_text(text: str, parse_yaml: Callable[[str], YamlText] = read_yaml) -> Iterator[Extracted]:

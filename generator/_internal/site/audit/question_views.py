@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import replace
 
 from generator._internal.flags.flag_log import FlagState, GoneFlag, Step, StepKind
 from generator._internal.messages import N_, _, translate_term
@@ -111,15 +110,15 @@ class QuestionViews:
         """Return a flag in full; the village is shown no more than it needs to answer."""
         flag, status, rows = question.flag, question.status, self.rows(question)
         steps = sorted((*status.steps, *status.old_steps), key=lambda step: step.line)
-        entry = self.entry(question)
+        entry, name = self.entry(question), flag.id
         return DetailView(
-            anchor=flag.id,
-            reference=_("{id}（校验值 {digest}）").format(id=flag.id, digest=flag.digest),
-            entry=replace(entry, rule=Link(entry.rule.title, ""), note="") if is_for_village else entry,
+            anchor=name,
+            reference=_("{id}（校验值 {digest}）").format(id=name, digest=flag.digest),
+            entry=entry._replace(rule=Link(entry.rule.title, ""), note="") if is_for_village else entry,
             look_at="" if is_for_village else _(self._worklist.rules[flag.name].look_at),
             rows=[
                 RowView(
-                    f"{flag.id}-{number}",
+                    f"{name}-{number}",
                     self._row_title(question, row),
                     [(translate_term(column), text) for column, text in row.cells],
                     "" if is_for_village else row.file,

@@ -226,13 +226,13 @@ class WorklistPages:
         """Return one flag in full; the village is shown no more than it needs to answer."""
         detail = self._views.detail(question, is_for_village=is_for_village)
         heading = _("问{village}的事") if is_for_village else _("{village}要问的事")
-        detail = replace(detail, entry=replace(detail.entry, button=None))
+        detail = detail._replace(entry=detail.entry._replace(button=None))
         view = VillageView(heading.format(village=question.village.name), [detail])
         return self._page("worklist_village.html.j2", self._to.flag(question), view.heading, view=view)
 
     def gone(self, village: Village, flag: GoneFlag) -> Page:
         """Return one flag that is no longer raised."""
-        gone = [replace(one, button=None) for one in self._views.gone(village.slug, [flag])]
+        gone = [one._replace(button=None) for one in self._views.gone(village.slug, [flag])]
         view = VillageView(_("{village}要问的事").format(village=village.name), (), gone=gone)
         return self._page("worklist_village.html.j2", self._to.village(village.slug), view.heading, view=view)
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
+from typing import NamedTuple
 
 
-@dataclass(frozen=True, slots=True)
-class Link:
+class Link(NamedTuple):
     """A link; without ``url`` it is only text."""
 
     title: str
@@ -16,8 +16,7 @@ class Link:
     is_current: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class StepView:
+class StepView(NamedTuple):
     """One step of asking and answering."""
 
     title: str
@@ -26,8 +25,7 @@ class StepView:
     text: str
 
 
-@dataclass(frozen=True, slots=True)
-class EntryView:
+class EntryView(NamedTuple):
     """One flag as a line of the worklist; ``last`` is its newest answer, or why it was closed."""
 
     url: str
@@ -48,8 +46,7 @@ class EntryView:
     button: Link | None
 
 
-@dataclass(frozen=True, slots=True)
-class GoneView:
+class GoneView(NamedTuple):
     """A flag that has steps, and is no longer raised; ``matter`` is what it asked."""
 
     anchor: str
@@ -60,8 +57,7 @@ class GoneView:
     button: Link | None
 
 
-@dataclass(frozen=True, slots=True)
-class VisitView:
+class VisitView(NamedTuple):
     """A village to visit, with its first questions that are not closed."""
 
     village: Link
@@ -72,8 +68,7 @@ class VisitView:
     left_out: int = 0
 
 
-@dataclass(frozen=True, slots=True)
-class WorklistView:
+class WorklistView(NamedTuple):
     """One page of the worklist; ``left_out`` counts the flags beyond its last page."""
 
     heading: str
@@ -104,8 +99,7 @@ class ReceiptView:
     is_picture: bool
 
 
-@dataclass(frozen=True, slots=True)
-class RowView:
+class RowView(NamedTuple):
     """A flagged row with its cells; ``place`` is its file and line."""
 
     anchor: str
@@ -115,8 +109,7 @@ class RowView:
     receipts: Sequence[ReceiptView]
 
 
-@dataclass(frozen=True, slots=True)
-class DetailView:
+class DetailView(NamedTuple):
     """One flag with its rows and all that was said about it."""
 
     anchor: str
@@ -128,8 +121,7 @@ class DetailView:
     steps: Sequence[StepView]
 
 
-@dataclass(frozen=True, slots=True)
-class VillageView:
+class VillageView(NamedTuple):
     """Flags of one village in full, and what could not be compared there."""
 
     heading: str
@@ -140,8 +132,7 @@ class VillageView:
     not_compared: Sequence[tuple[str, str]] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class RuleView:
+class RuleView(NamedTuple):
     """A red flag, with how often it is raised and closed, and in how many villages it lacked something."""
 
     title: str
@@ -154,8 +145,7 @@ class RuleView:
     list_url: str
 
 
-@dataclass(frozen=True, slots=True)
-class CoverageRow:
+class CoverageRow(NamedTuple):
     """How far a village's ledger reaches, and how many red flags lacked something there."""
 
     village: Link

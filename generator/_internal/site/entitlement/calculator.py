@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import cache
+from typing import NamedTuple
 
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
@@ -15,8 +16,7 @@ from generator._internal.site.village_data import VillageData
 _SCRIPT = "assets/entitlement.js"
 
 
-@dataclass(frozen=True, slots=True)
-class CalculatorView:
+class CalculatorView(NamedTuple):
     """Published standards, and the address of the script that calculates with them."""
 
     cards: tuple[StandardsCard, ...]

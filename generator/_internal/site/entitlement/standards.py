@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
-from typing import Any
+from typing import Any, NamedTuple
 
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
@@ -24,8 +23,7 @@ _Facts = tuple[tuple[str, str], ...]
 _Record = Mapping[str, Any]
 
 
-@dataclass(frozen=True, slots=True)
-class RateView:
+class RateView(NamedTuple):
     """One published rate: ``who`` gets ``figure``; ``facts`` are those that its scheme's rates do not share.
 
     The rest is for the script, and empty where nothing may be calculated: the rate in 元 (``value``), the
@@ -41,8 +39,7 @@ class RateView:
     yields: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class SchemeView:
+class SchemeView(NamedTuple):
     """The rates of one name; ``outside`` is said to an age that lies in none of their bands."""
 
     title: str
@@ -51,8 +48,7 @@ class SchemeView:
     outside: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class StandardsCard:
+class StandardsCard(NamedTuple):
     """The schemes for which the same number is typed; those of ``kind`` LISTED are not calculated.
 
     ``label`` asks for the number and ``wrong`` refuses it. ``warning`` says that the table is of another
@@ -147,7 +143,7 @@ def _schemes(
         facts = [_facts(resource, rule, row) for row in rows]
         shared = tuple(fact for fact in facts[0] if all(fact in others for others in facts))
         rates = tuple(
-            replace(rate, facts=tuple(fact for fact in own if fact not in shared))
+            rate._replace(facts=tuple(fact for fact in own if fact not in shared))
             for row, own in zip(rows, facts, strict=True)
             for rate in _rates(resource, rule, row, kind)
         )
@@ -180,8 +176,8 @@ def _rates(resource: Resource, rule: EntitlementRule, record: _Record, kind: str
         if kind == AGE:
             ages = (record.get(column) for column in (rule.age_from, rule.age_to))
             band = "-".join("" if age is None else str(age) for age in ages)
-            view = replace(view, value=f"{value:f}", ages=band, sum=_("{number} 周岁"), yields=figure)
+            view = view._replace(value=f"{value:f}", ages=band, sum=_("{number} 周岁"), yields=figure)
         elif kind != LISTED:
             working = _("{number} {unit} × {figure}").format(number="{number}", unit=per, figure=money)
-            view = replace(view, value=f"{value:f}", sum=working, yields=in_unit("{total}", YUAN))
+            view = view._replace(value=f"{value:f}", sum=working, yields=in_unit("{total}", YUAN))
         yield view

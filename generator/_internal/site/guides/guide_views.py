@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator._internal.messages import _, translate_term
 from generator._internal.model.item import GuideRows
@@ -13,8 +13,7 @@ from generator._internal.site.parts.links import ListLink
 from generator._internal.site.village_data import VillageData
 
 
-@dataclass(frozen=True, slots=True)
-class ServiceView:
+class ServiceView(NamedTuple):
     """One row that a guide shows, such as the window that takes applications; ``source`` is its table."""
 
     title: str
@@ -22,8 +21,7 @@ class ServiceView:
     source: ListLink
 
 
-@dataclass(frozen=True, slots=True)
-class GuideView:
+class GuideView(NamedTuple):
     """A question, what the articles say to it, and their citations (``basis``)."""
 
     anchor: str

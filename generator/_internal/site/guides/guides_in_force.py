@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from datetime import date, timedelta
+from typing import NamedTuple
 
 from generator._internal.config.catalogue.statutes import Article
 from generator._internal.config.county_config import CountyConfig
@@ -14,8 +14,7 @@ from generator._internal.model.item import Guide
 REPLY, APPEAL = "reply", "appeal"
 
 
-@dataclass(frozen=True, slots=True)
-class GuideInForce:
+class GuideInForce(NamedTuple):
     """A guide of ``item``, with those of its articles that are in force."""
 
     item: str

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.site import Page
@@ -18,16 +18,14 @@ from generator._internal.site.village_data import VillageData
 _Office = tuple[str, str, str]
 
 
-@dataclass(frozen=True, slots=True)
-class ReplyNote:
+class ReplyNote(NamedTuple):
     """The short form, for every page: when an answer is ``due`` ("" if no rule says); ``url`` has more."""
 
     due: str
     url: str
 
 
-@dataclass(frozen=True, slots=True)
-class WhomToAskView:
+class WhomToAskView(NamedTuple):
     """The long form. Offices are (title, telephone, hours); ``above`` are those of township and county.
 
     ``reply`` and ``appeal`` are what the law says, ``promised`` what the county has set itself. ``answered``

@@ -20,13 +20,13 @@ from generator._internal.site.templating.escaping import escape_html
 from generator._internal.system.cache_file import read_cache, write_cache
 
 # Increase when the generated code changes, to invalidate cached templates.
-_CODE_VERSION = "5"
+_CODE_VERSION = "6"
 _CALL = re.compile(r"""\b_\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')""")
 _PLACEHOLDER = re.compile(r"%(?:(%)|\(([A-Za-z_]+)\)s)")
 _PACKAGE_TEMPLATES = str(Path(__file__).parents[1])
 # Templates that are rendered for every village and get only views, never mappings: attribute access suffices.
 _VIEW_TEMPLATES = re.compile(
-    r"layouts/.+|(?:_\w+|calendar|category|corrections|home|item|payments|search|year)\.html\.j2"
+    r"layouts/.+|(?:_\w+|calendar|category|corrections|home|item|payments|search|worklist|worklist_village|year)\.html\.j2"
 )
 # Functions that need the template's context.
 _CONTEXT_FUNCTIONS = ("_", "gettext", "ngettext", "caller", "super")

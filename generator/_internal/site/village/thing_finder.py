@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
@@ -16,13 +15,14 @@ from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.spoken_references import is_sayable, row_keys
 from generator._internal.model.table import Table
+from generator._internal.system.lazy_regex import lazy_regex
 
 # The permanent identity of a thing: its item, and its key within that item.
 ThingId: TypeAlias = tuple[str, str]
 _OPEN = ("未开工", "施工中", "停工", "执行中")
 # A key with a year in it does not start again, and these words make no two names alike.
-_YEAR = re.compile(r"(?:19|20)\d\d")
-_COMMON_WORDS = re.compile(
+_YEAR = lazy_regex(r"(?:19|20)\d\d")
+_COMMON_WORDS = lazy_regex(
     r"工程|项目|建设|改造|维修|安装|合同|承包|租赁|出租|资金|专项|补助|集体|[一二三四五六七八九十\d]+[组期年]|\W"
 )
 

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-import re
-
 from generator._internal.model.item import ThingRule
 from generator._internal.site.village.thing_finder import Entry
+from generator._internal.system.lazy_regex import lazy_regex
 
 # For each state, the first step that has not been taken in it.
 _NEXT_STEP = {"未开工": "开工", "施工中": "完工", "停工": "完工", "已终止": "到期"}
 _FINISHED = ("已完工", "已验收")
-_FAILED = re.compile("不合格|[不未没]有?通过|整改|返工")
+_FAILED = lazy_regex("不合格|[不未没]有?通过|整改|返工")
 
 
 def untaken_steps(rule: ThingRule, entry: Entry) -> list[str]:

@@ -6,10 +6,10 @@ The macros ``plots.line`` and ``plots.columns`` draw them. All entities are adde
 from __future__ import annotations
 
 from collections.abc import Container, Iterator, Sequence
-from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import ROUND_HALF_UP, Decimal
 from itertools import groupby, pairwise
+from typing import NamedTuple
 
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
@@ -27,8 +27,7 @@ _EDGE = 20
 _MOST_PEAKS = 3
 
 
-@dataclass(frozen=True, slots=True)
-class BalanceLine:
+class BalanceLine(NamedTuple):
     """Balances as SVG paths in a square of 100; a missing period breaks the line.
 
     ``zero`` is the height of the axis. ``first`` and ``last`` are (day, figure). ``finding`` says how they
@@ -46,8 +45,7 @@ class BalanceLine:
     last: tuple[str, str]
 
 
-@dataclass(frozen=True, slots=True)
-class FlowColumn:
+class FlowColumn(NamedTuple):
     """One period's column: ``left`` in per cent, ``up`` and ``down`` in pixels, and the exact figures.
 
     ``url`` is its page; a period without figures has none.
@@ -63,8 +61,7 @@ class FlowColumn:
     url: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class PeakLabel:
+class PeakLabel(NamedTuple):
     """The figure at the end of a longest column; ``x`` in per cent, ``y`` in pixels."""
 
     tone: str
@@ -74,8 +71,7 @@ class PeakLabel:
     anchor: str
 
 
-@dataclass(frozen=True, slots=True)
-class FlowChart:
+class FlowChart(NamedTuple):
     """Income up and spending down from one ``axis``, on one scale; a negative total has no column.
 
     ``width`` is a column's, in per cent. ``findings`` say in words what the chart shows.

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator._internal.site.answers.caveats import partial_periods
 from generator._internal.site.village_data import VillageData
@@ -18,8 +18,7 @@ from generator._internal.site.year.ledger_charts import (
 from generator._internal.site.year.ledger_year import bill_of
 
 
-@dataclass(frozen=True, slots=True)
-class LedgerHistory:
+class LedgerHistory(NamedTuple):
     """The charts of all entities together, their ``parts``, and the address of the year's bill or ""."""
 
     line: BalanceLine | None

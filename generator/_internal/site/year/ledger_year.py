@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.balances import PeriodBalance
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
@@ -26,8 +26,7 @@ from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.ledger_charts import in_yuan
 
 
-@dataclass(frozen=True, slots=True)
-class LedgerYear:
+class LedgerYear(NamedTuple):
     """One year of one ``item``: its published periods, oldest first, and those that are held back.
 
     ``url`` is the address of its bill. Only a year that ``has_rows`` knows its single payments.

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.messages import _, translate_term
@@ -30,8 +30,7 @@ from generator._internal.site.year.ledger_year import bill_of, category_sums
 _LARGEST = 3
 
 
-@dataclass(frozen=True, slots=True)
-class MonthBill:
+class MonthBill(NamedTuple):
     """One period of a ledger of money, all entities added up, with their ``parts``.
 
     ``equation`` has (label, figure) from the opening to the closing balance. ``categories`` has each side

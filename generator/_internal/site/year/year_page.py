@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, replace
 from datetime import date
 from decimal import ROUND_HALF_UP, Decimal
+from typing import NamedTuple
 
 from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.period import Period
@@ -51,8 +51,7 @@ _BARS = 5
 _WAN = Decimal(10_000)
 
 
-@dataclass(frozen=True, slots=True)
-class CategoryBars:
+class CategoryBars(NamedTuple):
     """One side's largest categories; the ``others`` lie behind the line ``more``."""
 
     title: str
@@ -62,16 +61,14 @@ class CategoryBars:
     others: tuple[BillRow, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class LastYear:
+class LastYear(NamedTuple):
     """The periods that both years have, compared; without ``rows``, ``findings`` say that none are."""
 
     findings: tuple[str, ...]
     rows: tuple[BillRow, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class LargePayments:
+class LargePayments(NamedTuple):
     """What the ledger says of large payments and of hospitality, with the addresses of both listings."""
 
     finding: str
@@ -81,8 +78,7 @@ class LargePayments:
     all: ListLink
 
 
-@dataclass(frozen=True, slots=True)
-class YearView:
+class YearView(NamedTuple):
     """One year's bill. A year whose periods are all held back has only ``remarks``.
 
     ``averages`` are (label, figure) per household. ``debts_remark`` says why ``debts`` is missing or old.
@@ -130,10 +126,10 @@ def year_pages(village_data: VillageData, renderer: Renderer) -> Iterator[Page]:
         url = year_url(village_data, year.year)
         if url != year.url:
             lasting = ListLink(_bill_title(year), _("这个网址明年也不变"), None, url)
-            newest = replace(view, links=(*view.links, lasting), lasting_url=url.removeprefix(year.url))
+            newest = view._replace(links=(*view.links, lasting), lasting_url=url.removeprefix(year.url))
             content = renderer.content("year.html.j2", year.url, view=newest)
             yield Page(year.url, view.title, description, content, section)
-            view = replace(view, title=_bill_title(year))
+            view = view._replace(title=_bill_title(year))
         yield Page(url, view.title, description, renderer.content("year.html.j2", url, view=view), section)
         yield from listing.pages(renderer)
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
 from datetime import date
 from decimal import ROUND_HALF_UP, Decimal
+from typing import NamedTuple
 
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, ngettext, translate_term
@@ -31,8 +31,7 @@ from generator._internal.site.year.payment_pages import YearPayments
 _LAYOUT = "project"
 
 
-@dataclass(frozen=True, slots=True)
-class YearProjects:
+class YearProjects(NamedTuple):
     """Projects with their states counted in ``finding``; ``source`` names their tables.
 
     ``questions`` state where a project's table and the ledger differ.
