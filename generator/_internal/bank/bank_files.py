@@ -5,7 +5,7 @@ from __future__ import annotations
 import csv
 import io
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import astuple, dataclass, field
 from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
@@ -13,6 +13,7 @@ from typing import NamedTuple
 from generator._internal.bank.lines import BankAccount, BankError, Line, Statement, kind_of
 from generator._internal.config.county_config import mask_digits
 from generator._internal.formats.cells.date_parser import read_day
+from generator._internal.formats.csv_text import format_csv
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.messages import _
 from generator._internal.model.period import read_stem
@@ -91,13 +92,6 @@ def csv_rows(content: bytes) -> Iterator[tuple[int, list[str]]]:
     return ((line, row) for line, row in rows if line > 1 and any(row))
 
 
-def csv_content(header: Sequence[str], rows: Iterable[Sequence[object]]) -> bytes:
-    """Return the bytes of a table."""
-    buffer = io.StringIO(newline="")
-    csv.writer(buffer, lineterminator="\n").writerows((header, *rows))
-    return buffer.getvalue().encode()
-
-
 def statement_name(statement: Statement) -> str:
     """Return the name of a statement's file."""
     return f"{statement.month.text}--{statement.account.number}.csv"
@@ -110,17 +104,17 @@ def statement_content(statement: Statement) -> bytes:
     for line in statement.lines:
         balance += line.amount
         rows.append((line.day, line.text, line.party, f"{line.amount:.2f}", f"{balance:.2f}"))
-    return csv_content(_STATEMENT_HEADER, rows)
+    return format_csv([_STATEMENT_HEADER, *rows]).encode()
 
 
 def accounts_content(accounts: Iterable[BankAccount]) -> bytes:
     """Return the file of accounts."""
-    return csv_content(_ACCOUNT_HEADER, ((a.number, a.entity, a.tail, a.digest) for a in accounts))
+    return format_csv([_ACCOUNT_HEADER, *((a.number, a.entity, a.tail, a.digest) for a in accounts)]).encode()
 
 
 def explanations_content(explanations: Iterable[Explanation]) -> bytes:
     """Return the file of explanations."""
-    return csv_content(_EXPLANATION_HEADER, ((e.reference, e.text, e.by, e.day) for e in explanations))
+    return format_csv([_EXPLANATION_HEADER, *map(astuple, explanations)]).encode()
 
 
 def stored_words(text: str, party: str) -> tuple[str, str]:

@@ -11,11 +11,12 @@ from contextlib import suppress
 from datetime import date
 from typing import NamedTuple
 
-from generator._internal.bank.bank_files import csv_content, csv_rows, day_in
+from generator._internal.bank.bank_files import csv_rows, day_in
 from generator._internal.bank.bank_ledger import bank_ledger
 from generator._internal.bank.lines import Line
 from generator._internal.bank.reconcile import Reconciliation
 from generator._internal.checks.books.village_books import LEDGER, Books, months_between
+from generator._internal.formats.csv_text import format_csv
 
 _HEADER = ("期间", "主体", "对账日期", "校验值", "以后入账")
 
@@ -56,7 +57,7 @@ def marks_content(results: Iterable[Reconciliation], before: bytes, today: date)
         key, digest = (result.month.text, result.entity), result.ledger.digest
         day = known[key].day if key in known and known[key].digest == digest else today
         marks.append(Mark(*key, day, digest, later))
-    return csv_content(_HEADER, marks) if marks else None
+    return format_csv([_HEADER, *map(astuple, marks)]).encode() if marks else None
 
 
 def _name(line: Line) -> str:

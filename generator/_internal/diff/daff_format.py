@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-import csv
-import io
 from collections.abc import Iterator, Sequence
 
 from generator._internal.diff.table_diff import RowChange, TableDiff
 from generator._internal.diff.text_table import Row, TextTable
 from generator._internal.formats.cells.damaged_text import harmless
+from generator._internal.formats.csv_text import format_csv
 
 HEADER, ADDED, REMOVED, FILLED, SKIPPED, SCHEMA = "@@", "+++", "---", "+", "...", "!"
 
@@ -18,23 +17,22 @@ def highlight(difference: TableDiff, after: TextTable) -> str:
 
     ``after`` is the later version, which supplies the cells of added columns.
     """
-    buffer = io.StringIO(newline="")
-    writer = csv.writer(buffer, lineterminator="\n")
+    written: list[Sequence[str]] = []
     columns = difference.columns
     tags = tuple(_tag(name, difference) for name in columns.names)
     if any(tags):
-        writer.writerow((SCHEMA, *tags))
-    writer.writerow((HEADER, *map(harmless, columns.names)))
+        written.append((SCHEMA, *tags))
+    written.append((HEADER, *map(harmless, columns.names)))
     last = 1
     for line, cells in _rows(difference, after):
         if line > last + 1:
-            writer.writerow([SKIPPED] * (len(columns.names) + 1))
+            written.append([SKIPPED] * (len(columns.names) + 1))
         # A version in the history may hold what a check would refuse.
-        writer.writerow((cells[0], *map(harmless, cells[1:])))
+        written.append((cells[0], *map(harmless, cells[1:])))
         last = max(last, line)
     if difference and last < _end(after):
-        writer.writerow([SKIPPED] * (len(columns.names) + 1))
-    return buffer.getvalue()
+        written.append([SKIPPED] * (len(columns.names) + 1))
+    return format_csv(written)
 
 
 def _end(after: TextTable) -> int:

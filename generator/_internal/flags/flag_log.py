@@ -16,6 +16,7 @@ from generator._internal.flags.flagged_rows import without_leaks
 from generator._internal.formats.cells.damaged_text import spreadsheet_text, without_unseen
 from generator._internal.formats.cells.date_parser import read_day
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.csv_text import format_csv
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag
@@ -225,11 +226,8 @@ def with_step(content: bytes, step: Step) -> bytes:
     rows[head] += [name for name in COLUMNS if name not in rows[head]]
     texts = (step.id, step.kind.value, step.day.isoformat(), step.by, step.text, step.digest, step.matter)
     cells = dict(zip(COLUMNS, map(spreadsheet_text, texts), strict=True))
-    output = io.StringIO()
-    writer = csv.writer(output, lineterminator="\n")
-    writer.writerows(row + [""] * (len(rows[head]) - len(row)) for row in rows)
-    writer.writerow(cells.get(name, "") for name in rows[head])
-    return output.getvalue().encode("utf-8-sig")
+    padded = (row + [""] * (len(rows[head]) - len(row)) for row in rows)
+    return format_csv([*padded, (cells.get(name, "") for name in rows[head])]).encode("utf-8-sig")
 
 
 def _rows(content: bytes, file: str) -> tuple[list[list[str]], int]:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import csv
-import io
 import json
 from collections import Counter
 from collections.abc import Iterable, Iterator
@@ -18,6 +16,7 @@ from generator._internal.flags.find_flags import red_flags_of
 from generator._internal.flags.flag_log import STATE_TITLES, FlagState, Step
 from generator._internal.flags.read_flags import CountyFlags
 from generator._internal.formats.cells.damaged_text import spreadsheet_text, without_unseen
+from generator._internal.formats.csv_text import format_csv
 from generator._internal.messages import _
 from generator._internal.model.flag import Flag
 from generator._internal.model.period import Period, read_stem
@@ -260,7 +259,4 @@ def _lines(flag: FlagDict) -> Iterator[str]:
 
 
 def _csv_line(cells: Iterable[object]) -> str:
-    output = io.StringIO()
-    texts = ("" if cell is None else spreadsheet_text(str(cell)) for cell in cells)
-    csv.writer(output, lineterminator="\n").writerow(texts)
-    return output.getvalue()
+    return format_csv([("" if cell is None else spreadsheet_text(str(cell)) for cell in cells)])

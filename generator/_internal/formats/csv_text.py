@@ -1,11 +1,11 @@
-"""Extracts the cells of CSV and TSV files, with rows numbered as in a spreadsheet."""
+"""Writes CSV, and finds the cells of CSV and TSV files, with rows numbered as in a spreadsheet."""
 
 from __future__ import annotations
 
 import csv
 import io
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from generator._internal.formats.text_piece import Extracted, Piece, Row, lines_of
 
@@ -17,6 +17,13 @@ _MASKED_NUMBER = re.compile(r"\d[ -]?\*|\*[ -]?\d")
 _UNMASKED_CHAR = re.compile(r"[^*\s]")
 # The library's own limit would end the reading at a long cell.
 csv.field_size_limit(LONGEST_FIELD)
+
+
+def format_csv(rows: Iterable[Iterable[object]], end: str = "\n") -> str:
+    """Return ``rows`` as CSV, each followed by ``end``. Guarding against formulas is the caller's job."""
+    buffer = io.StringIO(newline="")
+    csv.writer(buffer, lineterminator=end).writerows(rows)
+    return buffer.getvalue()
 
 
 def read_csv_cells(text: str, *, is_tsv: bool = False) -> Iterator[Extracted]:

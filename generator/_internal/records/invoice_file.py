@@ -11,6 +11,7 @@ from collections.abc import Collection, Iterable, Mapping
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.formats.csv_text import format_csv
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.invoices.invoice import FIELDS, Invoice
 from generator._internal.formats.invoices.invoice_text import amount_in, day_in
@@ -28,7 +29,6 @@ _PREFIX = "No"
 
 def invoice_content(invoices: Invoices) -> bytes:
     """Return the bytes of a file of invoices."""
-    buffer = io.StringIO(newline="")
     lines = (
         (
             digest,
@@ -43,8 +43,7 @@ def invoice_content(invoices: Invoices) -> bytes:
         for digest in sorted(invoices)
         for one in invoices[digest]
     )
-    csv.writer(buffer, lineterminator="\n").writerows((_HEADER, *lines))
-    return buffer.getvalue().encode()
+    return format_csv((_HEADER, *lines)).encode()
 
 
 def parse_invoices(content: bytes) -> dict[str, tuple[Invoice, ...]]:

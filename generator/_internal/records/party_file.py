@@ -18,7 +18,7 @@ from typing import NamedTuple
 from generator._internal.formats.cells.amounts import is_nothing, read_amount
 from generator._internal.formats.cells.date_parser import read_day
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
-from generator._internal.formats.csv_text import separator_of
+from generator._internal.formats.csv_text import format_csv, separator_of
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.model.table import ERASED, Table
 from generator._internal.records.source_file import PARTIES_SUFFIX
@@ -124,20 +124,15 @@ def _line(cells: Sequence[str], columns: Sequence[Sequence[int]], line: int, yea
 
 def party_content(lines: Iterable[PartyLine]) -> bytes:
     """Return the bytes of a file of parties."""
-    return _csv([HEADER, *((*line.key, *line.parties) for line in lines)])
+    return format_csv([HEADER, *((*line.key, *line.parties) for line in lines)]).encode()
 
 
 def with_party_columns(ledger: bytes, table: Table, lines: Sequence[PartyLine]) -> bytes:
     """Return a stored ledger, which holds ``table``, as a sheet that has the parties in its last columns."""
     named = fit_lines(lines, entry_keys(table))[0]
     head, *rows = filter(None, csv.reader(io.StringIO(ledger.decode("utf-8-sig"), newline="")))
-    return _csv([(*head, *HEADER[4:]), *((*row, *named.get(at, Parties())) for at, row in enumerate(rows))])
-
-
-def _csv(rows: Iterable[Sequence[object]]) -> bytes:
-    buffer = io.StringIO(newline="")
-    csv.writer(buffer, lineterminator="\n").writerows(rows)
-    return buffer.getvalue().encode("utf-8")
+    body = ((*row, *named.get(at, Parties())) for at, row in enumerate(rows))
+    return format_csv([(*head, *HEADER[4:]), *body]).encode()
 
 
 def entry_keys(table: Table) -> list[EntryKey]:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import csv
-import io
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
@@ -11,6 +9,7 @@ from generator._internal.formats.cells.cell_parser import ParseOptions, read_cel
 from generator._internal.formats.cells.grid import text_cell
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.text_file import TextProblem, read_text_grid
+from generator._internal.formats.csv_text import format_csv
 from generator._internal.model.item import Field, TableSchema
 
 Cells = Sequence[str]
@@ -59,15 +58,9 @@ def read_saved_again(
         changed += [(line, name) for (name, cell), text in pairs if cell != text]
         recovered.append(list(cells.values()) if any(row) else [])
     has_canonical_form = encoding == "utf-8" and ",".join(names).encode() in content
-    return SavedAgain(_csv_bytes(recovered), encoding, tuple(changed), has_canonical_form)
+    return SavedAgain(format_csv(recovered).encode(), encoding, tuple(changed), has_canonical_form)
 
 
 def _canonical(text: str, field: Field) -> str:
     answer = read_cell(text_cell(text), field, ParseOptions(keeps_plain=True))
     return answer if isinstance(answer, str) else text
-
-
-def _csv_bytes(rows: Sequence[Cells]) -> bytes:
-    buffer = io.StringIO(newline="")
-    csv.writer(buffer, lineterminator="\n").writerows(rows)
-    return buffer.getvalue().encode("utf-8")

@@ -5,15 +5,14 @@ A list is "on display" during its public notice period; it is "closed" when only
 
 from __future__ import annotations
 
-import csv
 import dataclasses
-import io
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from typing import Any
 
 from generator._internal.checks.calendar.obligations import Obligation
+from generator._internal.formats.csv_text import format_csv
 from generator._internal.model.list_commitment import group_totals_of, standard_of, totals_of
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
@@ -97,11 +96,7 @@ def csv_bytes(table: Table) -> bytes:
     is_plain = '"' not in text and "\r" not in text
     if is_plain and commas and text.count(",") == commas and text.count("\n") == ends:
         return text.encode("utf-8")
-    buffer = io.StringIO(newline="")
-    writer = csv.writer(buffer, lineterminator="\n")
-    writer.writerow(table.texts)
-    writer.writerows(zip(*table.texts.values(), strict=True))
-    return buffer.getvalue().encode("utf-8")
+    return format_csv([table.texts, *zip(*table.texts.values(), strict=True)]).encode()
 
 
 def mask_name(name: str) -> str:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import csv
-import io
 from pathlib import Path
 
 import click
@@ -17,6 +15,7 @@ from generator._internal.commands.arguments import (
 from generator._internal.commands.common_options import root_option
 from generator._internal.config.catalogue.describe_field import form_comment
 from generator._internal.config.county_config import load_config
+from generator._internal.formats.csv_text import format_csv
 from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.programs.server_user import require_owner
@@ -52,9 +51,7 @@ def new(village: str, item: str, period: str, root: Path) -> None:
 def blank_form(item: DisclosureItem) -> str:
     """Return the header of a table, or the outline of a document with examples as comments."""
     if not item.is_document:
-        buffer = io.StringIO(newline="")
-        csv.writer(buffer, lineterminator="\n").writerow([field.name for field in item.schema.columns_of(())])
-        return buffer.getvalue()
+        return format_csv([[field.name for field in item.schema.columns_of(())]])
     lines = [_("# {title}：{question}").format(title=item.title, question=item.question)]
     lines += [f'{field.name}: ""{_comment(field)}' for field in item.schema.fields]
     for name, part_schema in item.parts.items():

@@ -7,6 +7,7 @@ import io
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from generator._internal.formats.csv_text import format_csv
 from generator._internal.model.resource import RegisterKind
 
 TABLE, LIST, TITLE, REGISTER = "表", "名单", "标题", "公开登记"
@@ -137,9 +138,7 @@ def parse_message(text: str) -> SubmissionMessage:
 
 def csv_line(cells: Sequence[str]) -> str:
     """Return cells as one line of CSV, without its end."""
-    buffer = io.StringIO(newline="")
-    csv.writer(buffer, lineterminator="").writerow(cells)
-    return buffer.getvalue()
+    return format_csv([cells], "")
 
 
 def csv_cells(line: str) -> list[str]:

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import csv
-import io
 import json
 from collections.abc import Iterator
 
 from generator._internal.formats.cells.damaged_text import spreadsheet_text
+from generator._internal.formats.csv_text import format_csv
 from generator._internal.history.corrections.county_corrections import CountyCorrections
 from generator._internal.history.corrections.worded_corrections import (
     WordedCorrection,
@@ -35,9 +34,8 @@ def corrections_text(found: CountyCorrections) -> str:
 
 def corrections_csv(found: CountyCorrections) -> str:
     """Return the report for a spreadsheet: a line for each correction, then one for each new record."""
-    buffer = io.StringIO()
-    writer = csv.writer(buffer, lineterminator="\r\n")
-    writer.writerow(
+    rows: list[list[str]] = []
+    rows.append(
         [
             *(_("类别"), _("金额（元）"), _("村"), _("内容"), _("改动日"), _("种类"), _("角色"), _("审核")),
             *(
@@ -61,7 +59,7 @@ def corrections_csv(found: CountyCorrections) -> str:
             entry.path,
             entry.author,
         )
-        writer.writerow(
+        rows.append(
             [
                 _("还没有发布") if entry.is_waiting else _("更正"),
                 "" if entry.is_unknown else f"{entry.money:.2f}",
@@ -84,9 +82,9 @@ def corrections_csv(found: CountyCorrections) -> str:
             record.path,
             "",
         )
-        writer.writerow([_("新公布"), "", *map(spreadsheet_text, new_record)])
+        rows.append([_("新公布"), "", *map(spreadsheet_text, new_record)])
     # Spreadsheets take a CSV without a byte order mark for GBK.
-    return "\ufeff" + buffer.getvalue()
+    return "\ufeff" + format_csv(rows, "\r\n")
 
 
 def corrections_json(found: CountyCorrections) -> str:

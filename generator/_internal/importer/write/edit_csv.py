@@ -7,6 +7,7 @@ import io
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
+from generator._internal.formats.csv_text import format_csv
 from generator._internal.model.item import TableSchema
 from generator._internal.model.receipt import ROLE
 
@@ -78,6 +79,4 @@ def set_receipts(rows: EditableCsv, cells: Mapping[int, str]) -> bytes:
 
 def written_rows(rows: EditableCsv, lines: Iterable[Iterable[str]]) -> bytes:
     """Return ``lines``, header first, with the line ending and byte order mark of ``rows``."""
-    buffer = io.StringIO(newline="")
-    csv.writer(buffer, lineterminator=rows.end).writerows(lines)
-    return f"{_BOM if rows.has_mark else ''}{buffer.getvalue()}".encode()
+    return f"{_BOM if rows.has_mark else ''}{format_csv(lines, rows.end)}".encode()

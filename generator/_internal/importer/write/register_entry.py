@@ -6,7 +6,6 @@ The *register* is a village's publications.csv. A *draft* is a parsed table that
 from __future__ import annotations
 
 import csv
-import io
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
@@ -15,6 +14,7 @@ from pathlib import Path
 from generator._internal.checks.calendar.obligations import is_standing_nil
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.formats.cells.damaged_text import harmless
+from generator._internal.formats.csv_text import format_csv
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
@@ -106,9 +106,7 @@ def proposed_line(entry: DraftRegisterLine) -> str:
 
 
 def _csv_line(cells: Iterable[str]) -> str:
-    buffer = io.StringIO(newline="")
-    csv.writer(buffer, lineterminator="").writerow(map(harmless, cells))
-    return buffer.getvalue()
+    return format_csv([map(harmless, cells)], "")
 
 
 def open_finding(entry: DraftRegisterLine, path: str) -> Finding:

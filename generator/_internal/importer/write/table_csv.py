@@ -11,6 +11,7 @@ from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.diff.manual_changes import MONEY_ROLES, find_manual_changes
 from generator._internal.diff.table_diff import TableDiff, compare_tables
 from generator._internal.diff.text_table import CompareProblem, TextTable, table_of
+from generator._internal.formats.csv_text import format_csv
 from generator._internal.model.item import DisclosureItem, TableSchema
 
 Row = tuple[str, ...]
@@ -47,12 +48,9 @@ def csv_content(schema: TableSchema, rows: Sequence[Row], header: Container[str]
         for index, column in enumerate(schema.fields)
         if not column.is_optional or column.name in header or any(row[index] for row in rows)
     ]
-    buffer = io.StringIO(newline="")
-    writer = csv.writer(buffer, lineterminator="\n")
-    writer.writerow([schema.fields[index].name for index in indexes])
     has_all_columns = len(indexes) == len(schema.fields)
-    writer.writerows(rows if has_all_columns else ([row[index] for index in indexes] for row in rows))
-    return buffer.getvalue().encode("utf-8")
+    body = rows if has_all_columns else ([row[index] for index in indexes] for row in rows)
+    return format_csv([[schema.fields[index].name for index in indexes], *body]).encode()
 
 
 def parse_table_rows(content: bytes, schema: TableSchema) -> list[Row] | None:

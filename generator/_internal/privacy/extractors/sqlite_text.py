@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import csv
-import io
 import sqlite3
 from collections.abc import Iterator
 from contextlib import closing
 
-from generator._internal.formats.csv_text import read_csv_cells
+from generator._internal.formats.csv_text import format_csv, read_csv_cells
 from generator._internal.formats.text_piece import DAMAGED, Extracted, lines_of, unreadable, with_location
 from generator._internal.privacy.detectors.prefilter import may_match
 
@@ -40,10 +38,9 @@ def _cells(database: sqlite3.Connection, table: str) -> Iterator[Extracted]:
     selected = ", ".join(f"CAST({_quoted(column)} AS TEXT)" for column in columns)
     cursor = database.execute(f"SELECT {selected} FROM {_quoted(table)}")  # noqa: S608 (names are quoted)
     while rows := cursor.fetchmany(_ROWS_AT_ONCE):
-        text = io.StringIO()
-        csv.writer(text).writerows([columns, *rows])
-        if may_match(text.getvalue()):
-            yield from read_csv_cells(text.getvalue())
+        text = format_csv([columns, *rows], "\r\n")
+        if may_match(text):
+            yield from read_csv_cells(text)
 
 
 def _quoted(name: str) -> str:

@@ -6,6 +6,7 @@ import csv
 import io
 from collections.abc import Iterator
 
+from generator._internal.formats.csv_text import format_csv
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.text_piece import Piece
 from generator._internal.privacy.detectors.named_facts import IsAllowed, hits_beside, masked_cells
@@ -42,9 +43,9 @@ def _masked_csv(text: str, is_allowed: IsAllowed) -> str | None:
             if (masked := masked_cells(cells, is_allowed)) == row:
                 output.write(source)
                 continue
-            line = io.StringIO(newline="")
-            csv.writer(line).writerow(masked)
-            output.write(line.getvalue().removesuffix("\r\n") + source[len(source.rstrip("\r\n")) :])
+            output.write(
+                format_csv([masked], "\r\n").removesuffix("\r\n") + source[len(source.rstrip("\r\n")) :]
+            )
     except csv.Error:
         return None
     return output.getvalue()

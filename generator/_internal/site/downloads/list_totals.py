@@ -7,6 +7,7 @@ import io
 from decimal import Decimal, InvalidOperation
 
 from generator._internal.formats.cells.damaged_text import harmless
+from generator._internal.formats.csv_text import format_csv
 from generator._internal.model.site import TOTALS_HEADER
 from generator._internal.site.public_table import Totals
 
@@ -22,12 +23,9 @@ SCHEMA = {
 
 def totals_csv(totals: Totals) -> bytes:
     """Return the number of rows, the sum of each column, and each group's total that may be published."""
-    buffer = io.StringIO(newline="")
-    writer = csv.writer(buffer, lineterminator="\n")
-    writer.writerow((_ROWS, _ALL, totals.rows))
-    writer.writerows((harmless(name), _ALL, f"{total:f}") for name, total in totals.sums.items())
-    writer.writerows((_GROUP, harmless(group), f"{total:f}") for group, total in totals.groups.items())
-    return TOTALS_HEADER + buffer.getvalue().encode()
+    sums = ((harmless(name), _ALL, f"{total:f}") for name, total in totals.sums.items())
+    groups = ((_GROUP, harmless(group), f"{total:f}") for group, total in totals.groups.items())
+    return TOTALS_HEADER + format_csv([(_ROWS, _ALL, totals.rows), *sums, *groups]).encode()
 
 
 def read_totals_csv(content: bytes) -> Totals | None:
