@@ -131,6 +131,14 @@ def parties_without_headings(root: Path) -> list[str]:
     return [_parties(root, "2026-02-03,1.23,甲店\n") + ":::parties-unreadable"]
 
 
+def marks_that_cannot_be_read(root: Path) -> list[str]:
+    """Record a month that a spreadsheet has respelt, one without its day, and a sound one."""
+    lines = ("Jan-26,村集体,2026-02-05,0a1b,", "2026-02,村集体,,0a1b,", "2026-03,村集体,2026/4/5,0a1b,")
+    name = f"{VILLAGE}/reconciled.csv"
+    written(root, name, "\n".join(("期间,主体,对账日期,校验值,以后入账", *lines)))
+    return [f"{name}:2:期间:mark-unreadable", f"{name}:3:对账日期:mark-unreadable"]
+
+
 def a_rent_that_differs(root: Path) -> list[str]:
     """Cite a contract in the ledger, and state another sum for it in the table of contracts."""
     table = f"{VILLAGE}/contracts/2026.csv"
@@ -148,6 +156,7 @@ MAKERS: dict[str, Callable[[Path], list[str]]] = {
     "file-link": a_link,
     "parties-unfit": a_line_without_its_row,
     "parties-unreadable": parties_without_headings,
+    "mark-unreadable": marks_that_cannot_be_read,
     "ledger-differs": a_rent_that_differs,
     "file-encoding": other_encodings,
     "file-nul": null_bytes,

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import csv
-import io
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import astuple, dataclass, field
 from datetime import date
 from decimal import Decimal
@@ -12,9 +10,8 @@ from typing import NamedTuple
 
 from generator._internal.bank.lines import BankAccount, BankError, Line, Statement, kind_of
 from generator._internal.config.county_config import mask_digits
-from generator._internal.formats.cells.date_parser import read_day
-from generator._internal.formats.csv_text import format_csv
-from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.formats.cells.date_parser import read_stored_day
+from generator._internal.formats.csv_text import format_csv, named_cells
 from generator._internal.messages import _
 from generator._internal.model.period import read_stem
 from generator._internal.model.resource import Package
@@ -53,14 +50,17 @@ def read_bank_files(package: Package) -> BankFiles:
     found, files = BankFiles(), package.bank_files
     for name in sorted(files, key=lambda name: (name != ACCOUNTS, name)):
         try:
-            rows = list(csv_rows(files[name]))
             if name == ACCOUNTS:
+                rows = _rows(files[name], _ACCOUNT_HEADER)
                 found.accounts = {int(n): BankAccount(int(n), *rest) for _line, (n, *rest) in rows}
             elif name == EXPLANATIONS:
-                found.explanations = [Explanation(a, b, c, day_in(day)) for _line, (a, b, c, day) in rows]
+                rows = _rows(files[name], _EXPLANATION_HEADER)
+                found.explanations = [
+                    Explanation(a, b, c, read_stored_day(day)) for _line, (a, b, c, day) in rows
+                ]
             else:
-                found.statements.append(_statement(name, rows, found))
-        except (ValueError, ArithmeticError, LookupError, TypeError, csv.Error):
+                found.statements.append(_statement(name, _rows(files[name], _STATEMENT_HEADER), found))
+        except (ValueError, ArithmeticError, LookupError, TypeError):
             problem = _("存着的 {name} 被改动过，或不是程序写的，没有对账；请恢复它，或删去后重新交对账单")
             raise BankError(problem.format(name=mask_digits(name))) from None
     return found
@@ -71,7 +71,7 @@ def _statement(name: str, rows: Sequence[tuple[int, list[str]]], found: BankFile
     account, lines = found.accounts[int(number)], []
     balance = opening = Decimal(rows[0][1][-1])
     for line, (written, text, party, figure, stated) in rows[1:]:
-        day, amount = day_in(written), Decimal(figure)
+        day, amount = read_stored_day(written), Decimal(figure)
         balance += amount
         if balance != Decimal(stated) or not month.start <= day <= month.end or not amount:
             raise ValueError
@@ -81,15 +81,11 @@ def _statement(name: str, rows: Sequence[tuple[int, list[str]]], found: BankFile
     return Statement(account, month, opening, tuple(lines))
 
 
-def day_in(text: str) -> date:
-    """Return the date of a stored cell, which a spreadsheet may have respelt; raises ValueError."""
-    return date.fromisoformat(text) if text[4:5] == text[7:8] == "-" else read_day(text, None)
-
-
-def csv_rows(content: bytes) -> Iterator[tuple[int, list[str]]]:
-    """Yield the filled rows below the heading, each with its line."""
-    rows = enumerate(csv.reader(io.StringIO(decode_or_none(content) or "", newline="")), 1)
-    return ((line, row) for line, row in rows if line > 1 and any(row))
+def _rows(content: bytes, header: Sequence[str]) -> list[tuple[int, list[str]]]:
+    rows = named_cells(content, header)
+    if rows is None:
+        raise ValueError
+    return rows
 
 
 def statement_name(statement: Statement) -> str:

@@ -5,30 +5,17 @@ It holds nothing of the bank's: a digest of the ledger's rows, and the later row
 
 from __future__ import annotations
 
-import csv
 from collections.abc import Iterable, Iterator
-from contextlib import suppress
+from dataclasses import astuple, dataclass
 from datetime import date
 from typing import NamedTuple
 
-from generator._internal.bank.bank_files import csv_rows, day_in
 from generator._internal.bank.bank_ledger import bank_ledger
 from generator._internal.bank.lines import Line
 from generator._internal.bank.reconcile import Reconciliation
 from generator._internal.checks.books.village_books import LEDGER, Books, months_between
 from generator._internal.formats.csv_text import format_csv
-
-_HEADER = ("期间", "主体", "对账日期", "校验值", "以后入账")
-
-
-class Mark(NamedTuple):
-    """An entity's ``month`` agreed with the bank on ``day``, when its rows had this ``digest``."""
-
-    month: str
-    entity: str
-    day: date
-    digest: str
-    later: str
+from generator._internal.records.marks_file import HEADER, Mark, read_marks
 
 
 class Reconciled(NamedTuple):
@@ -36,17 +23,6 @@ class Reconciled(NamedTuple):
 
     day: date
     entities: tuple[str, ...]
-
-
-def read_marks(content: bytes) -> dict[tuple[str, str], Mark]:
-    """Return the marks by month and entity; what cannot be read marks nothing."""
-    marks = {}
-    with suppress(csv.Error):
-        for _line, row in csv_rows(content):
-            with suppress(ValueError):
-                month, entity, day, digest, later = row
-                marks[month, entity] = Mark(month, entity, day_in(day), digest, later)
-    return marks
 
 
 def marks_content(results: Iterable[Reconciliation], before: bytes, today: date) -> bytes | None:
@@ -57,7 +33,7 @@ def marks_content(results: Iterable[Reconciliation], before: bytes, today: date)
         key, digest = (result.month.text, result.entity), result.ledger.digest
         day = known[key].day if key in known and known[key].digest == digest else today
         marks.append(Mark(*key, day, digest, later))
-    return format_csv([_HEADER, *map(astuple, marks)]).encode() if marks else None
+    return format_csv([HEADER, *map(astuple, marks)]).encode() if marks else None
 
 
 def _name(line: Line) -> str:

@@ -12,11 +12,11 @@ from typing import NamedTuple
 
 from generator._internal.bank.contradictions import contradiction
 from generator._internal.bank.lines import Line, LineKind, total
-from generator._internal.bank.marks import Mark
 from generator._internal.bank.reconcile import Outstanding, Reconciliation
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.privacy.detectors.named_facts import masked_text
+from generator._internal.records.marks_file import Mark
 from generator._internal.reports.report_html import render_report
 from generator._internal.system.lazy_regex import lazy_regex
 

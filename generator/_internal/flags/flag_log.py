@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import csv
-import io
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
@@ -16,7 +14,7 @@ from generator._internal.flags.flagged_rows import without_leaks
 from generator._internal.formats.cells.damaged_text import spreadsheet_text, without_unseen
 from generator._internal.formats.cells.date_parser import read_day
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.formats.csv_text import format_csv
+from generator._internal.formats.csv_text import format_csv, headed_rows
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag
@@ -235,17 +233,8 @@ def _rows(content: bytes, file: str) -> tuple[list[list[str]], int]:
     text = decode_or_none(content)
     if text is not None and not text.strip():
         return [list(COLUMNS)], 0
-    for separator in ",\t;，":
-        try:
-            lines = io.StringIO(text or "", newline=None)
-            rows = list(csv.reader(lines, delimiter=separator, strict=True))
-        except csv.Error:
-            continue
-        for head, row in enumerate(rows):
-            names = [cell.strip() for cell in row]
-            if set(_REQUIRED) <= set(names):
-                rows[head] = names
-                return rows, head
+    if found := headed_rows(content, set(_REQUIRED).issubset):
+        return found
     problem = _("{file} 读不出来，里面的答复都没有算：请存成 CSV，引号要成对，表头写 {columns}")
     raise FlagLogError(problem.format(file=file, columns=",".join(COLUMNS)))
 

@@ -5,8 +5,9 @@ from __future__ import annotations
 import csv
 import io
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 
+from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.text_piece import Extracted, Piece, Row, lines_of
 
 LONGEST_FIELD = 32 * 1024 * 1024
@@ -24,6 +25,40 @@ def format_csv(rows: Iterable[Iterable[object]], end: str = "\n") -> str:
     buffer = io.StringIO(newline="")
     csv.writer(buffer, lineterminator=end).writerows(rows)
     return buffer.getvalue()
+
+
+def headed_rows(
+    content: bytes, is_heading: Callable[[list[str]], bool]
+) -> tuple[list[list[str]], int] | None:
+    """Return the rows of a file in any usual encoding and separator, and the index of its heading.
+
+    None if no row ``is_heading``, or a quotation mark is never closed.
+    """
+    text = decode_or_none(content) or ""
+    for separator in _SEPARATORS:
+        try:
+            rows = list(csv.reader(io.StringIO(text, newline=None), delimiter=separator, strict=True))
+        except csv.Error:
+            continue
+        for head, row in enumerate(rows):
+            if is_heading(names := [cell.strip() for cell in row]):
+                rows[head] = names
+                return rows, head
+    return None
+
+
+def named_cells(content: bytes, columns: Sequence[str]) -> list[tuple[int, list[str]]] | None:
+    """Return each filled row's number and its cells under ``columns``; None unless the file has them all."""
+    found = headed_rows(content, set(columns).issubset)
+    if found is None:
+        return None
+    rows, head = found
+    places = [rows[head].index(name) for name in columns]
+    return [
+        (line, [row[at].strip() if at < len(row) else "" for at in places])
+        for line, row in enumerate(rows[head + 1 :], head + 2)
+        if any(map(str.strip, row))
+    ]
 
 
 def read_csv_cells(text: str, *, is_tsv: bool = False) -> Iterator[Extracted]:

@@ -5,14 +5,11 @@ A village has one file for each table. A line counts wherever its receipt is att
 
 from __future__ import annotations
 
-import csv
-import io
 from collections.abc import Collection, Iterable, Mapping
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.formats.csv_text import format_csv
-from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.formats.csv_text import format_csv, named_cells
 from generator._internal.formats.invoices.invoice import FIELDS, Invoice
 from generator._internal.formats.invoices.invoice_text import amount_in, day_in
 from generator._internal.model.receipt import SHA256
@@ -49,21 +46,19 @@ def invoice_content(invoices: Invoices) -> bytes:
 def parse_invoices(content: bytes) -> dict[str, tuple[Invoice, ...]]:
     """Return the invoices of a file; the receipt of a damaged line counts as not read."""
     found: dict[str, tuple[Invoice, ...]] = {}
-    try:
-        rows = list(csv.reader(io.StringIO(decode_or_none(content) or "", newline="")))
-    except csv.Error:
-        return {}
-    for row in rows:
-        if len(row) == len(_HEADER) and SHA256.fullmatch(row[0]):
-            digest, number, day, total, net, buyer, seller, doubts = (
-                "" if ERASED in cell else cell for cell in row
-            )
+    damaged = set()
+    for _line, row in named_cells(content, _HEADER) or ():
+        digest, number, day, total, net, buyer, seller, doubts = (
+            "" if ERASED in cell else cell for cell in row
+        )
+        figures = day_in(day), amount_in(total), amount_in(net)
+        if any(cell and figure is None for cell, figure in zip((day, total, net), figures, strict=True)):
+            damaged.add(digest)
+        elif SHA256.fullmatch(digest) and number.startswith(_PREFIX):
             doubted = tuple(name for name in FIELDS if name in doubts.split())
-            if number.startswith(_PREFIX):
-                figures = day_in(day), amount_in(total), amount_in(net)
-                invoice = Invoice(number.removeprefix(_PREFIX), *figures, buyer, seller, doubted)
-                found[digest] = (*found.get(digest, ()), invoice)
-    return found
+            invoice = Invoice(number.removeprefix(_PREFIX), *figures, buyer, seller, doubted)
+            found[digest] = (*found.get(digest, ()), invoice)
+    return {digest: invoices for digest, invoices in found.items() if digest not in damaged}
 
 
 def village_invoices(config: CountyConfig, folder: str) -> dict[str, tuple[Invoice, ...]]:

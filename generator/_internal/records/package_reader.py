@@ -22,6 +22,7 @@ from generator._internal.records.commitment_file import read_commitment, read_sa
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.document_file import read_document
 from generator._internal.records.find_files import VillageFiles, list_files
+from generator._internal.records.marks_file import mark_findings
 from generator._internal.records.period_files import told_apart
 from generator._internal.records.publications_file import read_register
 from generator._internal.records.source_file import PARTIES_SUFFIX, SourceFile
@@ -70,7 +71,10 @@ class PackageReader:
         resources.sort(key=lambda r: (r.item.name, r.period, r.slug))
         path = listing.publications.display_path if listing.publications else ""
         apart, parties = tuple(told_apart(resources)), tuple(map(_party_file, listing.parties))
-        marks = b"".join(_content(file) for file in listing.bank if not file.is_private)
+        marks = b""
+        for file in (file for file in listing.bank if not file.is_private):
+            marks = _content(file)
+            findings += mark_findings(marks, file.display_path)
         bank = {file.name: _content(file) for file in listing.bank if file.is_private}
         return Package(village, apart, publications, tuple(findings), path, register, parties, marks, bank)
 

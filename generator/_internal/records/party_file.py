@@ -16,10 +16,9 @@ from pathlib import Path
 from typing import NamedTuple
 
 from generator._internal.formats.cells.amounts import is_nothing, read_amount
-from generator._internal.formats.cells.date_parser import read_day
+from generator._internal.formats.cells.date_parser import read_stored_day
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
-from generator._internal.formats.csv_text import format_csv, separator_of
-from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.formats.csv_text import format_csv, headed_rows
 from generator._internal.model.table import ERASED, Table
 from generator._internal.records.source_file import PARTIES_SUFFIX
 from generator._internal.system.lazy_regex import lazy_regex
@@ -92,20 +91,20 @@ def party_name(text: str) -> str:
 
 def read_party_lines(content: bytes, year: int) -> list[PartyLine] | None:
     """Return the lines of a file as people save it; None without the headings of day, amount and a party."""
-    text = decode_or_none(content) or ""
-    try:
-        rows = list(csv.reader(io.StringIO(text, newline=""), delimiter=separator_of(text)))
-    except csv.Error:
+    found = headed_rows(content, _is_heading)
+    if found is None:
         return None
-    for top, row in enumerate(rows):
-        headings = [without_brackets(cell)[0] for cell in row]
-        named = sorted((found, at) for at, cell in enumerate(row) if (found := party_headed(cell)))
-        if named and "日期" in headings and "金额" in headings:
-            columns = [[headings.index(name)] if name in headings else [] for name in HEADER[:4]]
-            columns += [[at for (_rank, party), at in named if PLACES[party] == n] for n in range(3)]
-            body = enumerate(rows[top + 1 :], start=top + 2)
-            return [_line(cells, columns, line, year) for line, cells in body if any(cells)]
-    return None
+    rows, top = found
+    headings = [without_brackets(cell)[0] for cell in rows[top]]
+    named = sorted((party, at) for at, cell in enumerate(rows[top]) if (party := party_headed(cell)))
+    columns = [[headings.index(name)] if name in headings else [] for name in HEADER[:4]]
+    columns += [[at for (_rank, party), at in named if PLACES[party] == n] for n in range(3)]
+    body = enumerate(rows[top + 1 :], start=top + 2)
+    return [_line(cells, columns, line, year) for line, cells in body if any(map(str.strip, cells))]
+
+
+def _is_heading(row: Sequence[str]) -> bool:
+    return {"日期", "金额"} <= {without_brackets(cell)[0] for cell in row} and any(map(party_headed, row))
 
 
 def _line(cells: Sequence[str], columns: Sequence[Sequence[int]], line: int, year: int) -> PartyLine:
@@ -114,7 +113,7 @@ def _line(cells: Sequence[str], columns: Sequence[Sequence[int]], line: int, yea
         for places in columns
     )
     try:
-        day = date.fromisoformat(written) if written[4:5] == written[7:8] == "-" else read_day(written, year)
+        day = read_stored_day(written, year)
     except ValueError:
         day = None
     amount = read_amount(money)

@@ -70,6 +70,15 @@ def read_day(text: str, year: int | None) -> date:
     return date(year, int(match[1]), int(match[2]))
 
 
+def read_stored_day(text: str, year: int | None = None) -> date:
+    """Return the date of a cell that we wrote, and a spreadsheet may have respelt; raises ValueError."""
+    return (
+        date.fromisoformat(text)
+        if len(text) == len("2026-01-31") and text[4] == text[7] == "-"
+        else read_day(text, year)
+    )
+
+
 def _without_time(text: str) -> str:
     """Return the date of a text in digits, without weekday and time."""
     text = without_unseen(unicodedata.normalize("NFKC", text)).strip().rstrip(STOPS)

@@ -104,6 +104,12 @@ RECORDS: dict[str, Wording] = {
         N_("请移到 content 文件夹"),
         example="notice | item=通知公告",
     ),
+    "mark-unreadable": Wording(
+        N_("这里读不出来，网页上不写它记的「已与银行对账」"),
+        N_("这个文件是程序写的，不要改；请恢复它，或请乡镇运行 cunwu bank reconcile 重新写出"),
+        "warning",
+        example="reconciled.csv 第 2 行",
+    ),
     "parties-unfit": Wording(
         N_("这一行的对方、经办人、审批人对不上账上的哪一笔，没有用"),
         N_("请照同一期的账改好序号、日期、摘要和金额；那一笔已经没有的，请删去这一行"),
