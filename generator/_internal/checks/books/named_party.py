@@ -33,6 +33,8 @@ _TRADE = lazy_regex(
 _GO_BETWEEN = lazy_regex("财政|国库|税务|银行|信用社|联社|支付|财付通|银联|代[发付收理]|批量|清算|过渡|…")
 _SEVERAL = lazy_regex(r"[等各、,\d]|[员户工人]$|[村居农]民$")
 _FOR_MANY = lazy_regex("工资|补贴|补助|分红|误工|慰问|报酬")
+_TOWNSHIP = lazy_regex("(?:[镇乡]|街道|办事处|苏木)$")
+_COUNTY = lazy_regex("[县旗]|(?<!自治|开发|管理|.[新社园地])区")
 _OWN_BODY = (
     r"(?:^|[省市县区旗镇乡道木处共(（]){}(?:村|社区|嘎查)?(?:$|[)）]|[村居]民?委|委员?会|股份|经济|经联|集体|党|总?支部"
     r"|[村居]务|第?[\d一二三四五六七八九十]+[组社村]|\w{{0,5}}(?:小组|经济合作社))"
@@ -41,8 +43,31 @@ _OWN_BODY = (
 
 def is_own_body(name: str, village: str) -> bool:
     """Return whether ``name`` is the village's committee, collective, party branch or one of its groups."""
-    stem = re.sub("(?<=.)(?:村|社区|嘎查)$", "", village)
-    return bool(re.search(_OWN_BODY.format(re.escape(stem)), name))
+    return bool(re.search(_OWN_BODY.format(re.escape(_stem(village))), name))
+
+
+def _stem(village: str) -> str:
+    return re.sub("(?<=.)(?:村|社区|嘎查)$", "", village)
+
+
+def lies_elsewhere(name: str, village: str, township: str, county: str) -> bool:
+    """Return whether ``name`` puts another township or county before the village's; "" is not known.
+
+    A 市 may be the city above the county, and so tells nothing.
+    """
+    above = name.rpartition(_stem(village))[0]
+    if _TOWNSHIP.search(above):
+        own = _proper_name(township)
+        if own not in above:
+            return True
+        above = above.rpartition(own)[0] if own else ""
+    return bool(_COUNTY.search(above)) and _proper_name(county) not in above
+
+
+def _proper_name(place: str) -> str:
+    """Return what is left of a county's or township's name however it is shortened."""
+    name = re.sub("^..+[省市](?=..)", "", place)
+    return name[:2] if "族" in name else re.sub("(?<=..)(?:[县区旗市镇乡]|街道.*|苏木)$", "", name)
 
 
 def is_firm(name: str) -> bool:

@@ -79,8 +79,6 @@ def attach_proposed(
     done, left = 0, len(findings)
     for file, proposal in zip(files, propose([file.invoices or () for file in files], payments), strict=True):
         invoices, name = file.invoices or (), file.shown_name
-        if all(upload.name != file.name for upload in uploads):
-            name = name.removesuffix(".pdf") + ".xml"
         sellers = (f"· {_('销售方')} {printable(one.seller)}" for one in invoices if one.seller)
         click.echo(" ".join((name, *map(described, invoices), *sellers)))
         if (payment := proposal.payment) is None:

@@ -11,7 +11,7 @@ from decimal import Decimal
 from itertools import groupby
 from typing import NamedTuple
 
-from generator._internal.checks.books.named_party import is_other_seller, is_own_body
+from generator._internal.checks.books.named_party import is_other_seller, is_own_body, lies_elsewhere
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -24,8 +24,9 @@ from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_digest
 from generator._internal.model.receipt import Receipt
 from generator._internal.model.spoken_references import row_keys
+from generator._internal.model.village import Township
 from generator._internal.records.invoice_file import Invoices, village_invoices
-from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.records.village_file import read_township
 
 _NO_BILL = lazy_regex("合同|协议|纪要|决议|通知|方案|验收|照片|回单|清单|审批|申请")
 _ON_BEHALF = lazy_regex("代[付缴交购垫]|垫[付支]")
@@ -285,11 +286,12 @@ class InvoiceOtherBuyer(RedFlag):
     title = N_("发票不是开给本村的")
     question = N_("别人名下的发票为什么由村里付钱？")
     rule = N_(
-        "发票的购买方不是本村的村委会、集体经济组织、党组织或村民小组。一年里同一个购买方算一条。"
+        "发票的购买方不是本村的村委会、集体经济组织、党组织或村民小组，或者是别的县、别的乡镇的同名村。"
+        "一年里同一个购买方算一条。"
         "写明代付、半年内又收回同样金额的不算。二维码里没有购买方，只有照片的不比。"
     )
     why = N_("别的单位或个人的开支，可能拿到村里来报。")
-    innocent = N_("替别的单位代付；电表、电话还登记在别人或并村以前的名下；开票时写错了名称。")
+    innocent = N_("替别的单位代付；电表、电话还登记在别人或并村、撤并乡镇以前的名下；开票时写错了名称。")
     look_at = N_("发票上的购买方，买的东西在哪里、谁在用。")
     needs = (LEDGER,)
     names_persons = True
@@ -298,7 +300,7 @@ class InvoiceOtherBuyer(RedFlag):
         """Yield a flag for each other buyer and year, without its name: it may be a person's."""
         groups: dict[tuple[int, str], list[tuple[LedgerEntry, Invoice]]] = {}
         for one in books.once(_invoiced):
-            others = [i for i in one.invoices if i.buyer and not is_own_body(i.buyer, books.village.name)]
+            others = [i for i in one.invoices if i.buyer and not _is_own_buyer(books, i.buyer)]
             if others and not _is_paid_back(books, one.entry):
                 groups.setdefault((one.entry.day.year, others[0].buyer), []).append((one.entry, others[0]))
         for group in groups.values():
@@ -337,6 +339,16 @@ class InvoiceOtherSeller(RedFlag):
             ):
                 message = _("尾号 {number} 的发票，销售方不是账上写的那一家。")
                 yield self.flag([entry.row], entry.amount, message.format(number=other.short_number))
+
+
+def _is_own_buyer(books: Books, buyer: str) -> bool:
+    village, county = books.village.name, books.config.settings.county_name
+    return is_own_body(buyer, village) and not lies_elsewhere(buyer, village, books.once(_township), county)
+
+
+def _township(books: Books) -> str:
+    found = read_township(books.config.settings.content / books.village.township, books.config)
+    return found.name if isinstance(found, Township) else ""
 
 
 def _income_days(books: Books) -> dict[Decimal, set[date]]:

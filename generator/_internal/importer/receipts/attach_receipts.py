@@ -319,7 +319,7 @@ def _erasure_findings(digests: set[str], name: str, config: CountyConfig) -> Ite
 
 
 def _suffix_findings(upload: UploadedFile, name: str) -> Iterator[Finding]:
-    mismatch = wrong_suffix(upload.name, upload.content)
+    mismatch = None if upload.is_converted else wrong_suffix(upload.name, upload.content)
     if mismatch is not None:
         suffix, really = mismatch
         yield Finding.of("attach-suffix", Place(name), suffix=suffix, really=really)

@@ -25,7 +25,8 @@ class UploadedFile:
     """A file that is to become a receipt, with its original name and a short caption.
 
     ``bars`` are the rectangles that are blacked out before the file is stored. ``invoices`` are those that
-    its original held, or None while it has not been read; one that ``has_code`` shows a QR code.
+    its original held, or None while it has not been read; one that ``has_code`` shows a QR code. One that
+    ``is_converted`` is no longer in the format that its name says.
     """
 
     name: str
@@ -34,6 +35,7 @@ class UploadedFile:
     bars: tuple[Bar, ...] = ()
     invoices: tuple[Invoice, ...] | None = None
     has_code: bool = False
+    is_converted: bool = False
 
     @property
     def shown_name(self) -> str:
@@ -62,8 +64,7 @@ def with_invoices(files: Sequence[UploadedFile]) -> tuple[list[UploadedFile], li
         for at in same:
             shown[at] = replace(shown[at], invoices=by_number((*(shown[at].invoices or ()), invoice)))
         if not same:
-            name = f"{file.name.rpartition('.')[0] or file.name}.pdf"
-            shown.append(replace(file, name=name, content=excerpt_pdf(invoice), invoices=(invoice,)))
+            shown.append(replace(file, content=excerpt_pdf(invoice), invoices=(invoice,), is_converted=True))
     return [replace(file, invoices=tuple(map(_harmless, file.invoices or ()))) for file in shown], findings
 
 

@@ -73,11 +73,9 @@ def pictures_to_cover(
             is_pdf = kind == "pdf"
             proposed = [] if is_pdf or ocr_problem() else proposed_bars(content, offices)
             bars = tuple(BarView(_points(bar), _reason_text(found)) for found, bar in proposed)
-            # Named for what it now is, or a PNG would get a finding about its suffix.
-            file = f"{uploaded.name.rpartition('.')[0] or uploaded.name}.{kind}"
             invoices = uploaded.invoices or ()
             name = store.hold_picture(key, content, invoices)
-            pictures.append(PictureToCover(name, file, uploaded.caption, bars, is_pdf, invoices))
+            pictures.append(PictureToCover(name, uploaded.name, uploaded.caption, bars, is_pdf, invoices))
     except ReceiptRejectedError:
         return []
     return pictures
@@ -141,6 +139,7 @@ def offers_of(store: UploadStore, key: str, pictures: Iterable[PictureToCover]) 
             picture.caption,
             tuple(map(_bar, picture.bars)),
             picture.invoices,
+            is_converted=True,
         )
         for picture in pictures
     ]
