@@ -10,11 +10,15 @@ from random import Random
 import pytest
 
 from generator._internal.config.county_config import load_config
+from generator._internal.git.queries import NO_VERSIONS
 from generator._internal.messages.findings.privacy_findings import KINDS, PRIVACY
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.scan.privacy_gate import PrivacyGate, finding_of
+from generator._internal.privacy.scan.scan_git import scan_staged
 from generator._internal.records.find_files import walk_county
-from tests.support.counties import AS_OF, county_at, written
+from generator._internal.site.village_data import village_data
+from tests.support.counties import AS_OF, changed, county_at, verdict_on, written
+from tests.support.git.repositories import Repo
 from tests.support.privacy import files, generators
 from tests.support.privacy.planted import VILLAGE
 
@@ -44,6 +48,13 @@ def _masked(number: str, first: int, last: int) -> str:
     return number[:first] + MASK * (len(number) - first - last) + number[len(number) - last :]
 
 
+def _reason_with_a_listed_name(root: Path) -> None:
+    written(root, "content_private/dong/xi/subsidy/2026Q1.csv", "户主,金额\n田桂香,300\n")
+    written(
+        root, f"{VILLAGE}/publications.csv", "项目,说明\n财务收支,田桂香写错\n补贴发放,田桂香少算一个月\n"
+    )
+
+
 ID, CARD = str(generators.citizen(RNG)), str(generators.card(RNG))
 PHONES = [str(generators.mobile(RNG)) for _ in range(6)]
 EXAMPLES: dict[str, Callable[[Path], None]] = {
@@ -70,6 +81,7 @@ EXAMPLES: dict[str, Callable[[Path], None]] = {
     "health": rows("户主,备注", "田某甲,患有尿毒症"),
     "welfare": rows("摘要,支出", "付田桂香低保金,420.00"),
     "minor": rows("户主,备注", "田某甲,其子8岁在中心小学三年级二班就读"),
+    "listed-name": _reason_with_a_listed_name,
     "birth-date": rows("户主,出生年月", "田某甲,1956年3月"),
     "gps": content("照片.jpg", files.photo(position=True)),
     "unreadable": content("扫描.pdf", files.pdf(has_text=False)),
@@ -97,6 +109,27 @@ def test_a_kind_is_reported_alone_with_what_to_do(kind: str, tmp_path: Path):
     found = finding_of(leaks[0])
     assert found.message and found.hint
     assert "{" not in found.message + found.hint
+
+
+def test_a_listed_name_in_a_reason_stops_a_commit_and_is_masked_once_it_is_stored(tmp_path: Path):
+    repo = Repo(root := county_at(tmp_path))
+    written(root, ".gitignore", "/content_private/\n")
+    repo.commit()
+    written(root, "content_private/dong/xi/subsidy/2026Q1.csv", "户主,金额\n田桂香,300\n")
+    line = (
+        "补贴发放,2025Q4--elderly,2,更正,民政专干,村务监督委员会,2026-01-28,,,,田桂香的高龄津贴少算一个月\n"
+    )
+    changed(root, f"{VILLAGE}/publications.csv", ("财务收支报表,", f"{line}财务收支报表,"))
+    repo.git("add", "-A")
+
+    assert [(x.kind, x.line, x.is_error) for x in scan_staged(root)] == [("listed-name", 3, True)]
+
+    repo.commit()
+    changed(root, f"{VILLAGE}/publications.csv", ("文书", "报账员"))
+    repo.git("add", "-A")
+    assert not any(leak.is_error for leak in scan_staged(root))
+    shown = village_data(verdict_on(root).checked_villages["xi"], load_config(root), NO_VERSIONS)
+    assert [one.reason for one in shown.corrections.entries] == ["某某的高龄津贴少算一个月"]
 
 
 def test_an_allowance_that_nothing_needs_is_reported(tmp_path: Path):

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from generator._internal.model.finding import Severity
 
 UNREADABLE = "unreadable"
+LISTED_NAME = "listed-name"
 UNUSED = "allowance-unused"
 
 

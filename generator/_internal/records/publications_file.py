@@ -43,7 +43,7 @@ def kept_register(content: bytes, catalogue: Catalogue) -> bytes:
     # The parsers of spreadsheet cells are slow to load, and a valid register does not need them.
     from generator._internal.records.resaved_values import read_saved_again
 
-    names = _item_by_name(catalogue)
+    names = item_by_name(catalogue)
 
     def repair(cells: dict[str, str]) -> None:
         item = names.get(cells.get("项目", ""))
@@ -80,7 +80,7 @@ def _publications(
     table: Table, file: str, reader: TableReader, catalogue: Catalogue, findings: list[Finding]
 ) -> Iterator[Publication]:
     broken = {finding.place.line for finding in findings if finding.is_error}
-    names = _item_by_name(catalogue)
+    names = item_by_name(catalogue)
     receipts = reader.schema.name_of(ROLE) or ""
     for record, line in zip(table.records(), table.lines, strict=True):
         if line in broken:
@@ -99,7 +99,7 @@ def _publications(
         yield _publication(record, item, line, receipts)
 
 
-def _item_by_name(catalogue: Catalogue) -> Mapping[str, str]:
+def item_by_name(catalogue: Catalogue) -> Mapping[str, str]:
     """Return the item that each name stands for: its titles, past and present, and its folder."""
     names: dict[str, str] = {}
     for name, versions in catalogue.versions.items():

@@ -34,7 +34,7 @@ from generator._internal.model.shown_records import ShownVillage
 from generator._internal.model.spoken_references import is_sayable
 from generator._internal.model.table import Table
 from generator._internal.model.village import NO_SUPERIORS, Superiors, Village
-from generator._internal.privacy.detectors.named_facts import masked_text
+from generator._internal.privacy.detectors.named_facts import masked_text, without_any_name
 from generator._internal.privacy.redact.mask_records import masked_village
 from generator._internal.site.guides.guides_in_force import GuideInForce, guides_in_force
 from generator._internal.site.ledger_summary import LedgerSummary, covered_until, is_money_table, summarise
@@ -237,7 +237,9 @@ def _for_readers(corrections: CorrectionHistory, package: Package, config: Count
 
 def _without_names(correction: Correction) -> Correction:
     changes, gone = without_names(correction.changes), without_names(correction.gone)
-    return replace(correction, changes=changes, gone=gone, reason=masked_text(correction.reason))
+    item = correction.subject.item
+    reason = without_any_name(correction.reason) if item and item.is_private else correction.reason
+    return replace(correction, changes=changes, gone=gone, reason=masked_text(reason))
 
 
 def check_with_corrections(

@@ -12,9 +12,7 @@ from datetime import date
 from generator._internal.desk.submissions.contacts import contacts_in, is_contacts_path, is_office_number
 from generator._internal.desk.submissions.record_roots import RecordRoots, TableLocation
 from generator._internal.formats.cells.damaged_text import FORMULA, UNSEEN
-from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.git.repository import GitRefusedError
-from generator._internal.importer.write.table_csv import parse_table_rows
 from generator._internal.messages import WORDING, _
 from generator._internal.messages.findings.privacy_findings import describe_location
 from generator._internal.privacy.allowlist import load_allowances
@@ -24,6 +22,7 @@ from generator._internal.privacy.detectors.person_names import names_person
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.leaks import Leak
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator._internal.privacy.scan.listed_names import names_listed
 from generator._internal.privacy.scan.scan_git import scan_message
 from generator._internal.privacy.scan.stored_names import new_against_file
 from generator._internal.records.find_files import office_phones
@@ -82,15 +81,8 @@ def validate_line(text: str, what: str, *, longest: int = LONGEST) -> str:
 
 def reject_listed_names(text: str, versions: Iterable[tuple[TableLocation, bytes | None]]) -> None:
     """Raise GitRefusedError if a public ``text`` about these tables names a person on one of the lists."""
-    words = normalise_label(text)
     for location, content in versions:
-        schema = location.item.schema
-        person = schema.name_of("person")
-        if not (location.item.is_private and person and content and words):
-            continue
-        column = schema.fields.index(schema.field_named(person))
-        names = {normalise_label(row[column]) for row in parse_table_rows(content, schema) or ()}
-        if any(len(name) > 1 and name in words for name in names):
+        if location.item.is_private and names_listed(text, content or b"", location.item.schema):
             raise GitRefusedError(
                 _("原因里有名单上的姓名。原因会一直公开，请不要写是谁，例如改成「一户姓名写错，一户停发」。")
             )

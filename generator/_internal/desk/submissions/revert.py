@@ -6,7 +6,7 @@ a repository or folder with data files.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from pathlib import Path
 
@@ -76,7 +76,7 @@ class Revert:
         stored = self._find_submission(number)
         tables = self._approval.waiting_tables(stored)
         person = self._reviewers.require(reviewer, [table.location.folder for table in tables])
-        self._reject_listed_names(stored, reason_text)
+        self._reject_listed_names(stored, reason_text, tables)
         trailers = {REVIEWED: f"{person.role}（{person.name}）", RETURNED: reason_text}
         with self._reviewers.opened(reviewer, passphrase, moment) as key:
             self._archive(stored, "returned", _("退回"), trailers, CommitAuthor(person.role, moment), key)
@@ -123,12 +123,16 @@ class Revert:
             return True
         return False
 
-    def _reject_listed_names(self, stored: SubmissionRecord, reason: str) -> None:
-        read = self._contents_store.read([(stored.number, stored.commit, stored.message)])
-        tables = read.get(stored.number) or ()
+    def _reject_listed_names(
+        self, stored: SubmissionRecord, reason: str, tables: Sequence[SubmittedVersions] = ()
+    ) -> None:
+        """Refuse a reason that names a person on a submission's lists; ``tables`` are those read already."""
+        lists = [one for one in map(self._record_roots.locate, stored.message.paths) if one.item.is_private]
+        if lists and not tables:
+            read = self._contents_store.read([(stored.number, stored.commit, stored.message)])
+            tables = read.get(stored.number, ())
         versions = [(t.location, text) for t in tables for text in (t.before, t.ours, t.now)]
-        locations = map(self._record_roots.locate, stored.message.paths)
-        versions += [(one, one.path.read_bytes()) for one in locations if one.path.is_file()]
+        versions += [(one, one.path.read_bytes()) for one in lists if one.path.is_file()]
         reject_listed_names(reason, versions)
 
     def _find_submission(self, number: str) -> SubmissionRecord:

@@ -38,6 +38,11 @@ KINDS: dict[str, Wording] = {
     "health": Wording(N_("可能写明了某人的疾病或残疾"), _NO_NAME, "warning"),
     "welfare": Wording(N_("可能写明了谁在领低保、特困等救助"), _NO_NAME, "warning"),
     "minor": Wording(N_("可能写明了某个未成年人"), _NO_NAME, "warning"),
+    "listed-name": Wording(
+        N_("说明里有名单上的姓名"),
+        N_("名单到期就撤下，说明会一直公开。请不要写是谁，例如改成「一户姓名写错，一户停发」"),
+        "warning",
+    ),
     "birth-date": Wording(N_("可能是某人的出生日期"), _CONFIRM, "warning"),
     "gps": Wording(
         N_("照片里记有拍摄地点"), N_("请去掉照片的位置信息后再放入（手机相册的分享选项里可以去掉）")

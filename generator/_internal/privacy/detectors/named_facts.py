@@ -150,6 +150,13 @@ def masked_text(text: str) -> str:
     return masked_cells([("", text)])[0]
 
 
+def without_any_name(text: str) -> str:
+    """Return a text with all masked that looks like a name: in a reason about a list, the list is the fact."""
+    for start, end in reversed(find_names(plain_text(text))):
+        text = text[:start] + NO_NAME + text[end:]
+    return text
+
+
 def revealing_cells(cells: Cells) -> set[int]:
     """Return the cells of a row that hold either half, the name or the fact, of what must be masked."""
     named = {index for index, _hit in named_hits(cells)}

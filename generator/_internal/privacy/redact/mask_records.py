@@ -27,7 +27,9 @@ from generator._internal.privacy.detectors.named_facts import (
     masked_cells,
     masked_text,
     named_hits,
+    without_any_name,
 )
+from generator._internal.privacy.leaks import LISTED_NAME
 from generator._internal.privacy.redact.mask_files import masked_file
 
 
@@ -36,7 +38,11 @@ def masked_village(checked_village: CheckedVillage, root: Path) -> CheckedVillag
     package = checked_village.package
     masker = _VillageMasker(root, checked_village.as_of)
     resources = [masker.resource(resource) for resource in package.resources]
-    lines = {line.line: masker.line(line, package.publications_path) for line in package.publications}
+    lists = {resource.item.name for resource in package.resources if resource.item.is_private}
+    lines = {
+        line.line: masker.line(line, package.publications_path, is_of_list=line.item in lists)
+        for line in package.publications
+    }
     by_path = {
         r.path: replace(r, findings=masker.findings(r.findings)) if r.findings else r for r in resources
     }
@@ -87,7 +93,11 @@ class _VillageMasker:
     def days_of_change(self) -> list[date]:
         """Return the future days on which an allowlist entry has just expired, so that more is masked."""
         entries = self._allowlist.entries if self.has_hits else ()
-        ends = [entry.until for entry in entries if entry.kind in NAMED_KINDS and entry.until is not None]
+        ends = [
+            entry.until
+            for entry in entries
+            if entry.kind in (*NAMED_KINDS, LISTED_NAME) and entry.until is not None
+        ]
         return [end + timedelta(days=1) for end in ends if self._day <= end < date.max]
 
     def resource(self, resource: Resource) -> Resource:
@@ -128,8 +138,11 @@ class _VillageMasker:
         self._masked_values.update(cells[index][1][hit.start : hit.end] for index, hit in hits)
         return masked_cells(cells, is_allowed) if hits else [text for _name, text in cells]
 
-    def line(self, line: Publication, path: str) -> Publication:
-        """Return a line of publications.csv with its free texts masked."""
+    def line(self, line: Publication, path: str, *, is_of_list: bool) -> Publication:
+        """Return a line of publications.csv with its free texts masked; the note on a list names nobody."""
+        note = without_any_name(line.note) if is_of_list and line.note else line.note
+        if note != line.note and not self._is_allowed(path)("说明", LISTED_NAME):
+            line = replace(line, note=note)
         texts = [line.prepared_by, line.reviewed_by, line.location, line.note, line.receipts]
         if not may_state_facts("".join(texts)):
             return line

@@ -16,7 +16,7 @@ from generator._internal.messages.findings.privacy_findings import (
     describe_location,
     is_in_picture,
 )
-from generator._internal.model.finding import Finding, Place
+from generator._internal.model.finding import Finding, Place, Severity
 from generator._internal.model.site import File
 from generator._internal.model.village import Contact, Township, Village
 from generator._internal.privacy.allowed_in_pages import page_allowances
@@ -25,8 +25,9 @@ from generator._internal.privacy.detectors.detect_personal_data import office_li
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.leaks import Leak
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator._internal.privacy.scan.listed_names import listed_name_leaks, notes_in
 from generator._internal.privacy.scan.scan_folder import scan_entries
-from generator._internal.records.find_files import County, VillageFiles
+from generator._internal.records.find_files import County, VillageFiles, list_files
 from generator._internal.records.receipt_store import ReceiptFolder
 
 _SETUP_FOLDERS = ("site_config", "schemas")
@@ -60,9 +61,14 @@ class PrivacyGate:
     def leaks_of_records(self, village: Village, listing: VillageFiles | None = None) -> list[Leak]:
         """Return the leaks in the village's folders of both roots, reusing the bytes of ``listing``."""
         folders = [root / village.folder for root in self._roots()]
-        return self._scan_paths(
+        leaks = self._scan_paths(
             [folder for folder in folders if folder.is_dir()], self._offices(village), listing
         )
+        register = (listing or list_files(village, self._config)).publications
+        if register and isinstance(content := register.read(), bytes):
+            where = register.display_path, village.folder, self._config
+            leaks += self._not_allowed(listed_name_leaks(notes_in(content), *where, Severity.WARNING))
+        return leaks
 
     def leaks_of_setup(self) -> list[Leak]:
         """Return the leaks in the county's settings, theme and schemas."""

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cache, partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from generator._internal.config.county_config import printable
+from generator._internal.config.county_config import load_config, printable
 from generator._internal.formats.text_piece import Limits, joined, lines_of, with_location
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.queries import (
@@ -27,13 +28,19 @@ from generator._internal.git.queries import (
     resolve_commit,
 )
 from generator._internal.messages import _
-from generator._internal.model.finding import SetupError
+from generator._internal.model.finding import SetupError, Severity
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.privacy.allowlist import FILE, Allowlist, load_allowances
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.leaks import Leak
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
-from generator._internal.privacy.scan.scan_folder import NAMES, CountyContext, Tally, read_county_context
+from generator._internal.privacy.scan.scan_folder import (
+    NAMES,
+    SETTINGS,
+    CountyContext,
+    Tally,
+    read_county_context,
+)
 from generator._internal.privacy.scan.stored_names import IsNew, always_new, never_new, new_against
 
 _SHORT_HASH = 7
@@ -115,9 +122,27 @@ def scan_range(
 
 def scan_staged(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
     """Yield the leaks in the next commit, read from the staging area."""
-    yield from _scan_additions(
-        _Additions(root, list_staged(root), is_coming=always_new), "", tally or Tally()
-    )
+    changes = list_staged(root)
+    yield from _scan_additions(_Additions(root, changes, is_coming=always_new), "", tally or Tally())
+    if registers := [change for change in changes if change.path.endswith("/publications.csv")]:
+        yield from _new_listed_names(root, registers)
+
+
+def _new_listed_names(root: Path, registers: Sequence[AddedBlob]) -> Iterator[Leak]:
+    """Yield an error for each new note that names a person on a list; the schemas are read only for one."""
+    from generator._internal.privacy.scan.listed_names import listed_name_leaks, notes_in
+
+    config_of = cache(partial(load_config, needs_private=False))
+    for change, content in _contents(root, registers):
+        before = filter(None, _bytes_of(root, blobs_before(root, change)))
+        stored = [cells for earlier in before for _line, cells in notes_in(earlier)]
+        notes, path = [row for row in notes_in(content) if row[1] not in stored], root / change.path
+        county = next((folder for folder in path.parents if (folder / SETTINGS).is_file()), None)
+        if notes and county:
+            # A county that cannot be loaded must still be able to commit its repair.
+            with suppress(SetupError):
+                config, folder = config_of(county), "/".join(path.parts[-3:-1])
+                yield from listed_name_leaks(notes, printable(change.path), folder, config, Severity.ERROR)
 
 
 def _scan_additions(additions: _Additions, commit: str, tally: Tally) -> Iterator[Leak]:
