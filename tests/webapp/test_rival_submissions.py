@@ -87,6 +87,19 @@ def test_one_groups_list_replaces_anothers_only_when_the_clerk_says_so(clerk: Cl
     assert hand_in(clerk, page, reason="交错了组").status == 302
 
 
+def test_a_second_groups_list_is_told_that_it_would_displace_the_waiting_one(clerk: Clerk):
+    enrolled(clerk)
+    first = hand_in(clerk, clerk.put_in("一组.csv", group_list("一组", "田"))).onward
+    sheet = clerk.put_in("二组.csv", group_list("二组", "冉"))
+
+    clash = hand_in(clerk, sheet)
+    assert "有 3 行（一组）您的表里没有" in clash.text
+    assert "别人" not in clash.text
+
+    reviewed(clerk, hand_in(clerk, sheet, over=clash.field("over")).onward)
+    assert 'value="pass"' not in clerk.get(first).html
+
+
 def test_every_later_review_and_balance_names_the_account_that_is_left_out(desk: Desk):
     desk.wait(days=45)
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")

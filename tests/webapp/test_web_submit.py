@@ -150,7 +150,7 @@ def test_the_second_clerk_is_shown_the_difference_and_nothing_is_lost(clerk: Cle
     clash = hand_in(other, second)
 
     assert clash.status == 409
-    assert "别人先交了同一期" in clash.text
+    assert "这一期已经有一份" in clash.text
     assert "摘要： 修水渠 → 修灌溉水渠" in clash.text
     assert "两份都不会丢" in clash.text
     assert (

@@ -6,7 +6,7 @@ A *draft* is a parsed table that is not written yet.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.importer.import_results import ImportedTable
@@ -15,6 +15,7 @@ from generator._internal.importer.write.import_target import ImportState
 from generator._internal.importer.write.table_csv import parse_table_rows
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import TableSchema
 
 ROWS_LOST = "sheet-rows-lost"
 # A clerk answers with --map 原有的行:words=不要了. The answer is not remembered.
@@ -41,31 +42,42 @@ def part_of_period(table: ImportedTable, answers: Mapping[tuple[str, str], str])
 
 
 def lost_rows(table: ImportedTable, answers: Mapping[tuple[str, str], str]) -> Finding | None:
-    """Return the question about a list that lacks a group, most rows or two persons of the one it replaces.
+    """Return the question about a list that lacks a group, most rows or two persons of the one it replaces."""
+    draft, item = table.draft, table.draft.item
+    if table.target.state != ImportState.DIFFERENT or item.layout == "ledger":
+        return None
+    old = rows_by_name(table.target.path.read_bytes(), item.schema)
+    count, part = missing_rows(item.schema, old, [record.cells for record in draft.records])
+    # A list need not name its groups, so any two persons may be one.
+    if not part and (count < 2 or (2 * count <= len(old) and not item.schema.name_of("person"))):
+        return None
+    words = f"{draft.village.slug}/{item.name}/{draft.stem}/{count}"
+    if answers.get((_TOPIC, words)) == _DROP:
+        return None
+    facts = {"period": draft.period.title, "total": len(old), "count": count, "part": part, "words": words}
+    return Finding.of(ROWS_LOST, Place(table.file), **facts)
+
+
+def rows_by_name(content: bytes, schema: TableSchema) -> list[dict[str, str]]:
+    """Return the rows of a stored table, each by column; none if it cannot be read."""
+    names = [field.name for field in schema.fields]
+    return [dict(zip(names, row, strict=True)) for row in parse_table_rows(content, schema) or ()]
+
+
+def missing_rows(
+    schema: TableSchema, old: Sequence[Mapping[str, str]], new: Sequence[Mapping[str, str]]
+) -> tuple[int, str]:
+    """Return how many of the ``old`` rows the ``new`` ones lack, and the lost groups in brackets, or "".
 
     Rows are told by their person or subject, since every sheet numbers its own from 1.
     """
-    draft, schema = table.draft, table.draft.item.schema
-    subject = schema.name_of("person") or schema.name_of("lead")
-    if table.target.state != ImportState.DIFFERENT or subject is None or draft.item.layout == "ledger":
-        return None
-    names, group = [field.name for field in schema.fields], schema.name_of("group") or ""
-    stored = parse_table_rows(table.target.path.read_bytes(), schema) or ()
-    old = [dict(zip(names, row, strict=True)) for row in stored]
-    new = [record.cells for record in draft.records]
+    subject, group = schema.name_of("person") or schema.name_of("lead"), schema.name_of("group") or ""
+    if subject is None:
+        return 0, ""
     before, after = (Counter(normalise_label(row[subject]) for row in rows) for rows in (old, new))
     # Two groups may have a household of one name.
     staying = {row.get(group) for row in new}
     sizes = Counter(row.get(group, "") for row in old)
     kept = Counter(row.get(group, "") for row in old if normalise_label(row[subject]) in after)
     groups = [name for name, size in sizes.items() if name and name not in staying and 2 * kept[name] < size]
-    count = (before - after).total()
-    # A list need not name its groups, so any two persons may be one.
-    if not groups and (count < 2 or (2 * count <= len(old) and not schema.name_of("person"))):
-        return None
-    words = f"{draft.village.slug}/{draft.item.name}/{draft.stem}/{count}"
-    if answers.get((_TOPIC, words)) == _DROP:
-        return None
-    part = _("（{place}）").format(place=_("、").join(groups)) if groups else ""
-    facts = {"period": draft.period.title, "total": len(old), "count": count, "part": part, "words": words}
-    return Finding.of(ROWS_LOST, Place(table.file), **facts)
+    return (before - after).total(), _("（{place}）").format(place=_("、").join(groups)) if groups else ""

@@ -50,6 +50,7 @@ from generator._internal.desk.web.views.following_view import hand_in_notices
 from generator._internal.desk.web.views.receipt_views import tables_with
 from generator._internal.desk.web.views.submission_view import (
     clash_view,
+    displaced_by,
     submission_named,
     submission_slug,
     tell_of_included,
@@ -174,8 +175,15 @@ def hand_in(key: str) -> AnyResponse:
         )
         paths = [clash.path for clash in submitted.clashes if clash.theirs]
         movable = [table.target.display_path for table in movable_tables(imported, paths)]
+        displaced = [text for clash in submitted.clashes if (text := displaced_by(context, clash))]
         page = render_template(
-            "clash.html.j2", work=upload, clashes=conflicts, over=over, form=form, movable=movable
+            "clash.html.j2",
+            work=upload,
+            clashes=conflicts,
+            over=over,
+            form=form,
+            movable=movable,
+            displaced=displaced,
         )
         return Response(page, 409, mimetype="text/html")
     if upload.document is not None or is_complete:

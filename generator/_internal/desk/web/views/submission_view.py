@@ -27,6 +27,7 @@ from generator._internal.desk.web.views.diff_view import TableChanges, describe_
 from generator._internal.desk.web.views.receipt_views import ReceiptRow, new_receipts
 from generator._internal.importer.prove.preview_checks import StagedTable
 from generator._internal.importer.write.table_csv import parse_table_rows
+from generator._internal.importer.write.whole_lists import missing_rows, rows_by_name
 from generator._internal.messages import _
 from generator._internal.model.resource import Publication
 from generator._internal.model.village import Village
@@ -132,3 +133,18 @@ def clash_view(context: AppContext, clash: Conflict) -> tuple[Conflict, TableCha
     if not clash.difference and parse_table_rows(clash.theirs or b"", location.item.schema) is None:
         return clash, TableChanges(location.title, clash.path, _("内容不同"), (), 0, False)
     return clash, describe_diff(location.title, clash.path, location.item, clash.difference)
+
+
+def displaced_by(context: AppContext, clash: Conflict) -> str:
+    """Return the warning that their rows go if ours take their place; "" if none would."""
+    location = parse_table_path(clash.path, context.snapshot())
+    if location is None or location.item.is_document or not clash.theirs or not clash.ours:
+        return ""
+    schema = location.item.schema
+    count, part = missing_rows(schema, rows_by_name(clash.theirs, schema), rows_by_name(clash.ours, schema))
+    text = _(
+        "{title}：先交的那一份里有 {count} 行{part}您的表里没有。选「用我的」是整份换掉，不是合并，这几行就不公开了。"
+        "两份都要的，请回首页，把两张表一起放进来再交。"
+    )
+    is_partial = part or (count and not location.item.is_ledger)
+    return text.format(title=location.title, count=count, part=part) if is_partial else ""
