@@ -11,7 +11,10 @@ from generator._internal.records.invoice_file import parse_invoices
 from generator._internal.records.marks_file import read_marks
 from generator._internal.records.party_file import read_party_lines
 
-INVOICES = f"sha256,发票号码,开票日期,价税合计,不含税金额,购买方,销售方,doubts\n{'a' * 64},No1,2026-02-03,5.00,,甲,乙,\n"
+INVOICES = (
+    "sha256,发票号码,开票日期,价税合计,不含税金额,购买方,销售方,doubts\n"
+    f"{'a' * 64},No1,2026-02-03,5.00,,甲,乙,\n"
+)
 FILES = {
     "invoices": (parse_invoices, INVOICES),
     "parties": (

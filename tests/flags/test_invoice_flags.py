@@ -13,6 +13,7 @@ from generator._internal.flags.evidence import invoices as rules
 from generator._internal.flags.payments.receipts import ReceiptTwice
 from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.records.invoice_file import invoice_content
+from tests.support.counties import written
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.invoices import NUMBER, OTHER
 
@@ -34,7 +35,7 @@ READ = {
     "e": replace(ONE, buyer="xi村建材有限公司"),
     "3": replace(ONE, buyer="邻水县东山镇xi村村民委员会"),
     "4": replace(ONE, buyer="西山乡xi村股份经济合作社"),
-    "5": replace(ONE, buyer="广西壮族自治区萍乡市示例县xi村村民委员会"),
+    "5": replace(ONE, buyer="广西壮族自治区萍乡市示范县xi村村民委员会"),
     "f": replace(ONE, day=date(2026, 5, 20)),
     "2": replace(ONE, seller="示范大酒店"),
     "1": replace(ONE, total=None, doubts=("total",)),
@@ -50,6 +51,7 @@ def books(root: Path, *entries: str, slug: str = "xi"):
         money = f"其他收入,{amount[1:]}," if amount[0] == "-" else f"维修养护,,{amount}"
         rows.append(f"2026-{month}-1{len(rows)},{summary},{money},,{cell}")
     kept = invoice_content({key * 64: (invoice,) for key, invoice in READ.items()}).decode()
+    written(root, "content/dong/township.yaml", 'name: 东山镇\ncode: "999901000000"\n')
     return books_of(root, ledger(*rows, end="2026-04"), private={"_invoices/a.csv": kept}, slug=slug)
 
 

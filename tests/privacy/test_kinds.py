@@ -116,9 +116,7 @@ def test_a_listed_name_in_a_reason_stops_a_commit_and_is_masked_once_it_is_store
     written(root, ".gitignore", "/content_private/\n")
     repo.commit()
     written(root, "content_private/dong/xi/subsidy/2026Q1.csv", "户主,金额\n田桂香,300\n")
-    line = (
-        "补贴发放,2025Q4--elderly,2,更正,民政专干,村务监督委员会,2026-01-28,,,,田桂香的高龄津贴少算一个月\n"
-    )
+    line = "补贴发放,2025Q4--elderly,2,更正,民政专干,村务监督委员会,2026-01-28,,,,田桂香少算一个月\n"
     changed(root, f"{VILLAGE}/publications.csv", ("财务收支报表,", f"{line}财务收支报表,"))
     repo.git("add", "-A")
 
@@ -129,7 +127,7 @@ def test_a_listed_name_in_a_reason_stops_a_commit_and_is_masked_once_it_is_store
     repo.git("add", "-A")
     assert not any(leak.is_error for leak in scan_staged(root))
     shown = village_data(verdict_on(root).checked_villages["xi"], load_config(root), NO_VERSIONS)
-    assert [one.reason for one in shown.corrections.entries] == ["某某的高龄津贴少算一个月"]
+    assert [one.reason for one in shown.corrections.entries] == ["某某少算一个月"]
 
 
 def test_an_allowance_that_nothing_needs_is_reported(tmp_path: Path):

@@ -42,7 +42,7 @@ def part_of_period(table: ImportedTable, answers: Mapping[tuple[str, str], str])
 
 
 def lost_rows(table: ImportedTable, answers: Mapping[tuple[str, str], str]) -> Finding | None:
-    """Return the question about a list that lacks a group, most rows or two persons of the one it replaces."""
+    """Return the question about a list that lacks a group, most rows or two persons of the old one."""
     draft, item = table.draft, table.draft.item
     if table.target.state != ImportState.DIFFERENT or item.layout == "ledger":
         return None

@@ -151,7 +151,7 @@ def masked_text(text: str) -> str:
 
 
 def without_any_name(text: str) -> str:
-    """Return a text with all masked that looks like a name: in a reason about a list, the list is the fact."""
+    """Return a text without all that looks like a name: in a reason about a list, the list is the fact."""
     for start, end in reversed(find_names(plain_text(text))):
         text = text[:start] + NO_NAME + text[end:]
     return text

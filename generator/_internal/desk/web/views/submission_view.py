@@ -143,7 +143,8 @@ def displaced_by(context: AppContext, clash: Conflict) -> str:
     schema = location.item.schema
     count, part = missing_rows(schema, rows_by_name(clash.theirs, schema), rows_by_name(clash.ours, schema))
     text = _(
-        "{title}：先交的那一份里有 {count} 行{part}您的表里没有。选「用我的」是整份换掉，不是合并，这几行就不公开了。"
+        "{title}：先交的那一份里有 {count} 行{part}您的表里没有。"
+        "选「用我的」是整份换掉，不是合并，这几行就不公开了。"
         "两份都要的，请回首页，把两张表一起放进来再交。"
     )
     is_partial = part or (count and not location.item.is_ledger)
