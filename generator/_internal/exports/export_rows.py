@@ -21,18 +21,18 @@ from generator._internal.exports.export_tables import (
     columns_by_field,
 )
 from generator._internal.history.corrections.record_corrections import Correction, kind_titles
-from generator._internal.messages import N_, _
+from generator._internal.messages import _
 from generator._internal.model.period import read_stem
 from generator._internal.model.publication_log import LogEntry
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.detect_personal_data import office_lines
+from generator._internal.site.portal.dictionary_pages import KIND_TITLES
 from generator._internal.site.village_data import VillageData
 
 Cell = str | int | Decimal | date | None
 Row = tuple[Cell, ...]
-_KINDS = {"village": N_("村"), "community": N_("社区"), "township": N_("乡镇"), "county": N_("县")}
 _Tables = Mapping[tuple[str, str], ExportTable]
 
 
@@ -41,7 +41,7 @@ def village_rows(village: Village) -> Iterator[tuple[str, Row]]:
     yield (
         VILLAGES,
         (
-            *(village.slug, village.code, village.name, _KINDS[village.kind], village.township),
+            *(village.slug, village.code, village.name, KIND_TITLES[village.kind], village.township),
             *(" ".join(village.former_codes), village.valid_from, village.valid_to),
             " ".join(village.successors),
         ),

@@ -17,6 +17,8 @@ from generator._internal.flags.flagged_rows import flagged_row, lasting_name, wi
 from generator._internal.messages import _
 from generator._internal.model.flag import Flag, NotCompared
 
+# In 元, where the county sets no ``large_expense``.
+LARGE_EXPENSE = Decimal(10_000)
 _MOST_NAMED = 8
 _Fact = TypeVar("_Fact")
 

@@ -33,7 +33,7 @@ from generator._internal.importer.write.table_csv import difference, parse_table
 from generator._internal.messages import _, translate_term
 from generator._internal.model.finding import Finding, Place, Severity
 from generator._internal.model.item import DisclosureItem, Field
-from generator._internal.model.period import Period
+from generator._internal.model.period import Period, stem_of
 from generator._internal.model.resource import Package, RegisterKind
 from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.detect_personal_data import detect
@@ -64,7 +64,7 @@ class RowDraft:
     @property
     def stem(self) -> str:
         """Return the name of the table's file without its suffix."""
-        return f"{self.period.text}--{self.slug}" if self.slug else self.period.text
+        return stem_of(self.period, self.slug)
 
     def path(self, config: CountyConfig) -> Path:
         """Return the table's file."""

@@ -127,6 +127,11 @@ def read_stem(file_stem: str) -> tuple[Period, str]:
     return Period.parse(match["period"]), match["slug"] or ""
 
 
+def stem_of(period: Period, slug: str) -> str:
+    """Return the name of a record's file without its suffix: the period, and the slug if there is one."""
+    return f"{period.text}--{slug}" if slug else period.text
+
+
 def month_name(month: int) -> str:
     """Return the name of a month (1 to 12)."""
     return _(_MONTH_NAMES[month - 1])

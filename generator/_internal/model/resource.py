@@ -13,7 +13,7 @@ from generator._internal.messages.translate import cached_per_language
 from generator._internal.model.finding import Finding
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.list_commitment import ListCommitment
-from generator._internal.model.period import Period
+from generator._internal.model.period import Period, stem_of
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 
@@ -64,7 +64,7 @@ class Resource:
     @property
     def stem(self) -> str:
         """Return the file name without its suffix: the period, and the slug when there is one."""
-        return f"{self.period.text}--{self.slug}" if self.slug else self.period.text
+        return stem_of(self.period, self.slug)
 
     @property
     def is_held_back(self) -> bool:

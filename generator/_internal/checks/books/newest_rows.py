@@ -6,17 +6,15 @@ from collections.abc import Sequence
 
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import plain
+from generator._internal.checks.books.wording import is_lasting, plain
 from generator._internal.model.flag import short_digest
 from generator._internal.system.lazy_regex import lazy_regex
-
-_WITH_YEAR = lazy_regex(r"(?:19|20)\d\d")
 
 
 def lasting_key(row: Row) -> str:
     """Return what a row's thing is known by in each period. A mere running number may pass to another."""
     key = row.text(next(iter(row.table.schema.primary_key), None))
-    name = "" if _WITH_YEAR.search(key) else short_digest(plain(row.role("lead")))
+    name = "" if is_lasting(key) else short_digest(plain(row.role("lead")))
     return "/".join(part for part in (row.resource.item.name, row.role("entity"), key, name) if part)
 
 

@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
 from generator._internal.checks.receipt_checks import receipts_in
+from generator._internal.model.item import DisclosureItem
 from generator._internal.model.receipt import ROLE, Receipt
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 
+_NOTE = "备注"
 _NUMBER = (Decimal, int)
 
 
@@ -78,3 +81,15 @@ class LedgerEntry:
     category: str
     summary: str
     remark: str
+
+
+def notes_of(item: DisclosureItem, table: Table) -> Sequence[str]:
+    """Return each row's remark; in a ledger, every column of free text that plays no role is one."""
+    names = [_NOTE]
+    if item.is_ledger:
+        free = (one for one in table.schema.fields if one.type == "string" and "enum" not in one.constraints)
+        names = [one.name for one in free if not one.role and one.name not in table.schema.primary_key]
+    columns = [table.texts[name] for name in names if name in table.texts]
+    if len(columns) == 1:
+        return columns[0]
+    return [" ".join(filter(None, (column[row] for column in columns))) for row in range(len(table))]

@@ -12,7 +12,7 @@ from typing import TypeVar, cast
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.checks.books.reversals import net_amounts
-from generator._internal.checks.books.rows import LedgerEntry, Row
+from generator._internal.checks.books.rows import LedgerEntry, Row, notes_of
 from generator._internal.checks.books.wording import citation_pattern
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.config.county_config import CountyConfig
@@ -153,7 +153,7 @@ def _entries(resource: Resource) -> Iterator[LedgerEntry]:
         table.values.get(name_of(role) or "", empty)
         for role in ("date", "income", "expense", "entity", "account", "category", "lead")
     )
-    texts.append(table.values.get("备注", empty))
+    texts.append(notes_of(resource.item, table))
     worded = zip(*([cell or "" for cell in column] for column in texts), strict=True)
     for index, words in enumerate(worded):
         if not is_transfer[index]:

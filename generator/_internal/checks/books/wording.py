@@ -7,10 +7,9 @@ import unicodedata
 from functools import lru_cache
 from itertools import pairwise
 
-from generator._internal.system.lazy_regex import lazy_regex
-
-_BRACKETS = lazy_regex(r"\([^()]*\)")
-_PLACE = lazy_regex(r"(\d+|[一二三四五六七八九十]+)(组|社|号)")
+_YEAR = re.compile(r"(?:19|20)\d\d")
+_BRACKETS = re.compile(r"\([^()]*\)")
+_PLACE = re.compile(r"(\d+|[一二三四五六七八九十]+)(组|社|号)")
 _NUMERALS = {numeral: str(number) for number, numeral in enumerate("一二三四五六七八九十", 1)}
 # Places, figures, times, and the words for paying that any two entries may share.
 _NO_SUBJECT = lazy_regex(
@@ -103,3 +102,8 @@ def citation_pattern(words: tuple[str, ...]) -> re.Pattern[str]:
     """
     key = r"(?: |(?=[A-Za-z0-9-]+[）)]))((?:[^（）()\n]|[（(][^（）()\n]*+[）)])++)"
     return re.compile(rf"[（(]({'|'.join(map(re.escape, words))}){key}[）)]")
+
+
+def is_lasting(key: str) -> bool:
+    """Return whether a key has a year in it, so that it does not start again for another thing."""
+    return _YEAR.search(key) is not None

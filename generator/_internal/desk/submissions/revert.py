@@ -48,8 +48,6 @@ from generator._internal.messages import _
 from generator._internal.programs.locked_keys import UnlockedKey
 from generator._internal.records.source_file import SALT_SUFFIX
 
-_TRIES = 5
-
 
 class _ChangedSinceError(GitRefusedError):
     """What an approval wrote has been changed since, so that it cannot be reverted."""

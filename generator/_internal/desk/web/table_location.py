@@ -17,7 +17,7 @@ from generator._internal.importer.documents.document_fields import day_of
 from generator._internal.importer.documents.document_yaml import fields_of
 from generator._internal.importer.documents.fields.document_period import filed_period, is_interim
 from generator._internal.model.item import DisclosureItem
-from generator._internal.model.period import Period, read_stem
+from generator._internal.model.period import Period, read_stem, stem_of
 from generator._internal.model.village import Village
 from generator._internal.records.package_reader import suffix_of
 from generator._internal.records.record_path import numbered_subject, parse_record_path
@@ -61,7 +61,7 @@ class TablePath:
     @property
     def stem(self) -> str:
         """Return the name of its file without the suffix."""
-        return f"{self.period.text}--{self.slug}" if self.slug else self.period.text
+        return stem_of(self.period, self.slug)
 
 
 def parse_table_path(display_path: str, snapshot: CountySnapshot) -> TablePath | None:

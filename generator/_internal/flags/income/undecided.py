@@ -16,7 +16,7 @@ from generator._internal.checks.books.wording import subject_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.overpaid import PAY_CATEGORIES
-from generator._internal.flags.red_flag import RedFlag, title_of_rows
+from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
@@ -38,7 +38,7 @@ class _Undecided(RedFlag):
     look_at = N_("会议记录本、签到表和表决结果。")
     needs = (LEDGER,)
 
-    large_expense: Decimal = Decimal(10_000)
+    large_expense: Decimal = LARGE_EXPENSE
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each matter, with all its large payments."""

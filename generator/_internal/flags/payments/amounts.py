@@ -24,7 +24,7 @@ from generator._internal.flags.payments.likeness import (
 )
 from generator._internal.flags.payments.receipts import has_period_receipts
 from generator._internal.flags.payments.repeats import is_repeat
-from generator._internal.flags.red_flag import RedFlag, title_of_rows
+from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
@@ -62,7 +62,7 @@ class SplitSpending(RedFlag):
     look_at = N_("几张发票是不是同一家开的，号码是不是连着，东西是不是一次送来的。")
     needs = (LEDGER,)
 
-    large_expense: Decimal = Decimal(10_000)
+    large_expense: Decimal = LARGE_EXPENSE
     lower_line: Decimal = Decimal(5000)
     days: int = 45
 
@@ -158,7 +158,7 @@ class RoundSum(RedFlag):
     needs = (LEDGER,)
 
     least: Decimal = Decimal(5000)
-    large_expense: Decimal = Decimal(10_000)
+    large_expense: Decimal = LARGE_EXPENSE
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such payment."""

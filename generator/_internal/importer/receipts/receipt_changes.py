@@ -18,7 +18,7 @@ from generator._internal.model.item import TableSchema
 from generator._internal.model.receipt import ROLE, Receipt, receipts_text
 
 # The roles by which a person recognises a payment: when, what for and how much.
-_IDENTIFYING_ROLES = ("date", "lead", "income", "expense", "amount")
+IDENTIFYING_ROLES = ("date", "lead", "income", "expense", "amount")
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +50,7 @@ def row_words(schema: TableSchema, cells: Mapping[str, str]) -> tuple[str, ...]:
 
 
 def _identifying_columns(schema: TableSchema) -> Sequence[str]:
-    return [name for role in _IDENTIFYING_ROLES if (name := schema.name_of(role))] or schema.primary_key
+    return [name for role in IDENTIFYING_ROLES if (name := schema.name_of(role))] or schema.primary_key
 
 
 def key_of(schema: TableSchema, cells: Mapping[str, str]) -> tuple[str, ...]:

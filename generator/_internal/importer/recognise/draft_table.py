@@ -36,7 +36,7 @@ from generator._internal.importer.recognise.filling.fill_gaps import (
 )
 from generator._internal.importer.recognise.filling.group_names import group_as_entity
 from generator._internal.importer.recognise.filling.ledger_order import days_turning_back
-from generator._internal.importer.recognise.filling.short_days import added_zero_findings, with_whole_days
+from generator._internal.importer.recognise.filling.short_days import DayGuess, with_whole_days
 from generator._internal.importer.recognise.identity.other_books import (
     VOID,
     other_body,
@@ -177,8 +177,9 @@ def draft_table(
     span = (time.period.start, time.period.end) if time.period else time.span
     filled = without_ditto_marks(filled, table.rows, plan.blocks)
     if span is not None:
-        written, filled = filled, with_whole_days(filled, table.rows, plan.blocks, span)
-        plan.findings += added_zero_findings(written, filled, table.rows, plan.blocks, reporter)
+        guesses: list[DayGuess] = []
+        filled = with_whole_days(filled, table.rows, plan.blocks, span, guesses)
+        plan.findings += (guess.finding(reporter) for guess in guesses)
     if item.has_check(RunningBalance):
         filled, minus_findings = with_plain_payments(filled, table.rows, plan.blocks, reporter)
         filled = with_signed_balances(filled, table.rows, plan.blocks, (*titles, *table.heading.texts))

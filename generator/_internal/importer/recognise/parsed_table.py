@@ -32,7 +32,7 @@ from generator._internal.importer.recognise.identity.table_identity import (
 )
 from generator._internal.importer.recognise.rows.row_records import Record, TableRows
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
-from generator._internal.model.period import Period
+from generator._internal.model.period import Period, stem_of
 from generator._internal.model.village import Village
 
 # Returns the rows up to a period, oldest first, given village, item and period.
@@ -78,7 +78,7 @@ class ParsedTable:
     @property
     def stem(self) -> str:
         """Return the name of the file without its suffix."""
-        return f"{self.period.text}--{self.slug}" if self.slug else self.period.text
+        return stem_of(self.period, self.slug)
 
     @property
     def is_sound(self) -> bool:

@@ -10,11 +10,11 @@ from datetime import timedelta
 from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.continuity import Continuity
+from generator._internal.checks.books.rows import notes_of
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
-from generator._internal.model.table import Table
 from generator._internal.site.answers.figures import Rows
 from generator._internal.site.answers.left_out_accounts import not_carried_remarks
 from generator._internal.site.answers.named_persons import lists_persons, names_somebody
@@ -22,7 +22,6 @@ from generator._internal.site.answers.repeats import restate_each_other
 from generator._internal.site.answers.time_spans import files_by_period, files_of, months_of, months_text
 from generator._internal.site.village_data import VillageData
 
-_NOTE = "备注"
 _TOTAL = N_("表里有一行像是合计，可能算重了。")
 _OPENING = N_("有一笔期初余额，以前的表里没有。")
 # The warnings that bear on figures, each with its remark and whether rows may be missing.
@@ -147,18 +146,6 @@ def _lacking(village_data: VillageData, files: Sequence[Resource]) -> list[str]:
         wording.format(entity=translate_term(entity), period=earlier.title)
         for entity, earlier in last_seen.items()
     ] or fewer
-
-
-def notes_of(item: DisclosureItem, table: Table) -> Sequence[str]:
-    """Return each row's remark; in a ledger, every column of free text that plays no role is one."""
-    names = [_NOTE]
-    if item.is_ledger:
-        free = (one for one in table.schema.fields if one.type == "string" and "enum" not in one.constraints)
-        names = [one.name for one in free if not one.role and one.name not in table.schema.primary_key]
-    columns = [table.texts[name] for name in names if name in table.texts]
-    if len(columns) == 1:
-        return columns[0]
-    return [" ".join(filter(None, (column[row] for column in columns))) for row in range(len(table))]
 
 
 def quoted_note(item: DisclosureItem, rows: Rows) -> str:

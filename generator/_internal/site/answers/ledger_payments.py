@@ -11,11 +11,11 @@ from typing import NamedTuple
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.arithmetic.sides import categories_of
 from generator._internal.checks.books.reversals import Reversals, reversals_in
+from generator._internal.checks.books.rows import notes_of
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.resource import Resource
 from generator._internal.model.spoken_references import row_keys
-from generator._internal.site.answers.caveats import notes_of
 from generator._internal.site.ledger_summary import LedgerSummary, category_label, unit_of
 from generator._internal.site.village.period.question_replies import row_anchor
 from generator._internal.site.village_data import VillageData

@@ -8,7 +8,7 @@ from functools import cached_property
 from itertools import pairwise
 from typing import Any, TypeAlias
 
-from generator._internal.checks.books.wording import citation_pattern
+from generator._internal.checks.books.wording import citation_pattern, is_lasting
 from generator._internal.checks.cross_table import CrossTotal, Reference
 from generator._internal.model.item import DisclosureItem, ThingRule
 from generator._internal.model.period import Period
@@ -20,9 +20,8 @@ from generator._internal.system.lazy_regex import lazy_regex
 # The permanent identity of a thing: its item, and its key within that item.
 ThingId: TypeAlias = tuple[str, str]
 _OPEN = ("未开工", "施工中", "停工", "执行中")
-# A key with a year in it does not start again, and these words make no two names alike.
-_YEAR = lazy_regex(r"(?:19|20)\d\d")
-_COMMON_WORDS = lazy_regex(
+# These words make no two names alike.
+_COMMON_WORDS = re.compile(
     r"工程|项目|建设|改造|维修|安装|合同|承包|租赁|出租|资金|专项|补助|集体|[一二三四五六七八九十\d]+[组期年]|\W"
 )
 
@@ -213,11 +212,7 @@ def _told_apart(key: ThingId, entries: Sequence[Entry]) -> dict[ThingId, list[En
     runs = [[entries[0]]]
     for before, entry in pairwise(entries):
         is_new_year = entry.resource.period.end.year != before.resource.period.end.year
-        if (
-            is_new_year
-            and not _YEAR.search(key[1])
-            and not _are_alike(before.text("lead"), entry.text("lead"))
-        ):
+        if is_new_year and not is_lasting(key[1]) and not _are_alike(before.text("lead"), entry.text("lead")):
             runs.append([])
         runs[-1].append(entry)
     earlier = {(key[0], f"{key[1]}@{run[0].resource.period.end.year}"): run for run in runs[:-1]}

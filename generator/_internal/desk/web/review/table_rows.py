@@ -5,12 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from generator._internal.checks.receipt_checks import receipts_of
+from generator._internal.diff.manual_changes import MONEY_ROLES
 from generator._internal.messages import _, translate_term
 from generator._internal.model.receipt import Receipt
 from generator._internal.model.table import Table
 from generator._internal.site.parts.html_tables import TableLayout, format_cell, heading
-
-_MONEY_ROLES = ("income", "expense", "amount")
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,8 +49,8 @@ def row_cards(table: Table) -> tuple[RowCard, ...]:
                 index + 1,
                 key or _("第 {row} 行").format(row=index + 1),
                 format_cell(lead, record[lead.name]),
-                tuple((translate_term(f.name), text) for f, text in filled if f.role in _MONEY_ROLES),
-                tuple((heading(f), text) for f, text in filled if f.role not in _MONEY_ROLES),
+                tuple((translate_term(f.name), text) for f, text in filled if f.role in MONEY_ROLES),
+                tuple((heading(f), text) for f, text in filled if f.role not in MONEY_ROLES),
                 tuple(receipts.get(index, ())),
             )
         )

@@ -8,13 +8,12 @@ from dataclasses import dataclass
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.desk.web.form_input import text_field
 from generator._internal.desk.web.views.choices import Choice, ChoiceGroup
+from generator._internal.importer.receipts.receipt_changes import IDENTIFYING_ROLES
 from generator._internal.messages import _
 from generator._internal.model.resource import Resource
 from generator._internal.model.spoken_references import reference_of, row_keys, spoken_row
 from generator._internal.model.village import Village
 from generator._internal.records.package_reader import PackageReader
-
-_ROW_ROLES = ("date", "lead", "income", "expense", "amount")
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,7 +79,7 @@ def _rows(resource: Resource) -> Iterator[Choice]:
         return
     columns = [
         table.texts[name]
-        for role in _ROW_ROLES
+        for role in IDENTIFYING_ROLES
         if (name := item.schema.name_of(role)) in table.texts and name
     ]
     for index, key in enumerate(row_keys(table, item.schema)):

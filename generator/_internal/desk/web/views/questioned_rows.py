@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 
 from generator._internal.importer.prove.preview_checks import StagedTable, with_staged
+from generator._internal.importer.receipts.receipt_changes import IDENTIFYING_ROLES
 from generator._internal.importer.write.row_references import RowReference, references_to
 from generator._internal.messages import _, translate_term
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Package, Resource
 from generator._internal.model.spoken_references import row_keys, spoken_row
 
-_IDENTIFYING_ROLES = ("date", "lead", "income", "expense", "amount")
 # The cells by which a person recognises each row, by the row's key in lower case.
 _Rows = dict[str, dict[str, object]]
 
@@ -73,7 +73,7 @@ def _asked_rows(resources: Iterable[Resource], stem: str) -> _Rows:
         return {}
     if resource.item.is_private or resource.item.is_document or not len(resource.table):
         return {"": {}}
-    return {"": {}} | _rows(resource, row_keys(resource.table, resource.item.schema), _IDENTIFYING_ROLES)
+    return {"": {}} | _rows(resource, row_keys(resource.table, resource.item.schema), IDENTIFYING_ROLES)
 
 
 def _things(resources: Iterable[Resource]) -> _Rows:

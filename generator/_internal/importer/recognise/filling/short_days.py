@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from datetime import date
+from typing import NamedTuple
 
 from generator._internal.formats.cells.date_parser import STOPS, read_day
 from generator._internal.formats.cells.grid import Cell, Grid, Kind, day_cell
@@ -20,51 +21,65 @@ _TRAILING_ZERO_DAY = lazy_regex(r"[0-9]{1,2}\.[1-3]0")
 _DAY = lazy_regex(r"([0-9]{1,2})[日号]?")
 
 
+class DayGuess(NamedTuple):
+    """A cell whose ``text``, such as 9.3, was taken for a ``day`` with a zero more: the 30th."""
+
+    row: int
+    column: int
+    field: str
+    text: str
+    day: date
+
+    def finding(self, reporter: FindingFactory) -> CellFinding:
+        """Return the warning that only the order of the rows says so."""
+        facts = {
+            "value": self.text,
+            "month": self.day.month,
+            "day": self.day.day,
+            "other": str(self.day.day // 10),
+        }
+        return reporter.finding("sheet-day-guessed", self.row, self.column, under=self.field, **facts)
+
+
 def with_whole_days(
-    grid: Grid, rows: Sequence[int], blocks: Sequence[TableBlock], span: tuple[date, date]
+    grid: Grid,
+    rows: Sequence[int],
+    blocks: Sequence[TableBlock],
+    span: tuple[date, date],
+    guesses: list[DayGuess] | None = None,
 ) -> Grid:
-    """Return ``grid`` with the short dates completed that are unambiguous within ``span``."""
-    indexes = [column.index for block in blocks for column in block.columns if column.field.role == "date"]
+    """Return ``grid`` with the short dates completed that are unambiguous within ``span``.
+
+    Those that needed a zero are added to ``guesses``.
+    """
     changed: dict[tuple[int, int], Cell] = {}
-    for index in indexes:
+    for column in (column for block in blocks for column in block.columns if column.field.role == "date"):
+        index = column.index
         cells = [grid.rows[row][index] for row in rows]
         has_zeros = any(cell.kind is Kind.TEXT and _TRAILING_ZERO_DAY.fullmatch(cell.text) for cell in cells)
-        options = [list(_candidate_days(cell, span, has_zeros=has_zeros)) for cell in cells]
-        for row, day in zip(rows, _choose_days(options, span), strict=True):
+        options = [dict(_candidate_days(cell, span, has_zeros=has_zeros)) for cell in cells]
+        for row, day, option in zip(rows, _choose_days([*map(list, options)], span), options, strict=True):
             if day is not None and grid.rows[row][index].day is None:
                 changed[row, index] = day_cell(day)
+                if option[day] and guesses is not None:
+                    guesses.append(DayGuess(row, index, column.field.name, option[day], day))
     return grid.with_cells(changed)
 
 
-def added_zero_findings(
-    written: Grid,
-    completed: Grid,
-    rows: Sequence[int],
-    blocks: Sequence[TableBlock],
-    reporter: FindingFactory,
-) -> Iterator[CellFinding]:
-    """Yield a warning for each 9.3 that was taken for the 30th: only the order of the rows says so."""
-    for column in (column for block in blocks for column in block.columns if column.field.role == "date"):
-        for row in rows:
-            cell, day = written.rows[row][column.index], completed.rows[row][column.index].day
-            parts = _MONTH_AND_DAY.fullmatch(normalise_label(cell.text).rstrip(STOPS))
-            if cell.day is None and day is not None and parts is not None and day.day != int(parts[3]):
-                facts = {"value": parts[0], "month": day.month, "day": day.day, "other": parts[3]}
-                yield reporter.finding(
-                    "sheet-day-guessed", row, column.index, under=column.field.name, **facts
-                )
+def _candidate_days(cell: Cell, span: tuple[date, date], *, has_zeros: bool) -> Iterator[tuple[date, str]]:
+    """Yield the days within ``span`` that a cell may mean, each with its text if it needs a zero.
 
-
-def _candidate_days(cell: Cell, span: tuple[date, date], *, has_zeros: bool) -> Iterator[date]:
-    """Yield the days within ``span`` that a cell may mean; ``has_zeros`` if its column has kept a 10.20."""
+    ``has_zeros`` if its column has kept a 10.20.
+    """
     if cell.day is not None:
-        yield cell.day
+        yield cell.day, ""
         return
     text = normalise_label(cell.text).rstrip(STOPS)
     if cell.kind not in (Kind.TEXT, Kind.NUMBER) or not text:
         return
     parts = _MONTH_AND_DAY.fullmatch(text)
     found: list[tuple[int, int, int]] = []
+    with_zero: list[tuple[int, int, int]] = []
     year, years = span[0].year, range(span[0].year, span[1].year + 1)
     if with_year := _SHORT_YEAR.fullmatch(text):
         first, second, third = (int(with_year[group]) for group in (1, 3, 4))
@@ -77,7 +92,7 @@ def _candidate_days(cell: Cell, span: tuple[date, date], *, has_zeros: bool) -> 
         found = [(year, int(parts[1]), int(parts[3])) for year in years]
         if parts[2] == "." and parts[3] in ("1", "2", "3") and not (has_zeros and cell.kind is Kind.TEXT):
             # A spreadsheet that took 10.20 for a number shows 10.2.
-            found += [(year, int(parts[1]), 10 * int(parts[3])) for year in years]
+            with_zero = [(year, int(parts[1]), 10 * int(parts[3])) for year in years]
     elif (day_only := _DAY.fullmatch(text)) and Period.holding(span[0], "month").end == span[1]:
         found = [(year, span[0].month, int(day_only[1]))]
     elif cell.kind is Kind.TEXT:
@@ -85,14 +100,14 @@ def _candidate_days(cell: Cell, span: tuple[date, date], *, has_zeros: bool) -> 
             days = dict.fromkeys(read_day(cell.text, year) for year in years)
         except ValueError:
             return
-        yield from (day for day in days if len(days) == 1 or span[0] <= day <= span[1])
-    for numbers in dict.fromkeys(found):
+        yield from ((day, "") for day in days if len(days) == 1 or span[0] <= day <= span[1])
+    for numbers in dict.fromkeys(found + with_zero):
         try:
             day = date(*numbers)
         except ValueError:
             continue
         if span[0] <= day <= span[1]:
-            yield day
+            yield day, text if numbers in with_zero else ""
 
 
 def _choose_days(options: Sequence[Sequence[date]], span: tuple[date, date]) -> list[date | None]:
