@@ -39,7 +39,7 @@ def test_title_separator_and_order_of_columns_change_nothing(name: str, separato
     assert read(text.encode())
 
 
-@pytest.mark.parametrize(("cell", "damaged"), [("2026-02-03", "03/02/2026"), ("5.00", "#VALUE!")])
+@pytest.mark.parametrize(("cell", "damaged"), [("2026-02-03", "03/02/2026"), ("5.00", '"5,00"')])
 def test_a_receipt_with_a_damaged_line_counts_as_not_read(cell: str, damaged: str):
     second = INVOICES.splitlines()[1].replace("No1", "No2").replace(cell, damaged)
 

@@ -38,7 +38,7 @@ class PlacedText(NamedTuple):
 
 def amount_in(text: str) -> Decimal | None:
     """Return the amount that ``text`` is, or None."""
-    text = text.replace(",", "").strip()
+    text = re.sub(",(?=[0-9]{3}(?![0-9]))", "", text).strip()
     return Decimal(text).quantize(Decimal("0.01")) if _AMOUNT.fullmatch(text) else None
 
 
