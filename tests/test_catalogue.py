@@ -34,6 +34,7 @@ _DATA_MODULES = {
     "git/trailers.py",
     "records/publications_file.py",
     "records/party_file.py",
+    "records/marks_file.py",
     "site/public_table.py",
     "checks/books/reversals.py",
     "model/list_commitment.py",

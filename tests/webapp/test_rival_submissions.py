@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from io import BytesIO
+
 from tests.support.desk.accounts import PASSWORD, Desk, Person
 from tests.support.desk.clerks import Clerk, enrolled, hand_in, ledger, reviewed, waiting, work_of
 from tests.support.desk.questions import answer
@@ -95,6 +97,11 @@ def test_a_second_groups_list_is_told_that_it_would_displace_the_waiting_one(cle
     clash = hand_in(clerk, sheet)
     assert "有 3 行（一组）您的表里没有" in clash.text
     assert "别人" not in clash.text
+
+    both = [(BytesIO(group_list(*one)), f"{one[0]}.csv") for one in (("一组", "田"), ("二组", "冉"))]
+    sheet = clerk.follow(clerk.post("/works", {"files": both}))
+    clash = hand_in(clerk, sheet)
+    assert "加 3 行" in clash.text and "您的表里没有" not in clash.text
 
     reviewed(clerk, hand_in(clerk, sheet, over=clash.field("over")).onward)
     assert 'value="pass"' not in clerk.get(first).html
