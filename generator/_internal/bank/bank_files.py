@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import astuple, dataclass, field
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
@@ -110,7 +110,7 @@ def accounts_content(accounts: Iterable[BankAccount]) -> bytes:
 
 def explanations_content(explanations: Iterable[Explanation]) -> bytes:
     """Return the file of explanations."""
-    return format_csv([_EXPLANATION_HEADER, *map(astuple, explanations)]).encode()
+    return format_csv([_EXPLANATION_HEADER, *explanations]).encode()
 
 
 def stored_words(text: str, party: str) -> tuple[str, str]:

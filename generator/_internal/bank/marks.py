@@ -6,7 +6,6 @@ It holds nothing of the bank's: a digest of the ledger's rows, and the later row
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import astuple, dataclass
 from datetime import date
 from typing import NamedTuple
 
@@ -33,7 +32,7 @@ def marks_content(results: Iterable[Reconciliation], before: bytes, today: date)
         key, digest = (result.month.text, result.entity), result.ledger.digest
         day = known[key].day if key in known and known[key].digest == digest else today
         marks.append(Mark(*key, day, digest, later))
-    return format_csv([HEADER, *map(astuple, marks)]).encode() if marks else None
+    return format_csv([HEADER, *marks]).encode() if marks else None
 
 
 def _name(line: Line) -> str:

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from datetime import date
+from typing import NamedTuple
 
 from generator._internal.formats.cells.date_parser import read_month, read_stored_day
 from generator._internal.formats.csv_text import named_cells
@@ -13,8 +13,7 @@ from generator._internal.model.finding import Finding, Place
 HEADER = ("期间", "主体", "对账日期", "校验值", "以后入账")
 
 
-@dataclass(frozen=True, slots=True)
-class Mark:
+class Mark(NamedTuple):
     """An entity's ``month`` agreed with the bank on ``day``, when its rows had this ``digest``."""
 
     month: str

@@ -8,7 +8,6 @@ from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import is_lasting, plain
 from generator._internal.model.flag import short_digest
-from generator._internal.system.lazy_regex import lazy_regex
 
 
 def lasting_key(row: Row) -> str:

@@ -7,9 +7,11 @@ import unicodedata
 from functools import lru_cache
 from itertools import pairwise
 
-_YEAR = re.compile(r"(?:19|20)\d\d")
-_BRACKETS = re.compile(r"\([^()]*\)")
-_PLACE = re.compile(r"(\d+|[一二三四五六七八九十]+)(组|社|号)")
+from generator._internal.system.lazy_regex import lazy_regex
+
+_YEAR = lazy_regex(r"(?:19|20)\d\d")
+_BRACKETS = lazy_regex(r"\([^()]*\)")
+_PLACE = lazy_regex(r"(\d+|[一二三四五六七八九十]+)(组|社|号)")
 _NUMERALS = {numeral: str(number) for number, numeral in enumerate("一二三四五六七八九十", 1)}
 # Places, figures, times, and the words for paying that any two entries may share.
 _NO_SUBJECT = lazy_regex(

@@ -27,6 +27,7 @@ from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.village import Township
 from generator._internal.records.invoice_file import Invoices, village_invoices
 from generator._internal.records.village_file import read_township
+from generator._internal.system.lazy_regex import lazy_regex
 
 _NO_BILL = lazy_regex("合同|协议|纪要|决议|通知|方案|验收|照片|回单|清单|审批|申请")
 _ON_BEHALF = lazy_regex("代[付缴交购垫]|垫[付支]")

@@ -21,7 +21,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 ThingId: TypeAlias = tuple[str, str]
 _OPEN = ("未开工", "施工中", "停工", "执行中")
 # These words make no two names alike.
-_COMMON_WORDS = re.compile(
+_COMMON_WORDS = lazy_regex(
     r"工程|项目|建设|改造|维修|安装|合同|承包|租赁|出租|资金|专项|补助|集体|[一二三四五六七八九十\d]+[组期年]|\W"
 )
 
