@@ -102,6 +102,15 @@ class RedFlag(ABC):
         """Return the note that something of this village could not be compared."""
         return NotCompared(self.name, books.village.slug, reason, amount)
 
+    def unproved(
+        self, books: Books, reason: str, rows: Sequence[tuple[Row, Decimal | None]]
+    ) -> Iterator[NotCompared]:
+        """Yield one note for the ``rows``, each with its money, that are let pass on words alone."""
+        if rows:
+            where = _("见{rows}。").format(rows=title_of_rows([row for row, _amount in rows]))
+            total = sum((amount for _row, amount in rows if amount), Decimal(0))
+            yield self.not_compared(books, reason + where, total or None)
+
 
 def title_of_rows(rows: Sequence[Row]) -> str:
     """Return how a message names the first of ``rows``, without their text, which may name a person."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from datetime import date, timedelta
 from decimal import Decimal
 from enum import Enum, auto
@@ -11,16 +11,27 @@ from typing import NamedTuple
 
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import are_alike, are_apart, plain, share_named, subject_of
+from generator._internal.checks.books.wording import (
+    are_alike,
+    are_apart,
+    matter_of,
+    plain,
+    share_named,
+    subject_of,
+)
 from generator._internal.system.lazy_regex import lazy_regex
 
 _MEETING = lazy_regex(r"会议|大会|代表会|议事会|[民员组委事长]会(?!计)|会上|开会|决议|表决|四议")
 _DAY = lazy_regex(
     r"(?<![\d.])(?:((?:19|20)\d\d)(?:[-./年](\d\d?)(?:[-./月](\d\d?))?|(\d\d)(\d\d))|(\d\d?)月(?:(\d\d?)[日号])?)(?!\d)"
 )
+_SHORT_DAY = lazy_regex(r"(?<![\d.\-/])(\d\d?)[./](\d\d?)(?=\s?[^\W\d万元亩]{0,5}会)")
 _SUM = lazy_regex(r"(\d[\d,]*(?:\.\d+)?)(万元?|元)")
 _RATE = lazy_regex(r"每[^,;。]*\d元|元[/一每]")
-_REFUSAL = lazy_regex(r"不同意(?!的|\d)|否决|[未没不]有?通过|暂不|不予")
+_REFUSAL = lazy_regex(r"不同意(?!的|\d)|否决|[未没不]有?通过|暂不|不予|暂缓(?![交缴收])|再议|搁置")
+_FORBIDDEN = lazy_regex(
+    r"(?:不(?:得|准|许|能|可|允许|再|作|(?=承|参[与加]|追加|增加|变更))|禁止|严禁)(?!超|[高低多少]于)[^，,]*"
+)
 # Where the records of meetings are: item, part, and the columns of the day, the matter and the sum.
 _RECORDS = (
     ("meeting", "", "会议日", ("议题", "决议"), ""),
@@ -30,13 +41,17 @@ _RECORDS = (
     ("distribution", "", "通过日期", ("名称", "说明"), ""),
 )
 _VALID_FOR, _RATIFIED_WITHIN, _ENTERED_WITHIN = timedelta(730), timedelta(120), timedelta(15)
-_OVERRUN = Decimal("1.1")
+OVERRUN = Decimal("1.1")
 
 
 class DecisionState(Enum):
-    """What the records show of a decision. It is UNKNOWN where the meeting's record need not be there."""
+    """What the records show of a decision. It is UNKNOWN where the meeting's record need not be there.
+
+    It is LIKELY where the meeting's words only resemble the matter, and it set no sum.
+    """
 
     DECIDED = auto()
+    LIKELY = auto()
     NONE_NAMED = auto()
     NOT_ON_RECORD = auto()
     OTHER_MATTER = auto()
@@ -46,13 +61,15 @@ class DecisionState(Enum):
 class Decision(NamedTuple):
     """Whether a matter was decided, and by which ``meeting`` on which ``day``.
 
-    With OTHER_MATTER it is the meeting that was named, and ``limit`` the smaller sum that it allowed, if any.
+    With OTHER_MATTER it is the meeting that was named. ``limit`` is the sum that it allowed for the matter,
+    if any, and ``passed`` are its sentences with that sum, or else all on the matter.
     """
 
     state: DecisionState
     meeting: Row | None = None
     day: date | None = None
     limit: Decimal | None = None
+    passed: str = ""
 
 
 class Meeting(NamedTuple):
@@ -63,25 +80,53 @@ class Meeting(NamedTuple):
     sentences: tuple[str, ...]
     keys: frozenset[tuple[str, str]]
 
+    def on(self, names: Callable[[str], bool]) -> Sequence[str]:
+        """Return the sentences on one matter: all if the topic ``names`` it, or else those that do."""
+        if self.sentences and names(self.sentences[0]):
+            return self.sentences
+        return [sentence for sentence in self.sentences if names(sentence)]
 
-def decision_of(books: Books, cited: str, about: str, amount: Decimal | None, day: date) -> Decision:
+
+def decision_of(
+    books: Books,
+    cited: str,
+    about: str,
+    amount: Decimal | None,
+    day: date,
+    act: re.Pattern[str] | None = None,
+) -> Decision:
     """Return whether a meeting on record decided ``about``, a matter of ``amount`` 元 on ``day``.
 
     ``cited`` is the text that should name the meeting, and ``about`` may cite the matter's key.
     If no day is named, any meeting that clearly decided the matter will do, also one that ratified it.
+    With ``act``, the words for what was done with the thing, a meeting on the same thing is not enough.
     """
     meetings, text = books.once(meetings_of), plain(cited)
     is_named = bool(_MEETING.search(text) or _DAY.fullmatch(text.removesuffix("日")))
-    spans = list(days_named(books.without_citations(cited), day)) if is_named else []
+    spans = (
+        list(days_named(_SHORT_DAY.sub(r"\1月\2日", books.without_citations(cited)), day)) if is_named else []
+    )
     asked = spans or [(day - _VALID_FOR, day + _RATIFIED_WITHIN)]
     held = [m for m in meetings if _is_within(m.days, asked)]
-    keys, exceeded = frozenset(books.citations(about)), None
+    keys, exceeded, likely = frozenset(books.citations(about)), None, None
     for meeting in reversed(held):
-        if _has_decided(meeting, about, keys, amount, is_named=is_named):
-            limit = _limit(meeting, about)
-            if amount is None or limit is None or amount <= limit * _OVERRUN:
-                return Decision(DecisionState.DECIDED, meeting.row, meeting.days[0])
-            exceeded = Decision(DecisionState.OTHER_MATTER, meeting.row, meeting.days[0], limit)
+        state = _has_decided(meeting, about, keys, amount, is_named=is_named)
+        if state is None:
+            continue
+        own = meeting.on(lambda one: _is_on(about, one) or not keys.isdisjoint(books.citations(one)))
+        if act is not None and not act.search("。".join(own)):
+            continue
+        limit, stating = _limit(meeting, about)
+        passed = stating if limit and act is None else "。".join(own)
+        found = Decision(DecisionState.DECIDED, meeting.row, meeting.days[0], limit, passed)
+        if amount is not None and limit is not None and amount > limit * OVERRUN:
+            exceeded = found._replace(state=DecisionState.OTHER_MATTER)
+        elif state is DecisionState.LIKELY and limit is None:
+            likely = found._replace(state=state)
+        else:
+            return found
+    if likely is not None:
+        return likely
     unread = (r.period for item, *_columns in _RECORDS for r in books.unusable(item))
     if any(period.start <= end and start <= period.end for period in unread for start, end in asked):
         return Decision(DecisionState.UNKNOWN)
@@ -112,14 +157,29 @@ def meetings_of(books: Books) -> Sequence[Meeting]:
                 texts.append("成员分红 股东分红 收益分配")
             if row.number(total):
                 texts[0] += f"，{row.number(total)} 元"
-            parts = [sentence for text in texts for sentence in re.split("[。；;\n]", text) if sentence]
-            passed = [sentence for sentence in parts if not _REFUSAL.search(sentence)]
+            passed = _passed(texts)
             if _has_failed(own[-1] if own else row) or _REFUSAL.match(row.text(columns[-1])):
                 passed = []
             days = [one for one in (row.day(day), *(vote.day("日期") for vote in own)) if one]
             keys = frozenset(books.citations("。".join(passed)))
             found.append(Meeting(row, tuple(days or [row.resource.period.end]), tuple(passed), keys))
     return sorted(found, key=lambda meeting: meeting.days[0])
+
+
+def _passed(texts: Sequence[str]) -> list[str]:
+    """Return the sentences less what they refuse or forbid; a topic that was only refused goes too."""
+    topics, said = (
+        [one for text in some for one in re.split("[。；;\n]", text) if one]
+        for some in (texts[:1], texts[1:])
+    )
+    kept = [_FORBIDDEN.sub("", one) for one in said if not _REFUSAL.search(one)]
+    refused = [one for one in said if one not in kept]
+    return [
+        _FORBIDDEN.sub("", topic)
+        for topic in topics
+        if not _REFUSAL.search(topic)
+        and (not any(are_alike(topic, one) for one in refused) or any(are_alike(topic, one) for one in kept))
+    ] + kept
 
 
 def _is_within(days: Sequence[date], spans: Sequence[tuple[date, date]]) -> bool:
@@ -158,33 +218,38 @@ def days_named(text: str, near: date) -> Iterator[tuple[date, date]]:
                 yield start, start if day else (start + timedelta(31)).replace(day=1) - timedelta(1)
 
 
+def _is_on(about: str, sentence: str) -> bool:
+    return are_alike(matter_of(about), sentence) and not are_apart(about, sentence)
+
+
 def _has_decided(
     meeting: Meeting, about: str, keys: frozenset[tuple[str, str]], amount: Decimal | None, *, is_named: bool
-) -> bool:
+) -> DecisionState | None:
     if keys & meeting.keys:
-        return True
+        return DecisionState.DECIDED
     if keys and dict(keys).keys() & dict(meeting.keys).keys():
-        return False
-    text = "，".join(sentence for sentence in meeting.sentences if are_alike(about, sentence))
+        return None
+    text = "，".join(sentence for sentence in meeting.sentences if _is_on(about, sentence))
     if not text or are_apart(about, "，".join(meeting.sentences)):
-        return False
-    subject, share = subject_of(about), share_named(about, text)
-    if amount in sums_in(text):
-        return True
-    if not is_named:
-        return share >= 0.7 and round(share * len(subject)) >= 4
+        return None
+    matter = matter_of(about)
+    share, whole = share_named(matter, text), share_named(about, text)
+    is_clear = share >= 0.7 and (is_named or round(whole * len(subject_of(about))) >= 4)
+    if is_clear or amount in sums_in(text):
+        return DecisionState.DECIDED
     # The last word of a Chinese phrase is its head: 路灯 in 太阳能路灯.
-    return share > 0.5 or round(share * len(subject)) >= 3 or subject[-2:] in subject_of(text)
+    is_like = share > 0.5 or round(share * len(matter)) >= 3 or matter[-2:] in subject_of(text)
+    return DecisionState.LIKELY if is_named and is_like else None
 
 
-def _limit(meeting: Meeting, about: str) -> Decimal | None:
-    """Return the most that the meeting allowed for the matter; None if it set a rate or no sum."""
-    own = "。".join(sentence for sentence in meeting.sentences if are_alike(about, sentence))
+def _limit(meeting: Meeting, about: str) -> tuple[Decimal | None, str]:
+    """Return the most that the meeting allowed for the matter, None for a rate or no sum, and its words."""
+    own = "。".join(one for one in meeting.sentences if _is_on(about, one) and _SUM.search(plain(one)))
     sums = sums_in(own, with_rates=False)
     best = max(meeting.sentences, key=lambda sentence: share_named(about, sentence))
     if not sums or (_RATE.search(plain(best)) and not sums_in(best, with_rates=False)):
-        return None
-    return max(sums) if re.search(r"不超过|以内|预算|总投资|合计|共", own) else sum(sums, Decimal(0))
+        return None, ""
+    return max(sums) if re.search(r"不超过|以内|预算|总投资|合计|共", own) else sum(sums, Decimal(0)), own
 
 
 def sums_in(text: str, *, with_rates: bool = True) -> list[Decimal]:

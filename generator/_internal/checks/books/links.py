@@ -35,6 +35,8 @@ _MONEY_WORDS = lazy_regex(
     r"承包金?|发包|租[金赁]?|流转|补[助贴偿]|奖补|转移支付|财政[所局]?|政府|上级|下?拨[付入来]?|[县镇乡]里?|捐[赠助]?|收[入回]"
     r"|[交缴转][来纳入]?|各[户组]|农户|部分|剩余|结算|[归偿]?还|[借贷]入?|本金|征地|土地|留用|工作|一次性|预收|处置"
 )
+# The ledger has many other incomes in the categories of these.
+_OFTEN_ALIKE = (kinds.RENT, kinds.GRANT, kinds.SALE, kinds.RECEIVABLE)
 _SIDE_COSTS = lazy_regex("设计|监理|审计|勘[测察]|测绘|代理|误工|误餐|会议|验收费|维修|养护|清淤|电费")
 _BALANCE = lazy_regex("[尾余]款|进度款|结算款")
 _OLD_DEBT = lazy_regex("[旧陈]欠|往年|以前年度")
@@ -147,6 +149,7 @@ class _Linker:
                 self._is_similar_part,
                 self._has_amount,
                 self._is_lump,
+                self._is_of_series,
             ):
                 self._fill(self._candidates, test, in_time=in_time)
         for link in self._links:
@@ -299,7 +302,8 @@ class _Linker:
         return self._names_party(stated, entry) and len(_core(rest)) < 2
 
     def _is_same(self, link: Link, entry: LedgerEntry) -> bool:
-        return abs(entry.amount - link.missing) < 1 and _share(link.stated, entry) == 1
+        stated = link.stated
+        return abs(entry.amount - link.missing) < 1 and _share(stated, entry) == 1 and _may_be(stated, entry)
 
     def _is_part(self, link: Link, entry: LedgerEntry) -> bool:
         stated = link.stated
@@ -326,11 +330,10 @@ class _Linker:
         ):
             return False
         core, name = _core(entry.summary), _core(stated.name + "，" + stated.row.text("指定用途"))
-        if self._names_party(stated, entry) or pairs_of(core) & pairs_of(name):
+        if self._names_party(stated, entry) or (pairs_of(core) & pairs_of(name) and _may_be(stated, entry)):
             return True
-        is_hinted = (
-            not core or set(core) & set(name) or stated.kind not in (kinds.RENT, kinds.GRANT, kinds.SALE)
-        )
+        is_hinted = not core or set(core) & set(name) or stated.kind not in _OFTEN_ALIKE
+        is_hinted = is_hinted or (stated.kind is kinds.RECEIVABLE and stated.kind.words.search(entry.summary))
         return bool(is_hinted) and _is_of(stated.kind, entry) and _is_entity(stated, entry)
 
     def _is_lump(self, link: Link, entry: LedgerEntry) -> bool:
@@ -341,6 +344,18 @@ class _Linker:
         if stated.kind is kinds.RUNNING_COSTS:
             return stated.start <= entry.day <= stated.end
         return len(_core(entry.summary)) < 2 and self._is_unclaimed(stated, entry)
+
+    def _is_of_series(self, link: Link, entry: LedgerEntry) -> bool:
+        """Return whether payments on one subject, which recalls a project's name, add up to what it lacks."""
+        stated, core = link.stated, _core(entry.summary)
+        if (
+            stated.kind is not kinds.WORKS
+            or not _is_of(stated.kind, entry)
+            or set(core).isdisjoint(stated.name)
+        ):
+            return False
+        series = (self._left(link, one) for one in self._candidates(link) if _core(one.summary) == core)
+        return sum(series) == link.missing
 
     def _is_unclaimed(self, stated: StatedSum, entry: LedgerEntry) -> bool:
         """Return whether no other table has taken the entry for another matter."""
@@ -367,12 +382,14 @@ class _Linker:
         share, is_works = _share(stated, entry), _is_of(stated.kind, entry)
         is_at_place = bool(places_of(stated.name) & places_of(text))
         is_builder = self._names_party(stated, entry)
-        if is_builder and self._is_unclaimed(stated, entry):
-            meeting = plain(stated.row.text("决议"))
-            if (re.search(r"\d", meeting) and meeting in plain(entry.remark)) or (
-                _BALANCE.search(text) and not _is_side_cost(stated, entry)
-            ):
-                return True
+        meeting = plain(stated.row.text("决议"))
+        is_cited = bool(re.search(r"\d", meeting)) and meeting in plain(entry.remark)
+        is_price = not _is_side_cost(stated, entry)
+        if self._is_unclaimed(stated, entry) and (
+            (is_builder and (is_cited or (_BALANCE.search(text) and is_price)))
+            or (is_cited and is_works and is_price and (is_at_place or share > 0.3))
+        ):
+            return True
         if any(abs(entry.amount - paid.amount) * 100 <= paid.amount for paid in islice(link.entries, 50)):
             return share > 0.5 or (is_works + is_builder + is_at_place + (share > 0) >= 2)
         if _is_side_cost(stated, entry):
@@ -387,6 +404,13 @@ def _pool(link: Link) -> str:
 
 def _is_of(kind: kinds.Kind, entry: LedgerEntry) -> bool:
     return entry.category in kind.categories or kind.words.search(entry.summary) is not None
+
+
+def _may_be(stated: StatedSum, entry: LedgerEntry) -> bool:
+    """Return False for an income of another kind that says so: 茶园保险赔款 is no rent for 茶园."""
+    core = _core(entry.summary)
+    known = f"{stated.name}，{stated.party}，{stated.row.text('指定用途')}"
+    return not stated.is_income or _is_of(stated.kind, entry) or len(set(core) - set(known)) < 2
 
 
 def _is_side_cost(stated: StatedSum, entry: LedgerEntry) -> bool:

@@ -9,7 +9,7 @@ from datetime import date
 from generator._internal.checks.books.decisions import Meeting, meetings_of
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import are_apart, share_named
+from generator._internal.checks.books.wording import are_apart, names_matter
 
 
 def resolutions(books: Books, words: re.Pattern[str], since: date | None) -> Iterator[tuple[Meeting, str]]:
@@ -21,16 +21,19 @@ def resolutions(books: Books, words: re.Pattern[str], since: date | None) -> Ite
                 yield meeting, passed
 
 
-def is_about(books: Books, meeting: Meeting, row: Row) -> bool:
-    """Return whether a meeting dealt with the project or contract of ``row``, by its key or its name."""
-    word = books.cited_as.get(row.resource.item.name, "")
-    cited = {key for kind, key in meeting.keys if kind == word}
-    if cited:
-        return row.text(next(iter(row.table.schema.primary_key), None)) in cited
-    name, text = row.role("lead"), "，".join(meeting.sentences)
-    return share_named(name, text) >= 0.5 and not are_apart(name, text)
-
-
 def resolved_on(books: Books, row: Row, words: re.Pattern[str], since: date | None = None) -> list[str]:
-    """Return the sentences with ``words`` of each meeting that dealt with the thing of ``row``."""
-    return [text for meeting, text in resolutions(books, words, since) if is_about(books, meeting, row)]
+    """Return each meeting's sentences with ``words`` on the thing of ``row``, by its key or its name."""
+    word = books.cited_as.get(row.resource.item.name, "")
+    key, name = (word, row.text(next(iter(row.table.schema.primary_key), None))), row.role("lead")
+    found = []
+    for meeting, _passed in resolutions(books, words, since):
+        if word in dict(meeting.keys):
+            is_only = meeting.keys == {key}
+            own = meeting.on(lambda one: key in books.citations(one) or names_matter(one, name))
+            own = meeting.sentences if is_only else own if key in meeting.keys else ()
+        elif are_apart(name, "，".join(meeting.sentences)):
+            continue
+        else:
+            own = meeting.on(lambda one: names_matter(one, name))
+        found.append("。".join(filter(words.search, own)))
+    return list(filter(None, found))

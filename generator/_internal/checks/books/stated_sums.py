@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
 
-from generator._internal.checks.books.decisions import days_named, meetings_of
+from generator._internal.checks.books.decisions import days_named, meetings_of, sums_in
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, party_of, share_named
@@ -281,13 +281,37 @@ def may_come_later(books: Books, stated: StatedSum, booked: Decimal) -> bool:
 
 def has_decided(books: Books, stated: StatedSum, words: re.Pattern[str]) -> bool:
     """Return whether a meeting on record said one of ``words`` about the row's matter."""
-    for meeting in books.once(meetings_of):
-        text = "。".join(meeting.sentences)
-        if words.search(text) and meeting.days[0] >= stated.start - _YEAR:
-            is_named = are_alike(stated.name, text) and share_named(stated.name, text) >= 0.4
-            if stated.key in meeting.keys or is_named or (stated.party and stated.party in text):
-                return True
-    return False
+
+    def names(text: str) -> bool:
+        is_named = are_alike(stated.name, text) and share_named(stated.name, text) >= 0.4
+        return is_named or stated.key in books.citations(text) or bool(stated.party and stated.party in text)
+
+    return any(
+        meeting.days[0] >= stated.start - _YEAR
+        and any(map(words.search, meeting.sentences))
+        and any(map(words.search, meeting.on(names)))
+        for meeting in books.once(meetings_of)
+    )
+
+
+def paid_before_ledger(books: Books, stated: StatedSum) -> Decimal:
+    """Return what a project's remark, or an earlier table, says was paid before the ledger's first month."""
+    first, row = min((month.start for month in books.months), default=date.min), stated.row
+    if stated.start >= first:
+        return ZERO
+    said = (
+        amount
+        for clause in re.split("[，；。;]", row.text("备注"))
+        if re.search("(?<![未应待再])付", clause)
+        and any(end < first for _start, end in days_named(clause, stated.start + _YEAR / 2))
+        for amount in sums_in(clause)
+    )
+    listed = (
+        one.number("已付") or ZERO
+        for one in books.rows("projects")
+        if one.resource.period.end < first and one.text("项目号") == row.text("项目号") and _is_same(one, row)
+    )
+    return max([sum(said, ZERO), *listed])
 
 
 def bypasses_ledger(books: Books, stated: StatedSum) -> bool:

@@ -19,6 +19,11 @@ _NO_SUBJECT = lazy_regex(
     r"|[上下]半年|[全本今去明]年度?|^(?:支付|收到|收取|购买|购置|采购|发放|报销|[付收购发])|村?集体|村委会|村民|村级"
     r"|工程|项目|建设|施工|合同|资金|专项|经费|费用|同意|[付尾余]款|进度款|[款费的和及等]|[\W\d_]"
 )
+# Words that unrelated matters share, and those for a part of a price.
+_GENERAL = lazy_regex(
+    "人员|补[贴助]|奖励|标准|管理|计划|工作|活动|服务|设[备施]|材料|用品|物资|支出|开支|维修|改造|新建|安装|购[买置]"
+    "|首付|付清|另?一半|分期"
+)
 _LEGAL_FORM = lazy_regex(r"(?:股份|有限|责任|集团|公司|专业|合作社|个体工商户|同志|先生|女士|师傅|老板)+$")
 _TRADE = "建筑|建设|工程|施工|安装|劳务|市政|水利|装饰|建材|队"
 _FIRM = lazy_regex(rf"((?:.{{2,}}(?:[省县区镇乡]|市(?![政场])))?)(.{{2,}}?)((?:{_TRADE})*)")
@@ -70,6 +75,18 @@ def share_named(text: str, other: str) -> float:
     subject, theirs = subject_of(text), pairs_of(other)
     found = {at + step for at in range(len(subject)) if subject[at : at + 2] in theirs for step in (0, 1)}
     return min(1, len(found) / len(subject)) if subject else 0
+
+
+@lru_cache(maxsize=8_192)
+def matter_of(text: str) -> str:
+    """Return the subject less the words that unrelated matters share, unless it has no other."""
+    subject = subject_of(text)
+    return own if len(own := _GENERAL.sub("", subject)) > 1 else subject
+
+
+def names_matter(text: str, name: str) -> bool:
+    """Return whether ``text`` has at least half of the matter called ``name``, and in no other place."""
+    return share_named(matter_of(name), text) >= 0.5 and not are_apart(name, text)
 
 
 @lru_cache(maxsize=8_192)

@@ -22,32 +22,41 @@ from generator._internal.flags.income.linked import (
     subject_of_row,
 )
 from generator._internal.flags.income.unbooked import Unbooked
+from generator._internal.flags.payments.likeness import POST
 from generator._internal.flags.red_flag import RedFlag
+from generator._internal.flags.works.overruns import NO_SUM, is_approved
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.period import Period
 from generator._internal.system.lazy_regex import lazy_regex
 
-_CHANGE = lazy_regex("变更|追加|增加|增项|加[做修长宽]")
 _BORROWING = lazy_regex("贷款|借入|向.{1,12}借|收到?(?!回)[^还]{0,12}借款|[归偿]?还.{0,12}借款")
 PAY_CATEGORIES = ("干部报酬", "误工补贴")
-_PAY = lazy_regex("误工(?!餐)|(?:干部|两委|委员|组长|书记|主任).{0,8}(?:报酬|工资|补[贴助]|津贴|奖金|绩效)")
+_PAY = lazy_regex(
+    f"误工(?!餐)|(?:{POST.pattern}).{{0,8}}(?:报酬|工资|补[贴助]|津贴|奖|绩效|(?:通讯|交通|电话|值[班守]|加班|辛苦)费)"
+)
 _ARREARS = lazy_regex("补发|上季度|[上去]年")
 _MOST_ROWS = 24
 
 
-def _over(red_flag: RedFlag, link: Link, column: str, limit: Decimal) -> Flag:
+def _over(red_flag: RedFlag, link: Link, column: str, limit: Decimal, before: Decimal = kinds.ZERO) -> Flag:
     """Return the flag that the ledger has more than ``limit``, on the entry that most likely is too much."""
-    entries, excess = link.all_entries, link.total - limit
+    entries, excess = link.all_entries, link.total + before - limit
     times = Counter(round(entry.amount) for entry in entries)
     first = max(
         reversed(entries),
         key=lambda e: (abs(e.amount - excess) < 1, times[round(e.amount)] > 1, e in link.surplus),
         default=None,
     )
-    message = _(
-        "{row}的「{column}」是 {stated} 元，账上有 {count} 笔，共 {booked} 元，多 {excess} 元。"
+    message = (
+        _(
+            "{row}的「{column}」是 {stated} 元，账上有 {count} 笔，共 {booked} 元，"
+            "加上工程表说在账的头一个月以前付的 {before} 元，多 {excess} 元。"
+        )
+        if before
+        else _("{row}的「{column}」是 {stated} 元，账上有 {count} 笔，共 {booked} 元，多 {excess} 元。")
     ).format(
+        before=money(before),
         row=row_title(link.stated),
         column=column,
         stated=money(limit),
@@ -74,8 +83,9 @@ class ProjectOverpaid(RedFlag):
     question = N_("多出来的工程款付的是什么？")
     rule = N_(
         "账上一项工程的付款合计，比它的「已付」或「结算价」（还没有结算的看「合同价」）多 {least} 元以上。"
-        "工程表公布以后才付的，只和价款比；会议同意了变更的，只和「已付」比。"
-        "付给同一施工单位的尾款，和写着同一次会议的付款，记在别的类别也算。"
+        "工程表公布以后才付的，只和价款比；会议同意了变更、钱数也够的，只和「已付」比。"
+        "付给同一施工单位的尾款，和写着同一次会议、施工单位或地点也相同的工程款，记在别的类别也算。"
+        "账的头一个月以前付的，按工程表的备注或往年的表加上；看不出付过多少的，列为没有比对。"
     )
     why = N_("同一项工程换个说法再付一次，每一笔单看都有手续。")
     innocent = N_("经过批准的变更；工程表还没有更新；设计费、监理费也写了这个项目号。")
@@ -87,20 +97,42 @@ class ProjectOverpaid(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each project that was paid too much."""
         for link in books.once(all_links):
-            row = link.stated.row
-            if link.stated.kind is not kinds.WORKS or not link.total:
+            stated = link.stated
+            if stated.kind is not kinds.WORKS or not link.total:
                 continue
-            price = "结算价" if row.number("结算价") else "合同价"
-            columns = [] if link.is_outdated else ["已付"]
-            if link.total > (row.number(price) or link.total) and not kinds.has_decided(
-                books, link.stated, _CHANGE
-            ):
-                columns.append(price)
-            for column in columns:
-                limit = row.number(column)
-                if limit is not None and link.total - limit >= self.least:
-                    yield _over(self, link, translate_term(column), limit)
-                    break
+            before, limit = kinds.paid_before_ledger(books, stated), _price(stated.row)[1]
+            if found := self.exceeded(books, link):
+                yield _over(self, link, translate_term(found[0]), found[1], before)
+            elif limit and link.total > max(stated.amount, limit) and _approval(books, link) is None:
+                yield from self.unproved(books, _(NO_SUM), [(stated.row, link.total - limit)])
+            elif not (before or link.missing or books.covers(stated.needed[0], stated.needed[0])):
+                reason = _("工程开工时的账不在这里，不知道那时付过没有，有没有重复付款没有比对。")
+                yield from self.unproved(books, reason, [(stated.row, link.total)])
+
+    def exceeded(self, books: Books, link: Link) -> tuple[str, Decimal] | None:
+        """Return the column of a project's row that its payments exceed, and its sum."""
+        row = link.stated.row
+        if link.stated.kind is not kinds.WORKS:
+            return None
+        before = kinds.paid_before_ledger(books, link.stated)
+        is_outdated = link.is_outdated and link.booked + before <= link.stated.amount
+        for column, limit in (("已付", row.number("已付")), _price(row)):
+            if limit is None or link.total + before - limit < self.least:
+                continue
+            if not is_outdated if column == "已付" else _approval(books, link) is False:
+                return column, limit
+        return None
+
+
+def _price(row: Row) -> tuple[str, Decimal | None]:
+    column = "结算价" if row.number("结算价") else "合同价"
+    return column, row.number(column) or None
+
+
+def _approval(books: Books, link: Link) -> bool | None:
+    row, paid = link.stated.row, link.total + kinds.paid_before_ledger(books, link.stated)
+    agreed = row.number("合同价") or row.number("结算价") or kinds.ZERO
+    return is_approved(books, row, agreed, paid, row.day("开标日") or row.day("开工日"))
 
 
 class _Differs(Unbooked):
@@ -178,6 +210,7 @@ class PayAboveTable(RedFlag):
     rule = N_(
         "一期里账上的干部报酬和误工补贴（记在别的类别的也算），比报酬表的合计多 {least} 元以上。"
         "前一期或后一期少发的，先抵掉。"
+        "写着职务的通讯、交通、值班费也算。写着补发、前一期又没法比的，列为没有比对。"
     )
     why = N_("报酬表按标准填，账上另外再发，只看一张表看不出来。")
     innocent = N_("确实出了工，表里漏填了；补发或提前发了别的季度的。")
@@ -200,7 +233,11 @@ class PayAboveTable(RedFlag):
         for period, rows in tables.items():
             before = Period.holding(period.start - timedelta(1), period.kind)
             if before not in whole:
-                over[period] -= _sum([e for e in entries[period] if _ARREARS.search(e.summary)])
+                late = [e for e in entries[period] if _ARREARS.search(e.summary)]
+                if over[period] >= self.least:
+                    reason = _("有的报酬写着是补发以前的，那一期的报酬表或账不在这里，没有比对。")
+                    yield from self.unproved(books, reason, [(e.row, e.amount) for e in late])
+                over[period] -= _sum(late)
             for other in (before, period.following):
                 if other in whole and over[other] < 0 < over[period]:
                     moved = min(over[period], -over[other])

@@ -3,26 +3,30 @@
 from __future__ import annotations
 
 import re
-from collections import Counter
 from collections.abc import Iterator
 from decimal import Decimal
+from itertools import accumulate
+from statistics import median
 from typing import ClassVar
 
 from generator._internal.checks.books import stated_sums as kinds
-from generator._internal.checks.books.decisions import Decision, DecisionState, decision_of
-from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.decisions import OVERRUN, Decision, DecisionState, decision_of
+from generator._internal.checks.books.resolutions import resolved_on
+from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import subject_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import all_links
-from generator._internal.flags.income.overpaid import PAY_CATEGORIES
+from generator._internal.flags.income.overpaid import PAY_CATEGORIES, ProjectOverpaid
 from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag, title_of_rows
+from generator._internal.flags.works.overruns import CHANGE
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
 
 _WAGES = lazy_regex("工资|报酬|补贴|误工|用工|个工|绩效|津贴")
 _RUNNING = lazy_regex("工资|[电水]费|保洁|清运|社保|保险|月份?")
+_UTILITY = lazy_regex("[电水气]费|水电|[用供][水电]|电量")
 _HANDED_ON = lazy_regex("代[发缴]|补偿[费款]|安置补助|[退缴]税|税款|退还?.{0,6}(?:押金|保证金)")
 _TO_HOUSEHOLDS = lazy_regex("兑[付现]|分配|发|[农到各]户|村民")
 # A payment of one subject in this many months is a running cost.
@@ -44,11 +48,17 @@ class _Undecided(RedFlag):
         """Yield one flag for each matter, with all its large payments."""
         matters: dict[object, list[tuple[LedgerEntry, Decision]]] = {}
         unknown: list[LedgerEntry] = []
+        likely: list[tuple[Row, Decimal]] = []
+        claimed: list[tuple[Row, Decimal]] = []
         for entry, decision in books.once(_Decisions).above(self.large_expense):
+            if decision.state is DecisionState.LIKELY:
+                (likely if decision.meeting else claimed).append((entry.row, entry.amount))
             if decision.state is self.state:
                 keys = tuple(books.citations(entry.summary + entry.remark))
                 matter = keys or (subject_of(entry.summary), entry.remark, entry.day.year, entry.day.month)
-                matters.setdefault(matter, []).append((entry, decision))
+                matters.setdefault((decision.day, decision.passed) if decision.limit else matter, []).append(
+                    (entry, decision)
+                )
             if decision.state is DecisionState.UNKNOWN:
                 unknown.append(entry)
         is_set = "large_expense" in books.config.settings.thresholds
@@ -63,8 +73,20 @@ class _Undecided(RedFlag):
             message = paid.format(day=first.day, count=len(payments), amount=money(total)) + self.said(
                 decision
             )
-            rows = [*(entry.row for entry, _d in payments), *filter(None, [decision.meeting])]
+            # The payment with which the meeting's sum is passed comes first.
+            sums = accumulate(entry.amount for entry, _d in payments)
+            at = sum(one <= (decision.limit or 0) for one in sums)
+            rows = [
+                *(entry.row for entry, _d in payments[at:] + payments[:at]),
+                *filter(None, [decision.meeting]),
+            ]
             yield self.flag(rows, total, message + line.format(line=money(self.large_expense)))
+        if self.state is DecisionState.OTHER_MATTER:
+            reason = _("有的大额支出和写到的会议只是字面相近，会议也没有定钱数，不能肯定是同一件事。")
+            yield from self.unproved(books, reason, likely)
+        if self.state is DecisionState.NONE_NAMED:
+            reason = _("有的大额支出按摘要是工资、水电费或代发的钱，不用开会；没有别的记录可以印证。")
+            yield from self.unproved(books, reason, claimed)
         if unknown and self.state is DecisionState.NOT_ON_RECORD:
             reason = _(
                 "{count} 笔大额支出没有和会议对照：那时的会议记录没有公开、暂不公开，或者还不到公开的时候。"
@@ -95,20 +117,48 @@ class _Decisions:
     def above(self, line: Decimal) -> list[tuple[LedgerEntry, Decision]]:
         """Return the payments above ``line`` that need a decision of their own, each with it."""
         if line not in self._found:
-            self._found[line] = list(self._look_up([e for e in self._books.payments if e.amount > line]))
+            found = list(self._look_up(line))
+            self._found[line] = list(self._held_to_limits(found, line))
         return self._found[line]
 
-    def _look_up(self, large: list[LedgerEntry]) -> Iterator[tuple[LedgerEntry, Decision]]:
+    def _held_to_limits(
+        self, found: list[tuple[LedgerEntry, Decision]], line: Decimal
+    ) -> Iterator[tuple[LedgerEntry, Decision]]:
+        """Yield the large payments, and all that together exceed the sum that one meeting allowed."""
+        totals: dict[object, Decimal] = {}
+        for entry, decision in found:
+            key = decision.day, decision.passed
+            totals[key] = totals.get(key, kinds.ZERO) + entry.amount
+        for entry, decision in found:
+            total = totals[decision.day, decision.passed]
+            if decision.limit and total > max(line, decision.limit * OVERRUN):
+                yield entry, decision._replace(state=DecisionState.OTHER_MATTER)
+            elif entry.amount > line:
+                yield entry, decision
+
+    def _look_up(self, line: Decimal) -> Iterator[tuple[LedgerEntry, Decision]]:
         books = self._books
-        links = books.once(all_links) if large else ()
+        asked = [entry for entry in books.payments if entry.amount > line or "会" in entry.remark]
+        links = books.once(all_links) if asked else ()
         stated = {entry: link.stated for link in reversed(links) for entry in link.entries}
-        months = {(subject_of(e.summary), e.day.year, e.day.month) for e in large}
-        times = Counter(subject for subject, _year, _month in months)
+        overpaid = {
+            e
+            for link in links
+            if link.surplus and ProjectOverpaid().exceeded(books, link)
+            for e in link.surplus
+        }
+        series: dict[str, dict[tuple[int, int], Decimal]] = {}
+        for entry in asked:
+            series.setdefault(subject_of(entry.summary), {})[entry.day.year, entry.day.month] = entry.amount
+        usual = {subject: median(one.values()) for subject, one in series.items() if len(one) >= _MONTHS}
         shares = sum((row.number("分配到户") or 0 for row in books.rows("land_compensation")), kinds.ZERO)
-        for entry in large:
+        for entry in asked:
             text, matter = entry.summary, stated.get(entry)
-            is_running = times[subject_of(text)] >= _MONTHS and _RUNNING.search(text)
+            is_running = entry.amount <= 2 * usual.get(subject_of(text), 0) and _RUNNING.search(text)
             is_pay = _WAGES.search(text) and (entry.category in PAY_CATEGORIES or "工资" in text)
+            is_in_pay_table = entry.category in PAY_CATEGORIES and any(
+                one.period.start <= entry.day <= one.period.end for one in books.resources("cadre_pay")
+            )
             # Repaying a listed debt, or paying a dividend as planned, was decided before.
             is_owed = matter is not None and matter.kind is not kinds.WORKS and matter.column != "本期增加"
             is_handed_on = _HANDED_ON.search(text) and (
@@ -132,10 +182,17 @@ class _Decisions:
                 # The project's row may name the meeting, and the meeting the project in other words.
                 named = matter.row.text("决议") if decision.state is DecisionState.NONE_NAMED else cited
                 decision = decision_of(books, named, matter.name, entry.amount, entry.day)
+            if entry in overpaid and decision.meeting is not None:
+                continue
+            if decision.state is DecisionState.DECIDED and matter and resolved_on(books, matter.row, CHANGE):
+                # The red flags on prices hold a change against what was allowed.
+                decision = decision._replace(limit=None, passed="")
             if decision.state is DecisionState.NONE_NAMED:
-                if is_running or is_pay or is_owed or is_handed_on or is_share or entry.category == "水电费":
+                if is_running or (is_pay and is_in_pay_table) or is_owed or is_share:
                     continue
-                if books.has_only_ledger:
+                if is_pay or is_handed_on or (entry.category == "水电费" and _UTILITY.search(text)):
+                    decision = Decision(DecisionState.LIKELY)
+                elif books.has_only_ledger:
                     decision = Decision(DecisionState.UNKNOWN)
             yield entry, decision
 
@@ -148,8 +205,9 @@ class NoMeetingNamed(_Undecided):
     question = N_("这笔支出是哪次会议决定的？")
     rule = N_(
         "一笔支出超过 {large_expense} 元，没有写会议，此前两年到此后四个月的会议记录里也没有这件事。"
-        "工资、水电费、每月都有的开支、代发的钱、按方案发的分红和归还表里列着的债，不用另有决议。"
-        "兑付给农户的征地款，合计不超过征地补偿表的「分配到户」的，也不用。"
+        "不用另有决议的：有当期报酬表可比的报酬；三个月以上都有、不超过平常两倍的日常开支；"
+        "按方案发的分红；归还表里列着的债；兑付给农户、合计不超过「分配到户」的征地款。"
+        "只是摘要写着工资、水电费、代发的，列为没有比对；只看类别不算。"
     )
     innocent = N_("抢险救灾，来不及开会；开过会，记录还没有公开。")
     state = DecisionState.NONE_NAMED
@@ -178,7 +236,8 @@ class MeetingOnOtherMatter(_Undecided):
     question = N_("这次会议的哪一条决议同意了这笔支出？")
     rule = N_(
         "一笔支出超过 {large_expense} 元，写到的会议有记录，但议题和决议里没有这件事，"
-        "或者没有通过，或者这笔支出比同意的数多一成以上。"
+        "或者没有通过；或者按这次会议为这件事付的各笔，不论大小，加起来超过这条线，又比同意的数多一成以上。"
+        "只有「人员」「补贴」「设备」这类词相同的，不是同一件事；名称只有一部分相同、会议又没有定钱数的，列为没有比对。"
     )
     innocent = N_("会上议过，记录里没有写；同一件事，两处的叫法不同。")
     state = DecisionState.OTHER_MATTER

@@ -9,13 +9,13 @@ from decimal import Decimal
 from statistics import median
 from typing import NamedTuple
 
-from generator._internal.checks.books.decisions import DecisionState, decision_of
+from generator._internal.checks.books.decisions import DecisionState, decision_of, sums_in
 from generator._internal.checks.books.newest_rows import lasting_key
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import are_alike, plain, subject_of
+from generator._internal.checks.books.wording import names_matter, plain, subject_of
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.flags.land.leases import ENDLESS, Lease, leases_of, ranked_by_area
+from generator._internal.flags.land.leases import ENDLESS, Lease, leases_of, ranked_by_area, years_in
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -23,6 +23,8 @@ from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
 _SHARING = lazy_regex(r"分红|分成")
+_LETTING = lazy_regex("[发承]包|包给|租|流转")
+_FREE = lazy_regex("无偿|免[租收交]|不收|分[红成]|分.成")
 # The first that fits is a thing's kind; those of land are spelt as in the register of resources.
 _KINDS = tuple(
     (kind, lazy_regex(words))
@@ -32,7 +34,7 @@ _KINDS = tuple(
         ("大棚", "棚"),
         ("房屋", "[房屋楼]"),
         ("四荒地", "荒"),
-        ("水面", "塘|水库|水面|鱼池|[堰湖]$"),
+        ("水面", "塘|水库|水面|鱼池|[堰湖]$|水产|养[鱼虾蟹]|渔"),
         ("园地", "[果茶桑橘梨桃]园|园地"),
         ("滩涂", "滩"),
         ("林地", "林|山场"),
@@ -41,6 +43,7 @@ _KINDS = tuple(
 )
 _KEY = lazy_regex(r"合同号? ?([A-Za-z0-9-]+)")
 _OF_TIME = ("季", "年")
+_NO_RENT = N_("合同的租金很低；会议同意了发包，但记录里没有写租金，无法核对。")
 
 
 class LongCheapLease(RedFlag):
@@ -53,9 +56,12 @@ class LongCheapLease(RedFlag):
     rule = N_(
         "合同期限在 {years} 年以上，每亩每年不超过 {per_mu} 元（不按亩算的，一年不超过 {yearly} 元）"
         "或者没有写租金，也没有找到决定它的会议。"
+        "会议要议的是把它包出去，写了期限、租金的要和合同相符；没有写租金的，列为没有比对。"
     )
     why = N_("租金越低，越碰不到「大额合同要开会」的线，而集体几十年都收不回这块地。")
-    innocent = N_("荒山荒地本来不值钱，或者另有分成。会议决定过的、账上有它的分红分成收入的，不提出。")
+    innocent = N_(
+        "荒山荒地本来不值钱，或者另有分成。会议决定过的不提出；账上有它的分红分成收入的，列为没有比对。"
+    )
     look_at = N_("看合同原件和当年的会议记录，到现场看地现在做什么用。")
     needs = ("contracts",)
 
@@ -72,7 +78,15 @@ class LongCheapLease(RedFlag):
         """Yield a flag for each such contract that is still running."""
         for lease in filter(self.applies_to, _running(books)):
             state = _decision(books, lease)
-            if state is DecisionState.DECIDED or _is_shared(books, lease):
+            if state is DecisionState.DECIDED:
+                continue
+            if state is DecisionState.LIKELY or _is_shared(books, lease):
+                reason = (
+                    _(_NO_RENT)
+                    if state is DecisionState.LIKELY
+                    else _("合同期限长、租金低；账上有它的分成收入，够不够数没有比对。")
+                )
+                yield from self.unproved(books, reason, [(lease.row, round(lease.rent or ZERO, 2))])
                 continue
             term = (
                 _("没有尽头")
@@ -123,10 +137,13 @@ class LowRent(CountyRedFlag[Rents]):
     rule = N_(
         "单价不到同类合同中位数的 {percent}%。同类是种类和计量单位都相同；没有写单价的，用年租金除以数量。"
         "先和本村的比（至少另有 {in_village} 份），再和全县别的村比（至少 {in_county} 份）。"
-        "种类先看资源表，再看名称；认不出种类、本村也没有叫法相同的，列为没有比对。"
+        "种类先看资源表，再看名称；认不出种类、本村也没有叫法相同的，"
+        "和本村计量单位相同的全部合同比，不算低的也列为没有比对。"
     )
     why = N_("低价租给熟人，差价就是集体少收的钱，账上却看不出错。")
-    innocent = N_("位置差，或者由承租人出钱修。会议决定过这份合同的，不提出。")
+    innocent = N_(
+        "位置差，或者由承租人出钱修。会议定过这份合同的租金的，不提出；只同意发包的，列为没有比对。"
+    )
     look_at = N_("到现场和同类的比一比，问承租人实际交多少、有没有转租。")
     needs = ("contracts",)
 
@@ -136,36 +153,43 @@ class LowRent(CountyRedFlag[Rents]):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each contract that is cheap within its village."""
-        known = {kind for kind, _words in _KINDS} | {row.text("种类") for row in books.rows("resources")}
         for kind, priced in books.once(_priced).items():
-            prices = [price for price, _quantity, _lease in priced]
-            if kind[0] not in known - {"", "其他"} and len(priced) <= self.in_village:
-                reason = _("{rows}的标的认不出是哪一类，租金没有和本村别的合同比对。")
-                rows = [lease.row for _price, _quantity, lease in priced]
-                yield self.not_compared(books, reason.format(rows=title_of_rows(rows)))
+            prices, is_known = self._beside(books, kind)
             for price, quantity, lease in priced:
                 usual = self._undercut(price, prices, [price], self.in_village)
-                if usual is not None and _is_open(books, lease):
+                if usual is None and not is_known:
+                    reason = _("{rows}的标的认不出是哪一类，租金没有和本村同类的合同比对。")
+                    yield self.not_compared(books, reason.format(rows=title_of_rows([lease.row])))
+                for draft in () if usual is None else self._drafts(books, lease):
                     message = _(
                         "「{name}」{price}，本村另外 {count} 份同类合同的中位数是 {usual} 元，"
                         "不到它的 {percent}%（同类相比）。"
+                    ) + ("" if is_known else _("认不出它是哪一类，比的是计量单位相同的全部合同。"))
+                    yield self._worded(
+                        draft, message, kind, (price, quantity, usual or ZERO), len(prices) - 1
                     )
-                    draft = self._draft(lease)
-                    yield self._worded(draft, message, kind, (price, quantity, usual), len(prices) - 1)
+
+    def _beside(self, books: Books, kind: tuple[str, str]) -> tuple[list[Decimal], bool]:
+        """Return the village's prices that those of ``kind`` are held against, and whether they are of it."""
+        priced = books.once(_priced)
+        is_known = kind[0] in books.once(_known_kinds) or len(priced[kind]) > self.in_village
+        return [one[0] for one in priced[kind]] if is_known or not kind[1] else books.once(_by_unit)[
+            kind[1]
+        ], is_known
 
     def facts(self, books: Books) -> Iterator[Rents]:
         """Yield the village's prices of each kind."""
         for kind, priced in books.once(_priced).items():
-            prices = tuple(price for price, _quantity, _lease in priced)
+            prices = self._beside(books, kind)[0]
             cheapest = [
                 (price, quantity, lease)
                 for price, quantity, lease in priced
                 if self._undercut(price, prices, [price], self.in_village) is None
             ]
-            drafts = ((p, q, self._draft(lease)) for p, q, lease in cheapest[:2] if _is_open(books, lease))
-            yield Rents(kind, prices, tuple(drafts))
+            drafts = ((p, q, draft) for p, q, lease in cheapest[:2] for draft in self._drafts(books, lease))
+            yield Rents(kind, tuple(one[0] for one in priced), tuple(drafts))
 
-    def compare(self, facts: Sequence[Rents], config: CountyConfig) -> Iterator[Flag]:
+    def compare(self, facts: Sequence[Rents], config: CountyConfig) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each contract that is cheap beside those of the other villages."""
         county: dict[tuple[str, str], list[Decimal]] = {}
         for fact in facts:
@@ -197,15 +221,28 @@ class LowRent(CountyRedFlag[Rents]):
         usual = median(prices[index] for index in middle)
         return usual if price * 100 < usual * self.percent else None
 
-    def _draft(self, lease: Lease) -> Flag:
-        return self.flag([lease.row], None, lease.name, subject=lasting_key(lease.row))
+    def _drafts(self, books: Books, lease: Lease) -> Iterator[Flag]:
+        """Yield a draft unless a meeting set the price or another flag asks; likely if one may have."""
+        if (
+            not LongCheapLease().applies_to(lease)
+            and (state := _decision(books, lease)) is not DecisionState.DECIDED
+        ):
+            is_likely = state is DecisionState.LIKELY
+            yield self.flag(
+                [lease.row], None, lease.name, subject=lasting_key(lease.row), is_likely=is_likely
+            )
 
     def _worded(
         self, draft: Flag, message: str, kind: tuple[str, str], figures: tuple[Decimal, ...], count: int
-    ) -> Flag:
+    ) -> Flag | NotCompared:
         """Return the flag with its message. Its amount is what a year brings less than the usual price."""
         price, quantity, usual = figures
         short = round((usual - price) * quantity, 2)
+        if draft.is_likely:
+            row = _("「{table}」第 {line} 行").format(table=draft.rows[0].title, line=draft.rows[0].line)
+            return NotCompared(
+                self.name, draft.village, _(_NO_RENT) + _("见{rows}。").format(rows=row), short
+            )
         each = _("每{unit}每年 {price} 元") if kind[1] else _("一年 {price} 元")
         worded = message.format(
             name=draft.message,
@@ -262,17 +299,38 @@ def _priced(books: Books) -> dict[tuple[str, str], list[tuple[Decimal, Decimal, 
     return {kind: sorted(priced, key=lambda one: one[0]) for kind, priced in found.items()}
 
 
+def _known_kinds(books: Books) -> set[str]:
+    return ({kind for kind, _words in _KINDS} | {row.text("种类") for row in books.rows("resources")}) - {
+        "",
+        "其他",
+    }
+
+
+def _by_unit(books: Books) -> dict[str, list[Decimal]]:
+    found: dict[str, list[Decimal]] = {}
+    for (_kind, unit), priced in books.once(_priced).items():
+        found.setdefault(unit, []).extend(one[0] for one in priced)
+    return {unit: sorted(prices) for unit, prices in found.items()}
+
+
 def _decision(books: Books, lease: Lease) -> DecisionState:
-    row = lease.row
+    """Return whether a meeting decided to let the thing on these terms; LIKELY if it names no rent."""
+    row, rent = lease.row, lease.rent or ZERO
     about = f"{lease.name}（{books.cited_as.get('contracts', '')} {row.text('合同号')}）"
-    return decision_of(books, row.text("决议") or row.text("备注"), about, None, lease.day).state
+    decision = decision_of(books, row.text("决议") or row.text("备注"), about, None, lease.day, _LETTING)
+    if decision.state not in (DecisionState.DECIDED, DecisionState.LIKELY):
+        return decision.state
+    years, sums = years_in(decision.passed), sums_in(decision.passed)
+    if years and lease.years and lease.years > max(years) + 1:
+        return DecisionState.OTHER_MATTER
+    price, agreed = rent / (row.number("数量") or 1), (rent, row.number("单价"), row.number("合同总额"))
+    if _FREE.search(decision.passed) or any(one <= price + 1 or one in agreed for one in sums):
+        return DecisionState.DECIDED
+    return DecisionState.OTHER_MATTER if sums else DecisionState.LIKELY
 
 
 def _is_shared(books: Books, lease: Lease) -> bool:
     """Return whether the ledger has a share of what the thing earns."""
-    return any(_SHARING.search(one.summary) and are_alike(lease.name, one.summary) for one in books.incomes)
-
-
-def _is_open(books: Books, lease: Lease) -> bool:
-    """Return whether a low price is neither decided by a meeting nor the matter of another flag."""
-    return not LongCheapLease().applies_to(lease) and _decision(books, lease) is not DecisionState.DECIDED
+    return any(
+        _SHARING.search(one.summary) and names_matter(one.summary, lease.name) for one in books.incomes
+    )

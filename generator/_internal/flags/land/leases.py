@@ -21,6 +21,7 @@ _YEAR = lazy_regex(r"(?<!\d)(?:19|20|21)\d\d")
 _YEARS = lazy_regex(
     r"(?<![\d.])(\d{1,3}(?:\.\d+)?)(?:周?年|$)|([一二两三四五六七八九十百壹贰叁肆伍陆柒捌玖拾佰]+)年"
 )
+_NO_TERM = lazy_regex("[第前头每满].{1,3}?年|(?<![十限期])一年")
 _ENDLESS = lazy_regex(r"长期|永久|无限期")
 ENDLESS = Decimal("Infinity")
 _STAND_IN_PER_MU = 300
@@ -55,6 +56,14 @@ def ranked_by_area(flag: Flag, area: Decimal | None) -> Flag:
     return replace(
         flag, stand_in=area * _STAND_IN_PER_MU, message=flag.message + note.format(rate=_STAND_IN_PER_MU)
     )
+
+
+def years_in(text: str) -> list[Decimal]:
+    """Return the terms, in years, that a meeting's words name."""
+    found = _YEARS.findall(_NO_TERM.sub("", plain(text)) + "。")
+    return [
+        years for figure, words in found if (years := Decimal(figure) if figure else read_sum(f"{words}元"))
+    ]
 
 
 def _lease(row: Row) -> Lease:

@@ -47,6 +47,7 @@ class _Thing:
     area: Decimal | None
     leases: list[Lease] = field(default_factory=list)
     covered: Decimal = ZERO
+    is_guessed: bool = False
 
     @property
     def is_covered(self) -> bool:
@@ -66,7 +67,7 @@ class LetWithoutContract(RedFlag):
     )
     why = N_("没有登记的合同，租金就可以不进账。")
     innocent = N_(
-        "合同用了别的名字。名称相近、面积相同、备注里写了合同号的，都算有合同；"
+        "合同用了别的名字。名称相近、备注里写了合同号的，都算有合同；只有面积或坐落相同的，列为没有比对；"
         "按次出租的机器，账上有它的收入就不提出。"
     )
     look_at = N_("到现场问是谁在用，钱交给了谁，有没有收据。")
@@ -93,6 +94,9 @@ class LetWithoutContract(RedFlag):
             leases = [one for one in books.once(leases_of) if (one.row.day("到期日") or start) >= start]
             _cover(things, leases)
             yield from (flag for thing in things if not thing.is_covered for flag in self._ask(thing))
+            reason = _("有的发包的资产资源没有同名的合同，只是按面积或坐落配上了一份，不能肯定。")
+            guessed = [(thing.row, None) for thing in things if thing.is_guessed and thing.is_covered]
+            yield from self.unproved(books, reason, guessed)
 
     def _ask(self, thing: _Thing) -> Iterator[Flag]:
         area, missing = thing.area or ZERO, (thing.area or ZERO) - thing.covered
@@ -163,6 +167,7 @@ def _cover(things: Sequence[_Thing], leases: Sequence[Lease]) -> None:
                 if area == 0 or lease in thing.leases or not (fits is None or fits(thing, lease)):
                     continue
                 thing.leases.append(lease)
+                thing.is_guessed |= fits is _is_under_another_name
                 if area is None or thing.area is None:
                     thing.covered = thing.area or ZERO
                     spent.add(lease)

@@ -12,6 +12,7 @@ from generator._internal.checks.books.decisions import days_named, sums_in
 from generator._internal.checks.books.newest_rows import current_rows, lasting_key
 from generator._internal.checks.books.resolutions import resolutions
 from generator._internal.checks.books.rows import Row
+from generator._internal.checks.books.stated_sums import RENT
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, are_apart, party_of, plain
 from generator._internal.checks.calendar.dates import reporting_day
@@ -28,6 +29,7 @@ _ANY_RENT = lazy_regex(r"承包[费金款户人方]?|租[金赁]费?|[旧拖尚]
 _DEFERRED = lazy_regex(
     r"(?<![不得准许再])(?:缓[交缴收到至]|延期|延[到至]|推迟|展期|宽限|分期[交缴还付]|减免|免[交收])"
 )
+_UNTIL = lazy_regex("[缓延迟][交缴期]?[到至]([^,;。]+)")
 _EVERYBODY = lazy_regex(r"(?:各|所有|全部|全体)(?:承[包租]|租|欠|旧欠)")
 _ARREARS = lazy_regex(r"欠|补[交缴收]|[上去往]年")
 _TERMS = lazy_regex(r"^(?!.*[已催]).*[交付缴]")
@@ -65,7 +67,7 @@ class UnpaidRent(RedFlag):
     rule = N_(
         "最新的合同表或应收款表里，租金、承包费过了约定的日子还欠着。"
         "没有写付款日的，看备注里的日子；再没有，往年的欠款、已经过去的一年的表和已经到期的合同都算过期，其余列为没有比对。"
-        "会议同意缓交的，{days} 天之内不问。"
+        "会议同意缓交的，{days} 天之内不问；写了缓到哪个月的，过了就问。"
     )
     why = N_("该收的不收，等于白给人用；也可能已经收了，没有入账。")
     innocent = N_("会议同意缓交，或者制表以后已经补交。会议记录、账上看得到的，不提出。")
@@ -113,7 +115,11 @@ class UnpaidRent(RedFlag):
         found: set[_Debt] = set()
         for meeting, passed in resolutions(books, _DEFERRED, books.as_of - timedelta(self.days)):
             text = "。".join([meeting.sentences[0], passed])
-            if not _ANY_RENT.search(text):
+            until = days_named(",".join(_UNTIL.findall(plain(passed))), meeting.days[0] + timedelta(240))
+            if (
+                not _ANY_RENT.search(text)
+                or max((end for _start, end in until), default=date.max) < books.as_of
+            ):
                 continue
             found.update(debt for debt in debts if _EVERYBODY.search(passed) or debt.is_named_in(text))
             sums, total, starts = sums_in(passed), ZERO, {ZERO: 0}
@@ -171,9 +177,14 @@ def _is_overdue(books: Books, debt: _Debt) -> bool:
     # What a contract of an earlier table brings in may be for any year.
     is_running = debt.row.resource.item.name == "contracts"
     return not any(
-        one.amount == debt.amount or (is_running and debt.is_named_in(one.summary))
+        (is_running and debt.is_named_in(one.summary)) or one.amount == debt.amount
         for one in books.incomes
         if one.day > shown
+        and (
+            one.category in RENT.categories
+            or _ANY_RENT.search(one.summary)
+            or party_of(debt.party) in one.summary
+        )
     )
 
 

@@ -149,8 +149,8 @@ class LargeArea(RedFlag):
     rule = N_("一户的面积超过同一名单中位数的 {times} 倍，也超过九成农户的面积的 {times_high} 倍。")
     why = N_("补贴按亩发，多报一亩就多领一亩的钱。")
     innocent = N_(
-        "种了别人的地。合同表里有这一户的承包合同、别的户相应减少了或者写明转给了这一户的，"
-        "以及合作社、农场，不提出；只在自己的备注里写「代耕」不算。"
+        "种了别人的地。合同表里有这一户的承包合同、别的户相应减少了的，不提出；"
+        "别的户写明转给了这一户的，以及合作社、农场，列为没有比对；只在自己的备注里写「代耕」不算。"
     )
     look_at = N_("看确权证和流转协议，问转出的农户，到地里量一量。")
     needs = ("subsidy",)
@@ -159,11 +159,11 @@ class LargeArea(RedFlag):
     times: Decimal = Decimal(3)
     times_high: Decimal = Decimal("1.8")
 
-    def find(self, books: Books) -> Iterator[Flag]:
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such household that no other flag on areas asks about."""
         for year in books.once(_newest_years):
             line = max(year.usual * self.times, year.high * self.times_high)
-            large = [entry for entry in year.entries.values() if entry.quantity > line and not entry.is_firm]
+            large = [entry for entry in year.entries.values() if entry.quantity > line]
             if not large or len(year.entries) < _FEWEST:
                 continue
             asked = {entry for _year, entry, _field in books.once(_collective_fields)}
@@ -176,7 +176,11 @@ class LargeArea(RedFlag):
                 )
                 grown = entry.quantity - history[-1].quantity
                 is_moved = grown >= more and steps.is_transfer(entry.household, len(history) - 1, grown)
-                if entry in asked or is_named or is_moved or _rents(books, entry, more):
+                if entry in asked or is_moved or _rents(books, entry, more):
+                    continue
+                if is_named or entry.is_firm:
+                    reason = _("一户的面积比别人大得多；只有名称或别户的备注说它种了别人的地，无法核对。")
+                    yield from self.unproved(books, reason, [(entry.row, entry.amount)])
                     continue
                 message = _(
                     "名单第 {line} 行的面积是 {area} 亩，是名单中位数 {usual} 亩的 {times} 倍（同类相比）。"

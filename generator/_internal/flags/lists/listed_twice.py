@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from itertools import groupby
 
+from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
 from generator._internal.flags.lists.list_entries import ListEntry, entries_of, scheme_of, subsidy_lists
@@ -35,7 +36,7 @@ class ListedTwice(RedFlag):
     )
     why = N_("同一户写两次，就领两份。用亲属的名字再领一份的，这里看不出来。")
     innocent = N_(
-        "同名的两户，或者一户的两块地。两行的钱数不同、备注又写明了的不提出；分两次发、补发差额的也不提出。"
+        "同名的两户，或者一户的两块地。两行的钱数不同、备注又写明了的，列为没有比对；分两次发、补发差额的不提出。"
     )
     look_at = N_("核对两行的户口簿和收款账户。")
     needs = ()
@@ -49,9 +50,16 @@ class ListedTwice(RedFlag):
         if not lists and books.village.kind == "village":
             yield self.not_compared(books, _("没有可用的补贴名单和救助名单"))
         households: dict[tuple[object, ...], list[tuple[ListEntry, ListEntry]]] = {}
+        remarked: list[tuple[Row, Decimal]] = []
         for first, again in _repeats(lists):
+            if first.amount != again.amount and _ANOTHER.search(first.remark + again.remark):
+                remarked.append((again.row, again.amount))
+                continue
             key = (again.resource.item.name, scheme_of(again.resource), again.household)
             households.setdefault(key, []).append((first, again))
+        yield from self.unproved(
+            books, _("名单上有同名的两行，只有备注说是另一户或另一块地，无法核对。"), remarked
+        )
         by_list: dict[str, list[list[tuple[ListEntry, ListEntry]]]] = {}
         for pairs in households.values():
             by_list.setdefault(pairs[-1][1].resource.path, []).append(pairs)
@@ -108,5 +116,4 @@ def _is_explained(first: ListEntry, again: ListEntry) -> bool:
         return True
     if first.amount == again.amount:
         return False
-    is_rest = first.resource is not again.resource and first.quantity == again.quantity
-    return is_rest or bool(_ANOTHER.search(first.remark + again.remark))
+    return first.resource is not again.resource and first.quantity == again.quantity

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from generator._internal.checks.books.decisions import meetings_of
 from generator._internal.checks.books.officers import SUPERVISION, Officer, officers_named, officers_of
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import are_alike, plain
+from generator._internal.checks.books.wording import names_matter, plain
 from generator._internal.messages import _, translate_term
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -19,8 +19,9 @@ _POST = lazy_regex(
 _WITNESS = lazy_regex(
     r"\w{2,4}(?:经[手办]|审批|批准|验收|监督|负责)(?!\w)|(?:经[手办]|审批|批准|验收|监督|(?:村[里方]?|甲方)负责)人:?\w{2,4}"
 )
-_DECLARED = lazy_regex("回避|申报|备案|关联|利害关系")
-_CONTRACTS = lazy_regex("承[建揽包租做]|施工|[租包]给|交[给由]|中[选标]|借给|借款")
+_CONTRACTS = lazy_regex("承[建揽包租做]|施工|[租包]给|交[给由]|中[选标]|借给|借款|暂借|本人.{0,3}回避")
+_OVERSEES = lazy_regex("监督|验收|主持|组织|牵头")
+_GOES_TO = lazy_regex(f"(?:由|给|同意|[人方]是)[^,]{{0,4}}{_POST.pattern}")
 _LONG_AGO, _RATIFIED_WITHIN = timedelta(730), timedelta(120)
 
 
@@ -73,12 +74,17 @@ def _harmless(_books: Books) -> set[str]:
 
 
 def is_voted(books: Books, mention: Mention, about: str, day: date) -> bool:
-    """Return whether a meeting on record passed ``about``, knowing that an officer has a part in it."""
+    """Return whether a meeting on record passed ``about``, and said that this officer has a part in it."""
     for meeting in books.once(meetings_of):
-        text = plain("。".join(meeting.sentences))
-        names = bool(mention.person and mention.person in text) or _POST.search(text)
-        knows = "回避" in text or (names and (_DECLARED.search(text) or _CONTRACTS.search(text)))
-        is_timely = -_LONG_AGO <= meeting.days[0] - day <= _RATIFIED_WITHIN
-        if knows and is_timely and any(are_alike(about, sentence) for sentence in meeting.sentences):
-            return True
+        if -_LONG_AGO <= meeting.days[0] - day <= _RATIFIED_WITHIN:
+            own = meeting.on(lambda sentence: names_matter(sentence, about))
+            if any(_gives(books, mention, clause) for one in own for clause in plain(one).split(",")):
+                return True
     return False
+
+
+def _gives(books: Books, mention: Mention, clause: str) -> bool:
+    if _OVERSEES.search(clause.replace("监督委员会", "")) or not _CONTRACTS.search(clause):
+        return False
+    named = {officer.name for officer in officers_named(books, clause, None)}
+    return mention.person in named if named and mention.person else bool(_GOES_TO.search(clause))

@@ -12,7 +12,7 @@ from generator._internal.checks.books.officers import officers_of
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import are_alike, are_apart, party_of
+from generator._internal.checks.books.wording import are_apart, names_matter, party_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.officers.mentions import Mention, is_voted, mention_in
 from generator._internal.flags.payments.held_money import ADVANCE
@@ -24,9 +24,12 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _WORKS = lazy_regex("工程|施工|承[揽建]|劳务|维修|修[建缮路渠]|硬化|清淤|材料|砂石|运[费输]|机械|挖机")
 _PASSED_ON = lazy_regex("报销|垫[付支]|代[发领付购]")
+_EXPENSE = lazy_regex(
+    "[购买订缴]|差旅|出差|[电水话网车路]费|交通|住宿|打印|复印|快递|退|还|利息|分红|补[贴助偿]|工资|奖"
+)
 _BEFORE_OFFICE = lazy_regex("(?:任职|上任|当选|就任)[以之]?前")
 _WELFARE = lazy_regex("低保|特困|救助")
-_OFFICER_DECLARED = lazy_regex("(?:干部|组长|委员|主任|书记).*(?:申报|备案|回避|本人|家庭|一户)")
+_OFFICER_DECLARED = lazy_regex("(?:干部|组长|委员|主任|书记).*(?:申报|备案|回避)")
 _YEAR = timedelta(366)
 
 
@@ -56,8 +59,9 @@ class OfficerBuilder(RedFlag):
     question = N_("承揽的是不是村干部本人，事先申报、表决过吗？")
     rule = N_(
         "施工单位、中选单位或收款的一方里，有在任的村干部或监督委员会成员的姓名，合计不少于 {least} 元。"
-        "报酬、误工补贴、慰问，和 {passed_on} 元以下的报销、垫付不算；"
-        "会议记录写明由干部承揽或本人回避的，不算。"
+        "报酬、误工补贴、慰问不算；{passed_on} 元以下、写着报销、垫付或买东西的不算，"
+        "其中没有票据的列为没有比对。"
+        "会议记录写明这件事交给这位干部的，不算；只说干部不得承揽、应当回避的，仍然要问。"
     )
     why = N_("发包、验收和付款都由干部决定；自己承揽，就没有人替村里讲价。")
     innocent = N_("同名的另一个人；事先申报，会议表决同意了。")
@@ -74,10 +78,12 @@ class OfficerBuilder(RedFlag):
             yield self.not_compared(books, reason)
         found: dict[str, list[_Job]] = {}
         cleared: list[_Job] = []
-        for job in (*_awards(books), *self._payments(books)):
+        repaid: list[tuple[Row, Decimal]] = []
+        for job in (*_awards(books), *self._payments(books, repaid)):
             officer, person = job.mention.officer, job.mention.person
             is_cleared = any(
-                one.mention.person == person and (job.key == one.key != "" or are_alike(job.about, one.about))
+                one.mention.person == person
+                and (job.key == one.key != "" or names_matter(job.about, one.about))
                 for one in cleared[:20]
             )
             is_long_before = officer is not None and officer.start - job.day > _YEAR
@@ -94,10 +100,13 @@ class OfficerBuilder(RedFlag):
                     "共 {amount} 元；已有的会议记录里，没有看到写明由干部承揽的决议。"
                 ).format(amount=money(total))
                 yield self.flag([job.row for job in jobs], total, message, day=jobs[0].day, is_likely=True)
+        reason = _("有的支出收款人和村干部同名，按摘要是报销或代买，没有附票据，无法核对。")
+        yield from self.unproved(books, reason, repaid)
 
-    def _payments(self, books: Books) -> Iterator[_Job]:
+    def _payments(self, books: Books, repaid: list[tuple[Row, Decimal]]) -> Iterator[_Job]:
+        """Yield the payments for work, and add to ``repaid`` those that are only said to be expenses."""
         for entry in books.payments if officers_of(books) else ():
-            if entry.category in PAY or entry.category == "福利慰问":
+            if entry.category in (*PAY, "福利慰问") and "工程款" not in entry.summary:
                 continue
             payee = parties_of(books, entry).payee
             is_works = entry.category in ("工程建设", "维修养护") or _WORKS.search(entry.summary)
@@ -107,10 +116,13 @@ class OfficerBuilder(RedFlag):
             if mention is None or mention.officer is None or ADVANCE.search(entry.summary.removeprefix("垫")):
                 continue
             is_firm = mention.person in party_of(payee) != mention.person
-            is_expense = not is_works or _PASSED_ON.search(entry.summary + entry.remark)
+            is_spent = entry.category in ("办公费", "会议学习", "水电费") or _EXPENSE.search(entry.summary)
+            is_expense = (is_spent and not is_works) or _PASSED_ON.search(entry.summary + entry.remark)
             if is_firm or not is_expense or entry.amount >= self.passed_on:
                 key = next((key for _word, key in books.citations(entry.summary + entry.remark)), "")
                 yield _Job(mention, entry.row, entry.day, entry.amount, entry.summary, key)
+            elif entry.amount >= self.least and not entry.row.receipts:
+                repaid.append((entry.row, entry.amount))
 
 
 def _awards(books: Books) -> Iterator[_Job]:
@@ -131,8 +143,9 @@ class OfficerTenant(RedFlag):
     title = N_("承包方和村干部同名，关系却没有写")
     question = N_("承包的是不是村干部本人，为什么没有写明？")
     rule = N_(
-        "合同的承包方里有签订时在任的村干部的姓名，「关系」写着「无」或空着。会议记录写明由干部承包的不算。"
-        "签在本届任职以前的也不算；但是上一届没有记录的，书记、主任（多是连任）和欠着租金的仍然要问。"
+        "合同的承包方里有签订时在任的村干部的姓名，「关系」写着「无」或空着。会议记录写明包给这位干部的不算；"
+        "只说干部不得承包的，仍然要问。签在本届任职以前的也不算；但是上一届没有记录的，列为没有比对，"
+        "其中书记、主任（多是连任）和欠着租金的，备注没有写是任职以前签的，仍然要问。"
     )
     why = N_("自己把村里的东西租给自己，价钱、年限和催租都是自己说了算。")
     innocent = N_("同名的另一个人；当干部以前就承包了。")
@@ -152,10 +165,12 @@ class OfficerTenant(RedFlag):
                 continue
             is_head = any(o.name == mention.person and o.post in ("书记", "主任") for o in officers_of(books))
             is_explained = _BEFORE_OFFICE.search(row.text("备注")) or not (is_head or row.number("欠收"))
+            rent = row.number("年租金") or row.number("合同总额")
             if mention.is_early and is_explained:
+                reason = _("承包方和村干部同名，合同签在本届以前；上一届没有记录，不知道那时是否在任。")
+                yield from self.unproved(books, reason, [(row, rent)])
                 continue
             message = mention.said_of(_("承包方")) + _("「关系」没有写明是村干部。")
-            rent = row.number("年租金") or row.number("合同总额")
             yield self.flag([row], rent, message, day=day, subject=f"contracts/{key}", is_likely=True)
 
 
@@ -168,7 +183,7 @@ class OfficerOnWelfare(RedFlag):
     question = N_("这一户是不是村干部家，备过案吗？")
     rule = N_(
         "低保、特困或临时救助名单上的户主，和在任的村干部同名。同名的是别的组的组长的不算；"
-        "一年内有会议记录写明干部申请救助、已经申报或回避的，也不算。只比户主，比不了家里的其他人。"
+        "一年内有会议记录写明干部申请救助、已经申报或回避，名单上又只有这一位的，列为没有比对。只比户主，比不了家里的其他人。"
     )
     why = N_("名单由村里评议上报，干部容易把自己写进去。")
     innocent = N_("同名的另一个人；家里确实困难，已经备案。")
@@ -184,13 +199,17 @@ class OfficerOnWelfare(RedFlag):
         for row in books.rows("welfare_list"):
             name, day = party_of(row.role("person")), row.resource.period.end
             mention = mention_in(books, name, day)
-            if mention is None or mention.person != name or _is_declared(books, day):
+            if mention is None or mention.person != name:
                 continue
             if not all(are_apart(o.post, row.text("组")) for o in officers_of(books) if o.name == name):
                 found.setdefault(name, []).append((mention, row))
         for listed in found.values():
             rows = [row for _mention, row in reversed(listed)]
             total = sum((row.number("金额") or Decimal(0) for row in rows), Decimal(0))
+            if len(found) == 1 and any(_is_declared(books, row.resource.period.end) for row in rows):
+                reason = _("救助名单上有一户和村干部同名；会议记录说有干部申报过，是不是这一户无法核对。")
+                yield self.not_compared(books, reason, total)
+                continue
             message = listed[-1][0].said_of(_("名单第 {line} 行的户主").format(line=rows[0].line))
             yield self.flag(rows, total, message, is_likely=True, known_by=rows[-1])
 

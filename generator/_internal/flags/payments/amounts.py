@@ -167,7 +167,7 @@ class RoundSum(RedFlag):
             if not self.least <= amount <= self.large_expense or amount % 1000 or _has_basis(books, entry):
                 continue
             state = decision_of(books, entry.remark, entry.summary, amount, entry.day).state
-            if books.has_only_ledger or state is DecisionState.UNKNOWN:
+            if books.has_only_ledger or state in (DecisionState.UNKNOWN, DecisionState.LIKELY):
                 yield self.not_compared(
                     books,
                     _("没有可查的会议记录，不知道 {day} 的整数支出有没有依据。").format(day=entry.day)

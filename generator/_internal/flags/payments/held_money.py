@@ -23,11 +23,13 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 ADVANCE = lazy_regex(
     "预[支借领]|[暂出挪]借|借[支款给出用予]|暂[付支领]|^垫[付支]|代垫|周转|备用金"
-    "|(?<![优首率])先(?:[支领](?![付持援出导])|[支付拨].*后.{0,4}(?:结算|报[销账]))"
+    "|(?<![优首率])先(?:[支领](?![付持援出导])|行?[支付拨].*(?:结算|报[销账]|多退))"
+    "|(?:预[付拨]|先[付拨])[^,;]*(?:经费|考察|学习|差旅|活动|招商)"
 )
+_PREPAID = lazy_regex("预[付拨]|(?<![优首率])先[付拨]")
 # A settlement that is only promised.
 _LATER = lazy_regex(
-    "(?:[,;(](?:[以事随日之]?后|待|再)|先[支付拨领][^,;]*后)[^,;]{0,4}(?:结[算清]|报[销账]|核销|还)"
+    "(?:[,;(]|先行?[支付拨领])[^,;]*?(?:后|待|再|回来|届时|下月|[年月]底|约定|据实|凭票|多退)[^;]*"
 )
 _RETURN = lazy_regex("还|偿|[退收交缴转]回|退|冲|核销|结[算清]|报[销账]|抵扣|扣回")
 _NO_ADVANCE = lazy_regex(f"利息|付息|周转[箱筐房]|{_RETURN.pattern}")
@@ -37,11 +39,15 @@ OWED_TO_US = ("应收款", "其他债权")
 
 @dataclass(slots=True)
 class Advance:
-    """What is ``left`` of an advance, since the day on which something ``last`` came back."""
+    """What is ``left`` of an advance, since the day on which something ``last`` came back.
+
+    ``unproved`` is what an entry without a receipt only says was spent.
+    """
 
     entry: LedgerEntry
     left: Decimal
     last: date
+    unproved: Decimal = Decimal(0)
 
 
 class OpenAdvance(RedFlag):
@@ -52,9 +58,10 @@ class OpenAdvance(RedFlag):
     title = N_("预支、暂借的钱一直没有结清")
     question = N_("这笔钱现在在谁手里，什么时候还？")
     rule = N_(
-        "账上写着预支、暂借、借支、先支后结算的支出，"
+        "账上写着预支、暂借、借支、先付钱后结算，或者预付考察、活动等经费的支出，"
         "过了 {days} 天还没有退回或报账；或者债权债务表里这样的一笔还有余额，"
         "而且过了约定日、没有约定日，或者已经挂了一整期。开会同意、又没有到约定日的，不算。"
+        "没有票据的，列为没有比对：只退回一部分就写着结清的，和再没有下文的预付货款。"
     )
     why = N_("挪用的钱常常以借款的名义挂在账上，账是平的，钱不在。")
     innocent = N_("预支的钱不久就报了账，只是账上没有写明是哪一笔。")
@@ -101,6 +108,11 @@ class OpenAdvance(RedFlag):
         for debt in debts.values():
             if self._is_stale(books, debt) and not _is_in_order(books, debt, ""):
                 yield self._of_debt(debt)
+        said = [(one.entry.row, one.unproved) for one in books.once(advances_of) if one.unproved]
+        reason = _("有的预支只退回了一部分，其余写着已经报账，没有附票据，无法核对。")
+        yield from self.unproved(books, reason, said)
+        reason = _("有的预付款没有附票据，账上也没有后续的付款，不知道东西到了没有。")
+        yield from self.unproved(books, reason, [(one.row, one.amount) for one in _prepayments(books)])
 
     def _is_stale(self, books: Books, debt: Row) -> bool:
         """Return whether the latest table still has the debt, and it is old, overdue or has no term."""
@@ -139,8 +151,22 @@ def advances_of(books: Books) -> Sequence[Advance]:
             best = max(fits, key=fits.__getitem__, default=None)
             if best is not None and (fits[best] >= 3 or (is_named and len(fits) == 1)):
                 found[best].last = entry.day
-                found[best].left -= found[best].left if _IN_FULL.search(entry.summary) else amount
+                found[best].left -= amount
+                if _IN_FULL.search(entry.summary):
+                    if comes_back and not (entry.row.receipts or found[best].entry.row.receipts):
+                        found[best].unproved = max(found[best].left, Decimal(0))
+                    found[best].left = Decimal(0)
     return found
+
+
+def _prepayments(books: Books) -> Iterator[LedgerEntry]:
+    """Yield what was paid ahead for goods or works, and has neither a receipt nor a later payment."""
+    payments = books.payments
+    for at, entry in enumerate(payments):
+        if _PREPAID.search(entry.summary) and not (_is_advance(entry.summary) or entry.row.receipts):
+            later = payments[at + 1 : at + 20 * NEIGHBOURS]
+            if not any(are_alike(entry.summary, one.summary) for one in later):
+                yield entry
 
 
 @lru_cache(maxsize=8_192)

@@ -23,6 +23,10 @@ _MARK = lazy_regex(
     r"|(?P<season>[上下]半年|[春夏秋冬](?!节))|(?P<festival>春节|元旦|清明|五一|六一|端午|七一|八一|中秋|国庆|重阳)"
     rf"|(?P<part>(?:{_NUMBER})[期批笔]|第(?:{_NUMBER})次|\d/\d|首[付期批笔次]|[定订]金|[预先]付|进度款|[尾余]款|付清|质保金)"
 )
+POST = lazy_regex(
+    "(?<![老任休])干部|两委|班子|书记|支书|主任|主席|委员(?!会)|会计|出纳|文书|报账员|组长|连长|工作人员"
+)
+_BOUGHT = lazy_regex("[购买](?!电|服务)|设备|工程|安装")
 _DIGITS = str.maketrans("一二三四五六七八九", "123456789")
 _RUNNING = lazy_regex(r"工资|报酬|月租|[租息]金|利息|[电水话网]费|宽带|保洁|清运|分期|月供|贷款|[还偿].*借款")
 
@@ -44,8 +48,8 @@ def marked_apart(first: str, second: str) -> set[str]:
 
 
 def is_running_cost(entry: LedgerEntry) -> bool:
-    """Return whether the summary names something that is paid again and again."""
-    return bool(_RUNNING.search(entry.summary))
+    """Return whether the summary names something that is paid again and again, and nothing bought."""
+    return bool(_RUNNING.search(entry.summary)) and not _BOUGHT.search(entry.summary)
 
 
 def overlap(first: str, second: str) -> float:

@@ -8,13 +8,23 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 from decimal import Decimal
 from functools import lru_cache
+from itertools import pairwise
 
+from generator._internal.checks.books.officers import officers_named
 from generator._internal.checks.books.parties import parties_of
-from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike, plain, subject_of
 from generator._internal.checks.figures import money
-from generator._internal.flags.payments.likeness import PAY, equal_amounts, is_decided, marks_of, total_of
+from generator._internal.flags.payments.likeness import (
+    PAY,
+    POST,
+    equal_amounts,
+    is_decided,
+    marks_of,
+    total_of,
+)
+from generator._internal.flags.payments.repeats import equal_payments
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -37,13 +47,14 @@ _GOODS = lazy_regex(
 )
 _HOSPITALITY = lazy_regex(f"(?P<treat>{_TREAT})|(?P<guests>{_GUESTS})|{_MEAL}|(?P<tab>{_TAB})")
 _MEALS_ARE_DUE = lazy_regex(
-    "[防抗][汛洪旱火疫]|汛期|抢[险修]|救[灾火援]|[扑灭]火|巡堤|转移群众|老[人年]|助餐|敬老|幼儿|学生"
+    "[防抗][汛洪旱火疫]|汛期|抢[险修]|救[灾火援]|[扑灭]火|扑救|火灾|巡堤|转移群众|老[人年]|助餐|敬老|幼儿|学生"
 )
+_VISITORS = lazy_regex("领导|上级|来[客宾人]|客[人商]|检查|迎检|[督视考]察|督[查导]|调研|验收|陪")
 _IS_A_BUILDING = lazy_regex("(?:[店馆楼厅]|农家乐)[^费款]{0,4}(?:路|维修|改造|建设|屋顶|装修)")
 
 _FESTIVAL_MONEY = lazy_regex("过[节年][费钱]|节日?[费礼]|节日(?:补[贴助]|津贴|福利)|购物卡|红包|辛苦费")
 _ALLOWANCE = lazy_regex(f"补[贴助]|津贴|奖|福利|慰问|[值加]班|值守|误工|劳务|{_FESTIVAL_MONEY.pattern}")
-_OFFICERS = lazy_regex("(?<![老任休])干部|两委|班子|书记|支书|主任|委员(?!会)|会计|文书|组长|工作人员")
+_SPENT = lazy_regex("[购买订]|培训|差旅|报销|保险|体检|[借支]款|预支|暂借")
 _OTHERS = lazy_regex(
     "老[人年党兵干]|[高敬][龄老]|困|[低五]保|学|军|残|病|儿童|保洁|志愿|群众|农户|居民|村民(?!小组|委)"
 )
@@ -61,7 +72,8 @@ class Hospitality(RedFlag):
     question = N_("这笔钱招待了谁，为什么由村里出？")
     rule = N_(
         "一笔不少于 {least} 元的支出，摘要、备注或收款方里有接待、宴请、餐费、饭店、烟酒这一类词。"
-        "抢险救灾的人和老人、学生吃的饭，不超过 {most} 元的不算；烟酒和宴请总是算。误餐补助不算。"
+        "抢险救灾的人和老人、学生吃的饭，不超过 {most} 元的，列为没有比对；"
+        "写着接待、烟酒、宴请，或者有领导、检查这类来客的，总是算。误餐补助不算。"
         "酒家、食府这类店名，和没有写买了什么的挂账、签单，也算；只写字号、看不出是饭馆的，查不出来。"
         "烟酒的牌子只认得常见的。"
     )
@@ -73,8 +85,9 @@ class Hospitality(RedFlag):
     least: Decimal = Decimal(50)
     most: Decimal = Decimal(5000)
 
-    def find(self, books: Books) -> Iterator[Flag]:
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such payment."""
+        due: list[tuple[Row, Decimal]] = []
         for entry in books.payments:
             if entry.amount < self.least:
                 continue
@@ -84,9 +97,10 @@ class Hospitality(RedFlag):
             kinds = {match.lastgroup for match in found}
             if kinds == {"tab"} and _GOODS.search(words):
                 continue
-            reason = entry.summary if "guests" in kinds else words
-            is_due = entry.amount <= self.most and _MEALS_ARE_DUE.search(reason)
-            if "treat" in kinds or not (is_due or (kinds == {None} and _IS_A_BUILDING.search(entry.summary))):
+            is_meal = kinds <= {None, "tab"} and not _VISITORS.search(words)
+            if is_meal and entry.amount <= self.most and _MEALS_ARE_DUE.search(words):
+                due.append((entry.row, entry.amount))
+            elif not (kinds == {None} and _IS_A_BUILDING.search(entry.summary)):
                 message = _("{day} 付了 {amount} 元，摘要、备注或收款方里有「{word}」。")
                 word = next((match for match in found if match.lastgroup), found[0])[0]
                 yield self.flag(
@@ -94,6 +108,8 @@ class Hospitality(RedFlag):
                     entry.amount,
                     message.format(day=entry.day, amount=money(entry.amount), word=word),
                 )
+        reason = _("有的饭钱写着是给抢险的人、老人或学生的，谁吃的从记录里无法核对。")
+        yield from self.unproved(books, reason, due)
 
 
 class FestivalPayouts(RedFlag):
@@ -106,6 +122,7 @@ class FestivalPayouts(RedFlag):
     rule = N_(
         "法定节假日前 {days} 天内，或者摘要写着节日，"
         "发了三笔以上（写明给干部的，两笔以上）金额相同的补贴、奖金；"
+        "摘要写着干部的职务，或者摘要、收款人里有干部姓名的，不论叫什么名目；"
         "或者一笔按人头发的节日补贴、干部补贴。给老人、困难户、学生的，平时也照样发的，写明工数的，"
         "报酬表里列着或开会定过的，不算；过节费、购物卡总是算。"
     )
@@ -122,7 +139,10 @@ class FestivalPayouts(RedFlag):
         holidays = sorted(workdays.off)
         rounds: dict[object, list[LedgerEntry]] = {}
         unknown = set()
-        for entry in [one for one in books.payments if _is_allowance(one.summary, one.category)]:
+        named = {one for equal in books.once(equal_payments) for one in _to_officers(books, equal)}
+        for entry in [
+            one for one in books.payments if one in named or _is_allowance(one.summary, one.category)
+        ]:
             at = bisect_left(holidays, entry.day)
             is_near = at < len(holidays) and (holidays[at] - entry.day).days <= self.days
             if is_near or _FESTIVAL.search(entry.summary) or _FESTIVAL_MONEY.search(entry.summary):
@@ -137,7 +157,7 @@ class FestivalPayouts(RedFlag):
             )
         for entries in rounds.values():
             rare = [entry for entry in entries if (entry.amount, subject_of(entry.summary)) not in ordinary]
-            for paid in _payouts(rare):
+            for paid in _payouts(rare, named):
                 if _FESTIVAL_MONEY.search(plain(paid[0].summary)) or not _is_accounted_for(books, paid):
                     message = _(
                         "{day} 起在节日前后发了 {count} 笔补贴，"
@@ -169,15 +189,29 @@ def _is_allowance(summary: str, category: str) -> bool:
     words = plain(summary)
     if category not in PAY and not _ALLOWANCE.search(words):
         return False
-    is_for_others = _OTHERS.search(words) and not _OFFICERS.search(words)
+    is_for_others = _OTHERS.search(words) and not POST.search(words)
     return not is_for_others and bool(_FESTIVAL_MONEY.search(words) or not _WORK_OR_WAGE.search(words))
 
 
-def _payouts(entries: Sequence[LedgerEntry]) -> Iterator[list[LedgerEntry]]:
+def _to_officers(books: Books, equal: Sequence[LedgerEntry]) -> list[LedgerEntry]:
+    """Return those of some equal sums that go to officers within a week, by post or name, and buy nothing."""
+    close = {one for a, b in pairwise(equal) if (b.day - a.day).days <= 7 for one in (a, b)}
+    return [
+        one
+        for one in close
+        if not (_SPENT.search(one.summary) or _WORK_OR_WAGE.search(plain(one.summary)))
+        and (
+            POST.search(one.summary)
+            or officers_named(books, f"{one.summary}，{parties_of(books, one).payee}", one.day)
+        )
+    ]
+
+
+def _payouts(entries: Sequence[LedgerEntry], named: set[LedgerEntry]) -> Iterator[list[LedgerEntry]]:
     """Yield the sets of equal sums, and the single rows that pay a sum a head."""
     taken: set[LedgerEntry] = set()
     for equal in equal_amounts(entries, Decimal(1)):
-        to_officers = sum(bool(_OFFICERS.search(entry.summary)) for entry in equal)
+        to_officers = sum(entry in named or bool(POST.search(entry.summary)) for entry in equal)
         is_monthly = len({entry.day.month for entry in equal}) == len(equal)
         # Comfort money goes to villagers, whose names may be all that the summaries say.
         others = sum("慰问" not in entry.summary for entry in equal)
@@ -186,7 +220,7 @@ def _payouts(entries: Sequence[LedgerEntry]) -> Iterator[list[LedgerEntry]]:
             yield equal
     for entry in entries:
         words = plain(entry.summary)
-        to_officer, is_festive = _OFFICERS.search(words), _FESTIVAL.search(words)
+        to_officer, is_festive = POST.search(words), _FESTIVAL.search(words)
         is_per_head = _PER_HEAD.search(plain(f"{words}/{entry.remark}"))
         is_periodic = {"month", "quarter"} & marks_of(words).keys()
         signs = (

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 from decimal import Decimal
 
-from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike, are_apart, plain
 from generator._internal.checks.figures import money
@@ -26,7 +26,7 @@ from generator._internal.flags.payments.likeness import (
 )
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
-from generator._internal.model.flag import Flag
+from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
 
 _MARGIN = Decimal(1)
@@ -46,28 +46,29 @@ class PaidTwice(RedFlag):
     question = N_("这几笔是不是同一笔开支记了两次？")
     rule = N_(
         "同一天有两笔以上支出，摘要相同，金额相差不超过 1 元，不论记在哪个主体、账户和类别。"
-        "已经冲销的、收款方不同的、备注写着不同月份或期次的、月月都这样成对发的，不算。"
+        "已经冲销的、收款方不同的、月月都这样成对发的，不算；只有备注写着不同月份或期次的，列为没有比对。"
     )
     why = N_("把一张单据再报一次，是最省事的多领办法。")
     innocent = N_("同一天付给两个人同样的钱；一笔款分两次转出；记重了，还没有冲销。")
     look_at = N_("每一笔各自的原始凭证和银行回单：是不是两张，收款人是谁。")
     needs = (LEDGER,)
 
-    def find(self, books: Books) -> Iterator[Flag]:
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each set of such payments; the last of them comes first."""
-        for equal in books.once(_equal_payments):
+        remarked: list[tuple[Row, Decimal]] = []
+        for equal in books.once(equal_payments):
             same: dict[tuple[str, date], list[LedgerEntry]] = {}
             for entry in equal:
                 same.setdefault((plain(entry.summary), entry.day), []).append(entry)
             sets = {key: entries for key, entries in same.items() if len(entries) > 1}
             months = Counter(words for words, _month in {(words, day.month) for words, day in sets})
             for (words, day), (first, *others) in sets.items():
-                again = [
-                    entry
-                    for entry in others
-                    if not marked_apart(first.remark, entry.remark) and _may_be_one(books, first, entry)
+                twins = [
+                    e for e in others if months[words] < _REGULAR_MONTHS - 1 and _may_be_one(books, first, e)
                 ]
-                if again and months[words] < _REGULAR_MONTHS - 1:
+                again = [entry for entry in twins if not marked_apart(first.remark, entry.remark)]
+                remarked += ((e.row, e.amount) for e in twins if marked_apart(first.remark, e.remark))
+                if again:
                     message = (
                         _("{day} 有 {count} 笔支出摘要相同，每笔都是 {amount} 元。")
                         if all(entry.amount == first.amount for entry in again)
@@ -76,6 +77,8 @@ class PaidTwice(RedFlag):
                         )
                     ).format(day=day, count=len(again) + 1, amount=money(first.amount))
                     yield self.flag([e.row for e in (*reversed(again), first)], total_of(again), message)
+        reason = _("有的支出同一天、同样的摘要和金额，只有备注写着不同的月份或期次，无法核对。")
+        yield from self.unproved(books, reason, remarked)
 
 
 class PaidAgain(RedFlag):
@@ -107,7 +110,7 @@ class PaidAgain(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield a flag for each payment that others repeat; the last of them comes first."""
-        for equal in books.once(_equal_payments):
+        for equal in books.once(equal_payments):
             if equal[0].amount < self.least:
                 continue
             days = self.small_days if equal[0].amount < 1000 else self.days
@@ -136,7 +139,8 @@ class PaidAgain(RedFlag):
                 yield self.flag([e.row for e in chain], total_of(chain[:-1]), message, is_likely=True)
 
 
-def _equal_payments(books: Books) -> list[list[LedgerEntry]]:
+def equal_payments(books: Books) -> list[list[LedgerEntry]]:
+    """Return the sets of payments of one amount; ask through ``books.once``."""
     return list(equal_amounts(books.payments, _MARGIN))
 
 

@@ -41,6 +41,7 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
     rule = N_(
         "同一年里，一家施工单位在至少 {villages} 个村承接了没有开标日的工程，合同价加起来超过 {tender} 元，"
         "并且占全乡镇或全县这类工程的 {percent}% 以上。"
+        "村里有招标记录、却没有那一天的，写了开标日也算。"
         "cunwu export 写出的 shared_payees.sql 列出全部承接了不止一项的单位。"
     )
     why = N_("每一项都小到不用比选，在一个村里看不出什么；几个村都找同一家，可能是有人打了招呼。")
@@ -56,9 +57,11 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
         """Yield each work that was given without a tender, as the latest table has it."""
         latest = {(row.text("项目号"), row.text("项目")): row for row in books.rows("projects")}
         tendered = {row.text("项目号") for row in books.rows("tenders")}
+        days = {row.day("开标日") for row in books.rows("tenders")}
         for (key, _name), row in latest.items():
             price, builder = row.number("合同价"), party_of(row.text("施工单位"))
-            if price and not row.day("开标日") and key not in tendered and not _NO_BUILDER.search(builder):
+            is_tendered = key in tendered or (row.day("开标日") and (not days or row.day("开标日") in days))
+            if price and not is_tendered and not _NO_BUILDER.search(builder):
                 day = row.day("开工日") or row.resource.period.end
                 yield UntenderedWork(books.village.township, builder, day, price, flagged_row(row))
 

@@ -16,11 +16,12 @@ from generator._internal.checks.figures import money
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.flags.works.projects import projects_of
 from generator._internal.messages import N_, _
-from generator._internal.model.flag import Flag
+from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
-_CHANGE = lazy_regex(r"变更|追加|增加|新增|增项|增建|加[做修建长宽]|签证|超出|调增|结算价|调整(?:为|到|合同)")
+CHANGE = lazy_regex(r"变更|追加|增加|新增|增项|增建|加[做修建长宽]|签证|超出|调增|结算价|调整(?:为|到|合同)")
+NO_SUM = N_("会议同意了变更，但没有写钱数，多出的钱没有比对。")
 
 
 class SettlementAboveContract(RedFlag):
@@ -30,13 +31,16 @@ class SettlementAboveContract(RedFlag):
     kind = N_("虚报工程量")
     title = N_("结算价高于合同价")
     question = N_("多出来的钱做了什么？是哪次会议同意的？")
-    rule = N_("结算价（还没有结算的看已付）高于合同价。工程表没有写合同价的，用招标记录里的。")
+    rule = N_(
+        "结算价（还没有结算的看已付）高于合同价。工程表没有写合同价的，用招标记录里的。"
+        "会议同意了变更却没有写钱数的，列为没有比对。"
+    )
     why = N_("多报工程量，钱就在结算时多付出去。合同价里本来就有的水分，只有到现场量才看得出。")
     innocent = N_("经过同意的变更。会议记录里同意了这项工程的变更、钱数也够的，不提出；开标以前的会议不算。")
     look_at = N_("对着变更签证和结算书，到现场量长、宽、厚。")
     needs = ("projects",)
 
-    def find(self, books: Books) -> Iterator[Flag]:
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each project that is dearer than agreed."""
         for project in books.once(projects_of):
             row = project.row
@@ -46,7 +50,11 @@ class SettlementAboveContract(RedFlag):
                 (tender.number("合同价") or tender.number("中选价") or ZERO for tender in tenders), ZERO
             )
             since = row.day("开标日") or row.day("开工日")
-            if not (final and agreed) or final <= agreed or _is_approved(books, row, agreed, final, since):
+            if not (final and agreed) or final <= agreed:
+                continue
+            if (approved := is_approved(books, row, agreed, final, since)) is None:
+                yield from self.unproved(books, _(NO_SUM), [(row, final - agreed)])
+            if approved is not False:
                 continue
             message = (
                 _("「{name}」结算价 {final} 元，比合同价 {agreed} 元多 {more} 元，没有找到同意的会议。")
@@ -70,13 +78,16 @@ class ContractAboveOffer(RedFlag):
     kind = N_("虚报工程量")
     title = N_("合同价高于中选价")
     question = N_("签合同时为什么加了价？是哪次会议同意的？")
-    rule = N_("工程表或招标记录里的合同价高于中选价。分几个标段招标的，中选价加在一起算。")
+    rule = N_(
+        "工程表或招标记录里的合同价高于中选价。分几个标段招标的，中选价加在一起算。"
+        "会议同意了变更却没有写钱数的，列为没有比对。"
+    )
     why = N_("先报低价中选，签合同时再加上去，别家就白比了。")
     innocent = N_("经过同意的变更。会议记录里同意了这项工程的变更、钱数也够的，不提出。")
     look_at = N_("把合同和中选单位的报价文件逐项对一遍。")
     needs = ("tenders",)
 
-    def find(self, books: Books) -> Iterator[Flag]:
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each project, or else tender, whose price rose."""
         done: set[Row] = set()
         for project in books.once(projects_of):
@@ -92,9 +103,11 @@ class ContractAboveOffer(RedFlag):
 
     def _ask(
         self, books: Books, rows: list[Row], offered: Decimal, agreed: Decimal, link_note: str
-    ) -> Iterator[Flag]:
+    ) -> Iterator[Flag | NotCompared]:
         tender = rows[-1]
-        if not _is_approved(books, rows[0], offered, agreed, tender.day("开标日")):
+        if (approved := is_approved(books, rows[0], offered, agreed, tender.day("开标日"))) is None:
+            yield from self.unproved(books, _(NO_SUM), [(rows[0], agreed - offered)])
+        elif not approved:
             message = _(
                 "「{name}」合同价 {agreed} 元，比中选价 {offered} 元多 {more} 元，没有找到同意加价的会议。"
             ).format(
@@ -118,11 +131,11 @@ def _lots(tenders: list[Row]) -> list[Row]:
     return list({plain(tender.text("项目")): tender for tender in tenders}.values())
 
 
-def _is_approved(books: Books, row: Row, before: Decimal, after: Decimal, since: date | None) -> bool:
-    """Return whether meetings allowed the rise: by the new price, by what was added, or without a sum."""
-    passed = resolved_on(books, row, _CHANGE, since)
+def is_approved(books: Books, row: Row, before: Decimal, after: Decimal, since: date | None) -> bool | None:
+    """Return whether meetings allowed the rise, by the new price or what was added; None without a sum."""
+    passed = resolved_on(books, row, CHANGE, since)
     sums = [set(sums_in(text, with_rates=False)) for text in passed]
     if not any(sums):
-        return bool(passed)
+        return None if passed else False
     added = sum((one for own in sums for one in own if one < before), ZERO)
     return before + added >= after or any(one >= after for own in sums for one in own)

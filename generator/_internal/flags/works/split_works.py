@@ -14,6 +14,7 @@ from generator._internal.checks.books.wording import (
     are_alike,
     are_apart,
     firm_of,
+    names_matter,
     places_of,
     plain,
     same_party,
@@ -23,7 +24,7 @@ from generator._internal.checks.figures import money
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.flags.works.projects import Project, projects_of
 from generator._internal.messages import N_, _
-from generator._internal.model.flag import Flag
+from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -43,28 +44,43 @@ class SplitWorks(RedFlag):
     rule = N_(
         "同一施工单位在同一地点做的几项工程，前后相隔不超过 {days} 天，都没有招标，每项不超过招标线，"
         "合起来超过。招标线用县里定的；县里没有定，用 {tender} 元或它的整数倍。地点从项目名称里看。"
+        "只写了开标日、没有招标记录的，不算招过标；村里一份可用的招标记录也没有的，列为没有比对。"
     )
     why = N_("把一项工程拆成几项，就可以不招标，直接交给选好的人。")
-    innocent = N_("两笔补助，两件事。「资金来源」写的是不同的上级补助的，不提出。")
+    innocent = N_(
+        "两笔补助，两件事。「资金来源」写的是不同的上级补助、专项资金表里也有的，不提出；表里没有的，列为没有比对。"
+    )
     look_at = N_("到现场看几项是否连成一体，再看各自的合同和补助文件。")
     needs = ("projects",)
 
     tender: Decimal = Decimal(100_000)
     days: int = 120
 
-    def find(self, books: Books) -> Iterator[Flag]:
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each set of projects that looks like one job."""
         county_line = books.config.settings.thresholds.get("tender")
         builders: dict[str, list[Project]] = {}
         for project in books.once(projects_of):
             is_small = _price(project) and (county_line is None or _price(project) <= county_line)
-            if is_small and project.builder and not project.tenders and not project.row.day("开标日"):
+            if is_small and project.builder and not project.tenders:
                 # A firm's town may stand before its name, and its trade after it.
                 builders.setdefault(firm_of(project.builder)[1][-2:], []).append(project)
-        for job in (job for own in builders.values() if len(own) > 1 for job in self._jobs(own)):
-            prices = [_price(project) for project in job]
-            line = self.tender * ceil(max(prices) / self.tender) if county_line is None else county_line
-            if (total := sum(prices, ZERO)) > line:
+        for whole in (job for own in builders.values() if len(own) > 1 for job in self._jobs(own)):
+            if self._line(whole, county_line) is None:
+                continue
+            has_tenders = books.resources("tenders") and not books.unusable("tenders")
+            untendered = [project for project in whole if has_tenders or not project.row.day("开标日")]
+            jobs = [
+                (job, line)
+                for job in self._jobs(untendered, by_grant=True)
+                if (line := self._line(job, county_line))
+            ]
+            if not jobs and (untendered != whole or not all(_is_granted(books, one) for one in whole)):
+                reason = _("几项工程合起来超过招标线；表里写的开标日或各自的补助，没有别的记录可以印证。")
+                yield from self.unproved(books, reason, [(one.row, _price(one)) for one in whole])
+            for job, line in jobs:
+                prices = [_price(project) for project in job]
+                total = sum(prices, ZERO)
                 message = _(
                     "「{name}」等 {count} 项工程由同一单位施工，时间相近，从名称看在同一地点，都没有招标。"
                     "最大的一项 {largest} 元，合计 {total} 元，超过招标线 {line} 元（{whose}）。"
@@ -76,23 +92,35 @@ class SplitWorks(RedFlag):
                     line=money(line),
                     whose=_("程序的默认值") if county_line is None else _("县里定的"),
                 )
+                if any(project.row.day("开标日") for project in job):
+                    message += _("表里写了开标日，但没有找到招标记录。")
                 rows = [project.row for project in job]
                 yield self.flag(
                     rows, total, message, day=_start(job[-1]), subject=lasting_key(rows[0]), is_likely=True
                 )
 
-    def _jobs(self, projects: Sequence[Project]) -> Iterator[list[Project]]:
+    def _line(self, job: Sequence[Project], county_line: Decimal | None) -> Decimal | None:
+        """Return the tender line that the projects pass together, if they do."""
+        prices = [_price(project) for project in job]
+        line = self.tender * ceil(max(prices) / self.tender) if county_line is None else county_line
+        return line if sum(prices, ZERO) > line else None
+
+    def _jobs(self, projects: Sequence[Project], *, by_grant: bool = False) -> Iterator[list[Project]]:
         """Yield the sets of projects in which each follows another of its builder and place."""
         jobs: list[list[Project]] = []
         for project in sorted(projects, key=_start):
-            recent = (job for job in reversed(jobs[-30:]) if any(self._joins(p, project) for p in job[-10:]))
+            recent = (
+                job
+                for job in reversed(jobs[-30:])
+                if any(self._joins(p, project, by_grant) for p in job[-10:])
+            )
             if job := next(recent, None):
                 job.append(project)
             else:
                 jobs.append([project])
         return (job for job in jobs if len(job) > 1)
 
-    def _joins(self, first: Project, second: Project) -> bool:
+    def _joins(self, first: Project, second: Project, by_grant: bool) -> bool:
         end = first.row.day("完工日") or _start(first)
         is_undated = not (first.row.day("开工日") and second.row.day("开工日"))
         is_near = (_start(second) - end).days <= self.days or (
@@ -103,7 +131,7 @@ class SplitWorks(RedFlag):
             is_near
             and same_party(first.builder, second.builder)
             and _are_in_one_place(first.name, second.name)
-            and not (all(grants) and not are_alike(*grants))
+            and not (by_grant and all(grants) and not are_alike(*grants))
         )
 
 
@@ -121,6 +149,12 @@ def _grants(project: Project) -> str:
     """Return the words that tell the project's grants from others: 水利 of 县水利补助 30000 元."""
     sources = re.split(r"[,、;+和及加]|其余", plain(project.row.text("资金来源")))
     return _ANY_GRANT.sub("", "".join(s for s in sources if _GRANT.search(s) and not _OWN.search(s)))
+
+
+def _is_granted(books: Books, project: Project) -> bool:
+    """Return whether the table of special funds has the project's grant."""
+    grant = _grants(project)
+    return any(names_matter(row.role("lead"), grant) for row in books.rows("special_funds"))
 
 
 def _are_in_one_place(first: str, second: str) -> bool:

@@ -8,11 +8,11 @@ from datetime import timedelta
 from generator._internal.checks.books.newest_rows import lasting_key
 from generator._internal.checks.books.resolutions import resolved_on
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import party_of, plain, same_party
+from generator._internal.checks.books.wording import firm_of, party_of, plain, same_party
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.flags.works.projects import Project, offers_of, projects_of
 from generator._internal.messages import N_, _
-from generator._internal.model.flag import Flag
+from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -73,11 +73,11 @@ class StartBeforeTender(RedFlag):
     question = N_("还没有开标，施工单位是谁定的？")
     rule = N_("开工日（没有写就用完工日）早于工程表里的开标日，或者早于这项工程第一次招标的开标日。")
     why = N_("先做起来再补手续，招标的结果就早已定了。")
-    innocent = N_("水毁抢修等不得。项目本身叫抢险、抢修，或者会议记录里同意、追认了的，不提出。")
+    innocent = N_("水毁抢修等不得。会议记录里同意、追认了的，不提出；只是项目叫抢险、抢修的，列为没有比对。")
     look_at = N_("看施工日志、最早的照片和材料的送货单。")
     needs = ("projects",)
 
-    def find(self, books: Books) -> Iterator[Flag]:
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each project that began too early."""
         for project in books.once(projects_of):
             row = project.row
@@ -85,7 +85,11 @@ class StartBeforeTender(RedFlag):
             days = [day for one in (row, *project.tenders[:1]) if (day := one.day("开标日"))]
             if start is None or not days or start >= max(days) or row.text("进度") == "未开工":
                 continue
-            if _REPAIR.search(project.name) or resolved_on(books, row, _URGENT, start - timedelta(60)):
+            if resolved_on(books, row, _URGENT, start - timedelta(60)):
+                continue
+            if _REPAIR.search(project.name):
+                reason = _("工程在开标以前开工，名称写着抢修，没有会议记录可以印证。")
+                yield from self.unproved(books, reason, [(row, row.number("合同价") or row.number("预算"))])
                 continue
             message = _("「{name}」{start} 已经动工，{opened} 才开标，早了 {days} 天。").format(
                 name=project.name, start=start, opened=max(days), days=(max(days) - start).days
@@ -113,13 +117,13 @@ class BuilderNotWinner(RedFlag):
     )
     why = N_("借别人的资质中标，或者中标以后转手，真正做的人没有经过比选。")
     innocent = N_(
-        "中选单位放弃了，或者改了名。招标记录、会议记录写明了的不提出；"
-        "只写在备注里的，接手的要是另一家合格的报价单位，改名的要字号相同。"
+        "中选单位放弃了，或者改了名。招标记录、会议记录写明了由谁接手的不提出；"
+        "没有写明由谁的列为没有比对，其中只写在备注里的，接手的要是另一家合格的报价单位，改名的要字号相同。"
     )
     look_at = N_("看合同上的章、收款账户，以及放弃中选的函或者改名的登记。")
     needs = ("projects", "tenders")
 
-    def find(self, books: Books) -> Iterator[Flag]:
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each project whose builder won none of its tenders."""
         for project in books.once(projects_of):
             row, tenders = project.row, project.tenders
@@ -127,7 +131,10 @@ class BuilderNotWinner(RedFlag):
                 continue
             if any(_is_one_firm(project.builder, tender.text("中选单位")) for tender in tenders):
                 continue
-            if not _is_change_explained(books, project):
+            if (is_explained := _is_change_explained(books, project)) is None:
+                reason = _("施工单位不是中选单位；写着放弃或改名，但招标和会议记录里没有写明由这一家接手。")
+                yield from self.unproved(books, reason, [(row, row.number("合同价"))])
+            elif not is_explained:
                 day = tenders[-1].day("开标日")
                 message = _("「{name}」的施工单位，不是 {day} 开标时的中选单位。")
                 yield self.flag(
@@ -146,19 +153,21 @@ def _is_one_firm(builder: str, winner: str) -> bool:
     return ours == theirs and same_party(builder, winner)
 
 
-def _is_change_explained(books: Books, project: Project) -> bool:
-    """Return whether the records show that the winner withdrew or has a new name."""
+def _is_change_explained(books: Books, project: Project) -> bool | None:
+    """Return whether the records show that the winner withdrew or has a new name; None if only in part."""
     tender, builder = project.tenders[-1], party_of(project.builder)
     offers = books.once(offers_of).get(tender.resource.path, [])
     recorded = "。".join([tender.text("说明"), *(offer.text("原因") for offer in offers)])
     if _REPLACED.search(recorded) and builder in plain(recorded):
         return True
-    if resolved_on(books, project.row, _REPLACED, tender.day("开标日")):
-        return True
+    if passed := resolved_on(books, project.row, _REPLACED, tender.day("开标日")):
+        return firm_of(builder)[1] in plain("".join(passed)) or None
     said = recorded + project.row.text("备注") + project.builder.replace("（原", "原名")
     if _WITHDRAWN.search(said) and any(
         offer.text("是否合格") == "合格" and same_party(builder, offer.text("单位")) for offer in offers
     ):
-        return True
+        return None
     winner = party_of(tender.text("中选单位"))
-    return bool(_RENAMED.search(said)) and _TOWN.sub("", builder)[:2] == _TOWN.sub("", winner)[:2]
+    return (
+        None if _RENAMED.search(said) and _TOWN.sub("", builder)[:2] == _TOWN.sub("", winner)[:2] else False
+    )
