@@ -6,10 +6,10 @@ import pytest
 
 from generator._internal.checks.books.wording import same_party
 from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.income.overpaid import ProjectOverpaid
-from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked
-from generator._internal.flags.income.undecided import NoMeetingNamed
-from generator._internal.flags.land.cheap_leases import LowRent
+from generator._internal.flags.income.overpaid import DebtDiffers, ProjectOverpaid
+from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked, ProjectPaymentNotBooked
+from generator._internal.flags.income.undecided import MeetingOnOtherMatter, NoMeetingNamed
+from generator._internal.flags.land.cheap_leases import LongCheapLease, LowRent
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.lists.areas import CollectiveFieldArea
 from generator._internal.flags.lists.listed_twice import ListedTwice
@@ -17,17 +17,18 @@ from generator._internal.flags.officers.head_count import MoreOfficersPaid
 from generator._internal.flags.officers.own_interest import OfficerBuilder
 from generator._internal.flags.payments.amounts import SplitSpending
 from generator._internal.flags.payments.held_money import OpenAdvance
-from generator._internal.flags.payments.perks import Hospitality
+from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
 from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
+from generator._internal.flags.works.overruns import SettlementAboveContract
 from generator._internal.flags.works.split_works import SplitWorks
 from generator._internal.flags.works.tenders import BuilderNotWinner
 from generator._internal.model.flag import NotCompared
 from tests.support.cli import cunwu
 from tests.support.counties import written
 from tests.support.flags.books import books_of, ledger, raised
-from tests.support.flags.money_tables import compensation, fund, project
+from tests.support.flags.money_tables import compensation, fund, loan, project
 from tests.support.flags.officers import roster
-from tests.support.flags.registers import subsidies, table, tender
+from tests.support.flags.registers import meeting, subsidies, table, tender
 from tests.support.sample import lean_sample
 
 
@@ -192,6 +193,142 @@ def test_a_trace_is_found_in_other_words_and_its_innocent_twin_is_not(tmp_path, 
     assert raised(kind(), books_of(tmp_path, files)) == expected
 
 
+def lamps(*rows, resolution="同意安装路灯，不超过 12000 元。"):
+    return meeting("2026-03-10", "路灯和值班人员", resolution) | paid(*rows)
+
+
+def hill(topic, resolution):
+    lease = leases(("后山荒坡", 1164, 0), 开始日="2026-04-01", 到期日="2066-03-31")
+    return lease | meeting("2026-03-06", topic, resolution)
+
+
+def halves(**cells):
+    rows = ({"项目": f"五组道路硬化{part}段", "预算": 70000, "施工单位": "顺达建筑队"} for part in "一二")
+    return table("projects/2026", *rows, **cells)
+
+
+def begun_earlier(**cells):
+    works = project(43000, 43000, **{"开工日": "2025-08-11", **cells})
+    return {"projects/2026.csv": works} | paid("05-08,付三组道路硬化工程款,工程建设,43000")
+
+
+CITED, ASKED = "2026-03-10 村民代表会议", ["finance/2026-05:3 16350.00"]
+HILL, RECEIVED = ["contracts/2026:2 0.00"], owed(已收=9000, 欠收=0)
+# What is raised, or else NotCompared where only words speak for a row.
+PROOFS = {
+    "minutes that forbid it": (
+        OfficerBuilder,
+        built_by("甲青松") | meeting("2026-06-01", "三组道路硬化", "同意硬化，村干部不得承揽。"),
+        BUILT,
+    ),
+    "minutes in which he only oversees": (
+        OfficerBuilder,
+        built_by("甲青松") | meeting("2026-06-01", "三组道路硬化", "同意硬化，由甲青松监督施工。"),
+        BUILT,
+    ),
+    "a meeting on the same land": (LongCheapLease, hill("后山荒坡防火", "同意开防火隔离带。"), HILL),
+    "a meeting on a shorter term": (LongCheapLease, hill("后山荒坡发包", "同意发包三年。"), HILL),
+    "a meeting on a higher rent": (LongCheapLease, hill("后山荒坡发包", "同意，每亩 80 元。"), HILL),
+    "a meeting that names no rent": (LongCheapLease, hill("后山荒坡发包", "同意发包。"), NotCompared),
+    "an insurance payout of that amount": (
+        IncomeNotBooked,
+        RECEIVED | ledger("2026-07-20,收下坝鱼塘灾害保险赔款,其他收入,9000,"),
+        ARREARS,
+    ),
+    "a purchase among the utilities": (NoMeetingNamed, lamps("05-16,购监控设备,水电费,16350"), ASKED),
+    "one large electricity bill": (NoMeetingNamed, lamps("05-16,电费,水电费,16350"), NotCompared),
+    "a general word in common": (
+        MeetingOnOtherMatter,
+        lamps(f"05-16,付招商人员,其他支出,16350,{CITED}"),
+        ASKED,
+    ),
+    "a topic that was then refused": (
+        MeetingOnOtherMatter,
+        lamps(f"05-16,购路灯,其他支出,16350,{CITED}", resolution="经讨论，不同意安装路灯。"),
+        ASKED,
+    ),
+    "one word in common and no sum": (
+        MeetingOnOtherMatter,
+        lamps(f"05-16,购景观装饰路灯,其他支出,16350,{CITED}", resolution="同意。"),
+        NotCompared,
+    ),
+    "parts that pass the meeting's sum": (
+        MeetingOnOtherMatter,
+        lamps(f"03-16,购路灯,其他支出,8000,{CITED}", "05-16,购路灯,其他支出,8350,3.10 代表会"),
+        ASKED,
+    ),
+    "a day of opening without its tender": (
+        SplitWorks,
+        halves(开标日="2026-05-01") | tender(),
+        ["projects/2026:2 140000.00"],
+    ),
+    "a day of opening where no tender is published": (SplitWorks, halves(开标日="2026-05-01"), NotCompared),
+    "paid before the ledger, and again": (
+        ProjectOverpaid,
+        begun_earlier(备注="2025 年 8 月先付了 16350 元"),
+        ASKED,
+    ),
+    "perhaps paid before the ledger": (ProjectOverpaid, begun_earlier(), NotCompared),
+    "a balance at that place under that meeting": (
+        ProjectOverpaid,
+        road("06-24,三组路面浇筑尾款,维修养护,9400,2026-02-12 村民代表会议"),
+        FURTHER,
+    ),
+    "a project paid in short words": (
+        ProjectPaymentNotBooked,
+        {"projects/2026.csv": project(43000, 43000)}
+        | ledger("2026-07-01,付修路款,工程建设,,30000", "2026-08-01,付修路尾款,工程建设,,13000"),
+        [],
+    ),
+    "a loan booked in part, in other words": (
+        DebtDiffers,
+        {"debts/2026Q2.csv": loan(30000, 0)} | ledger("2026-05-10,借清溪信用社周转金,其他收入,18000,"),
+        ["debts/2026Q2:2 12000.00"],
+    ),
+    "a change that another sentence allows": (
+        SettlementAboveContract,
+        {"projects/2026.csv": project(0, 43000, 结算价="74000")}
+        | meeting("2026-08-01", "几件事", "通报三组道路硬化进度。增加保洁员一名。"),
+        BUILT,
+    ),
+    "guests and a flood": (Hospitality, paid("05-16,防汛检查接待费,其他支出,2368"), MAY),
+    "a meal for pupils and visitors": (Hospitality, paid("05-16,学生家长及镇领导用餐,其他支出,2368"), MAY),
+    "a meal for firefighters": (Hospitality, paid("05-16,火灾扑救人员工作餐,其他支出,2368"), NotCompared),
+    "a trip paid ahead": (
+        OpenAdvance,
+        paid("01-19,预付考察经费,其他支出,3620"),
+        ["finance/2026-01:3 3620.00"],
+    ),
+    "a promise to repay": (
+        OpenAdvance,
+        paid("01-19,暂借款（下月还）,其他支出,3620"),
+        ["finance/2026-01:3 3620.00"],
+    ),
+    "goods paid ahead": (OpenAdvance, paid("01-19,预付树苗款,其他支出,3620"), NotCompared),
+    "equal sums to officers under any name": (
+        FestivalPayouts,
+        roster() | paid("02-12,付甲青松联络费,办公费,880", "02-12,付书记联络费,办公费,880"),
+        ["finance/2026-02:3 1760.00"],
+    ),
+    "a low rent of no known kind": (LowRent, leases(*PONDS, ("月亮湾", 10, 1000)), CHEAP),
+    "a deferral that has run out": (
+        UnpaidRent,
+        owed(约定付款日="2026-03-31") | meeting("2026-04-20", "下坝鱼塘承包费", "同意缓到 6 月底。"),
+        ARREARS,
+    ),
+}
+
+
+@pytest.mark.parametrize("case", PROOFS)
+def test_an_exemption_needs_a_proof_or_is_said_not_to_be_compared(tmp_path, case):
+    kind, files, expected = PROOFS[case]
+    books = books_of(tmp_path, files)
+    if expected is NotCompared:
+        assert [type(one) for one in kind().find(books)] == [NotCompared]
+    else:
+        assert raised(kind(), books) == expected
+
+
 @pytest.mark.parametrize("other", ["顺发建材公司", "顺发劳务公司", "乙乡顺发建筑公司", "顺达建筑公司"])
 def test_a_firm_of_another_trade_or_town_is_another_party(other):
     assert not same_party("试验县顺发建筑工程有限公司", other)
@@ -276,7 +413,7 @@ def test_the_county_hears_of_money_that_was_not_compared_before_missing_tables(t
 
 
 def test_a_lease_of_no_known_kind_is_said_not_to_be_compared(tmp_path):
-    [note] = LowRent().find(books_of(tmp_path, leases(*PONDS, ("月亮湾", 10, 1000))))
+    [note] = LowRent().find(books_of(tmp_path, leases(*PONDS, ("月亮湾", 10, 7000))))
     assert isinstance(note, NotCompared)
     assert "第 4 行" in note.reason
 

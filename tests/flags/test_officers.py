@@ -144,6 +144,12 @@ _CASES: dict[str, tuple[RedFlag, Files, Files, list[str]]] = {
         parties("2026-03-05,,3000,乙山劳务队,,"),
         _FIRST,
     ),
+    "he is paid for any other job": (
+        OfficerBuilder(),
+        _DITCH,
+        parties("2026-03-05,,3000,乙山,,"),
+        _FIRST,
+    ),
     "he is paid back for a purchase": (OfficerBuilder(), _PAPER, parties("2026-03-05,,3000,乙山,,"), []),
     "he only handled it": (OfficerBuilder(), paid("2026-03-05,修水渠（甲青松经手）,维修养护,,3000"), {}, []),
     "a longer word": (OfficerBuilder(), project("太乙山建筑公司"), {}, []),

@@ -332,8 +332,12 @@ class _Linker:
         core, name = _core(entry.summary), _core(stated.name + "，" + stated.row.text("指定用途"))
         if self._names_party(stated, entry) or (pairs_of(core) & pairs_of(name) and _may_be(stated, entry)):
             return True
-        is_hinted = not core or set(core) & set(name) or stated.kind not in _OFTEN_ALIKE
-        is_hinted = is_hinted or (stated.kind is kinds.RECEIVABLE and stated.kind.words.search(entry.summary))
+        is_hinted = (
+            not core
+            or set(core) & set(name)
+            or stated.kind not in _OFTEN_ALIKE
+            or (stated.kind is kinds.RECEIVABLE and stated.kind.words.search(entry.summary))
+        )
         return bool(is_hinted) and _is_of(stated.kind, entry) and _is_entity(stated, entry)
 
     def _is_lump(self, link: Link, entry: LedgerEntry) -> bool:

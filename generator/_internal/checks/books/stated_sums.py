@@ -42,7 +42,7 @@ RUNNING_COSTS = Kind(("财政补助",), lazy_regex("拨"))
 GIFT = Kind(("社会捐赠",), lazy_regex("捐|赞助"))
 WORKS = Kind(("工程建设",), lazy_regex("工程|[尾付]款|进度款|保证金|质保金|结算"))
 DIVIDEND = Kind((), lazy_regex("分红|收益分配|分配收益|股[利息]|红利"))
-LOAN = Kind((), lazy_regex("借[款入给出]|贷款|还[本贷款]|[归偿]还|本金"))
+LOAN = Kind((), lazy_regex("^[借还]|借[款入给出]|贷款|还[本贷款]|[归偿]还|本金"))
 PAYABLE = Kind((), lazy_regex("欠|尾款|保证金|质保金|付清"))
 
 

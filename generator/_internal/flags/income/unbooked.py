@@ -22,6 +22,7 @@ from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
 
+_OF_HOUSEHOLDS = lazy_regex("[^，；。]*[到农各]户[^，；。]*")
 _WRITTEN_OFF = lazy_regex("核销|减免|免除|免收|抵[扣顶销]|冲抵")
 _MOST_ENTRIES = 12
 
@@ -83,7 +84,7 @@ class Unbooked(RedFlag):
             booked=money(link.booked),
             missing=money(link.missing),
         )
-        if kinds.PAID_ELSEWHERE.search(kinds.note_of(stated.row)):
+        if kinds.PAID_ELSEWHERE.search(_OF_HOUSEHOLDS.sub("", kinds.note_of(stated.row))):
             message += _("表里写了由别处代管或支付，但没有别的记录可以印证。")
         is_likely = bool(link.likely) or not link.has_keys
         return self.flag(

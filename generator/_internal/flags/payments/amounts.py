@@ -167,7 +167,10 @@ class RoundSum(RedFlag):
             if not self.least <= amount <= self.large_expense or amount % 1000 or _has_basis(books, entry):
                 continue
             state = decision_of(books, entry.remark, entry.summary, amount, entry.day).state
-            if books.has_only_ledger or state in (DecisionState.UNKNOWN, DecisionState.LIKELY):
+            if state is DecisionState.LIKELY:
+                reason = _("一笔整数支出和写到的会议只是字面相近，不能肯定有依据。")
+                yield from self.unproved(books, reason, [(entry.row, amount)])
+            elif books.has_only_ledger or state is DecisionState.UNKNOWN:
                 yield self.not_compared(
                     books,
                     _("没有可查的会议记录，不知道 {day} 的整数支出有没有依据。").format(day=entry.day)

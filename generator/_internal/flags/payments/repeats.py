@@ -31,7 +31,9 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _MARGIN = Decimal(1)
 _LABOUR = lazy_regex("误工|用工|补[贴助发]")
-_POST = lazy_regex("副?(?:书记|支书)|(?:副|妇女|妇联|治保|监委会?)?主任|文书|会计|出纳|报账员|连长|网格员")
+_POST = lazy_regex(
+    "副?(?:书记|支书)|(?:副|妇女|妇联|治保|监委会?)?主任|文书|会计|出纳|报账员|连长|网格员|主席"
+)
 _BY_RATE = (*PAY, "福利慰问")
 # A series is regular from this many months on; an allowance per case is at most this many 元.
 _REGULAR_MONTHS, _MOST_PER_CASE = 4, 1000
