@@ -22,7 +22,7 @@ from tests.bench.publishing import publish_figures
 from tests.bench.starting import start_figures
 from tests.bench.validating import validating_figures
 
-SIDES = ("ours", "hugo", "mkdocs", "diff", "history", "validate", "publish", "start", "bank")
+SIDES = ("ours", "flags", "hugo", "mkdocs", "diff", "history", "validate", "publish", "start", "bank")
 RUNS = 2
 FAST_VILLAGES, FAST_MKDOCS_VILLAGES, MKDOCS_VILLAGES = 20, 3, 10
 
@@ -70,14 +70,17 @@ def _measured(county: Path, output: Path, only: Sequence[str], *, fast: bool) ->
         count = FAST_MKDOCS_VILLAGES if fast else MKDOCS_VILLAGES
         figures["mkdocs_village_s"] = mkdocs_village_s(output / "mkdocs", county, count)
         print(f"mkdocs, one village  {figures['mkdocs_village_s']:7.2f} s", file=sys.stderr)
-    bare = hugo.write_site(output / "hugo", county)
-    same = hugo.write_site(output / "hugo-same", county, is_same=True)
+    if "hugo" in only:
+        bare = hugo.write_site(output / "hugo", county)
+        same = hugo.write_site(output / "hugo-same", county, is_same=True)
     for turn in range(1, RUNS + 1):
         if "hugo" in only:
             _keep_best(figures, {"hugo_s": _hugo(bare, output / f"hugo-{turn}", county)})
             _keep_best(figures, {"hugo_same_s": _hugo(same, output / f"hugo-same-{turn}", county)})
         if "ours" in only:
             _keep_best(figures, _ours(county, output / f"ours-{turn}"))
+        if "ours" in only or "flags" in only:
+            _keep_best(figures, _flags(county, output))
     if "diff" in only:
         figures |= diff_figures(output / "diff")
     if "validate" in only:
@@ -113,15 +116,8 @@ def _ours(county: Path, old: Path) -> dict[str, float]:
     _tell("cunwu build", full, f"{ours.check_output(county)} pages, {len(full.memory)} processes")
     row = ours.run_row(county, old)
     _tell("cunwu build, one row", row)
-    check = ours.run_check(county, old)
-    _tell("cunwu check", check)
-    flags = ours.run_flags(county, old)
-    _tell("cunwu flags", flags)
     figures = {
         "full_s": full.seconds,
-        "check_s": check.seconds,
-        "flags_s": flags.seconds,
-        "flags_rss_mb": flags.rss_mb,
         "rss_mb": max(full.rss_mb, row.rss_mb),
         "output_mb": size_mb(county / "site"),
     }
@@ -129,6 +125,15 @@ def _ours(county: Path, old: Path) -> dict[str, float]:
         return figures | {"row_s": row.seconds}
     print("generator/ was edited meanwhile, which rebuilds every site: row not counted", file=sys.stderr)
     return figures
+
+
+def _flags(county: Path, logs: Path) -> dict[str, float]:
+    logs.mkdir(parents=True, exist_ok=True)
+    check = ours.run_check(county, logs)
+    _tell("cunwu check", check)
+    flags = ours.run_flags(county, logs)
+    _tell("cunwu flags", flags)
+    return {"check_s": check.seconds, "flags_s": flags.seconds, "flags_rss_mb": flags.rss_mb}
 
 
 def _tell(what: str, run: Run, note: str = "") -> None:

@@ -94,6 +94,7 @@ NOTES = {
     "rows_per_s": "rows of tables ÷ seconds of cunwu check; best of {runs}",
     "cold_check_share": "seconds of cunwu check, start-up included ÷ full_s",
     "flags_s": "cunwu flags, start-up included; best of {runs}",
+    "flags_ms_per_village": "flags_s ÷ villages, to compare counties of different sizes",
     "flags_vs_check": "flags_s ÷ seconds of cunwu check",
     "flags_rss_mb": "largest resident memory of any one process of cunwu flags",
     "bank_s": "cunwu bank import, 5,000 lines against 5,000, start-up included",
@@ -146,6 +147,7 @@ def with_ratios(measured: Figures, rows: int) -> dict[str, float]:
         figures["cold_check_share"] = figures["check_s"] / figures["full_s"]
     if {"check_s", "flags_s"} <= figures.keys():
         figures["flags_vs_check"] = figures["flags_s"] / figures["check_s"]
+        figures["flags_ms_per_village"] = 1000 * figures["flags_s"] / figures["villages"]
     if "check_s" in figures:
         figures["rows_per_s"] = rows / figures.pop("check_s")
     if "full_s" in figures:

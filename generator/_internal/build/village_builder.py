@@ -75,6 +75,7 @@ class VillageBuilder:
         self._aspects = ShownAspects(read_county_appearance(root), self._renderer, Renderer(TEMPLATES, cache))
         self._page_renderer = PageRenderer(root, context.config.settings, cache, context.setup)
         self._gate = PrivacyGate(context.config, context.townships, context.as_of)
+        self._attempts = 0
 
     def build(self, job: VillageJob) -> BuildResult | BlockedByPrivacy:
         """Read, check, render and write one village, unless its site on disk is what that would give.
@@ -146,8 +147,10 @@ class VillageBuilder:
 
         Raises SetupError, which concerns every village.
         """
+        self._attempts += 1
         try:
-            with gc_paused():
+            # Most builds have one village, and a first collection visits all that was loaded for it.
+            with gc_paused(collects=self._attempts > 1):
                 try:
                     return self.build(job)
                 finally:

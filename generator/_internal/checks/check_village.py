@@ -52,8 +52,8 @@ class CheckedVillage:
         )
 
 
-def check_village(package: Package, config: CountyConfig, as_of: date) -> CheckedVillage:
-    """Fill in the derived cells of ``package`` and check it as of ``as_of``."""
+def check_tables(package: Package, config: CountyConfig, as_of: date) -> Package:
+    """Fill in the derived cells of ``package``, and run every check that can hold a resource back."""
     context = CheckContext.of(config, as_of)
     completed = complete_package(package)
     checked = _checked_resources(completed, context)
@@ -61,11 +61,15 @@ def check_village(package: Package, config: CountyConfig, as_of: date) -> Checke
     # Empty cells may have been computed from a balance that has now proved wrong.
     if held and (revised := complete_package(package, held)) != completed:
         checked = _checked_resources(revised, context)
-    package = replace(package, resources=checked)
+    return replace(package, resources=checked)
+
+
+def check_village(package: Package, config: CountyConfig, as_of: date) -> CheckedVillage:
+    """Fill in the derived cells of ``package`` and check it as of ``as_of``."""
+    package = check_tables(package, config, as_of)
     if reminders := _by_path(ledger_reminders(Books(package, config, as_of))):
-        package = replace(
-            package, resources=tuple(_with_findings(r, reminders.get(r.path, ())) for r in checked)
-        )
+        reminded = tuple(_with_findings(r, reminders.get(r.path, ())) for r in package.resources)
+        package = replace(package, resources=reminded)
     obligations = obligations_of(package, config, as_of)
     findings = (
         *package.findings,

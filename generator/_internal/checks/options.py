@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import MISSING, dataclass, fields
 from enum import Enum, auto
 from functools import cache
-from typing import Annotated, Any, TypeGuard, get_args, get_origin, get_type_hints
+from typing import Annotated, Any, NamedTuple, TypeGuard, get_args, get_origin, get_type_hints
 
 from generator._internal.checks.check_context import typed_words
 from generator._internal.messages import _
@@ -39,8 +39,7 @@ class Source(Enum):
     OTHER = auto()  # the ``other_part`` or main table of the ``item`` that the check names
 
 
-@dataclass(frozen=True, slots=True)
-class Scope:
+class Scope(NamedTuple):
     """What the option ``key`` may refer to: the parts of ``item``, and the columns of ``schema``."""
 
     key: str
@@ -156,8 +155,7 @@ OtherDateColumn = Annotated[str, Kind(Shape.VALUE, _date_column, Source.OTHER)]
 OtherWhere = Annotated[Mapping[str, _Names], Kind(Shape.WORDS_BY_COLUMN, _where, Source.OTHER)]
 
 
-@dataclass(frozen=True, slots=True)
-class Option:
+class Option(NamedTuple):
     """One option of a check: the ``attribute`` that holds it; it ``is_required`` if that has no default."""
 
     attribute: str

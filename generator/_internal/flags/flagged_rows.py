@@ -59,10 +59,9 @@ def _keys_of(table: Table) -> _TableKeys:
         if (serial or not names) and (lead := schema.name_of("person") or schema.name_of("lead")):
             names = tuple(filter(None, (schema.name_of("date"), schema.name_of("group"), lead)))
         seen: dict[object, int] = {}
-        repeats = []
-        for cells in table.keys(names):
-            seen[cells] = count = seen.get(cells, -1) + 1
-            repeats.append(count)
+        rows, repeats = table.keys(names), [0] * len(table)
+        for index, cells in enumerate(rows if len(set(rows)) < len(rows) else ()):
+            seen[cells] = repeats[index] = seen.get(cells, -1) + 1
         if len(_known) >= _MOST_TABLES:
             forget_tables()
         found = _known[id(table)] = _TableKeys(table, row_keys(table, schema), serial, names, repeats)

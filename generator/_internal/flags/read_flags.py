@@ -12,7 +12,7 @@ from operator import itemgetter
 from typing import Any
 
 from generator._internal.checks.arithmetic.balances import clear_balance_cache
-from generator._internal.checks.check_village import CheckedVillage, check_village
+from generator._internal.checks.check_village import CheckedVillage, check_tables
 from generator._internal.checks.receipt_checks import read_with_receipts
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.flags.corrections.corrected_books import CorrectedBooks
@@ -43,7 +43,8 @@ def read_books(
 ) -> CorrectedBooks:
     """Return a village's checked records with their corrections."""
     package, _stored = read_with_receipts(reader, village, config)
-    checked = check_village(package, config, as_of)
+    # No red flag reads the reminders, the calendar or its findings.
+    checked = CheckedVillage(check_tables(package, config, as_of), (), as_of, None)
     clear_balance_cache()
     return corrected_books(checked, read_corrections(checked, timeline, config), timeline, config)
 

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import lru_cache
 from string import Formatter
+from typing import NamedTuple
 
 # Placeholders that are no columns: the number of rows, the span of time, the record's title and its year.
 COUNT, SPAN, TITLE, YEAR = "count", "span", "title", "year"
@@ -37,8 +38,7 @@ class RowChoice:
     number: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class Sentence:
+class Sentence(NamedTuple):
     """A sentence with placeholders, and what is said instead (``none``) if provably no row is chosen."""
 
     rows: RowChoice
@@ -46,8 +46,7 @@ class Sentence:
     none: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class LinesRule:
+class LinesRule(NamedTuple):
     """An answer's lines: one for each value of the column ``by``. ``figure`` is a single placeholder.
 
     ``notes`` stay on the page; ``qualifiers`` stand in the label, and so go wherever the line goes.

@@ -6,7 +6,7 @@ from collections.abc import Container, Mapping
 from dataclasses import dataclass, field, fields
 from datetime import date
 from decimal import Decimal
-from typing import Any, ClassVar, Protocol, Self, TypeVar
+from typing import Any, ClassVar, NamedTuple, Protocol, Self, TypeVar
 
 from generator._internal.model.answer_rule import AnswerRule
 from generator._internal.model.receipt import ROLE
@@ -132,8 +132,7 @@ class ThingRule:
     steps: Mapping[str, str] = field(default_factory=dict)
 
 
-@dataclass(frozen=True, slots=True)
-class GroupRates:
+class GroupRates(NamedTuple):
     """The ``part`` of a plan that lists its groups, and the columns that give each group's own rate."""
 
     part: str
@@ -165,8 +164,7 @@ class EntitlementRule:
     groups: GroupRates | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class GuideRows:
+class GuideRows(NamedTuple):
     """The rows of another ``item`` whose lead contains the word ``about``, and the columns to ``show``."""
 
     item: str
@@ -174,8 +172,7 @@ class GuideRows:
     show: tuple[str, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class Guide:
+class Guide(NamedTuple):
     """A question that ``articles`` answer, by kind of village; ``asked`` are the ways people ask it."""
 
     name: str

@@ -8,8 +8,8 @@ from contextlib import contextmanager
 
 
 @contextmanager
-def gc_paused() -> Iterator[None]:
-    """Collect garbage once after the block instead of repeatedly in it.
+def gc_paused(*, collects: bool = True) -> Iterator[None]:
+    """Collect garbage once after the block instead of repeatedly in it, if it ``collects`` at all.
 
     A village's records and pages form few cycles, so reference counting frees nearly all of them. The rest is
     in the youngest generation.
@@ -19,6 +19,7 @@ def gc_paused() -> Iterator[None]:
     try:
         yield
     finally:
-        gc.collect(0)
+        if collects:
+            gc.collect(0)
         if was_enabled:
             gc.enable()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.calendar.obligations import obligations_of
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.flags.corrections.correction_cases import correction_cases
@@ -17,4 +18,5 @@ class CorrectedBooks(Books):
     ) -> None:
         super().__init__(checked_village.package, config, checked_village.as_of)
         self.corrections = corrections
-        self.cases = tuple(correction_cases(corrections.entries, checked_village.obligations))
+        owed = obligations_of(self.package, config, self.as_of) if corrections.entries else ()
+        self.cases = tuple(correction_cases(corrections.entries, owed))

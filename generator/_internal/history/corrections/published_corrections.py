@@ -9,9 +9,10 @@ from __future__ import annotations
 import hashlib
 from collections import Counter
 from collections.abc import Container, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date, timedelta
 from functools import cache
+from typing import NamedTuple
 
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.config.county_config import CountyConfig
@@ -108,8 +109,7 @@ def with_log(parts: Mapping[str, Timeline], config: CountyConfig) -> dict[str, T
     }
 
 
-@dataclass(frozen=True, slots=True)
-class _CurrentFile:
+class _CurrentFile(NamedTuple):
     """A record that is there now: ``path`` is where the public folder keeps it, ``digest`` its SHA-256."""
 
     resource: Resource

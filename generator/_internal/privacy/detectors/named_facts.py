@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Callable, Collection, Iterator, Sequence
-from dataclasses import dataclass
 from functools import lru_cache
+from typing import NamedTuple
 
 from generator._internal.model.finding import Severity
 from generator._internal.privacy.detectors.fact_words import (
@@ -84,8 +84,7 @@ _SIMPLIFIED = str.maketrans(
 )
 
 
-@dataclass(frozen=True, slots=True)
-class _TextAnalysis:
+class _TextAnalysis(NamedTuple):
     """The keywords in a text, and the span of each name with the kind of fact linked to it, or ""."""
 
     facts: tuple[Match, ...]

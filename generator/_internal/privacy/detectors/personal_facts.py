@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Iterator
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator._internal.privacy.detectors.fact_words import WELFARE, stated_facts
 from generator._internal.privacy.detectors.person_names import named_persons
@@ -65,8 +65,7 @@ def has_house_number(text: str) -> bool:
     return _HOUSE_NUMBER.search(text) is not None
 
 
-@dataclass(frozen=True, slots=True)
-class _Persons:
+class _Persons(NamedTuple):
     """Where a normalised text names persons; ``everywhere`` when its row or its column does."""
 
     text: str

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from functools import lru_cache
 from html import unescape
+from typing import NamedTuple
 
 from generator._internal.formats.text_piece import Extracted, Piece, Row
 from generator._internal.system.lazy_regex import lazy_regex
@@ -42,8 +43,7 @@ def read_markup(text: str) -> Iterator[Extracted]:
     yield from _MarkupReader(text).read()
 
 
-@dataclass(frozen=True, slots=True)
-class _Tag:
+class _Tag(NamedTuple):
     """A tag's name without its prefix, and the texts in it that may be personal: text, offset and place."""
 
     name: str

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
+from typing import NamedTuple
 
 from generator._internal.checks.books.village_books import Books
 from generator._internal.config.county_config import CountyConfig
@@ -25,8 +26,7 @@ from generator._internal.records.receipt_store import ReceiptStore, store_of
 from generator._internal.site.parts.pagination import township_titles
 
 
-@dataclass(frozen=True, slots=True)
-class ExaminedVillage:
+class ExaminedVillage(NamedTuple):
     """What the red flags found in one village, what was said about it, and the last day of its ledger."""
 
     found: VillageFlags
@@ -41,8 +41,7 @@ def examine(books: Books) -> ExaminedVillage:
     return ExaminedVillage(village_flags(books), log, max(ends, default=None))
 
 
-@dataclass(frozen=True, slots=True)
-class Question:
+class Question(NamedTuple):
     """A flag, its village, and where it stands."""
 
     flag: Flag

@@ -5,9 +5,9 @@ from __future__ import annotations
 import json
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
 from decimal import ROUND_HALF_UP, Decimal
 from functools import partial
+from typing import NamedTuple
 
 from markupsafe import Markup
 
@@ -41,8 +41,7 @@ _ROWS_PER_PAGE, _UNKNOWN = 500, f"{HOUSEHOLDS}unknown/"
 _KINDS = {"village": N_("村"), "community": N_("社区")}
 
 
-@dataclass(frozen=True, slots=True)
-class GroupView:
+class GroupView(NamedTuple):
     """One comparison on the portal. Its axis runs from ``start`` to ``end``, which ``ends`` put in words."""
 
     key: str

@@ -6,9 +6,9 @@ It is a page of the portal, made from summaries, so that a change in a village r
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.period import Period
@@ -28,8 +28,7 @@ from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.ledger_charts import in_yuan, is_in_money
 
 
-@dataclass(frozen=True, slots=True)
-class VillageCard:
+class VillageCard(NamedTuple):
     """One village: its size or that it is dissolved (``note``), its balance, and sentences on its books."""
 
     name: str

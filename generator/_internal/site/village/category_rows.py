@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from generator._internal.checks.calendar.obligations import Obligation
 from generator._internal.messages import _, translate_term
@@ -28,8 +28,7 @@ _ICONS = {
 }  # fmt: skip
 
 
-@dataclass(frozen=True, slots=True)
-class CategoryRow:
+class CategoryRow(NamedTuple):
     """An item, or one of its schemes, that leads to its newest record.
 
     ``note`` names that record, for a row without ``answer``. ``missing`` is a period that is still to be
@@ -63,8 +62,7 @@ def category_rows(village_data: VillageData, item: DisclosureItem) -> Iterator[C
     for row in rows[:1]:
         missing = next((one for one in obligations if one.is_open and one.resource is None), None)
         periods = ListLink(translate_term(item.title), "", None, village_data.item_url(item.name))
-        yield replace(
-            row,
+        yield row._replace(
             missing=None if missing is None or missing is listed[0] else _missing_line(missing),
             periods=periods if len(obligations) > len(listed) else None,
         )

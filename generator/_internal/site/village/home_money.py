@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from itertools import islice
+from typing import NamedTuple
 
 from generator._internal.messages import _
 from generator._internal.site.answers.answer import Answer
@@ -23,8 +23,7 @@ _ASKED_ITEMS = ("distribution", "cadre_pay", "contracts", "projects", DEBTS)
 _MOST_QUESTIONS = 3
 
 
-@dataclass(frozen=True, slots=True)
-class HomeMoney:
+class HomeMoney(NamedTuple):
     """What is left, how it went, and what is owed; ``largest`` are the newest ledger's largest payments."""
 
     balance: Answer

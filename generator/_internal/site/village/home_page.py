@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.calendar.obligations import Obligation, ObligationStatus
@@ -63,8 +64,7 @@ class MoneyCard:
     sentence: str
 
 
-@dataclass(frozen=True, slots=True)
-class HomeDay:
+class HomeDay(NamedTuple):
     """A coming date; ``hint`` says what it means by the day of the week: 到周一为止."""
 
     line: ListLink
@@ -429,7 +429,7 @@ def _days(village_data: VillageData) -> tuple[HomeDay, ...]:
             if days.setdefault(key, entry).line.url != entry.line.url:
                 # The lists of one day share a line, which leads to them all.
                 url = village_data.item_url(resource.item.name)
-                days[key] = replace(entry, line=replace(entry.line, url=url))
+                days[key] = entry._replace(line=replace(entry.line, url=url))
     return tuple(days.values())
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import Any
+from typing import Any, NamedTuple
 
 from generator._internal.checks.elections.ballots import Ballots, by_role, head_of
 from generator._internal.checks.elections.majorities import Majority
@@ -81,8 +81,7 @@ def _by_election(resource: Resource) -> Iterator[str]:
         yield _("补选的人任职到本届届满，{end}为止。").format(end=day(header["term_end"]))
 
 
-@dataclass(frozen=True, slots=True)
-class _Race:
+class _Race(NamedTuple):
     result: str
     chart: BarChart | None
     post: str
