@@ -8,9 +8,26 @@ import sys
 import pytest
 
 
-@pytest.mark.parametrize("verb", ["county.check", "county.items", "clerk.import_sheets"])
+@pytest.mark.parametrize(
+    "verb",
+    [
+        "commands.county.check",
+        "reports.county_check",
+        "commands.county.items",
+        "commands.clerk.import_sheets",
+    ],
+)
 def test_a_verb_that_prints_no_page_does_not_load_mkdocs(verb: str):
-    code = f"import sys, generator._internal.commands.{verb}; print('mkdocs' in sys.modules)"
+    code = f"import sys, generator._internal.{verb}; print('mkdocs' in sys.modules)"
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
 
     assert done.stdout.strip() == "False"
+
+
+@pytest.mark.parametrize("verb", ["auditor.verify", "clerk.sync_county", "county.check"])
+def test_a_verb_that_every_push_waits_for_starts_without_templates_checks_or_importer(verb: str):
+    code = f"import sys, generator._internal.commands.{verb}; print(*sys.modules)"
+    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
+
+    heavy = {"jinja2", "generator._internal.checks.registry", "generator._internal.importer"}
+    assert heavy & set(done.stdout.split()) == set()

@@ -10,8 +10,9 @@ from generator._internal.config.county_config import load_config
 from generator._internal.model.list_commitment import ListCommitment
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
+from generator._internal.site.answers.plain_answers import totals_sentence
+from generator._internal.site.parts.commitment_text import commitment_values
 from generator._internal.site.public_table import Totals
-from generator._internal.site.village.period.expired_list import commitment_values, totals_sentence
 from tests.support.counties import ROOT, county_at
 
 

@@ -7,6 +7,7 @@ import os
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
+from io import FileIO
 from pathlib import Path
 
 from generator._internal import MANUAL_FOLDER, PACKAGE_FOLDER
@@ -43,7 +44,9 @@ def config_digest(root: Path) -> str:
     for base, names in ((ENGINE.parent, [ENGINE.name]), (MANUAL_FOLDER, chapters), (root, list(SETUP))):
         files = (file for top_folder in names for file in _files(base, top_folder))
         for name in sorted(file for file in files if file not in _REVIEWER_LISTS):
-            digest.update(os.fsencode(name) + b"\0" + hashlib.sha256((base / name).read_bytes()).digest())
+            # Paths stay text: the engine has more than a thousand files.
+            with FileIO(f"{base}/{name}") as file:
+                digest.update(os.fsencode(name) + b"\0" + hashlib.sha256(file.read()).digest())
     for library in _LIBRARIES:
         digest.update(f"{library}={version(library)}\n".encode())
     return digest.hexdigest()

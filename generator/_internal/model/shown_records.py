@@ -17,6 +17,8 @@ from enum import StrEnum
 from generator._internal.model.village import Village
 
 NAME = "shown.json"
+# Lists the versions that a village once showed and shows no more.
+REPLACED_VERSIONS = "corrections/replaced.json"
 # Stands for the village itself among its records: for what all of its pages have in common.
 VILLAGE = "."
 # The aspect, and the suffix of the name, of a period that publications.csv declares to have nothing (本期无).

@@ -10,7 +10,6 @@ from pathlib import Path
 
 import click
 
-from generator._internal.build.config_cache import load_county
 from generator._internal.commands.common_options import (
     as_of_option,
     effective_date,
@@ -24,7 +23,6 @@ from generator._internal.commands.common_options import (
 from generator._internal.git.repository_health import require_readable_head
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding
-from generator._internal.reports.county_check import check_county
 from generator._internal.reports.finding_json import finding_as_dict, masked
 from generator._internal.reports.finding_store import FindingStore
 from generator._internal.reports.finding_text import SHOWN_ALIKE, by_file, finding_lines
@@ -73,6 +71,10 @@ def check(
         raise click.UsageError(_("--as 和 --proposed 要和 --range 一起写"))
     if is_desk:
         raise click.UsageError(_("--desk 要和 --range 一起写"))
+    # Every push waits for --range, which needs none of the checks.
+    from generator._internal.build.config_cache import load_county
+    from generator._internal.reports.county_check import check_county
+
     settings = settings_without_lists(root)
     # The check needs no history, but a clerk could not commit corrections onto an unreadable HEAD.
     require_readable_head(settings.content)

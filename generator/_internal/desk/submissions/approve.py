@@ -20,11 +20,7 @@ from generator._internal.desk.submissions.publication_lines import commitments_o
 from generator._internal.desk.submissions.record_roots import RecordRoot, RecordRoots
 from generator._internal.desk.submissions.reviewers import Reviewers, uncommitted_changes_error
 from generator._internal.desk.submissions.submission import Conflict, Submission, SubmissionStatus
-from generator._internal.desk.submissions.submission_contents import (
-    WAITING,
-    SubmissionContents,
-    SubmittedVersions,
-)
+from generator._internal.desk.submissions.submission_contents import SubmissionContents, SubmittedVersions
 from generator._internal.desk.submissions.submission_message import (
     ALSO_PREPARED,
     NUMBER,
@@ -38,6 +34,7 @@ from generator._internal.desk.submissions.submission_message import (
 from generator._internal.desk.submissions.submission_status import SubmissionRecord, find_submission
 from generator._internal.desk.submissions.submit import last_role, refuse_outside
 from generator._internal.desk.sync.review_signatures import plain_role
+from generator._internal.git.remote.submission_refs import WAITING
 from generator._internal.git.repository import Blob, CommitAuthor, GitRefusedError, Repository
 from generator._internal.messages import _
 from generator._internal.model.resource import RegisterKind

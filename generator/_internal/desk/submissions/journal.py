@@ -15,9 +15,9 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from generator._internal.desk.submissions.record_roots import RecordRoots
-from generator._internal.desk.submissions.submission_contents import BRANCH, DONE, WAITING
 from generator._internal.git.commit_messages import list_notes
 from generator._internal.git.ref_stamp import lock_files
+from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING
 from generator._internal.git.repository import GitRefusedError, Repository
 from generator._internal.git.run_git import git_lines
 from generator._internal.messages import _

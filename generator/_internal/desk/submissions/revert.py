@@ -24,7 +24,6 @@ from generator._internal.desk.submissions.revert_balances import RevertRequest, 
 from generator._internal.desk.submissions.reviewers import Reviewers, require_saved
 from generator._internal.desk.submissions.submission import Submission, SubmissionStatus
 from generator._internal.desk.submissions.submission_contents import (
-    WAITING,
     SubmissionContents,
     SubmittedVersions,
     done_ref,
@@ -43,6 +42,7 @@ from generator._internal.desk.submissions.submission_message import (
     message_subject,
 )
 from generator._internal.desk.submissions.submission_status import SubmissionRecord, find_submission
+from generator._internal.git.remote.submission_refs import WAITING
 from generator._internal.git.repository import CommitAuthor, GitRefusedError
 from generator._internal.messages import _
 from generator._internal.programs.locked_keys import UnlockedKey

@@ -15,15 +15,13 @@ from generator._internal.desk.submissions.record_roots import RecordRoot, Record
 from generator._internal.desk.submissions.submission import Conflict
 from generator._internal.desk.submissions.submission_message import SubmissionMessage, SubmittedTableEntry
 from generator._internal.git.commit_messages import list_notes
+from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING
 from generator._internal.git.repository import GitRefusedError
 from generator._internal.importer.write.table_csv import NO_DIFFERENCE, RowsDiff, difference, parse_table_rows
 from generator._internal.messages import _
 from generator._internal.records.find_files import ANSWERS, INVOICES
 from generator._internal.system.atomic_write import write_atomic
 from generator._internal.system.deletions import Deletions
-
-WAITING, DONE = "refs/heads/", "refs/cunwu/"
-BRANCH = "desk/"
 
 
 @dataclass(frozen=True, slots=True)

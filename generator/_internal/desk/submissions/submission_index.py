@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 
 from generator._internal.desk.submissions.contacts import FILE as VILLAGE_FILE
 from generator._internal.desk.submissions.submission import Submission, SubmissionStatus
-from generator._internal.desk.submissions.submission_contents import BRANCH, DONE, WAITING, SubmissionContents
+from generator._internal.desk.submissions.submission_contents import SubmissionContents
 from generator._internal.desk.submissions.submission_message import (
     ALSO_PREPARED,
     NUMBER,
@@ -29,6 +29,7 @@ from generator._internal.git.commit_messages import CommitMessage, list_notes, l
 from generator._internal.git.queries import reaches
 from generator._internal.git.ref_stamp import file_stamp, ref_stamp
 from generator._internal.git.remote.remote_sync import refs_below
+from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING
 from generator._internal.git.repository import Repository
 from generator._internal.messages import N_, _
 

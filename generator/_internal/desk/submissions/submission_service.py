@@ -36,11 +36,7 @@ from generator._internal.desk.submissions.submission import (
     SubmissionStatus,
     SubmittedTable,
 )
-from generator._internal.desk.submissions.submission_contents import (
-    BRANCH,
-    SubmissionContents,
-    SubmittedVersions,
-)
+from generator._internal.desk.submissions.submission_contents import SubmissionContents, SubmittedVersions
 from generator._internal.desk.submissions.submission_index import MERGED, OVERWRITTEN, SubmissionRecord
 from generator._internal.desk.submissions.submission_status import (
     find_submission,
@@ -57,6 +53,7 @@ from generator._internal.desk.sync.server_clone import ServerError
 from generator._internal.desk.sync.sync import Sync
 from generator._internal.flags.flag_log import Step, with_step
 from generator._internal.git.ref_stamp import ref_stamp
+from generator._internal.git.remote.submission_refs import BRANCH
 from generator._internal.git.repository import CommitAuthor, GitRefusedError
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import SetupError

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from weakref import WeakKeyDictionary
 
 from generator._internal.desk.submissions.submission import Submission
-from generator._internal.desk.submissions.submission_contents import BRANCH, SubmissionContents
+from generator._internal.desk.submissions.submission_contents import SubmissionContents
 from generator._internal.desk.submissions.submission_index import (
     ARCHIVES,
     FinishedIndex,
@@ -20,6 +20,7 @@ from generator._internal.desk.submissions.submission_index import (
 )
 from generator._internal.desk.submissions.submission_message import NUMBER
 from generator._internal.git.commit_messages import list_notes
+from generator._internal.git.remote.submission_refs import BRANCH
 from generator._internal.git.repository import GitRefusedError, Repository
 from generator._internal.messages import _
 

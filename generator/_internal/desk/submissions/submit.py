@@ -32,8 +32,6 @@ from generator._internal.desk.submissions.submission import (
     SubmittedTable,
 )
 from generator._internal.desk.submissions.submission_contents import (
-    BRANCH,
-    WAITING,
     SubmissionContents,
     SubmittedVersions,
     differing,
@@ -52,6 +50,7 @@ from generator._internal.desk.submissions.submission_status import SubmissionRec
 from generator._internal.git.commit_messages import list_notes
 from generator._internal.git.init_repository import commit_new_files
 from generator._internal.git.purge.purge_record import line_digests, list_records, read_purge_record
+from generator._internal.git.remote.submission_refs import BRANCH, WAITING
 from generator._internal.git.repository import CommitAuthor, GitRefusedError, Repository
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from generator._internal.config.settings import Settings
-from generator._internal.desk.submissions.submission_contents import BRANCH
 from generator._internal.git.remote.remotes import repository_root
+from generator._internal.git.remote.submission_refs import BRANCH
 from generator._internal.git.run_git import git_lines, run_git
 from generator._internal.messages import _
 from generator._internal.model.publication_log import PURGES

@@ -16,7 +16,6 @@ from typing import Protocol
 
 from generator._internal.desk.submissions.plain_words import log_problem
 from generator._internal.desk.submissions.record_roots import RecordRoot, RecordRoots
-from generator._internal.desk.submissions.submission_contents import BRANCH
 from generator._internal.desk.submissions.submission_index import ARCHIVES, WAITING_FOLDER
 from generator._internal.desk.submissions.submission_message import parse_message
 from generator._internal.desk.sync.follow_purge import Purge, purges_in, sweep
@@ -30,6 +29,7 @@ from generator._internal.git.purge.erased_history import prune, stored_remains
 from generator._internal.git.queries import reaches
 from generator._internal.git.remote.catch_up import catch_up
 from generator._internal.git.remote.remote_sync import PushResult, merge_base, refs_below, refs_holding
+from generator._internal.git.remote.submission_refs import BRANCH
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
 from generator._internal.model.publication_log import NAME as LOG

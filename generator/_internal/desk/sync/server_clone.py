@@ -8,7 +8,6 @@ from pathlib import Path
 
 from generator._internal.desk.submissions.plain_words import log_problem
 from generator._internal.desk.submissions.record_roots import RecordRoot
-from generator._internal.desk.submissions.submission_contents import BRANCH, DONE, WAITING
 from generator._internal.desk.submissions.submission_index import ARCHIVES, WAITING_FOLDER
 from generator._internal.desk.sync.hand_back import own_commits
 from generator._internal.desk.sync.sync import fetch_submissions
@@ -24,6 +23,7 @@ from generator._internal.git.remote.remote_sync import (
     remote_of,
     upstream_branch,
 )
+from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING
 from generator._internal.git.repository import Repository
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import N_, _

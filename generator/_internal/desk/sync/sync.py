@@ -14,7 +14,6 @@ from pathlib import Path
 from generator._internal.desk.submissions.plain_words import log_problem
 from generator._internal.desk.submissions.record_roots import RecordRoot, RecordRoots
 from generator._internal.desk.submissions.reviewers import Reviewers
-from generator._internal.desk.submissions.submission_contents import BRANCH, DONE, WAITING
 from generator._internal.desk.submissions.submission_message import parse_message
 from generator._internal.desk.sync.carry_along import CarryAlong, lists_address
 from generator._internal.desk.sync.merge_remote import RemoteMerge
@@ -34,6 +33,7 @@ from generator._internal.git.remote.remote_sync import (
     remote_of,
     upstream_branch,
 )
+from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING
 from generator._internal.git.repository import GitRefusedError, Repository
 from generator._internal.git.run_git import git_lines
 from generator._internal.messages import N_, _

@@ -32,11 +32,10 @@ from generator._internal.model.publication_log import (
     record_changes,
     turned_back,
 )
-from generator._internal.model.shown_records import read_shown, shown_after
+from generator._internal.model.shown_records import REPLACED_VERSIONS, read_shown, shown_after
 from generator._internal.publish.releases.precompress import decompresses_to
 from generator._internal.publish.releases.shown_changes import shown_path
 from generator._internal.publish.verify.site_parts import SitePart, SiteParts
-from generator._internal.site.village.correction_pages import NAME as REPLACED
 
 Read = Callable[[str], bytes | None]
 # Threads that read a site, and files per batch: pages are small, and a web server answers
@@ -271,7 +270,7 @@ def verify_corrections(read: Read, entries: Sequence[LogEntry], display_path: st
     if manifest is None:
         return
     homes = [part.rpartition("/")[0] for part in sorted(manifest.parts)]
-    lists = [content for home in homes if (content := read(f"{home}/{REPLACED}")) is not None]
+    lists = [content for home in homes if (content := read(f"{home}/{REPLACED_VERSIONS}")) is not None]
     if not lists:
         if not any(_COMMIT.search(read(f"{home}/{_PAGE}") or b"") for home in homes):
             yield Finding.of("corrections-denied", Place(display_path), count=len(replaced))

@@ -35,6 +35,7 @@ from generator._internal.history.corrections.correction_phrases import (
 from generator._internal.history.corrections.moved_money import moved_money
 from generator._internal.history.corrections.record_corrections import Correction, kind_titles
 from generator._internal.messages import _, translate_term
+from generator._internal.model.shown_records import REPLACED_VERSIONS
 from generator._internal.model.site import File, NavEntry, Page
 from generator._internal.records.record_path import parse_record_path
 from generator._internal.site.feeds.atom_feeds import feed_url
@@ -50,7 +51,6 @@ _ChangedRow = tuple[int, int, RowAt | RowChange, TableChange]
 _DIGITS = 12
 # The desk writes a reviewer as her role with her account after it.
 _ACCOUNT = re.compile("（([A-Za-z0-9_.@-]+)）(?=、|$)")
-NAME = "corrections/replaced.json"
 
 
 @dataclass(frozen=True, slots=True)
@@ -322,4 +322,4 @@ def replaced_file(village_data: VillageData) -> Iterator[File]:
             for version in village_data.corrections.replaced
         ]
         content = json.dumps({"replaced": versions}, ensure_ascii=False, indent=1)
-        yield File(f"{village_data.url}{NAME}", f"{content}\n".encode())
+        yield File(f"{village_data.url}{REPLACED_VERSIONS}", f"{content}\n".encode())

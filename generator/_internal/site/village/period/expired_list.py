@@ -7,11 +7,10 @@ from datetime import date
 from markupsafe import Markup
 
 from generator._internal.checks.calendar.obligations import ObligationStatus
-from generator._internal.messages import _, ngettext, translate_term
-from generator._internal.model.list_commitment import COUNTED_UNITS, ListCommitment
+from generator._internal.messages import _
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.plain_answers import totals_sentence
-from generator._internal.site.parts.number_text import amount, day, in_unit
+from generator._internal.site.parts.number_text import day
 from generator._internal.site.templating.escaping import escape_html
 from generator._internal.site.village_data import VillageData
 
@@ -76,30 +75,3 @@ def until_notice(village_data: VillageData, resource: Resource) -> Markup:
 def over_sentence(start: date, end: date) -> str:
     """Return why the names of a list displayed from ``start`` to ``end`` are not shown any more."""
     return _("公示期已满（{start} 至 {end}），名单不再显示。").format(start=day(start), end=day(end))
-
-
-def commitment_values(commitment: ListCommitment) -> tuple[tuple[str, ...], ...]:
-    """Return for each number of a list commitment all wordings that the list's page may use.
-
-    A commitment does not record which of its columns are money, nor whether a zero is of an empty column.
-    """
-    # The second is on pages that earlier versions built.
-    wordings = (
-        ngettext("{title}共 {count} 条", commitment.rows),
-        ngettext("{title}共 {count} 户（人）", commitment.rows),
-    )
-    rows = tuple(wording.format(title="", count=commitment.rows).strip() for wording in wordings)
-    sums = (
-        tuple(
-            _("{name}合计 {total}").format(name=translate_term(name), total=formatted)
-            for formatted in (
-                amount(total),
-                f"{total:,}",
-                in_unit(amount(total), "元"),
-                *(in_unit(f"{total:,}", unit) for unit in COUNTED_UNITS),
-            )
-        )
-        for name, total in commitment.totals.items()
-        if total
-    )
-    return (rows, *sums)

@@ -1,0 +1,4 @@
+"""Where git keeps submissions: a branch while one waits, another ref once it is done."""
+
+WAITING, DONE = "refs/heads/", "refs/cunwu/"
+BRANCH = "desk/"

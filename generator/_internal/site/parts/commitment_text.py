@@ -1,0 +1,34 @@
+"""The words in which the page of an expired list states the numbers of its commitment."""
+
+from __future__ import annotations
+
+from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.model.list_commitment import COUNTED_UNITS, ListCommitment
+from generator._internal.site.parts.number_text import amount, in_unit
+
+
+def commitment_values(commitment: ListCommitment) -> tuple[tuple[str, ...], ...]:
+    """Return for each number of a list commitment all wordings that the list's page may use.
+
+    A commitment does not record which of its columns are money, nor whether a zero is of an empty column.
+    """
+    # The second is on pages that earlier versions built.
+    wordings = (
+        ngettext("{title}共 {count} 条", commitment.rows),
+        ngettext("{title}共 {count} 户（人）", commitment.rows),
+    )
+    rows = tuple(wording.format(title="", count=commitment.rows).strip() for wording in wordings)
+    sums = (
+        tuple(
+            _("{name}合计 {total}").format(name=translate_term(name), total=formatted)
+            for formatted in (
+                amount(total),
+                f"{total:,}",
+                in_unit(amount(total), "元"),
+                *(in_unit(f"{total:,}", unit) for unit in COUNTED_UNITS),
+            )
+        )
+        for name, total in commitment.totals.items()
+        if total
+    )
+    return (rows, *sums)
