@@ -12,6 +12,7 @@ import pytest
 
 from tests.support.git.recording import Records
 from tests.support.sample import ROOT, copy_sample, tree
+from tests.support.startup.search_path import python_path
 
 DAY = "2026-10-20"
 LEDGER = "content/qingxi/qingshi/finance/2026-09.csv"
@@ -62,7 +63,7 @@ def built(origin: Path, work: Path, machine: Machine) -> dict[str, bytes]:
         "TZ": machine.zone,
         "LANG": machine.locale,
         "PYTHONHASHSEED": machine.seed,
-        "PYTHONPATH": str(ROOT),
+        "PYTHONPATH": python_path(ROOT),
         **machine.more,
     }
     command = [sys.executable, "-m", "generator.cli", "build", "--as-of", DAY, "--root", str(root)]

@@ -1,6 +1,6 @@
 """The county's desk as new users meet it: installed, behind nginx with TLS, and worked by clicks alone.
 
-Every screen is saved in the test's folder ``screens``; ``-o tmp_path_retention_policy=all`` keeps it.
+A faulty screen is saved in the test's folder ``screens``; ``-o tmp_path_retention_policy=all`` saves all.
 """
 
 from __future__ import annotations
@@ -106,7 +106,7 @@ class User(Watched):
     def __init__(self, browser: Browser, address: str, folder: Path, name: str, **options: Any) -> None:
         size = options.pop("viewport", DESK)
         super().__init__(browser, address, size, scripts=True, ignore_https_errors=True, **options)
-        self.name, self.actions, self._folder = name, 0, folder
+        self.name, self.actions, self._folder, self.keeps_all = name, 0, folder, False
         self.page.set_default_timeout(_PATIENCE_MS)
         self.page.on("console", lambda line: line.type == "error" and self.complaints.append(line.text))
 
@@ -143,9 +143,8 @@ class User(Watched):
         return str(re.findall(r"https://\S+", self.page.evaluate("String(getSelection())"))[0])
 
     def screen(self, name: str) -> None:
-        """Keep a picture of the screen, and note all that is wrong with it."""
-        page, number = self.page, len(list(self._folder.glob("*.png"))) + 1
-        page.screenshot(path=self._folder / f"{number:02}-{self.name}-{name}.png", full_page=True)
+        """Note all that is wrong with the screen, and keep a picture if somebody will look at it."""
+        page = self.page
         wrong = ["scrolls sideways"] if page.evaluate(SIDEWAYS) > 0 else []
         wrong += page.evaluate(SMALL) + TECHNICAL.findall(page.locator("body").text_content() or "")
         wrong += [
@@ -154,6 +153,9 @@ class User(Watched):
             for node in violation["nodes"]
         ]
         self.complaints += [f"{name}: {one}" for one in wrong]
+        if wrong or self.keeps_all:
+            number = len(list(self._folder.glob("*.png"))) + 1
+            page.screenshot(path=self._folder / f"{number:02}-{self.name}-{name}.png", full_page=True)
 
     def _named(self, words: str) -> Locator:
         button, link = (self.page.get_by_role(role, name=words, exact=True) for role in ("button", "link"))
@@ -279,6 +281,7 @@ def test_a_county_publishes_by_clicks_alone_and_every_approval_is_signed(
         for name, options in (("administrator", {}), ("clerk", {}), ("supervisor", phone))
     ]
     for user in users:
+        user.keeps_all = request.config.getini("tmp_path_retention_policy") == "all"
         request.addfinalizer(user.page.context.close)
 
     accept(administrator, installed.invitation, "hetao-shuiqu-denglong")

@@ -12,11 +12,13 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from tests.support.startup.search_path import python_path
+
 ROOT = Path(__file__).parents[2]
 QUIET = {
     "DASK_DISTRIBUTED__WORKER__PROFILE__ENABLED": "False",
     "DASK_DISTRIBUTED__SCHEDULER__WORKER_TTL": "60s",
-    "PYTHONPATH": str(ROOT),
+    "PYTHONPATH": python_path(ROOT),
 }
 
 

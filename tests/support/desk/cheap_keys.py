@@ -1,4 +1,4 @@
-"""Reviewers' keys that open at once: a key is locked so that each use takes a fifth of a second."""
+"""Keys and passwords that open at once: both are locked so that each use takes its time."""
 
 from __future__ import annotations
 
@@ -6,11 +6,15 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from unittest.mock import patch
 
+from argon2 import PasswordHasher
+
+from generator._internal.desk.accounts import passwords
 from generator._internal.programs import locked_keys
 
 
 @contextmanager
 def cheap_keys() -> Iterator[None]:
-    """Lock new keys with one round of the key derivation instead of sixteen."""
-    with patch.object(locked_keys, "ROUNDS", 1):
+    """Lock new keys with one round of the key derivation instead of sixteen, and hash in 8 KiB."""
+    hasher = PasswordHasher(time_cost=1, memory_cost=8, parallelism=1)
+    with patch.object(locked_keys, "ROUNDS", 1), patch.object(passwords, "_HASHER", hasher):
         yield

@@ -132,8 +132,8 @@ class Clerk:
         return Page(self.client.post(url, data=sent, content_type="multipart/form-data", **self._from()))
 
     def token(self) -> str:
-        """Return the token that every form carries."""
-        return self.get("/").field("csrf_token")
+        """Return the token that every form carries; the first page would check every village for it."""
+        return self.get("/forms").field("csrf_token")
 
     def put_in(self, name: str, content: bytes, **says: str) -> Page:
         """Hand a file over and return the page of its sheets."""

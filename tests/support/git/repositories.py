@@ -13,6 +13,8 @@ from pathlib import Path
 
 from tests.support.copies import lay
 
+_USER = "[user]\n\tname = 甲\n\temail = a@example.invalid\n".encode()
+
 
 def left_alone() -> dict[str, str]:
     """Return an environment without the machine's own git settings, or those of a repository around us."""
@@ -26,6 +28,9 @@ class Repo:
     def __init__(self, root: Path, *, bare: bool = False, hashes: str = "sha1") -> None:
         self.root = root
         root.mkdir(parents=True, exist_ok=True)
+        config = root / ("config" if bare else ".git/config")
+        if config.is_file() and _USER in config.read_bytes():
+            return
         form = (f"--object-format={hashes}", *(["--bare"] if bare else []))
         self.git("init", "--quiet", "--initial-branch=main", *form)
         self.git("config", "user.name", "甲")
