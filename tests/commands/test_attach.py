@@ -41,6 +41,8 @@ def test_a_clerk_attaches_lists_and_detaches(root: Path, photo: Path):
     assert again.stdout == "这些票据已经附过，没有变化\n"
 
     assert cunwu("check", "--root", root, LEDGER).returncode == 0
+    rowless = cunwu("attach", "--root", root, *WHERE, "--detach", digest[:8])
+    assert rowless.returncode == 2 and " ".join(ROW) in rowless.stderr
     gone = cunwu("attach", "--root", root, *WHERE, *ROW, "--detach", digest[:8].upper())
     assert gone.returncode == 0, gone.stderr
     assert (root / LEDGER).read_bytes() == before

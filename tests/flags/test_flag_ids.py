@@ -113,8 +113,7 @@ def test_a_flag_on_a_list_gives_no_name_and_nothing_to_guess_one_by(tmp_path: Pa
     one, other = flag_with("a" * 64), flag_with("b" * 64)
 
     assert "田" not in repr(one) and ("金额", "550.00") in one.rows[0].cells
-    assert one.id != other.id and one.digest != other.digest
-    assert flag_with("") == flag_with("", "李小四")
+    assert one.id == other.id == flag_with("", "李小四").id and one.digest != other.digest
 
 
 def test_a_red_flag_that_cannot_run_says_why_and_stops_no_other(tmp_path: Path):

@@ -56,6 +56,23 @@ def test_a_line_without_a_digest_speaks_of_the_rows_that_were_asked_about():
     assert log.status(CHANGED).state == "open" and CHANGED.digest in log.status(CHANGED).note
 
 
+def test_an_answer_that_is_written_in_later_counts_on_its_day():
+    log = parse_flag_log(written(ASK, REMIND, CLOSE) + f"{FLAG.id},答复,2026-10-02,村里,补记\n".encode())
+    status = log.status(FLAG)
+
+    assert [step.kind for step in status.all_steps] == [ASK, REMIND, ANSWER, CLOSE]
+    assert status.state == "closed" and "第 5 行的日期 2026-10-02 比它上面的早" in status.note
+
+
+def test_a_day_that_is_still_to_come_is_named_gives_no_age_and_blocks_no_closing():
+    ahead = with_step(b"", Step.on(FLAG, ASK, date(2027, 10, 1), "审计"))
+    status = parse_flag_log(ahead, today=TODAY).status(FLAG)
+    closed = with_step(ahead, Step.on(FLAG, CLOSE, TODAY, "审计", "属实"))
+
+    assert (status.state, status.age(TODAY)) == ("asked", None) and "2027-10-01 还没有到" in status.note
+    assert parse_flag_log(closed, today=TODAY).status(FLAG).state == "closed"
+
+
 def test_a_line_closes_nothing_where_no_line_has_a_digest():
     status = parse_flag_log(f"编号,步骤,日期,内容\n{FLAG.id},了结,2026-10-05,看过了\n".encode()).status(FLAG)
 

@@ -88,6 +88,30 @@ def test_a_correction_gives_one_flag_unless_it_is_ordinary(
     assert [(flag["flag"], flag["line"], flag["amount"]) for flag in listed(root)] == expected
 
 
+@pytest.mark.parametrize(
+    ("entries", "expected"),
+    [
+        (("2026-09-01,运费,维修养护,,60.00", PAPER, PIPES), ("back-dated-rows", "60.00", [3])),
+        (
+            ("2026-09-01,运费,维修养护,,60.00", PAPER, "2026-09-05,买泵,维修养护,,3860.00", PIPES),
+            ("back-dated-rows", "3920.00", [5, 3]),
+        ),
+        (
+            ("2026-09-01,运费,维修养护,,60.00", PAPER, PIPES.replace("1210", "1310")),
+            ("back-dated-rows", "160.00", [5, 3]),
+        ),
+        ((PIPES,), ("vanished-rows", "310.00", [None])),
+    ],
+)
+def test_a_correction_names_all_its_rows_and_none_that_were_only_renumbered(
+    root: Path, entries: tuple[str, ...], expected: object
+):
+    correct(root, *entries)
+    (flag,) = api.flags(root)
+
+    assert (flag["flag"], flag["amount"], [row["line"] for row in flag["rows"]]) == expected
+
+
 def test_every_format_and_the_api_give_the_same_most_money_first(root: Path):
     correct(root, PAPER.replace("310", "130"), PIPES)
     correct(root, PAPER.replace("310", "130"), PIPES.replace("1210", "2210"), day="2026-10-17")

@@ -66,7 +66,7 @@ def find_manual_changes(
             manual = replace(manual, effects=effects_of(old, new))
         if total := item.check(Total):
             manual = _without_totals(manual, difference, total)
-    return replace(manual, moves=tuple(_moves(manual, difference, schema)))
+    return replace(manual, moves=tuple(amount_changes(manual, difference, schema)))
 
 
 def with_typed_openings(
@@ -136,7 +136,10 @@ def _without_totals(manual: ManualChanges, difference: TableDiff, check: Total) 
     return replace(manual, changed=tuple(changed), followed=manual.followed + followed)
 
 
-def _moves(manual: ManualChanges, difference: TableDiff, schema: TableSchema) -> Iterator[AmountChange]:
+def amount_changes(
+    manual: ManualChanges, difference: TableDiff, schema: TableSchema
+) -> Iterator[AmountChange]:
+    """Yield the change of each money column that ``manual`` touches."""
     sums: dict[str, list[Decimal]] = {}
     present: list[RowAt | RowChange] = [*manual.added, *manual.changed]
     rows = [(row, 1) for row in present]

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import traceback
-from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
@@ -12,6 +11,7 @@ from typing import TypeVar
 
 from generator._internal.checks.books.village_books import Books
 from generator._internal.config.county_config import CountyConfig, mask_digits
+from generator._internal.flags.flag_ids import with_ids
 from generator._internal.flags.flagged_rows import forget_tables, without_leaks, without_officers
 from generator._internal.flags.income.undecided import (
     MeetingNotOnRecord,
@@ -19,6 +19,7 @@ from generator._internal.flags.income.undecided import (
     NoMeetingNamed,
 )
 from generator._internal.flags.payments.receipts import NoReceipt
+from generator._internal.flags.private_facts import with_private_facts
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.flags.registry import RED_FLAGS
 from generator._internal.messages import _, translate_term
@@ -60,8 +61,9 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
     found: list[Flag | NotCompared] = []
     facts: dict[str, tuple[object, ...]] = {}
     failures: list[str] = []
-    slug = books.village.slug
-    for name, red_flag in red_flags_of(books.config).items():
+    slug, red_flags = books.village.slug, red_flags_of(books.config)
+    held_back = {resource.item.name for resource in books.package.resources if resource.is_held_back}
+    for name, red_flag in red_flags.items():
         lacks_lists = red_flag.names_persons and books.config.settings.private_content is None
         broken = len(failures)
         if isinstance(red_flag, CountyRedFlag) and not lacks_lists:
@@ -74,9 +76,16 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
             found.append(NotCompared(name, slug, _("这里没有不公开的目录，涉及个人的不比对")))
         else:
             found += _attempt(name, partial(red_flag.find, books), failures)
+            items = (*red_flag.needs, *red_flag.also_reads) if held_back else ()
+            found += (NotCompared(name, slug, _why_missing(one, books)) for one in items if one in held_back)
         if len(failures) > broken:
             found.append(NotCompared(name, slug, _("程序出错，这一条没有比对")))
-    found = [without_officers(one, books) if isinstance(one, Flag) else one for one in _joined(found)]
+    found = [
+        without_officers(with_private_facts(one, red_flags[one.name], books), books)
+        if isinstance(one, Flag)
+        else one
+        for one in _joined(found)
+    ]
     forget_tables()
     books.forget()
     return replace(
@@ -130,11 +139,8 @@ def _joined(found: Sequence[Flag | NotCompared]) -> list[Flag | NotCompared]:
 
 def _finished(found: Sequence[Flag | NotCompared], failures: Sequence[str]) -> VillageFlags:
     """Return each flag once, with an id of its own and a message without personal data."""
-    flags, seen = [], Counter[str]()
-    for flag in dict.fromkeys(one for one in found if isinstance(one, Flag)):
-        seen[flag.id] += 1
-        subject = flag.subject if seen[flag.id] == 1 else f"{flag.subject}#{seen[flag.id]}"
-        flags.append(replace(flag, subject=subject, message=without_leaks(flag.message)))
+    once = dict.fromkeys(one for one in found if isinstance(one, Flag))
+    flags = [replace(flag, message=without_leaks(flag.message)) for flag in with_ids(once, {})]
     notes = dict.fromkeys(one for one in found if isinstance(one, NotCompared))
     masked = {reason: without_leaks(reason) for reason in {note.reason for note in notes}}
     return VillageFlags(
@@ -153,6 +159,8 @@ def _applies(item: str, books: Books) -> bool:
 def _why_missing(item: str, books: Books) -> str:
     versions = books.config.catalogue.versions.get(item)
     title = translate_term(versions[-1].title) if versions else item
+    if books.resources(item):
+        return _("「{item}」有一部分有错，暂不公开，那一部分没有比对").format(item=title)
     if any(resource.is_held_back for resource in books.unusable(item)):
         return _("「{item}」有错，暂不公开，没有比对").format(item=title)
     if books.unusable(item):

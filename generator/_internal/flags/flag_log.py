@@ -6,10 +6,12 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from enum import StrEnum
+from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.flags.flag_ids import with_ids
 from generator._internal.flags.flagged_rows import without_leaks
 from generator._internal.formats.cells.damaged_text import spreadsheet_text, without_unseen
 from generator._internal.formats.cells.date_parser import read_day
@@ -45,12 +47,16 @@ _KINDS = {kind.value: kind for kind in StepKind} | {
 
 
 class FlagState(StrEnum):
-    """Whose turn it is: the auditor's to ask, the village's to answer, the auditor's to close, nobody's."""
+    """Whose turn it is: the auditor's to ask, the village's to answer, the auditor's to close, nobody's.
+
+    It is unknown where the steps cannot be read.
+    """
 
     OPEN = "open"
     ASKED = "asked"
     ANSWERED = "answered"
     CLOSED = "closed"
+    UNKNOWN = "unknown"
 
 
 STATE_TITLES = {
@@ -58,6 +64,7 @@ STATE_TITLES = {
     FlagState.ASKED: N_("等村里答复"),
     FlagState.ANSWERED: N_("已答复，等了结"),
     FlagState.CLOSED: N_("已了结"),
+    FlagState.UNKNOWN: N_("看不到问过没有"),
 }
 
 
@@ -70,6 +77,7 @@ class Step:
     """One line: who (``by``, a role or an account) did what about the flag ``id``.
 
     ``digest`` is the flag's at that time, "" if a person left it out. ``matter`` is its message at that time.
+    ``turn`` is its place among the flag's steps.
     """
 
     id: str
@@ -80,6 +88,7 @@ class Step:
     digest: str = ""
     matter: str = ""
     line: int = 0
+    turn: int = 0
 
     @classmethod
     def on(cls, flag: Flag, kind: StepKind, day: date, by: str, text: str = "") -> Step:
@@ -100,10 +109,15 @@ class FlagStatus(NamedTuple):
     note: str = ""
 
     def age(self, today: date) -> int | None:
-        """Return the days since it was asked; None if it is not asked yet, or closed."""
-        if self.asked_on is None or self.state is FlagState.CLOSED:
+        """Return the days since it was asked; None if it is not asked by ``today``, or closed."""
+        if self.asked_on is None or self.asked_on > today or self.state is FlagState.CLOSED:
             return None
-        return max((today - self.asked_on).days, 0)
+        return (today - self.asked_on).days
+
+    @property
+    def all_steps(self) -> list[Step]:
+        """Return the steps, old ones too, in their order."""
+        return sorted((*self.steps, *self.old_steps), key=lambda step: step.turn)
 
 
 class GoneFlag(NamedTuple):
@@ -135,24 +149,36 @@ class GoneFlag(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class FlagLog:
-    """A village's steps by flag, in the file's order; ``problems`` name the lines that do not count."""
+    """A village's steps by flag, by their days; ``problems`` name the lines that do not count."""
 
     steps: Mapping[str, tuple[Step, ...]] = field(default_factory=dict)
     problems: tuple[str, ...] = ()
+    is_known: bool = True
+    today: date = date.max
+
+    def named(self, flags: Sequence[Flag]) -> Sequence[Flag]:
+        """Return all of the village's ``flags``, those with steps under the id that these name."""
+        noted = {
+            name: next((step.digest for step in reversed(steps) if step.digest), "")
+            for name, steps in self.steps.items()
+        }
+        return with_ids(flags, noted) if noted else flags
 
     def status(self, flag: Flag) -> FlagStatus:
         """Return where ``flag`` stands.
 
-        A line without a digest speaks of the same rows as the flag's line above it. If no line says which
+        A line without a digest speaks of the same rows as the flag's step before it. If no line says which
         rows, nobody would notice their change, so it closes nothing.
         """
-        state, asked_on, note, digest = FlagState.OPEN, None, "", ""
+        if flag.id not in self.steps:
+            return FlagStatus(FlagState.OPEN if self.is_known else FlagState.UNKNOWN)
+        state, asked_on, note, digest, digests = FlagState.OPEN, None, "", "", flag.digests
         steps: list[Step] = []
         old: list[Step] = []
-        for step in self.steps.get(flag.id, ()):
+        for step in self.steps[flag.id]:
             digest = step.digest or digest
             is_reply = step.kind in (StepKind.ANSWER, StepKind.CLOSE)
-            is_old = is_reply and digest not in ("", flag.digest)
+            is_old = is_reply and digest not in ("", *digests)
             (old if is_old else steps).append(step)
             if not is_reply:
                 is_waiting = state is FlagState.ASKED or (step.kind is StepKind.REMIND and asked_on)
@@ -163,12 +189,23 @@ class FlagLog:
             else:
                 is_closed = step.kind is StepKind.CLOSE and digest
                 state, note = FlagState.CLOSED if is_closed else FlagState.ANSWERED, ""
-            if is_reply and not step.digest and digest != flag.digest:
+            if is_reply and not step.digest and digest not in digests:
                 note = _(
                     "{file} 第 {line} 行没有写校验值，不知道说的是不是现在这几行，所以不能了结；"
                     "是的话请填上 {digest}"
                 ).format(file=FLAG_LOG, line=step.line, digest=flag.digest)
+        note = "。".join(filter(None, (note, self._odd_day(self.steps[flag.id]))))
         return FlagStatus(state, asked_on, tuple(steps), tuple(old), note)
+
+    def _odd_day(self, steps: Sequence[Step]) -> str:
+        """Return the sentence about a day that may be mistyped, if there is one."""
+        if ahead := next((step for step in steps if step.day > self.today), None):
+            text = _("{file} 第 {line} 行的日期 {day} 还没有到，请核对")
+            return text.format(file=FLAG_LOG, line=ahead.line, day=ahead.day)
+        if added := next((one for one, following in pairwise(steps) if one.line > following.line), None):
+            text = _("{file} 第 {line} 行的日期 {day} 比它上面的早，按日期的先后算")
+            return text.format(file=FLAG_LOG, line=added.line, day=added.day)
+        return ""
 
     def gone(self, flags: Iterable[Flag]) -> list[GoneFlag]:
         """Return those with steps that are not among all of the village's ``flags``, the county's too."""
@@ -182,23 +219,24 @@ def log_path(village: Village, config: CountyConfig) -> Path | None:
     return None if private is None else private / village.folder / FLAG_LOG
 
 
-def read_flag_log(village: Village, config: CountyConfig) -> FlagLog:
+def read_flag_log(village: Village, config: CountyConfig, today: date) -> FlagLog:
     """Return a village's steps; none if it has no such file."""
     path = log_path(village, config)
     if path is None or path.is_symlink() or not path.is_file():
-        return FlagLog()
+        return FlagLog(is_known=path is not None and not path.is_symlink())
     try:
-        return parse_flag_log(path.read_bytes(), config.display_path(path))
+        return parse_flag_log(path.read_bytes(), config.display_path(path), today)
     except OSError:
-        return FlagLog(problems=(_("{file} 没有读进来，没有比对").format(file=config.display_path(path)),))
+        problem = _("{file} 没有读进来，没有比对").format(file=config.display_path(path))
+        return FlagLog(problems=(problem,), is_known=False)
 
 
-def parse_flag_log(content: bytes, file: str = FLAG_LOG) -> FlagLog:
+def parse_flag_log(content: bytes, file: str = FLAG_LOG, today: date = date.max) -> FlagLog:
     """Return the steps in a file's bytes, however a spreadsheet saved them; texts come masked."""
     try:
         rows, head = _rows(content, file)
     except FlagLogError as error:
-        return FlagLog(problems=(str(error),))
+        return FlagLog(problems=(str(error),), is_known=False)
     steps: dict[str, list[Step]] = {}
     problems = []
     for line, row in enumerate(rows[head + 1 :], head + 2):
@@ -210,7 +248,17 @@ def parse_flag_log(content: bytes, file: str = FLAG_LOG) -> FlagLog:
             else:
                 problem = _("{file} 第 {line} 行「{column}」：{hint}。这一行没有算")
                 problems.append(problem.format(file=file, line=line, column=step[0], hint=step[1]))
-    return FlagLog({name: tuple(found) for name, found in steps.items()}, tuple(problems))
+    ordered = {name: _by_day(found, today) for name, found in steps.items()}
+    return FlagLog(ordered, tuple(problems), today=today)
+
+
+def _by_day(steps: Sequence[Step], today: date) -> tuple[Step, ...]:
+    """Return ``steps`` by day and line. One whose day is still to come stays behind the lines above it."""
+    latest, days = date.min, {}
+    for step in steps:
+        days[step] = step.day if step.day <= today else latest
+        latest = max(latest, days[step])
+    return tuple(replace(step, turn=turn) for turn, step in enumerate(sorted(steps, key=days.__getitem__)))
 
 
 def with_step(content: bytes, step: Step) -> bytes:

@@ -27,6 +27,7 @@ _SHOWN_SUMS = 20
 _CSV_COLUMNS = (
     *("flag", "village", "file", "line", "amount", "message", "id", "state", "age", "day", "village_name"),
     *("title", "question", "likely", "rule", "innocent", "look_at", "note", "digest", "rows", "steps"),
+    "dated",
 )
 
 
@@ -63,6 +64,7 @@ class FlagDict(TypedDict):
     state: str
     age: int | None
     day: str
+    dated: bool
     village_name: str
     title: str
     question: str
@@ -92,7 +94,6 @@ class FlagReport:
             if not self._is_wanted(flag) or (self.hides_closed and status.state is FlagState.CLOSED):
                 continue
             red_flag = red_flags[flag.name]
-            steps = sorted((*status.steps, *status.old_steps), key=lambda step: step.line)
             yield FlagDict(
                 flag=flag.name,
                 village=flag.village,
@@ -104,6 +105,7 @@ class FlagReport:
                 state=status.state.value,
                 age=status.age(self.found.as_of),
                 day=flag.day.isoformat(),
+                dated=flag.is_dated,
                 village_name=names[flag.village],
                 title=_(red_flag.title),
                 question=_(red_flag.question),
@@ -123,7 +125,7 @@ class FlagReport:
                     )
                     for row in flag.rows
                 ],
-                steps=[_step_dict(step, is_old=step in status.old_steps) for step in steps],
+                steps=[_step_dict(step, is_old=step in status.old_steps) for step in status.all_steps],
             )
 
     def json(self) -> Iterator[str]:
@@ -140,6 +142,7 @@ class FlagReport:
         for flag in self.dicts():
             rows, steps = "\n".join(map(_place, flag["rows"])), "\n".join(map(_step_line, flag["steps"]))
             cells: dict[str, object] = {**flag, "rows": rows, "steps": steps, "likely": int(flag["likely"])}
+            cells["dated"] = int(flag["dated"])
             yield _csv_line(cells[name] for name in _CSV_COLUMNS)
 
     def text(self) -> Iterator[str]:

@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import lru_cache
 from typing import NamedTuple
 
+from generator._internal.checks.books.newest_rows import lasting_key
 from generator._internal.checks.books.officers import officers_of
 from generator._internal.checks.books.rows import Row
-from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.config.county_config import mask_digits
 from generator._internal.diff.redaction import HIDDEN, redact_text
+from generator._internal.diff.text_table import normalise_number
 from generator._internal.messages import _
 from generator._internal.model.flag import Flag, FlaggedRow, short_digest
 from generator._internal.model.item import Field
@@ -30,15 +32,13 @@ _detected = lru_cache(maxsize=256)(detect)
 class _TableKeys(NamedTuple):
     """What tells the rows of ``table`` apart.
 
-    ``serial`` is the column that only counts them. ``names`` are the columns that say what a row is about,
-    and ``repeats`` counts for each row those above it that have the same cells there.
+    ``serial`` is the column that only counts them. ``names`` are the columns that say what a row is about.
     """
 
     table: Table
     keys: Sequence[str]
     serial: str
     names: tuple[str, ...]
-    repeats: Sequence[int]
 
 
 # By id(table); an entry holds its table, so that the id is not given out again.
@@ -57,14 +57,11 @@ def _keys_of(table: Table) -> _TableKeys:
         if len(names) == 1 and all(map(str.isdecimal, table.texts[names[0]])):
             serial = names[0]
         if (serial or not names) and (lead := schema.name_of("person") or schema.name_of("lead")):
-            names = tuple(filter(None, (schema.name_of("date"), schema.name_of("group"), lead)))
-        seen: dict[object, int] = {}
-        rows, repeats = table.keys(names), [0] * len(table)
-        for index, cells in enumerate(rows if len(set(rows)) < len(rows) else ()):
-            seen[cells] = repeats[index] = seen.get(cells, -1) + 1
+            when = schema.name_of("date") or schema.name_of("entity")
+            names = tuple(filter(None, (when, schema.name_of("group"), lead, "对方")))
         if len(_known) >= _MOST_TABLES:
             forget_tables()
-        found = _known[id(table)] = _TableKeys(table, row_keys(table, schema), serial, names, repeats)
+        found = _known[id(table)] = _TableKeys(table, row_keys(table, schema), serial, names)
     return found
 
 
@@ -73,36 +70,52 @@ def _is_figure(field: Field) -> bool:
 
 
 def _filled(row: Row) -> list[tuple[Field, str]]:
-    """Return the filled cells; those of a public table as its page shows them.
+    return [(field, text) for field in row.table.schema.fields if (text := row.text(field.name))]
 
-    Of a list without a salt only the figures: its words could be guessed from their digest.
-    """
-    cells = [(field, text) for field in row.table.schema.fields if (text := row.text(field.name))]
+
+def _shown(row: Row) -> list[tuple[Field, str]]:
+    """Return the filled cells of a public table as its page shows them, and of a list its figures."""
+    cells = _filled(row)
     if row.resource.item.is_private:
-        return [(field, text) for field, text in cells if row.resource.salt or _is_figure(field)]
+        return [(field, text) for field, text in cells if _is_figure(field)]
     texts = masked_cells([(field.name, text) for field, text in cells])
     return [(field, text) for (field, _true), text in zip(cells, texts, strict=True)]
 
 
+def _entered(row: Row, cells: Iterable[tuple[Field, str]]) -> Iterator[str]:
+    """Yield the cells that say something of their own, however a spreadsheet has saved their figures."""
+    serial = _keys_of(row.table).serial
+    for field, text in cells:
+        if not field.is_derived and field.name != serial and field.role != "voucher":
+            yield f"{field.name}={normalise_number(text) if field.is_numeric else text}"
+
+
 def lasting_name(row: Row) -> str:
-    """Return what a row is known by, even after rows were inserted or renumbered; a list's is salted."""
-    keys, resource = _keys_of(row.table), row.resource
-    place = f"{resource.item.name}/{resource.stem}/{row.part}"
-    if resource.item.is_private and not resource.salt:
-        return f"{place}/{keys.keys[row.index]}"
-    name = short_digest(resource.salt, *(text for field, text in _filled(row) if field.name in keys.names))
-    return f"{place}/{name}/{keys.repeats[row.index]}"
+    """Return what a row is known by wherever it stands, also in a later table; other rows may share it.
+
+    Ids go to the village and outlast the lists, so a list's row is known only by its list and group.
+    """
+    keys, item, stem = _keys_of(row.table), row.resource.item, row.resource.stem
+    if item.is_private:
+        return f"{item.name}/{stem}/{row.role('group')}"
+    if not (item.is_document or item.name == LEDGER or keys.serial):
+        return lasting_key(row)
+    name = short_digest(*(text for field, text in _shown(row) if field.name in keys.names))
+    return f"{item.name}/{stem if item.is_document else ''}/{row.part}/{name}"
+
+
+def variant_of(row: Row) -> str:
+    """Return what tells ``row`` from others with its lasting name, as far as no private name is needed."""
+    return short_digest(*_entered(row, _shown(row)))
 
 
 def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
     """Return where ``row`` stands and what it says; of a list, or with ``hides_words``, only its figures."""
-    resource, keys, filled = row.resource, _keys_of(row.table), _filled(row)
-    hides_words |= resource.item.is_private
-    entered = (
-        f"{field.name}={text}"
-        for field, text in filled
-        if not field.is_derived and field.name != keys.serial and field.role != "voucher"
-    )
+    resource, keys, filled = row.resource, _keys_of(row.table), _shown(row)
+    entered = list(_entered(row, _filled(row)))
+    # A document's head stands for its lists too, as the roster's for its names.
+    for table in () if row.part else resource.parts.values():
+        entered += sorted(map(repr, zip(*table.texts.values(), strict=True)))
     return FlaggedRow(
         resource.village.slug,
         resource.item.name,
@@ -111,7 +124,7 @@ def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
         row.line,
         keys.keys[row.index],
         resource.title,
-        # The salt keeps a list's names from being guessed by their digest.
+        # The salt keeps a list's names from being guessed by their digest once the list is deleted.
         short_digest(resource.salt, *entered),
         tuple(
             (field.name, redact_text(text, field.name) if field.type == "string" else text)
@@ -120,6 +133,7 @@ def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
             if not hides_words or _is_figure(field)
         ),
         tuple(receipt.sha256 for receipt in row.receipts),
+        short_digest("", *entered) if resource.salt else "",
     )
 
 

@@ -86,8 +86,8 @@ class CountyFlags:
 
     def add(self, slug: str, own: VillageFlags, others: VillageFlags) -> None:
         """Keep what a village raised alone, and its part of what the county raised."""
-        log = read_flag_log(self.villages[slug], self.config)
-        flags = (*own.flags, *others.flags)
+        log = read_flag_log(self.villages[slug], self.config, self.as_of)
+        flags = log.named((*own.flags, *others.flags))
         self._flags += ((by_money(flag), _packed((flag, log.status(flag)))) for flag in flags)
         self._rest[slug] = _packed(VillageFlags((), own.not_compared + others.not_compared, {}, own.left_out))
         self.gone += ((slug, gone) for gone in log.gone(flags))

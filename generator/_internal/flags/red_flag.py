@@ -11,9 +11,9 @@ from inspect import get_annotations
 from typing import ClassVar, Generic, Self, TypeVar
 
 from generator._internal.checks.books.rows import Row
-from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.flags.flagged_rows import flagged_row, lasting_name, without_names_of
+from generator._internal.flags.flagged_rows import flagged_row, lasting_name, variant_of, without_names_of
 from generator._internal.messages import _
 from generator._internal.model.flag import Flag, NotCompared
 
@@ -30,7 +30,8 @@ class RedFlag(ABC):
     like one of the county's ``thresholds`` takes that value. ``kind`` is the misuse, ``question`` what the
     worklist asks, ``innocent`` the harmless explanations, and ``look_at`` what to see on a visit. It does not
     run in a village without a usable table of each item that it ``needs``, nor, if it ``names_persons``,
-    without the private content folder.
+    without the private content folder. It runs without the items that it ``also_reads``, and says so if
+    one of them is held back.
     """
 
     name: ClassVar[str]
@@ -42,6 +43,7 @@ class RedFlag(ABC):
     innocent: ClassVar[str]
     look_at: ClassVar[str]
     needs: ClassVar[tuple[str, ...]]
+    also_reads: ClassVar[tuple[str, ...]] = ()
     names_persons: ClassVar[bool] = False
 
     # No dataclass: making sixty of those would delay every build that has a changed row.
@@ -78,24 +80,28 @@ class RedFlag(ABC):
         subject: str = "",
         is_likely: bool = False,
         known_by: Row | None = None,
+        is_dated: bool = False,
     ) -> Flag:
-        """Return a flag on ``rows``. Unless given, the day and the subject are those of the first row.
+        """Return a flag on ``rows``. Unless given, the day is the first row's, the subject the earliest's.
 
-        Where a row is of a list, nothing that a name could be read or guessed from is kept of any row.
-        Its subject is then that row's number, or that of the earlier row that the matter is ``known_by``.
+        Where a row is of a list, no words are kept of any row. Its subject is then that row's, or that of the
+        earlier row that the matter is ``known_by``. A day that no row states counts as the one up to which
+        the records reach, unless it ``is_dated``.
         """
         first, listed = rows[0], next((row for row in rows if row.resource.item.is_private), None)
-        if listed is not None:
-            subject = lasting_name(known_by or listed)
+        naming = known_by or listed or _earliest(rows)
+        day = day or first.day(first.table.schema.name_of("date")) or first.resource.period.end
         return Flag(
             self.name,
             first.resource.village.slug,
-            subject or lasting_name(first),
-            day or first.day(first.table.schema.name_of("date")) or first.resource.period.end,
+            subject if subject and listed is None else lasting_name(naming),
+            day,
             amount,
             without_names_of(rows, message),
             tuple(flagged_row(row, hides_words=listed is not None) for row in rows),
             is_likely,
+            is_dated=is_dated or any(row.day(column) == day for row in rows for column in row.table.values),
+            variant=variant_of(naming),
         )
 
     def not_compared(self, books: Books, reason: str, amount: Decimal | None = None) -> NotCompared:
@@ -110,6 +116,14 @@ class RedFlag(ABC):
             where = _("见{rows}。").format(rows=title_of_rows([row for row, _amount in rows]))
             total = sum((amount for _row, amount in rows if amount), Decimal(0))
             yield self.not_compared(books, reason + where, total or None)
+
+
+def _earliest(rows: Sequence[Row]) -> Row:
+    """Return the first row, or if that is the ledger's its earliest, which later payments do not displace."""
+    if rows[0].resource.item.name != LEDGER:
+        return rows[0]
+    entries = (row for row in rows if row.resource.item.name == LEDGER)
+    return min(entries, key=lambda row: (row.role("date"), row.role("lead")))
 
 
 def title_of_rows(rows: Sequence[Row]) -> str:

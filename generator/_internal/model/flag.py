@@ -16,7 +16,8 @@ class FlaggedRow(NamedTuple):
 
     ``key`` is its reference on its page, and ``line`` is 0 where a whole table is meant. ``cells`` are its
     filled cells by column, less those about persons. ``digest`` covers what was entered in it, and so neither
-    its line, its numbering nor a balance. ``receipts`` are digests.
+    its line, its numbering nor a balance. A sealed list's is salted, and was ``unsealed`` before. ``beside``
+    covers what the private content folder adds to it. ``receipts`` are digests.
     """
 
     village: str
@@ -29,6 +30,8 @@ class FlaggedRow(NamedTuple):
     digest: str
     cells: tuple[tuple[str, str], ...] = ()
     receipts: tuple[str, ...] = ()
+    unsealed: str = ""
+    beside: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,8 +39,10 @@ class Flag:
     """What the red flag ``name`` asks about ``rows`` of the ``village`` with that slug.
 
     The first row is the one to look at. ``subject`` tells this flag from the village's others of that name,
-    and outlasts a change of its rows. ``amount`` is the money concerned in 元, if any, and not a loss.
-    ``day`` is when it happened. One that ``is_likely`` rests on a link that no key declares.
+    and outlasts a change of its rows; where several share it, ``variant`` does, and gives each a
+    ``reference``. No private name goes into these. ``amount`` is the money concerned in 元, if any, and not a
+    loss. ``day`` is when it happened if it ``is_dated``, else the day up to which its records reach.
+    One that ``is_likely`` rests on a link that no key declares.
     An amount that ``is_estimate`` moves with other rows than its own. ``stand_in`` ranks a flag without one.
     """
 
@@ -51,17 +56,41 @@ class Flag:
     is_likely: bool = False
     is_estimate: bool = False
     stand_in: Decimal | None = None
+    is_dated: bool = True
+    variant: str = ""
+    reference: str = ""
+
+    @property
+    def subject_id(self) -> str:
+        """Return the id that it has while no other shares its subject."""
+        return short_digest(self.name, self.village, self.subject)
 
     @property
     def id(self) -> str:
         """Return the reference under which the flag is answered."""
-        return short_digest(self.name, self.village, self.subject)
+        return self.reference or self.subject_id
 
     @property
     def digest(self) -> str:
-        """Return a digest of its rows and amount; an answer holds only while this stays the same."""
+        """Return a digest of all that it rests on; an answer holds only while this stays the same.
+
+        A guessed name can be tried against it, so it stays with the auditors and the private content folder.
+        """
+        return self._digest(None)
+
+    @property
+    def digests(self) -> list[str]:
+        """Return its digest, and those that the same rows had before the newer of their lists were sealed."""
+        return [self.digest, *map(self._digest, sorted({row.stem for row in self.rows if row.unsealed}))]
+
+    def _digest(self, unsealed_from: str | None) -> str:
         amount = "" if self.amount is None or self.is_estimate else f"{self.amount:.2f}"
-        return short_digest(amount, *sorted(row.digest for row in self.rows))
+        rows = (
+            (row.unsealed if row.unsealed and unsealed_from and row.stem >= unsealed_from else row.digest)
+            + row.beside
+            for row in self.rows
+        )
+        return short_digest(amount, *sorted(filter(None, rows)))
 
 
 class NotCompared(NamedTuple):

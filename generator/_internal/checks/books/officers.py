@@ -16,6 +16,7 @@ from generator._internal.formats.cells.normalise_label import without_brackets
 from generator._internal.system.lazy_regex import lazy_regex
 
 ROSTER, SUPERVISORS, ELECTION = "roster", "supervision_committee", "election"
+OFFICER_ITEMS = (ROSTER, SUPERVISORS, ELECTION)
 SUPERVISION = "监督委员会"
 _HAN = "\u3400-\u9fff"
 # A name of two characters is often a piece of another word, so it counts only between such neighbours.

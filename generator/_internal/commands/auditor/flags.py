@@ -154,7 +154,7 @@ def _note(found: CountyFlags, step: Step) -> None:
         write_atomic(path, with_step(path.read_bytes() if path.is_file() else b"", step))
     except FlagLogError as error:
         raise click.UsageError(str(error)) from None
-    log = read_flag_log(village, found.config)
+    log = read_flag_log(village, found.config, found.as_of)
     click.echo(_("已记在 {file}").format(file=found.config.display_path(path)))
     if flag:
         click.echo(f"{flag.message}\n{_(STATE_TITLES[log.status(flag).state])}")

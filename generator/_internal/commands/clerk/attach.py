@@ -159,6 +159,7 @@ def attach(
         chosen_village, _item(config, item, period), period, tuple(row.split(",")) if row else ()
     )
     if detach:
+        _require_row(config, target, detach.lower())
         _write(config, target, detach_receipt(config, target, detach.lower()), is_detached=True)
         return
     outcome = attach_files(
@@ -256,6 +257,19 @@ def _write(config: CountyConfig, target: ReceiptTarget, outcome: AttachResult, *
     else:
         text = _("{path} 已写好，这里现在有票据 {count} 张；请运行 cunwu check，再提交")
         click.echo(text.format(path=outcome.display_path, count=len(outcome.receipts)))
+
+
+def _require_row(config: CountyConfig, target: ReceiptTarget, digest: str) -> None:
+    """Raise UsageError if no row is named, although only rows of the period have this receipt."""
+    keys = [
+        ",".join(reference.key)
+        for reference in named_receipts(config, () if target.key else (target.village,))
+        if (reference.item, reference.stem) == (target.item.name, target.stem)
+        and reference.receipt.sha256.startswith(digest)
+    ]
+    if keys and all(keys):
+        problem = _("这张票据附在第 {keys} 号上，请用 --row 写明从哪一行去掉，如 --row {key}")
+        raise click.UsageError(problem.format(keys=_("、").join(keys), key=keys[0]))
 
 
 def _print_receipts(

@@ -8,6 +8,7 @@ from datetime import date
 from typing import NamedTuple
 
 from generator._internal.checks.calendar.obligations import Obligation
+from generator._internal.flags.corrections.renumbered_rows import without_renumbering
 from generator._internal.history.corrections.correction_kinds import Correction
 
 
@@ -43,7 +44,7 @@ def correction_cases(
                 (obligation.item.name, obligation.period.following, obligation.resource.slug)
             )
         yield CorrectionCase(
-            correction,
+            without_renumbering(correction),
             posting.posted_from if posting else None,
             posting.posted_to if posting else None,
             following.posted_from if following else None,

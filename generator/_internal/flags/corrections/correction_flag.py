@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from abc import abstractmethod
 from collections.abc import Iterator
+from dataclasses import replace
 from decimal import Decimal
 from typing import ClassVar
 
@@ -11,13 +12,15 @@ from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import mask_digits
+from generator._internal.diff.manual_changes import largest_of
+from generator._internal.diff.table_diff import RowAt
 from generator._internal.flags.corrections.corrected_books import CorrectedBooks
 from generator._internal.flags.corrections.correction_cases import CorrectionCase
 from generator._internal.flags.flagged_rows import flagged_row
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.history.corrections.moved_money import may_hide_money, moved_money
 from generator._internal.messages import N_, _
-from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_digest
+from generator._internal.model.flag import Flag, FlaggedRow, NotCompared
 
 
 class CorrectionFlag(RedFlag):
@@ -75,20 +78,23 @@ class CorrectionFlag(RedFlag):
             if correction.reason
             else _("没有说明原因"),
         )
-        # A later change of the row is a correction of its own, and does not open this one again.
-        row = _first_row(case, books)._replace(digest=short_digest(subject))
-        return Flag(self.name, books.village.slug, subject, correction.day, amount or None, message, (row,))
+        # A later change of the rows is a correction of its own, and does not open this one again.
+        rows = tuple(row._replace(digest="") for row in _rows(case, books))
+        return Flag(self.name, books.village.slug, subject, correction.day, amount or None, message, rows)
 
 
-def _first_row(case: CorrectionCase, books: Books) -> FlaggedRow:
-    """Return the first row that was changed or added, if its line is known; else the whole table."""
+def _rows(case: CorrectionCase, books: Books) -> list[FlaggedRow]:
+    """Return the rows that were changed or added, largest first; the whole table for those not in it now."""
     path, record = case.correction.path, case.correction.subject
-    resource = next((one for one in books.resources(record.name) if one.path == path), None)
-    for table in case.correction.changes.tables if case.is_newest else ():
-        if resource is not None and table.schema is resource.table.schema and not table.entered.removed:
-            lines = [row.line for row in (*table.entered.added, *(c.after for c in table.entered.changed))]
-            if lines and min(lines) in resource.table.lines:
-                return flagged_row(Row(resource, resource.table, resource.table.lines.index(min(lines))))
-    return FlaggedRow(
+    whole = FlaggedRow(
         books.village.slug, record.name, record.stem, mask_digits(path), 0, "", record.title, ""
     )
+    resource = next((one for one in books.resources(record.name) if one.path == path), None)
+    for table in case.correction.changes.tables if case.is_newest else ():
+        if resource is not None and table.schema is resource.table.schema:
+            largest = largest_of(replace(table.entered, removed=()), table.difference, table.schema)
+            lines = (row.line if isinstance(row, RowAt) else row.after.line for row in largest)
+            at = {line: index for index, line in enumerate(resource.table.lines)}
+            rows = [flagged_row(Row(resource, resource.table, at[line])) for line in lines if line in at]
+            return [whole, *rows] if table.entered.removed or not rows else rows
+    return [whole]

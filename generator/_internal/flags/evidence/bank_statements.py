@@ -67,7 +67,7 @@ def _statement_row(books: Books, statement: Statement, line: Line | None = None)
         line.line if line else 0,
         "",
         _("{period} {what}").format(period=statement.month.title, what=_("银行对账单")),
-        short_digest(*(text for _column, text in cells)),
+        short_digest(*(text for _column, text in cells), *((line.text, line.party) if line else ())),
         tuple(cells),
     )
 

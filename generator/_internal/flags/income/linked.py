@@ -8,6 +8,7 @@ from generator._internal.checks.books.links import Link, links_of
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.stated_sums import READERS, StatedSum
 from generator._internal.checks.books.village_books import Books
+from generator._internal.flags.flagged_rows import lasting_name
 from generator._internal.flags.red_flag import title_of_rows
 from generator._internal.messages import _, translate_term
 
@@ -30,9 +31,8 @@ def column_title(stated: StatedSum) -> str:
 def subject_of_row(stated: StatedSum) -> str:
     """Return what tells a flag on this sum from others, whichever entries it rests on."""
     row = stated.row
-    key = "/".join(map(row.text, row.table.schema.primary_key))
-    stem = row.resource.stem if stated.item != "projects" else stated.name
-    return f"{stated.item}/{stem}/{key}/{stated.column}"
+    stem = row.resource.stem if stated.item != "projects" else ""
+    return f"{stem}/{lasting_name(row)}/{stated.column}"
 
 
 def likely_note(is_likely: bool) -> str:

@@ -25,6 +25,8 @@ from generator._internal.system.lazy_regex import lazy_regex
 _OF_HOUSEHOLDS = lazy_regex("[^，；。]*[到农各]户[^，；。]*")
 _WRITTEN_OFF = lazy_regex("核销|减免|免除|免收|抵[扣顶销]|冲抵")
 _MOST_ENTRIES = 12
+# The columns that say when the money moved or was due.
+_DAYS = ("收到日", "接收日", "约定付款日", "验收日", "完工日", "发放起", "通过日期")
 
 
 class Unbooked(RedFlag):
@@ -91,7 +93,7 @@ class Unbooked(RedFlag):
             [*(one.stated.row for one in group), *(entry.row for entry in link.entries[-_MOST_ENTRIES:])],
             link.missing,
             message + likely_note(is_likely),
-            day=stated.needed[1],
+            day=next(filter(None, map(stated.row.day, _DAYS)), stated.needed[1]),
             subject=subject_of_row(stated),
             is_likely=is_likely,
         )
@@ -121,6 +123,7 @@ class IncomeNotBooked(Unbooked):
     innocent = N_("上一年预收的；几笔并成一笔记了；用工程款或工资抵了；表填错了。")
     look_at = N_("承包人手里的收据、收据存根和银行流水。")
     needs = (LEDGER,)
+    also_reads = ("contracts", "receivables", "assets", "debts")
     sums = (kinds.RENT, kinds.RECEIVABLE, kinds.SALE)
 
 
@@ -157,6 +160,7 @@ class FundNotBooked(Unbooked):
     innocent = N_("乡镇直接付给了施工单位或农户；记在了别的季度；摘要写的是另一个名称。")
     look_at = N_("拨款单位的凭证、捐款收据和银行流水。")
     needs = (LEDGER,)
+    also_reads = ("special_funds", "donations", "relief_funds", "operating_funds")
     sums = (kinds.GRANT, kinds.RUNNING_COSTS, kinds.GIFT)
 
 

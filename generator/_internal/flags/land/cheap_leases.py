@@ -10,7 +10,6 @@ from statistics import median
 from typing import NamedTuple
 
 from generator._internal.checks.books.decisions import DecisionState, decision_of, sums_in
-from generator._internal.checks.books.newest_rows import lasting_key
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter, plain, subject_of
 from generator._internal.checks.figures import money
@@ -112,7 +111,7 @@ class LongCheapLease(RedFlag):
                 yield self.not_compared(books, reason.format(name=lease.name), round(lease.rent, 2))
                 continue
             message += _("当时的会议记录不在这里，无法核对。") if is_unknown else _("没有找到决定它的会议。")
-            flag = self.flag([lease.row], None, message, subject=lasting_key(lease.row), is_likely=is_unknown)
+            flag = self.flag([lease.row], None, message, is_likely=is_unknown)
             yield ranked_by_area(flag, lease.area)
 
 
@@ -228,9 +227,7 @@ class LowRent(CountyRedFlag[Rents]):
             and (state := _decision(books, lease)) is not DecisionState.DECIDED
         ):
             is_likely = state is DecisionState.LIKELY
-            yield self.flag(
-                [lease.row], None, lease.name, subject=lasting_key(lease.row), is_likely=is_likely
-            )
+            yield self.flag([lease.row], None, lease.name, is_likely=is_likely)
 
     def _worded(
         self, draft: Flag, message: str, kind: tuple[str, str], figures: tuple[Decimal, ...], count: int

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 from math import log
 
-from generator._internal.checks.books.newest_rows import current_rows, lasting_key
+from generator._internal.checks.books.newest_rows import current_rows
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import (
@@ -72,6 +72,7 @@ class LetWithoutContract(RedFlag):
     )
     look_at = N_("到现场问是谁在用，钱交给了谁，有没有收据。")
     needs = ()
+    also_reads = ("resources", "assets", "contracts")
 
     percent: int = 20
     least: Decimal = Decimal(2)
@@ -122,7 +123,6 @@ class LetWithoutContract(RedFlag):
                 percent=self.percent,
             )
             + _("合同是按名称和面积找的，也可能用了别的名字。"),
-            subject=lasting_key(thing.row),
             is_likely=True,
         )
         yield ranked_by_area(flag, missing)

@@ -9,7 +9,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 
 from generator._internal.checks.books.decisions import days_named, sums_in
-from generator._internal.checks.books.newest_rows import current_rows, lasting_key
+from generator._internal.checks.books.newest_rows import current_rows
 from generator._internal.checks.books.resolutions import resolutions
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.stated_sums import RENT
@@ -17,6 +17,7 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, are_apart, party_of, plain
 from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
+from generator._internal.flags.flagged_rows import lasting_name
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.messages import N_, _
@@ -73,6 +74,7 @@ class UnpaidRent(RedFlag):
     innocent = N_("会议同意缓交，或者制表以后已经补交。会议记录、账上看得到的，不提出。")
     look_at = N_("直接问承包人交了没有、交给了谁，看催收的记录。")
     needs = ()
+    also_reads = ("contracts", "receivables")
 
     days: int = 366
 
@@ -107,8 +109,16 @@ class UnpaidRent(RedFlag):
             )
             is_inferred = not _is_shown_overdue(books, debt)
             message += _("制表以后的账上，也没有找到这笔钱。") if is_inferred else ""
-            rows, subject = [one.row for one in same], f"{lasting_key(debt.row)}/{debt.due}"
-            yield self.flag(rows, debt.amount, message, day=debt.due, subject=subject, is_likely=is_inferred)
+            rows, subject = [one.row for one in same], f"{lasting_name(debt.row)}/{debt.due}"
+            yield self.flag(
+                rows,
+                debt.amount,
+                message,
+                day=debt.due,
+                subject=subject,
+                is_likely=is_inferred,
+                is_dated=True,
+            )
 
     def _deferred(self, books: Books, debts: Sequence[_Debt]) -> set[_Debt]:
         """Return the debts that a meeting deferred: by name, all of them, or by the sum of rows in a run."""

@@ -40,6 +40,7 @@ class ListedTwice(RedFlag):
     )
     look_at = N_("核对两行的户口簿和收款账户。")
     needs = ()
+    also_reads = ("subsidy", "welfare_list")
     names_persons = True
 
     most: int = 3

@@ -71,6 +71,7 @@ class MoreOfficersPaid(RedFlag):
     innocent = N_("和干部一起发的聘用人员；新旧交接；名册没有更新。")
     look_at = N_("报酬的发放清单和银行代发明细，逐个对名册。")
     needs = (ROSTER,)
+    also_reads = ("finance", "cadre_pay")
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each group of officers and year."""

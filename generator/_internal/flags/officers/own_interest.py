@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from generator._internal.checks.books.decisions import meetings_of
-from generator._internal.checks.books.officers import officers_of
+from generator._internal.checks.books.officers import OFFICER_ITEMS, officers_of
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
@@ -67,6 +67,7 @@ class OfficerBuilder(RedFlag):
     innocent = N_("同名的另一个人；事先申报，会议表决同意了。")
     look_at = N_("合同上的签字和营业执照，收款账户是谁的，会议记录里有没有说明。")
     needs = ()
+    also_reads = ("finance", "projects", "tenders", *OFFICER_ITEMS)
     names_persons = True
 
     least: Decimal = Decimal(1000)
@@ -151,13 +152,14 @@ class OfficerTenant(RedFlag):
     innocent = N_("同名的另一个人；当干部以前就承包了。")
     look_at = N_("合同上的签字，实际是谁在经营，发包时有没有公开竞价。")
     needs = ("contracts",)
+    also_reads = OFFICER_ITEMS
     names_persons = True
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each contract, on its latest row."""
         if reason := _why_unknown(books):
             yield self.not_compared(books, reason)
-        for key, row in {row.text("合同号"): row for row in books.rows("contracts")}.items():
+        for row in {row.text("合同号"): row for row in books.rows("contracts")}.values():
             day = row.day("签订日") or row.day("开始日") or min(row.resource.period.end, books.as_of)
             is_declared = row.text("关系") not in ("", "无")
             mention = None if is_declared else mention_in(books, row.text("承包方"), day, is_party=True)
@@ -171,7 +173,7 @@ class OfficerTenant(RedFlag):
                 yield from self.unproved(books, reason, [(row, rent)])
                 continue
             message = mention.said_of(_("承包方")) + _("「关系」没有写明是村干部。")
-            yield self.flag([row], rent, message, day=day, subject=f"contracts/{key}", is_likely=True)
+            yield self.flag([row], rent, message, day=day, is_likely=True)
 
 
 class OfficerOnWelfare(RedFlag):
@@ -189,6 +191,7 @@ class OfficerOnWelfare(RedFlag):
     innocent = N_("同名的另一个人；家里确实困难，已经备案。")
     look_at = N_("乡镇民政的备案表和家庭经济状况核对报告。")
     needs = ("welfare_list",)
+    also_reads = OFFICER_ITEMS
     names_persons = True
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from decimal import Decimal
 
+from generator._internal.checks.books.officers import OFFICER_ITEMS
 from generator._internal.checks.books.parties import parties_of, party_files
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -39,6 +40,7 @@ class OfficerDebtor(RedFlag):
     innocent = N_("同名的另一个人；为村里办事预支，不久就报了账。")
     look_at = N_("借条是谁写的、谁批的，钱进了谁的账户。")
     needs = ()
+    also_reads = (LEDGER, "debts", "receivables", *OFFICER_ITEMS)
     names_persons = True
 
     least: Decimal = Decimal(500)

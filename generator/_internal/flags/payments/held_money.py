@@ -67,6 +67,7 @@ class OpenAdvance(RedFlag):
     innocent = N_("预支的钱不久就报了账，只是账上没有写明是哪一笔。")
     look_at = N_("借条和批准人，钱用在了哪里，有没有还款或报账的凭证。")
     needs = ()
+    also_reads = (LEDGER, "debts")
 
     days: int = 60
 
@@ -126,7 +127,7 @@ class OpenAdvance(RedFlag):
             day=debt.resource.period.end, left=money(left)
         )
         message += _("约定 {day} 归还。").format(day=due) if due else _("没有写约定日。")
-        return self.flag([debt], left, message, subject=f"debts/{debt.text('主体')}/{debt.text('编号')}")
+        return self.flag([debt], left, message)
 
 
 def advances_of(books: Books) -> Sequence[Advance]:

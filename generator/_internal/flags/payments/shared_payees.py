@@ -101,7 +101,10 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
                         asked.add((village, subject))
                         others = (work for work in works[:NEIGHBOURS] if work.row.village != village)
                         rows = tuple(work.row for work in (*own, *others))
-                        yield Flag(self.name, village, subject, own[0].day, _price(own), message, rows)
+                        day, is_dated = own[0].day, "开工日" in dict(rows[0].cells)
+                        yield Flag(
+                            self.name, village, subject, day, _price(own), message, rows, is_dated=is_dated
+                        )
 
 
 def _price(works: Sequence[UntenderedWork]) -> Decimal:

@@ -7,7 +7,6 @@ from datetime import date
 from decimal import Decimal
 
 from generator._internal.checks.books.decisions import sums_in
-from generator._internal.checks.books.newest_rows import lasting_key
 from generator._internal.checks.books.resolutions import resolved_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
@@ -39,6 +38,7 @@ class SettlementAboveContract(RedFlag):
     innocent = N_("经过同意的变更。会议记录里同意了这项工程的变更、钱数也够的，不提出；开标以前的会议不算。")
     look_at = N_("对着变更签证和结算书，到现场量长、宽、厚。")
     needs = ("projects",)
+    also_reads = ("tenders",)
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each project that is dearer than agreed."""
@@ -66,7 +66,6 @@ class SettlementAboveContract(RedFlag):
                 final - agreed,
                 message + (project.link_note if tenders else ""),
                 day=row.day("验收日") or row.day("完工日") or row.day("开工日"),
-                subject=lasting_key(row),
                 is_likely=bool(tenders) and project.is_likely,
             )
 

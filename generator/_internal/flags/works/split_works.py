@@ -8,7 +8,6 @@ from datetime import date
 from decimal import Decimal
 from math import ceil
 
-from generator._internal.checks.books.newest_rows import lasting_key
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import (
     are_alike,
@@ -52,6 +51,7 @@ class SplitWorks(RedFlag):
     )
     look_at = N_("到现场看几项是否连成一体，再看各自的合同和补助文件。")
     needs = ("projects",)
+    also_reads = ("tenders",)
 
     tender: Decimal = Decimal(100_000)
     days: int = 120
@@ -95,9 +95,7 @@ class SplitWorks(RedFlag):
                 if any(project.row.day("开标日") for project in job):
                     message += _("表里写了开标日，但没有找到招标记录。")
                 rows = [project.row for project in job]
-                yield self.flag(
-                    rows, total, message, day=_start(job[-1]), subject=lasting_key(rows[0]), is_likely=True
-                )
+                yield self.flag(rows, total, message, day=_start(job[-1]), is_likely=True)
 
     def _line(self, job: Sequence[Project], county_line: Decimal | None) -> Decimal | None:
         """Return the tender line that the projects pass together, if they do."""

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import timedelta
 
-from generator._internal.checks.books.newest_rows import lasting_key
 from generator._internal.checks.books.resolutions import resolved_on
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import firm_of, party_of, plain, same_party
@@ -76,6 +75,7 @@ class StartBeforeTender(RedFlag):
     innocent = N_("水毁抢修等不得。会议记录里同意、追认了的，不提出；只是项目叫抢险、抢修的，列为没有比对。")
     look_at = N_("看施工日志、最早的照片和材料的送货单。")
     needs = ("projects",)
+    also_reads = ("tenders",)
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each project that began too early."""
@@ -99,7 +99,6 @@ class StartBeforeTender(RedFlag):
                 row.number("合同价") or row.number("预算"),
                 message + project.link_note,
                 day=max(days),
-                subject=lasting_key(row),
                 is_likely=project.is_likely,
             )
 
@@ -142,7 +141,6 @@ class BuilderNotWinner(RedFlag):
                     row.number("合同价") or tenders[-1].number("中选价"),
                     message.format(name=project.name, day=day) + project.link_note,
                     day=row.day("开工日") or day,
-                    subject=lasting_key(row),
                     is_likely=project.is_likely,
                 )
 

@@ -106,7 +106,7 @@ RECORDS: dict[str, Wording] = {
     ),
     "mark-unreadable": Wording(
         N_("这里读不出来，网页上不写它记的「已与银行对账」"),
-        N_("这个文件是程序写的，不要改；请恢复它，或请乡镇运行 cunwu bank reconcile 重新写出"),
+        N_("这个文件是程序写的，不要改；请恢复它，或请乡镇重新对一次账"),
         "warning",
         example="reconciled.csv 第 2 行",
     ),

@@ -26,6 +26,7 @@ STATE_LABELS = {
     FlagState.ASKED: N_("未答复"),
     FlagState.ANSWERED: N_("已答复"),
     FlagState.CLOSED: N_("已了结"),
+    FlagState.UNKNOWN: N_("看不到问过没有"),
 }
 _STEP_LABELS = {
     StepKind.ASK: N_("问了村里"),
@@ -100,8 +101,9 @@ class QuestionViews:
         if status.state is FlagState.CLOSED:
             return _("{day}了结").format(day=day(status.steps[-1].day))
         if days is None:
-            passed = (today - question.flag.day).days
-            return _("事情过去 {days} 天").format(days=passed) if passed > 0 else ""
+            since = question.flag.day
+            text = _("事情过去 {days} 天") if question.flag.is_dated else _("记录截至{day}，至今 {days} 天")
+            return text.format(days=(today - since).days, day=day(since)) if since < today else ""
         if status.state is FlagState.ASKED and days > _ANSWER_DAYS:
             return _("问了 {days} 天，超过 {limit} 天").format(days=days, limit=_ANSWER_DAYS)
         return _("问了 {days} 天").format(days=days) if days else _("今天问的")
@@ -109,7 +111,6 @@ class QuestionViews:
     def detail(self, question: Question, *, is_for_village: bool = False) -> DetailView:
         """Return a flag in full; the village is shown no more than it needs to answer."""
         flag, status, rows = question.flag, question.status, self.rows(question)
-        steps = sorted((*status.steps, *status.old_steps), key=lambda step: step.line)
         entry, name = self.entry(question), flag.id
         return DetailView(
             anchor=name,
@@ -129,7 +130,7 @@ class QuestionViews:
             left_out=len(flag.rows) - len(rows[:MOST_ROWS]),
             steps=[
                 _step(step, is_old=step in status.old_steps)
-                for step in steps
+                for step in status.all_steps
                 if not is_for_village or step.kind is not StepKind.CLOSE
             ],
         )

@@ -15,7 +15,7 @@ from generator._internal.site.audit.worklist import Question, Worklist
 from generator._internal.site.parts.number_text import month_of, plain_amount
 
 _UNANSWERED, _ANSWERED, _SILENT = 3, 2, 2
-_WAITING = (FlagState.OPEN, FlagState.ASKED)
+_WAITING = (FlagState.OPEN, FlagState.ASKED, FlagState.UNKNOWN)
 _VILLAGES_PER_LOT, _MOST_LOTS = 100, 3
 # Three months, and the days that a village has for publishing the first of them.
 _SILENCE = timedelta(days=107)
@@ -64,8 +64,10 @@ def _unanswered(worklist: Worklist, question: Question) -> Visit:
     amount = question.flag.amount
     matter = _("有一件涉及 {amount} 元的事").format(amount=plain_amount(amount)) if amount else _("有一件事")
     days = question.status.age(worklist.as_of)
-    if days is None:
+    if question.state is FlagState.OPEN:
         reason = _("{matter}，还没问。").format(matter=matter)
+    elif days is None:
+        reason = _("{matter}，看不到哪天问过。").format(matter=matter)
     elif not days:
         reason = _("{matter}，今天刚问。").format(matter=matter)
     else:

@@ -37,7 +37,7 @@ class ExaminedVillage(NamedTuple):
 def examine(books: Books) -> ExaminedVillage:
     """Return all that the worklist needs of one village."""
     ends = (month.end for month in books.months if month.start <= books.as_of)
-    log = read_flag_log(books.village, books.config)
+    log = read_flag_log(books.village, books.config, books.as_of)
     return ExaminedVillage(village_flags(books), log, max(ends, default=None))
 
 
@@ -112,7 +112,7 @@ def gather_worklist(
     for note in together.not_compared:
         notes.setdefault(note.village, []).append(note)
     for slug, own in worklist.examined.items():
-        raised = [*own.found.flags, *flags.get(slug, ())]
+        raised = own.log.named([*own.found.flags, *flags.get(slug, ())])
         worklist.questions.extend(Question(flag, villages[slug], own.log.status(flag)) for flag in raised)
         worklist.not_compared[slug] = (*own.found.not_compared, *notes.get(slug, ()))
         if gone := own.log.gone(raised):

@@ -102,13 +102,18 @@ class WorklistPages:
         counts = Counter[str](question.state for question in everything)
         counts[""] = len(everything) - counts[FlagState.CLOSED]
         titles = {"": _("没了结的"), **{state.value: _(label) for state, label in STATE_LABELS.items()}}
+        unknown = counts[FlagState.UNKNOWN]
+        if not unknown and selection.state != FlagState.UNKNOWN:
+            del titles[FlagState.UNKNOWN]
+        elif unknown == len(everything) and not selection.state:
+            titles = {"": _("全部")}
         closed = [question for question in everything if question.state is FlagState.CLOSED]
         closed.sort(key=lambda question: question.status.steps[-1].day, reverse=True)
         rule = _(worklist.rules[selection.rule].title) if selection.rule else ""
         is_front = not first.state and page == 1
         gone = self.unclosed_gone(selection)
         view = WorklistView(
-            heading=self._heading(selection.township, rule, counts[""] + len(gone)),
+            heading=self._heading(selection.township, rule, counts[""] + len(gone), unknown),
             as_of=worklist.as_of,
             notices=worklist.notices,
             tabs=[
@@ -142,10 +147,11 @@ class WorklistPages:
         villages = (one for one in self._worklist.villages.values() if one.kind in ("village", "community"))
         return Counter(township for one in villages for township in {"", one.township})
 
-    def _heading(self, township: str, rule: str, count: int) -> str:
+    def _heading(self, township: str, rule: str, count: int, unknown: int) -> str:
         place = self._worklist.townships.get(township, self._place)
         place = _("{place}「{rule}」").format(place=place, rule=rule) if rule else place
         heading = _("{place} {count} 件事还没问清") if count else _("{place}现在没有列出要问的事")
+        heading = _("{place}列出 {count} 件事") if unknown else heading
         return heading.format(place=place, count=count)
 
     def _link(self, title: str, target: Selection, here: Selection, exists: bool = True) -> Link:

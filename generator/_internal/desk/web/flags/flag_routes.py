@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
 
-from flask import Blueprint, Response, abort, flash, redirect, render_template, request
+from flask import Blueprint, Response, abort, current_app, flash, redirect, render_template, request
 from markupsafe import Markup
 from werkzeug.wrappers import Response as AnyResponse
 
@@ -20,6 +20,7 @@ from generator._internal.desk.web.views.choices import place_titles
 from generator._internal.flags.flag_log import FlagLogError, FlagState, Step, StepKind, log_path
 from generator._internal.flags.lot_seed import lot_seed
 from generator._internal.messages import _
+from generator._internal.model.flag import short_digest
 from generator._internal.model.site import Page
 from generator._internal.model.village import Village
 from generator._internal.site.audit.question_views import QuestionViews
@@ -38,6 +39,7 @@ _NEXT_STEPS = {
     FlagState.ASKED: (StepKind.REMIND, StepKind.ANSWER, StepKind.CLOSE),
     FlagState.ANSWERED: (StepKind.CLOSE, StepKind.ASK, StepKind.ANSWER),
     FlagState.CLOSED: (StepKind.ASK,),
+    FlagState.UNKNOWN: (),
 }
 
 
@@ -225,7 +227,9 @@ def questions_on_board(context: AppContext) -> list[EntryView]:
 
 
 def _version(question: Question) -> str:
-    return f"{question.flag.digest}-{len(question.status.steps) + len(question.status.old_steps)}"
+    # The village gets this too, and must not be able to try names against it.
+    rows = short_digest(str(current_app.secret_key), question.flag.digest)
+    return f"{rows}-{len(question.status.all_steps)}"
 
 
 def _form(

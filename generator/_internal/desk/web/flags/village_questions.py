@@ -19,15 +19,16 @@ def is_for_village(question: Question) -> bool:
 def asked_worklist(context: AppContext, villages: Iterable[Village]) -> Worklist | None:
     """Return the worklist of those ``villages`` that were asked something; None if none was."""
     snapshot = context.whole_county()
+    day = context.day(snapshot)
     asked = {
         (village.slug, name)
         for village in villages
-        for name, steps in read_flag_log(village, snapshot.config).steps.items()
+        for name, steps in read_flag_log(village, snapshot.config, day).steps.items()
         if steps[-1].kind is not StepKind.CLOSE and any(step.kind is not StepKind.ANSWER for step in steps)
     }
     if not asked:
         return None
-    slugs, day = {slug for slug, _name in asked}, context.day(snapshot)
+    slugs = {slug for slug, _name in asked}
     # The whole county is read only for a question that the village's own records do not raise.
     for is_alone in (True, False):
         worklist = context.flags.worklist(

@@ -1,0 +1,49 @@
+"""Gives flags of one subject ids of their own, and lets an id stay with the rows that were asked about."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+
+from generator._internal.model.flag import Flag, short_digest
+
+# So many flags that were alike in everything may have gone, and the others are still recognised.
+_MOST_GONE = 20
+
+
+def with_ids(flags: Iterable[Flag], noted: Mapping[str, str]) -> list[Flag]:
+    """Return ``flags``, each with an id of its own. ``noted`` are the ids with steps, and their last digest.
+
+    A flag that is alone with its subject is known by that, so that it outlasts a change of its rows. Several
+    are told apart by what their rows say, never by their order. One that has steps keeps its id when such
+    another comes or goes.
+    """
+    subjects: dict[str, list[Flag]] = {}
+    for flag in flags:
+        subjects.setdefault(flag.subject_id, []).append(flag)
+    return [flag for name, same in subjects.items() for flag in _told_apart(name, same, noted)]
+
+
+def _told_apart(name: str, flags: list[Flag], noted: Mapping[str, str]) -> list[Flag]:
+    if len(flags) == 1 and not noted:
+        return flags
+    alike: dict[str, list[Flag]] = {}
+    for flag in flags:
+        alike.setdefault(flag.variant, []).append(flag)
+    found, taken = list[Flag](), set[str]()
+    for variant, same in alike.items():
+        own = [short_digest(name, variant, str(count)) for count in range(len(same) + _MOST_GONE)]
+        by_digest: dict[str, list[str]] = {}
+        for one in (name, *own):
+            if one in noted and one not in taken:
+                by_digest.setdefault(noted[one], []).append(one)
+        rest = []
+        for flag in same:
+            if ids := next(filter(None, map(by_digest.get, flag.digests)), None):
+                found.append(replace(flag, reference=ids[0]))
+                taken.add(ids.pop(0))
+            else:
+                rest.append(flag)
+        free = [name] if len(flags) == 1 and own[0] not in noted else [x for x in own if x not in taken]
+        found += (replace(flag, reference=one) for flag, one in zip(rest, free, strict=False))
+    return found
