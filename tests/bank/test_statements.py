@@ -61,6 +61,14 @@ class Village:
         result = self.bring(export(export_rows(OPENING, moves)), Override.WHOLE)[-1]
         return sorted(item.line.amount for item in result.outstanding if item.is_open)
 
+    def explain(self, reference, text="已核对银行回单"):
+        return self.write(explain_line(self.books(), Explanation(reference, text, "审计", AS_OF)))
+
+    def name(self, row):
+        path = self.root / "content_private/dong/xi/finance/2026-01.parties.csv"
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(f"日期,金额,对方\n{row}\n", encoding="utf-8")
+
     def marked(self):
         return [path[-11:-4] for path in reconciled_pages(self.books())]
 
@@ -75,10 +83,12 @@ def table(heading, form):
     return [heading, *(form(day, Decimal(x), b) for (day, x, _w), b in zip(MOVES, balances, strict=True))]
 
 
-def as_xlsx(rows):
-    book, file = openpyxl.Workbook(), io.BytesIO()
-    for row in rows:
-        book.active.append(row)
+def as_xlsx(*sheets):
+    book, file = openpyxl.Workbook(write_only=True), io.BytesIO()
+    for rows in sheets:
+        sheet = book.create_sheet()
+        for row in rows:
+            sheet.append(row)
     book.save(file)
     return file.getvalue()
 
@@ -115,12 +125,27 @@ FLAGGED = table(
         ),
         export([*ROWS[:2], "本页小计,1600.00,6000.00", *ROWS[2:], "合计,4662.40,6000.00"][::-1]),
         export(ROWS, "收入总金额,6000.00,收入总笔数,1", "支出总金额,4662.40,支出总笔数,3"),
+        export(
+            [*ROWS, "共 4 笔,账户余额：5001337.60", "1、如有疑问请在15日内致电95599"],
+            "2026年1月,打印时间：2026-02-03 09:10:11,柜员号：0012,开户机构：3101",
+        ),
         as_xlsx([["交易明细"], *SIDES]),
+        as_xlsx(SIDES[:3], SIDES[3:]),
         as_xls([SIDES[0], *SIDES[:0:-1]]),
         as_csv(SIGNED),
         as_csv(FLAGGED),
     ],
-    ids=["titles", "newest first", "totals", "xlsx, 借 is income", "xls", "signed", "flagged"],
+    ids=[
+        "titles",
+        "newest first",
+        "totals",
+        "notes",
+        "xlsx, 借 is income",
+        "continued",
+        "xls",
+        "signed",
+        "flagged",
+    ],
 )
 def test_each_usual_export_of_a_sound_month_marks_it(village, content):
     village.bring(content)
@@ -142,7 +167,16 @@ def test_each_usual_export_of_a_sound_month_marks_it(village, content):
         (export(ROWS[1:], "期初余额：5000000.00"), "开头缺了一页"),
         (export(ROWS[:3], "期末余额：5001337.60"), "末尾缺了一页"),
         (export(ROWS[:3], "总笔数：4"), "缺了一页"),
-        (export(ROWS[:3], "第1页 共2页"), "缺第 2 页"),
+        *(
+            (export([*ROWS[:3], x]), "缺了一页")
+            for x in ("共 4 笔", "合计4条记录", "借方 3 笔", "借方笔数：3")
+        ),
+        *((export(ROWS[:3], x), "缺第 2 页") for x in ("第1页 共2页", "共2页 第1页", "Page 1 of 2", "1/2")),
+        *(
+            (export([*ROWS[:3], x]), "第 7 行有一个数")
+            for x in ("账户余额：5001337.60", "Records 4", "小计,4662.40")
+        ),
+        (export(ROWS, holder="邻水县xi村股份经济合作社"), "别的账户"),
         (export([ROWS[0], *ROWS[2:]]), "差 1,600.00 元：中间缺了一页"),
         (export(export_rows(OPENING, [*MOVES, ("2026-03-02", 5, "")])), "2026年3月的账还没有公开"),
         (as_csv(row[:2] for row in SIGNED), "没有余额"),
@@ -230,14 +264,17 @@ def test_a_cheque_from_before_the_first_statement_explains_the_opening(tmp_path)
 def test_every_missing_or_invented_line_is_found_and_few_honest_ones_are_left(tmp_path, count, months, equal):
     truth = made_up(count, 36, months=months, equal=equal)
 
-    left = Counter(Village(tmp_path, *truth.entries, end=f"2026-{months:02}").left(truth.moves))
+    village = Village(tmp_path, *truth.entries, end=f"2026-{months:02}")
+    left = Counter(village.left(truth.moves))
 
     planted = Counter(truth.missing + truth.invented)
     assert planted and not planted - left
-    assert (left - planted).total() <= 0.02 * (len(truth.entries) + len(truth.moves))
+    results = reconciliations(village.books())
+    asked = {x for r in results for one in r.questions for match, _why in one.doubts for x in match}
+    assert (left - planted).total() + len(asked) <= 0.02 * (len(truth.entries) + len(truth.moves))
 
 
-def test_an_open_line_is_a_flag_once_the_next_month_is_overdue_and_until_it_is_explained(tmp_path):
+def test_an_open_line_is_a_flag_once_the_next_month_is_overdue_and_stays_one_if_only_explained(tmp_path):
     village = Village(tmp_path, *ENTRIES, "2026-01-12,买水泥,工程建设,,800.00", end="2026-01")
     moves = [*MOVES, ("2026-01-15", "-4321.09", f"取现 {PERSON}")]
     (result,) = village.bring(export(export_rows(OPENING, moves)))
@@ -246,13 +283,35 @@ def test_an_open_line_is_a_flag_once_the_next_month_is_overdue_and_until_it_is_e
     assert raised(OnlyAtBank(), village.books()) == ["finance/2026-01:5 4321.09"]
     assert raised(OnlyInLedger(), village.books()) == ["finance/2026-01:5 800.00"]
     assert PERSON not in repr(list(OnlyAtBank().find(village.books())))
-    with pytest.raises(BankError, match="不要写账号"):
-        explain_line(village.books(), Explanation(result.outstanding[0].reference, NUMBER, "审计", AS_OF))
+    for text, words in (
+        (NUMBER, "太短"),
+        (f"转到定期账户{NUMBER}", "不要写账号"),
+        (".", "太短"),
+        ("好好好好", "太短"),
+    ):
+        with pytest.raises(BankError, match=words):
+            village.explain(result.outstanding[0].reference, text)
     for item in result.outstanding:
         assert village.marked() == []
-        village.write(explain_line(village.books(), Explanation(item.reference, "已查清", "审计", AS_OF)))
+        village.explain(item.reference)
 
-    assert (raised(OnlyAtBank(), village.books()), village.marked()) == ([], ["2026-01"])
+    assert raised(OnlyAtBank(), village.books()) == ["finance/2026-01:5 4321.09"]
+    assert (raised(OnlyInLedger(), village.books()), village.marked()) == ([], ["2026-01"])
+
+
+@pytest.mark.parametrize(("back", "marked"), [(7, ["2026-01"]), (900, ["2026-01", "2026-02"])])
+def test_an_explanation_holds_for_its_month_unless_the_lines_cancel(village, back, marked):
+    moves = [("2026-01-12", -900, "现金支取"), ("2026-01-25", back, "存入")]
+    rows = export_rows(OPENING, [*MOVES, *moves])
+    january, _february = village.bring(export(rows, "查询日期：2026-01-01 至 2026-02-28"))
+
+    for item in january.outstanding:
+        village.explain(item.reference)
+    assert village.marked() == marked
+    for item in reconciliations(village.books())[1].outstanding:
+        village.explain(item.reference)
+
+    assert village.marked() == ["2026-01", "2026-02"]
 
 
 @pytest.mark.parametrize(
@@ -290,9 +349,13 @@ WORKS, WAGES = "付示范建筑公司工程款,工程建设,,48650.00", "付保�
     ("entries", "moves", "agrees"),
     [
         ([WORKS], [(-48650, "工程款@东山县示范建筑工程有限公司")], True),
-        ([WORKS], [(-48650, "工程款@东山镇财政所")], True),
-        ([WORKS], [(-48650, "转账支取@")], True),
         ([WORKS], [(-48650, "工程款")], False),
+        ([WORKS], [(-48650, "转账@赵*芳")], False),
+        ([WORKS], [(-48650, f"转账@{NUMBER}/赵某")], False),
+        ([WORKS], [(-48650, f"转账@{NUMBER}/示范建筑公司")], True),
+        ([WORKS.replace("款", "款（从备用金列支）")], [(-48650, "现金支取@")], False),
+        (["现金存入银行,其他收入,900.00,"], [(900, "租金@顺风商贸有限公司")], False),
+        (["现金存入银行,其他收入,900.00,"], [(900, "现金存入")], True),
         ([WORKS], [(-48650, "工程款@示范大酒店")], False),
         ([WORKS], [(-18650, "工程款@示范建筑公司"), (-30000, "网银转账")], False),
         ([WORKS], [(-18650, "工程款@示范建筑公司"), (-30000, "工程款")], False),
@@ -303,7 +366,10 @@ WORKS, WAGES = "付示范建筑公司工程款,工程建设,,48650.00", "付保�
         (["提取备用金,其他支出,,900.00"], [(-900, "转账@顺风商贸有限公司")], False),
         (["提取备用金,其他支出,,900.00"], [(-900, "转账支取")], False),
         (["付现金奖励,其他支出,,900.00"], [(-900, "转账")], True),
-        *(([WORKS], [(-48650, f"{word}@")], False) for word in ("卡取", "折取", "ａｔｍ", "柜面提款")),
+        *(
+            ([WORKS], [(-48650, f"{word}@")], False)
+            for word in ("卡取", "折取", "ａｔｍ", "柜面提款", "CWD", "现付")
+        ),
         (["购宏达建材有限公司水泥,工程建设,,900.00"], [(-900, "借款")], False),
         (["付供电公司电费,水电费,,900.00"], [(-900, "@国网某省电力有限公司")], True),
         ([WAGES], [(-2000, "代发工资@钱某"), (-2000, "代发工资@孙某"), (-5000, "代发工资")], True),
@@ -425,3 +491,78 @@ def test_a_firm_counts_wherever_a_summary_names_it(summary):
 )
 def test_a_firm_that_is_only_the_occasion_is_not_the_party(summary):
     assert not is_other_seller(summary, "", "示范县顺风商贸有限公司")
+
+
+@pytest.mark.parametrize(
+    ("entry", "moves"),
+    [
+        (WORKS, [(-48650, "工程款@东山镇财政所")]),
+        (WORKS, [(-48650, "付示范建筑公司@")]),
+        (WORKS, [(-48650, "转账@示*建筑公司")]),
+        (WORKS, [(-48650, "转账@示范建材公司")]),
+        (WAGES, [(-9000, "转账@鑫源烟酒店")]),
+        ("付工程款（从备用金列支）,工程建设,,900.00", [(-900, "现金支取@")]),
+        ("提取备用金,其他支出,,900.00", [(-900, "备用金")]),
+        ("银行手续费,其他支出,,900.00", [(-900, "转账")]),
+        ("存款利息,利息,900.00,", [(900, "租金@顺风商贸有限公司")]),
+        ("", [(-800, "转账"), (800, "退回")]),
+    ],
+)
+def test_a_match_that_the_bank_does_not_bear_out_waits_for_one_confirmation(tmp_path, entry, moves):
+    village = Village(tmp_path, *ENTRIES, *[f"2026-01-14,{entry}"] * bool(entry))
+    (sheet,) = sheets_of(
+        village.bring(export(export_rows(OPENING, [*MOVES, *(("2026-01-15", *m) for m in moves)]))), ()
+    )
+
+    assert (sheet.verdict, village.marked()) == ("没有对平：1 处只有金额相同，还没有人确认。", [])
+    assert PERSON not in repr(sheet)
+    village.explain(sheet.questions[0].reference)
+    assert village.marked() == ["2026-01"]
+
+
+@pytest.mark.parametrize(
+    ("headings", "cells", "verdict"),
+    [
+        (["收(付)方名称"], ["赵某"], "没有对上"),
+        (["付款人名称", "收款人名称"], ["xi村村民委员会", "赵某"], "没有对上"),
+        (["付款人名称", "收款人名称"], ["xi村村民委员会", "示范建筑公司"], "余额相符"),
+        (["摘要", "现转标志"], ["转账", "现"], "没有对上"),
+        (["Beneficiary"], ["赵某"], "还没有人确认"),
+        (["Beneficiary"], ["示范建筑有限公司"], "余额相符"),
+    ],
+)
+def test_every_column_is_evidence_whatever_its_heading(tmp_path, headings, cells, verdict):
+    village = Village(tmp_path, f"2026-01-25,{WORKS}")
+    rows = [[*SIGNED[0], *headings], ["2026-01-25", -48650, OPENING - 48650, *cells]]
+
+    assert verdict in sheets_of(village.bring(as_csv(rows)), ())[0].verdict
+
+
+def test_a_row_of_a_month_without_a_statement_is_only_a_likely_match(tmp_path):
+    village = Village(tmp_path, *ENTRIES, "2026-02-02,买水泥,工程建设,,800.00")
+
+    assert (village.left([*MOVES, ("2026-01-30", -800, "转账")]), village.marked()) == ([], [])
+    assert next(OnlyAtBank().find(village.books())).reason == "村集体有 1 个月没有对账单，没有比对"
+
+
+def test_an_empty_account_is_missed_until_it_is_said_to_be_closed(village):
+    village.bring(export(ROWS, "查询日期：2026-01-01 至 2026-02-28"))
+    empty = export([], "查询日期：2026-01-01 至 2026-01-31", "期末余额：0.00", number="9" * 12)
+    village.bring(empty, Override.NEW_ACCOUNT)
+
+    sheet = sheets_of(reconciliations(village.books()), ())[1]
+    assert (sheet.verdict, village.marked()) == ("没有对平：还缺尾号 9999 的账户的对账单。", ["2026-01"])
+    village.explain(sheet.questions[0].reference, "一月底已销户")
+    assert village.marked() == ["2026-01", "2026-02"]
+
+
+def test_the_sheet_says_what_was_not_compared_and_a_later_payee_is_asked_about_at_once(tmp_path):
+    village = Village(tmp_path, *ENTRIES, end="2026-01")
+    (sheet,) = sheets_of(village.bring(export(ROWS)), ())
+    assert "账上 4 笔认不出对方" in sheet.notes[0] and "末尾缺不缺" in sheet.notes[1]
+
+    village.name("2026-01-22,2750.00,示范建筑公司")
+
+    books = village.books(date(2026, 2, 2))
+    assert raised(OnlyAtBank(), books) == ["finance/2026-01:6 2750.00"]
+    assert "网页上却还写着" in next(OnlyAtBank().find(books)).reason

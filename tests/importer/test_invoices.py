@@ -134,6 +134,19 @@ def test_a_payment_is_proposed_by_amount_seller_and_day_and_a_tie_is_left(invoic
     assert [proposal.payment and proposal.payment.title for proposal in proposals] == keys
 
 
+@pytest.mark.parametrize(
+    ("printed", "name"),
+    [("\u2ed8石村", "青石村"), ("\u2ee9\u2ef0村", "黄龙村"), ("\ue000石村", ""), ("□石村", "")],
+)
+def test_a_name_is_read_whole_or_not_at_all(printed: str, name: str):
+    assert read(a_pdf=invoice_pdf(buyer=printed))[0][0].buyer == name
+
+
+@pytest.mark.parametrize(("summary", "is_named"), [("付亮堂五金灯泡款", True), ("付东山镇亮化款", False)])
+def test_a_seller_agrees_only_by_its_own_name(summary: str, is_named: bool):
+    assert ("销售方对得上" in propose([[WHOLE]], [payment("a", 11, summary)])[0].why) == is_named
+
+
 def test_a_folder_is_proposed_and_attached_only_when_confirmed(root: Path, tmp_path: Path):
     folder = written(
         tmp_path / "in", a_pdf=invoice_pdf(), a_xml=invoice_xml(), b_xml=invoice_xml(OTHER, "100")
@@ -142,7 +155,7 @@ def test_a_folder_is_proposed_and_attached_only_when_confirmed(root: Path, tmp_p
 
     shown = attach(root, folder)
     assert shown.returncode == 0, shown.stderr
-    assert "→ 004 · 2026-02-12 · 修三组路灯 · 320.50 (金额相同、相隔 1 天)" in shown.stdout
+    assert "→ 004 · 2026-02-12 · 修三组路灯 · 320.50 (金额相同、销售方没有比对、相隔 1 天)" in shown.stdout
     assert SELLER in shown.stdout and "b.xml" in shown.stdout
     assert attach(root, folder, "--yes").returncode == 2
     assert (root / LEDGER).read_bytes() == before and not (root / "receipts").exists()

@@ -23,7 +23,7 @@ from generator._internal.config.permissions import BANK_FOLDER, BANK_MARKS
 from generator._internal.messages import _
 from generator._internal.privacy.detectors.detect_personal_data import detect_row
 
-LONGEST_EXPLANATION = 200
+LONGEST_EXPLANATION, _FEWEST_LETTERS = 200, 4
 
 
 class BankChange(NamedTuple):
@@ -60,14 +60,23 @@ def explain_line(books: Books, explanation: Explanation) -> BankChange:
     reference = explanation.reference.strip().upper()
     text, by = (" ".join(words.split()).lstrip("=+-@ ") for words in (explanation.text, explanation.by))
     bank_folder(books)
-    if not any(i.reference == reference != "" for r in books.once(reconciliations) for i in r.outstanding):
+    if not reference or not _having(books.once(reconciliations), reference):
         raise BankError(_("调节表里没有这个编号的一笔：可能已经对上，或账又改过，请重新看调节表"))
     if not text or not by or max(len(text), len(by)) > LONGEST_EXPLANATION:
         raise BankError(_("请写明原因和说明人的身份，不超过 {limit} 个字").format(limit=LONGEST_EXPLANATION))
+    if len(set(filter(str.isalpha, text))) < _FEWEST_LETTERS:
+        raise BankError(_("说明太短：请写明是什么钱、核对过什么"))
     if LONG_NUMBER.search(f"{text}，{by}") or detect_row([("说明", text), ("身份", by)]):
         raise BankError(_("说明里不要写账号、证件号、电话这样的长号码和个人的情况；支票号只写后几位"))
     earlier = read_bank_files(books.package).explanations
     content = explanations_content([*earlier, Explanation(reference, text, by, explanation.day)])
     change = change_with(books, {EXPLANATIONS: content}, explanation.day)
-    having = [r for r in change.results if any(item.reference == reference for item in r.outstanding)]
-    return change._replace(concerned=having[:1])
+    return change._replace(concerned=_having(change.results, reference)[:1])
+
+
+def _having(results: list[Reconciliation], reference: str) -> list[Reconciliation]:
+    return [
+        result
+        for result in results
+        if reference in [x.reference for x in result.outstanding] + [x.reference for x in result.questions]
+    ]

@@ -20,11 +20,12 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 ACCOUNTS, EXPLANATIONS = "accounts.csv", "explanations.csv"
 _ACCOUNT_HEADER = ("编号", "主体", "尾号", "校验值")
-_STATEMENT_HEADER = ("日期", "摘要", "对方", "金额", "余额")
+_STATEMENT_HEADER = ("日期", "摘要", "对方", "其他", "金额", "余额")
+_OPEN_END = "末尾未证实"
 _EXPLANATION_HEADER = ("编号", "说明", "身份", "日期")
 # Seven digits or more, also in groups or partly starred; a date has hyphens after four and after two.
 LONG_NUMBER = lazy_regex(r"(?!\d{4}-\d\d-\d\d(?![\d-]))[\d*＊](?:[ -]?[\d*＊]){6,}")
-_LONGEST_TEXT = 80
+_LONGEST_TEXT = 200
 
 
 class Explanation(NamedTuple):
@@ -70,15 +71,16 @@ def _statement(name: str, rows: Sequence[tuple[int, list[str]]], found: BankFile
     month, number = read_stem(name.removesuffix(".csv"))
     account, lines = found.accounts[int(number)], []
     balance = opening = Decimal(rows[0][1][-1])
-    for line, (written, text, party, figure, stated) in rows[1:]:
+    for line, (written, text, party, more, figure, stated) in rows[1:]:
         day, amount = read_stored_day(written), Decimal(figure)
         balance += amount
         if balance != Decimal(stated) or not month.start <= day <= month.end or not amount:
             raise ValueError
-        lines.append(Line(day, amount, text, party, kind_of(text, amount), None, account.number, line))
+        kind = kind_of(text, amount, more)
+        lines.append(Line(day, amount, text, party, kind, None, account.number, line, more=more))
     if month.kind != "month" or not balance.is_finite():
         raise ValueError
-    return Statement(account, month, opening, tuple(lines))
+    return Statement(account, month, opening, tuple(lines), _OPEN_END in rows[0][1])
 
 
 def _rows(content: bytes, header: Sequence[str]) -> list[tuple[int, list[str]]]:
@@ -96,10 +98,10 @@ def statement_name(statement: Statement) -> str:
 def statement_content(statement: Statement) -> bytes:
     """Return a statement's file: the opening, then each line with its balance."""
     balance = statement.opening
-    rows = [(statement.month.start, "期初", "", "", f"{balance:.2f}")]
+    rows = [(statement.month.start, "期初", "", _OPEN_END * statement.has_open_end, "", f"{balance:.2f}")]
     for line in statement.lines:
         balance += line.amount
-        rows.append((line.day, line.text, line.party, f"{line.amount:.2f}", f"{balance:.2f}"))
+        rows.append((line.day, line.text, line.party, line.more, f"{line.amount:.2f}", f"{balance:.2f}"))
     return format_csv([_STATEMENT_HEADER, *rows]).encode()
 
 
@@ -113,12 +115,12 @@ def explanations_content(explanations: Iterable[Explanation]) -> bytes:
     return format_csv([_EXPLANATION_HEADER, *explanations]).encode()
 
 
-def stored_words(text: str, party: str) -> tuple[str, str]:
-    """Return a line's summary and party without long numbers, or what the privacy scan would name."""
+def stored_words(text: str, party: str, more: str) -> tuple[str, str, str]:
+    """Return a line's words without long numbers, or what the privacy scan would name."""
     cells = [
         LONG_NUMBER.sub("…", " ".join(cell.split()))[:_LONGEST_TEXT].lstrip("=+-@ ").replace("*", "…")
-        for cell in (text, party)
+        for cell in (text, party, more)
     ]
     while hits := detect_row(list(zip(_STATEMENT_HEADER[1:], cells, strict=False))):
-        cells[hits[0][0] if cells[hits[0][0]] else 1 - hits[0][0]] = ""
-    return cells[0], cells[1]
+        cells[next(at for at in (hits[0][0], 2, 0, 1) if cells[at])] = ""
+    return cells[0], cells[1], cells[2]

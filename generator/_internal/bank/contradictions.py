@@ -1,16 +1,20 @@
-"""Says why lines whose amounts agree are yet not one matter."""
+"""Says why lines whose amounts agree are yet not one matter, or are not shown to be one."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
+from datetime import date
 
-from generator._internal.bank.lines import Line, LineKind
+from generator._internal.bank.lines import Line, LineKind, says_cash
 from generator._internal.checks.books.named_party import (
     is_another,
     is_firm,
     is_for_many,
     is_go_between,
+    is_same,
     names_another,
+    parties_named,
 )
 from generator._internal.checks.books.reversals import reversals_in
 from generator._internal.checks.books.wording import are_alike, party_of, subject_of
@@ -19,6 +23,12 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _TRANSFER = lazy_regex("转账|内部|划转")
 _DRAWN = lazy_regex("提现|取现|[提取]取?现金|备用金")
+_FETCHED = lazy_regex("提现|取现|[提取领]取?(?:现金|备用金)")
+_PAID_IN = lazy_regex("^(?:库存)?现金(?:[缴送]?存|解)|^[存缴]入?现")
+_BY_BANK = lazy_regex("冲正|冲销|冲回|红字|抹账|撤销|退汇|退票")
+_OF_BANK = lazy_regex("手续费|银行.{0,4}费|利息|结息")
+CHARGES = (LineKind.FEE, LineKind.INTEREST)
+NEAR_DAYS = 10
 
 
 def contradiction(lines: Iterable[Line]) -> str:
@@ -26,11 +36,13 @@ def contradiction(lines: Iterable[Line]) -> str:
     parts = [part for line in lines for part in line.parts or (line,) if part.kind is not LineKind.FEE]
     bank, book = [x for x in parts if not x.row], [x for x in parts if x.row]
     if not bank or not book:
-        is_unnamed = len(parts) == 2 and not _may_cancel(*parts)
-        return N_("看不出冲销、退回的就是这一笔") if is_unnamed else ""
+        is_unclear = len(parts) == 2 and not _may_cancel(*parts)
+        return N_("看不出冲销、退回的就是这一笔") if is_unclear else ""
     if any(map(_is_withdrawal, bank)) and not all(map(_is_to_cash, book)):
         return N_("银行是取现金，账上记的是付款")
     if any(_is_kept(row) and _is_paid_out(line) for row in book for line in bank):
+        if bank[0].amount > 0:
+            return N_("账上是存现或内部转账，银行是别人转来的")
         return N_("账上是提现或内部转账，银行是付给别人")
     if any(names_another(row.text, row.party, line.party) for row in book for line in bank):
         return N_("银行的对方不是账上写的那一个")
@@ -39,28 +51,104 @@ def contradiction(lines: Iterable[Line]) -> str:
     return ""
 
 
+def doubt(match: Sequence[Line], last_day: date) -> str:
+    """Return why a person must confirm a match, untranslated; the statements end on ``last_day``."""
+    bank, book = [x for x in match if not x.row], [x for x in match if x.row]
+    if not bank:
+        return N_("只是正好等于期初的差额，银行的这一笔没有见到") if len(book) == 1 else ""
+    if not book:
+        if bank[0].account != bank[-1].account:
+            return "" if any(x.party for x in bank) else N_("两个账户一出一进，银行没有给出对方")
+        is_undone = any(_BY_BANK.search(line.text) for line in bank)
+        return "" if is_undone else N_("一出一进，账上都没有，看不出是银行冲正的")
+    bank = [x for x in bank if x.kind is not LineKind.FEE or _is_paid_out(x)] or bank
+    for row in book:
+        if reason := _unsupported(row, bank, is_alone=len(book) == 1):
+            return reason
+    row, line = book[0], bank[0]
+    if len(match) > 2 or not is_unnamed(row) or are_alike(row.text, line.text):
+        return ""
+    if row.day > last_day:
+        return N_("账记在下个月，那个月的对账单还没有交来")
+    return N_("相隔十天以上，摘要也不像") if abs((row.day - line.day).days) > NEAR_DAYS else ""
+
+
+def is_unnamed(row: Line) -> bool:
+    """Return whether a row gives nothing to hold against the bank's other party."""
+    return not (_names(row) or _is_kept(row) or row.kind in CHARGES)
+
+
+def _names(row: Line) -> Sequence[str]:
+    listed = re.split("[、,，]|等.*", row.party) if re.search("[、,，等]", row.party) else ()
+    return [name for name in listed if name] or parties_named(row.text, row.party)
+
+
+def _unsupported(row: Line, bank: Sequence[Line], *, is_alone: bool) -> str:
+    is_moved, names = bool(_TRANSFER.search(_category(row))), _names(row)
+    if any(map(_is_withdrawal, bank)) and not is_moved and not _FETCHED.search(row.text):
+        return N_("银行是取现金，看不出钱给了谁")
+    if is_moved or (_is_kept(row) and not any(map(is_firm, names))):
+        return "" if all(map(_stays, bank)) else N_("账上是存取现金或内部转账，银行的这一笔看不出是")
+    if names:
+        # The summary is the payer's own word, and proves nothing.
+        cells = ([x.party] if x.party else x.more.split("｜") for x in bank)
+        agree = [any(is_same(name, cell) for name in names for cell in own) for own in cells]
+        if all(agree) or (any(agree) and ("等" in row.party or not is_alone)):
+            return ""
+        if any(x.party for x in bank):
+            return N_("银行的对方是经手的机构，或名称不全、不完全一样")
+        return N_("账上写了对方，银行没有给出，或没有读出")
+    others = [x for x in bank if _is_paid_out(x) and x.kind is not LineKind.INTEREST]
+    if others and is_alone and _OF_BANK.search(row.text):
+        return N_("账上是手续费或利息，银行的对方却是别人")
+    if row.amount < 0 and is_for_many(row.text) and any(is_firm(x.outsider) for x in others):
+        return N_("账上是发给个人的钱，银行的对方却是单位")
+    return ""
+
+
+def _stays(line: Line) -> bool:
+    """Return whether the bank shows cash, or a body of the village as the other party."""
+    return _is_cash(line) or (not line.outsider and (bool(line.party) or _is_withdrawal(line)))
+
+
+def _is_cash(line: Line) -> bool:
+    return says_cash(line.more) or (says_cash(line.text) and not _TRANSFER.search(line.text))
+
+
 def _category(line: Line) -> str:
     return line.row.role("category") if line.row else ""
 
 
 def _is_withdrawal(line: Line) -> bool:
     # Some banks call every transfer 转账支取.
-    return line.kind is LineKind.CASH and not _TRANSFER.search(line.text)
+    if line.kind is LineKind.CASH:
+        return not _TRANSFER.search(line.text) or _is_cash(line)
+    return (
+        line.kind is LineKind.REVERSAL
+        and line.amount < 0
+        and _is_cash(line)
+        and not _BY_BANK.search(line.text)
+    )
 
 
 def _is_to_cash(row: Line) -> bool:
-    return row.kind in (LineKind.CASH, LineKind.REVERSAL) or bool(_TRANSFER.search(_category(row)))
+    if _TRANSFER.search(_category(row)):
+        return True
+    is_to_firm = any(is_firm(name) and not is_go_between(name) for name in _names(row))
+    return row.kind in (LineKind.CASH, LineKind.REVERSAL) and (
+        not is_to_firm or bool(_FETCHED.search(row.text))
+    )
 
 
 def _is_kept(row: Line) -> bool:
     """Return whether a row says that the money stayed with the village."""
-    is_moved = _DRAWN.search(row.text) or _TRANSFER.search(_category(row))
-    return row.amount < 0 and bool(is_moved)
+    words = _DRAWN if row.amount < 0 else _PAID_IN
+    return bool(words.search(row.text) or _TRANSFER.search(_category(row)))
 
 
 def _is_paid_out(line: Line) -> bool:
-    # Beside cash a bank may name who fetched it.
-    is_fetched = _is_withdrawal(line) and not is_firm(line.outsider)
+    # Beside cash a bank may name who fetched or brought it.
+    is_fetched = (_is_withdrawal(line) or _is_cash(line)) and not is_firm(line.outsider)
     return bool(line.outsider) and not is_go_between(line.outsider) and not is_fetched
 
 

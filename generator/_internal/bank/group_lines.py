@@ -13,12 +13,12 @@ from datetime import date, timedelta
 from decimal import Decimal
 from itertools import accumulate, combinations
 
-from generator._internal.bank.contradictions import contradiction
+from generator._internal.bank.contradictions import NEAR_DAYS, contradiction
 from generator._internal.bank.lines import Line, LineKind, total
 from generator._internal.bank.pair_lines import Key, days_apart, grouped
 from generator._internal.checks.books.wording import party_of, subject_of
 
-NEAR_DAYS, GROUP_DAYS = 10, 5
+GROUP_DAYS = 5
 _FEW_LINES, _MOST_PICKED, _LONGEST_RUN = 12, 4, 12
 _CHANCE = Decimal("0.02")
 _Parts = tuple[Line, ...]

@@ -17,6 +17,11 @@ from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
 _LARGEST_FEE = 1_000
+_CASH = (
+    "现金(?!管理)|现[支付存]|[取提领付存]现|[取提]款|[卡折柜现]取(?!消)"
+    r"|(?<![a-z])(?:cash|cwd)|(?<![^|])现(?![^|])"
+)
+_SAYS_CASH = lazy_regex(_CASH)
 
 
 class Override(StrEnum):
@@ -54,9 +59,7 @@ _WORDS = (
     (LineKind.INTEREST, lazy_regex("利息|结息|入息")),
     (
         LineKind.CASH,
-        lazy_regex(
-            "现金|现支|取现|提现|支取|取款|备用金|提款|[领付]现|[卡折柜现]取(?!消)|(?<![a-z])(?:atm|cash)"
-        ),
+        lazy_regex(f"{_CASH}|支取|备用金|(?<![a-z])atm"),
     ),
 )
 
@@ -66,7 +69,8 @@ class Line:
     """Money that came in, or with a negative ``amount`` went out. ``text`` and ``party`` may name persons.
 
     The ledger's lines have a ``row``. The bank's have the number of their ``account``, and their ``line`` in
-    the stored statement, and may name an outsider: a party that is no body of the village.
+    the stored statement, and may name an outsider: a party that is no body of the village. ``more`` holds the
+    words of the columns whose headings are not known, between ｜.
     One with ``parts`` stands for their sum.
     """
 
@@ -80,15 +84,21 @@ class Line:
     line: int = 0
     parts: tuple[Line, ...] = ()
     outsider: str = ""
+    more: str = ""
 
 
-def kind_of(text: str, amount: Decimal) -> LineKind:
+def says_cash(text: str) -> bool:
+    """Return whether words leave no doubt that notes changed hands."""
+    return bool(text and _SAYS_CASH.search(plain(text)))
+
+
+def kind_of(text: str, amount: Decimal, more: str = "") -> LineKind:
     """Return the kind of a line; no word makes a large withdrawal a fee."""
     for kind in _kinds_named(text):
         fits = {LineKind.FEE: -_LARGEST_FEE <= amount < 0, LineKind.INTEREST: amount > 0}
         if fits.get(kind, kind is LineKind.REVERSAL or amount < 0):
             return kind
-    return LineKind.PLAIN
+    return LineKind.CASH if amount < 0 and says_cash(more) else LineKind.PLAIN
 
 
 @lru_cache(maxsize=8_192)
@@ -113,12 +123,13 @@ class BankAccount(NamedTuple):
 
 
 class Statement(NamedTuple):
-    """All lines of one account in one month."""
+    """All lines of one account in one month; with ``has_open_end`` no figure shows that none is missing."""
 
     account: BankAccount
     month: Period
     opening: Decimal
     lines: tuple[Line, ...]
+    has_open_end: bool = False
 
     @property
     def closing(self) -> Decimal:

@@ -63,10 +63,7 @@ def reconciled_pages(books: Books) -> dict[str, Reconciled]:
         entities = [
             entity
             for entity, months in books.once(bank_ledger).items()
-            if any(
-                month and resource.path in month.paths and (month.opening or month.lines)
-                for month in map(months.get, periods)
-            )
+            if any(month and resource.path in month.paths for month in map(months.get, periods))
         ]
         if marked := tuple(e for e in entities if all((period.text, e) in days for period in periods)):
             day = max(days[period.text, entity] for period in periods for entity in marked)

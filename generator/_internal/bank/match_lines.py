@@ -8,7 +8,8 @@ from datetime import date
 from decimal import Decimal
 from itertools import chain, combinations
 
-from generator._internal.bank.group_lines import BONDS, GROUP_DAYS, NEAR_DAYS, step_of, sums_by, unlikely_sums
+from generator._internal.bank.contradictions import CHARGES, NEAR_DAYS
+from generator._internal.bank.group_lines import BONDS, GROUP_DAYS, step_of, sums_by, unlikely_sums
 from generator._internal.bank.lines import Line, LineKind, total
 from generator._internal.bank.pair_lines import Key, Pair, days_apart, grouped, look_alike, pairs_by
 from generator._internal.checks.books.wording import are_alike, party_of, plain
@@ -18,7 +19,6 @@ _FAR_DAYS, _SURE_DAYS, _ROUND = 62, 3, 100
 # Books that have this share of their lines on the bank's own day are taken to be kept to the day.
 _PUNCTUAL = 0.97
 _FEW, _STRONG_BONDS = 12, 3
-_CHARGES = (LineKind.FEE, LineKind.INTEREST)
 
 
 class Matching:
@@ -207,9 +207,9 @@ def _charges(bank: Iterable[Line], book: Iterable[Line]) -> list[Pair]:
     """Return the bank's fees or interest of a month, each with the row that books them all or one of them."""
 
     def key(line: Line) -> Hashable:
-        return (line.amount, line.kind) if line.kind in _CHARGES else None
+        return (line.amount, line.kind) if line.kind in CHARGES else None
 
-    months = grouped(bank, lambda x: (_month(x), x.kind) if x.kind in _CHARGES else None).values()
+    months = grouped(bank, lambda x: (_month(x), x.kind) if x.kind in CHARGES else None).values()
     sums = [Line(x[-1].day, total(x), kind=x[0].kind, parts=tuple(x)) for x in months]
     pairs = pairs_by(sums, book, key, _FAR_DAYS)
     taken = {line for whole, row in pairs for line in (*whole.parts, row)}

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import timedelta
 from decimal import Decimal
@@ -11,12 +10,13 @@ from typing import NamedTuple
 
 from generator._internal.bank.bank_files import BankFiles, Explanation, read_bank_files
 from generator._internal.bank.bank_ledger import LedgerMonth, bank_ledger
+from generator._internal.bank.contradictions import doubt
 from generator._internal.bank.lines import BankAccount, Line, Statement, total
 from generator._internal.bank.match_lines import Matching
-from generator._internal.checks.books.named_party import is_own_body, parties_named
-from generator._internal.checks.books.parties import party_files
+from generator._internal.bank.questions import Question, questions_of, references, settled
+from generator._internal.checks.books.named_party import parties_named
+from generator._internal.checks.books.parties import is_ours, party_files
 from generator._internal.checks.books.village_books import Books
-from generator._internal.model.flag import short_digest
 from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO
 
@@ -27,12 +27,15 @@ class Outstanding(NamedTuple):
     """A line that only one side had at a month's end (未达账项).
 
     ``later`` are the lines that have matched it since. One without any has a ``reference`` to explain it by.
+    An explanation holds up to the month for which it was given, unless the line ``is_settled``: cancelled by
+    other explained lines.
     """
 
     line: Line
     later: tuple[Line, ...] = ()
     reference: str = ""
     explanation: Explanation | None = None
+    is_settled: bool = False
 
     @property
     def is_open(self) -> bool:
@@ -43,7 +46,8 @@ class Outstanding(NamedTuple):
 class Reconciliation(NamedTuple):
     """One entity's month. ``lacking`` are its accounts without a statement of that month.
 
-    ``gap`` is by how much the next month's statements begin otherwise than these end.
+    ``gap`` is by how much the next month's statements begin otherwise than these end. An end ``is_unproved``
+    if neither a statement's own figures nor the next one show that no line is missing there.
     """
 
     entity: str
@@ -53,6 +57,8 @@ class Reconciliation(NamedTuple):
     outstanding: tuple[Outstanding, ...]
     lacking: tuple[BankAccount, ...]
     gap: Decimal = ZERO
+    questions: tuple[Question, ...] = ()
+    is_unproved: bool = False
 
     @property
     def bank_balance(self) -> Decimal:
@@ -71,8 +77,9 @@ class Reconciliation(NamedTuple):
 
     @property
     def agrees(self) -> bool:
-        """Return whether every line is matched or explained, and the balances agree."""
-        return not (self.lacking or self.gap or self.difference or any(x.is_open for x in self.outstanding))
+        """Return whether all is matched, explained or answered, and the balances agree."""
+        is_open = any(x.is_open for x in self.outstanding) or not all(x.explanation for x in self.questions)
+        return not (self.lacking or self.gap or self.difference or is_open)
 
 
 def reconciliations(books: Books) -> list[Reconciliation]:
@@ -112,7 +119,7 @@ def _lacking(month: Period, own: Sequence[Statement]) -> tuple[BankAccount, ...]
 
 
 def _name_outsiders(books: Books, statements: Sequence[Statement]) -> None:
-    is_own = cache(lambda name: is_own_body(name, books.village.name))
+    is_own = cache(lambda name: is_ours(books, name))
     for line in (line for statement in statements for line in statement.lines):
         names = (line.party,) if line.party else parties_named(line.text)
         line.outsider = next((name for name in names if not is_own(name)), "")
@@ -146,29 +153,44 @@ def _reconcile_run(
     matching.match_far()
     matching.match_ahead(ledger.get(months[-1].following, LedgerMonth()).lines)
     explained = {explanation.reference: explanation for explanation in explanations}
-    unmatched = [
-        Outstanding(line, (), reference, explained.get(reference))
-        for line, reference in _references(entity, [*matching.bank, *matching.book])
-    ]
+    left = references(entity, [*matching.bank, *matching.book])
+    # Each line's explanations, by the last month for which they hold.
+    said: dict[str, dict[str, Explanation]] = {}
+    for name, explanation in explained.items():
+        said.setdefault(name.partition("-")[0], {})[name.partition("-")[2]] = explanation
+    cancelled = settled(line for line, name in left.items() if name in said)
+    doubts = [(match, reason) for match in matching.matches if (reason := doubt(match, months[-1].end))]
     crossing = [m for m in matching.matches if len({(line.day.year, line.day.month) for line in m}) > 1]
     for month in months:
-        items = [item for item in unmatched if item.line.day <= month.end]
+        items = [
+            _unmatched(line, name, month, said.get(name, {}), is_settled=line in cancelled)
+            for line, name in left.items()
+            if line.day <= month.end
+        ]
         for match in crossing:
             if later := tuple(line for line in match if line.day > month.end):
                 items += (Outstanding(x, later) for x in match if x.day <= month.end)
         items.sort(key=lambda item: item.line.day)
         following = {s.account: s.opening for s in own if s.month == month.following}
         gaps = (abs(following[s.account] - s.closing) for s in by_month[month] if s.account in following)
+        asked = [d for d in doubts if any(month.start <= line.day <= month.end for line in d[0])]
         yield Reconciliation(
-            entity, month, by_month[month], ledger[month], tuple(items), _lacking(month, own), sum(gaps, ZERO)
+            entity,
+            month,
+            by_month[month],
+            ledger[month],
+            tuple(items),
+            _lacking(month, own),
+            sum(gaps, ZERO),
+            tuple(questions_of(month, own, asked, explained)),
+            any(s.has_open_end and s.account not in following for s in by_month[month]),
         )
 
 
-def _references(entity: str, lines: Sequence[Line]) -> Iterator[tuple[Line, str]]:
-    """Yield each line with a name that changes with its day, its amount and the ledger's words."""
-    seen = Counter[tuple[str, ...]]()
-    for line in lines:
-        facts = (entity, str(line.day), f"{line.amount:.2f}", line.text if line.row else str(line.account))
-        seen[facts] += 1
-        digest = short_digest(*facts, str(seen[facts]))
-        yield line, f"{'Z' if line.row else 'Y'}{digest[:7]}".upper()
+def _unmatched(
+    line: Line, name: str, month: Period, said: Mapping[str, Explanation], *, is_settled: bool
+) -> Outstanding:
+    until = month.text if line.day < month.start and not is_settled else ""
+    holding = min((last for last in said if last >= until), default=None)
+    explanation = None if holding is None else said[holding]
+    return Outstanding(line, (), f"{name}-{until}" if until else name, explanation, is_settled)

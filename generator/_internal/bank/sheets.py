@@ -10,8 +10,10 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import NamedTuple
 
-from generator._internal.bank.contradictions import contradiction
+from generator._internal.bank.bank_files import Explanation
+from generator._internal.bank.contradictions import contradiction, is_unnamed
 from generator._internal.bank.lines import Line, LineKind, total
+from generator._internal.bank.questions import Question
 from generator._internal.bank.reconcile import Outstanding, Reconciliation
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _, translate_term
@@ -43,8 +45,21 @@ class SheetItem(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
+class SheetQuestion:
+    """A question in words, with the ``lines`` that it is about; it is open while it has no ``answer``."""
+
+    text: str
+    lines: Sequence[str]
+    answer: str
+    reference: str
+
+
+@dataclass(frozen=True, slots=True)
 class Sheet:
-    """One 调节表. Each of ``rows`` has a label and a figure of the ledger's side, then of the bank's."""
+    """One 调节表. Each of ``rows`` has a label and a figure of the ledger's side, then of the bank's.
+
+    ``notes`` say what was not compared.
+    """
 
     entity: str
     month: str
@@ -56,6 +71,8 @@ class Sheet:
     verdict: str
     agrees: bool
     is_marked: bool
+    questions: Sequence[SheetQuestion]
+    notes: Sequence[str]
 
 
 def sheets_of(results: Iterable[Reconciliation], marks: Iterable[Mark]) -> list[Sheet]:
@@ -93,7 +110,36 @@ def _sheet(result: Reconciliation, mark: Mark | None) -> Sheet:
         _verdict(result, mark),
         result.agrees,
         mark is not None,
+        list(map(_question, result.questions)),
+        list(_notes(result, mark)),
     )
+
+
+def _question(question: Question) -> SheetQuestion:
+    if question.account is not None:
+        text = _("{account}没有这个月的对账单。请交来；已经销户或那时还没有开户的，写一次说明即可。")
+        text = text.format(account=question.account.title)
+    else:
+        text = _("下面 {count} 处只有金额相同。请对照银行回单，都没有错的，写一条说明确认。")
+        text = text.format(count=len(question.doubts))
+    lines = [
+        _("{row}：{request}").format(
+            row=_(why),
+            request=" / ".join(f"{x.day} {money(x.amount)} {_what(x) or _('银行')}" for x in match),
+        )
+        for match, why in question.doubts
+    ]
+    return SheetQuestion(text, lines, _said(question.explanation), question.reference)
+
+
+def _notes(result: Reconciliation, mark: Mark | None) -> Iterator[str]:
+    if mark is not None and not result.agrees:
+        yield _("网页上还写着「已与银行对账」，重新对账以后才会撤下。")
+    unmatched = {item.line for item in result.outstanding if not item.later}
+    if count := sum(row not in unmatched and is_unnamed(row) for row in result.ledger.lines):
+        yield _("账上 {count} 笔认不出对方是谁，没有比对钱给了谁、从谁来。").format(count=count)
+    if result.is_unproved:
+        yield _("对账单没有期末余额、合计或笔数；末尾缺不缺，要等下个月的对账单接上才知道。")
 
 
 def _verdict(result: Reconciliation, mark: Mark | None) -> str:
@@ -116,6 +162,12 @@ def _verdict(result: Reconciliation, mark: Mark | None) -> str:
             count=len(unmatched), income=money(income), paid=money(paid), amount=money(income + paid)
         )
         reasons.append(side.format(what=what))
+    for question in (question for question in result.questions if not question.explanation):
+        reasons.append(
+            _("还缺{account}的对账单").format(account=question.account.title)
+            if question.account
+            else _("{count} 处只有金额相同，还没有人确认").format(count=len(question.doubts))
+        )
     if result.gap:
         reasons.append(_("和下个月对账单的期初差 {amount} 元").format(amount=money(result.gap)))
     if result.difference and not result.lacking:
@@ -129,24 +181,32 @@ def side_of(line: Line) -> str:
     return _(_SIDES[line.row is not None, line.amount > 0])
 
 
+def _what(line: Line) -> str:
+    if line.row is not None:
+        return _("账上第 {line} 行：{summary}").format(line=line.line, summary=masked_text(line.text))
+    kind = _(line.kind.value) if line.kind is not LineKind.PLAIN else ""
+    kind = _("冲正或退回") if line.kind is LineKind.REVERSAL else kind
+    return " ".join(filter(None, (kind, line.party if _ORGANISATION.fullmatch(line.party) else "")))
+
+
+def _said(said: Explanation | None) -> str:
+    return _("已说明（{by}，{day}）：{text}").format(by=said.by, day=said.day, text=said.text) if said else ""
+
+
 def _item(item: Outstanding, equal: Line | None) -> SheetItem:
     line, said = item.line, item.explanation
-    if line.row is not None:
-        what = _("账上第 {line} 行：{summary}").format(line=line.line, summary=masked_text(line.text))
-    else:
-        kind = _(line.kind.value) if line.kind is not LineKind.PLAIN else ""
-        kind = _("冲正或退回") if line.kind is LineKind.REVERSAL else kind
-        what = " ".join(filter(None, (kind, line.party if _ORGANISATION.fullmatch(line.party) else "")))
     if item.later:
         state = _("{day} 已对上").format(day=max(other.day for other in item.later))
     elif said is not None:
-        state = _("已说明（{by}，{day}）：{text}").format(by=said.by, day=said.day, text=said.text)
+        state = _said(said)
     elif equal is not None and (reason := contradiction((line, equal))):
         state = _("有金额相同的一笔，但{reason}").format(reason=_(reason))
+    elif "-" in item.reference:
+        state = _("到这个月底还没有对上，这个月也没有说明")
     else:
         state = _("没有对上")
     amount = money(abs(line.amount))
-    return SheetItem(side_of(line), str(line.day), amount, what, state, item.reference, item.is_open)
+    return SheetItem(side_of(line), str(line.day), amount, _what(line), state, item.reference, item.is_open)
 
 
 def sheets_text(village: str, sheets: Iterable[Sheet]) -> Iterator[str]:
@@ -159,7 +219,10 @@ def sheets_text(village: str, sheets: Iterable[Sheet]) -> Iterator[str]:
         for item in sheet.items:
             words = (item.day, item.side, f"{item.amount:>12}", item.what, item.state, item.reference)
             yield "  " + "  ".join(filter(None, words))
-        yield from (sheet.verdict, "")
+        for question in sheet.questions:
+            yield f"  {question.text}  {question.reference}"
+            yield from (f"    {line}" for line in (*question.lines, question.answer) if line)
+        yield from (sheet.verdict, *sheet.notes, "")
 
 
 def sheets_html(village: str, sheets: Sequence[Sheet]) -> str:

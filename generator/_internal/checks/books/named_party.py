@@ -1,4 +1,4 @@
-"""Says whether a name from outside the ledger is plainly not the party that a row names."""
+"""Says whether a name from outside the ledger is the party that a row names, or plainly is not."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import re
 from difflib import SequenceMatcher
 from functools import lru_cache
 
-from generator._internal.checks.books.wording import party_of, plain
+from generator._internal.checks.books.wording import party_of, plain, same_party
 from generator._internal.system.lazy_regex import lazy_regex
 
 _FORM = "公司|(?<!经济)合作社|商行|商店|经营部|门市部|事务所|超市|酒店|饭店|厂(?![房区])|店(?![面铺])"
@@ -29,8 +29,9 @@ _TRADE = lazy_regex(
     "(?:中国|国家|南方)?(?:供电|电力|电网|供水|自来水|燃气|电信|移动|联通|网络|保险|广告|建筑|施工|监理|设计|保洁|物业|劳务"
     "|水泥|砂石|建材|五金|文具|打印|复印|文印|印刷|修理|加工|农资|百货)?"
 )
-# Money and invoices pass through these on another's behalf; a name with … was cut short.
-_GO_BETWEEN = lazy_regex("财政|国库|税务|银行|信用社|联社|支付|财付通|银联|代[发付收理]|批量|清算|过渡|…")
+# Money and invoices pass through these on another's behalf.
+_GO_BETWEEN = lazy_regex("财政|国库|税务|银行|信用社|联社|支付|财付通|银联|代[发付收理]|批量|清算|过渡")
+_UNREAD = lazy_regex("[…*＊?？□\ufffd\ue000-\uf8ff]")
 _SEVERAL = lazy_regex(r"[等各、,\d]|[员户工人]$|[村居农]民$")
 _FOR_MANY = lazy_regex("工资|补贴|补助|分红|误工|慰问|报酬")
 _TOWNSHIP = lazy_regex("(?:[镇乡]|街道|办事处|苏木)$")
@@ -110,7 +111,9 @@ def is_another(named: str, name: str) -> bool:
     """Return whether ``name`` is plainly not the party ``named``, which a clerk may have shortened."""
     if not named or not name or is_go_between(name):
         return False
-    ours, theirs = (_PLACE_OR_FORM.sub("", party_of(one)) for one in (named, name))
+    if _UNREAD.search(name):
+        return bool(party_of(name).isalpha()) and set(name).isdisjoint(named)
+    ours, theirs = _own_part(named), _own_part(name)
     # Words of the summary may stand before a shortened name.
     if ours in theirs or theirs in ours or ours.endswith((theirs[:2], theirs[:3], theirs[:4])):
         return False
@@ -120,6 +123,33 @@ def is_another(named: str, name: str) -> bool:
         return True
     shared = sum(block.size for block in SequenceMatcher(None, ours, theirs).get_matching_blocks())
     return 2 * shared <= len(ours) and shared < len(theirs)
+
+
+def _own_part(name: str) -> str:
+    return _PLACE_OR_FORM.sub("", party_of(name))
+
+
+@lru_cache(maxsize=8_192)
+def is_same(named: str, name: str) -> bool:
+    """Return whether ``name`` is read in full and is the party ``named``. Many are neither it nor another."""
+    ours, theirs = _own_part(named), _own_part(name)
+    if _UNREAD.search(name) or _TRADE.fullmatch(theirs):
+        return bool(name) and plain(named) == plain(name) and not _UNREAD.search(name)
+    if same_party(named, name):
+        return True
+    if len(ours) < 2 or not is_firm(name):
+        return False
+    if _TRADE.fullmatch(trade := ours.removesuffix("所").removesuffix("局")):
+        return trade[-2:] in re.sub("电[力网]", "供电", theirs)
+    return ours == theirs or ("公司" in named and "公司" in name and theirs.startswith(ours))
+
+
+def is_named(summary: str, payee: str, name: str) -> bool:
+    """Return whether a row names ``name``; a summary may have the first four characters of a firm's own."""
+    if named := parties_named(summary, payee):
+        return any(is_same(one, name) for one in named)
+    own = _own_part(name)[:4]
+    return len(own) > 1 + is_firm(name) and not _TRADE.fullmatch(own) and own in plain(summary)
 
 
 def is_other_seller(summary: str, payee: str, seller: str) -> bool:

@@ -5,11 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
+from generator._internal.checks.books.named_party import is_own_body, lies_elsewhere
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Package
+from generator._internal.model.village import Township
 from generator._internal.records.party_file import Parties, entry_keys, fit_lines, read_party_lines
+from generator._internal.records.village_file import read_township
 
 _NOBODY = Parties()
 
@@ -56,3 +59,14 @@ def parties_of(books: Books, entry: LedgerEntry) -> Parties:
     """Return who is named beside ``entry``. These are personal values: no message may print them."""
     fitted = books.once(party_files).get(entry.row.resource.path) if books.package.parties else None
     return fitted.by_row.get(entry.row.index, _NOBODY) if fitted else _NOBODY
+
+
+def is_ours(books: Books, name: str) -> bool:
+    """Return whether ``name`` is a body of this village, and not of a namesake."""
+    village, county = books.village.name, books.config.settings.county_name
+    return is_own_body(name, village) and not lies_elsewhere(name, village, books.once(_township), county)
+
+
+def _township(books: Books) -> str:
+    found = read_township(books.config.settings.content / books.village.township, books.config)
+    return found.name if isinstance(found, Township) else ""

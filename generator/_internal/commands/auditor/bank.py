@@ -159,7 +159,11 @@ def reconcile(village: str, root: Path, as_of: date | None) -> None:
     raise SystemExit(int(not change.results or not all(result.agrees for result in change.results)))
 
 
-@bank.command(help=N_("说明没有对上的一笔，记录在案：cunwu bank explain 编号 原因 --village 青石村"))
+@bank.command(
+    help=N_(
+        "说明没有对上的一笔，或回答调节表里的问题，记录在案：cunwu bank explain 编号 原因 --village 青石村"
+    )
+)
 @click.argument("reference")
 @click.argument("text")
 @_village_options

@@ -9,7 +9,9 @@ from decimal import Decimal
 
 from generator._internal.bank.bank_change import bank_folder
 from generator._internal.bank.bank_files import statement_name
+from generator._internal.bank.bank_ledger import bank_ledger
 from generator._internal.bank.lines import BankError, Line, LineKind, Statement
+from generator._internal.bank.marks import standing_marks
 from generator._internal.bank.reconcile import Outstanding, Reconciliation, reconciliations
 from generator._internal.bank.sheets import side_of
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -42,15 +44,27 @@ class _BankFlag(RedFlag):
         """Yield the flags of the village's reconciliations."""
 
 
+def _marked(books: Books) -> set[tuple[str, str]]:
+    return {(mark.month, mark.entity) for mark in standing_marks(books)}
+
+
+def _is_wrongly_marked(books: Books, result: Reconciliation) -> bool:
+    """Return whether a month no longer agrees for a private reason, of which its page cannot know."""
+    return not result.agrees and (result.month.text, result.entity) in books.once(_marked)
+
+
 def _overdue(books: Books, result: Reconciliation, *, in_ledger: bool) -> list[Outstanding]:
-    """Return a side's open lines of this month, once the ledger of the next is in or should be."""
+    """Return a side's unmatched lines of this month, once the ledger of the next is in or should be."""
     following, item = result.month.following, books.config.catalogue.versions[LEDGER][-1]
     period = Period.holding(following.start, item.period_kind or "month")
     due = due_of(item, period, books.village.kind, books.config)[0]
-    if following not in books.months and books.as_of <= (due.day if due else period.end + _USUAL_DELAY):
+    is_early = following not in books.months and books.as_of <= (
+        due.day if due else period.end + _USUAL_DELAY
+    )
+    if is_early and not _is_wrongly_marked(books, result):
         return []
     own = (item for item in result.outstanding if item.line.day >= result.month.start)
-    return [item for item in own if item.is_open and bool(item.line.row) == in_ledger]
+    return [item for item in own if not (item.later or item.is_settled) and bool(item.line.row) == in_ledger]
 
 
 def _statement_row(books: Books, statement: Statement, line: Line | None = None) -> FlaggedRow:
@@ -79,15 +93,34 @@ class OnlyAtBank(_BankFlag):
     title = N_("银行有，账上没有")
     question = N_("银行的这一笔，为什么没有记账？")
     rule = N_(
-        "对账单上的一笔，到下个月的账公开或到期时，账上还没有，也没有人说明。一个月的手续费和利息合成一条。"
+        "对账单上的一笔，到下个月的账公开或到期时，账上还没有；有说明而一直不入账的也算。一个月的手续费和利息合成一条。"
     )
     why = N_("私自取走的钱、收了不入账的钱，账上自己加得平，只在银行留下痕迹。")
     innocent = N_("票据还没有报来；手续费、利息漏记；记到了别的主体或现金账上。")
     look_at = N_("向银行调这一笔的凭证，看是谁办的、钱到了哪里；核对支票存根和印鉴由谁保管。")
 
-    def look(self, books: Books, results: Sequence[Reconciliation]) -> Iterator[Flag]:
+    def look(self, books: Books, results: Sequence[Reconciliation]) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each line, and one for a month's fees and interest."""
+        seen = {(result.entity, result.month) for result in results}
+        for entity, months in books.once(bank_ledger).items():
+            if count := sum(
+                (entity, p) not in seen and bool(m.opening or m.lines) for p, m in months.items()
+            ):
+                reason = _("{entity}有 {count} 个月没有对账单，没有比对")
+                yield self.not_compared(books, reason.format(entity=translate_term(entity), count=count))
         for result in results:
+            if _is_wrongly_marked(books, result):
+                reason = _("{month}现在对不平，网页上却还写着「已与银行对账」，请重新对账")
+                yield self.not_compared(books, reason.format(month=result.month.title))
+            for question in (question for question in result.questions if not question.explanation):
+                reason = (
+                    _("{month}还缺一个账户的对账单，没有比对")
+                    if question.account
+                    else _("{month}有 {count} 处和银行只是金额相同，还没有人确认")
+                )
+                yield self.not_compared(
+                    books, reason.format(month=result.month.title, count=len(question.doubts))
+                )
             items = _overdue(books, result, in_ledger=False)
             is_charge = {item: item.line.kind in (LineKind.FEE, LineKind.INTEREST) for item in items}
             charges = [item for item in items if is_charge[item]]
@@ -107,6 +140,7 @@ class OnlyAtBank(_BankFlag):
                     amount=money(amount),
                     side=side_of(lines[0]),
                 )
+                message += _("对账时有过说明。") if all(item.explanation for item in group) else ""
                 rows = tuple(_statement_row(books, statements[line.account], line) for line in lines)
                 yield Flag(
                     self.name, books.village.slug, group[0].reference, lines[0].day, amount, message, rows
@@ -119,7 +153,9 @@ class OnlyInLedger(_BankFlag):
     name = "only-in-ledger"
     title = N_("账上有，银行没有")
     question = N_("账上记在银行存款里的这一笔，银行为什么没有？")
-    rule = N_("账上银行存款的一笔，到下个月的账公开或到期时，交来的对账单里还没有，也没有人说明。")
+    rule = N_(
+        "账上银行存款的一笔，到下个月的账公开或到期时，交来的对账单里还没有；有说明的，下个月的对账单里也没有才算。"
+    )
     why = N_("虚记的支出能抵掉取走的钱；记了收入却没有存进去的钱，还在个人手里。")
     innocent = N_("支票还没有兑付；其实是现金收付；走的是另一个账户。")
     look_at = N_("看这一笔的银行回单；没有回单的，问对方收到或交过没有。")
@@ -133,7 +169,7 @@ class OnlyInLedger(_BankFlag):
                 yield self.not_compared(books, reason)
                 continue
             is_sure = (result.entity, result.month.following) in seen
-            for line in (item.line for item in _overdue(books, result, in_ledger=True)):
+            for line in (x.line for x in _overdue(books, result, in_ledger=True) if is_sure or x.is_open):
                 message = _("{entity}账上 {day} 的 {amount} 元：{side}。").format(
                     entity=translate_term(result.entity),
                     day=line.day,

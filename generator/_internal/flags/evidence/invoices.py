@@ -11,22 +11,20 @@ from decimal import Decimal
 from itertools import groupby
 from typing import NamedTuple
 
-from generator._internal.checks.books.named_party import is_other_seller, is_own_body, lies_elsewhere
-from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.named_party import is_other_seller
+from generator._internal.checks.books.parties import is_ours, parties_of
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
-from generator._internal.formats.invoices.invoice import Invoice, by_number
+from generator._internal.formats.invoices.invoice import FIELDS, Invoice, by_number
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_digest
 from generator._internal.model.receipt import Receipt
 from generator._internal.model.spoken_references import row_keys
-from generator._internal.model.village import Township
 from generator._internal.records.invoice_file import Invoices, village_invoices
-from generator._internal.records.village_file import read_township
 from generator._internal.system.lazy_regex import lazy_regex
 
 _NO_BILL = lazy_regex("合同|协议|纪要|决议|通知|方案|验收|照片|回单|清单|审批|申请")
@@ -297,11 +295,12 @@ class InvoiceOtherBuyer(RedFlag):
     needs = (LEDGER,)
     names_persons = True
 
-    def find(self, books: Books) -> Iterator[Flag]:
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each other buyer and year, without its name: it may be a person's."""
+        yield from _nameless(self, books, "buyer")
         groups: dict[tuple[int, str], list[tuple[LedgerEntry, Invoice]]] = {}
         for one in books.once(_invoiced):
-            others = [i for i in one.invoices if i.buyer and not _is_own_buyer(books, i.buyer)]
+            others = [i for i in one.invoices if i.buyer and not is_ours(books, i.buyer)]
             if others and not _is_paid_back(books, one.entry):
                 groups.setdefault((one.entry.day.year, others[0].buyer), []).append((one.entry, others[0]))
         for group in groups.values():
@@ -331,8 +330,9 @@ class InvoiceOtherSeller(RedFlag):
     needs = (LEDGER,)
     names_persons = True
 
-    def find(self, books: Books) -> Iterator[Flag]:
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such payment, without the seller's name: it may be a person's."""
+        yield from _nameless(self, books, "seller")
         for one in books.once(_invoiced):
             entry, payee = one.entry, parties_of(books, one.entry).payee
             if other := next(
@@ -342,14 +342,11 @@ class InvoiceOtherSeller(RedFlag):
                 yield self.flag([entry.row], entry.amount, message.format(number=other.short_number))
 
 
-def _is_own_buyer(books: Books, buyer: str) -> bool:
-    village, county = books.village.name, books.config.settings.county_name
-    return is_own_body(buyer, village) and not lies_elsewhere(buyer, village, books.once(_township), county)
-
-
-def _township(books: Books) -> str:
-    found = read_township(books.config.settings.content / books.village.township, books.config)
-    return found.name if isinstance(found, Township) else ""
+def _nameless(rule: RedFlag, books: Books, name: str) -> Iterator[NotCompared]:
+    """Yield a note if the field ``name`` of some invoices was not read."""
+    if count := sum(not getattr(i, name) for one in books.once(_invoiced) for i in one.invoices):
+        reason = _("有 {count} 张发票没有读出{field}，没有比对")
+        yield rule.not_compared(books, reason.format(count=count, field=_(FIELDS[name])))
 
 
 def _income_days(books: Books) -> dict[Decimal, set[date]]:

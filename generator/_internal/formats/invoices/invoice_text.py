@@ -9,6 +9,7 @@ from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
+from generator._internal.formats.cells.grid import without_look_alikes
 from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.formats.invoices.invoice import Invoice, by_number, joined
 from generator._internal.system.lazy_regex import lazy_regex
@@ -24,6 +25,7 @@ _SUM = r"(-?[0-9][0-9,]*\.[0-9]{2})"
 _NAME = lazy_regex(r"(?<![目程物务品户行位])名\s*称\s*:[ \t]*(.*?)(?=\t|名\s*称\s*:|$)", re.MULTILINE)
 # The headings of the boxes run downwards, so one of their characters may follow a name.
 _AFTER_NAME = lazy_regex(r"(?: [购买销售方信息密码区备注])+ *$|(?:销售方|购买方|统一社会|纳税人识别号).*")
+_SELLER_ON_LEFT = lazy_regex(r"^销(?=[\t 名]).*[\t ]购(?=[\t 名]|$)", re.MULTILINE)
 _LONGEST_NAME = 60
 
 
@@ -52,8 +54,11 @@ def day_in(text: str) -> date | None:
 
 
 def name_in(text: str) -> str:
-    """Return a party's name without spaces and long numbers; "" if nothing like a name is left."""
-    name = re.sub(r"[0-9][0-9Xx*-]{6,}|[^\w()·]", "", unicodedata.normalize("NFKC", text)).replace("()", "")
+    """Return a party's name without spaces and long numbers; "" if any character of it cannot be read."""
+    text = re.sub("[0-9][0-9Xx*-]{6,}", "", unicodedata.normalize("NFKC", without_look_alikes(text)))
+    if re.search(r"[^\w\s()·•.,、。:;&/'\"“”《》\[\]【】—+-]", text):
+        return ""
+    name = re.sub(r"[^\w()·]", "", text).replace("()", "")
     return name[:_LONGEST_NAME] if len(name) > 1 else ""
 
 
@@ -114,7 +119,8 @@ def _printed(page: str) -> Sequence[Invoice]:
         return ()
     names = [name_in(_AFTER_NAME.sub("", name)) for name in _NAME.findall(page)]
     buyer, seller = names[:2] if len(names) > 1 else ("", "")
-    if after("(购买方|销售方)(?:信息)?\n?名称") == "销售方" and "购买方" in packed.partition("销售方")[2]:
+    is_seller_first = after("(购买方|销售方)(?:信息)?\n?名称") == "销售方"
+    if _SELLER_ON_LEFT.search(page) or (is_seller_first and "购买方" in packed.partition("销售方")[2]):
         buyer, seller = seller, buyer
     total = amount_in(after(rf"小写\)?:?¥?{_SUM}") or after(rf"价税合计[^0-9\n-]*{_SUM}"))
     net = amount_in(after(rf"^合计¥{_SUM}"))

@@ -18,13 +18,17 @@ from generator._internal.model.table import ZERO
 
 @dataclass(frozen=True, slots=True)
 class ProvedExport:
-    """Lines from the oldest on, whose balances follow. A page may yet be missing at an unproved end."""
+    """Lines from the oldest on, whose balances follow. A page may yet be missing at an unproved end.
+
+    ``strange`` is the first row with a figure that nothing accounts for, or 0.
+    """
 
     opening: Decimal
     lines: Sequence[ExportLine]
     months: Sequence[Period]
     is_start_proved: bool
     is_end_proved: bool
+    strange: int
 
 
 def prove_export(export: Export) -> ProvedExport:
@@ -47,10 +51,37 @@ def prove_export(export: Export) -> ProvedExport:
         raise BankError(problem.format(line=broken[0].row, amount=money(abs(broken[1]))))
     if problem := next(_contradictions(opening, lines, export), ""):
         raise BankError(problem)
-    is_counted = bool({"in", "out", "count", "in count", "out count"} & stated.keys() or export.pages)
-    return ProvedExport(
-        opening, lines, months, is_counted or "opening" in stated, is_counted or "closing" in stated
+    is_counted = any(
+        names <= stated.keys() for names in ({"in", "out"}, {"count"}, {"in count", "out count"})
     )
+    return ProvedExport(
+        opening,
+        lines,
+        months,
+        is_counted or "opening" in stated,
+        is_counted or "closing" in stated,
+        next(_strange_rows(opening, lines, export), 0),
+    )
+
+
+def _strange_rows(opening: Decimal, lines: Sequence[ExportLine], export: Export) -> Iterator[int]:
+    """Yield the rows of figures that are no balance, no count of the lines, and no sum of those beside."""
+    balances = {abs(x) for x in accumulate((line.amount for line in lines), initial=opening)}
+    sides = [
+        list(accumulate((max(sign * line.amount, ZERO) for line in export.lines), initial=ZERO))
+        for sign in ((1, -1) if export.loose else ())
+    ]
+    known = list(map(set, sides))
+    for one in export.loose:
+        is_sum = any(
+            not sums.isdisjoint((side[one.place] - one.figure, side[one.place] + one.figure))
+            for side, sums in zip(sides, known, strict=True)
+        )
+        is_count = one.figure == len(lines) and not set(one.cell).isdisjoint("笔条")
+        # The balance of the day of printing may differ from the stated one.
+        is_later = "余额" in one.cell and "closing" in export.stated
+        if not (is_sum or is_count or is_later or one.figure in balances):
+            yield one.row
 
 
 def _months(export: Export) -> list[Period]:
@@ -152,5 +183,7 @@ def _contradictions(opening: Decimal, lines: Sequence[ExportLine], export: Expor
     counts = figures.get("count") or {
         a + b for a in figures.get("in count", ()) for b in figures.get("out count", ())
     }
+    if len(alone := {"in count", "out count"} & set(figures)) == 1:
+        is_short |= figures[alone.pop()].isdisjoint((len(income), len(expense)))
     if is_short or (counts and min(counts) > max(len(lines), len(export.serials))):
         yield _("各笔加起来和对账单自己写的合计或笔数不符：缺了一页或几笔，请重新导出")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import re
 from collections import Counter
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import cache
@@ -22,10 +22,18 @@ from generator._internal.bank.bank_files import (
     stored_words,
 )
 from generator._internal.bank.bank_ledger import LedgerMonth, bank_ledger
-from generator._internal.bank.lines import BankAccount, BankError, Line, Override, Statement, kind_of
+from generator._internal.bank.lines import (
+    BankAccount,
+    BankError,
+    Line,
+    Override,
+    Statement,
+    kind_of,
+    says_cash,
+)
 from generator._internal.bank.marks import standing_marks
 from generator._internal.bank.reconcile import Reconciliation
-from generator._internal.checks.books.named_party import is_own_body
+from generator._internal.checks.books.parties import is_ours
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
 from generator._internal.importer.bank.prove_export import ProvedExport, prove_export
@@ -66,7 +74,13 @@ def take_statement(books: Books, file: BroughtFile, today: date) -> BankChange:
             _("{month}的账还没有公开，或有错暂不公开，公开以后再交对账单").format(month=month.title)
         )
     account = _account(books, files, export, proved, file)
-    statements = list(_statements(account, proved))
+    if proved.strange and Override.WHOLE not in file.overrides:
+        problem = _(
+            "第 {line} 行有一个数，程序看不懂，也和各笔对不上；如果是笔数、页数或余额，对账单可能不全"
+        )
+        raise BankError(problem.format(line=proved.strange), Override.WHOLE)
+    is_own = cache(lambda name: name == export.holder or is_ours(books, name))
+    statements = list(_statements(account, proved, is_own))
     on_file = {s.month: s for s in files.statements if s.account.number == account.number}
     _require_new(statements, on_file, file.overrides)
     joins_start, joins_end = _require_joined(books, statements, on_file, file.overrides)
@@ -74,7 +88,7 @@ def take_statement(books: Books, file: BroughtFile, today: date) -> BankChange:
     private = {statement_name(statement): statement_content(statement) for statement in statements}
     change = change_with(books, {ACCOUNTS: accounts_content(accounts.values()), **private}, today)
     own = [r for r in change.results if r.entity == account.entity and r.month in proved.months]
-    if not {Override.WHOLE, Override.NEW_ACCOUNT} & {*file.overrides}:
+    if not export.pages and not {Override.WHOLE, Override.NEW_ACCOUNT} & {*file.overrides}:
         if not joins_start and not proved.is_start_proved and not own[0].lacking:
             _require_start(own[0])
         if not joins_end and not proved.is_end_proved and not own[-1].lacking:
@@ -106,7 +120,7 @@ def _account(
     if known:
         return known[0]
     is_vouched = Override.NEW_ACCOUNT in file.overrides
-    if export.holder and not is_own_body(export.holder, village.name) and not is_vouched:
+    if export.holder and not is_ours(books, export.holder) and not is_vouched:
         problem = _("对账单的户名不是{village}的村委会、集体或小组，像是别的账户的").format(
             village=village.name
         )
@@ -149,22 +163,31 @@ def _fit(proved: ProvedExport, ledger: _Ledger) -> int:
     return is_same + (shared if is_same or 2 * shared >= len(amounts) else 0)
 
 
-def _statements(account: BankAccount, proved: ProvedExport) -> Iterator[Statement]:
+def _statements(
+    account: BankAccount, proved: ProvedExport, is_own: Callable[[str], bool]
+) -> Iterator[Statement]:
     balance, words = proved.opening, cache(stored_words)
     for month in proved.months:
         lines = []
         for line in (line for line in proved.lines if month.start <= line.day <= month.end):
-            text, party = words(line.text, line.party)
+            party, payee, payer = line.parties
+            other, same = (payee, payer) if line.amount < 0 else (payer, payee)
+            # A bank may write a reversal in the columns of what it reverses.
+            party = party or next((name for name in (other, same) if name and not is_own(name)), other)
+            text, party, more = words(line.text, party, line.more)
             # What the privacy scan takes out must not take the line's kind with it.
-            lines.append(Line(line.day, line.amount, text or kind_of(line.text, line.amount).value, party))
-        statement = Statement(account, month, balance, tuple(lines))
+            text = text or kind_of(line.text, line.amount).value
+            more = "现金" if says_cash(line.more) and not says_cash(more) else more
+            lines.append(Line(line.day, line.amount, text, party, more=more))
+        has_open_end = month == proved.months[-1] and not proved.is_end_proved
+        statement = Statement(account, month, balance, tuple(lines), has_open_end)
         balance = statement.closing
         yield statement
 
 
 def _said(statement: Statement) -> object:
     return statement.opening, sorted(
-        (line.day, line.amount, line.text, line.party) for line in statement.lines
+        (line.day, line.amount, line.text, line.party, line.more) for line in statement.lines
     )
 
 

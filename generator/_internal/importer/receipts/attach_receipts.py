@@ -174,7 +174,8 @@ def attach_files(
             findings.append(Finding.of(problem.code, Place(name), **problem.facts))
         else:
             findings += _suffix_findings(upload, name)
-            leaks += scanner.scan(name, _extract_text(content), is_content=True)
+            found = allowlist.keep(scanner.scan(name, _extract_text(content), is_content=True), as_of)
+            findings += (_in_receipt(finding_of(leak), kind) for leak in found)
             digest = hashlib.sha256(content).hexdigest()
             findings += _erasure_findings({digest, hashlib.sha256(upload.content).hexdigest()}, name, config)
             cleaned_files[Receipt(upload.caption, digest)] = (kind, content)
@@ -316,6 +317,12 @@ def _erasure_findings(digests: set[str], name: str, config: CountyConfig) -> Ite
     for digest in digests & erased_receipts(config.root):
         reason = erasure_reasons(config.root).get(digest) or _("没有写")
         yield Finding.of("attach-erased", Place(name), reason=reason)
+
+
+def _in_receipt(finding: Finding, kind: str) -> Finding:
+    if kind == "pdf" and finding.code in ("private-bank-card", "private-account"):
+        return replace(finding, hint=_("请改附截图，把号码涂黑；数电发票也可以只附它的 XML"))
+    return finding
 
 
 def _suffix_findings(upload: UploadedFile, name: str) -> Iterator[Finding]:

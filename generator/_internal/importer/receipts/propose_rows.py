@@ -8,8 +8,8 @@ from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 
-from generator._internal.checks.books.named_party import is_other_seller
-from generator._internal.checks.books.wording import party_of, plain, same_party
+from generator._internal.checks.books.named_party import is_named, is_other_seller
+from generator._internal.checks.books.reversals import reversals_in
 from generator._internal.checks.figures import money
 from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.formats.invoices.invoice import Invoice
@@ -89,15 +89,19 @@ def described(invoice: Invoice) -> str:
 def payments_in(
     schema: TableSchema, stem: str, content: bytes, parties: bytes, known: Invoices
 ) -> list[Payment]:
-    """Return the payments of a ledger's bytes; ``parties`` is its private file of payees."""
+    """Return the uncancelled payments of a ledger's bytes; ``parties`` is its private file of payees."""
     names, payments, keys = [field.name for field in schema.fields], [], []
+    roles = ("date", "lead", "expense", ROLE, "entity", "category")
+    entries, places = list[tuple[Decimal, str, str, str, date | None]](), []
     for row in parse_table_rows(content, schema) or ():
         cells = dict(zip(names, row, strict=True))
-        written, summary, paid, receipts = (
-            cells.get(schema.name_of(role) or "", "") for role in ("date", "lead", "expense", ROLE)
+        written, summary, paid, receipts, entity, category = (
+            cells.get(schema.name_of(role) or "", "") for role in roles
         )
         day, amount, key = day_in(written), amount_in(paid), key_of(schema, cells)
+        entries.append((amount or Decimal(0), entity, category, summary, day))
         if day and amount and amount > 0 and key:
+            places.append(len(entries) - 1)
             numbers = numbers_of(
                 one for receipt in receipts_in(receipts) for one in known.get(receipt.sha256, ())
             )
@@ -107,7 +111,8 @@ def payments_in(
     lines = read_party_lines(parties, payments[0].day.year) if parties and payments else None
     for index, named in fit_lines(lines or (), keys)[0].items():
         payments[index] = replace(payments[index], payee=named.payee)
-    return payments
+    cancelled = reversals_in(entries).cancelled
+    return [payment for payment, at in zip(payments, places, strict=True) if at not in cancelled]
 
 
 def propose(files: Sequence[Sequence[Invoice]], payments: Sequence[Payment]) -> list[Proposal]:
@@ -137,7 +142,7 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[Payment]) -> Propo
         return (
             not whole.is_for(payment.amount),
             any(is_other_seller(payment.summary, payment.payee, one.seller) for one in invoices),
-            not _is_seller(whole.seller, payment),
+            not all(is_named(payment.summary, payment.payee, one.seller) for one in invoices),
             bool(payment.numbers),
             days,
         )
@@ -148,6 +153,9 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[Payment]) -> Propo
     if doubted := next((one.doubted for one in invoices if one.doubts), ""):
         return Proposal(None, _("几处写的{fields}不一样，请先查验这张发票").format(fields=doubted), choices)
     if not choices or not whole.is_for(choices[0].amount):
+        if len(invoices) > 1:
+            why = _("这个文件里有 {count} 张发票，没有和它们的合计相同的支出；请分开放，或自己选")
+            return Proposal(None, why.format(count=len(invoices)), choices)
         return Proposal(None, _("没有金额相同的支出；分次付的、几张合付的，请自己选"), choices)
     _other_amount, names_another, is_unnamed, has_invoice, days = best = distance(choices[0])
     if names_another:
@@ -160,14 +168,7 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[Payment]) -> Propo
         return Proposal(None, _("金额相同的那一笔隔了 {days} 天，请自己选").format(days=days), choices)
     reasons = (
         _("金额相同") if whole.total is not None else _("加上税可能是这个数"),
-        "" if is_unnamed else _("销售方对得上"),
+        _("销售方没有比对") if is_unnamed else _("销售方对得上"),
         "" if whole.day is None else _("相隔 {days} 天").format(days=days) if days else _("同一天"),
     )
     return Proposal(choices[0], _("、").join(filter(None, reasons)), choices)
-
-
-def _is_seller(seller: str, payment: Payment) -> bool:
-    """Return whether a payment names the seller; a summary may have four characters of a firm's name."""
-    name, summary = party_of(seller), plain(payment.summary)
-    parts = (name[at : at + 4] for at in range(max(1, len(name) - 3)))
-    return bool(name) and (same_party(seller, payment.payee) or any(part in summary for part in parts))

@@ -5,7 +5,6 @@ from __future__ import annotations
 import io
 import logging
 import math
-import unicodedata
 from collections.abc import Callable, Iterator, Sequence
 from itertools import pairwise
 from typing import Any
@@ -13,6 +12,7 @@ from typing import Any
 from pypdf import PageObject, PdfReader
 from pypdf.generic import DictionaryObject, IndirectObject, StreamObject
 
+from generator._internal.formats.cells.grid import without_look_alikes
 from generator._internal.formats.decode_text import raw_runs
 from generator._internal.formats.invoices.invoice_text import PlacedText
 from generator._internal.formats.ocr.reader import codes_drawn, ocr_problem, qr_texts, reads_codes
@@ -38,10 +38,6 @@ from generator._internal.privacy.scan.joined_numbers import rejoined_lines
 
 _GARBLED_SHARE = 0.3
 _MIN_BARCODE_CORNERS, _MIN_QR_CORNERS, _MAX_PICTURES = 80, 400, 8
-# Many fonts give a character as the radical that looks the same, which no label would match.
-_RADICALS = {code: unicodedata.normalize("NFKC", chr(code)) for code in range(0x2F00, 0x2FD6)} | {
-    0x2EA0: "民"
-}
 _ANNOTATION_KEYS = ("/Contents", "/T", "/V", "/DV", "/RC", "/Subj", "/TU", "/NM")
 _FILLS = (b"f", b"F", b"f*", b"B", b"B*", b"b", b"b*")
 _STROKES = (b"S", b"s")
@@ -83,7 +79,7 @@ def _document(
         text = page.extract_text(visitor_operand_before=None if ocr_problem() else page_shapes.visit)
         is_readable = _is_readable(text)
         if is_readable:
-            lines = rejoined_lines(text.translate(_RADICALS))
+            lines = rejoined_lines(without_look_alikes(text))
             yield from (Piece(line, line_number, where=location) for line_number, line in lines)
         yield from with_location(location, _picture_texts(page, is_readable=is_readable))
         yield from with_location(location, _vector_barcodes(page, page_shapes.shapes))
@@ -163,7 +159,7 @@ def _placed_page(page: PageObject) -> tuple[list[PlacedText], list[str]]:
         # The text of a form comes piece by piece, and then once more as a whole.
         if (scale := math.hypot(across, up)) and len(text.strip().splitlines()) == 1:
             left, top = (x * across + y * up) / scale, (x * up - y * across) / scale
-            texts.append(PlacedText(text.strip().translate(_RADICALS), left, top, size * scale))
+            texts.append(PlacedText(without_look_alikes(text.strip()), left, top, size * scale))
 
     page.extract_text(visitor_operand_before=drawn.visit, visitor_text=visit)
     for name in list(page.images.keys())[:_MAX_PICTURES] if reads_codes() else ():
