@@ -28,7 +28,7 @@ _PAID_IN = lazy_regex("^(?:库存)?现金(?:[缴送]?存|解)|^[存缴]入?现")
 _BY_BANK = lazy_regex("冲正|冲销|冲回|红字|抹账|撤销|退汇|退票")
 _OF_BANK = lazy_regex("手续费|银行.{0,4}费|利息|结息")
 CHARGES = (LineKind.FEE, LineKind.INTEREST)
-NEAR_DAYS = 10
+NEAR_DAYS, _TRANSFER_FEE = 10, 200
 
 
 def contradiction(lines: Iterable[Line]) -> str:
@@ -61,7 +61,7 @@ def doubt(match: Sequence[Line], last_day: date) -> str:
             return "" if any(x.party for x in bank) else N_("两个账户一出一进，银行没有给出对方")
         is_undone = any(_BY_BANK.search(line.text) for line in bank)
         return "" if is_undone else N_("一出一进，账上都没有，看不出是银行冲正的")
-    bank = [x for x in bank if x.kind is not LineKind.FEE or _is_paid_out(x)] or bank
+    bank = [x for x in bank if not _is_banks_fee(x)] or bank
     for row in book:
         if reason := _unsupported(row, bank, is_alone=len(book) == 1):
             return reason
@@ -98,12 +98,17 @@ def _unsupported(row: Line, bank: Sequence[Line], *, is_alone: bool) -> str:
         if any(x.party for x in bank):
             return N_("银行的对方是经手的机构，或名称不全、不完全一样")
         return N_("账上写了对方，银行没有给出，或没有读出")
-    others = [x for x in bank if _is_paid_out(x) and x.kind is not LineKind.INTEREST]
+    others = [x for x in bank if _is_paid_out(x) and x.kind is not LineKind.INTEREST and not _is_banks_fee(x)]
     if others and is_alone and _OF_BANK.search(row.text):
         return N_("账上是手续费或利息，银行的对方却是别人")
     if row.amount < 0 and is_for_many(row.text) and any(is_firm(x.outsider) for x in others):
         return N_("账上是发给个人的钱，银行的对方却是单位")
     return ""
+
+
+def _is_banks_fee(line: Line) -> bool:
+    # Beside the fee for a transfer a bank may name its payee.
+    return line.kind is LineKind.FEE and (-line.amount <= _TRANSFER_FEE or not _is_paid_out(line))
 
 
 def _stays(line: Line) -> bool:

@@ -6,7 +6,6 @@ Of a bank's line it shows day, amount, kind, and the other party only if that is
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from decimal import Decimal
 from typing import NamedTuple
 
@@ -44,8 +43,7 @@ class SheetItem(NamedTuple):
     is_open: bool
 
 
-@dataclass(frozen=True, slots=True)
-class SheetQuestion:
+class SheetQuestion(NamedTuple):
     """A question in words, with the ``lines`` that it is about; it is open while it has no ``answer``."""
 
     text: str
@@ -54,8 +52,7 @@ class SheetQuestion:
     reference: str
 
 
-@dataclass(frozen=True, slots=True)
-class Sheet:
+class Sheet(NamedTuple):
     """One 调节表. Each of ``rows`` has a label and a figure of the ledger's side, then of the bank's.
 
     ``notes`` say what was not compared.
