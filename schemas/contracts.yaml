@@ -48,8 +48,8 @@ disclosure:
       time: record
       say: "承包租赁合同共 {count}。"
       also:
-        - {where: {关系: [村干部]}, say: "{标的:list}的承包方是{关系}。"}
-        - {where: {关系: [村干部近亲属]}, say: "{标的:list}的承包方是{关系}。"}
+        - {where: {关系: [村干部]}, say: "{标的:list}的承包方是{关系}，见合同 {合同号:list}。"}
+        - {where: {关系: [村干部近亲属]}, say: "{标的:list}的承包方是{关系}，见合同 {合同号:list}。"}
         - {say: "本年应收 {本年应收:sum}，已收 {已收:sum}。"}
         - {having: 欠收, say: "没有交齐的是{标的:list}，一共还欠 {欠收:sum}。"}
       remark: 这里只算本年的；以前年度的旧欠，看「债权债务」和「应收款」。
@@ -85,7 +85,7 @@ disclosure:
       figure: 年租金
     arrears:
       question: 谁的承包费还没有交齐？
-      asked: [谁没交承包费, 谁的承包费没交, 哪个承包费没交, 哪些租金没收上来, 有没有拖欠租金的]
+      asked: [谁没交承包费, 谁欠承包费, 谁欠租金, 谁的承包费没交, 哪个承包费没交, 哪些租金没收上来, 有没有拖欠租金的]
       having: 欠收
       time: record
       say: "没有交齐的是{标的:list}，一共还欠 {欠收:sum}。"
@@ -102,8 +102,8 @@ disclosure:
       counts: 份
       say: "写明承包方是村干部或者近亲属的合同有 {count}。"
       also:
-        - {where: {关系: [村干部]}, say: "{标的:list}的承包方是{关系}。"}
-        - {where: {关系: [村干部近亲属]}, say: "{标的:list}的承包方是{关系}。"}
+        - {where: {关系: [村干部]}, say: "{标的:list}的承包方是{关系}，见合同 {合同号:list}。"}
+        - {where: {关系: [村干部近亲属]}, say: "{标的:list}的承包方是{关系}，见合同 {合同号:list}。"}
       none: 没有一份合同写明承包方是村干部或者近亲属。
       lines: {title: 包给谁，一年多少钱, by: 合同号, figure: 年租金, note: "{承包方}", label: "{标的}", qualifiers: [{where: {状态: [已到期, 已终止]}, say: "{状态}"}]}
   laws:

@@ -35,6 +35,7 @@ disclosure:
     now: [进度, 验收情况, 备注]
     done: 已付
     of: 合同价
+    final: 结算价
     steps: {决议: 开会决定, 开标日: 开标, 开工日: 开工, 完工日: 完工, 验收情况: 验收, 验收日: 验收}
   answers:
     all:
@@ -73,8 +74,8 @@ disclosure:
         - {say: "验收情况：{验收情况}。"}
         - {where: {进度: [已完工, 已验收]}, say: "完工日是 {完工日}。"}
         - {where: {进度: [未开工, 施工中, 停工]}, say: "还没有完工，表里写的完工日是 {完工日}。"}
-      heading: 合同价
-      figure: 合同价
+      heading: 累计已付
+      figure: 已付
   laws:
     date_order: {rules: [{dates: [开工日, 完工日, 验收日]}]}
     budget:

@@ -36,11 +36,12 @@ disclosure:
   basis: {village: [VC18-30, VC25-18, VC25-35], community: [RC25-17, RC25-34]}
   answers:
     all:
-      asked: [村干部有哪些人, 村干部名单, 两委班子都有谁, 现在谁当干部, 村干部都有谁]
+      asked: [村干部有哪些人, 村干部名单, 两委班子都有谁, 现在谁当干部, 村干部都有谁, 有几个干部, 干部有几人]
       part: 名单
       counts: 个
       say: "名册列了 {count}职务。"
       also:
+        - {say: "任职的共 {总人数}，名册上的小组长也算在里面。"}
         - {say: "任期：{任期}。"}
       lines: {title: 谁任什么职, by: 姓名, note: "{职务:list}"}
     post:

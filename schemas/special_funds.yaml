@@ -36,7 +36,7 @@ disclosure:
       say: "{资金名称}收到 {收到}，用了 {使用}，结余 {结余}。"
       also:
         - {say: "来源是{来源}，指定用于{指定用途}。"}
-        - {over: year, say: "收到 {收到:sum}，用了 {使用:sum}。"}
+        - {over: year, say: "{资金名称}收到 {收到:sum}，用了 {使用:sum}。"}
       heading: 结余
       figure: 结余
   laws:

@@ -7,9 +7,9 @@ fields:
   - {name: 户主, type: string, example: 田某甲, role: person, aliases: [户主姓名, 姓名], constraints: {required: true, maxLength: 20}}
   - {name: 类别, type: string, example: 低保, role: category, constraints: {required: true, enum: [低保, 特困供养, 临时救助]}}
   - {name: 保障人数, type: integer, unit: 人, example: "2", aliases: [享受人数, 人数, 保障人口], constraints: {minimum: "1"}}
-  - {name: 数量, type: integer, example: "3", role: quantity, aliases: [月数], constraints: {minimum: "1"}}
+  - {name: 数量, type: integer, example: "3", role: quantity, description: 发了几个月或几次；写了，网页才按标准算每月多少, aliases: [月数], constraints: {minimum: "1"}}
   - {name: 单位, type: string, example: 月, role: measure, constraints: {enum: [月, 次]}}
-  - {name: 标准, type: number, unit: 元, step: "0.01", example: "420.00", role: standard, aliases: [月标准, 月保障金额, 月发放标准, 保障标准, 救助标准, 月保障金, 月保障金(元)], constraints: {minimum: "0"}}
+  - {name: 标准, type: number, unit: 元, step: "0.01", example: "420.00", role: standard, description: 这一户一个月或一次的钱；乘以数量就是金额, aliases: [月标准, 月保障金额, 月发放标准, 保障标准, 救助标准, 月保障金, 月保障金(元)], constraints: {minimum: "0"}}
   - {name: 金额, type: number, unit: 元, step: "0.01", example: "1260.00", role: amount, aliases: [金额(元), 发放金额, 救助金额, 救助金, 救助资金], constraints: {required: true, minimum: "0"}}
   - {name: 起始年月, type: string, example: "2025-04", constraints: {pattern: "[0-9]{4}-[01][0-9]"}}
 primaryKey: [编号]
@@ -36,8 +36,9 @@ disclosure:
       say: "这份名单上，低保有 {count}。"
       also:
         - {where: {类别: [低保]}, say: "保障 {保障人数:sum}。"}
-        - {where: {类别: [低保], 单位: [月]}, say: "每月合计 {标准:sum}。"}
-        - {where: {类别: [低保], 单位: [月]}, say: "每户每月最少 {标准:smallest}，最多 {标准:largest}。"}
+        - {where: {类别: [低保]}, say: "金额合计 {金额:sum}，不一定是一个月的。"}
+        - {where: {类别: [低保], 单位: [月]}, having: 数量, say: "每月合计 {标准:sum}。"}
+        - {where: {类别: [低保], 单位: [月]}, having: 数量, say: "每户每月最少 {标准:smallest}，最多 {标准:largest}。"}
         - {where: {类别: [低保]}, this_year: 起始年月, say: "其中 {year} 年新纳入 {count}。", none: "其中没有 {year} 年新纳入的。"}
         - {where: {类别: [特困供养]}, say: "另有特困供养 {count}。"}
         - {where: {类别: [临时救助]}, say: "另有临时救助 {count}。"}
@@ -51,7 +52,8 @@ disclosure:
       say: "这份名单上，特困供养有 {count}。"
       also:
         - {where: {类别: [特困供养]}, say: "保障 {保障人数:sum}。"}
-        - {where: {类别: [特困供养], 单位: [月]}, say: "每月合计 {标准:sum}。"}
+        - {where: {类别: [特困供养]}, say: "金额合计 {金额:sum}，不一定是一个月的。"}
+        - {where: {类别: [特困供养], 单位: [月]}, having: 数量, say: "每月合计 {标准:sum}。"}
         - {where: {类别: [特困供养]}, this_year: 起始年月, say: "其中 {year} 年新纳入 {count}。", none: "其中没有 {year} 年新纳入的。"}
         - {where: {类别: [低保]}, say: "另有低保 {count}。"}
         - {where: {类别: [临时救助]}, say: "另有临时救助 {count}。"}

@@ -8,7 +8,7 @@ from decimal import Decimal
 import pytest
 
 from generator._internal.checks.books.reversals import reversals_in
-from generator._internal.site.answers.village_answers import item_answers, year_answers
+from generator._internal.site.answers.village_answers import item_answers, village_answers, year_answers
 from tests.support.pages.answers import PLAN, answers, put, text_of
 from tests.support.pages.drawing import LEDGER, SmallCounty, page_at
 
@@ -103,7 +103,8 @@ def test_a_year_s_events_are_listed_and_never_added_up(county: SmallCounty, seco
         ([(-40, "退回多付电费押金")], set(), {0}),
         ([(-40, "冲销上年打井款")], set(), {0}),
         ([(-40, "冲销12月打井款")], set(), {0}),
-        ([(-3, "退回水泥押金")], set(), set()),
+        ([(-3, "退回水泥押金")], set(), {0}),
+        ([(-36, "更正3月记-002金额多记")], set(), {0}),
     ],
 )
 def test_a_payment_is_hidden_only_if_it_is_surely_cancelled(negative, cancelled, questioned):
@@ -111,6 +112,40 @@ def test_a_payment_is_hidden_only_if_it_is_surely_cancelled(negative, cancelled,
     entries = ((Decimal(amount), "村集体", "工程建设", label, date(2026, 3, 5)) for amount, label in rows)
 
     assert reversals_in(entries) == (cancelled, questioned)
+
+
+def test_a_negative_entry_that_its_category_cannot_hold_questions_the_year_s_larger_payments():
+    rows = [(90, "办公费", 2024), (90, "办公费", 2026), (5, "办公费", 2026), (-80, "其他支出", 2026)]
+    entries = (
+        (Decimal(amount), "村集体", category, "电脑" if amount > 0 else "更正金额", date(year, 3, 5))
+        for amount, category, year in rows
+    )
+
+    assert reversals_in(entries) == (set(), {1})
+
+
+def test_a_rate_is_not_said_to_be_paid_unless_the_months_prove_it(county: SmallCounty):
+    head = "编号,组,户主,类别,保障人数,数量,单位,标准,金额,起始年月\n"
+    rows = "001,一组,赵某甲,低保,1,,月,620,450,2025-01\n002,一组,钱某乙,低保,3,,月,620,1280,2025-01\n"
+    county.put_private("welfare_list/2026-10-15.csv", head + rows)
+    county.register("welfare_list,2026-10-15,1,公开,会计,监委会,2026-10-15,2026-10-15,2026-10-30,公开栏,")
+
+    said = answers(county, "welfare_list")["dibao"].in_short
+
+    assert "金额合计 1,730 元" in said and "每月" not in said
+
+
+def test_a_post_s_pay_names_the_rows_of_a_like_name_and_yearly_pay_is_still_found(county: SmallCounty):
+    monthly = ("B1,村委会,支书,1,3000,月,3,9000,,", "B2,村委会,副支书,1,2000,月,3,6000,,")
+    put(county, "cadre_pay/2025Q4", *monthly, "B3,村委会,组长,5,2400,年,1,12000,,")
+    put(county, "cadre_pay/2026Q2", *monthly, "B3,村委会,党支部书记绩效奖,1,7000,年,1,7000,,")
+    put(county, "cadre_pay/2026Q3", *monthly)
+
+    said = {one.name: one.in_short for one in village_answers(county.book())}
+
+    assert "另有名称相近的「党支部书记绩效奖」7,000 元，没有算在里面。" in said["post/支书"]
+    assert "名称相近" not in said["post/副支书"] and "另列的奖金" in said["post/副支书"]
+    assert said["yearly_post/组长@2025Q4"].startswith("2025年第四季度，组长每人每年 2,400 元。")
 
 
 def test_negative_entries_and_a_new_book_are_named_where_they_change_a_figure(county: SmallCounty):

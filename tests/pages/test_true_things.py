@@ -4,11 +4,14 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+import pytest
+
 from generator._internal.site.answers.plain_answers import closed_answer
 from generator._internal.site.answers.village_answers import item_answers, village_answers
+from generator._internal.site.search.answer_index import answers_file
 from generator._internal.site.village.home_page import week_lines
 from generator._internal.site.village.thing_page import thing_view
-from tests.support.pages.answers import PLAN, answers, put, text_of
+from tests.support.pages.answers import PLAN, PROJECTS, answers, put, text_of
 from tests.support.pages.drawing import LEDGER, SmallCounty
 from tests.support.sample import ROOT
 
@@ -77,6 +80,55 @@ def test_a_deadline_stands_below_the_later_notice_that_may_have_moved_it(county:
     assert "另有通知「医保缴费延期通知」" in text_of(county.site(), "notice/2026-10-05/")
 
 
+@pytest.mark.parametrize(
+    ("text", "marked"),
+    [
+        ("10月29号那天不用来了。", ["关于召开村民大会的通知"]),
+        ("原定10月29日的会推迟。", ["关于召开村民大会的通知"]),
+        ("下周的事因故取消。", ["关于召开村民大会的通知", "医保缴费"]),
+        ("10月28日停水，请提前备水。", []),
+    ],
+)
+def test_a_later_notice_of_any_title_marks_the_days_that_it_may_move(county: SmallCounty, text, marked):
+    notice = "标题: {}\n日期: '2026-10-{}'\n发布: 村民委员会\n正文: {}\n{}\n".format
+    county.put(
+        "notice/2026-10-05.yaml", notice("关于召开村民大会的通知", "05", "请到。", "截止日: '2026-10-29'")
+    )
+    county.put("notice/2026-10-06.yaml", notice("医保缴费", "06", "请交。", "截止日: '2026-10-30'"))
+    county.put("notice/2026-10-18.yaml", notice("告知", "18", text, ""))
+
+    lines = [line for line in week_lines(county.book()) if line.day and line.title != "告知"]
+
+    assert [line.title.partition("（")[0] for line in lines if "日子可能变了" in line.title] == marked
+    assert [line.note for line in lines] == ["10 月 29 日", "10 月 30 日截止"]
+
+
+def test_a_notice_may_move_the_day_of_a_dividend(county: SmallCounty):
+    county.put("distribution/2025.yaml", PLAN)
+    county.put(
+        "notice/2026-10-18.yaml", "标题: 告知\n日期: '2026-10-18'\n发布: 村民委员会\n正文: 分红推迟。\n"
+    )
+
+    assert "另有通知「告知」" in answers(county, "distribution")["dividend"].in_short
+
+
+def test_a_settled_project_is_measured_against_its_settled_price(county: SmallCounty):
+    county.put("projects/2026.csv", PROJECTS + "1,村集体,道路,900,,,,,600,800,600,,2026-05-01,,已完工,\n")
+    book = county.book()
+
+    assert thing_view(book, book.things.by_id["projects", "1"]).says == "已付 600 元，是结算价的 75%"
+
+
+def test_a_closed_list_tells_search_why_it_has_no_figure(county: SmallCounty):
+    head = "编号,组,户主,类别,保障人数,数量,单位,标准,金额,起始年月\n"
+    county.put_private("welfare_list/2026-07-06.csv", head + "001,一组,赵某甲,低保,1,1,月,777,777,2025-01\n")
+    county.register("welfare_list,2026-07-06,1,公开,会计,监委会,2026-07-06,2026-07-06,2026-07-21,公开栏,")
+
+    index = answers_file(county.book()).content.decode()
+
+    assert "村里有多少低保户" in index and "名单不在公示期" in index and "777" not in index
+
+
 def test_a_dividend_of_nothing_is_not_announced(county: SmallCounty):
     groups = '各组分配:\n  - {组: 一组, 份额: "1036", 金额: "0"}\n'
     plan = (PLAN.partition("各组分配:")[0] + groups).replace('每份分配: "50.00"', '每份分配: "0"')
@@ -116,6 +168,7 @@ def test_an_ended_lease_says_so_and_comes_after_the_running_one(county: SmallCou
         ("年租金", 800),
         ("年租金（已到期）", 900),
     ]
+    assert not set(said["contract/1"].asked) & set(said["contract/2"].asked)
 
 
 def test_a_blank_condition_is_told_only_in_the_sentence_that_it_bears_on(county: SmallCounty):
@@ -124,7 +177,7 @@ def test_a_blank_condition_is_told_only_in_the_sentence_that_it_bears_on(county:
 
     said = answers(county, "contracts")["all"]
 
-    assert "鱼塘的承包方是村干部（另有 1 行没有写「关系」）。" in said.sentence
+    assert "鱼塘的承包方是村干部，见合同 鱼塘（另有 1 行没有写「关系」）。" in said.sentence
     assert said.value == 1400 and "没有算在里面" not in said.in_short
 
 

@@ -130,6 +130,8 @@ class ThingRule:
     done: str = ""
     of: str = ""
     steps: Mapping[str, str] = field(default_factory=dict)
+    # The column that replaces ``of`` once it is filled in, as the settled price does the agreed one.
+    final: str = ""
 
 
 class GroupRates(NamedTuple):

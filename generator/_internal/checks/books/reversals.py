@@ -4,15 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
-from itertools import pairwise
+from itertools import pairwise, takewhile
 from typing import NamedTuple
 
 from generator._internal.system.lazy_regex import lazy_regex
 
 # How many earlier payments are compared with a negative entry.
 _MOST_CANDIDATES = 50
+# How far back one that names no payment may reach.
+_REACH = timedelta(days=366)
 _MONTH = lazy_regex(r"(\d{1,2}) ?月")
 # What a label has besides its subject: brackets, vouchers, days, and words for paying or taking back.
 _NO_SUBJECT = lazy_regex(
@@ -40,16 +42,19 @@ def reversals_in(entries: Iterable[tuple[Decimal, str, str, str, date | None]]) 
     """Return what the negative ``entries`` do to earlier ones; each is amount, entity, category, label, day.
 
     A payment is cancelled only by entries of its entity and category that name its subject, or nothing at
-    all, and add up to its amount. Any other negative entry questions the payments that resemble it.
+    all, and add up to its amount. Any other negative entry questions the payments that resemble it, and
+    those of its category that are large enough to hold it; if none is, also those of other categories.
     """
     by_category: dict[tuple[str, str], list[_Paid]] = {}
     by_amount: dict[tuple[str, Decimal], list[_Paid]] = {}
+    by_entity: dict[str, list[_Paid]] = {}
     found = Reversals(set(), set())
     for position, (amount, entity, category, label, day) in enumerate(entries):
         if amount > 0:
             payment = _Paid(position, amount, label, day)
             by_category.setdefault((entity, category), []).append(payment)
             by_amount.setdefault((entity, amount), []).append(payment)
+            by_entity.setdefault(entity, []).append(payment)
         elif amount:
             earlier = [
                 paid for paid in by_category.get((entity, category), [])[-_MOST_CANDIDATES:] if paid.left
@@ -60,6 +65,12 @@ def reversals_in(entries: Iterable[tuple[Decimal, str, str, str, date | None]]) 
                 continue
             words = _pairs(_subject(label))
             alike = (*earlier, *by_amount.get((entity, -amount), [])[-_MOST_CANDIDATES:])
+            recent = _recent(by_category.get((entity, category), []), day)
+            holding = [paid for paid in recent if paid.left >= -amount] or [
+                *recent,
+                *(paid for paid in _recent(by_entity.get(entity, []), day) if paid.left >= -amount),
+            ]
+            found.questioned.update(paid.position for paid in holding)
             found.questioned.update(paid.position for paid in earlier if paid.left == -amount)
             found.questioned.update(
                 paid.position for paid in alike if not words or words & _pairs(_subject(paid.label))
@@ -88,6 +99,12 @@ def net_amounts(entries: Iterable[tuple[Decimal, str, str, str, date | None]]) -
         if (meant := _named(earlier, -amount, label) or (likeliest if likeness else None)) is not None:
             meant.left += amount
     return {paid.position: paid.left for series in by_category.values() for paid in series}
+
+
+def _recent(payments: list[_Paid], day: date | None) -> list[_Paid]:
+    return list(
+        takewhile(lambda paid: not (day and paid.day) or day - paid.day <= _REACH, reversed(payments))
+    )
 
 
 def _named(earlier: list[_Paid], amount: Decimal, label: str) -> _Paid | None:

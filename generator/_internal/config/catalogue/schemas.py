@@ -364,6 +364,7 @@ def load_things(disclosure: Section, schema: TableSchema, *, is_private: bool) -
         done=section.text("done", ""),
         of=section.text("of", ""),
         steps={column: steps.text(column) for column in steps.names()},
+        final=section.text("final", ""),
     )
     types = {field.name: field.type for field in schema.fields}
     for key, columns in (("key", (rule.key,)), ("now", rule.now)):
@@ -375,7 +376,7 @@ def load_things(disclosure: Section, schema: TableSchema, *, is_private: bool) -
             steps.fail(_("没有「{key}」这一列日期").format(key=column), column)
     if bool(rule.done) != bool(rule.of):
         section.fail(_("done 和 of 要一起写"), "done")
-    for key, column in (("done", rule.done), ("of", rule.of)):
+    for key, column in (("done", rule.done), ("of", rule.of), ("final", rule.final)):
         if column and types.get(column) not in ("number", "integer"):
             section.fail(_("没有「{key}」这一列数字").format(key=column), key)
     steps.close()

@@ -29,9 +29,9 @@ from generator._internal.site.answers.fewer_rows import unsaid_conditions, with_
 from generator._internal.site.answers.figures import Figure, Rows, change, figure_of, number
 from generator._internal.site.answers.group_rates import as_average, averaged_column
 from generator._internal.site.answers.later_notices import deadline_remarks, lapse_of
-from generator._internal.site.answers.other_records import other_records, record_name
+from generator._internal.site.answers.other_records import other_records, record_name, some_of
 from generator._internal.site.answers.remainders import with_remainders
-from generator._internal.site.answers.repeats import repeats_a_person, restate_each_other
+from generator._internal.site.answers.repeats import like_labels, repeats_a_person, restate_each_other
 from generator._internal.site.answers.time_spans import (
     events_of,
     files_of,
@@ -79,6 +79,7 @@ class DeclaredAnswer:
         self._is_about_year = False
         self._shares = ""
         self._average = averaged_column(resource)
+        self._alike: dict[str, list[str]] | None = None
 
     def can_add_files(self) -> bool:
         """Return whether the ``files`` are public tables of one form that do not repeat each other."""
@@ -128,17 +129,20 @@ class DeclaredAnswer:
         is_over_year = first.rows.is_over_year
         if (note := quoted_note(resource.item, rows)) and not any(note in line.note for line in lines):
             self._remarks.append(_("{note}。").format(note=note))
+        self._remarks += self._like_rows() if rule.each else ()
         self._remarks += other_events(self._village, resource)
         self._remarks += other_records(self._village, resource, rule)
         self._remarks += deadline_remarks(self._village, resource)
         if rule.remark:
             self._remarks.append(translate_term(rule.remark))
-        item_url = self._village.item_url(resource.item.name)
+        item_url, ended = self._village.item_url(resource.item.name), self._phrases(rule.ended, rows)
+        ways = (question or translate_term(resource.item.question), *filter(None, asked))
         start = (self._standing(first.rows)[0] if is_over_year else resource).period.start
         return Answer(
             item=resource.item.name,
             name=f"{rule.name}/{key}" if rule.each else rule.name,
-            asked=(question or translate_term(resource.item.question), *filter(None, asked)),
+            # Search prefers a way of asking that needs no brackets left out, and so what has not ended.
+            asked=tuple(_qualified(way, ended) for way in ways) if ended else ways,
             sentence=sentence,
             span=self._span_of(first.rows),
             start=start,
@@ -146,9 +150,7 @@ class DeclaredAnswer:
             source=self._source,
             url=self._url(rows, rule.each)
             or (item_url if self._files else self._village.resource_url(resource)),
-            heading=_qualified(heading, [*self._phrases(rule.ended, rows), *self._scope()])
-            if heading
-            else "",
+            heading=_qualified(heading, [*ended, *self._scope()]) if heading else "",
             value=figure.value if figure and heading else None,
             unit=figure.unit if figure and heading else "",
             lines_title=translate_term(rule.lines.title) if rule.lines is not None and lines else "",
@@ -158,6 +160,30 @@ class DeclaredAnswer:
             may_name_persons=rule.lines is not None and self._may_name_persons(rule.lines),
             shares=self._shares,
         )
+
+    def _like_rows(self) -> Iterator[str]:
+        """Yield what the rule's last sum is under other values of ``each`` that may mean the same."""
+        rule, resource = self._rule, self._resource
+        summed = [
+            (one.rows, name)
+            for one in rule.sentences
+            for _w, name, form in pieces_of(one.say)
+            if form == "sum"
+        ]
+        if not summed or not isinstance(self._key, str) or rule.each in resource.item.schema.primary_key:
+            return
+        choice, name = next((one for one in reversed(summed) if self._can_say(one[0])), summed[0])
+        groups = self._groups(resource, choice)
+        if self._alike is None:
+            self._alike = like_labels(filter(None, groups))
+        others = []
+        for label in self._alike.get(self._key, ()):
+            rows = groups[label].chosen(choice, resource.period.end.year)
+            if rows.rows and (figure := figure_of(rows, name or "", "sum")):
+                others.append(_("「{label}」{amount}").format(label=label, amount=figure.text))
+        if others:
+            span = year_span(self._village, self._year(resource)) if choice.is_over_year else self._span
+            yield _("{span}，另有名称相近的{rows}，没有算在里面。").format(span=span, rows=some_of(others))
 
     def _scope(self) -> list[str]:
         """Return the words that keep one event's main figure from passing for the whole."""

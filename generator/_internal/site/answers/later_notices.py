@@ -1,12 +1,14 @@
-"""Finds the later notices that may have moved a notice's deadline: those whose titles share a word."""
+"""Finds the later notices that may have moved a day that a notice or another document announces."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import date, timedelta
+from typing import NamedTuple
 
 from generator._internal.messages import _
+from generator._internal.model.answer_rule import pieces_of
 from generator._internal.model.resource import Resource
 from generator._internal.site.parts.number_text import day
 from generator._internal.site.village_data import VillageData
@@ -14,9 +16,29 @@ from generator._internal.site.village_data import VillageData
 _NOTICE = "notice"
 # A deadline is sometimes extended after it has passed.
 _GRACE = timedelta(days=30)
+_AHEAD = timedelta(days=90)
 _COMMON = re.compile(
     r"关于|通知|公告|公示|公开|通告|开展|做好|有关|事项|工作|时间|村民|居民|年度|.组|[的年月日\W\d]"
 )
+_DAY = re.compile(r"(?<!\d)(\d\d?) ?(?:月|[-/.](?=\d\d?(?![-/.\d元])))\s?(\d\d?)(?!\d)")
+_CHANGE = re.compile(
+    "原定|改[期为到在至]|[更变]改|变更|更正|调整[为到至]|延[期长后迟至到]|顺延|推[迟后]|提前[到至]"
+    "|取消(?!.{0,6}资格)|暂[停缓]|作废|不再?(?:开|召开|举[行办])"
+)
+_MEETING = re.compile("会议|大会|开会|召开|(?:代表|座谈|听证|议事|院坝)会|选举|投票")
+_APPLYING = re.compile("截止|报名|登记|[日号]之?前")
+
+
+class _Notice(NamedTuple):
+    """A public notice: the ``days`` that it names, as month and day, and the ``words`` of its title."""
+
+    resource: Resource
+    posted: date
+    deadline: date | None
+    text: str
+    days: set[tuple[int, int]]
+    words: set[str]
+    is_change: bool
 
 
 def deadline_of(village_data: VillageData, resource: Resource) -> date | None:
@@ -32,23 +54,64 @@ def lapse_of(village_data: VillageData, resource: Resource) -> list[str]:
     if resource.item.name != _NOTICE:
         return []
     if deadline := deadline_of(village_data, resource):
-        return [_("已过截止日")] if village_data.is_past(deadline) else []
+        if not village_data.is_past(deadline):
+            return []
+        return [_("日子已过") if is_meeting(resource) else _("已过截止日")]
     return [_("往年的通知")] if resource.period.end < village_data.now("year").start else []
 
 
+def is_meeting(resource: Resource) -> bool:
+    """Return whether a notice calls people together, so that its day is no deadline."""
+    if resource.item.name != _NOTICE:
+        return False
+    return bool(_MEETING.search(notice_title(resource))) and not _APPLYING.search(_text(resource))
+
+
 def later_notices(village_data: VillageData, resource: Resource) -> list[Resource]:
-    """Return the public notices that may have changed the deadline of ``resource``, the newest first."""
-    deadline = deadline_of(village_data, resource)
-    if deadline is None:
+    """Return the public notices that may have changed a day that ``resource`` announces, the newest first."""
+    if (
+        not resource.item.reminders
+        or not resource.item.is_document
+        or resource.path not in village_data.tables
+    ):
         return []
-    words = _words(village_data, resource)
-    return [
-        other
-        for other in reversed(village_data.items[_NOTICE])
-        if resource.period.start < other.period.start <= deadline + _GRACE
-        and other.path in village_data.tables
-        and words & _words(village_data, other)
-    ]
+    notices = village_data.once(_notices)
+    if resource.item.name != _NOTICE:
+        return [one.resource for one in notices.values() if one.is_change and _moves_record(one, resource)]
+    own = notices[resource.path]
+    return [one.resource for one in notices.values() if _moves_notice(one, own, notices.values())]
+
+
+def _moves_notice(later: _Notice, own: _Notice, notices: Iterable[_Notice]) -> bool:
+    """Return whether ``later`` has a day or the subject of ``own``, or changes it does not say what."""
+    if not _follows(later, own):
+        return False
+    if own.days & later.days or (own.deadline and own.words & later.words):
+        return True
+    if not later.is_change:
+        return False
+    if any(word in later.text for word in own.words):
+        return True
+    is_open = own.deadline is not None and later.posted <= own.deadline
+    return is_open and not any(_follows(later, other) and other.days & later.days for other in notices)
+
+
+def _follows(later: _Notice, own: _Notice) -> bool:
+    # Of two notices of one day, the one that speaks of a change is the later.
+    is_later = (own.posted, own.is_change) < (later.posted, later.is_change)
+    return is_later and later.posted - (own.deadline or own.posted) <= _GRACE
+
+
+def _moves_record(notice: _Notice, resource: Resource) -> bool:
+    """Return whether a notice of a change has the day or the words of a reminder, such as a dividend's."""
+    return any(
+        -_AHEAD <= notice.posted - due <= _GRACE
+        and ((due.month, due.day) in notice.days or any(word in notice.text for word in _words(words)))
+        for reminder in resource.item.reminders
+        for words in [" ".join(piece[0] for piece in pieces_of(reminder.text))]
+        for due in (() if reminder.part else resource.table.values.get(reminder.column, ()))
+        if isinstance(due, date)
+    )
 
 
 def deadline_remarks(village_data: VillageData, resource: Resource) -> Iterator[str]:
@@ -63,7 +126,26 @@ def notice_title(resource: Resource) -> str:
     return "".join(resource.table.texts.get(resource.item.schema.name_of("lead") or "", ()))
 
 
-def _words(village_data: VillageData, resource: Resource) -> set[str]:
+def _text(resource: Resource) -> str:
+    body = resource.table.texts.get(resource.item.schema.name_of("text") or "", ())
+    return " ".join((notice_title(resource), *body))
+
+
+def _notices(village_data: VillageData) -> dict[str, _Notice]:
+    """Return the public notices by path, the newest first."""
+    notices = {}
+    for resource in reversed(village_data.items.get(_NOTICE, ())):
+        if resource.path in village_data.tables:
+            text, posted, due = _text(resource), resource.period.start, deadline_of(village_data, resource)
+            # A notice ends with the day on which it was written.
+            days = {(int(month), int(number)) for month, number in _DAY.findall(text)}
+            days = days - {(posted.month, posted.day)} | ({(due.month, due.day)} if due else set())
+            words = _words(notice_title(resource).replace(village_data.village.name, " "))
+            is_change = _CHANGE.search(text) is not None
+            notices[resource.path] = _Notice(resource, posted, due, text, days, words, is_change)
+    return notices
+
+
+def _words(title: str) -> set[str]:
     """Return the pairs of characters in a title, without those that any notice may have."""
-    pieces = _COMMON.split(notice_title(resource).replace(village_data.village.name, " "))
-    return {piece[at : at + 2] for piece in pieces for at in range(len(piece) - 1)}
+    return {piece[at : at + 2] for piece in _COMMON.split(title) for at in range(len(piece) - 1)}

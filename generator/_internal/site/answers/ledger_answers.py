@@ -21,6 +21,7 @@ from generator._internal.site.answers.ledger_payments import (
     Payment,
     decision_on,
     payments_of,
+    questioned_sentence,
     standing,
 )
 from generator._internal.site.answers.time_spans import (
@@ -498,7 +499,7 @@ def _large(wording: _Wording, title: str) -> Answer:
     question = _("{period}有哪些过万的支出？").format(period=title)
     said = text.format(size=size, count=len(large), amount=_yuan(total))
     if count := sum(payment.is_questioned for payment in large):
-        said = _joined(said, ngettext("其中 {count} 笔后来可能有冲销或退回。", count).format(count=count))
+        said = _joined(said, questioned_sentence(count))
     answer = wording.answer("large", question, said, _("过万的支出合计"), total if large else None)
     lines = list(wording.books.payment_lines(large[:_MOST_LINES], has_remarks=True))
     if rest := large[_MOST_LINES:]:

@@ -13,7 +13,7 @@ from generator._internal.checks.arithmetic.sides import categories_of
 from generator._internal.checks.books.reversals import Reversals, reversals_in
 from generator._internal.checks.books.rows import notes_of
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.resource import Resource
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.site.ledger_summary import LedgerSummary, category_label, unit_of
@@ -55,6 +55,11 @@ class Payment(NamedTuple):
     def marked(self, label: str) -> str:
         """Return ``label`` with the caution in it, which pictures, shared texts and speech then keep."""
         return _("{name}（{unit}）").format(name=label, unit=self.caution) if self.is_questioned else label
+
+
+def questioned_sentence(count: int) -> str:
+    """Return what follows a count or sum of payments of which ``count`` are questioned."""
+    return ngettext("其中 {count} 笔后来可能有冲销或退回。", count).format(count=count)
 
 
 def payments_of(village_data: VillageData, resources: Iterable[Resource]) -> list[Payment]:

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from generator._internal.messages import _, translate_term
 from generator._internal.model.answer_rule import SPAN, AnswerRule
+from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.time_spans import events_of_year, files_of, series_of
 from generator._internal.site.village.thing_states import state_of
@@ -14,6 +15,7 @@ from generator._internal.site.village_data import VillageData
 _ELECTION, _ROSTER = "election", "roster"
 _FAILED_RECALL = "罢免未通过"
 _MOST_NAMED = 4
+_YEAR = "年"
 
 
 def other_records(village_data: VillageData, resource: Resource, rule: AnswerRule) -> Iterator[str]:
@@ -31,10 +33,17 @@ def other_records(village_data: VillageData, resource: Resource, rule: AnswerRul
         if f"{{{SPAN}}}" not in rule.sentences[0].say:
             told = {resource.path, *(one.path for one in events_of_year(village_data, resource))}
             if others := [one for one in series_of(village_data, resource) if one.path not in told]:
-                days = _some([one.as_part(one.period.title) for one in others])
+                days = some_of([one.as_part(one.period.title) for one in others])
                 yield _("另有 {records}的记录，没有算在里面。").format(records=days)
     elif not rule.each and (rule.time == "to_date" or item.things is not None):
         yield from _dropped(village_data, resource, is_cumulative=rule.time == "to_date")
+
+
+def is_paid_yearly(item: DisclosureItem, rule: AnswerRule) -> bool:
+    """Return whether ``rule`` answers for each row that is paid by the year, and so stands in few tables."""
+    return bool(rule.each) and _YEAR in rule.sentences[0].rows.where.get(
+        item.schema.name_of("measure") or "", ()
+    )
 
 
 def record_name(resource: Resource) -> str:
@@ -80,12 +89,12 @@ def _other_votes(village_data: VillageData, resource: Resource) -> Iterator[str]
     yield from _since(later)
     paths = {one.path for one in later}
     if rest := [record_name(one) for one in others if one.path not in paths]:
-        yield _("另有 {records}的记录，没有算在里面。").format(records=_some(rest))
+        yield _("另有 {records}的记录，没有算在里面。").format(records=some_of(rest))
 
 
 def _since(votes: Sequence[Resource]) -> Iterator[str]:
     if votes:
-        names = _some([record_name(one) for one in votes])
+        names = some_of([record_name(one) for one in votes])
         yield _("在这以后还有 {records}的记录，任职的人可能已经变了。").format(records=names)
 
 
@@ -114,13 +123,13 @@ def _dropped(village_data: VillageData, resource: Resource, *, is_cumulative: bo
                         )
                     )
     if gone and is_cumulative:
-        periods = _some([one.title for one in sorted({one.period for one in gone})])
+        periods = some_of([one.title for one in sorted({one.period for one in gone})])
         yield _("只写在 {periods}的表里的，没有算在里面。").format(periods=periods)
     if left_open:
-        yield _("以前的表里还没有结束、这张表里没有的：{names}。").format(names=_some(left_open))
+        yield _("以前的表里还没有结束、这张表里没有的：{names}。").format(names=some_of(left_open))
 
 
-def _some(names: Sequence[str]) -> str:
+def some_of(names: Sequence[str]) -> str:
     """Return the last few of ``names``."""
     text = _("、").join(names[-_MOST_NAMED:])
     return _("{names}等").format(names=text) if len(names) > _MOST_NAMED else text

@@ -1,14 +1,35 @@
-"""Finds what would be counted twice: a person in two rows, or the same matter in two tables."""
+"""Finds what would be counted twice: a person in two rows, a matter in two tables or under two names."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import Any
 
 from generator._internal.model.answer_rule import RowChoice
 from generator._internal.model.resource import Resource
 from generator._internal.privacy.detectors.person_names import is_person_heading
 from generator._internal.site.answers.figures import Rows
+
+_DEPUTY = "副"
+
+
+def like_labels(labels: Iterable[str]) -> dict[str, list[str]]:
+    """Return for each label those that contain or abbreviate it: all characters of one stand in the other."""
+    labels, holding, alike = list(labels), dict[str, list[str]](), dict[str, list[str]]()
+    for label in labels:
+        for character in set(label):
+            holding.setdefault(character, []).append(label)
+    for short in labels:
+        for long in min((holding[character] for character in short), key=len):
+            rest = iter(long)
+            if (
+                long != short
+                and (_DEPUTY in short) == (_DEPUTY in long)
+                and all(one in rest for one in short)
+            ):
+                alike.setdefault(short, []).append(long)
+                alike.setdefault(long, []).append(short)
+    return alike
 
 
 def repeats_a_person(resource: Resource, choice: RowChoice) -> bool:

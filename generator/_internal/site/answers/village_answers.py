@@ -10,6 +10,7 @@ Several events are listed in ``events``.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from datetime import timedelta
 from typing import TypeVarTuple
 
 from generator._internal.checks.calendar.obligations import ObligationStatus
@@ -27,7 +28,7 @@ from generator._internal.site.answers.ledger_answers import (
     largest_answers,
     month_answer,
 )
-from generator._internal.site.answers.other_records import is_overtaken
+from generator._internal.site.answers.other_records import is_overtaken, is_paid_yearly
 from generator._internal.site.answers.plain_answers import (
     CLOSED,
     ROWS,
@@ -43,6 +44,7 @@ from generator._internal.site.village_data import VillageData
 
 # How far back search goes: events of one item, months of the ledger, and years with all their categories.
 _EVENTS, _MONTHS, _DETAILED_YEARS = 8, 24, 2
+_A_YEAR = timedelta(days=365)
 _Facts = TypeVarTuple("_Facts")
 
 
@@ -295,6 +297,8 @@ def _of_village(village_data: VillageData) -> Iterator[Answer]:
             yield from _earlier_ledgers(village_data, item.name)
         elif item.cadence == "event" and not item.is_private:
             yield from _earlier_events(village_data, item.name, now)
+        elif now and not item.is_private:
+            yield from _earlier_yearly(village_data, item.name, now)
     yield from guide_answers(village_data)
 
 
@@ -308,6 +312,20 @@ def _earlier_ledgers(village_data: VillageData, item_name: str) -> Iterator[Answ
         for answer in _of_year(village_data, item_name, year):
             if age < _DETAILED_YEARS or "/" not in answer.name:
                 yield _dated(answer, str(year))
+
+
+def _earlier_yearly(village_data: VillageData, item_name: str, now: list[Answer]) -> Iterator[Answer]:
+    """Yield the answers of the last twelve months on what is paid by the year, if no later table has it."""
+    item = village_data.latest_item(item_name)
+    for rule in (one for one in item.answers if is_paid_yearly(item, one)):
+        questions = {answer.asked[0] for answer in now}
+        for resource in reversed(village_data.items.get(item_name, ())):
+            is_recent = timedelta(0) < now[0].end - resource.period.end < _A_YEAR
+            if is_recent and resource.path in village_data.tables and rule in resource.item.answers:
+                for answer in DeclaredAnswer(village_data, resource, rule).answers():
+                    if answer.asked[0] not in questions:
+                        questions.add(answer.asked[0])
+                        yield _dated(answer, resource.stem)
 
 
 def _earlier_events(village_data: VillageData, item_name: str, now: list[Answer]) -> Iterator[Answer]:

@@ -12,6 +12,7 @@ from generator._internal.messages import _, translate_term
 from generator._internal.model.item import EntitlementRule
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.group_rates import group_rates
+from generator._internal.site.answers.later_notices import deadline_remarks
 from generator._internal.site.answers.time_spans import document_name
 from generator._internal.site.parts.facts import facts_of
 from generator._internal.site.parts.links import ListLink
@@ -52,7 +53,7 @@ class StandardsCard(NamedTuple):
     """The schemes for which the same number is typed; those of ``kind`` LISTED are not calculated.
 
     ``label`` asks for the number and ``wrong`` refuses it. ``warning`` says that the table is of another
-    year, or held back.
+    year or held back, or that a notice may have moved its day.
     """
 
     anchor: str
@@ -79,6 +80,7 @@ def standards_cards(
         return
     records = [record for record in table.records() if record[rule.rate] is not None]
     warning = _other_year(resource, records, village_data.now("year").start)
+    warning = warning or "".join(deadline_remarks(village_data, resource))
     own_name = document_name(village_data, resource)
     for kind, (heading, label, wrong) in _wording(resource, rule, records, name, own_name).items():
         chosen = [record for record in records if _kind_of(resource, rule, record) == kind]

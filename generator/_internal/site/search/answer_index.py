@@ -12,6 +12,7 @@ from generator._internal.model.site import ANSWERS, File
 from generator._internal.site.answers.answer import Answer, AnswerLine
 from generator._internal.site.answers.event_answers import EVENTS
 from generator._internal.site.answers.named_persons import has_private_lines, lists_persons
+from generator._internal.site.answers.plain_answers import closed_remarks, withheld_answer
 from generator._internal.site.answers.time_spans import source_of
 from generator._internal.site.answers.village_answers import village_answers
 from generator._internal.site.parts.charts import bar_percent
@@ -45,6 +46,13 @@ def _searchable(village_data: VillageData) -> Iterator[tuple[Answer, date | None
             yield kept, None
         elif (until := displayed.get((answer.source, answer.start))) is not None:
             yield kept._replace(lines=tuple(line._replace(url="") for line in kept.lines)), until
+    for resources in village_data.items.values():
+        if closed_remarks(resources[-1]) and all(
+            one.path in village_data.closed
+            and (source_of(village_data, one), one.period.start) not in displayed
+            for one in resources
+        ):
+            yield withheld_answer(village_data, resources[-1]), None
 
 
 def _displayed(village_data: VillageData) -> Iterator[tuple[tuple[str, date], date]]:

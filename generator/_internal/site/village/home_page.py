@@ -23,7 +23,12 @@ from generator._internal.model.site import Page
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 from generator._internal.site.answers.group_rates import as_average, averaged_column
-from generator._internal.site.answers.later_notices import deadline_of, later_notices, notice_title
+from generator._internal.site.answers.later_notices import (
+    deadline_of,
+    is_meeting,
+    later_notices,
+    notice_title,
+)
 from generator._internal.site.answers.ledger_answers import entity_sentence
 from generator._internal.site.answers.time_spans import document_name, months_of, months_text
 from generator._internal.site.downloads.data_zip import NAME as ZIP
@@ -437,7 +442,7 @@ def _later_days(village_data: VillageData, resource: Resource, reminder: HomeDay
     for later in later_notices(village_data, resource):
         due, last = deadline_of(village_data, later), reminder.line.last
         when = (
-            _when("until", month_day(due))
+            _when("until", month_day(due), later)
             if due
             else _("{day}的通知").format(day=month_day(later.period.start))
         )
@@ -469,8 +474,8 @@ def _reminders(village_data: VillageData) -> Iterator[tuple[Resource, HomeDay]]:
                     )
                     url, kind = village_data.resource_url(resource), reminder.kind
                     last = due + _NOTICE_AFTER if kind == "from" else due
-                    line = ListLink(text, _when(kind, month_day(due)), None, url, due, last)
-                    yield resource, HomeDay(line, _when(kind, weekday(due)))
+                    line = ListLink(text, _when(kind, month_day(due), resource), None, url, due, last)
+                    yield resource, HomeDay(line, _when(kind, weekday(due), resource))
 
 
 def _reminder_days(
@@ -518,10 +523,10 @@ def _is_current(village_data: VillageData, kind: str, day: date) -> bool:
     return village_data.has_come(day - _NOTICE_BEFORE) and not village_data.is_past(last)
 
 
-def _when(kind: str, day: str) -> str:
+def _when(kind: str, day: str, resource: Resource) -> str:
     if kind == "from":
         return _("{day}起").format(day=day)
-    return _("{day}截止").format(day=day) if kind == "until" else day
+    return _("{day}截止").format(day=day) if kind == "until" and not is_meeting(resource) else day
 
 
 def _corrections(village_data: VillageData) -> Iterator[ListLink]:

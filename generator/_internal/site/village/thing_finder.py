@@ -39,6 +39,10 @@ class Entry:
         """Return the typed cell of the column ``name``; None where there is no such column."""
         return self.table.column(name)[self.index] if name and name in self.table.values else None
 
+    def whole_column(self, rule: ThingRule) -> str:
+        """Return the column of which ``rule.done`` is a share in this row."""
+        return rule.of if self.cell(rule.final) is None else rule.final
+
     def text(self, role: str) -> str:
         """Return the words of the column that plays ``role``, "" where there are none."""
         return str(self.cell(self.table.schema.name_of(role)) or "")

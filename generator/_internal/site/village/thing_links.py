@@ -120,7 +120,7 @@ def states_of(thing: Thing) -> tuple[str, ...]:
 
 
 def _progress_text(thing: Thing) -> Iterator[str]:
-    paid, agreed = (thing.newest.cell(name) for name in (thing.rule.done, thing.rule.of))
+    paid, agreed = map(thing.newest.cell, (thing.rule.done, thing.newest.whole_column(thing.rule)))
     if paid is not None and agreed:
         yield _("{done} {sum} / {whole}").format(
             done=translate_term(thing.rule.done), sum=plain_amount(paid), whole=plain_amount(agreed)

@@ -165,10 +165,11 @@ def _pictures(village_data: VillageData, receipts: Sequence[Receipt], url: str) 
 def _progress(thing: Thing) -> tuple[str, BarChart | None]:
     """Return what was paid of what was agreed as a sentence, and as two bars where the two differ."""
     rule, entry = thing.rule, thing.newest
-    paid, agreed = entry.cell(rule.done), entry.cell(rule.of)
+    whole = entry.whole_column(rule)
+    paid, agreed = entry.cell(rule.done), entry.cell(whole)
     if paid is None or not agreed:
         return "", None
-    names = [translate_term(name) for name in (rule.done, rule.of)]
+    names = [translate_term(name) for name in (rule.done, whole)]
     unit = entry.table.schema.field_named(rule.done).unit
     percent = f"{(Decimal(paid) * 100 / agreed).quantize(Decimal('0.1'), ROUND_HALF_UP):f}".removesuffix(".0")
     sentence = _("{done} {sum}，是{whole}的 {percent}%").format(

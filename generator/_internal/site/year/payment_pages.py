@@ -15,7 +15,13 @@ from generator._internal.messages import _, ngettext
 from generator._internal.model.site import Page
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.caveats import is_complete
-from generator._internal.site.answers.ledger_payments import LARGE, Payment, decision_on, listed_payments
+from generator._internal.site.answers.ledger_payments import (
+    LARGE,
+    Payment,
+    decision_on,
+    listed_payments,
+    questioned_sentence,
+)
 from generator._internal.site.parts.number_text import join_sentences, month_day
 from generator._internal.site.parts.pagination import part_url
 from generator._internal.site.renderer import Renderer
@@ -40,6 +46,11 @@ class PaymentKind:
     count: int
     total: str
     pages: tuple[int, ...]
+
+
+def _with_questioned(text: str, payments: Sequence[Payment]) -> str:
+    count = sum(payment.is_questioned for payment in payments)
+    return join_sentences(text, questioned_sentence(count)) if count else text
 
 
 class YearPayments:
@@ -96,11 +107,10 @@ class YearPayments:
         if not large:
             return _("没有满 1 万元的支出。")
         met = sum(MEETING.search(payment.note) is not None for payment in large)
+        wording = _("满 1 万元的支出有 {count} 笔，{met} 笔的备注提到了会议。没有写，不等于没有开会。")
         if met == len(large):
-            return ngettext("满 1 万元的支出有 {count} 笔，备注里都提到了会议。", met).format(count=met)
-        return _("满 1 万元的支出有 {count} 笔，{met} 笔的备注提到了会议。没有写，不等于没有开会。").format(
-            count=len(large), met=met
-        )
+            wording = ngettext("满 1 万元的支出有 {count} 笔，备注里都提到了会议。", met)
+        return _with_questioned(wording.format(count=len(large), met=met), large)
 
     def guests_sentence(self) -> str:
         """Return what the search for words of hospitality found, and that it is no more than that."""
@@ -114,6 +124,7 @@ class YearPayments:
         text = _("写着「{words}」这些字的支出有 {count} 笔，共 {total}；是不是招待，要看每一笔。").format(
             words=words, count=len(paid), total=yuan(sum(paid, ZERO))
         )
+        text = _with_questioned(text, guests)
         if count := sum(payment.amount > 0 and payment.is_reversed for payment in guests):
             text = join_sentences(
                 text, ngettext("其中 {count} 笔后来全部冲销了。", count).format(count=count)

@@ -159,7 +159,7 @@ def year_view(
         title=title,
         span=span if is_over else _("{span}，这一年还没有过完").format(span=span),
         remarks=remarks,
-        source=source + _("以万计的数是四舍五入的。"),
+        source=source + _("借来的、代收代付的钱，账上记了就算在里面。") + _("以万计的数是四舍五入的。"),
         links=links,
         answer=_lead(village_data, year, span, item_title)._replace(lines=(), remarks=remarks),
         sides=side_rows(year.summaries[-1], year.income, year.expense),

@@ -12,6 +12,7 @@ from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO
+from generator._internal.site.answers.ledger_payments import questioned_sentence
 from generator._internal.site.parts.html_tables import format_cell
 from generator._internal.site.parts.number_text import YUAN, in_unit, join_sentences, plain_amount
 from generator._internal.site.village.period.question_replies import row_anchor
@@ -57,7 +58,8 @@ def year_projects(village_data: VillageData, year: LedgerYear, listing: YearPaym
         return None
     found.sort(key=lambda project: -project[2])
     listed = {thing.id for thing, _entry, _paid in found}
-    rows = tuple(_row(village_data, *project) for project in found)
+    doubtful = {one.url for one in listing.payments if one.is_questioned or one.is_reversed}
+    rows = tuple(_row(village_data, *project, doubtful) for project in found)
     states = Counter(
         _state(row, objection(thing.rule, entry))
         for row, (thing, entry, _paid) in zip(rows, found, strict=True)
@@ -111,10 +113,11 @@ def _address(village_data: VillageData, entry: Entry) -> str:
     return f"{page}#{row_anchor(entry.row)}"
 
 
-def _row(village_data: VillageData, thing: Thing, entry: Entry, paid: Decimal) -> BillRow:
+def _row(village_data: VillageData, thing: Thing, entry: Entry, paid: Decimal, doubtful: set[str]) -> BillRow:
     rule, schema = thing.rule, entry.table.schema
-    done, agreed = entry.cell(rule.done), entry.cell(rule.of)
-    notes = [_stated(entry, name) for name in (rule.of, rule.done) if entry.cell(name)]
+    whole = entry.whole_column(rule)
+    done, agreed = entry.cell(rule.done), entry.cell(whole)
+    notes = [_stated(entry, name) for name in (whole, rule.done) if entry.cell(name)]
     is_partly_paid = bool(done and agreed and 0 < done < agreed)
     if is_partly_paid:
         percent = (done * 100 / agreed).quantize(Decimal("0.1"), ROUND_HALF_UP)
@@ -123,6 +126,8 @@ def _row(village_data: VillageData, thing: Thing, entry: Entry, paid: Decimal) -
         notes.append(fault)
     if paid:
         notes.append(_("这一年的账上付了 {amount}").format(amount=in_unit(plain_amount(paid), YUAN)))
+        if count := len(doubtful) and sum(_address(village_data, one) in doubtful for one in thing.others):
+            notes.append(questioned_sentence(count).rstrip("。."))
     return BillRow(
         entry.text("lead") or thing.title,
         format_cell(schema.field_named(rule.now[0]), entry.cell(rule.now[0])) if rule.now else "",

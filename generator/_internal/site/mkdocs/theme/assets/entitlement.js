@@ -2,7 +2,7 @@
 (function () {
   "use strict";
   var DIGITS = "零一二三四五六七八九", PLACES = { "十": 10, "百": 100, "千": 1000 };
-  var UNITS = { shares: /(份|股)$/, age: /周?[岁歲]$/, area: /[亩畝]地?$/, whole: /$/ }, OLDEST = 130;
+  var UNITS = { shares: /(份|股|口人?|[个個]?人)$/, age: /周?[岁歲]$/, area: /[亩畝]地?$/, whole: /$/ }, OLDEST = 130;
 
   function all(within, selector) {
     return [].slice.call(within.querySelectorAll(selector));
@@ -84,6 +84,7 @@
     var status = card.querySelector("[role=status]"), number = numberOf(typed, card.dataset.typed);
     status.textContent = "";
     if (!number) return typed.trim() && say(status, "", [card.dataset.wrong]);
+    if (/[口人]/.test(typed)) say(status, "", [card.dataset.persons]); // persons are not shares
     all(card, "[data-scheme]").forEach(function (scheme) {
       var rates = all(scheme, "[data-rate]").filter(function (rate) { return holds(rate, number); });
       var name = scheme.dataset.scheme, outside = scheme.dataset.outside;

@@ -327,12 +327,14 @@ self.cunwuRanking = function (tables, ownName, fold) {
   }
 
   // Whose it is names no subject (村委会电话), and a word before a title makes another post (妇女主任).
-  function isOtherSubject(question, own) {
-    var keys = question.words.concat(question.free), isOwn = has(own);
+  function isOtherSubject(question, wording) {
+    var keys = question.words.concat(question.free), isOwn = has(wording.words.concat(wording.free));
+    function isOtherPost(words, isShared) {
+      return words.some(function (key, n) { return n > 0 && /^副?主任$/.test(key) && isShared(key) && !isShared(words[n - 1]); });
+    }
+    if (isOtherPost(wording.words, has(keys))) return true;
     if (question.words.every(isOwn)) return false;
-    return !question.time && keys.filter(isOwn).every(has(["村委会"])) || question.words.some(function (key, n) {
-      return n > 0 && /^副?主任$/.test(key) && isOwn(key) && !isOwn(question.words[n - 1]);
-    });
+    return !question.time && keys.filter(isOwn).every(has(["村委会"])) || isOtherPost(question.words, isOwn);
   }
 
   // The answers whose ways of asking share most words with a question that none of them fits.
@@ -343,7 +345,7 @@ self.cunwuRanking = function (tables, ownName, fold) {
       var own = wording.words.concat(wording.free), common = size(own.filter(isSaid)), answer = wording.answer;
       if (common < 2 || answer.until < today || !wording.words.every(isSaid) && !question.words.every(has(own))) return;
       if (question.words.length && !wording.words.some(isSaid) && (!time || size(question.words) > 2)) return;
-      if (isOtherSubject(question, own)) return;
+      if (isOtherSubject(question, wording)) return;
       var isMeanwhile = Boolean(time) && answer.flow && answer.start <= time.end && answer.end >= time.start;
       if (time && !isMeanwhile && !wording.words.length) return;
       var worth = 2 * common / (whole + size(own)) + (!isMeanwhile ? 0 : (time.months > 1) === Boolean(answer.year) ? 0.4 : 0.2);
