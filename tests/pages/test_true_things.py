@@ -124,6 +124,13 @@ def test_a_closed_list_tells_search_why_it_has_no_figure(county: SmallCounty):
     county.put_private("welfare_list/2026-07-06.csv", head + "001,一组,赵某甲,低保,1,1,月,777,777,2025-01\n")
     county.register("welfare_list,2026-07-06,1,公开,会计,监委会,2026-07-06,2026-07-06,2026-07-21,公开栏,")
 
+    county.put_private(
+        "welfare_list/2026-10-15--linshi.csv", head + "001,一组,钱某乙,临时救助,1,1,次,50,50,\n"
+    )
+    county.register(
+        "welfare_list,2026-10-15--linshi,1,公开,会计,监委会,2026-10-15,2026-10-15,2026-10-30,公开栏,"
+    )
+
     index = answers_file(county.book()).content.decode()
 
     assert "村里有多少低保户" in index and "名单不在公示期" in index and "777" not in index

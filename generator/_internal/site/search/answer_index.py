@@ -47,12 +47,12 @@ def _searchable(village_data: VillageData) -> Iterator[tuple[Answer, date | None
         elif (until := displayed.get((answer.source, answer.start))) is not None:
             yield kept._replace(lines=tuple(line._replace(url="") for line in kept.lines)), until
     for resources in village_data.items.values():
-        if closed_remarks(resources[-1]) and all(
-            one.path in village_data.closed
-            and (source_of(village_data, one), one.period.start) not in displayed
-            for one in resources
-        ):
-            yield withheld_answer(village_data, resources[-1]), None
+        if closed_remarks(resources[-1]):
+            # The lists of other schemes do not answer the item's first question.
+            own = [one for one in resources if one.slug in ("", resources[-1].item.answers[0].name)]
+            is_shown = any((source_of(village_data, one), one.period.start) in displayed for one in own)
+            if own and own[-1].path in village_data.closed and not is_shown:
+                yield withheld_answer(village_data, own[-1]), None
 
 
 def _displayed(village_data: VillageData) -> Iterator[tuple[tuple[str, date], date]]:
