@@ -324,7 +324,7 @@ def test_an_exemption_needs_a_proof_or_is_said_not_to_be_compared(tmp_path, case
     kind, files, expected = PROOFS[case]
     books = books_of(tmp_path, files)
     if expected is NotCompared:
-        assert [type(one) for one in kind().find(books)] == [NotCompared]
+        assert [type(one) for one in kind().examine(books)] == [NotCompared]
     else:
         assert raised(kind(), books) == expected
 

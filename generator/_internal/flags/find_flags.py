@@ -75,7 +75,7 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
         elif lacks_lists:
             found.append(NotCompared(name, slug, _("这里没有不公开的目录，涉及个人的不比对")))
         else:
-            found += _attempt(name, partial(red_flag.find, books), failures)
+            found += _attempt(name, partial(red_flag.examine, books), failures)
             items = (*red_flag.needs, *red_flag.also_reads) if held_back else ()
             found += (NotCompared(name, slug, _why_missing(one, books)) for one in items if one in held_back)
         if len(failures) > broken:

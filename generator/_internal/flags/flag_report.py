@@ -18,7 +18,7 @@ from generator._internal.flags.read_flags import CountyFlags
 from generator._internal.formats.cells.damaged_text import spreadsheet_text, without_unseen
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.messages import _
-from generator._internal.model.flag import Flag
+from generator._internal.model.flag import Flag, NotCompared, minutes_by_rule
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.village import distinct_names
 
@@ -184,17 +184,19 @@ class FlagReport:
                 lines = (f"{names[slug]}：{gone.sentence}", gone.matter, *steps)
                 yield without_unseen("\n  ".join(filter(None, lines)))
         yield from self.warnings()
+        yield from self._minutes()
         if len(found.villages) == 1:
             red_flags, titles = red_flags_of(found.config), dict[str, list[str]]()
             for note in found.unseen(next(iter(found.villages))).not_compared:
-                titles.setdefault(note.reason, []).append(_(red_flags[note.name].title))
+                if not note.quotes_minutes:
+                    titles.setdefault(note.reason, []).append(_(red_flags[note.name].title))
             yield from (_("没有比对的："),) if titles else ()
             yield from (f"  {reason}（{'；'.join(rules)}）" for reason, rules in titles.items())
             return
         reasons: Counter[str] = Counter()
         sums: list[tuple[Decimal, str, str]] = []
         for slug in found.villages:
-            notes = found.unseen(slug).not_compared
+            notes = [note for note in found.unseen(slug).not_compared if not note.quotes_minutes]
             reasons.update(list(dict.fromkeys(note.reason for note in notes if not note.amount)))
             sums += dict.fromkeys((note.amount, names[slug], note.reason) for note in notes if note.amount)
         yield from (_("没有比对的（写上村名可以看到全部：cunwu flags 村名）："),) if reasons or sums else ()
@@ -208,6 +210,22 @@ class FlagReport:
             yield "  " + _("{count} 个村和单位：{reason}").format(count=count, reason=reason)
         if len(reasons) > _SHOWN_REASONS:
             yield "  " + _("还有 {count} 种情况").format(count=len(reasons) - _SHOWN_REASONS)
+
+    def _minutes(self) -> Iterator[str]:
+        """Yield what only a meeting's words let pass, by rule; of several villages, each rule's largest."""
+        found, names, red_flags = self.found, self._names(), red_flags_of(self.found.config)
+        shown = None if len(found.villages) == 1 else _SHOWN_REASONS
+        counts, largest = Counter[str](), list[NotCompared]()
+        for slug in found.villages:
+            for name, notes in minutes_by_rule(found.unseen(slug).not_compared).items():
+                counts[name] += len(notes)
+                largest += notes[:shown]
+        yield from (_("只凭会议记录里的话没有提出的（程序读不懂会议记录，要由人来读）："),) if counts else ()
+        for name, notes in minutes_by_rule(largest).items():
+            yield f"  {_(red_flags[name].title)}  [{name}]"
+            yield from (without_unseen(f"    {names[one.village]} {one.reason}") for one in notes[:shown])
+            if rest := counts[name] - len(notes[:shown]):
+                yield "    " + _("还有 {count} 处，写上村名可以看到全部").format(count=rest)
 
     def _names(self) -> dict[str, str]:
         county = self.found.county

@@ -22,7 +22,7 @@ from generator._internal.model.receipt import ROLE
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import Table
 from generator._internal.privacy.detectors.detect_personal_data import detect
-from generator._internal.privacy.detectors.named_facts import masked_cells, named_hits
+from generator._internal.privacy.detectors.named_facts import masked_cells, named_hits, without_any_name
 
 _MOST_TABLES = 1_000
 # Most villages give the same reasons for what was not compared.
@@ -159,6 +159,13 @@ def without_officers(flag: Flag, books: Books) -> Flag:
         for row in flag.rows
     )
     return replace(flag, rows=tuple(rows))
+
+
+def quoted(books: Books, text: str, rows: Sequence[Row]) -> str:
+    """Return a record's words about ``rows`` without officers' names, and beside a list without any name."""
+    text, names = without_names_of(rows, text), books.once(_officers_names)
+    text = names.sub("某某", text) if names else text
+    return without_any_name(text) if any(row.resource.item.is_private for row in rows) else text
 
 
 def _officers_names(books: Books) -> re.Pattern[str] | None:

@@ -10,11 +10,19 @@ from functools import cache
 from inspect import get_annotations
 from typing import ClassVar, Generic, Self, TypeVar
 
+from generator._internal.checks.books.readings import Reading, take_readings
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import LEDGER, Books
+from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.flags.flagged_rows import flagged_row, lasting_name, variant_of, without_names_of
-from generator._internal.messages import _
+from generator._internal.flags.flagged_rows import (
+    flagged_row,
+    lasting_name,
+    quoted,
+    variant_of,
+    without_names_of,
+)
+from generator._internal.messages import _, translate_term
 from generator._internal.model.flag import Flag, NotCompared
 
 # In 元, where the county sets no ``large_expense``.
@@ -64,7 +72,48 @@ class RedFlag(ABC):
     @property
     def stated_rule(self) -> str:
         """Return the rule with its numbers."""
-        return _(self.rule).format(**{name: getattr(self, name) for name in numbers_of(type(self))})
+        rule = _(self.rule).format(**{name: getattr(self, name) for name in numbers_of(type(self))})
+        minutes = _("凭会议记录里的话而不提出的，都连同原话列在没有比对的事里。")
+        return rule + minutes if "meeting" in self.also_reads else rule
+
+    def examine(self, books: Books) -> list[Flag | NotCompared]:
+        """Return what ``find`` yields, and a note on the rows that it looked up in minutes and let pass."""
+        try:
+            found = list(self.find(books))
+        finally:
+            readings = take_readings(books)
+        flagged = {(r.item, r.stem, r.line) for one in found if isinstance(one, Flag) for r in one.rows}
+        passed = (
+            one
+            for one in readings
+            if not one.row or (one.row.resource.item.name, one.row.resource.stem, one.row.line) not in flagged
+        )
+        return [*found, *self.on_minutes(books, passed)]
+
+    def on_minutes(self, books: Books, readings: Iterable[Reading]) -> Iterator[NotCompared]:
+        """Yield a note for each meeting and sum, with its words and the rows that it let off."""
+        meetings: dict[object, dict[object, Reading]] = {}
+        for one in readings:
+            meetings.setdefault((one.meeting, one.sums), {})[one.row or one] = one
+        for own in (list(by_row.values()) for by_row in meetings.values()):
+            first, totals, places = own[0], dict[str, Decimal](), []
+            for row, amount, *_rest in own:
+                # A project's row and its payments are the same money.
+                item = row.resource.item.name if row else ""
+                totals[item] = totals.get(item, 0) + (amount or Decimal(0))
+                place = title_of_rows([row]) if row else _("一笔款项")
+                places.append(
+                    _("{row}（{amount} 元）").format(row=place, amount=money(amount)) if amount else place
+                )
+            reason = _("{rows}：{day} 的「{table}」像是提到了这件事，请读原话：「{words}」").format(
+                rows=_("、").join(places),
+                day=first.day,
+                table=translate_term(first.meeting.resource.item.title),
+                words=quoted(books, first.text, [first.meeting, *(one.row for one in own if one.row)]),
+            )
+            read = _("程序从中读到的钱数：{sums} 元。") if first.sums else _("程序没有从中读到可比的钱数。")
+            reason += read.format(sums=_("、").join(map(money, first.sums)))
+            yield NotCompared(self.name, books.village.slug, reason, max(totals.values()) or None, True)
 
     @abstractmethod
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:

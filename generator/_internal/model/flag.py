@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -96,13 +97,23 @@ class Flag:
 class NotCompared(NamedTuple):
     """Why the red flag ``name`` could not look at some or all records of a ``village``, as a sentence.
 
-    ``amount`` is the money of the particular rows that it is about, if any.
+    ``amount`` is the money of the particular rows that it is about, if any. One that ``quotes_minutes`` is
+    about rows that raise no flag only because of a meeting's words.
     """
 
     name: str
     village: str
     reason: str
     amount: Decimal | None = None
+    quotes_minutes: bool = False
+
+
+def minutes_by_rule(notes: Iterable[NotCompared]) -> dict[str, list[NotCompared]]:
+    """Return the notes that quote minutes by the name of their red flag, most money first."""
+    found: dict[str, list[NotCompared]] = {}
+    for note in sorted((one for one in notes if one.quotes_minutes), key=lambda one: -(one.amount or 0)):
+        found.setdefault(note.name, []).append(note)
+    return found
 
 
 def short_digest(*texts: str) -> str:

@@ -9,6 +9,7 @@ from decimal import Decimal
 from enum import Enum, auto
 from typing import NamedTuple
 
+from generator._internal.checks.books.readings import Reading, readings_of
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import (
@@ -19,6 +20,7 @@ from generator._internal.checks.books.wording import (
     share_named,
     subject_of,
 )
+from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.system.lazy_regex import lazy_regex
 
 _MEETING = lazy_regex(r"会议|大会|代表会|议事会|[民员组委事长]会(?!计)|会上|开会|决议|表决|四议")
@@ -27,6 +29,12 @@ _DAY = lazy_regex(
 )
 _SHORT_DAY = lazy_regex(r"(?<![\d.\-/])(\d\d?)[./](\d\d?)(?=\s?[^\W\d万元亩]{0,5}会)")
 _SUM = lazy_regex(r"(\d[\d,]*(?:\.\d+)?)(万元?|元)")
+_SPELT = lazy_regex(
+    r"(?<![\d万千])[一二两三四五六七八九十壹贰叁肆伍陆柒捌玖拾][零一二两三四五六七八九十百千万壹贰叁肆伍陆柒捌玖拾佰仟]*元"
+)
+_CLAUSE = lazy_regex(r"[，。；;]|,(?!\d{3})")
+_NEXT_MATTER = lazy_regex("^(?:同意|[另并再]|购|采购|买|安装|[新修]建|维修)")
+_EACH = lazy_regex(r"每(\w)[^,\d]*(\d+(?:\.\d+)?)元")
 _RATE = lazy_regex(r"每[^,;。]*\d元|元[/一每]")
 _REFUSAL = lazy_regex(r"不同意(?!的|\d)|否决|[未没不]有?通过|暂不|不予|暂缓(?![交缴收])|再议|搁置")
 _FORBIDDEN = lazy_regex(
@@ -73,12 +81,19 @@ class Decision(NamedTuple):
 
 
 class Meeting(NamedTuple):
-    """A meeting on record, with each sentence that it passed."""
+    """A meeting on record, with each sentence that it passed, and its whole ``text``."""
 
     row: Row
     days: tuple[date, ...]
     sentences: tuple[str, ...]
     keys: frozenset[tuple[str, str]]
+    text: str
+
+    def read_for(
+        self, books: Books, row: Row | None, amount: Decimal | None, sums: Sequence[Decimal]
+    ) -> None:
+        """Keep that these minutes were taken to speak of ``row``."""
+        books.once(readings_of).append(Reading(row, amount, self.row, self.days[0], self.text, tuple(sums)))
 
     def on(self, names: Callable[[str], bool]) -> Sequence[str]:
         """Return the sentences on one matter: all if the topic ``names`` it, or else those that do."""
@@ -94,13 +109,40 @@ def decision_of(
     amount: Decimal | None,
     day: date,
     act: re.Pattern[str] | None = None,
+    *,
+    row: Row | None = None,
 ) -> Decision:
     """Return whether a meeting on record decided ``about``, a matter of ``amount`` 元 on ``day``.
 
     ``cited`` is the text that should name the meeting, and ``about`` may cite the matter's key.
     If no day is named, any meeting that clearly decided the matter will do, also one that ratified it.
     With ``act``, the words for what was done with the thing, a meeting on the same thing is not enough.
+    A meeting on the matter is kept as a reading for ``row``, or else for the row with the words ``about``.
     """
+    decision = _decision(books, cited, about, amount, day, act)
+    if decision.limit or decision.state in (DecisionState.DECIDED, DecisionState.LIKELY):
+        meeting = next(one for one in books.once(meetings_of) if one.row is decision.meeting)
+        if row is None:
+            rows = books.once(_rows_by_words)
+            row = rows.get((about, day, amount)) or rows.get((about, day, None))
+        meeting.read_for(books, row, amount, [decision.limit] if decision.limit else [])
+    return decision
+
+
+def _rows_by_words(books: Books) -> dict[tuple[str, date, Decimal | None], Row]:
+    """Return debts and payments by words, day and amount; without an amount, the first of that day."""
+    rows: dict[tuple[str, date, Decimal | None], Row] = {
+        (row.text("对方") + row.text("事由"), row.resource.period.end, None): row
+        for row in books.rows("debts")
+    }
+    for entry in reversed(books.payments):
+        rows[entry.summary, entry.day, entry.amount] = rows[entry.summary, entry.day, None] = entry.row
+    return rows
+
+
+def _decision(
+    books: Books, cited: str, about: str, amount: Decimal | None, day: date, act: re.Pattern[str] | None
+) -> Decision:
     meetings, text = books.once(meetings_of), plain(cited)
     is_named = bool(_MEETING.search(text) or _DAY.fullmatch(text.removesuffix("日")))
     spans = (
@@ -144,7 +186,10 @@ def decision_of(
 
 
 def meetings_of(books: Books) -> Sequence[Meeting]:
-    """Return the meetings on record, oldest first. One whose vote failed has passed nothing."""
+    """Return the meetings on record, oldest first. One whose vote failed has passed nothing.
+
+    Red flags ask through ``decision_of`` and ``said_on``, which keep what they read.
+    """
     votes: dict[str, list[Row]] = {}
     for vote in books.rows("meeting", "表决"):
         votes.setdefault(vote.resource.path, []).append(vote)
@@ -153,16 +198,17 @@ def meetings_of(books: Books) -> Sequence[Meeting]:
         for row in books.rows(item, part):
             own = votes.get(row.resource.path, [])
             texts = [row.text("组") + row.text(column) for column in columns]
-            if item == "distribution":
-                texts.append("成员分红 股东分红 收益分配")
             if row.number(total):
                 texts[0] += f"，{row.number(total)} 元"
+            whole = " / ".join(" ".join(text.split()) for text in texts if text)
+            if item == "distribution":
+                texts.append("成员分红 股东分红 收益分配")
             passed = _passed(texts)
             if _has_failed(own[-1] if own else row) or _REFUSAL.match(row.text(columns[-1])):
                 passed = []
             days = [one for one in (row.day(day), *(vote.day("日期") for vote in own)) if one]
             keys = frozenset(books.citations("。".join(passed)))
-            found.append(Meeting(row, tuple(days or [row.resource.period.end]), tuple(passed), keys))
+            found.append(Meeting(row, tuple(days or [row.resource.period.end]), tuple(passed), keys, whole))
     return sorted(found, key=lambda meeting: meeting.days[0])
 
 
@@ -244,17 +290,50 @@ def _has_decided(
 
 def _limit(meeting: Meeting, about: str) -> tuple[Decimal | None, str]:
     """Return the most that the meeting allowed for the matter, None for a rate or no sum, and its words."""
-    own = "。".join(one for one in meeting.sentences if _is_on(about, one) and _SUM.search(plain(one)))
+    stating = (one for one in meeting.sentences if _is_on(about, one) and sums_in(one))
+    own = "。".join(_less_other_matters(one, about) for one in stating)
     sums = sums_in(own, with_rates=False)
     best = max(meeting.sentences, key=lambda sentence: share_named(about, sentence))
-    if not sums or (_RATE.search(plain(best)) and not sums_in(best, with_rates=False)):
-        return None, ""
+    if not sums or (sums_in(best) and not sums_in(best, with_rates=False)):
+        total = _product(best) if _is_on(about, best) else None
+        return total, best if total else ""
     return max(sums) if re.search(r"不超过|以内|预算|总投资|合计|共", own) else sum(sums, Decimal(0)), own
+
+
+def _less_other_matters(sentence: str, about: str) -> str:
+    """Return the part of a sentence that is on ``about``, if it gives several matters a sum each."""
+    matters: list[str] = []
+    for clause in clauses_of(sentence):
+        if matters and not (_NEXT_MATTER.search(clause) and sums_in(matters[-1])):
+            matters[-1] += "，" + clause
+        else:
+            matters.append(clause)
+    return "，".join(one for one in matters if _is_on(about, one) and sums_in(one)) or sentence
+
+
+def _product(sentence: str) -> Decimal | None:
+    """Return quantity times price, if the sentence has one of each: 10 套，每套 800 元."""
+    text = _in_figures(sentence)
+    if text.count("每") != 1 or len(_SUM.findall(text)) != 1 or not (each := _EACH.search(text)):
+        return None
+    counts = re.findall(rf"(?<![\d.,])(\d+(?:\.\d+)?){each[1]}", text) if each[1] not in "年月日" else []
+    return Decimal(counts[0]) * Decimal(each[2]) if len(counts) == 1 else None
+
+
+def _in_figures(text: str) -> str:
+    return _SPELT.sub(lambda m: f"{one:.0f}元" if (one := read_sum(m[0])) else m[0], plain(text))
+
+
+def clauses_of(text: str) -> list[str]:
+    """Return the clauses of ``text``; a comma within a figure ends none."""
+    return [clause.strip() for clause in _CLAUSE.split(text)]
 
 
 def sums_in(text: str, *, with_rates: bool = True) -> list[Decimal]:
     """Return the sums in 元 that ``text`` states."""
-    clauses = (plain(clause) for clause in re.split(r"[，。；：、;]|,(?!\d{3})", text))
+    if "元" not in text and "万" not in text:
+        return []
+    clauses = (_in_figures(clause) for clause in re.split(r"[，。；：、;]|,(?!\d{3})", text))
     return [
         Decimal(number.replace(",", "")) * (1 if unit == "元" else 10_000)
         for clause in clauses

@@ -24,7 +24,7 @@ from generator._internal.flags.income.linked import (
 from generator._internal.flags.income.unbooked import Unbooked
 from generator._internal.flags.payments.likeness import POST
 from generator._internal.flags.red_flag import RedFlag
-from generator._internal.flags.works.overruns import NO_SUM, is_approved
+from generator._internal.flags.works.overruns import allowed_price
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.period import Period
@@ -91,6 +91,7 @@ class ProjectOverpaid(RedFlag):
     innocent = N_("经过批准的变更；工程表还没有更新；设计费、监理费也写了这个项目号。")
     look_at = N_("合同、结算书、变更签证和每一笔付款的发票。")
     needs = (LEDGER, "projects")
+    also_reads = ("meeting",)
 
     least: Decimal = Decimal(100)
 
@@ -100,11 +101,9 @@ class ProjectOverpaid(RedFlag):
             stated = link.stated
             if stated.kind is not kinds.WORKS or not link.total:
                 continue
-            before, limit = kinds.paid_before_ledger(books, stated), _price(stated.row)[1]
+            before = kinds.paid_before_ledger(books, stated)
             if found := self.exceeded(books, link):
                 yield _over(self, link, translate_term(found[0]), found[1], before)
-            elif limit and link.total > max(stated.amount, limit) and _approval(books, link) is None:
-                yield from self.unproved(books, _(NO_SUM), [(stated.row, link.total - limit)])
             elif not (before or link.missing or books.covers(stated.needed[0], stated.needed[0])):
                 reason = _("工程开工时的账不在这里，不知道那时付过没有，有没有重复付款没有比对。")
                 yield from self.unproved(books, reason, [(stated.row, link.total)])
@@ -119,7 +118,7 @@ class ProjectOverpaid(RedFlag):
         for column, limit in (("已付", row.number("已付")), _price(row)):
             if limit is None or link.total + before - limit < self.least:
                 continue
-            if not is_outdated if column == "已付" else _approval(books, link) is False:
+            if not is_outdated if column == "已付" else not _is_approved(books, link):
                 return column, limit
         return None
 
@@ -129,10 +128,13 @@ def _price(row: Row) -> tuple[str, Decimal | None]:
     return column, row.number(column) or None
 
 
-def _approval(books: Books, link: Link) -> bool | None:
+def _is_approved(books: Books, link: Link) -> bool:
     row, paid = link.stated.row, link.total + kinds.paid_before_ledger(books, link.stated)
     agreed = row.number("合同价") or row.number("结算价") or kinds.ZERO
-    return is_approved(books, row, agreed, paid, row.day("开标日") or row.day("开工日"))
+    return (
+        paid > agreed
+        and allowed_price(books, row, agreed, paid, row.day("开标日") or row.day("开工日")) >= paid
+    )
 
 
 class _Differs(Unbooked):

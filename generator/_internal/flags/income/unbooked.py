@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
+from datetime import timedelta
 from decimal import Decimal
 from typing import ClassVar
 
 from generator._internal.checks.books import stated_sums as kinds
+from generator._internal.checks.books.decisions import Meeting
 from generator._internal.checks.books.links import Link
+from generator._internal.checks.books.resolutions import excused, said_on
 from generator._internal.checks.books.village_books import LEDGER, Books
+from generator._internal.checks.books.wording import are_alike, share_named
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import (
     all_links,
@@ -33,6 +38,7 @@ class Unbooked(RedFlag):
     """The ledger lacks at least ``least`` 元 of a sum of one of the kinds ``sums``."""
 
     sums: ClassVar[tuple[kinds.Kind, ...]]
+    also_reads: ClassVar[tuple[str, ...]] = ("meeting",)
 
     least: Decimal = Decimal(100)
 
@@ -47,8 +53,9 @@ class Unbooked(RedFlag):
             if not link.is_comparable(books):
                 unknown.append(link)
             elif kinds.bypasses_ledger(books, stated):
-                reason = _("{row}的钱，按记录由别的单位代管或直接支付，没有和村里的账比对。")
-                yield self.not_compared(books, reason.format(row=row_title(stated)), link.missing)
+                if not _said(books, link, kinds.PAID_ELSEWHERE):
+                    reason = _("{row}的钱，按记录由别的单位代管或直接支付，没有和村里的账比对。")
+                    yield self.not_compared(books, reason.format(row=row_title(stated)), link.missing)
             elif not self._is_settled(books, link):
                 groups = matters.setdefault((link.missing, stated.is_income, stated.end.year), [])
                 same = next((group for group in groups[:_MOST_ENTRIES] if _repeats(link, group)), None)
@@ -73,9 +80,8 @@ class Unbooked(RedFlag):
                 row.number("期末余额") or 0 for row in rows if kinds.DIVIDEND.words.search(row.role("lead"))
             )
             return link.missing - sum(owed) < self.least
-        return link.stated.item in ("debts", "receivables") and kinds.has_decided(
-            books, link.stated, _WRITTEN_OFF
-        )
+        said = _said(books, link, _WRITTEN_OFF) if link.stated.item in ("debts", "receivables") else []
+        return bool(said) and link.missing - excused(said, link.missing) < self.least
 
     def _flag(self, group: Sequence[Link]) -> Flag:
         link, stated = group[0], group[0].stated
@@ -97,6 +103,20 @@ class Unbooked(RedFlag):
             subject=subject_of_row(stated),
             is_likely=is_likely,
         )
+
+
+def _said(books: Books, link: Link, words: re.Pattern[str]) -> list[str]:
+    """Return each meeting's sentences with ``words`` about the row's matter."""
+    stated = link.stated
+
+    def names(text: str) -> bool:
+        is_named = are_alike(stated.name, text) and share_named(stated.name, text) >= 0.4
+        return is_named or stated.key in books.citations(text) or bool(stated.party and stated.party in text)
+
+    def pick(meeting: Meeting) -> str:
+        return "。".join(filter(words.search, meeting.on(names)))
+
+    return said_on(books, stated.row, link.missing, pick, stated.start - timedelta(366))
 
 
 def _repeats(link: Link, group: Sequence[Link]) -> bool:
@@ -123,7 +143,7 @@ class IncomeNotBooked(Unbooked):
     innocent = N_("上一年预收的；几笔并成一笔记了；用工程款或工资抵了；表填错了。")
     look_at = N_("承包人手里的收据、收据存根和银行流水。")
     needs = (LEDGER,)
-    also_reads = ("contracts", "receivables", "assets", "debts")
+    also_reads = ("meeting", "contracts", "receivables", "assets", "debts")
     sums = (kinds.RENT, kinds.RECEIVABLE, kinds.SALE)
 
 
@@ -160,7 +180,7 @@ class FundNotBooked(Unbooked):
     innocent = N_("乡镇直接付给了施工单位或农户；记在了别的季度；摘要写的是另一个名称。")
     look_at = N_("拨款单位的凭证、捐款收据和银行流水。")
     needs = (LEDGER,)
-    also_reads = ("special_funds", "donations", "relief_funds", "operating_funds")
+    also_reads = ("meeting", "special_funds", "donations", "relief_funds", "operating_funds")
     sums = (kinds.GRANT, kinds.RUNNING_COSTS, kinds.GIFT)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from datetime import timedelta
 from decimal import Decimal
 from itertools import accumulate
 from statistics import median
@@ -11,6 +12,7 @@ from typing import ClassVar
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.decisions import OVERRUN, Decision, DecisionState, decision_of
+from generator._internal.checks.books.readings import Reading, readings_of, take_readings
 from generator._internal.checks.books.resolutions import resolved_on
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -19,7 +21,7 @@ from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.overpaid import PAY_CATEGORIES, ProjectOverpaid
 from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag, title_of_rows
-from generator._internal.flags.works.overruns import CHANGE
+from generator._internal.flags.works.overruns import CHANGE, allowed_price
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
@@ -31,6 +33,7 @@ _HANDED_ON = lazy_regex("代[发缴]|补偿[费款]|安置补助|[退缴]税|税
 _TO_HOUSEHOLDS = lazy_regex("兑[付现]|分配|发|[农到各]户|村民")
 # A payment of one subject in this many months is a running cost.
 _MONTHS = 3
+_PASSED = (DecisionState.DECIDED, DecisionState.LIKELY)
 
 
 class _Undecided(RedFlag):
@@ -49,11 +52,13 @@ class _Undecided(RedFlag):
         """Yield one flag for each matter, with all its large payments."""
         matters: dict[object, list[tuple[LedgerEntry, Decision]]] = {}
         unknown: list[LedgerEntry] = []
-        likely: list[tuple[Row, Decimal]] = []
         claimed: list[tuple[Row, Decimal]] = []
-        for entry, decision in books.once(_Decisions).above(self.large_expense):
-            if decision.state is DecisionState.LIKELY:
-                (likely if decision.meeting else claimed).append((entry.row, entry.amount))
+        decisions = books.once(_Decisions)
+        for entry, decision in decisions.above(self.large_expense):
+            if decision.state is DecisionState.LIKELY and not decision.meeting:
+                claimed.append((entry.row, entry.amount))
+            elif decision.state in _PASSED and self.state is DecisionState.OTHER_MATTER:
+                books.once(readings_of).extend(decisions.readings[entry])
             if decision.state is self.state:
                 keys = tuple(books.citations(entry.summary + entry.remark))
                 matter = keys or (subject_of(entry.summary), entry.remark, entry.day.year, entry.day.month)
@@ -82,9 +87,6 @@ class _Undecided(RedFlag):
                 *filter(None, [decision.meeting]),
             ]
             yield self.flag(rows, total, message + line.format(line=money(self.large_expense)))
-        if self.state is DecisionState.OTHER_MATTER:
-            reason = _("有的大额支出和写到的会议只是字面相近，会议也没有定钱数，不能肯定是同一件事。")
-            yield from self.unproved(books, reason, likely)
         if self.state is DecisionState.NONE_NAMED:
             reason = _("有的大额支出按摘要是工资、水电费或代发的钱，不用开会；没有别的记录可以印证。")
             yield from self.unproved(books, reason, claimed)
@@ -113,6 +115,7 @@ class _Decisions:
 
     def __init__(self, books: Books) -> None:
         self._books = books
+        self.readings: dict[LedgerEntry, list[Reading]] = {}
         self._found: dict[Decimal, list[tuple[LedgerEntry, Decision]]] = {}
 
     def above(self, line: Decimal) -> list[tuple[LedgerEntry, Decision]]:
@@ -134,7 +137,7 @@ class _Decisions:
             total = totals[decision.day, decision.passed]
             if decision.limit and total > max(line, decision.limit * OVERRUN):
                 yield entry, decision._replace(state=DecisionState.OTHER_MATTER)
-            elif entry.amount > line:
+            elif entry.amount > line or (total > line and decision.meeting and decision.state in _PASSED):
                 yield entry, decision
 
     def _look_up(self, line: Decimal) -> Iterator[tuple[LedgerEntry, Decision]]:
@@ -154,6 +157,7 @@ class _Decisions:
         usual = {subject: median(one.values()) for subject, one in series.items() if len(one) >= _MONTHS}
         shares = sum((row.number("分配到户") or 0 for row in books.rows("land_compensation")), kinds.ZERO)
         for entry in asked:
+            take_readings(books)
             text, matter = entry.summary, stated.get(entry)
             is_running = entry.amount <= 2 * usual.get(subject_of(text), 0) and _RUNNING.search(text)
             is_pay = _WAGES.search(text) and (entry.category in PAY_CATEGORIES or "工资" in text)
@@ -174,7 +178,7 @@ class _Decisions:
             cited = entry.remark + (
                 "；" + text if re.search("[经按据].*会|会.*(?:决|通过|同意)", text) else ""
             )
-            decision = decision_of(books, cited, about, entry.amount, entry.day)
+            decision = decision_of(books, cited, about, entry.amount, entry.day, row=entry.row)
             if (
                 matter is not None
                 and matter.kind is kinds.WORKS
@@ -182,12 +186,15 @@ class _Decisions:
             ):
                 # The project's row may name the meeting, and the meeting the project in other words.
                 named = matter.row.text("决议") if decision.state is DecisionState.NONE_NAMED else cited
-                decision = decision_of(books, named, matter.name, entry.amount, entry.day)
+                decision = decision_of(books, named, matter.name, entry.amount, entry.day, row=entry.row)
             if entry in overpaid and decision.meeting is not None:
                 continue
-            if decision.state is DecisionState.DECIDED and matter and resolved_on(books, matter.row, CHANGE):
+            if matter and _is_changed(books, matter.row, entry, decision):
                 # The red flags on prices hold a change against what was allowed.
-                decision = decision._replace(limit=None, passed="")
+                decision = decision._replace(state=DecisionState.DECIDED, limit=None, passed="")
+            self.readings[entry] = [
+                one._replace(row=entry.row, amount=entry.amount) for one in take_readings(books)
+            ]
             if decision.state is DecisionState.NONE_NAMED:
                 if is_running or (is_pay and is_in_pay_table) or is_owed or is_share:
                     continue
@@ -196,6 +203,18 @@ class _Decisions:
                 elif books.has_only_ledger:
                     decision = Decision(DecisionState.UNKNOWN)
             yield entry, decision
+        take_readings(books)
+
+
+def _is_changed(books: Books, row: Row, entry: LedgerEntry, decision: Decision) -> bool:
+    """Return whether a meeting changed the decided matter; above the first sum, by enough for the payment."""
+    if decision.state is DecisionState.DECIDED:
+        return bool(resolved_on(books, row, entry.amount, CHANGE))
+    if not decision.limit or decision.day is None:
+        return False
+    return (
+        allowed_price(books, row, decision.limit, entry.amount, decision.day + timedelta(1)) >= entry.amount
+    )
 
 
 class NoMeetingNamed(_Undecided):
@@ -233,7 +252,7 @@ class MeetingOnOtherMatter(_Undecided):
     """A large payment names a meeting that did not decide it."""
 
     name = "meeting-on-other-matter"
-    title = N_("大额支出写的会议定的是别的事")
+    title = N_("大额支出写的会议没有定这件事，或者没有定这么多")
     question = N_("这次会议的哪一条决议同意了这笔支出？")
     rule = N_(
         "一笔支出超过 {large_expense} 元，写到的会议有记录，但议题和决议里没有这件事，"

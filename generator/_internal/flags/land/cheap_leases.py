@@ -9,7 +9,8 @@ from decimal import Decimal
 from statistics import median
 from typing import NamedTuple
 
-from generator._internal.checks.books.decisions import DecisionState, decision_of, sums_in
+from generator._internal.checks.books.decisions import DecisionState, clauses_of, decision_of, sums_in
+from generator._internal.checks.books.readings import readings_of, take_readings
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter, plain, subject_of
 from generator._internal.checks.figures import money
@@ -42,7 +43,7 @@ _KINDS = tuple(
 )
 _KEY = lazy_regex(r"合同号? ?([A-Za-z0-9-]+)")
 _OF_TIME = ("季", "年")
-_NO_RENT = N_("合同的租金很低；会议同意了发包，但记录里没有写租金，无法核对。")
+_DEPOSIT = lazy_regex("押金|保证金|[定订]金|违约金")
 
 
 class LongCheapLease(RedFlag):
@@ -63,6 +64,7 @@ class LongCheapLease(RedFlag):
     )
     look_at = N_("看合同原件和当年的会议记录，到现场看地现在做什么用。")
     needs = ("contracts",)
+    also_reads = ("meeting",)
 
     years: int = 20
     per_mu: Decimal = Decimal(50)
@@ -77,14 +79,10 @@ class LongCheapLease(RedFlag):
         """Yield a flag for each such contract that is still running."""
         for lease in filter(self.applies_to, _running(books)):
             state = _decision(books, lease)
-            if state is DecisionState.DECIDED:
+            if state in (DecisionState.DECIDED, DecisionState.LIKELY):
                 continue
-            if state is DecisionState.LIKELY or _is_shared(books, lease):
-                reason = (
-                    _(_NO_RENT)
-                    if state is DecisionState.LIKELY
-                    else _("合同期限长、租金低；账上有它的分成收入，够不够数没有比对。")
-                )
+            if _is_shared(books, lease):
+                reason = _("合同期限长、租金低；账上有它的分成收入，够不够数没有比对。")
                 yield from self.unproved(books, reason, [(lease.row, round(lease.rent or ZERO, 2))])
                 continue
             term = (
@@ -118,12 +116,13 @@ class LongCheapLease(RedFlag):
 class Rents(NamedTuple):
     """A village's ``prices`` of one ``kind`` and unit, ascending, and its cheapest unflagged contracts.
 
-    Each of those is a price, a quantity, and a flag that has the contract's name for a message.
+    Each of those is a price, a quantity, and a flag that has the contract's name for a message, or the note
+    on the minutes that speak for it.
     """
 
     kind: tuple[str, str]
     prices: tuple[Decimal, ...]
-    cheapest: tuple[tuple[Decimal, Decimal, Flag], ...]
+    cheapest: tuple[tuple[Decimal, Decimal, Flag | NotCompared], ...]
 
 
 class LowRent(CountyRedFlag[Rents]):
@@ -145,6 +144,7 @@ class LowRent(CountyRedFlag[Rents]):
     )
     look_at = N_("到现场和同类的比一比，问承租人实际交多少、有没有转租。")
     needs = ("contracts",)
+    also_reads = ("meeting",)
 
     percent: int = 50
     in_village: int = 2
@@ -220,26 +220,29 @@ class LowRent(CountyRedFlag[Rents]):
         usual = median(prices[index] for index in middle)
         return usual if price * 100 < usual * self.percent else None
 
-    def _drafts(self, books: Books, lease: Lease) -> Iterator[Flag]:
-        """Yield a draft unless a meeting set the price or another flag asks; likely if one may have."""
-        if (
-            not LongCheapLease().applies_to(lease)
-            and (state := _decision(books, lease)) is not DecisionState.DECIDED
-        ):
-            is_likely = state is DecisionState.LIKELY
-            yield self.flag([lease.row], None, lease.name, is_likely=is_likely)
+    def _drafts(self, books: Books, lease: Lease) -> Iterator[Flag | NotCompared]:
+        """Yield a draft, or the note on a meeting that let the thing; nothing if another flag asks."""
+        if not LongCheapLease().applies_to(lease):
+            state, readings = _decision(books, lease), take_readings(books)
+            if state in (DecisionState.DECIDED, DecisionState.LIKELY):
+                yield from self.on_minutes(books, readings)
+            else:
+                yield self.flag([lease.row], None, lease.name)
 
     def _worded(
-        self, draft: Flag, message: str, kind: tuple[str, str], figures: tuple[Decimal, ...], count: int
+        self,
+        draft: Flag | NotCompared,
+        message: str,
+        kind: tuple[str, str],
+        figures: tuple[Decimal, ...],
+        count: int,
     ) -> Flag | NotCompared:
         """Return the flag with its message. Its amount is what a year brings less than the usual price."""
         price, quantity, usual = figures
         short = round((usual - price) * quantity, 2)
-        if draft.is_likely:
-            row = _("「{table}」第 {line} 行").format(table=draft.rows[0].title, line=draft.rows[0].line)
-            return NotCompared(
-                self.name, draft.village, _(_NO_RENT) + _("见{rows}。").format(rows=row), short
-            )
+        if isinstance(draft, NotCompared):
+            lost = _("照中位数算，一年少收 {amount} 元。").format(amount=money(short))
+            return draft._replace(reason=draft.reason + lost, amount=short)
         each = _("每{unit}每年 {price} 元") if kind[1] else _("一年 {price} 元")
         worded = message.format(
             name=draft.message,
@@ -314,10 +317,13 @@ def _decision(books: Books, lease: Lease) -> DecisionState:
     """Return whether a meeting decided to let the thing on these terms; LIKELY if it names no rent."""
     row, rent = lease.row, lease.rent or ZERO
     about = f"{lease.name}（{books.cited_as.get('contracts', '')} {row.text('合同号')}）"
-    decision = decision_of(books, row.text("决议") or row.text("备注"), about, None, lease.day, _LETTING)
+    cited = row.text("决议") or row.text("备注")
+    decision = decision_of(books, cited, about, None, lease.day, _LETTING, row=row)
     if decision.state not in (DecisionState.DECIDED, DecisionState.LIKELY):
         return decision.state
-    years, sums = years_in(decision.passed), sums_in(decision.passed)
+    years, readings = years_in(decision.passed), books.once(readings_of)
+    sums = [one for said in clauses_of(decision.passed) if not _DEPOSIT.search(said) for one in sums_in(said)]
+    readings[-1] = readings[-1]._replace(amount=round(rent, 2), sums=tuple(sums))
     if years and lease.years and lease.years > max(years) + 1:
         return DecisionState.OTHER_MATTER
     price, agreed = rent / (row.number("数量") or 1), (rent, row.number("单价"), row.number("合同总额"))

@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
+from functools import cache, partial
 
-from generator._internal.checks.books.decisions import days_named, sums_in
+from generator._internal.checks.books.decisions import Meeting, clauses_of, days_named, sums_in
 from generator._internal.checks.books.newest_rows import current_rows
-from generator._internal.checks.books.resolutions import resolutions
+from generator._internal.checks.books.resolutions import excused, said_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.stated_sums import RENT
 from generator._internal.checks.books.village_books import Books
@@ -30,6 +31,8 @@ _ANY_RENT = lazy_regex(r"承包[费金款户人方]?|租[金赁]费?|[旧拖尚]
 _DEFERRED = lazy_regex(
     r"(?<![不得准许再])(?:缓[交缴收到至]|延期|延[到至]|推迟|展期|宽限|分期[交缴还付]|减免|免[交收])"
 )
+_ASKED = lazy_regex("申请|请求|要求|提出")
+_AGREED = lazy_regex("同意|批准|准予|允许|通过")
 _UNTIL = lazy_regex("[缓延迟][交缴期]?[到至]([^,;。]+)")
 _EVERYBODY = lazy_regex(r"(?:各|所有|全部|全体)(?:承[包租]|租|欠|旧欠)")
 _ARREARS = lazy_regex(r"欠|补[交缴收]|[上去往]年")
@@ -69,12 +72,13 @@ class UnpaidRent(RedFlag):
         "最新的合同表或应收款表里，租金、承包费过了约定的日子还欠着。"
         "没有写付款日的，看备注里的日子；再没有，往年的欠款、已经过去的一年的表和已经到期的合同都算过期，其余列为没有比对。"
         "会议同意缓交的，{days} 天之内不问；写了缓到哪个月的，过了就问。"
+        "写了缓交、减免多少钱的，其余的照样问。"
     )
     why = N_("该收的不收，等于白给人用；也可能已经收了，没有入账。")
     innocent = N_("会议同意缓交，或者制表以后已经补交。会议记录、账上看得到的，不提出。")
     look_at = N_("直接问承包人交了没有、交给了谁，看催收的记录。")
     needs = ()
-    also_reads = ("contracts", "receivables")
+    also_reads = ("contracts", "receivables", "meeting")
 
     days: int = 366
 
@@ -96,14 +100,22 @@ class UnpaidRent(RedFlag):
             elif _is_overdue(books, debt):
                 key = debt.row.text("合同号")
                 matters.setdefault((key, debt.amount) if key else debt, []).append(debt)
-        deferred = self._deferred(books, debts) if matters else set()
+        deferred = cache(partial(_deferred, books, debts))
         for same in matters.values():
-            debt = same[0]
-            if not deferred.isdisjoint(same) or _is_paid_since(books, debt):
+            debt, since = same[0], books.as_of - timedelta(self.days)
+            if _is_paid_since(books, debt):
                 continue
-            message = _(
-                "「{name}」应在 {due} 前交清，{table}里还欠 {amount} 元，没有找到同意缓交的会议。"
-            ).format(name=debt.name, due=debt.due, table=debt.row.resource.title, amount=money(debt.amount))
+            said = said_on(books, debt.row, debt.amount, partial(_words_on, deferred, same), since)
+            if (allowed := excused(said, debt.amount)) == debt.amount:
+                continue
+            message = _("「{name}」应在 {due} 前交清，{table}里还欠 {amount} 元，").format(
+                name=debt.name, due=debt.due, table=debt.row.resource.title, amount=money(debt.amount)
+            )
+            message += (
+                _("会议记录里读到缓交或减免的只有 {amount} 元。").format(amount=money(allowed))
+                if allowed
+                else _("没有找到同意缓交的会议。")
+            )
             message += (
                 "" if debt.is_stated else _("表里没有填付款日，这个日子是从备注、年份或到期日推出来的。")
             )
@@ -112,7 +124,7 @@ class UnpaidRent(RedFlag):
             rows, subject = [one.row for one in same], f"{lasting_name(debt.row)}/{debt.due}"
             yield self.flag(
                 rows,
-                debt.amount,
+                debt.amount - allowed,
                 message,
                 day=debt.due,
                 subject=subject,
@@ -120,25 +132,45 @@ class UnpaidRent(RedFlag):
                 is_dated=True,
             )
 
-    def _deferred(self, books: Books, debts: Sequence[_Debt]) -> set[_Debt]:
-        """Return the debts that a meeting deferred: by name, all of them, or by the sum of rows in a run."""
-        found: set[_Debt] = set()
-        for meeting, passed in resolutions(books, _DEFERRED, books.as_of - timedelta(self.days)):
-            text = "。".join([meeting.sentences[0], passed])
-            until = days_named(",".join(_UNTIL.findall(plain(passed))), meeting.days[0] + timedelta(240))
-            if (
-                not _ANY_RENT.search(text)
-                or max((end for _start, end in until), default=date.max) < books.as_of
-            ):
-                continue
-            found.update(debt for debt in debts if _EVERYBODY.search(passed) or debt.is_named_in(text))
-            sums, total, starts = sums_in(passed), ZERO, {ZERO: 0}
-            for end, debt in enumerate(debts, 1):
-                total += debt.amount
-                starts[total] = end
-                for start in (starts[total - one] for one in sums if total - one in starts):
-                    found.update(one for one in debts[start:end] if not are_apart(one.name, text))
-        return found
+
+def _words_on(
+    deferred: Callable[[Meeting], dict[_Debt, str]], same: Sequence[_Debt], meeting: Meeting
+) -> str:
+    return next(filter(None, map(deferred(meeting).get, same)), "")
+
+
+def _deferred(books: Books, debts: Sequence[_Debt], meeting: Meeting) -> dict[_Debt, str]:
+    """Return the clauses that defer each debt: by name, all of them, or by the sum of rows in a run."""
+    is_agreed = any(map(_AGREED.search, meeting.sentences))
+    clauses = {
+        sentence: "，".join(
+            one
+            for one in clauses_of(sentence)
+            if _DEFERRED.search(one) and (is_agreed or not _ASKED.search(one))
+        )
+        for sentence in filter(_DEFERRED.search, meeting.sentences)
+    }
+    if not (passed := "。".join(sentence for sentence, own in clauses.items() if own)):
+        return {}
+    text = "。".join([meeting.sentences[0], passed])
+    until = days_named(",".join(_UNTIL.findall(plain(passed))), meeting.days[0] + timedelta(240))
+    if not _ANY_RENT.search(text) or max((end for _start, end in until), default=date.max) < books.as_of:
+        return {}
+    found = {}
+    named = {sentence: {debt for debt in debts if debt.is_named_in(sentence)} for sentence in clauses}
+    for debt in debts:
+        if _EVERYBODY.search(passed) or debt.is_named_in(text):
+            own = (words for one, words in clauses.items() if debt in named[one] or not named[one])
+            found[debt] = "。".join(filter(None, own))
+    sums, total, starts = sums_in(passed), ZERO, {ZERO: 0}
+    for end, debt in enumerate(debts, 1):
+        total += debt.amount
+        starts[total] = end
+        for start in (starts[total - one] for one in sums if total - one in starts):
+            found |= {
+                one: passed for one in debts[start:end] if one not in found and not are_apart(one.name, text)
+            }
+    return found
 
 
 def _debts(books: Books) -> Iterator[_Debt]:

@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 from datetime import date, timedelta
+from decimal import Decimal
 from typing import NamedTuple
 
-from generator._internal.checks.books.decisions import meetings_of
+from generator._internal.checks.books.decisions import Meeting
 from generator._internal.checks.books.officers import SUPERVISION, Officer, officers_named, officers_of
+from generator._internal.checks.books.resolutions import said_on
+from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter, plain
 from generator._internal.messages import _, translate_term
@@ -73,14 +76,17 @@ def _harmless(_books: Books) -> set[str]:
     return set()
 
 
-def is_voted(books: Books, mention: Mention, about: str, day: date) -> bool:
+def is_voted(books: Books, mention: Mention, about: str, day: date, row: Row, amount: Decimal | None) -> bool:
     """Return whether a meeting on record passed ``about``, and said that this officer has a part in it."""
-    for meeting in books.once(meetings_of):
-        if -_LONG_AGO <= meeting.days[0] - day <= _RATIFIED_WITHIN:
-            own = meeting.on(lambda sentence: names_matter(sentence, about))
-            if any(_gives(books, mention, clause) for one in own for clause in plain(one).split(",")):
-                return True
-    return False
+
+    def pick(meeting: Meeting) -> str:
+        is_in_time = meeting.days[0] - day <= _RATIFIED_WITHIN
+        own = meeting.on(lambda sentence: names_matter(sentence, about)) if is_in_time else ()
+        return "。".join(
+            one for one in own if any(_gives(books, mention, part) for part in plain(one).split(","))
+        )
+
+    return bool(said_on(books, row, amount, pick, day - _LONG_AGO))
 
 
 def _gives(books: Books, mention: Mention, clause: str) -> bool:

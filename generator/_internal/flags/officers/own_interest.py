@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date, timedelta
 from decimal import Decimal
+from functools import partial
 from typing import NamedTuple
 
-from generator._internal.checks.books.decisions import meetings_of
+from generator._internal.checks.books.decisions import Meeting
 from generator._internal.checks.books.officers import OFFICER_ITEMS, officers_of
 from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.resolutions import said_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_apart, names_matter, party_of
@@ -29,7 +31,7 @@ _EXPENSE = lazy_regex(
 )
 _BEFORE_OFFICE = lazy_regex("(?:任职|上任|当选|就任)[以之]?前")
 _WELFARE = lazy_regex("低保|特困|救助")
-_OFFICER_DECLARED = lazy_regex("(?:干部|组长|委员|主任|书记).*(?:申报|备案|回避)")
+_OFFICER_DECLARED = lazy_regex("(?:干部|组长|委员|主任|书记).*(?<![应当须要需])(?:申报|备案|回避)")
 _YEAR = timedelta(366)
 
 
@@ -67,7 +69,7 @@ class OfficerBuilder(RedFlag):
     innocent = N_("同名的另一个人；事先申报，会议表决同意了。")
     look_at = N_("合同上的签字和营业执照，收款账户是谁的，会议记录里有没有说明。")
     needs = ()
-    also_reads = ("finance", "projects", "tenders", *OFFICER_ITEMS)
+    also_reads = ("finance", "projects", "tenders", "meeting", *OFFICER_ITEMS)
     names_persons = True
 
     least: Decimal = Decimal(1000)
@@ -78,18 +80,21 @@ class OfficerBuilder(RedFlag):
         if (reason := _why_unknown(books)) and (books.resources("projects") or books.resources("tenders")):
             yield self.not_compared(books, reason)
         found: dict[str, list[_Job]] = {}
-        cleared: list[_Job] = []
+        # Each job that is let pass, with the one for which a meeting or its age speaks.
+        cleared: list[tuple[_Job, _Job]] = []
         repaid: list[tuple[Row, Decimal]] = []
         for job in (*_awards(books), *self._payments(books, repaid)):
             officer, person = job.mention.officer, job.mention.person
-            is_cleared = any(
-                one.mention.person == person
+            same = (
+                first
+                for one, first in cleared[:20]
+                if one.mention.person == person
                 and (job.key == one.key != "" or names_matter(job.about, one.about))
-                for one in cleared[:20]
             )
-            is_long_before = officer is not None and officer.start - job.day > _YEAR
-            if is_cleared or is_long_before or is_voted(books, job.mention, job.about, job.day):
-                cleared.append(job)
+            first = next(same, job)
+            is_long_before = officer is not None and officer.start - first.day > _YEAR
+            if is_long_before or is_voted(books, first.mention, first.about, first.day, job.row, job.amount):
+                cleared.append((job, first))
             else:
                 found.setdefault(person, []).append(job)
         for jobs in found.values():
@@ -152,7 +157,7 @@ class OfficerTenant(RedFlag):
     innocent = N_("同名的另一个人；当干部以前就承包了。")
     look_at = N_("合同上的签字，实际是谁在经营，发包时有没有公开竞价。")
     needs = ("contracts",)
-    also_reads = OFFICER_ITEMS
+    also_reads = ("meeting", *OFFICER_ITEMS)
     names_persons = True
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
@@ -163,11 +168,11 @@ class OfficerTenant(RedFlag):
             day = row.day("签订日") or row.day("开始日") or min(row.resource.period.end, books.as_of)
             is_declared = row.text("关系") not in ("", "无")
             mention = None if is_declared else mention_in(books, row.text("承包方"), day, is_party=True)
-            if mention is None or is_voted(books, mention, row.text("标的"), day):
+            rent = row.number("年租金") or row.number("合同总额")
+            if mention is None or is_voted(books, mention, row.text("标的"), day, row, rent):
                 continue
             is_head = any(o.name == mention.person and o.post in ("书记", "主任") for o in officers_of(books))
             is_explained = _BEFORE_OFFICE.search(row.text("备注")) or not (is_head or row.number("欠收"))
-            rent = row.number("年租金") or row.number("合同总额")
             if mention.is_early and is_explained:
                 reason = _("承包方和村干部同名，合同签在本届以前；上一届没有记录，不知道那时是否在任。")
                 yield from self.unproved(books, reason, [(row, rent)])
@@ -191,7 +196,7 @@ class OfficerOnWelfare(RedFlag):
     innocent = N_("同名的另一个人；家里确实困难，已经备案。")
     look_at = N_("乡镇民政的备案表和家庭经济状况核对报告。")
     needs = ("welfare_list",)
-    also_reads = OFFICER_ITEMS
+    also_reads = ("meeting", *OFFICER_ITEMS)
     names_persons = True
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
@@ -209,15 +214,15 @@ class OfficerOnWelfare(RedFlag):
         for listed in found.values():
             rows = [row for _mention, row in reversed(listed)]
             total = sum((row.number("金额") or Decimal(0) for row in rows), Decimal(0))
-            if len(found) == 1 and any(_is_declared(books, row.resource.period.end) for row in rows):
-                reason = _("救助名单上有一户和村干部同名；会议记录说有干部申报过，是不是这一户无法核对。")
-                yield self.not_compared(books, reason, total)
+            days = [row.resource.period.end for row in rows]
+            if len(found) == 1 and said_on(books, rows[0], total, partial(_declaration, days)):
                 continue
             message = listed[-1][0].said_of(_("名单第 {line} 行的户主").format(line=rows[0].line))
             yield self.flag(rows, total, message, is_likely=True, known_by=rows[-1])
 
 
-def _is_declared(books: Books, day: date) -> bool:
-    """Return whether a meeting knew of an officer who asked for welfare; public minutes cannot say who."""
-    texts = ("。".join(m.sentences) for m in books.once(meetings_of) if abs(m.days[0] - day) <= _YEAR)
-    return any(_WELFARE.search(text) and _OFFICER_DECLARED.search(text) for text in texts)
+def _declaration(days: list[date], meeting: Meeting) -> str:
+    """Return the words in which an officer may have asked for welfare; public minutes cannot say who."""
+    text = "。".join(meeting.sentences)
+    is_near = any(abs(meeting.days[0] - day) <= _YEAR for day in days)
+    return text if is_near and _WELFARE.search(text) and _OFFICER_DECLARED.search(text) else ""

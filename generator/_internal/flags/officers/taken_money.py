@@ -40,7 +40,7 @@ class OfficerDebtor(RedFlag):
     innocent = N_("同名的另一个人；为村里办事预支，不久就报了账。")
     look_at = N_("借条是谁写的、谁批的，钱进了谁的账户。")
     needs = ()
-    also_reads = (LEDGER, "debts", "receivables", *OFFICER_ITEMS)
+    also_reads = (LEDGER, "debts", "receivables", "meeting", *OFFICER_ITEMS)
     names_persons = True
 
     least: Decimal = Decimal(500)
@@ -72,8 +72,9 @@ class OfficerDebtor(RedFlag):
             parties = parties_of(books, entry)
             text = f"{entry.summary}，{entry.remark}，{parties.payee or parties.handler}"
             mention = mention_in(books, text, entry.day)
-            if mention and not is_voted(books, mention, entry.summary, entry.day):
-                yield mention, entry.row, advance.left if advance.left > 0 else entry.amount
+            amount = advance.left if advance.left > 0 else entry.amount
+            if mention and not is_voted(books, mention, entry.summary, entry.day, entry.row, amount):
+                yield mention, entry.row, amount
 
     def _debts(self, books: Books) -> Iterator[_Debt]:
         for item, column in (("debts", "期末余额"), ("receivables", "尚欠")):
@@ -86,7 +87,7 @@ class OfficerDebtor(RedFlag):
                 if is_new and timedelta(0) < (row.day("约定日") or date.min) - end <= timedelta(self.days):
                     continue
                 mention = mention_in(books, f"{row.text('对方')}，{row.text('事由')}", min(end, books.as_of))
-                if mention and not is_voted(books, mention, row.text("事由"), end):
+                if mention and not is_voted(books, mention, row.text("事由"), end, row, left):
                     yield mention, row, left
 
 

@@ -15,12 +15,11 @@ from generator._internal.checks.figures import money
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.flags.works.projects import projects_of
 from generator._internal.messages import N_, _
-from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.model.flag import Flag
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
 CHANGE = lazy_regex(r"变更|追加|增加|新增|增项|增建|加[做修建长宽]|签证|超出|调增|结算价|调整(?:为|到|合同)")
-NO_SUM = N_("会议同意了变更，但没有写钱数，多出的钱没有比对。")
 
 
 class SettlementAboveContract(RedFlag):
@@ -38,9 +37,9 @@ class SettlementAboveContract(RedFlag):
     innocent = N_("经过同意的变更。会议记录里同意了这项工程的变更、钱数也够的，不提出；开标以前的会议不算。")
     look_at = N_("对着变更签证和结算书，到现场量长、宽、厚。")
     needs = ("projects",)
-    also_reads = ("tenders",)
+    also_reads = ("tenders", "meeting")
 
-    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
+    def find(self, books: Books) -> Iterator[Flag]:
         """Yield a flag for each project that is dearer than agreed."""
         for project in books.once(projects_of):
             row = project.row
@@ -52,15 +51,14 @@ class SettlementAboveContract(RedFlag):
             since = row.day("开标日") or row.day("开工日")
             if not (final and agreed) or final <= agreed:
                 continue
-            if (approved := is_approved(books, row, agreed, final, since)) is None:
-                yield from self.unproved(books, _(NO_SUM), [(row, final - agreed)])
-            if approved is not False:
+            if (allowed := allowed_price(books, row, agreed, final, since)) >= final:
                 continue
             message = (
-                _("「{name}」结算价 {final} 元，比合同价 {agreed} 元多 {more} 元，没有找到同意的会议。")
+                _("「{name}」结算价 {final} 元，比合同价 {agreed} 元多 {more} 元，")
                 if column == "结算价"
-                else _("「{name}」已付 {final} 元，比合同价 {agreed} 元多 {more} 元，没有找到同意的会议。")
+                else _("「{name}」已付 {final} 元，比合同价 {agreed} 元多 {more} 元，")
             ).format(name=project.name, final=money(final), agreed=money(agreed), more=money(final - agreed))
+            message += _approved_part(allowed - agreed)
             yield self.flag(
                 [row, *tenders],
                 final - agreed,
@@ -85,8 +83,9 @@ class ContractAboveOffer(RedFlag):
     innocent = N_("经过同意的变更。会议记录里同意了这项工程的变更、钱数也够的，不提出。")
     look_at = N_("把合同和中选单位的报价文件逐项对一遍。")
     needs = ("tenders",)
+    also_reads = ("meeting",)
 
-    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
+    def find(self, books: Books) -> Iterator[Flag]:
         """Yield a flag for each project, or else tender, whose price rose."""
         done: set[Row] = set()
         for project in books.once(projects_of):
@@ -102,14 +101,10 @@ class ContractAboveOffer(RedFlag):
 
     def _ask(
         self, books: Books, rows: list[Row], offered: Decimal, agreed: Decimal, link_note: str
-    ) -> Iterator[Flag | NotCompared]:
+    ) -> Iterator[Flag]:
         tender = rows[-1]
-        if (approved := is_approved(books, rows[0], offered, agreed, tender.day("开标日"))) is None:
-            yield from self.unproved(books, _(NO_SUM), [(rows[0], agreed - offered)])
-        elif not approved:
-            message = _(
-                "「{name}」合同价 {agreed} 元，比中选价 {offered} 元多 {more} 元，没有找到同意加价的会议。"
-            ).format(
+        if (allowed := allowed_price(books, rows[0], offered, agreed, tender.day("开标日"))) < agreed:
+            message = _("「{name}」合同价 {agreed} 元，比中选价 {offered} 元多 {more} 元，").format(
                 name=rows[0].text("项目"),
                 agreed=money(agreed),
                 offered=money(offered),
@@ -118,7 +113,7 @@ class ContractAboveOffer(RedFlag):
             yield self.flag(
                 rows,
                 agreed - offered,
-                message + link_note,
+                message + _approved_part(allowed - offered) + link_note,
                 day=tender.day("合同签订日") or tender.day("开标日"),
                 subject=f"tenders/{tender.resource.stem}",
                 is_likely=bool(link_note),
@@ -130,11 +125,16 @@ def _lots(tenders: list[Row]) -> list[Row]:
     return list({plain(tender.text("项目")): tender for tender in tenders}.values())
 
 
-def is_approved(books: Books, row: Row, before: Decimal, after: Decimal, since: date | None) -> bool | None:
-    """Return whether meetings allowed the rise, by the new price or what was added; None without a sum."""
-    passed = resolved_on(books, row, CHANGE, since)
-    sums = [set(sums_in(text, with_rates=False)) for text in passed]
-    if not any(sums):
-        return None if passed else False
-    added = sum((one for own in sums for one in own if one < before), ZERO)
-    return before + added >= after or any(one >= after for own in sums for one in own)
+def allowed_price(books: Books, row: Row, before: Decimal, after: Decimal, since: date | None) -> Decimal:
+    """Return the price that meetings allowed, as such or as an addition; ``after`` if they name no sum."""
+    passed = resolved_on(books, row, after - before, CHANGE, since)
+    sums = [one for text in passed for one in set(sums_in(text, with_rates=False))]
+    if passed and not sums:
+        return after
+    return max([before + sum((one for one in sums if one < before), ZERO), *sums])
+
+
+def _approved_part(amount: Decimal) -> str:
+    if not amount:
+        return _("没有找到同意的会议。")
+    return _("会议记录里读到同意增加的只有 {amount} 元。").format(amount=money(amount))

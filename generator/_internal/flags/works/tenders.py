@@ -7,7 +7,7 @@ from datetime import timedelta
 
 from generator._internal.checks.books.resolutions import resolved_on
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import firm_of, party_of, plain, same_party
+from generator._internal.checks.books.wording import party_of, plain, same_party
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.flags.works.projects import Project, offers_of, projects_of
 from generator._internal.messages import N_, _
@@ -16,6 +16,7 @@ from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
 _NO_RIVAL = lazy_regex(r"[只仅]有?\s*[一1]\s*家|流标|单一来源|不足\s*[三3]\s*家")
+_AGAIN = lazy_regex(r"(?:重新|另行|再次)(?:组织|公开)?(?:比选|招标|询价|采购|竞价)[^，,。仍]*(?:。|$)")
 _REPAIR = lazy_regex(r"抢险|抢修|排险|水毁|灾后|应急(?:修|处|加固)")
 _URGENT = lazy_regex(rf"{_REPAIR.pattern}|紧急|先行?(?:[开动施]工)")
 _WITHDRAWN = lazy_regex(r"放弃|弃标|退出|递补|解除合同|取消.{0,4}资格")
@@ -34,9 +35,12 @@ class SoleValidOffer(RedFlag):
     question = N_("为什么只有一家有效报价？别的单位是怎样得到通知、为什么落选的？")
     rule = N_("一次招标比选只有一家报价，或者其余各家都不合格、高于控制价。")
     why = N_("找几家注定落选的来陪，或者不让别人知道，比选就只是走过场。")
-    innocent = N_("当地有资质的单位少。会议记录里同意了只有一家也照样选的，不提出。")
+    innocent = N_(
+        "当地有资质的单位少。会议记录里同意了只有一家也照样选的，不提出；说要重新比选的，仍然要问。"
+    )
     look_at = N_("看公告贴在哪里、各家的报价文件，问一问落选的单位。")
     needs = ("tenders",)
+    also_reads = ("meeting",)
 
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield a flag for each tender without a rival."""
@@ -53,7 +57,9 @@ class SoleValidOffer(RedFlag):
             }
             count = len(offers) or int(tender.number("报价家数") or 0)
             since = tender.resource.period.start - timedelta(90)
-            if (len(valid) if offers else count) > 1 or resolved_on(books, tender, _NO_RIVAL, since):
+            if (len(valid) if offers else count) > 1 or any(
+                not _AGAIN.search(said) for said in resolved_on(books, tender, price, _NO_RIVAL, since)
+            ):
                 continue
             message = (
                 _("「{name}」有 {count} 家报价，除了中选的一家，都不合格、高于控制价或者是同一单位。")
@@ -75,7 +81,7 @@ class StartBeforeTender(RedFlag):
     innocent = N_("水毁抢修等不得。会议记录里同意、追认了的，不提出；只是项目叫抢险、抢修的，列为没有比对。")
     look_at = N_("看施工日志、最早的照片和材料的送货单。")
     needs = ("projects",)
-    also_reads = ("tenders",)
+    also_reads = ("tenders", "meeting")
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each project that began too early."""
@@ -85,7 +91,9 @@ class StartBeforeTender(RedFlag):
             days = [day for one in (row, *project.tenders[:1]) if (day := one.day("开标日"))]
             if start is None or not days or start >= max(days) or row.text("进度") == "未开工":
                 continue
-            if resolved_on(books, row, _URGENT, start - timedelta(60)):
+            if resolved_on(
+                books, row, row.number("合同价") or row.number("预算"), _URGENT, start - timedelta(60)
+            ):
                 continue
             if _REPAIR.search(project.name):
                 reason = _("工程在开标以前开工，名称写着抢修，没有会议记录可以印证。")
@@ -121,6 +129,7 @@ class BuilderNotWinner(RedFlag):
     )
     look_at = N_("看合同上的章、收款账户，以及放弃中选的函或者改名的登记。")
     needs = ("projects", "tenders")
+    also_reads = ("meeting",)
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each project whose builder won none of its tenders."""
@@ -152,14 +161,14 @@ def _is_one_firm(builder: str, winner: str) -> bool:
 
 
 def _is_change_explained(books: Books, project: Project) -> bool | None:
-    """Return whether the records show that the winner withdrew or has a new name; None if only in part."""
+    """Return whether the records say that the winner withdrew or has a new name; None if only in part."""
     tender, builder = project.tenders[-1], party_of(project.builder)
     offers = books.once(offers_of).get(tender.resource.path, [])
     recorded = "。".join([tender.text("说明"), *(offer.text("原因") for offer in offers)])
     if _REPLACED.search(recorded) and builder in plain(recorded):
         return True
-    if passed := resolved_on(books, project.row, _REPLACED, tender.day("开标日")):
-        return firm_of(builder)[1] in plain("".join(passed)) or None
+    if resolved_on(books, project.row, project.row.number("合同价"), _REPLACED, tender.day("开标日")):
+        return True
     said = recorded + project.row.text("备注") + project.builder.replace("（原", "原名")
     if _WITHDRAWN.search(said) and any(
         offer.text("是否合格") == "合格" and same_party(builder, offer.text("单位")) for offer in offers

@@ -11,6 +11,7 @@ from pathlib import Path
 
 from generator._internal.flags.flag_log import FlagState, GoneFlag
 from generator._internal.messages import _
+from generator._internal.model.flag import minutes_by_rule
 from generator._internal.model.site import Page
 from generator._internal.model.village import Village
 from generator._internal.site.audit.question_views import STATE_LABELS, QuestionViews, ledger_words
@@ -215,7 +216,8 @@ class WorklistPages:
         """Return a village's flags with their rows, and what could not be compared there."""
         worklist, own = self._worklist, self.by_village.get(village.slug, ())
         reasons: dict[str, dict[str, None]] = {}
-        for note in worklist.not_compared.get(village.slug, ()):
+        notes = worklist.not_compared.get(village.slug, ())
+        for note in (one for one in notes if not one.quotes_minutes):
             reasons.setdefault(note.reason, {})[_(worklist.rules[note.name].title)] = None
         examined = worklist.examined.get(village.slug)
         view = VillageView(
@@ -225,6 +227,10 @@ class WorklistPages:
             gone=self._views.gone(village.slug, worklist.gone.get(village.slug, ())),
             ledger=ledger_words(worklist, village.slug),
             not_compared=[(reason, _("、").join(titles)) for reason, titles in reasons.items()],
+            minutes=[
+                (_(worklist.rules[name].title), [note.reason for note in quoting])
+                for name, quoting in minutes_by_rule(notes).items()
+            ],
         )
         return self._page("worklist_village.html.j2", self._to.village(village.slug), view.heading, view=view)
 

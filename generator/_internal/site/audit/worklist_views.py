@@ -130,6 +130,7 @@ class VillageView(NamedTuple):
     gone: Sequence[GoneView] = ()
     ledger: str = ""
     not_compared: Sequence[tuple[str, str]] = ()
+    minutes: Sequence[tuple[str, Sequence[str]]] = ()
 
 
 class RuleView(NamedTuple):

@@ -1,0 +1,36 @@
+"""Keeps each use of a meeting's words for a row, since a person has to read them again."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
+
+from generator._internal.checks.books.rows import Row
+from generator._internal.checks.books.village_books import Books
+
+
+class Reading(NamedTuple):
+    """The minutes ``meeting`` of ``day`` were taken to speak of ``amount`` 元 in ``row``.
+
+    ``text`` is all that they say, also what they refuse, and ``sums`` are those read from them for the row.
+    """
+
+    row: Row | None
+    amount: Decimal | None
+    meeting: Row
+    day: date
+    text: str
+    sums: tuple[Decimal, ...]
+
+
+def readings_of(_books: Books) -> list[Reading]:
+    """Return the list to which every look into the minutes adds; ask through ``books.once``."""
+    return []
+
+
+def take_readings(books: Books) -> list[Reading]:
+    """Return the readings so far and forget them: who takes them must list those that let a row off."""
+    kept = books.once(readings_of)
+    taken, kept[:] = kept[:], []
+    return taken
