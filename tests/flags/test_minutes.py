@@ -47,7 +47,13 @@ PONDS = table(
         {"标的": f"{group}组鱼塘", "年租金": rent}
         for group, rent in (("一", 16000), ("二", 16000), ("五", 2000))
     ),
-    **{"承包方": "某农户", "计量单位": "亩", "数量": 20, "开始日": "2026-06-01"},
+    **{
+        "承包方": "某农户",
+        "计量单位": "亩",
+        "数量": 20,
+        "开始日": "2026-06-01",
+        "决议": f"{DAY} 村民代表会议",
+    },
 )
 SOLE, GEAR = tender("川水建筑队,126000,合格", "河口施工队,129000,不合格"), paid("购健身器材", 27400)
 ROAD = {"项目": "三组道路硬化", "预算": 50000, "合同价": 50000}
@@ -85,10 +91,12 @@ CASES = [
 def test_a_row_that_minutes_mention_is_flagged_or_listed_with_their_words(
     tmp_path, kind, files, words, amount
 ):
-    first, *others = kind().examine(books_of(tmp_path, files | meeting(DAY, "村务", words)))
+    first, *others = kind().examine(
+        books_of(tmp_path, files | meeting(DAY, "购买健身器材" if files is GEAR else "村务", words))
+    )
 
     if amount is None:
-        assert first.quotes_minutes and first.amount and " 行（" in first.reason
+        assert first.quotes_minutes and first.amount and " 元）" in first.reason
         assert DAY in first.reason and words.replace("甲青松", "某某") in first.reason
     else:
         assert isinstance(first, Flag) and first.amount == amount and not others

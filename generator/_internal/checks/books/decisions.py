@@ -295,8 +295,9 @@ def _limit(meeting: Meeting, about: str) -> tuple[Decimal | None, str]:
     sums = sums_in(own, with_rates=False)
     best = max(meeting.sentences, key=lambda sentence: share_named(about, sentence))
     if not sums or (sums_in(best) and not sums_in(best, with_rates=False)):
-        total = _product(best) if _is_on(about, best) else None
-        return total, best if total else ""
+        own = best if sums_in(best) and _is_on(about, best) else own
+        total = _product(own)
+        return total, own if total else ""
     return max(sums) if re.search(r"不超过|以内|预算|总投资|合计|共", own) else sum(sums, Decimal(0)), own
 
 
