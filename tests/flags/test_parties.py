@@ -7,8 +7,9 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.checks.books.fitted_parties import fitted_parties
 from generator._internal.checks.books.officers import officers_named
-from generator._internal.checks.books.parties import fitted_parties, parties_of
+from generator._internal.checks.books.parties import parties_of
 from generator._internal.records.party_file import read_party_lines
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.officers import DIRECTOR, roster

@@ -73,12 +73,12 @@ def test_a_flag_that_goes_after_the_question_stays_listed_until_it_is_closed_wit
     address = f"/flags/of/qingshi/{flag.id}"
     send(clerk, address, step="ASK")
     (county / LEDGER).unlink()
-    assert "不再出现、还没有了结的" in clerk.get("/flags").text
+    assert "没有列出、还没有了结的" in clerk.get("/flags").text
 
     assert send(clerk, f"{address}/close").status == 422
     assert send(clerk, f"{address}/close", text="多付的已退回").status == 302
 
-    assert "不再出现、还没有了结的" not in clerk.get("/flags").text
+    assert "没有列出、还没有了结的" not in clerk.get("/flags").text
     assert "多付的已退回" in clerk.get("/flags/of/qingshi").text
 
 

@@ -18,6 +18,7 @@ from generator._internal.flags.income.undecided import (
     MeetingOnOtherMatter,
     NoMeetingNamed,
 )
+from generator._internal.flags.payments.amounts import RoundSum, SplitSpending
 from generator._internal.flags.payments.receipts import NoReceipt
 from generator._internal.flags.private_facts import with_private_facts
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
@@ -124,16 +125,17 @@ def _attempt(name: str, look: Callable[[], Iterable[_Found]], failures: list[str
 
 
 def _joined(found: Sequence[Flag | NotCompared]) -> list[Flag | NotCompared]:
-    """Return ``found`` with one flag for payments that lack both a decision and a receipt."""
+    """Return ``found`` with one flag for payments that a lesser red flag asks about too."""
     undecided = (NoMeetingNamed.name, MeetingNotOnRecord.name, MeetingOnOtherMatter.name)
     flags = {at: one for at, one in enumerate(found) if isinstance(one, Flag)}
-    asked = {row: at for at, flag in flags.items() if flag.name in undecided for row in flag.rows}
     kept = dict(enumerate(found))
-    for at, flag in list(flags.items()):
-        main = asked.get(flag.rows[0]) if flag.name == NoReceipt.name else None
-        if main is not None and all(asked.get(row) == main for row in flag.rows):
-            kept[main] = flags[main] = replace(flags[main], message=flags[main].message + flag.message)
-            del kept[at]
+    for lesser, greater in ((NoReceipt.name, undecided), (RoundSum.name, (SplitSpending.name,))):
+        asked = {row: at for at, flag in flags.items() if flag.name in greater for row in flag.rows}
+        for at, flag in list(flags.items()):
+            main = asked.get(flag.rows[0]) if flag.name == lesser else None
+            if main is not None and all(asked.get(row) == main for row in flag.rows):
+                kept[main] = flags[main] = replace(flags[main], message=flags[main].message + flag.message)
+                del kept[at]
     return list(kept.values())
 
 

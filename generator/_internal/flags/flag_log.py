@@ -121,10 +121,14 @@ class FlagStatus(NamedTuple):
 
 
 class GoneFlag(NamedTuple):
-    """A flag that has steps and is no longer raised. Unless it ``is_closed``, it still wants a look."""
+    """A flag that has steps and is no longer raised. Unless it ``is_closed``, it still wants a look.
+
+    It ``is_unsure`` while some of the village's tables cannot be compared.
+    """
 
     id: str
     steps: tuple[Step, ...]
+    is_unsure: bool = False
 
     @property
     def is_closed(self) -> bool:
@@ -139,6 +143,10 @@ class GoneFlag(NamedTuple):
     @property
     def sentence(self) -> str:
         """Return what became of it, as far as that is known."""
+        if self.is_unsure:
+            return _(
+                "疑点 {id} {state}。这个村有的表有错，没有比对，不知道它现在还在不在；答复和经过仍然保留"
+            ).format(id=self.id, state=_("已了结") if self.is_closed else _("还没有了结"))
         if self.is_closed:
             return _("疑点 {id} 已了结，现在也不再出现；答复和经过仍然保留").format(id=self.id)
         return _(
@@ -207,10 +215,10 @@ class FlagLog:
             return text.format(file=FLAG_LOG, line=added.line, day=added.day)
         return ""
 
-    def gone(self, flags: Iterable[Flag]) -> list[GoneFlag]:
+    def gone(self, flags: Iterable[Flag], *, is_unsure: bool = False) -> list[GoneFlag]:
         """Return those with steps that are not among all of the village's ``flags``, the county's too."""
         raised = {flag.id for flag in flags}
-        return [GoneFlag(name, steps) for name, steps in self.steps.items() if name not in raised]
+        return [GoneFlag(name, steps, is_unsure) for name, steps in self.steps.items() if name not in raised]
 
 
 def log_path(village: Village, config: CountyConfig) -> Path | None:

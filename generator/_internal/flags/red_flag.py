@@ -135,11 +135,14 @@ class RedFlag(ABC):
 
         Where a row is of a list, no words are kept of any row. Its subject is then that row's, or that of the
         earlier row that the matter is ``known_by``. A day that no row states counts as the one up to which
-        the records reach, unless it ``is_dated``.
+        the records reach, unless it ``is_dated``. What was taken off a row of the ledger is said and cited.
         """
         first, listed = rows[0], next((row for row in rows if row.resource.item.is_private), None)
         naming = known_by or listed or _earliest(rows)
         day = day or first.day(first.table.schema.name_of("date")) or first.resource.period.end
+        is_dated = is_dated or any(row.day(column) == day for row in rows for column in row.table.values)
+        if any(row.reversals for row in rows):
+            rows, message = _with_reversals(rows), message + _said_of_reversals(rows)
         return Flag(
             self.name,
             first.resource.village.slug,
@@ -149,7 +152,7 @@ class RedFlag(ABC):
             without_names_of(rows, message),
             tuple(flagged_row(row, hides_words=listed is not None) for row in rows),
             is_likely,
-            is_dated=is_dated or any(row.day(column) == day for row in rows for column in row.table.values),
+            is_dated=is_dated,
             variant=variant_of(naming),
         )
 
@@ -165,6 +168,23 @@ class RedFlag(ABC):
             where = _("见{rows}。").format(rows=title_of_rows([row for row, _amount in rows]))
             total = sum((amount for _row, amount in rows if amount), Decimal(0))
             yield self.not_compared(books, reason + where, total or None)
+
+
+def _with_reversals(rows: Sequence[Row]) -> list[Row]:
+    more = (other for row in rows for one in row.reversals for other in (one.rival, one.row) if other)
+    return list({(id(row.table), row.index): row for row in (*rows, *more)}.values())
+
+
+def _said_of_reversals(rows: Sequence[Row]) -> str:
+    reversals, said = [one for row in rows for one in row.reversals], ""
+    if taken := [one for one in reversals if one.amount]:
+        said = _("{rows}冲销或退回的 {amount} 元已经减去。").format(
+            rows=title_of_rows([one.row for one in taken]),
+            amount=money(sum((one.amount for one in taken), Decimal(0))),
+        )
+    if doubtful := [one.row for one in reversals if one.rival]:
+        said += _("{rows}看不出冲的是哪一笔，也可能是这里的一笔。").format(rows=title_of_rows(doubtful))
+    return said
 
 
 def _earliest(rows: Sequence[Row]) -> Row:

@@ -13,6 +13,7 @@ from itertools import islice
 from operator import attrgetter
 
 from generator._internal.checks.books import stated_sums as kinds
+from generator._internal.checks.books.other_money import most_towards
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.stated_sums import READERS, ZERO, StatedSum
 from generator._internal.checks.books.village_books import Books
@@ -39,7 +40,8 @@ _MONEY_WORDS = lazy_regex(
 _OFTEN_ALIKE = (kinds.RENT, kinds.GRANT, kinds.SALE, kinds.RECEIVABLE)
 _SIDE_COSTS = lazy_regex("设计|监理|审计|勘[测察]|测绘|代理|误工|误餐|会议|验收费|维修|养护|清淤|电费")
 _BALANCE = lazy_regex("[尾余]款|进度款|结算款")
-_OLD_DEBT = lazy_regex("[旧陈]欠|往年|以前年度")
+_TOWN = lazy_regex(r"^\w{0,6}?[县镇乡村](?=\w{4})")
+_SEVERAL = lazy_regex("等|[户民]$")
 _YEARS = lazy_regex(r"(20\d\d)(?:年?[-—~至到](20\d\d))?(?:年|度)")
 _LATE, _DAY = timedelta(31), attrgetter("day")
 # How many entries that share a word or an amount are compared with one row.
@@ -53,6 +55,7 @@ class Link:
 
     ``surplus`` has the entries of the same matter that are left over, each with its amount. ``likely`` are
     those of both that cite no key. ``has_keys`` says that the ledger cites rows of this table at all.
+    ``rivals`` are entries that went to another row and fit this one as well, each with that row's sum.
     """
 
     stated: StatedSum
@@ -61,6 +64,7 @@ class Link:
     surplus: dict[LedgerEntry, Decimal] = field(default_factory=dict)
     likely: set[LedgerEntry] = field(default_factory=set)
     has_keys: bool = False
+    rivals: dict[LedgerEntry, StatedSum] = field(default_factory=dict)
 
     @property
     def missing(self) -> Decimal:
@@ -128,6 +132,10 @@ class _Linker:
         self._offered: dict[Link, list[LedgerEntry]] = {}
         self._skipped: dict[object, int] = {}
         self._payees: dict[LedgerEntry, str] = {}
+        rents = (link.stated for link in links if link.stated.kind is kinds.RENT)
+        self._tenants = {party_of(one.party): one for one in rents if not _SEVERAL.search(one.party)}
+        self._lengths = set(map(len, self._tenants)) - {0, 1}
+        self._named: dict[LedgerEntry, list[StatedSum]] = {}
         known = {link.stated.key for link in links}
         for entry in entries:
             # A key that no row has may be mistyped, and binds the entry to nothing.
@@ -157,6 +165,32 @@ class _Linker:
         for link in self._links:
             if not by_key_only and link.stated.kind in (kinds.WORKS, kinds.DIVIDEND, kinds.LOAN):
                 self._add_surplus(link, [e for e in self._candidates(link) if self._is_further(link, e)])
+            if link.missing and not by_key_only:
+                link.rivals = {e: self._takers[e] for e in self._candidates(link) if self._is_rival(link, e)}
+
+    def _is_rival(self, link: Link, entry: LedgerEntry) -> bool:
+        stated, taker = link.stated, self._takers.get(entry, link.stated)
+        return (
+            taker.row is not stated.row
+            and taker.row.resource is stated.row.resource
+            and taker.kind is stated.kind
+            and _is_of(stated.kind, entry)
+            and (_share(stated, entry) > 0 or self._is_lump(link, entry))
+            and _share(stated, entry) >= _share(taker, entry)
+            and self._names_party(stated, entry) >= self._names_party(taker, entry)
+            and self._most(stated, entry) > 0
+        )
+
+    def _is_anothers(self, stated: StatedSum, entry: LedgerEntry) -> bool:
+        """Return whether an entry names another tenant, whose contract it fits as well."""
+        if stated.kind is not kinds.RENT or "等" in entry.summary:
+            return False
+        if entry not in self._named:
+            text = plain(entry.summary + self._payees[entry])
+            parts = (text[at : at + length] for length in self._lengths for at in range(len(text)))
+            self._named[entry] = [self._tenants[part] for part in parts if part in self._tenants]
+        is_theirs = any(_share(one, entry) >= _share(stated, entry) for one in self._named[entry])
+        return is_theirs and not self._names_party(stated, entry)
 
     def _fill(
         self,
@@ -226,14 +260,14 @@ class _Linker:
         """Return how much of an entry can be meant by the row, going by its day and its words."""
         if not stated.start - stated.leeway <= entry.day <= stated.end + _LATE:
             return ZERO
+        if (most := most_towards(stated, entry)) < entry.amount:
+            return most
         if stated.kind is kinds.COMPENSATION and entry.amount != stated.amount:
             # The households' part may pass through the ledger, and is not what the collective keeps.
             passing = stated.row.resource.table.values.get("分配到户", ())
             return ZERO if entry.amount in (*passing, sum(filter(None, passing))) else entry.amount
         if stated.kind is not kinds.RENT:
             return entry.amount
-        if _OLD_DEBT.search(entry.summary):
-            return ZERO
         year, years = stated.start.year, self._years(entry)
         if year in years or stated.start <= entry.day <= stated.end:
             return entry.amount
@@ -270,7 +304,11 @@ class _Linker:
             near.update(dict.fromkeys(entries[at : min(end, at + _MOST_CANDIDATES)]))
             near.update(dict.fromkeys(entries[max(first, home - _MOST_CANDIDATES) : home]))
         bound = () if stated.item in _REPEATING else self._cited
-        found = [e for e in near if e not in bound and not are_apart(stated.name, e.summary)]
+        found = [
+            e
+            for e in near
+            if e not in bound and not are_apart(stated.name, e.summary) and not self._is_anothers(stated, e)
+        ]
         if is_whole:
             self._offered[link] = found
         return found
@@ -295,7 +333,8 @@ class _Linker:
         if stated.kind is kinds.WORKS:
             _town, own, trade = firm_of(party)
             party = own + trade[:2]
-        return len(party) > 1 and party in plain(entry.summary + entry.remark + self._payees[entry])
+        text = plain(entry.summary + entry.remark + self._payees[entry])
+        return len(party) > 1 and (party in text or _TOWN.sub("", plain(stated.party)) in text)
 
     def _says_only_party(self, stated: StatedSum, entry: LedgerEntry) -> bool:
         rest = plain(entry.summary).replace(plain(stated.party), "").replace(party_of(stated.party), "")

@@ -2,44 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import NamedTuple
+from collections.abc import Iterator
 
+from generator._internal.checks.books.fitted_parties import FittedParties, fitted_parties
 from generator._internal.checks.books.named_party import is_own_body, lies_elsewhere
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Package
 from generator._internal.model.village import Township
-from generator._internal.records.party_file import Parties, entry_keys, fit_lines, read_party_lines
+from generator._internal.records.party_file import Parties
 from generator._internal.records.village_file import read_township
 
 _NOBODY = Parties()
-
-
-class FittedParties(NamedTuple):
-    """The file of parties at ``path``, held against the ledger at ``ledger``, which is "" if there is none.
-
-    ``unfit`` are the lines that fit no row, and are not used; None if the file cannot be read.
-    """
-
-    path: str
-    ledger: str
-    by_row: Mapping[int, Parties]
-    unfit: list[int] | None
-
-
-def fitted_parties(package: Package) -> Iterator[FittedParties]:
-    """Yield each file of parties, but for those whose ledger is held back."""
-    ledgers = {(r.item.name, r.stem): r for r in package.resources} if package.parties else {}
-    for file in package.parties:
-        ledger = ledgers.get((file.item, file.stem))
-        if ledger is None or not ledger.is_held_back:
-            lines = read_party_lines(file.content, ledger.period.start.year if ledger else 1)
-            by_row, unfit = fit_lines(lines or (), entry_keys(ledger.table) if ledger else ())
-            yield FittedParties(
-                file.path, ledger.path if ledger else "", by_row, None if lines is None else unfit
-            )
 
 
 def party_findings(package: Package) -> Iterator[Finding]:

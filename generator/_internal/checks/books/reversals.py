@@ -78,29 +78,6 @@ def reversals_in(entries: Iterable[tuple[Decimal, str, str, str, date | None]]) 
     return Reversals(found.cancelled, found.questioned - found.cancelled)
 
 
-def net_amounts(entries: Iterable[tuple[Decimal, str, str, str, date | None]]) -> dict[int, Decimal]:
-    """Return by position what is left of each positive entry, in the form that ``reversals_in`` takes.
-
-    A negative entry that names none beyond doubt is taken off the latest of its category that it resembles.
-    """
-    by_category: dict[tuple[str, str], list[_Paid]] = {}
-    for position, (amount, entity, category, label, day) in enumerate(entries):
-        series = by_category.setdefault((entity, category), [])
-        if amount > 0:
-            series.append(_Paid(position, amount, label, day))
-            continue
-        earlier, words = series[-_MOST_CANDIDATES:], _pairs(_subject(label))
-        alike = [
-            ((paid.left == -amount) + len(words & _pairs(_subject(paid.label))), paid.position, paid)
-            for paid in earlier
-            if paid.left >= -amount
-        ]
-        likeness, _position, likeliest = max(alike, default=(0, 0, None))
-        if (meant := _named(earlier, -amount, label) or (likeliest if likeness else None)) is not None:
-            meant.left += amount
-    return {paid.position: paid.left for series in by_category.values() for paid in series}
-
-
 def _recent(payments: list[_Paid], day: date | None) -> list[_Paid]:
     return list(
         takewhile(lambda paid: not (day and paid.day) or day - paid.day <= _REACH, reversed(payments))

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.model.item import DisclosureItem
@@ -17,18 +18,28 @@ _NOTE = "备注"
 _NUMBER = (Decimal, int)
 
 
+class Reversal(NamedTuple):
+    """The ledger's ``row`` took ``amount`` off an entry; or none, as it was taken off its like ``rival``."""
+
+    row: Row
+    day: date
+    amount: Decimal
+    rival: Row | None = None
+
+
 # Not frozen: one is made for each row, and a frozen one takes four times as long.
 @dataclass(slots=True, eq=False)
 class Row:
     """A row of ``table``, which is the table of ``resource``, a document's head, or the list ``part``.
 
-    A column that a county's schema lacks reads as empty.
+    A column that a county's schema lacks reads as empty. The row of a net entry has its ``reversals``.
     """
 
     resource: Resource
     table: Table
     index: int
     part: str = ""
+    reversals: tuple[Reversal, ...] = ()
 
     @property
     def line(self) -> int:
@@ -81,6 +92,11 @@ class LedgerEntry:
     category: str
     summary: str
     remark: str
+
+    @property
+    def booked(self) -> Decimal:
+        """Return the amount before anything was taken back."""
+        return sum((one.amount for one in self.row.reversals), self.amount)
 
 
 def notes_of(item: DisclosureItem, table: Table) -> Sequence[str]:

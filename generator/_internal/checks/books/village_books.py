@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
 from datetime import date
-from functools import cached_property
+from functools import cache, cached_property
 from operator import attrgetter
 from typing import TypeVar, cast
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
-from generator._internal.checks.books.reversals import net_amounts
+from generator._internal.checks.books.fitted_parties import fitted_parties
+from generator._internal.checks.books.netting import net_entries
 from generator._internal.checks.books.rows import LedgerEntry, Row, notes_of
 from generator._internal.checks.books.wording import citation_pattern
 from generator._internal.checks.calendar.obligations import nil_lines
@@ -69,19 +69,30 @@ class Books:
 
     @cached_property
     def entries(self) -> Sequence[LedgerEntry]:
-        """Return the ledger's entries by day."""
+        """Return the ledger's entries by day, as they are written; to count money, use the net ones."""
         found = [entry for resource in self.resources(LEDGER) for entry in _entries(resource)]
         return sorted(found, key=attrgetter("day"))
 
     @cached_property
+    def net_entries(self) -> Sequence[LedgerEntry]:
+        """Return the entries by day, net of reversals and refunds; cancelled ones have the amount 0."""
+        files = cache(lambda: {one.ledger: one.by_row for one in fitted_parties(self.package)})
+
+        def payee(entry: LedgerEntry) -> str:
+            parties = files().get(entry.row.resource.path, {}).get(entry.row.index)
+            return parties.payee if parties else ""
+
+        return net_entries(self.entries, self.citations, payee)
+
+    @cached_property
     def payments(self) -> Sequence[LedgerEntry]:
         """Return the payments by day, net of their reversals; cancelled ones are gone."""
-        return _net([entry for entry in self.entries if not entry.is_income])
+        return [entry for entry in self.net_entries if entry.amount and not entry.is_income]
 
     @cached_property
     def incomes(self) -> Sequence[LedgerEntry]:
         """Return the incomes by day, net of their reversals; cancelled ones are gone."""
-        return _net([entry for entry in self.entries if entry.is_income])
+        return [entry for entry in self.net_entries if entry.amount and entry.is_income]
 
     @cached_property
     def cited_as(self) -> dict[str, str]:
@@ -128,19 +139,6 @@ def months_between(start: date, end: date) -> Iterator[Period]:
     while month.start <= end:
         yield month
         month = month.following
-
-
-def _net(entries: list[LedgerEntry]) -> list[LedgerEntry]:
-    if all(entry.amount > 0 for entry in entries):
-        return entries
-    # A reversal may stand before its entry of the same day.
-    entries = sorted(entries, key=lambda entry: (entry.day, entry.amount < 0))
-    left = net_amounts((e.amount, e.entity, e.category, e.summary, e.day) for e in entries)
-    return [
-        entry if left[at] == entry.amount else replace(entry, amount=left[at])
-        for at, entry in enumerate(entries)
-        if left.get(at)
-    ]
 
 
 def _entries(resource: Resource) -> Iterator[LedgerEntry]:

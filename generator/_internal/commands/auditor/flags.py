@@ -159,4 +159,7 @@ def _note(found: CountyFlags, step: Step) -> None:
     if flag:
         click.echo(f"{flag.message}\n{_(STATE_TITLES[log.status(flag).state])}")
     else:
-        click.echo("\n".join(gone.sentence for gone in log.gone(()) if gone.id == step.id))
+        is_unsure = bool(found.unseen(village.slug).left_out)
+        click.echo(
+            "\n".join(gone.sentence for gone in log.gone((), is_unsure=is_unsure) if gone.id == step.id)
+        )

@@ -3,17 +3,21 @@
 from __future__ import annotations
 
 import re
+from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from datetime import timedelta
 from decimal import Decimal
+from operator import attrgetter
 from typing import ClassVar
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.decisions import Meeting
 from generator._internal.checks.books.links import Link
+from generator._internal.checks.books.other_money import most_towards
 from generator._internal.checks.books.resolutions import excused, said_on
+from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books
-from generator._internal.checks.books.wording import are_alike, share_named
+from generator._internal.checks.books.wording import are_alike, names_matter, share_named
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import (
     all_links,
@@ -29,7 +33,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _OF_HOUSEHOLDS = lazy_regex("[^，；。]*[到农各]户[^，；。]*")
 _WRITTEN_OFF = lazy_regex("核销|减免|免除|免收|抵[扣顶销]|冲抵")
-_MOST_ENTRIES = 12
+_MOST_ENTRIES, _MOST_READ = 12, 1000
 # The columns that say when the money moved or was due.
 _DAYS = ("收到日", "接收日", "约定付款日", "验收日", "完工日", "发放起", "通过日期")
 
@@ -63,7 +67,7 @@ class Unbooked(RedFlag):
                     groups.append([link])
                 else:
                     same.append(link)
-        yield from (self._flag(group) for groups in matters.values() for group in groups)
+        yield from (self._flag(books, group) for groups in matters.values() for group in groups)
         if unknown:
             reason = _("{tables}里有的钱账上没有找到；它可能记在的月份，账还没有或者暂不公开，所以没有比对。")
             rows = title_of_rows([link.stated.row for link in unknown])
@@ -83,7 +87,7 @@ class Unbooked(RedFlag):
         said = _said(books, link, _WRITTEN_OFF) if link.stated.item in ("debts", "receivables") else []
         return bool(said) and link.missing - excused(said, link.missing) < self.least
 
-    def _flag(self, group: Sequence[Link]) -> Flag:
+    def _flag(self, books: Books, group: Sequence[Link]) -> Flag:
         link, stated = group[0], group[0].stated
         message = _("{row}的「{column}」是 {stated} 元，账上找到 {booked} 元，少 {missing} 元。").format(
             row=row_title(stated),
@@ -94,9 +98,20 @@ class Unbooked(RedFlag):
         )
         if kinds.PAID_ELSEWHERE.search(_OF_HOUSEHOLDS.sub("", kinds.note_of(stated.row))):
             message += _("表里写了由别处代管或支付，但没有别的记录可以印证。")
-        is_likely = bool(link.likely) or not link.has_keys
+        if aside := _set_aside(books, link):
+            message += _(
+                "{rows}提到了它，但已经冲销、退回，或者写明是押金、利息、借款、别的年份的钱，没有算。"
+            ).format(rows=title_of_rows([entry.row for entry in aside]))
+        rivals = dict(list(link.rivals.items())[:_MOST_ENTRIES])
+        others = list(dict.fromkeys(one.row for one in rivals.values()))
+        if others:
+            message += _("账上有的钱看不出是哪一行的，少的也可能是{rows}的。").format(
+                rows=title_of_rows(others)
+            )
+        entries = dict.fromkeys((*link.entries[-_MOST_ENTRIES:], *aside, *rivals))
+        is_likely = bool(link.likely or rivals) or not link.has_keys
         return self.flag(
-            [*(one.stated.row for one in group), *(entry.row for entry in link.entries[-_MOST_ENTRIES:])],
+            [*(one.stated.row for one in group), *others, *(entry.row for entry in entries)],
             link.missing,
             message + likely_note(is_likely),
             day=next(filter(None, map(stated.row.day, _DAYS)), stated.needed[1]),
@@ -119,6 +134,23 @@ def _said(books: Books, link: Link, words: re.Pattern[str]) -> list[str]:
     return said_on(books, stated.row, link.missing, pick, stated.start - timedelta(366))
 
 
+def _set_aside(books: Books, link: Link) -> list[LedgerEntry]:
+    """Return the entries of a sum's time that speak of its matter, and do not count towards it."""
+    stated, entries = link.stated, books.net_entries
+    first = bisect_left(entries, stated.start, key=attrgetter("day"))
+    return [
+        entry
+        for entry in entries[first : first + _MOST_READ]
+        if entry.is_income == stated.is_income
+        and entry.day <= stated.end
+        and (
+            names_matter(entry.summary, stated.name)
+            or stated.key in books.citations(entry.summary + entry.remark)
+        )
+        and not most_towards(stated, entry)
+    ][:_MOST_ENTRIES]
+
+
 def _repeats(link: Link, group: Sequence[Link]) -> bool:
     first, stated = group[0].stated, link.stated
     is_at_once = first.start <= stated.end and stated.start <= first.end
@@ -137,6 +169,7 @@ class IncomeNotBooked(Unbooked):
         "先按摘要和备注里的合同号找，再按名称、对方、金额和日期找；账上的一笔钱只算一次。"
         "账要记到表公开的上一个月；还差几个月的，钱可能记在那几个月里，只列为没有比对。"
         "金额相同、却写明是别的收入的（如保险赔款），不算找到。"
+        "押金、利息、违约金、借款，写着合同号也不算；别的年份的租金，只在表里的数多于一年的租金、或者备注说含着它时才算。"
         "备注写着哪个月预收、而那个月的账不在这里的，也列为没有比对。"
     )
     why = N_("收了租金不记账，账本自己照样是平的，只有和合同对照才看得出来。")

@@ -11,14 +11,16 @@ from functools import cache, partial
 
 from generator._internal.checks.books.decisions import Meeting, clauses_of, days_named, sums_in
 from generator._internal.checks.books.newest_rows import current_rows
+from generator._internal.checks.books.other_money import is_other_nature, years_in
 from generator._internal.checks.books.resolutions import excused, said_on
-from generator._internal.checks.books.rows import Row
+from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.stated_sums import RENT
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, are_apart, party_of, plain
 from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import lasting_name
+from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.messages import N_, _
@@ -120,10 +122,15 @@ class UnpaidRent(RedFlag):
                 "" if debt.is_stated else _("表里没有填付款日，这个日子是从备注、年份或到期日推出来的。")
             )
             is_inferred = not _is_shown_overdue(books, debt)
-            message += _("制表以后的账上，也没有找到这笔钱。") if is_inferred else ""
+            if paid := _uncounted(books, debt):
+                message += _("账上另有 {amount} 元可能是交的这笔租金，表里没有算，这里也没有减去。").format(
+                    amount=money(sum((one.amount for one in paid), ZERO))
+                )
+            elif is_inferred:
+                message += _("制表以后的账上，也没有找到这笔钱。")
             rows, subject = [one.row for one in same], f"{lasting_name(debt.row)}/{debt.due}"
             yield self.flag(
-                rows,
+                [*rows, *(one.row for one in paid)],
                 debt.amount - allowed,
                 message,
                 day=debt.due,
@@ -218,16 +225,17 @@ def _is_overdue(books: Books, debt: _Debt) -> bool:
         return False
     # What a contract of an earlier table brings in may be for any year.
     is_running = debt.row.resource.item.name == "contracts"
-    return not any(
-        (is_running and debt.is_named_in(one.summary)) or one.amount == debt.amount
-        for one in books.incomes
-        if one.day > shown
-        and (
-            one.category in RENT.categories
-            or _ANY_RENT.search(one.summary)
-            or party_of(debt.party) in one.summary
-        )
-    )
+    later = [one for one in _rents(books, debt) if one.day > shown]
+    named = sum(one.amount for one in later if is_running and debt.is_named_in(one.summary))
+    return named < debt.amount and all(one.amount != debt.amount for one in later)
+
+
+def _rents(books: Books, debt: _Debt) -> Iterator[LedgerEntry]:
+    """Yield the incomes that may be rent; a deposit or a penalty is none."""
+    for one in books.incomes:
+        is_like = one.category in RENT.categories or _ANY_RENT.search(one.summary)
+        if (is_like or party_of(debt.party) in one.summary) and not is_other_nature(RENT, one, debt.name):
+            yield one
 
 
 def _is_paid_since(books: Books, debt: _Debt) -> bool:
@@ -239,5 +247,28 @@ def _is_paid_since(books: Books, debt: _Debt) -> bool:
         if one.day > end
         and (_ARREARS.search(one.summary) or f"{end.year}年" in plain(one.summary))
         and debt.is_named_in(one.summary)
+        and not is_other_nature(RENT, one, debt.name)
     )
     return sum(paid, ZERO) >= debt.amount
+
+
+def _uncounted(books: Books, debt: _Debt) -> list[LedgerEntry]:
+    """Return what the ledger has for a debt since its table's period began, and no table counts."""
+    period, counted = debt.row.resource.period, books.once(_counted)
+    is_running = debt.row.resource.item.name == "contracts"
+    return [
+        one
+        for one in _rents(books, debt)
+        if one.day >= period.start
+        and one not in counted
+        and debt.is_named_in(one.summary)
+        and (
+            period.end.year in (years_in(one.summary, one.day) or {one.day.year})
+            if is_running
+            else _ARREARS.search(one.summary)
+        )
+    ]
+
+
+def _counted(books: Books) -> set[LedgerEntry]:
+    return {entry for link in books.once(all_links) for entry in link.entries}

@@ -52,6 +52,7 @@ class OfficerDebtor(RedFlag):
         found: dict[str, list[_Debt]] = {}
         for debt in (*self._advances(books), *self._debts(books)):
             found.setdefault(debt[0].person, []).append(debt)
+        advances = {one.entry.row: one for one in books.once(advances_of)} if found else {}
         for debts in found.values():
             sums: dict[str, Decimal] = {}
             for _mention, row, amount in debts:
@@ -60,19 +61,25 @@ class OfficerDebtor(RedFlag):
                 message = debts[0][0].said_of(_("预支或欠款的一方")) + _(
                     "共 {amount} 元，已有的记录里看不到在 {days} 天（程序的默认值）内结清。"
                 ).format(amount=money(total), days=self.days)
-                yield self.flag([row for _mention, row, _amount in debts], total, message, is_likely=True)
+                rows = [row for _mention, row, _amount in debts]
+                own = [advances[row] for row in rows if row in advances]
+                rows += (row for one in own for row in one.further_rows)
+                message += next(filter(None, (one.caveat for one in own)), "")
+                yield self.flag(list(dict.fromkeys(rows)), total, message, is_likely=True)
 
     def _advances(self, books: Books) -> Iterator[_Debt]:
         for advance in books.once(advances_of):
             entry, due = advance.entry, advance.entry.day + timedelta(self.days)
-            if advance.left <= 0 and advance.last <= due:
+            # What came back may have been for a rival.
+            left = advance.left or min(entry.amount, max((one.left for one in advance.rivals), default=0))
+            if not left and advance.last <= due:
                 continue
-            if entry.amount < self.large and (books.as_of < due or not books.covers(entry.day, due)):
+            if entry.booked < self.large and (books.as_of < due or not books.covers(entry.day, due)):
                 continue
             parties = parties_of(books, entry)
             text = f"{entry.summary}，{entry.remark}，{parties.payee or parties.handler}"
             mention = mention_in(books, text, entry.day)
-            amount = advance.left if advance.left > 0 else entry.amount
+            amount = left or entry.booked
             if mention and not is_voted(books, mention, entry.summary, entry.day, entry.row, amount):
                 yield mention, entry.row, amount
 

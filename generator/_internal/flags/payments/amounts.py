@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from itertools import pairwise
 
 from generator._internal.checks.books.decisions import DecisionState, decision_of
+from generator._internal.checks.books.netting import DEPOSIT
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike, pairs_of, plain, share_named
@@ -149,7 +151,9 @@ class RoundSum(RedFlag):
     question = N_("这个整数是怎么算出来的？")
     rule = N_(
         "一笔不少于 {least} 元、正好是整千元的支出，没有票据，没有会议决定，不在工程项目表和债权债务表里，"
-        "也没有写出数量乘单价。报酬不算；超过 {large_expense} 元的，由大额支出的规则去问。"
+        "也没有写出数量乘单价。报酬、退还账上收过的押金不算；"
+        "超过 {large_expense} 元的，由大额支出的规则去问。"
+        "已经作为拆开付的支出提出的，并在那一条里问。"
         "cunwu export 写出的 round_sums.sql 列出全部这样的整数，不看有没有依据。"
     )
     why = N_("照实结算的开支很少正好是整千元；没有依据的整数，可能是先定了数再找名目。")
@@ -182,6 +186,19 @@ class RoundSum(RedFlag):
                 yield self.flag([entry.row], amount, message.format(day=entry.day, amount=money(amount)))
 
 
+def _returned_deposits(books: Books) -> set[LedgerEntry]:
+    """Return the payments that hand back a deposit of that amount, each deposit once."""
+    held: Counter[Decimal] = Counter()
+    found = set()
+    for entry in books.net_entries:
+        if DEPOSIT.search(entry.summary) and entry.is_income:
+            held[entry.amount] += 1
+        elif held[entry.amount] and DEPOSIT.search(entry.summary) and "退" in entry.summary:
+            held[entry.amount] -= 1
+            found.add(entry)
+    return found
+
+
 def _has_basis(books: Books, entry: LedgerEntry) -> bool:
     if (
         entry.category in PAY
@@ -189,6 +206,8 @@ def _has_basis(books: Books, entry: LedgerEntry) -> bool:
         or entry.row.receipts
         or has_period_receipts(books, entry)
     ):
+        return True
+    if DEPOSIT.search(entry.summary) and entry in books.once(_returned_deposits):
         return True
     figures = [Decimal(figure) for figure in _FIGURE.findall(plain(f"{entry.summary}/{entry.remark}"))]
     return (

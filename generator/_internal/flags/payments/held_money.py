@@ -3,17 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, timedelta
 from decimal import Decimal
 from functools import lru_cache
 from itertools import groupby
 from operator import itemgetter
+from typing import NamedTuple
 
 from generator._internal.checks.books.decisions import DecisionState, decision_of
+from generator._internal.checks.books.netting import REFUND
+from generator._internal.checks.books.other_money import is_other_nature
+from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
+from generator._internal.checks.books.stated_sums import LOAN
 from generator._internal.checks.books.village_books import LEDGER, Books
-from generator._internal.checks.books.wording import are_alike, plain
+from generator._internal.checks.books.wording import are_alike, party_of, plain, subject_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.payments.likeness import NEIGHBOURS, same_payee
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
@@ -34,20 +39,53 @@ _LATER = lazy_regex(
 _RETURN = lazy_regex("还|偿|[退收交缴转]回|退|冲|核销|结[算清]|报[销账]|抵扣|扣回")
 _NO_ADVANCE = lazy_regex(f"利息|付息|周转[箱筐房]|{_RETURN.pattern}")
 _IN_FULL = lazy_regex("[余尾]款|[结剩多]余|结[清算]|核销|报[销账]")
+_LENDING = lazy_regex(
+    "预[支借领付拨]|[暂出挪]?借[支给出用予]?|暂[付支领]|周转金?|备用金|[归偿退]?还|[退收交缴转]?回|[退冲]|核销|结[算清余]|报[销账]|剩余"
+)
+_FIRM = lazy_regex("(?:[场厂店队]|公司|合作社)$")
+# Above this share of common characters, two summaries name the same.
+_ALIKE = 0.8
 OWED_TO_US = ("应收款", "其他债权")
 
 
-@dataclass(slots=True)
+class _Fit(NamedTuple):
+    """How well a return fits an advance, the weightiest first. ``party`` is -1 for another, 0 if unknown."""
+
+    party: int
+    is_dated: bool
+    is_related: bool
+    is_same: bool
+    signs: int
+    likeness: float
+
+
+@dataclass(slots=True, eq=False)
 class Advance:
     """What is ``left`` of an advance, since the day on which something ``last`` came back.
 
-    ``unproved`` is what an entry without a receipt only says was spent.
+    ``unproved`` is what an entry without a receipt only says was spent, and ``doubtful`` what came back in
+    another name. ``rivals`` are the advances that one of the returns fits as well, each with that return.
     """
 
     entry: LedgerEntry
     left: Decimal
     last: date
     unproved: Decimal = Decimal(0)
+    doubtful: Decimal = Decimal(0)
+    returns: list[LedgerEntry] = field(default_factory=list)
+    rivals: dict[Advance, LedgerEntry] = field(default_factory=dict)
+
+    @property
+    def further_rows(self) -> list[Row]:
+        """Return the rows of its rivals, and of what came back or may have."""
+        entries = (*(one.entry for one in self.rivals), *self.returns, *self.rivals.values())
+        return [entry.row for entry in dict.fromkeys(entries)]
+
+    @property
+    def caveat(self) -> str:
+        """Return the sentence that it may be a rival that is open, if it has one."""
+        said = _("退回的钱看不出还的是哪一笔，没有结清的也可能是{rows}。")
+        return said.format(rows=title_of_rows([one.entry.row for one in self.rivals])) if self.rivals else ""
 
 
 class OpenAdvance(RedFlag):
@@ -62,6 +100,8 @@ class OpenAdvance(RedFlag):
         "过了 {days} 天还没有退回或报账；或者债权债务表里这样的一笔还有余额，"
         "而且过了约定日、没有约定日，或者已经挂了一整期。开会同意、又没有到约定日的，不算。"
         "没有票据的，列为没有比对：只退回一部分就写着结清的，和再没有下文的预付货款。"
+        "冲销了的还款、利息和别的借款人还的钱，不算还。看不出还的是哪一笔的，几笔都列出；"
+        "还款写的人或事对不上的，列为没有比对。"
     )
     why = N_("挪用的钱常常以借款的名义挂在账上，账是平的，钱不在。")
     innocent = N_("预支的钱不久就报了账，只是账上没有写明是哪一笔。")
@@ -79,9 +119,13 @@ class OpenAdvance(RedFlag):
             if row.text("种类") in OWED_TO_US
             and ADVANCE.search(plain(row.text("事由") + "/" + row.text("对方")))
         }
-        for advance in books.once(advances_of):
+        advances = books.once(advances_of)
+        named = {key for key, row in debts.items() if any(_is_debtor(books, a.entry, row) for a in advances)}
+        for advance in advances:
             entry, due = advance.entry, advance.entry.day + timedelta(self.days)
-            key = next((key for key, row in debts.items() if _is_listed(entry, row)), None)
+            key = next((key for key, row in debts.items() if _is_debtor(books, entry, row)), None) or next(
+                (key for key, row in debts.items() if key not in named and _is_listed(entry, row)), None
+            )
             debt = debts.pop(key) if key else None
             if advance.left <= 0 or due > books.as_of or (debt and _is_in_order(books, debt, entry.remark)):
                 continue
@@ -100,11 +144,12 @@ class OpenAdvance(RedFlag):
                 "过了 {days} 天（程序的默认值），还有 {left} 元在账上找不到退回或报账。"
             )
             yield self.flag(
-                [entry.row, *([debt] if debt else [])],
+                [entry.row, *([debt] if debt else []), *advance.further_rows],
                 advance.left,
                 message.format(
-                    day=entry.day, amount=money(entry.amount), days=self.days, left=money(advance.left)
-                ),
+                    day=entry.day, amount=money(entry.booked), days=self.days, left=money(advance.left)
+                )
+                + advance.caveat,
             )
         for debt in debts.values():
             if self._is_stale(books, debt) and not _is_in_order(books, debt, ""):
@@ -112,6 +157,8 @@ class OpenAdvance(RedFlag):
         said = [(one.entry.row, one.unproved) for one in books.once(advances_of) if one.unproved]
         reason = _("有的预支只退回了一部分，其余写着已经报账，没有附票据，无法核对。")
         yield from self.unproved(books, reason, said)
+        reason = _("有的预支按金额算是还了，但还款写的人或事和它对不上，不能肯定是同一笔。")
+        yield from self.unproved(books, reason, [(a.entry.row, a.doubtful) for a in advances if a.doubtful])
         reason = _("有的预付款没有附票据，账上也没有后续的付款，不知道东西到了没有。")
         yield from self.unproved(books, reason, [(one.row, one.amount) for one in _prepayments(books)])
 
@@ -133,31 +180,73 @@ class OpenAdvance(RedFlag):
 def advances_of(books: Books) -> Sequence[Advance]:
     """Return the ledger's advances, with what later entries have left of each."""
     found: list[Advance] = []
-    for entry in books.entries:
-        if not entry.is_income and _is_advance(entry.summary) and entry.amount > 0:
-            found.append(Advance(entry, entry.amount, entry.day))
-        elif found and _RETURN.search(words := f"{plain(entry.summary)}/{entry.remark}"):
-            is_named, comes_back = bool(ADVANCE.search(words)), entry.is_income == (entry.amount > 0)
-            if not comes_back and not (is_named and _IN_FULL.search(words)):
-                continue
-            amount = abs(entry.amount)
-            fits = {
-                at: 2 * (one.left == amount)
-                + 2
-                * (are_alike(one.entry.summary, entry.summary) or bool(same_payee(books, one.entry, entry)))
-                + (is_named or "还" in words or entry.amount < 0 or bool(_IN_FULL.search(entry.summary)))
-                for at, one in enumerate(found[-4 * NEIGHBOURS :], max(len(found) - 4 * NEIGHBOURS, 0))
-                if one.left > 0
-            }
-            best = max(fits, key=fits.__getitem__, default=None)
-            if best is not None and (fits[best] >= 3 or (is_named and len(fits) == 1)):
-                found[best].last = entry.day
-                found[best].left -= amount
-                if _IN_FULL.search(entry.summary):
-                    if comes_back and not (entry.row.receipts or found[best].entry.row.receipts):
-                        found[best].unproved = max(found[best].left, Decimal(0))
-                    found[best].left = Decimal(0)
+    for entry in books.net_entries:
+        if not entry.is_income and _is_advance(entry.summary):
+            days = (one.day for one in entry.row.reversals if one.amount)
+            found.append(Advance(entry, entry.amount, max(days, default=entry.day)))
+        elif found and _RETURN.search(f"{plain(entry.summary)}/{entry.remark}"):
+            _settle(entry, _returned(books, entry, found[-4 * NEIGHBOURS :]))
     return found
+
+
+def _returned(books: Books, entry: LedgerEntry, advances: Sequence[Advance]) -> list[tuple[_Fit, Advance]]:
+    """Return the open advances that ``entry`` may settle, the likeliest first."""
+    words = f"{plain(entry.summary)}/{entry.remark}"
+    is_named, ours = bool(ADVANCE.search(words)), _own_words(entry.summary)
+    if not (entry.is_income or (is_named and _IN_FULL.search(words))):
+        return []
+    is_return = is_named or "还" in words or bool(_IN_FULL.search(entry.summary) or REFUND.search(words))
+    owing, found = [one for one in advances if one.left > 0], []
+    for one in owing:
+        taken, theirs = one.entry, _own_words(one.entry.summary)
+        is_same = same_payee(books, taken, entry)
+        party = (
+            1
+            if is_same or _names(books, taken, entry) or _names(books, entry, taken)
+            else -(is_same is False)
+        )
+        is_strange = party < 1 and min(len(ours), len(theirs)) > 1 and set(ours).isdisjoint(theirs)
+        is_anothers = party < 0 and (is_strange or any(same_payee(books, x.entry, entry) for x in advances))
+        is_firms = party < 1 and _FIRM.search(ours) and _FIRM.search(theirs) and not are_alike(ours, theirs)
+        if is_anothers or is_firms or is_other_nature(LOAN, entry, taken.summary):
+            continue
+        signs = 2 * (one.left == entry.booked) + 2 * (party > 0 or are_alike(taken.summary, entry.summary))
+        if signs + is_return >= 3 or (is_named and len(owing) == 1):
+            is_dated = f"{taken.day.month}月{taken.day.day}日" in plain(words)
+            likeness = len(set(ours) & set(theirs)) / (len(set(ours + theirs)) or 1)
+            found.append((_Fit(party, is_dated, not is_strange, likeness > _ALIKE, signs, likeness), one))
+    return sorted(found, key=itemgetter(0), reverse=True)
+
+
+def _settle(entry: LedgerEntry, meant: Sequence[tuple[_Fit, Advance]]) -> None:
+    """Take ``entry`` off the likeliest advance, and what is over off the next."""
+    rest = entry.amount
+    for fit, advance in meant:
+        best, first = meant[0]
+        if advance is not first and not (rest and entry.is_income):
+            if fit == best and entry.amount:
+                advance.rivals[first] = first.rivals[advance] = entry
+            continue
+        share = min(rest, advance.left)
+        advance.left, rest = advance.left - share, rest - share
+        advance.returns.append(entry)
+        advance.last = max(advance.last, entry.day)
+        advance.doubtful += share if fit.party < 0 or not fit.is_related else 0
+        if _IN_FULL.search(entry.summary) and entry.amount == entry.booked:
+            if entry.is_income and not (entry.row.receipts or advance.entry.row.receipts):
+                advance.unproved = advance.left
+            advance.left = Decimal(0)
+
+
+@lru_cache(maxsize=8_192)
+def _own_words(summary: str) -> str:
+    """Return whom or what a summary names, without the words for lending and returning."""
+    return _LENDING.sub("", subject_of(summary))
+
+
+def _names(books: Books, entry: LedgerEntry, other: LedgerEntry) -> bool:
+    payee = party_of(parties_of(books, entry).payee)
+    return len(payee) > 1 and payee in plain(other.summary)
 
 
 def _prepayments(books: Books) -> Iterator[LedgerEntry]:
@@ -176,11 +265,13 @@ def _is_advance(summary: str) -> bool:
 
 
 def _is_listed(entry: LedgerEntry, debt: Row) -> bool:
-    opening, added = debt.number("期初余额") or 0, debt.number("本期增加") or 0
-    party = plain(debt.text("对方"))
-    return entry.day <= debt.resource.period.end and (
-        entry.amount in (opening, added) or (len(party) > 1 and party in plain(entry.summary))
-    )
+    sums = debt.number("期初余额"), debt.number("本期增加")
+    return entry.day <= debt.resource.period.end and (entry.amount in sums or entry.booked in sums)
+
+
+def _is_debtor(books: Books, entry: LedgerEntry, debt: Row) -> bool:
+    party, text = plain(debt.text("对方")), plain(entry.summary + parties_of(books, entry).payee)
+    return entry.day <= debt.resource.period.end and len(party) > 1 and party in text
 
 
 def _is_in_order(books: Books, debt: Row, cited: str) -> bool:

@@ -34,6 +34,7 @@ _LABOUR = lazy_regex("误工|用工|补[贴助发]")
 _POST = lazy_regex(
     "副?(?:书记|支书)|(?:副|妇女|妇联|治保|监委会?)?主任|文书|会计|出纳|报账员|连长|网格员|主席"
 )
+_SHARE_OF_JOB = lazy_regex("材料|人工|运[费输]|安装|机械")
 _BY_RATE = (*PAY, "福利慰问")
 # A series is regular from this many months on; an allowance per case is at most this many 元.
 _REGULAR_MONTHS, _MOST_PER_CASE = 4, 1000
@@ -78,6 +79,7 @@ class PaidTwice(RedFlag):
                             "{day} 有 {count} 笔支出摘要相同，一笔是 {amount} 元，其余的和它相差不超过 1 元。"
                         )
                     ).format(day=day, count=len(again) + 1, amount=money(first.amount))
+                    message += _said_of_all([*again, first])
                     yield self.flag([e.row for e in (*reversed(again), first)], total_of(again), message)
         reason = _("有的支出同一天、同样的摘要和金额，只有备注写着不同的月份或期次，无法核对。")
         yield from self.unproved(books, reason, remarked)
@@ -96,7 +98,7 @@ class PaidAgain(RedFlag):
         "金额相差不超过 1 元，摘要相近；类别或收款方相同、金额有零头的，"
         "摘要沾边就算。写明不同月份、期次、组别的，收款方不同的，按月一笔的，按标准发的小额慰问，"
         "工程项目表或报酬表里有着落的，不算。"
-        "付给不同职务的人的，也不算。"
+        "付给不同职务的人的，整百元而分别写着材料、人工、运费的，也不算。"
         "{odd_days} 天内分毫不差的零散金额（不是 50 的整数倍；不满 2000 元的，不是 10 的），"
         "不论摘要和类别都算，除非三个以上的月份都有这个数。"
     )
@@ -138,7 +140,17 @@ class PaidAgain(RedFlag):
                     earlier=chain[1].day,
                     before=money(chain[1].amount),
                 )
+                message += _said_of_all(chain)
                 yield self.flag([e.row for e in chain], total_of(chain[:-1]), message, is_likely=True)
+
+
+def _said_of_all(entries: Sequence[LedgerEntry]) -> str:
+    """Return how the flag's amount comes about, if several payments repeat the last of ``entries``."""
+    if len(entries) <= 2:
+        return ""
+    return _("这样的支出共 {count} 笔，最早的一笔在 {day}，其余的合计 {amount} 元。").format(
+        count=len(entries), day=entries[-1].day, amount=money(total_of(entries[:-1]))
+    )
 
 
 def equal_payments(books: Books) -> list[list[LedgerEntry]]:
@@ -164,6 +176,9 @@ def is_repeat(books: Books, first: LedgerEntry, second: LedgerEntry, odd_days: i
         return False
     posts, other_posts = set(_POST.findall(ours)), set(_POST.findall(theirs))
     if posts and other_posts and posts.isdisjoint(other_posts):
+        return False
+    shares, other_shares = set(_SHARE_OF_JOB.findall(ours)), set(_SHARE_OF_JOB.findall(theirs))
+    if amount % 100 == 0 and shares and other_shares and shares.isdisjoint(other_shares):
         return False
     is_by_rate = first.category in _BY_RATE and second.category in _BY_RATE
     if is_by_rate and amount <= _MOST_PER_CASE and (amount % 100 == 0 or overlap(ours, theirs) < 0.7):

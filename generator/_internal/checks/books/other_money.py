@@ -1,0 +1,86 @@
+"""Tells an entry that says it is other money than a table states: a deposit, interest, another year's."""
+
+from __future__ import annotations
+
+import re
+from datetime import date
+from decimal import Decimal
+
+from generator._internal.checks.books import stated_sums as kinds
+from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.stated_sums import ZERO, Kind, StatedSum
+from generator._internal.checks.books.wording import plain
+from generator._internal.system.lazy_regex import lazy_regex
+
+_BESIDE = "押金|保证金|利息|付息|违约金|滞纳金|罚[款金息]"
+_BESIDE_PRINCIPAL = lazy_regex(_BESIDE)
+_BESIDE_INCOME = lazy_regex(f"{_BESIDE}|借[款入]|暂借|贷款(?!贴)|往来款|保险[赔理]")
+_BESIDE_RENT = lazy_regex(f"{_BESIDE_INCOME.pattern}|赔[偿款]|[水电]费")
+# What was kept back of a price is called a 保证金 too.
+_BESIDE_PRICE = lazy_regex("押金|(?:履约|投标|工资)保证金|利息|违约金|滞纳金|罚[款金息]")
+_OTHER = {
+    kinds.RENT: _BESIDE_RENT,
+    kinds.SALE: _BESIDE_RENT,
+    kinds.LOAN: _BESIDE_PRINCIPAL,
+    kinds.RECEIVABLE: _BESIDE_PRINCIPAL,
+    kinds.WORKS: _BESIDE_PRICE,
+    kinds.PAYABLE: _BESIDE_PRICE,
+}
+_CLAUSE = lazy_regex("[及和与含、,;+]|抵|转[为作]|扣")
+_INCLUDED = lazy_regex(rf"(?:含|其中)[^,;)\d]{{0,4}}(?:{_BESIDE})(\d+(?:\.\d+)?)元")
+_PRINCIPAL = lazy_regex("本[金息]|还本")
+_YEARS = lazy_regex(r"(20\d\d)(?:年?[-—~至到、](20\d\d))?[年度](?!\d+月|签|合同|发包|起)")
+_RELATIVE = {
+    -1: lazy_regex("去年|上一?年|[旧陈]欠|往年|以前年度|历年"),
+    0: lazy_regex("[今本当]年"),
+    1: lazy_regex("明年|下一?年"),
+}
+
+
+def is_other_nature(kind: Kind, entry: LedgerEntry, matter: str = "") -> bool:
+    """Return whether ``entry`` is only a deposit, interest or the like, and ``matter`` is no such thing."""
+    other, text = _OTHER.get(kind, _BESIDE_INCOME), plain(entry.summary)
+    # The remark and the category speak only where the summary does not say what it is.
+    said = other.findall(text if kind.words.search(text) else f"{text}/{entry.category}/{entry.remark[:6]}")
+    if all(word in matter for word in said) or _PRINCIPAL.search(text):
+        return False
+    return not any(kind.words.search(part) and not other.search(part) for part in _CLAUSE.split(text))
+
+
+def most_towards(stated: StatedSum, entry: LedgerEntry) -> Decimal:
+    """Return how much of ``entry`` can be the stated money, going by what it says it is."""
+    row, kind = stated.row, stated.kind
+    if is_other_nature(kind, entry, stated.name + row.text("指定用途")):
+        return ZERO
+    if kind is not kinds.WORKS and (parts := _INCLUDED.findall(plain(f"{entry.summary};{entry.remark}"))):
+        return max(ZERO, entry.booked - max(map(Decimal, parts)))
+    if kind not in (kinds.RENT, kinds.DIVIDEND, kinds.RECEIVABLE):
+        return entry.amount
+    year, years = row.resource.period.start.year, years_in(entry.summary, entry.day)
+    if not years and re.search("欠|预[收交缴]|承包费|租金", entry.remark):
+        years = years_in(entry.remark, entry.day)
+    if kind is kinds.RECEIVABLE:
+        owed = years_in(stated.name, entry.day)
+        return (
+            ZERO if years and owed and min(years) > max(owed) and "欠" not in entry.summary else entry.amount
+        )
+    if not years or year in years:
+        return entry.amount
+    if kind is kinds.DIVIDEND:
+        return entry.amount if years & {year + 1, entry.day.year - 1} else ZERO
+    begun = row.day("开始日") or date.min
+    is_running = year - 1 in years and entry.day.month < begun.month and "欠" not in entry.summary
+    if entry.day < stated.start or is_running or re.search("含|包括|其中", kinds.note_of(row)):
+        return entry.amount
+    # A row that has more than a year's rent may count another year's.
+    most = max(stated.amount, row.number("本年应收") or ZERO)
+    return min(entry.amount, max(ZERO, most - (row.number("年租金") or most)))
+
+
+def years_in(text: str, day: date) -> set[int]:
+    """Return the years that a text of ``day`` says its money is for."""
+    text = plain(text)
+    years = {day.year + step for step, words in _RELATIVE.items() if words.search(text)}
+    for first, last in _YEARS.findall(text):
+        years.update(range(int(first), int(last or first) + 1))
+    return years
