@@ -178,7 +178,8 @@ def _with_reversals(rows: Sequence[Row]) -> list[Row]:
 def _said_of_reversals(rows: Sequence[Row]) -> str:
     reversals, said = [one for row in rows for one in row.reversals], ""
     if taken := [one for one in reversals if one.amount]:
-        said = _("{rows}冲销或退回的 {amount} 元已经减去。").format(
+        said = _("{entries}已由{rows}冲销或退回 {amount} 元，这部分没有算。").format(
+            entries=title_of_rows([row for row in rows if any(one.amount for one in row.reversals)]),
             rows=title_of_rows([one.row for one in taken]),
             amount=money(sum((one.amount for one in taken), Decimal(0))),
         )

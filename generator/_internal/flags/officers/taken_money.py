@@ -71,7 +71,9 @@ class OfficerDebtor(RedFlag):
         for advance in books.once(advances_of):
             entry, due = advance.entry, advance.entry.day + timedelta(self.days)
             # What came back may have been for a rival.
-            left = advance.left or min(entry.amount, max((one.left for one in advance.rivals), default=0))
+            left = advance.left or min(
+                entry.amount, max((one.left for one in advance.rivals), default=Decimal(0))
+            )
             if not left and advance.last <= due:
                 continue
             if entry.booked < self.large and (books.as_of < due or not books.covers(entry.day, due)):
