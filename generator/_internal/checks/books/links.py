@@ -125,6 +125,7 @@ class _Linker:
     ) -> None:
         self._books, self._entries, self._links, self._payee = books, entries, links, payee
         self._spent: dict[tuple[str, LedgerEntry], Decimal] = {}
+        self._joined: set[tuple[Link, LedgerEntry]] = set()
         self._takers: dict[LedgerEntry, StatedSum] = {}
         self._by_key: dict[object, list[LedgerEntry]] = {}
         self._cited: dict[LedgerEntry, list[tuple[str, str]]] = {}
@@ -207,7 +208,8 @@ class _Linker:
                     and fits(link, entry)
                 ):
                     share = min(link.missing, self._left(link, entry), self._most(link.stated, entry))
-                    if share > 0:
+                    if share > 0 and (link, entry) not in self._joined:
+                        self._joined.add((link, entry))
                         link.entries.append(entry)
                         link.booked += share
                         self._spend(link, entry, share)
@@ -216,12 +218,12 @@ class _Linker:
 
     def _add_surplus(self, link: Link, entries: Iterable[LedgerEntry]) -> None:
         for entry in entries:
-            left = self._left(link, entry)
+            left = self._left(link, entry) - entry.amount + most_towards(link.stated, entry)
             is_ahead = link.stated.kind is kinds.RENT and (
                 len(self._years(entry)) > 1 or re.search("预[收交缴]|一次", entry.summary + entry.remark)
             )
             if (
-                left
+                left > 0
                 and not is_ahead
                 and self._is_in_time(link.stated, entry)
                 and self._most(link.stated, entry)

@@ -53,7 +53,7 @@ def most_towards(stated: StatedSum, entry: LedgerEntry) -> Decimal:
     if is_other_nature(kind, entry, stated.name + row.text("指定用途")):
         return ZERO
     if kind is not kinds.WORKS and (parts := _INCLUDED.findall(plain(f"{entry.summary};{entry.remark}"))):
-        return max(ZERO, entry.booked - max(map(Decimal, parts)))
+        return min(entry.amount, max(ZERO, entry.booked - max(map(Decimal, parts))))
     if kind not in (kinds.RENT, kinds.DIVIDEND, kinds.RECEIVABLE):
         return entry.amount
     year, years = row.resource.period.start.year, years_in(entry.summary, entry.day)
