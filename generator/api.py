@@ -96,7 +96,10 @@ def flags(
 
 
 class CountyRecords:
-    """A county's records. A village is read and checked when first asked for, and kept until ``check``."""
+    """A county's records. A village is read and checked when first asked for.
+
+    Settings, schemas and villages are kept until ``check``, ``flags`` or ``build`` reads the files anew.
+    """
 
     def __init__(self, config: CountyConfig) -> None:
         self._config = config
@@ -136,10 +139,7 @@ class CountyRecords:
 
     def check(self, as_of: date, *, workers: int = 1) -> CheckResult[FindingDicts]:
         """Return all that ``cunwu check`` finds in the records as on ``as_of``."""
-        # Villages and tables that are asked for after this must not contradict it.
-        self._records.clear()
-        for name in ("villages", "_county", "_checker"):
-            vars(self).pop(name, None)
+        self._reopen()
         result = check_county(self._config.root, as_of=as_of, workers=workers)
         return CheckResult(FindingDicts(result.findings), result.villages, result.rows)
 
@@ -155,7 +155,8 @@ class CountyRecords:
         from generator._internal.flags.flag_report import FlagReport
         from generator._internal.flags.read_flags import read_flags
 
-        config, county = self._config, walk_county(self._config)
+        self._reopen()
+        config, county = self._config, self._county
         require_valid_checks(config.catalogue)
         named = county.village_named(village)
         if village and named is None:
@@ -178,8 +179,16 @@ class CountyRecords:
         from generator._internal.build.build_paths import BuildPaths
         from generator._internal.build.build_report import BuildReportOfDicts
 
+        self._reopen()
         root = self._config.root
         return BuildReportOfDicts.of(run_build(root, BuildPaths.below(root), as_of=as_of, workers=workers))
+
+    def _reopen(self) -> None:
+        """Forget what was read, so that no table contradicts the run that follows."""
+        self._config = load_config(self._config.root, needs_private=False)
+        self._records.clear()
+        for name in ("villages", "_county", "_checker"):
+            vars(self).pop(name, None)
 
     @cached_property
     def _county(self) -> County:
@@ -213,9 +222,10 @@ class CountyRecords:
             if slug not in self._records:
                 self._records[slug] = checked_records(self._county, self.villages[slug], *self._checker)
             self._warn_of_unread(self._records[slug].unread, name)
-            for resource in self._records[slug].resources:
-                if name in ("", resource.item.name) and period in ("", resource.period.text):
-                    yield RecordTable(resource)
+            resources = [one for one in self._records[slug].resources if name in ("", one.item.name)]
+            if name and period:
+                _warn_of_shorter(resources, Period.parse(period))
+            yield from (RecordTable(one) for one in resources if period in ("", one.period.text))
 
     def _require_period(self, name: str, period: str) -> None:
         try:
@@ -239,6 +249,16 @@ class CountyRecords:
                     message.format(file=mask_digits(finding.place.file), problem=finding.message),
                     stacklevel=4,
                 )
+
+
+def _warn_of_shorter(resources: Iterable[Resource], span: Period) -> None:
+    """Warn if a table lies within ``span`` under a period of its own, as a meeting's day within a year."""
+    for resource in resources:
+        period = resource.period
+        if period != span and span.start <= period.start and period.end <= span.end:
+            message = _("只给期间正好是 {period} 的表；{file} 这样在它以内的，不写 period 才给")
+            _warn(message.format(period=span.text, file=mask_digits(resource.path)), stacklevel=4)
+            return
 
 
 def _warn(message: str, *, stacklevel: int) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import warnings
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
@@ -136,3 +137,27 @@ def test_a_check_finds_the_villages_anew(tmp_path: Path):
 
     assert "nan" in county.villages and "xi" not in county.villages
     assert list(county.tables("finance", village="nan"))
+
+
+@pytest.mark.parametrize("call", ["check", "flags", "build"])
+def test_tables_follow_the_schemas_that_the_last_run_used(tmp_path: Path, call: str):
+    root = lean_sample(tmp_path, "finance")
+    county = open_county(root)
+    assert not county.table("finance", village="qingshi", period="2026-09").is_held_back
+    rule = "  laws:\n    limits: {rules: [{less: 结余, more: 支出}]}\n"
+    schema = root / "schemas/finance.yaml"
+    text = schema.read_text("utf-8")
+    # A copy's files may be links to the sample's.
+    schema.unlink()
+    schema.write_text(text.replace("  laws:\n", rule), "utf-8")
+
+    with warnings.catch_warnings():
+        warnings.simplefilter("ignore", RecordsWarning)
+        getattr(county, call)(AS_OF)
+
+    assert county.table("finance", village="qingshi", period="2026-09").is_held_back
+
+
+def test_a_year_warns_of_the_tables_within_it_that_are_named_by_their_day(county: CountyRecords):
+    with pytest.warns(RecordsWarning, match=r"2026-\d\d-\d\d"):
+        assert list(county.tables("meeting", village="qingshi", period="2026")) == []
