@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import re
+import shutil
 import socket
 import subprocess
 import sys
@@ -63,7 +64,10 @@ def test_mkdocs_build_gives_the_pages_of_cunwu_build(county: Path, tmp_path: Pat
 
 
 def test_cunwu_village_gives_that_village_and_the_portal_without_a_dead_link(tmp_path: Path):
-    county = lean_sample(tmp_path, "finance", villages=("qingxi/qingshi", "qingxi/zhuyuan"))
+    county = lean_sample(tmp_path, "finance", villages=("qingxi/qingshi", "qingxi/zhuyuan", "_county"))
+    for folder in county.glob("content/_county/*/"):
+        shutil.rmtree(folder)
+    (county / "content/_county/publications.csv").unlink()
     (county / "generator").symlink_to(ROOT / "generator")
 
     done = mkdocs(county, "build", village="青石村")
@@ -79,7 +83,7 @@ def test_cunwu_village_gives_that_village_and_the_portal_without_a_dead_link(tmp
         if name.endswith(".html") and name.startswith(("qingshi/", "index.html"))
         for link in re.findall(r'href="([^"#?:]+)["#?]', pages[name].decode())
     }
-    assert {"/", "/zhuyuan/", "/dictionary/finance/"} <= links
+    assert {"/", "/zhuyuan/", "/county/entitlement/", "/dictionary/finance/"} <= links
     assert {link for link in links if not {link[1:], f"{link[1:]}index.html"} & pages.keys()} == set()
 
 

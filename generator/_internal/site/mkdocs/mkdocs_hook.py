@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Iterable
 from html import escape
 from pathlib import Path
+from urllib.parse import urljoin
 
 import jinja2
 from mkdocs.config.defaults import MkDocsConfig
@@ -24,6 +26,8 @@ from generator._internal.site.mkdocs.mkdocs_export import (
     document_path,
     front_matter,
 )
+
+_PAGE_LINK = re.compile(r'href="([^"#?:]+/)["#?]')
 
 
 class OneVillage:
@@ -61,12 +65,18 @@ class OneVillage:
             files.append(MkDocsFile.generated(config, site_file.path, content=site_file.content))
 
     def add_placeholders(self, slugs: Iterable[str], files: Files, config: MkDocsConfig) -> None:
-        """Give each village of ``slugs``, to which the portal links, a page that says why it is missing."""
+        """Give each of ``slugs``, and its pages that the village links to, a note that it is missing."""
         title = _("这次只生成了{village}").format(village=self.site.name)
-        content = f'<h1>{escape(title)}</h1><p><a href="../{self.site.url}">{_("进入")}</a></p>'
-        for slug in slugs:
-            page = Page(f"{slug}/", title, title, content)
-            self.contents[document_path(page.url)] = content
+        homes = tuple(f"{slug}/" for slug in slugs)
+        linked = {
+            urljoin(f"/{page.url}", link)[1:]
+            for page in document_pages(self.site)
+            for link in _PAGE_LINK.findall(page.content)
+        }
+        for url in sorted({*homes, *(url for url in linked if url.startswith(homes))}):
+            back = "../" * url.count("/") + self.site.url
+            page = Page(url, title, title, f'<h1>{escape(title)}</h1><p><a href="{back}">{_("进入")}</a></p>')
+            self.contents[document_path(url)] = page.content
             header = front_matter(self.site, page)
             files.append(MkDocsFile.generated(config, document_path(page.url), content=header))
 
