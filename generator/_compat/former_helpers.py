@@ -9,6 +9,8 @@ from textwrap import indent
 
 from generator._internal.git.run_git import streaming_git
 
+PLAIN = ("--no-optional-locks", "-c", "log.showSignature=false")
+
 
 def stream_git(folder: Path, *arguments: str) -> Iterator[bytes]:
     """Yield what git prints in ``folder`` piece by piece; raises SetupError where it fails."""

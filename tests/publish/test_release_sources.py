@@ -5,7 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 
 from generator._internal.config.county_config import load_config
-from generator._internal.publish.releases.release_sources import hold, is_held
+from generator._internal.publish.releases.release_sources import (
+    is_unchanged_since_rollback,
+    save_rollback_source,
+)
 from tests.support.counties import changed, county_at
 from tests.support.git.repositories import Repo
 
@@ -18,12 +21,12 @@ def test_an_upgrade_of_the_program_leaves_a_site_that_was_put_back_where_it_is(t
     repo.write(LOCK, "{}")
     repo.commit("起点")
     config = load_config(repo.root)
-    hold(config, tmp_path / "www")
+    save_rollback_source(config, tmp_path / "www")
 
     repo.write(LOCK, '{"engine": "0.2.0"}')
     repo.commit("升级程序")
-    assert is_held(config, tmp_path / "www")
+    assert is_unchanged_since_rollback(config, tmp_path / "www")
 
     changed(repo.root, "site_config/county.yaml", ("name: ", "name:  "))
     repo.commit("改设置")
-    assert not is_held(config, tmp_path / "www")
+    assert not is_unchanged_since_rollback(config, tmp_path / "www")

@@ -36,6 +36,7 @@ class TableWriter:
                 self._homes[name].append(module)
         self.rows: dict[str, str] = {}
         self.lost: list[str] = []
+        self.guessed: list[str] = []
 
     def add(self, surface: Sequence[Released]) -> None:
         """Add the lines that the released ``surface`` needs."""
@@ -73,6 +74,8 @@ class TableWriter:
         homes = [place for place in homes if place.partition(".")[0] == side] or homes
         near = [one for one in homes if one.rpartition(".")[0] == home.rpartition(".")[0]]
         found = homes if len(homes) == 1 else near
+        if len(found) == 1 and not near:
+            self.guessed.append(f"{module}:{name} {found[0]}:{today}")
         return f"{found[0]}:{today}" if len(found) == 1 else ""
 
     def _has(self, module: str, name: str) -> bool:
@@ -148,6 +151,8 @@ def main(arguments: Sequence[str]) -> int:
     for former, today in writer.rows.items():
         if former.endswith(")") and previous.rows.get(former) != today:
             print(f"paired by position, see that they mean the same: {former} {today}")
+    for pair in dict.fromkeys(writer.guessed):
+        print(f"found in another folder by its name alone, see that it is the same: {pair}")
     for name in dict.fromkeys(writer.lost):
         print(f"not found: {name} (last {writer.rows[name]})")
     return 1 if writer.lost else 0

@@ -74,15 +74,17 @@ def served_versions(log_text: str) -> dict[str, tuple[PublicVersion, ...]]:
     A list of persons that only lost its commitment (is "unsealed") does not count as removed.
     """
     found = public_versions(log_text)
-    lines = logged_lines(log_text) if _is_held_or_unsealed(log_text) else []
-    irregular = {name for line in lines for name, text in line.shown.items() if _is_held_or_unsealed(text)}
+    lines = logged_lines(log_text) if _is_held_back_or_unsealed(log_text) else []
+    irregular = {
+        name for line in lines for name, text in line.shown.items() if _is_held_back_or_unsealed(text)
+    }
     for record in found.keys() & irregular:
         logged = {version.line: version for version in found.pop(record)}
         served: list[PublicVersion] = []
         pending, aspects = None, ""
         for line in lines:
             pending, aspects = logged.get(line.number, pending), line.shown.get(record, aspects)
-            if pending is not None and not _is_held_or_unsealed(aspects) and (served or pending.digest):
+            if pending is not None and not _is_held_back_or_unsealed(aspects) and (served or pending.digest):
                 served.append(
                     replace(pending, line=line.number, day=line.day, as_of=line.as_of, is_back=line.is_back)
                 )
@@ -91,11 +93,11 @@ def served_versions(log_text: str) -> dict[str, tuple[PublicVersion, ...]]:
     return found
 
 
-def _is_held_or_unsealed(aspects: str) -> bool:
-    return is_held(aspects) or f"{UNSEALED}=" in aspects
+def _is_held_back_or_unsealed(aspects: str) -> bool:
+    return is_held_back(aspects) or f"{UNSEALED}=" in aspects
 
 
-def is_held(aspects: str) -> bool:
+def is_held_back(aspects: str) -> bool:
     """Return whether the aspects of a record say that its content is held back."""
     return f"state={ShownState.HELD}" in aspects
 

@@ -22,7 +22,7 @@ from generator._internal.history.corrections.record_corrections import Correctio
 from generator._internal.history.corrections.register_corrections import corrected_lines, with_register
 from generator._internal.history.corrections.shown_corrections import record_name, with_shown
 from generator._internal.history.history_index import read_timeline
-from generator._internal.history.logged_lines import is_held, logged_lines, served_versions
+from generator._internal.history.logged_lines import is_held_back, logged_lines, served_versions
 from generator._internal.history.public_versions import public_versions, record_of
 from generator._internal.history.timeline import Timeline
 from generator._internal.model.publication_log import SET_UP
@@ -206,7 +206,7 @@ def _first_days(
     posted: dict[str, date] = {}
     for logged in logged_lines(timeline.logged):
         for record, aspects in logged.shown.items():
-            if NIL in read_aspects(aspects) or not aspects or is_held(aspects):
+            if NIL in read_aspects(aspects) or not aspects or is_held_back(aspects):
                 continue
             first_days.setdefault(record.partition(".")[0], logged.day)
             # The log remembers the day of posting when the register's line has gone with its record.

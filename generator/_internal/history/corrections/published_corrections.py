@@ -41,7 +41,12 @@ from generator._internal.history.corrections.shown_amounts import ShownAmounts
 from generator._internal.history.corrections.shown_corrections import record_name
 from generator._internal.history.first_line import expected_first_line
 from generator._internal.history.log_cache import with_vanished_folders
-from generator._internal.history.logged_lines import first_day_of_log, is_held, logged_lines, served_versions
+from generator._internal.history.logged_lines import (
+    first_day_of_log,
+    is_held_back,
+    logged_lines,
+    served_versions,
+)
 from generator._internal.history.public_versions import (
     REGISTER_FILE,
     PublicVersion,
@@ -123,7 +128,7 @@ def read_corrections(
 ) -> CorrectionHistory:
     """Return what was changed after it was published; blobs are read only of what was."""
     logged = served_versions(timeline.logged)
-    if not timeline.head and not logged and not is_held(timeline.logged):
+    if not timeline.head and not logged and not is_held_back(timeline.logged):
         return CorrectionHistory()
     present = {
         record_of(current.path): current for current in _current_files(checked_village, config, logged)
@@ -167,7 +172,7 @@ def read_corrections(
         # ``verify`` expects every version that the log names, also one that was held back.
         replaced=tuple(
             _replaced_versions(
-                public_versions(timeline.logged) if is_held(timeline.logged) else logged, present
+                public_versions(timeline.logged) if is_held_back(timeline.logged) else logged, present
             )
         ),
         arrivals=arrivals,

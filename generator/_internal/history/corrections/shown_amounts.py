@@ -16,7 +16,7 @@ from generator._internal.checks.cross_table import CrossTotal
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.file_diff import FileChanges, Tables, compare_read
 from generator._internal.diff.text_table import CompareProblem, TextTable
-from generator._internal.history.logged_lines import LoggedLine, is_held, logged_lines
+from generator._internal.history.logged_lines import LoggedLine, is_held_back, logged_lines
 from generator._internal.history.public_versions import (
     PublicContents,
     PublicVersion,
@@ -86,7 +86,7 @@ class ShownAmounts:
         for line in self._lines:
             if version.line < line.number < (following.line or inf):
                 aspects = line.shown.get(record)
-                is_shown = is_shown if aspects is None else bool(aspects) and not is_held(aspects)
+                is_shown = is_shown if aspects is None else bool(aspects) and not is_held_back(aspects)
                 is_same = _digest_at(self._logged.get(record, ()), line.number) == version.digest
                 last = line.number if is_shown and is_same else last
         return last

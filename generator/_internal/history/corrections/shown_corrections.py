@@ -40,7 +40,7 @@ from generator._internal.history.corrections.correction_kinds import (
     ShownChange,
 )
 from generator._internal.history.corrections.register_aspects import declared_in, lost_declarations
-from generator._internal.history.logged_lines import LoggedLine, is_held, logged_lines, served_versions
+from generator._internal.history.logged_lines import LoggedLine, is_held_back, logged_lines, served_versions
 from generator._internal.history.public_versions import REGISTER_FILE, VILLAGE_FILE, PublicVersion, record_of
 from generator._internal.model.item import TableSchema
 from generator._internal.model.publication_log import SET_UP
@@ -100,7 +100,7 @@ def with_shown(
         state |= line.shown
         corrections.earlier.append(line)
         corrections.seen |= {
-            record for record, aspects in line.shown.items() if aspects and not is_held(aspects)
+            record for record, aspects in line.shown.items() if aspects and not is_held_back(aspects)
         }
     # Of one day the later line comes first, and what is not published yet before all.
     entries = sorted(corrections.entries, key=lambda entry: (entry.since, _order(entry)), reverse=True)
@@ -150,7 +150,7 @@ class _VillageCorrections:
             if author := _joint_author_text((*authors, *self._held_back_authors.get(record, ()))):
                 self.entries[index] = replace(self.entries[index], author=author)
         for record, aspects in line.shown.items():
-            if not is_held(aspects):
+            if not is_held_back(aspects):
                 self._held_back_authors.pop(record, None)
             elif record not in self._held_back_authors:
                 self._held_back_authors[record] = []
@@ -313,7 +313,12 @@ class _VillageCorrections:
         for name in self._file_corrections.get(line.number, {}).keys() & line.shown.keys():
             table, before, after = self._subject(name)[1], state.get(name, ""), line.shown[name]
             is_within = statement.period.start <= table.period.start <= statement.period.end
-            if table.name in items and table.item and is_within and not (is_held(before) or is_held(after)):
+            if (
+                table.name in items
+                and table.item
+                and is_within
+                and not (is_held_back(before) or is_held_back(after))
+            ):
                 sources.append((read_aspects(before), read_aspects(after)))
         return sources
 
@@ -348,7 +353,7 @@ class _VillageCorrections:
         """Add a correction for each new record of a period that was shown as 本期无; return those 本期无."""
         replaced = set()
         for record, aspects in line.shown.items():
-            if record in self.seen or not aspects or is_held(aspects) or record.endswith(f".{NIL}"):
+            if record in self.seen or not aspects or is_held_back(aspects) or record.endswith(f".{NIL}"):
                 continue
             file_stem = record.partition(".")[0]
             nil = (

@@ -17,7 +17,7 @@ RELEASES = "releases"
 # How many releases stay for rollbacks, including the served one.
 KEEP = 5
 # The prefix of a folder that is still being written.
-PART = ".part-"
+UNFINISHED = ".part-"
 # Beside the files of a release: until when a web server may show which list of persons.
 LAST_DAYS = ".until"
 # Held during a publication or a rollback.
@@ -71,7 +71,7 @@ def name_of(number: int, root: str) -> str:
 
 def begin_release(target: Path, name: str) -> Path:
     """Return a folder below ``target`` to write a release into; it is no release until it is placed."""
-    folder = target / RELEASES / f"{PART}{name}"
+    folder = target / RELEASES / f"{UNFINISHED}{name}"
     folder.mkdir()
     return folder
 
@@ -82,7 +82,7 @@ def place_release(target: Path, folder: Path, rules: str) -> Path:
     ``rules`` is the digest of the privacy rules that the release passed. Raises SetupError where the served
     release has the same name.
     """
-    placed = folder.with_name(folder.name.removeprefix(PART))
+    placed = folder.with_name(folder.name.removeprefix(UNFINISHED))
     if placed.exists():
         if current_release(target) == placed.resolve():
             raise SetupError(_("{folder} 正在使用").format(folder=placed))
@@ -147,7 +147,7 @@ def remove_older(
 
 def remove_unfinished(folder: Path) -> None:
     """Remove the unfinished folders that a killed process left in ``folder``."""
-    for unfinished in folder.glob(f"{PART}*"):
+    for unfinished in folder.glob(f"{UNFINISHED}*"):
         shutil.rmtree(unfinished)
 
 

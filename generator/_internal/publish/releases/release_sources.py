@@ -75,12 +75,12 @@ def logged_manifest(config: CountyConfig, manifest: Manifest, logged: LogEntry) 
     return None
 
 
-def hold(config: CountyConfig, target: Path) -> None:
+def save_rollback_source(config: CountyConfig, target: Path) -> None:
     """Save below ``target`` the git ids of records and settings at the time of a rollback."""
     write_atomic(target / RELEASES / _ROLLBACK_FILE, source_at(config).encode())
 
 
-def is_held(config: CountyConfig, target: Path) -> bool:
+def is_unchanged_since_rollback(config: CountyConfig, target: Path) -> bool:
     """Return whether records and settings are unchanged since the last rollback."""
     try:
         return (target / RELEASES / _ROLLBACK_FILE).read_text("utf-8") == source_at(config)

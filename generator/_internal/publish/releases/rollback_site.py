@@ -32,8 +32,8 @@ from generator._internal.publish.releases.publish_site import (
 )
 from generator._internal.publish.releases.release_folders import (
     LOCK,
-    PART,
     RELEASES,
+    UNFINISHED,
     begin_release,
     current_release,
     kept_releases,
@@ -42,7 +42,11 @@ from generator._internal.publish.releases.release_folders import (
     open_target,
     remove_unfinished,
 )
-from generator._internal.publish.releases.release_sources import hold, is_held, site_comparison
+from generator._internal.publish.releases.release_sources import (
+    is_unchanged_since_rollback,
+    save_rollback_source,
+    site_comparison,
+)
 from generator._internal.publish.releases.rollback_hold import note_rollback
 from generator._internal.publish.releases.stage_release import StagedRelease, copy_release
 from generator._internal.publish.releases.village_trees import (
@@ -98,7 +102,7 @@ def keep_rollback(
     Lists that expired meanwhile are removed from the served release, with a new log line.
     """
     served = current_release(target)
-    if served is None or not is_held(config, target):
+    if served is None or not is_unchanged_since_rollback(config, target):
         return None
     with file_lock(target / LOCK, options.waiting):
         log = open_log(config.root, served)
@@ -112,7 +116,7 @@ def keep_rollback(
     all_lists = [displayed for tree in trees_of(served).values() for displayed in tree.metadata.lists]
     if any(displayed.is_over(options.day, None) for displayed in all_lists):
         return _serve_again(config, target, lambda served, _log: served, moment, options)
-    return UnchangedSite(served, number, is_held=True)
+    return UnchangedSite(served, number, is_unchanged_since_rollback=True)
 
 
 def _serve_again(
@@ -145,7 +149,7 @@ def _serve_again(
             county = options.county or walk_county(config)
             manifest = with_rollback_notices(config, county, draft, manifest, skipped)
         # The name contains the manifest's root, which notices and removed lists change.
-        folder = draft.rename(draft.with_name(f"{PART}{name_of(number, manifest.root)}"))
+        folder = draft.rename(draft.with_name(f"{UNFINISHED}{name_of(number, manifest.root)}"))
         trees = tuple(trees_of(folder, read).values())
         staged = StagedRelease(
             target, folder, manifest, (), trees, frozenset(), frozenset(manifest.files), chosen
@@ -156,7 +160,7 @@ def _serve_again(
                 return ReleaseProblems((), leaks)
             entry = log.entry_for(manifest, state_after(log.entries[: log_line_number(chosen)]), moment)
             entry = replace(entry, kind=LogKind.ROLLBACK, record=log.digest_of(log_line_number(chosen)))
-            hold(config, target)
+            save_rollback_source(config, target)
             if chosen != served:
                 note_rollback(config, target, manifest)
             publication = activate_release(config, staged, log, entry, options, log.is_ahead_of(moment))

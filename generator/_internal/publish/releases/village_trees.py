@@ -18,7 +18,7 @@ from pathlib import Path
 
 from generator._internal.publish.releases.release_folders import (
     LAST_DAYS,
-    PART,
+    UNFINISHED,
     kept_releases,
     remove_unfinished,
 )
@@ -81,7 +81,7 @@ class VillageTree:
     @property
     def name(self) -> str:
         """Return what the tree is called once it is placed."""
-        return self.folder.name.removeprefix(PART)
+        return self.folder.name.removeprefix(UNFINISHED)
 
     def update_metadata(
         self, *, rules_digest: str, lists: tuple[DisplayedList, ...], register: str
@@ -118,7 +118,7 @@ def begin_tree(
     ``turn`` numbers the trees that have the same village and root.
     """
     name = f"{_stem(manifest_name, root_hash)}.{turn}" if turn else _stem(manifest_name, root_hash)
-    folder = target / TREES / f"{PART}{name}"
+    folder = target / TREES / f"{UNFINISHED}{name}"
     (folder / _FILES).mkdir(parents=True)
     slug = manifest_name.rpartition("/")[0]
     files = list(paths)
@@ -212,7 +212,7 @@ def link_tree(release: Path, tree: VillageTree) -> None:
         except (FileExistsError, FileNotFoundError):
             link = release / top_folder
             link.parent.mkdir(parents=True, exist_ok=True)
-            temporary = link.with_name(f"{PART}{link.name}")
+            temporary = link.with_name(f"{UNFINISHED}{link.name}")
             temporary.unlink(missing_ok=True)
             temporary.symlink_to(destination, target_is_directory=True)
             temporary.replace(link)
