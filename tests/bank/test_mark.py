@@ -44,6 +44,7 @@ def test_the_mark_is_published_without_a_correction_and_goes_with_one(tmp_path):
     commit = publish()
 
     assert "村集体的存款已与银行对账（" in page.read_text("utf-8")
+    assert "不证明钱给了谁。<" in page.read_text("utf-8")
     assert "公开以后改过" not in page.read_text("utf-8")
     assert "qingshi/reconciled.csv" in (root / "disclosure-log.jsonl").read_text("utf-8")
     run("verify", www / "current")

@@ -16,10 +16,12 @@ from generator._internal.bank.bank_files import Explanation
 from generator._internal.bank.lines import BankError, Override
 from generator._internal.bank.marks import reconciled_pages
 from generator._internal.bank.reconcile import reconciliations
-from generator._internal.bank.sheets import sheets_of
+from generator._internal.bank.sheets import sheets_html, sheets_of, sheets_text
 from generator._internal.checks.books.named_party import is_other_seller
 from generator._internal.flags.evidence.bank_statements import BankBalanceDiffers, OnlyAtBank, OnlyInLedger
+from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.importer.bank.take_statement import BroughtFile, take_statement
+from generator._internal.records.invoice_file import invoice_content
 from tests.support.bank import NUMBER, PERSON, export, export_rows, made_up
 from tests.support.flags.books import AS_OF, books_of, ledger, raised
 
@@ -559,10 +561,118 @@ def test_an_empty_account_is_missed_until_it_is_said_to_be_closed(village):
 def test_the_sheet_says_what_was_not_compared_and_a_later_payee_is_asked_about_at_once(tmp_path):
     village = Village(tmp_path, *ENTRIES, end="2026-01")
     (sheet,) = sheets_of(village.bring(export(ROWS)), ())
-    assert "账上 4 笔认不出对方" in sheet.notes[0] and "末尾缺不缺" in sheet.notes[1]
+    assert "末尾缺不缺" in sheet.notes[0]
 
     village.name("2026-01-22,2750.00,示范建筑公司")
 
     books = village.books(date(2026, 2, 2))
     assert raised(OnlyAtBank(), books) == ["finance/2026-01:6 2750.00"]
     assert "网页上却还写着" in next(OnlyAtBank().find(books)).reason
+
+
+FIRM = "示范县宏达建材有限公司"
+
+
+def paid(root, summary, payee, parties, receipt=""):
+    """Return a village that booked 9,000 yuan once, and its sheet; the bank paid ``parties`` alike."""
+    village = Village(root, f"2026-01-25,{summary},工程建设,,9000.00,,{receipt}", end="2026-01")
+    village.name(f"2026-01-25,9000.00,{payee}")
+    moves = [("2026-01-25", -9000 // len(parties), f"转账@{party}") for party in parties]
+    return village, sheets_of(village.bring(export(export_rows(OPENING, moves))), ())[0]
+
+
+@pytest.mark.parametrize(
+    ("summary", "payee", "parties"),
+    [
+        (f"付{FIRM}水泥款", "刘某", "刘某"),
+        (f"付{FIRM}劳务报酬", "刘某", "刘某"),
+        ("付永兴砂石厂砂石款", FIRM, FIRM),
+        ("付水泥款", FIRM, "邻水县宏达建材有限公司"),
+        ("付水泥款", FIRM, "示范县宏达建材经营部"),
+        ("付水泥款", FIRM, "示范县宏达建材厂"),
+        ("付水泥款", FIRM, "示范县宏达建材股份有限公司"),
+        ("付水泥款", FIRM, f"{FIRM}工会委员会"),
+        ("付水泥款", "宏达公司", f"{FIRM}邻水分公司"),
+        ("付水泥款", "宏达公司", "宏达鑫建材有限公司"),
+        ("付水泥款", "宏达建材有限公司", "新新宏达建材有限公司"),
+        ("付水泥款", "宏达（四川）建材有限公司", "宏达（重庆）建材有限公司"),
+        ("付工程款", "金龙建筑有限公司", "金龙建筑队"),
+        ("付工程款", "示范县建筑工程公司", "示范县鑫源建筑工程公司"),
+        ("付材料款", "李某某", "李某某五金店"),
+        ("付水泥款（永兴砂石厂、宏达建材有限公司）", "", FIRM),
+        ("付征地补偿款", "孙某等12户", "孙某"),
+        ("付征地补偿款（十二户）", "孙某", "孙某"),
+        ("付征地补偿款（12户）", "", "孙某 钱某"),
+        ("发养老保险补贴（12人）", "孙某", "孙某"),
+        ("付务工费", "赵某、钱某、周某", "赵某"),
+        ("付赵某、周某务工费", "赵某", "赵某"),
+        ("发村干部报酬（5人）", "", "刘某"),
+        ("发村干部报酬", "鑫源烟酒店", "鑫源烟酒店"),
+        ("付务工费，见发放表", "刘某", "刘某"),
+        ("银行手续费", "刘某", "刘某"),
+    ],
+)
+def test_money_that_may_have_gone_to_another_earns_no_mark_unasked(tmp_path, summary, payee, parties):
+    assert paid(tmp_path, summary, payee, parties.split())[0].marked() == []
+
+
+@pytest.mark.parametrize(
+    ("summary", "payee", "parties", "is_shown"),
+    [
+        ("付宏达公司水泥款", "宏达建材", FIRM, True),
+        ("付水泥款", "示范宏达建材有限责任公司", FIRM, True),
+        ("付水泥款", FIRM, f"某某省{FIRM}", True),
+        ("付务工费（2人）", "赵某、钱某", "钱某 赵某", True),
+        ("接待 8 人餐费", "赵某（小吃摊）", "赵某", True),
+        ("付务工费（3人）", "赵某等3人", "钱某 赵某 周某", False),
+        ("付保险公司保费", "", "示范财产保险股份有限公司", False),
+        ("付水泥、石子款", "", "赵某", False),
+        ("付水泥款", "", "东山镇财政所", False),
+    ],
+)
+def test_an_honest_payment_is_marked_and_listed_unless_its_party_was_shown(
+    tmp_path, summary, payee, parties, is_shown
+):
+    village, sheet = paid(tmp_path, summary, payee, parties.split())
+
+    assert village.marked() == ["2026-01"]
+    for shown in ("".join(sheets_text("xi", [sheet])), sheets_html("xi", [sheet])):
+        assert ("1 处，共 9,000.00 元" in shown and summary in shown) != is_shown
+        assert "赵某" not in shown
+
+
+@pytest.mark.parametrize(("seller", "marked"), [(FIRM, ["2026-01"]), ("示范县宏达建材厂", [])])
+def test_an_attached_invoice_must_be_from_whom_the_bank_paid(tmp_path, seller, marked):
+    path = tmp_path / "content_private/dong/xi/_invoices/a.csv"
+    path.parent.mkdir(parents=True)
+    path.write_bytes(invoice_content({"a" * 64: (Invoice("1", seller=seller),)}))
+
+    assert paid(tmp_path, "付水泥款", FIRM, [FIRM], f"发票 sha256:{'a' * 64}")[0].marked() == marked
+
+
+def test_a_payment_that_is_the_total_of_a_pay_table_is_not_for_one_person(tmp_path):
+    village = Village(tmp_path, "2026-01-25,发报酬,其他支出,,9000.00", end="2026-01")
+    village.files["cadre_pay/2026Q1.csv"] = (
+        "编号,主体,岗位,人数,标准,计算单位,数量,发放金额,标准依据,备注\n"
+        "B01,村委会,主任,1,2000.00,月,3,6000.00,镇发 3 号,\nB02,村委会,委员,1,1000.00,月,3,3000.00,镇发 3 号,\n"
+    )
+
+    assert (village.left([("2026-01-25", -9000, "转账")]), village.marked()) == ([], [])
+
+
+def test_a_hidden_party_is_not_called_the_bank_and_the_mark_counts_what_was_explained(tmp_path):
+    village, sheet = paid(tmp_path, "付务工费", "赵某、钱某", ["赵某", "刘某"])
+    (line,) = sheet.questions[0].lines
+    assert line.count("个人，户名不显示") == 2 and "经手" not in line
+
+    village.explain(sheet.questions[0].reference)
+
+    assert [page.explained for page in reconciled_pages(village.books()).values()] == [1]
+
+
+def test_a_payment_that_the_bank_reversed_is_listed(village):
+    moves = [*MOVES, ("2026-01-12", -800, "转账"), ("2026-01-13", 800, "冲正")]
+
+    (sheet,) = sheets_of(village.bring(export(export_rows(OPENING, moves))), ())
+
+    assert "5 处，共 11,462.40 元" in sheet.unproved_text

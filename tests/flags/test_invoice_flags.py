@@ -38,6 +38,7 @@ READ = {
     "5": replace(ONE, buyer="广西壮族自治区萍乡市示范县xi村村民委员会"),
     "f": replace(ONE, day=date(2026, 5, 20)),
     "2": replace(ONE, seller="示范大酒店"),
+    "6": replace(ONE, seller="邻水县宏达建材有限公司"),
     "1": replace(ONE, total=None, doubts=("total",)),
 }
 
@@ -78,6 +79,9 @@ def books(root: Path, *entries: str, slug: str = "xi"):
         (["01 1000 2 付示范电脑公司电脑款"], ["other-seller finance/2026-01:3 1000.00"]),
         (["01 1000 2 付示范酒店会场费"], []),
         (["01 1000 2"], []),
+        (["01 1000 6 付示范县宏达建材有限公司水泥款"], ["other-seller finance/2026-01:3 1000.00"]),
+        (["01 1000 6 付宏运建材公司水泥款"], ["other-seller finance/2026-01:3 1000.00"]),
+        (["01 1000 6 三组道路硬化宏达公司水泥款"], []),
         (["01 1000 f"], ["late finance/2026-01:3 1000.00"]),
         (["01 500 f", "04 500 f"], []),
         (["01 1000 1"], ["in-doubt finance/2026-01:3 1000.00"]),

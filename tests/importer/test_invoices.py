@@ -123,6 +123,8 @@ def payment(key: str, day: int, summary: str = "修路灯", payee: str = "", amo
         ([WHOLE], [payment("a", 11), payment("b", 13, "付亮堂五金灯泡款")], ["b"]),
         ([WHOLE], [payment("a", 11, "付示范电脑公司电脑款")], [None]),
         ([WHOLE], [payment("a", 11, payee="示范电脑公司")], [None]),
+        ([WHOLE], [payment("a", 11, payee="亮堂五金有限公司")], [None]),
+        ([WHOLE], [payment("a", 11, "付示范电脑公司电脑款", "亮堂五金商行")], [None]),
         ([WHOLE], [payment("a", 11, "付示范电脑公司电脑款"), payment("b", 13)], ["b"]),
         ([WHOLE, Invoice(OTHER, DAY, TOTAL)], [payment("a", 11)], [None, None]),
         ([Invoice(OLDER, DAY, None, Decimal(100))], [payment("a", 11, amount=Decimal(103))], ["a"]),

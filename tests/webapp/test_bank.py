@@ -47,7 +47,7 @@ def test_an_auditor_finds_a_withdrawal_to_the_fen_and_marks_a_sound_month(browse
     assert "记为已与银行对账" in bring(qingshi_export(county, "2026-07"))
     assert "已经交过" in bring(qingshi_export(county, "2026-07"))
     said = bring(qingshi_export(county, "2026-08", ("2026-08-14", "-36000.57", "现金支取")))
-    assert "1 笔没有对上，共 36,000.57 元" in said
+    assert "1 笔没有对上，共 36,000.57 元" in said and "只凭金额和日期对上，" in said
     assert cunwu("build", "--workers", "1", cwd=county).returncode == 0
     assert "36,000.57" in cunwu("flags", "--village", "qingshi", cwd=county).stdout
     pages = [county / f"site/qingshi/finance/2026-0{month}/index.html" for month in (7, 8)]

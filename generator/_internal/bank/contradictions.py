@@ -8,17 +8,20 @@ from datetime import date
 
 from generator._internal.bank.lines import Line, LineKind, says_cash
 from generator._internal.checks.books.named_party import (
+    firms_named,
     is_another,
     is_firm,
     is_for_many,
     is_go_between,
     is_same,
+    may_be,
     names_another,
-    parties_named,
+    payees_named,
 )
 from generator._internal.checks.books.reversals import reversals_in
-from generator._internal.checks.books.wording import are_alike, party_of, subject_of
+from generator._internal.checks.books.wording import are_alike, party_of, plain, subject_of
 from generator._internal.messages import N_
+from generator._internal.privacy.detectors.person_names import SURNAMES
 from generator._internal.system.lazy_regex import lazy_regex
 
 _TRANSFER = lazy_regex("转账|内部|划转")
@@ -27,6 +30,15 @@ _FETCHED = lazy_regex("提现|取现|[提取领]取?(?:现金|备用金)")
 _PAID_IN = lazy_regex("^(?:库存)?现金(?:[缴送]?存|解)|^[存缴]入?现")
 _BY_BANK = lazy_regex("冲正|冲销|冲回|红字|抹账|撤销|退汇|退票")
 _OF_BANK = lazy_regex("手续费|银行.{0,4}费|利息|结息")
+_COUNT = lazy_regex(
+    r"(?<![第\d.每])(\d{1,5}|[一二两三四五六七八九十百]+)[余多]?个?(?:[户人名位]|农户|村民|党员)(?![均次])"
+)
+_SEVERAL = lazy_regex(
+    rf"[等各][农户人]|名单|花名册|(?:发放|工资|补[贴助偿]|分配|签领|领款)(?:明细)?(?:表|清册)|(?:村|两委)干部.*(?:报酬|工资)"
+    rf"|(?:^|[付发给(:])(?!付)[{SURNAMES}]\w\w?(?:、[{SURNAMES}]\w|等[^\W级])"
+)
+# What is bought for several persons is paid to one.
+_BOUGHT = lazy_regex("^(?!.*(?:补[贴助偿]|工资|报酬|分红)).*(?:餐|住宿|车费|保险|体检|[购买品]|物资)")
 CHARGES = (LineKind.FEE, LineKind.INTEREST)
 NEAR_DAYS, _TRANSFER_FEE = 10, 200
 
@@ -60,49 +72,90 @@ def doubt(match: Sequence[Line], last_day: date) -> str:
         if bank[0].account != bank[-1].account:
             return "" if any(x.party for x in bank) else N_("两个账户一出一进，银行没有给出对方")
         is_undone = any(_BY_BANK.search(line.text) for line in bank)
+        is_undone &= len({x.party for x in bank if x.party and not is_go_between(x.party)}) < 2
         return "" if is_undone else N_("一出一进，账上都没有，看不出是银行冲正的")
     bank = [x for x in bank if not _is_banks_fee(x)] or bank
     for row in book:
         if reason := _unsupported(row, bank, is_alone=len(book) == 1):
             return reason
     row, line = book[0], bank[0]
-    if len(match) > 2 or not is_unnamed(row) or are_alike(row.text, line.text):
+    if len(match) > 2 or not _is_unnamed(row) or are_alike(row.text, line.text):
         return ""
     if row.day > last_day:
         return N_("账记在下个月，那个月的对账单还没有交来")
     return N_("相隔十天以上，摘要也不像") if abs((row.day - line.day).days) > NEAR_DAYS else ""
 
 
-def is_unnamed(row: Line) -> bool:
+def is_shown(match: Sequence[Line]) -> bool:
+    """Return whether the bank shows, for a match without a doubt, the party or the cash that its rows say."""
+    bank, book = [x for x in match if not x.row], [x for x in match if x.row]
+    if not bank or not book:
+        return not bank
+    paid = [x for x in bank if x.kind not in CHARGES or _is_paid_out(x)]
+    if not paid:
+        return all(row.kind in CHARGES for row in book)
+    return all(
+        (_is_kept(row) and _stays(line)) or any(is_same(name, line.party) for name in _names(row))
+        for row in book
+        for line in paid
+    )
+
+
+def _is_unnamed(row: Line) -> bool:
     """Return whether a row gives nothing to hold against the bank's other party."""
     return not (_names(row) or _is_kept(row) or row.kind in CHARGES)
 
 
 def _names(row: Line) -> Sequence[str]:
-    listed = re.split("[、,，]|等.*", row.party) if re.search("[、,，等]", row.party) else ()
-    return [name for name in listed if name] or parties_named(row.text, row.party)
+    return (*payees_named(row.party), *firms_named(row.text), *row.sellers)
 
 
 def _unsupported(row: Line, bank: Sequence[Line], *, is_alone: bool) -> str:
-    is_moved, names = bool(_TRANSFER.search(_category(row))), _names(row)
+    is_moved = bool(_TRANSFER.search(_category(row))) and not (firms_named(row.text) or row.sellers)
     if any(map(_is_withdrawal, bank)) and not is_moved and not _FETCHED.search(row.text):
         return N_("银行是取现金，看不出钱给了谁")
-    if is_moved or (_is_kept(row) and not any(map(is_firm, names))):
+    if is_moved or (_is_kept(row) and not row.sellers and not any(map(is_firm, _names(row)))):
         return "" if all(map(_stays, bank)) else N_("账上是存取现金或内部转账，银行的这一笔看不出是")
-    if names:
-        # The summary is the payer's own word, and proves nothing.
-        cells = ([x.party] if x.party else x.more.split("｜") for x in bank)
-        agree = [any(is_same(name, cell) for name in names for cell in own) for own in cells]
-        if all(agree) or (any(agree) and ("等" in row.party or not is_alone)):
-            return ""
-        if any(x.party for x in bank):
-            return N_("银行的对方是经手的机构，或名称不全、不完全一样")
-        return N_("账上写了对方，银行没有给出，或没有读出")
     others = [x for x in bank if _is_paid_out(x) and x.kind is not LineKind.INTEREST and not _is_banks_fee(x)]
-    if others and is_alone and _OF_BANK.search(row.text):
+    is_loan = bool(row.party) and bool(re.search("[借贷欠]", row.text))
+    if others and is_alone and _OF_BANK.search(row.text) and not (is_loan or firms_named(row.text)):
         return N_("账上是手续费或利息，银行的对方却是别人")
-    if row.amount < 0 and is_for_many(row.text) and any(is_firm(x.outsider) for x in others):
-        return N_("账上是发给个人的钱，银行的对方却是单位")
+    if row.amount < 0 and others:
+        firms, heads = [x.outsider for x in others if is_firm(x.outsider)], _heads(row)
+        is_pay = is_for_many(row.text) or row.is_listed or (heads > 1 and "补偿" in row.text)
+        if firms and is_pay and not (firms_named(row.text) or _BOUGHT.search(row.text)):
+            return N_("账上是发给个人的钱，银行的对方却是单位")
+        if not firms and len({x.outsider for x in others}) + len(bank) - len(others) < heads:
+            return N_("账上是发给几个人或几户的，银行的收款人没有这么多")
+    return _other_party(row, bank)
+
+
+def _heads(row: Line) -> int:
+    """Return to how many persons a row says, at least, that its money went."""
+    papers = (row.row.text("备注"), *(one.caption for one in row.row.receipts)) if row.row else ()
+    said = plain(f"{'' if _BOUGHT.search(row.text) else row.text}|{row.party}")
+    counts = [int(x) if x.isdigit() else 1 + (x != "一") for x in _COUNT.findall(said)]
+    is_several = row.is_listed or row.party.endswith("等") or _SEVERAL.search("|".join((said, *papers)))
+    return max(counts, default=2 if is_several else 1)
+
+
+def _other_party(row: Line, bank: Sequence[Line]) -> str:
+    """Hold each source that names a party against the bank's; none speaks for another."""
+    # The bank's summary is the payer's own word, and proves nothing.
+    cells = [[x.party] if x.party else x.more.split("｜") for x in bank]
+    is_payroll = is_for_many(row.text) and len({x.party for x in bank}) > 1
+    for names, is_open, reason in (
+        (payees_named(row.party), "等" in row.party, N_("银行的对方和账上的对方不完全一样")),
+        (() if is_payroll else firms_named(row.text), False, N_("银行的对方和摘要里的单位不完全一样")),
+        (row.sellers, False, N_("银行的对方不是所附发票的销售方")),
+    ):
+        fits = [{name for name in names for cell in own if may_be(name, cell)} for own in cells]
+        if names and not (set().union(*fits) == set(names) and (is_open or all(fits))):
+            if not any(x.party for x in bank):
+                return N_("账上写了对方，银行没有给出，或没有读出")
+            if all(is_go_between(x.party) for x in bank):
+                return N_("银行的对方是财政所、银行或支付平台，看不出是不是账上的那一个")
+            return reason
     return ""
 
 

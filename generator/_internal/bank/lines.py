@@ -71,6 +71,7 @@ class Line:
     The ledger's lines have a ``row``. The bank's have the number of their ``account``, and their ``line`` in
     the stored statement, and may name an outsider: a party that is no body of the village. ``more`` holds the
     words of the columns whose headings are not known, between ｜.
+    A row has the ``sellers`` of its invoices, and ``is_listed`` if it is the total of a table of payees.
     One with ``parts`` stands for their sum.
     """
 
@@ -85,6 +86,8 @@ class Line:
     parts: tuple[Line, ...] = ()
     outsider: str = ""
     more: str = ""
+    sellers: tuple[str, ...] = ()
+    is_listed: bool = False
 
 
 def says_cash(text: str) -> bool:

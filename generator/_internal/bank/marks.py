@@ -18,10 +18,14 @@ from generator._internal.records.marks_file import HEADER, Mark, read_marks
 
 
 class Reconciled(NamedTuple):
-    """What a ledger's page says: the last ``day``, and the ``entities`` unless they are all that it has."""
+    """What a ledger's page says: the last ``day``, and the ``entities`` unless they are all that it has.
+
+    So many lines were ``explained`` instead of matched.
+    """
 
     day: date
     entities: tuple[str, ...]
+    explained: int = 0
 
 
 def marks_content(results: Iterable[Reconciliation], before: bytes, today: date) -> bytes | None:
@@ -31,7 +35,7 @@ def marks_content(results: Iterable[Reconciliation], before: bytes, today: date)
         later = " ".join(sorted({_name(x) for item in result.outstanding for x in item.later if x.row}))
         key, digest = (result.month.text, result.entity), result.ledger.digest
         day = known[key].day if key in known and known[key].digest == digest else today
-        marks.append(Mark(*key, day, digest, later))
+        marks.append(Mark(*key, day, digest, later, result.explained))
     return format_csv([HEADER, *marks]).encode() if marks else None
 
 
@@ -56,16 +60,20 @@ def standing_marks(books: Books) -> Iterator[Mark]:
 
 def reconciled_pages(books: Books) -> dict[str, Reconciled]:
     """Return what the pages of ledgers say of the bank, by path; ``books`` are not masked."""
-    days = {(mark.month, mark.entity): mark.day for mark in standing_marks(books)}
+    marks = {(mark.month, mark.entity): mark for mark in standing_marks(books)}
     pages = {}
-    for resource in books.resources(LEDGER) if days else ():
+    for resource in books.resources(LEDGER) if marks else ():
         periods = list(months_between(resource.period.start, resource.period.end))
         entities = [
             entity
             for entity, months in books.once(bank_ledger).items()
             if any(month and resource.path in month.paths for month in map(months.get, periods))
         ]
-        if marked := tuple(e for e in entities if all((period.text, e) in days for period in periods)):
-            day = max(days[period.text, entity] for period in periods for entity in marked)
-            pages[resource.path] = Reconciled(day, marked if len(marked) < len(entities) else ())
+        if marked := tuple(e for e in entities if all((period.text, e) in marks for period in periods)):
+            own = [marks[period.text, entity] for period in periods for entity in marked]
+            pages[resource.path] = Reconciled(
+                max(mark.day for mark in own),
+                marked if len(marked) < len(entities) else (),
+                sum(mark.explained or 0 for mark in own),
+            )
     return pages

@@ -39,6 +39,7 @@ def questions_of(
             yield Question(reference, said.get(reference), account=account)
     if doubts:
         facts = sorted(fact for lines, _why in doubts for line in lines for fact in _facts(line))
+        facts += sorted(short_digest(*x.sellers)[:2] for lines, _why in doubts for x in lines if x.sellers)
         reference = _reference("Q", own[0].account.entity, month.text, *facts)
         yield Question(reference, said.get(reference), doubts)
 

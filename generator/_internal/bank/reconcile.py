@@ -10,17 +10,19 @@ from typing import NamedTuple
 
 from generator._internal.bank.bank_files import BankFiles, Explanation, read_bank_files
 from generator._internal.bank.bank_ledger import LedgerMonth, bank_ledger
-from generator._internal.bank.contradictions import doubt
+from generator._internal.bank.contradictions import doubt, is_shown
 from generator._internal.bank.lines import BankAccount, Line, Statement, total
 from generator._internal.bank.match_lines import Matching
 from generator._internal.bank.questions import Question, questions_of, references, settled
-from generator._internal.checks.books.named_party import parties_named
+from generator._internal.checks.books.named_party import firms_named, is_for_many, is_go_between
 from generator._internal.checks.books.parties import is_ours, party_files
 from generator._internal.checks.books.village_books import Books
 from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO
+from generator._internal.records.invoice_file import village_invoices
 
 _EARLIER = timedelta(days=59)
+_PAY_TABLES = ("cadre_pay", "subsidy", "distribution", "land_compensation", "welfare_list")
 
 
 class Outstanding(NamedTuple):
@@ -46,8 +48,9 @@ class Outstanding(NamedTuple):
 class Reconciliation(NamedTuple):
     """One entity's month. ``lacking`` are its accounts without a statement of that month.
 
-    ``gap`` is by how much the next month's statements begin otherwise than these end. An end ``is_unproved``
-    if neither a statement's own figures nor the next one show that no line is missing there.
+    ``gap`` is by how much the next month's statements begin otherwise than these end. It ``has_open_end``
+    if neither a statement's own figures nor the next one show that no line is missing there. ``unproved``
+    are the matches that nobody is asked about, and that rest on amount and day alone.
     """
 
     entity: str
@@ -58,7 +61,8 @@ class Reconciliation(NamedTuple):
     lacking: tuple[BankAccount, ...]
     gap: Decimal = ZERO
     questions: tuple[Question, ...] = ()
-    is_unproved: bool = False
+    has_open_end: bool = False
+    unproved: tuple[tuple[Line, ...], ...] = ()
 
     @property
     def bank_balance(self) -> Decimal:
@@ -74,6 +78,12 @@ class Reconciliation(NamedTuple):
         """Return the bank's adjusted balance less the ledger's."""
         bank = self.bank_balance + total(self.only(in_ledger=True))
         return bank - self.ledger.closing - total(self.only(in_ledger=False))
+
+    @property
+    def explained(self) -> int:
+        """Return how many lines, matches and missing statements rest on a person's word."""
+        asked = sum(len(x.doubts) or 1 for x in self.questions if x.explanation)
+        return asked + sum(x.explanation is not None for x in self.outstanding)
 
     @property
     def agrees(self) -> bool:
@@ -121,16 +131,29 @@ def _lacking(month: Period, own: Sequence[Statement]) -> tuple[BankAccount, ...]
 def _name_outsiders(books: Books, statements: Sequence[Statement]) -> None:
     is_own = cache(lambda name: is_ours(books, name))
     for line in (line for statement in statements for line in statement.lines):
-        names = (line.party,) if line.party else parties_named(line.text)
+        names = (line.party,) if line.party else () if is_for_many(line.text) else firms_named(line.text)
         line.outsider = next((name for name in names if not is_own(name)), "")
 
 
 def _name_payees(books: Books, ledger: Mapping[Period, LedgerMonth]) -> None:
-    files = books.once(party_files)
-    for line in (line for month in ledger.values() for line in month.lines) if files else ():
-        fitted = files.get(line.row.resource.path) if line.row else None
-        if line.row and fitted and line.row.index in fitted.by_row:
-            line.party = fitted.by_row[line.row.index].payee
+    files, totals = books.once(party_files), books.once(_pay_totals)
+    invoices = village_invoices(books.config, books.village.folder)
+    for line, row in ((x, x.row) for month in ledger.values() for x in month.lines if x.row):
+        if (fitted := files.get(row.resource.path)) and row.index in fitted.by_row:
+            line.party = fitted.by_row[row.index].payee
+        if invoices and line.amount < 0:
+            sellers = (x.seller for one in row.receipts for x in invoices.get(one.sha256, ()))
+            line.sellers = tuple(name for name in sellers if name and not is_go_between(name))
+        line.is_listed = -line.amount in totals and is_for_many(line.text + row.role("category"))
+
+
+def _pay_totals(books: Books) -> set[Decimal]:
+    """Return what each column of a table of pay or subsidies adds up to, if it has several amounts."""
+    tables = (one.table for item in _PAY_TABLES for one in books.resources(item))
+    columns = (
+        [x for x in cells if isinstance(x, Decimal) and x] for t in tables for cells in t.values.values()
+    )
+    return {sum(column, ZERO) for column in columns if len(column) > 1}
 
 
 def _reconcile_run(
@@ -160,6 +183,8 @@ def _reconcile_run(
         said.setdefault(name.partition("-")[0], {})[name.partition("-")[2]] = explanation
     cancelled = settled(line for line, name in left.items() if name in said)
     doubts = [(match, reason) for match in matching.matches if (reason := doubt(match, months[-1].end))]
+    doubted = {match for match, _why in doubts}
+    unproved = [match for match in matching.matches if match not in doubted and not is_shown(match)]
     crossing = [m for m in matching.matches if len({(line.day.year, line.day.month) for line in m}) > 1]
     for month in months:
         items = [
@@ -171,9 +196,10 @@ def _reconcile_run(
             if later := tuple(line for line in match if line.day > month.end):
                 items += (Outstanding(x, later) for x in match if x.day <= month.end)
         items.sort(key=lambda item: item.line.day)
+        start, end = month.start, month.end
         following = {s.account: s.opening for s in own if s.month == month.following}
         gaps = (abs(following[s.account] - s.closing) for s in by_month[month] if s.account in following)
-        asked = [d for d in doubts if any(month.start <= line.day <= month.end for line in d[0])]
+        asked = [d for d in doubts if any(start <= line.day <= end for line in d[0])]
         yield Reconciliation(
             entity,
             month,
@@ -184,6 +210,7 @@ def _reconcile_run(
             sum(gaps, ZERO),
             tuple(questions_of(month, own, asked, explained)),
             any(s.has_open_end and s.account not in following for s in by_month[month]),
+            tuple(match for match in unproved if any(start <= line.day <= end for line in match)),
         )
 
 

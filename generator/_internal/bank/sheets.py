@@ -10,10 +10,11 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from generator._internal.bank.bank_files import Explanation
-from generator._internal.bank.contradictions import contradiction, is_unnamed
+from generator._internal.bank.contradictions import contradiction
 from generator._internal.bank.lines import Line, LineKind, total
 from generator._internal.bank.questions import Question
 from generator._internal.bank.reconcile import Outstanding, Reconciliation
+from generator._internal.checks.books.named_party import is_firm
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.privacy.detectors.named_facts import masked_text
@@ -55,7 +56,7 @@ class SheetQuestion(NamedTuple):
 class Sheet(NamedTuple):
     """One 调节表. Each of ``rows`` has a label and a figure of the ledger's side, then of the bank's.
 
-    ``notes`` say what was not compared.
+    ``notes`` say what was not compared; ``unproved`` are the matches that rest on amount and day alone.
     """
 
     entity: str
@@ -70,6 +71,8 @@ class Sheet(NamedTuple):
     is_marked: bool
     questions: Sequence[SheetQuestion]
     notes: Sequence[str]
+    unproved_text: str
+    unproved: Sequence[str]
 
 
 def sheets_of(results: Iterable[Reconciliation], marks: Iterable[Mark]) -> list[Sheet]:
@@ -96,6 +99,10 @@ def _sheet(result: Reconciliation, mark: Mark | None) -> Sheet:
         day=result.month.end,
     )
     left = {(x.line.amount, not x.line.row): x.line for x in result.outstanding if not x.later}
+    unproved = sorted(result.unproved, key=lambda match: (-_size(match), match[0].day))
+    unproved_text = _("有 {count} 处，共 {amount} 元，只凭金额和日期对上，没有证实钱给了谁、从谁来。").format(
+        count=len(unproved), amount=money(sum(map(_size, unproved), Decimal(0)))
+    )
     return Sheet(
         result.entity,
         result.month.text,
@@ -109,7 +116,26 @@ def _sheet(result: Reconciliation, mark: Mark | None) -> Sheet:
         mark is not None,
         list(map(_question, result.questions)),
         list(_notes(result, mark)),
+        unproved_text if unproved else "",
+        list(map(_match, unproved)),
     )
+
+
+def _size(match: Sequence[Line]) -> Decimal:
+    """Return the money that a match moved at the bank; what went out and came back counts once."""
+    bank = [x for x in match if not x.row] or list(match)
+    return max(abs(total([x for x in bank if x.amount * sign > 0])) for sign in (1, -1))
+
+
+def _match(match: Sequence[Line]) -> str:
+    def what(line: Line) -> str:
+        if line.row:
+            return _what(line)
+        hidden = _("单位或商户，户名不显示") if is_firm(line.party) else _("个人，户名不显示")
+        party = "" if _ORGANISATION.fullmatch(line.party) else hidden if line.party else _("没有给出对方")
+        return _("对账单：{what}").format(what=f"{_what(line)} {party}".strip())
+
+    return " / ".join(f"{x.day} {money(x.amount)} {what(x)}" for x in match)
 
 
 def _question(question: Question) -> SheetQuestion:
@@ -117,14 +143,13 @@ def _question(question: Question) -> SheetQuestion:
         text = _("{account}没有这个月的对账单。请交来；已经销户或那时还没有开户的，写一次说明即可。")
         text = text.format(account=question.account.title)
     else:
-        text = _("下面 {count} 处只有金额相同。请对照银行回单，都没有错的，写一条说明确认。")
-        text = text.format(count=len(question.doubts))
-    lines = [
-        _("{row}：{request}").format(
-            row=_(why),
-            request=" / ".join(f"{x.day} {money(x.amount)} {_what(x) or _('银行')}" for x in match),
+        text = _(
+            "下面 {count} 处，共 {amount} 元，只有金额相同。请对照银行回单，都没有错的，写一条说明确认。"
         )
-        for match, why in question.doubts
+        amount = sum((_size(match) for match, _why in question.doubts), Decimal(0))
+        text = text.format(count=len(question.doubts), amount=money(amount))
+    lines = [
+        _("{row}：{request}").format(row=_(why), request=_match(match)) for match, why in question.doubts
     ]
     return SheetQuestion(text, lines, _said(question.explanation), question.reference)
 
@@ -132,10 +157,7 @@ def _question(question: Question) -> SheetQuestion:
 def _notes(result: Reconciliation, mark: Mark | None) -> Iterator[str]:
     if mark is not None and not result.agrees:
         yield _("网页上还写着「已与银行对账」，重新对账以后才会撤下。")
-    unmatched = {item.line for item in result.outstanding if not item.later}
-    if count := sum(row not in unmatched and is_unnamed(row) for row in result.ledger.lines):
-        yield _("账上 {count} 笔认不出对方是谁，没有比对钱给了谁、从谁来。").format(count=count)
-    if result.is_unproved:
+    if result.has_open_end:
         yield _("对账单没有期末余额、合计或笔数；末尾缺不缺，要等下个月的对账单接上才知道。")
 
 
@@ -219,7 +241,10 @@ def sheets_text(village: str, sheets: Iterable[Sheet]) -> Iterator[str]:
         for question in sheet.questions:
             yield f"  {question.text}  {question.reference}"
             yield from (f"    {line}" for line in (*question.lines, question.answer) if line)
-        yield from (sheet.verdict, *sheet.notes, "")
+        if sheet.unproved:
+            yield "  " + _("只凭金额和日期对上的")
+            yield from (f"    {line}" for line in sheet.unproved)
+        yield from (*filter(None, (sheet.verdict, sheet.unproved_text, *sheet.notes)), "")
 
 
 def sheets_html(village: str, sheets: Sequence[Sheet]) -> str:

@@ -10,29 +10,37 @@ from generator._internal.formats.cells.date_parser import read_month, read_store
 from generator._internal.formats.csv_text import named_cells
 from generator._internal.model.finding import Finding, Place
 
-HEADER = ("期间", "主体", "对账日期", "校验值", "以后入账")
+HEADER = ("期间", "主体", "对账日期", "校验值", "以后入账", "靠说明的")
 
 
 class Mark(NamedTuple):
-    """An entity's ``month`` agreed with the bank on ``day``, when its rows had this ``digest``."""
+    """An entity's ``month`` agreed with the bank on ``day``, when its rows had this ``digest``.
+
+    So many lines were ``explained`` instead of matched; None in a file from before they were counted.
+    """
 
     month: str
     entity: str
     day: date
     digest: str
     later: str
+    explained: int | None = None
+
+
+def _rows(content: bytes) -> list[tuple[int, list[str]]] | None:
+    return named_cells(content, HEADER) or named_cells(content, HEADER[:-1])
 
 
 def read_marks(content: bytes) -> dict[tuple[str, str], Mark]:
     """Return the marks by month and entity; what cannot be read marks nothing."""
-    rows = named_cells(content, HEADER) if content else None
+    rows = _rows(content) if content else None
     marks = (_mark(cells) for _line, cells in rows or ())
     return {(mark.month, mark.entity): mark for mark in marks if isinstance(mark, Mark)}
 
 
 def mark_findings(content: bytes, file: str) -> Iterator[Finding]:
     """Yield a reminder for each line that cannot be read, or one for the whole file."""
-    rows = named_cells(content, HEADER)
+    rows = _rows(content)
     if rows is None:
         yield Finding.of("mark-unreadable", Place(file))
     for line, cells in rows or ():
@@ -42,12 +50,14 @@ def mark_findings(content: bytes, file: str) -> Iterator[Finding]:
 
 def _mark(cells: list[str]) -> Mark | str:
     """Return a line's mark, or the column that cannot be read."""
-    period, entity, written, digest, later = cells
+    period, entity, written, digest, later, count = (*cells, "")[: len(HEADER)]
     try:
         day = read_stored_day(written)
     except ValueError:
         day = None
     month = read_month(period)
+    if count and not (count.isdecimal() and len(count) < 9):
+        return HEADER[-1]
     if month and entity and day and digest:
-        return Mark(month, entity, day, digest, later)
+        return Mark(month, entity, day, digest, later, int(count) if count else None)
     return HEADER[[bool(cell) for cell in (month, entity, day, digest)].index(False)]

@@ -5,8 +5,9 @@ from __future__ import annotations
 import re
 from difflib import SequenceMatcher
 from functools import lru_cache
+from typing import NamedTuple
 
-from generator._internal.checks.books.wording import party_of, plain, same_party
+from generator._internal.checks.books.wording import party_of, plain
 from generator._internal.system.lazy_regex import lazy_regex
 
 _FORM = "公司|(?<!经济)合作社|商行|商店|经营部|门市部|事务所|超市|酒店|饭店|厂(?![房区])|店(?![面铺])"
@@ -27,12 +28,18 @@ _PLACE_OR_FORM = lazy_regex(rf"^\w{{1,9}}[省市县区镇乡](?=\w{{4}})|^[县�
 # A kind of firm, which is no firm's name.
 _TRADE = lazy_regex(
     "(?:中国|国家|南方)?(?:供电|电力|电网|供水|自来水|燃气|电信|移动|联通|网络|保险|广告|建筑|施工|监理|设计|保洁|物业|劳务"
-    "|水泥|砂石|建材|五金|文具|打印|复印|文印|印刷|修理|加工|农资|百货)?"
+    "|水泥|砂石|建材|五金|文具|打印|复印|文印|印刷|修理|加工|农资|百货)?(?:工程)?"
+)
+_PLACE = lazy_regex(r"\w{2,9}?(?:自治[区州县]|街道|[省县区镇乡旗]|市(?![政场]))(?=\w\w)")
+_LAST_FORM = lazy_regex(
+    "(?:(?:集团)?(?:股份)?(?:有限)?公司|(?:股份)?经济合作社|(?:专业)?合作社|大?[酒饭]店|服务部|村委会"
+    f"|{_FORM}|中心|政府|[局所院站队社行部会])$"
 )
 # Money and invoices pass through these on another's behalf.
 _GO_BETWEEN = lazy_regex("财政|国库|税务|银行|信用社|联社|支付|财付通|银联|代[发付收理]|批量|清算|过渡")
 _UNREAD = lazy_regex("[…*＊?？□\ufffd\ue000-\uf8ff]")
-_SEVERAL = lazy_regex(r"[等各、,\d]|[员户工人]$|[村居农]民$")
+_NO_NAME = lazy_regex(r"[各\d]|[员户工人]$|[村居农]民$")
+_BETWEEN_NAMES = lazy_regex(r"[、,;/](?![^(]*\))|等.{0,5}$")
 _FOR_MANY = lazy_regex("工资|补贴|补助|分红|误工|慰问|报酬")
 _TOWNSHIP = lazy_regex("(?:[镇乡]|街道|办事处|苏木)$")
 _COUNTY = lazy_regex("[县旗]|(?<!自治|开发|管理|.[新社园地])区")
@@ -87,12 +94,15 @@ def is_go_between(name: str) -> bool:
 
 
 @lru_cache(maxsize=8_192)
-def parties_named(summary: str, payee: str = "") -> tuple[str, ...]:
-    """Return a row's one payee, or else the firms that its summary names anywhere."""
-    if payee and (is_firm(payee) or not _SEVERAL.search(plain(payee))):
-        return (plain(payee),)
-    if is_for_many(summary):
-        return ()
+def payees_named(payee: str) -> tuple[str, ...]:
+    """Return the names in a row's private payee: 孙六 of 孙六等12户, and none of 保洁员."""
+    names = _BETWEEN_NAMES.split(plain(payee))
+    return tuple(x for x in names if x and (is_firm(x) or not _NO_NAME.search(party_of(x))))
+
+
+@lru_cache(maxsize=8_192)
+def firms_named(summary: str) -> tuple[str, ...]:
+    """Return the firms that a summary names anywhere."""
     text = plain(summary)
     if not re.search(_FORM, text):
         return tuple(_SHORT_NAME.findall(text))
@@ -100,10 +110,15 @@ def parties_named(summary: str, payee: str = "") -> tuple[str, ...]:
     return tuple(name + form for name, form in found if len(name) > 1 and not _OCCASION.search(name))
 
 
+def _sources(summary: str, payee: str) -> list[tuple[str, ...]]:
+    """Return the names that payee and summary each give; a firm beside wages may be only the employer."""
+    return [x for x in (payees_named(payee), () if is_for_many(summary) else firms_named(summary)) if x]
+
+
 def names_another(summary: str, payee: str, name: str) -> bool:
-    """Return whether a row names parties, and ``name`` is plainly none of them."""
-    named = parties_named(summary, payee)
-    return bool(named) and all(is_another(one, name) for one in named)
+    """Return whether ``name`` is plainly not a row's one payee, or none of the firms in its summary."""
+    sources = _sources(summary, "" if _BETWEEN_NAMES.search(plain(payee)) else payee)
+    return any(all(is_another(one, name) for one in names) for names in sources)
 
 
 @lru_cache(maxsize=8_192)
@@ -129,29 +144,82 @@ def _own_part(name: str) -> str:
     return _PLACE_OR_FORM.sub("", party_of(name))
 
 
+class _Name(NamedTuple):
+    """示范县宏达建材有限公司 has a place, the body 宏达建材 and a form; words in brackets count as places."""
+
+    places: tuple[str, ...]
+    body: str
+    form: str
+
+
+@lru_cache(maxsize=8_192)
+def _parts(name: str) -> _Name:
+    text = re.sub("村?村民委员会$", "村委会", plain(name).replace("有限责任", "有限"))
+    places, text = re.findall(r"\(([^()]+)\)", text), re.sub(r"\([^()]*\)|\W", "", text)
+    form = found[0] if (found := _LAST_FORM.search(text, 2)) else ""
+    body = text.removesuffix(form) if form else party_of(text)
+    while place := _PLACE.match(body):
+        places.append(place[0])
+        body = body[place.end() :]
+    return _Name(tuple(places), re.sub("^[县镇乡](?=..)", "", body) if form else body, form)
+
+
 @lru_cache(maxsize=8_192)
 def is_same(named: str, name: str) -> bool:
-    """Return whether ``name`` is read in full and is the party ``named``. Many are neither it nor another."""
-    ours, theirs = _own_part(named), _own_part(name)
-    if _UNREAD.search(name) or _TRADE.fullmatch(theirs):
-        return bool(name) and plain(named) == plain(name) and not _UNREAD.search(name)
-    if same_party(named, name):
-        return True
-    if len(ours) < 2 or not is_firm(name):
+    """Return whether two names are equal, or one only omits what the other has.
+
+    Where both state a place, a trade or a legal form and these differ, they are not. Many are neither the
+    same nor plainly another.
+    """
+    if not named or not name or _UNREAD.search(name):
         return False
-    if _TRADE.fullmatch(trade := ours.removesuffix("所").removesuffix("局")):
-        return trade[-2:] in re.sub("电[力网]", "供电", theirs)
-    return ours == theirs or ("公司" in named and "公司" in name and theirs.startswith(ours))
+    short, long = sorted((_parts(named), _parts(name)), key=lambda one: len(one.body))
+    less, more = sorted((short.form, long.form), key=len)
+    is_shortened = less in ("公司", "合作社", "酒店", "饭店") and more.endswith(less)
+    # Without a form, two or three characters are a person.
+    is_omitted = not less and len((long if short.form else short).body) > 3
+    if not (less == more or is_shortened or is_omitted):
+        return False
+    if short.places and not long.places and long.body == short.places[-1][:-1] + short.body:
+        return True
+    if not ({*short.places} <= {*long.places} or {*long.places} <= {*short.places}):
+        return False
+    if not (rest := long.body.removeprefix(short.body)):
+        return bool(short.body)
+    # What is omitted is a trade, in words of two characters, and not a branch or a union of the firm.
+    is_trade = rest != long.body and len(rest) % 2 == 0 and not re.search(f"{_FORM}|[分支]$", rest)
+    return is_trade and bool(long.form) and not _TRADE.fullmatch(short.body)
+
+
+def may_be(named: str, name: str) -> bool:
+    """Return whether ``name`` is the party ``named``, or of its kind where that is only 保险公司."""
+    ours = _parts(named)
+    if not ours.places and _TRADE.fullmatch(ours.body) and is_firm(name) and not _UNREAD.search(name):
+        return re.sub("电[力网]", "供电", ours.body)[-2:] in re.sub("电[力网]", "供电", name)
+    return is_same(named, name)
 
 
 def is_named(summary: str, payee: str, name: str) -> bool:
-    """Return whether a row names ``name``; a summary may have the first four characters of a firm's own."""
-    if named := parties_named(summary, payee):
-        return any(is_same(one, name) for one in named)
-    own = _own_part(name)[:4]
-    return len(own) > 1 + is_firm(name) and not _TRADE.fullmatch(own) and own in plain(summary)
+    """Return whether a row names ``name``, in each place where it names anybody."""
+    if sources := _sources(summary, payee):
+        return all(any(is_same(one, name) for one in names) for names in sources)
+    before, body, _after = plain(summary).partition(_parts(name).body or "\n")
+    return bool(body) and not _TRADE.fullmatch(body) and is_same(_BEFORE_NAME.sub("", before) + body, name)
 
 
 def is_other_seller(summary: str, payee: str, seller: str) -> bool:
     """Return whether a row names another firm; a person who is paid may have bought for the village."""
     return names_another(summary, payee if is_firm(payee) else "", seller)
+
+
+def is_unlike_seller(summary: str, payee: str, seller: str) -> bool:
+    """Return whether a row names a firm that ``seller`` is not shown to be, however like it."""
+    if not seller or is_go_between(seller):
+        return False
+
+    def fits(named: str) -> bool:
+        # Other words of a summary may stand before a name.
+        starts = range(1, len(named) - 3) if named not in plain(payee) and not _parts(named).places else ()
+        return may_be(named, seller) or any(is_same(named[at:], seller) for at in starts)
+
+    return any(not any(map(fits, names)) for names in _sources(summary, payee if is_firm(payee) else ""))

@@ -11,7 +11,7 @@ from decimal import Decimal
 from itertools import groupby
 from typing import NamedTuple
 
-from generator._internal.checks.books.named_party import is_other_seller
+from generator._internal.checks.books.named_party import is_other_seller, is_unlike_seller
 from generator._internal.checks.books.parties import is_ours, parties_of
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -322,7 +322,7 @@ class InvoiceOtherSeller(RedFlag):
     title = N_("发票不是收款的那一家开的")
     question = N_("付给这一家的钱，为什么用别家的发票？")
     rule = N_(
-        "账上的对方或摘要写明了一家单位，所附发票的销售方明显不是它。二维码里没有销售方，只有照片的不比。"
+        "账上的对方或摘要写明了一家单位，所附发票的销售方不是它，或者地名、行业、组织形式不一样。二维码里没有销售方，只有照片的不比。"
     )
     why = N_("不能报的开支，可能换一个名目入账。")
     innocent = N_("附错了文件；账上写的是店名，发票上是登记的名称。")
@@ -340,6 +340,13 @@ class InvoiceOtherSeller(RedFlag):
             ):
                 message = _("尾号 {number} 的发票，销售方不是账上写的那一家。")
                 yield self.flag([entry.row], entry.amount, message.format(number=other.short_number))
+            elif other := next(
+                (i for i in one.invoices if is_unlike_seller(entry.summary, payee, i.seller)), None
+            ):
+                message = _("尾号 {number} 的发票，销售方和账上写的名称不完全一样，可能是另一家。")
+                yield self.flag(
+                    [entry.row], entry.amount, message.format(number=other.short_number), is_likely=True
+                )
 
 
 def _nameless(rule: RedFlag, books: Books, name: str) -> Iterator[NotCompared]:

@@ -281,11 +281,14 @@ def _caption_findings(caption: str, place: Place) -> Iterator[Finding]:
 
 def _invoice_findings(upload: UploadedFile, cell: _Cell) -> Iterator[Finding]:
     """Yield what is wrong with a file's invoices; a red one belongs only where money came back."""
-    income, expense = (
-        cell.rows.cell(cell.index, cell.rows.schema.name_of(role) or "") for role in ("income", "expense")
+    income, expense, summary = (
+        cell.rows.cell(cell.index, cell.rows.schema.name_of(role) or "")
+        for role in ("income", "expense", "lead")
     )
     for invoice in upload.invoices or ():
-        if invoice.is_red and not (amount_in(income) or expense.startswith("-")):
+        came = amount_in(income)
+        is_refund = came and (any(word in summary for word in "退冲返") or invoice.is_for(-came))
+        if invoice.is_red and not (is_refund or expense.startswith("-")):
             yield Finding.of("invoice-red", Place(upload.shown_name))
         elif invoice.doubts:
             yield Finding.of("invoice-in-doubt", Place(upload.shown_name), fields=invoice.doubted)

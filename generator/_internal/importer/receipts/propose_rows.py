@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 
-from generator._internal.checks.books.named_party import is_named, is_other_seller
+from generator._internal.checks.books.named_party import is_named, is_unlike_seller
 from generator._internal.checks.books.reversals import reversals_in
 from generator._internal.checks.figures import money
 from generator._internal.checks.receipt_checks import receipts_in
@@ -141,7 +141,7 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[Payment]) -> Propo
         days = abs((payment.day - whole.day).days) if whole.day else 0
         return (
             not whole.is_for(payment.amount),
-            any(is_other_seller(payment.summary, payment.payee, one.seller) for one in invoices),
+            any(is_unlike_seller(payment.summary, payment.payee, one.seller) for one in invoices),
             not all(is_named(payment.summary, payment.payee, one.seller) for one in invoices),
             bool(payment.numbers),
             days,
@@ -159,7 +159,7 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[Payment]) -> Propo
         return Proposal(None, _("没有金额相同的支出；分次付的、几张合付的，请自己选"), choices)
     _other_amount, names_another, is_unnamed, has_invoice, days = best = distance(choices[0])
     if names_another:
-        return Proposal(None, _("金额相同，但销售方不是账上写的那一家，请核对后自己选"), choices)
+        return Proposal(None, _("金额相同，但销售方和账上写的不一样，请核对后自己选"), choices)
     if len(choices) > 1 and (second := distance(choices[1]))[:4] == best[:4] and second[4] - days < _NEARER:
         return Proposal(None, _("金额相同的支出不止一笔，请自己选"), choices)
     if has_invoice:

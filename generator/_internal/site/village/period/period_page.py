@@ -164,6 +164,7 @@ class PeriodView:
     guides: tuple[GuideView, ...] = ()
     answer: Answer | None = None
     reconciled: str = ""
+    reconciled_note: str = ""
 
     @property
     def further_sentences(self) -> tuple[str, ...]:
@@ -256,6 +257,7 @@ def period_view(
         things=things_named(village_data, resource),
         bill=bill,
         reconciled=_reconciled(village_data, resource),
+        reconciled_note=_reconciled_note(village_data, resource),
         calculator=period_calculator(village_data, resource),
         guides=item_guides(village_data, resource.item.name) if after is None else (),
     )
@@ -275,6 +277,14 @@ def _reconciled(village_data: VillageData, resource: Resource) -> str:
         return ""
     form = _("{entities}的存款已与银行对账（{day}）") if mark.entities else _("已与银行对账（{day}）")
     return form.format(entities=_("、").join(map(translate_term, mark.entities)), day=day(mark.day))
+
+
+def _reconciled_note(village_data: VillageData, resource: Resource) -> str:
+    mark = village_data.reconciled.get(resource.path)
+    if mark is None:
+        return ""
+    explained = _("有 {count} 处银行没有证实，靠的是对账人的说明。").format(count=mark.explained)
+    return _("对账核的是存款的金额和余额，不证明钱给了谁。") + (explained if mark.explained else "")
 
 
 def _lead(village_data: VillageData, resource: Resource) -> Answer | None:
