@@ -654,7 +654,8 @@ def test_a_payment_that_is_the_total_of_a_pay_table_is_not_for_one_person(tmp_pa
     village = Village(tmp_path, "2026-01-25,发报酬,其他支出,,9000.00", end="2026-01")
     village.files["cadre_pay/2026Q1.csv"] = (
         "编号,主体,岗位,人数,标准,计算单位,数量,发放金额,标准依据,备注\n"
-        "B01,村委会,主任,1,2000.00,月,3,6000.00,镇发 3 号,\nB02,村委会,委员,1,1000.00,月,3,3000.00,镇发 3 号,\n"
+        "B01,村委会,主任,1,2000.00,月,3,6000.00,镇发 3 号,\n"
+        "B02,村委会,委员,1,1000.00,月,3,3000.00,镇发 3 号,\n"
     )
 
     assert (village.left([("2026-01-25", -9000, "转账")]), village.marked()) == ([], [])

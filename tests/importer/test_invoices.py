@@ -179,6 +179,7 @@ def test_a_red_invoice_changes_nothing_and_a_doubtful_one_is_pointed_out(root: P
 
     refused = attach(root, red, *ROW)
     assert refused.returncode == 1 and "红字发票" in refused.stderr
+    assert "红字发票" in attach(root, red, *(word.replace("004", "003") for word in ROW)).stderr
     assert "r.xml" in refused.stderr and "pdf" not in refused.stderr.lower()
     assert not (root / "receipts").exists() and not (root / KEPT).exists()
 

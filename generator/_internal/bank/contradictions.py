@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 from datetime import date
+from functools import lru_cache
 
 from generator._internal.bank.lines import Line, LineKind, says_cash
 from generator._internal.checks.books.named_party import (
@@ -141,6 +142,8 @@ def _heads(row: Line) -> int:
 
 def _other_party(row: Line, bank: Sequence[Line]) -> str:
     """Hold each source that names a party against the bank's; none speaks for another."""
+    if not _names(row):
+        return ""
     # The bank's summary is the payer's own word, and proves nothing.
     cells = [[x.party] if x.party else x.more.split("｜") for x in bank]
     is_payroll = is_for_many(row.text) and len({x.party for x in bank}) > 1
@@ -200,8 +203,12 @@ def _is_to_cash(row: Line) -> bool:
 
 def _is_kept(row: Line) -> bool:
     """Return whether a row says that the money stayed with the village."""
-    words = _DRAWN if row.amount < 0 else _PAID_IN
-    return bool(words.search(row.text) or _TRANSFER.search(_category(row)))
+    return _says_kept(row.text, _category(row), row.amount < 0)
+
+
+@lru_cache(maxsize=8_192)
+def _says_kept(text: str, category: str, is_payment: bool) -> bool:
+    return bool((_DRAWN if is_payment else _PAID_IN).search(text) or _TRANSFER.search(category))
 
 
 def _is_paid_out(line: Line) -> bool:

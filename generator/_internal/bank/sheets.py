@@ -99,9 +99,10 @@ def _sheet(result: Reconciliation, mark: Mark | None) -> Sheet:
         day=result.month.end,
     )
     left = {(x.line.amount, not x.line.row): x.line for x in result.outstanding if not x.later}
-    unproved = sorted(result.unproved, key=lambda match: (-_size(match), match[0].day))
+    sizes = {match: _size(match) for match in result.unproved}
+    unproved = sorted(sizes, key=lambda match: (-sizes[match], match[0].day))
     unproved_text = _("有 {count} 处，共 {amount} 元，只凭金额和日期对上，没有证实钱给了谁、从谁来。").format(
-        count=len(unproved), amount=money(sum(map(_size, unproved), Decimal(0)))
+        count=len(unproved), amount=money(sum(sizes.values(), Decimal(0)))
     )
     return Sheet(
         result.entity,

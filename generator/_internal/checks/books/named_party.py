@@ -115,6 +115,7 @@ def _sources(summary: str, payee: str) -> list[tuple[str, ...]]:
     return [x for x in (payees_named(payee), () if is_for_many(summary) else firms_named(summary)) if x]
 
 
+@lru_cache(maxsize=8_192)
 def names_another(summary: str, payee: str, name: str) -> bool:
     """Return whether ``name`` is plainly not a row's one payee, or none of the firms in its summary."""
     sources = _sources(summary, "" if _BETWEEN_NAMES.search(plain(payee)) else payee)

@@ -283,7 +283,7 @@ def _reconciled_note(village_data: VillageData, resource: Resource) -> str:
     mark = village_data.reconciled.get(resource.path)
     if mark is None:
         return ""
-    explained = _("有 {count} 处银行没有证实，靠的是对账人的说明。").format(count=mark.explained)
+    explained = _("有 {count} 处没有直接对上，靠的是对账人的说明。").format(count=mark.explained)
     return _("对账核的是存款的金额和余额，不证明钱给了谁。") + (explained if mark.explained else "")
 
 
