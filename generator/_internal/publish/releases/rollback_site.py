@@ -116,7 +116,7 @@ def keep_rollback(
     all_lists = [displayed for tree in trees_of(served).values() for displayed in tree.metadata.lists]
     if any(displayed.is_over(options.day, None) for displayed in all_lists):
         return _serve_again(config, target, lambda served, _log: served, moment, options)
-    return UnchangedSite(served, number, is_unchanged_since_rollback=True)
+    return UnchangedSite(served, number, is_held=True)
 
 
 def _serve_again(
