@@ -9,7 +9,7 @@ import pytest
 from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.flag_log import parse_flag_log
 from generator._internal.flags.income.overpaid import DebtDiffers, DividendDiffers, ProjectOverpaid
-from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked
+from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked, ProjectPaymentNotBooked
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.officers.taken_money import OfficerDebtor
 from generator._internal.flags.payments.amounts import RoundSum
@@ -31,7 +31,7 @@ def let(*rows: str, **cells: str) -> dict[str, str]:
     return {"contracts/2026.csv": contracts(*rows or ["2024-03,二组鱼塘,王家养殖场,8000"], **cells)}
 
 
-KEY = "（合同 2024-03）"
+KEY, ROAD = "（合同 2024-03）", "（项目 2026-02）"
 RENT, LENT = f"收二组鱼塘承包费{KEY},发包收入,8000,", "暂借给砂石场周转,其他支出,,9300"
 BACK, PUMP = "砂石场归还暂借款,其他收入,9300,", "购水泵,维修养护,,1980"
 TRIP, TRIP_BACK = "预支考察经费,其他支出,,4000", "退回预支考察经费,其他收入,4000,"
@@ -141,6 +141,23 @@ CASES = {
         {"projects/2026.csv": project(5000, 5000)}
         | march("工程款（项目 2026-02）,工程建设,,5000", "退履约保证金（项目 2026-02）,其他支出,,500"),
         "",
+    ),
+    "fees beside the price": (
+        ProjectOverpaid,
+        {"projects/2026.csv": project(5000, 5000)}
+        | march(f"设计变更工程款{ROAD},工程建设,,5000", f"工程设计及监理费{ROAD},工程建设,,500"),
+        "",
+    ),
+    "a fee for a part of the price": (
+        ProjectPaymentNotBooked,
+        {"projects/2026.csv": project(5000, 5000, 开工日="2026-01-05")}
+        | march(f"按审计结果付款{ROAD},工程建设,,4500", f"监理费{ROAD},工程建设,,500"),
+        "500 t2 3 4",
+    ),
+    "a round fee beside the price": (
+        RoundSum,
+        {"projects/2026.csv": project(9000, 9000)} | march(f"设计费{ROAD},工程建设,,6000"),
+        "6000 3",
     ),
     "a round deposit handed back": (
         RoundSum,

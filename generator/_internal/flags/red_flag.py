@@ -82,26 +82,24 @@ class RedFlag(ABC):
             found = list(self.find(books))
         finally:
             readings = take_readings(books)
+        if not readings:
+            return found
         flagged = {(r.item, r.stem, r.line) for one in found if isinstance(one, Flag) for r in one.rows}
-        passed = (
-            one
-            for one in readings
-            if not one.row or (one.row.resource.item.name, one.row.resource.stem, one.row.line) not in flagged
-        )
+        passed = (one for one in readings if _place(one.row) not in flagged)
         return [*found, *self.on_minutes(books, passed)]
 
     def on_minutes(self, books: Books, readings: Iterable[Reading]) -> Iterator[NotCompared]:
         """Yield a note for each meeting and sum, with its words and the rows that it let off."""
         meetings: dict[object, dict[object, Reading]] = {}
         for one in readings:
-            meetings.setdefault((one.meeting, one.sums), {})[one.row or one] = one
+            meetings.setdefault((one.meeting, one.sums), {})[_place(one.row)] = one
         for own in (list(by_row.values()) for by_row in meetings.values()):
             first, totals, places = own[0], dict[str, Decimal](), []
             for row, amount, *_rest in own:
                 # A project's row and its payments are the same money.
-                item = row.resource.item.name if row else ""
+                item = row.resource.item.name
                 totals[item] = totals.get(item, 0) + (amount or Decimal(0))
-                place = title_of_rows([row]) if row else _("一笔款项")
+                place = title_of_rows([row])
                 places.append(
                     _("{row}（{amount} 元）").format(row=place, amount=money(amount)) if amount else place
                 )
@@ -109,7 +107,7 @@ class RedFlag(ABC):
                 rows=_("、").join(places),
                 day=first.day,
                 table=translate_term(first.meeting.resource.item.title),
-                words=quoted(books, first.text, [first.meeting, *(one.row for one in own if one.row)]),
+                words=quoted(books, first.text, [first.meeting, *(one.row for one in own)]),
             )
             read = _("程序从中读到的钱数：{sums} 元。") if first.sums else _("程序没有从中读到可比的钱数。")
             reason += read.format(sums=_("、").join(map(money, first.sums)))
@@ -168,6 +166,10 @@ class RedFlag(ABC):
             where = _("见{rows}。").format(rows=title_of_rows([row for row, _amount in rows]))
             total = sum((amount for _row, amount in rows if amount), Decimal(0))
             yield self.not_compared(books, reason + where, total or None)
+
+
+def _place(row: Row) -> tuple[str, str, int]:
+    return row.resource.item.name, row.resource.stem, row.line
 
 
 def _with_reversals(rows: Sequence[Row]) -> list[Row]:

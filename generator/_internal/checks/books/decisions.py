@@ -16,6 +16,7 @@ from generator._internal.checks.books.wording import (
     are_alike,
     are_apart,
     matter_of,
+    pairs_of,
     plain,
     share_named,
     subject_of,
@@ -81,17 +82,16 @@ class Decision(NamedTuple):
 
 
 class Meeting(NamedTuple):
-    """A meeting on record, with each sentence that it passed, and its whole ``text``."""
+    """A meeting on record, with each sentence that it passed, their ``pairs``, and its whole ``text``."""
 
     row: Row
     days: tuple[date, ...]
     sentences: tuple[str, ...]
     keys: frozenset[tuple[str, str]]
     text: str
+    pairs: frozenset[str]
 
-    def read_for(
-        self, books: Books, row: Row | None, amount: Decimal | None, sums: Sequence[Decimal]
-    ) -> None:
+    def read_for(self, books: Books, row: Row, amount: Decimal | None, sums: Sequence[Decimal]) -> None:
         """Keep that these minutes were taken to speak of ``row``."""
         books.once(readings_of).append(Reading(row, amount, self.row, self.days[0], self.text, tuple(sums)))
 
@@ -110,34 +110,26 @@ def decision_of(
     day: date,
     act: re.Pattern[str] | None = None,
     *,
-    row: Row | None = None,
+    row: Row,
 ) -> Decision:
     """Return whether a meeting on record decided ``about``, a matter of ``amount`` 元 on ``day``.
 
     ``cited`` is the text that should name the meeting, and ``about`` may cite the matter's key.
     If no day is named, any meeting that clearly decided the matter will do, also one that ratified it.
     With ``act``, the words for what was done with the thing, a meeting on the same thing is not enough.
-    A meeting on the matter is kept as a reading for ``row``, or else for the row with the words ``about``.
+    A meeting on the matter is kept as a reading for ``row``.
     """
     decision = _decision(books, cited, about, amount, day, act)
     if decision.limit or decision.state in (DecisionState.DECIDED, DecisionState.LIKELY):
         meeting = next(one for one in books.once(meetings_of) if one.row is decision.meeting)
-        if row is None:
-            rows = books.once(_rows_by_words)
-            row = rows.get((about, day, amount)) or rows.get((about, day, None))
         meeting.read_for(books, row, amount, [decision.limit] if decision.limit else [])
     return decision
 
 
-def _rows_by_words(books: Books) -> dict[tuple[str, date, Decimal | None], Row]:
-    """Return debts and payments by words, day and amount; without an amount, the first of that day."""
-    rows: dict[tuple[str, date, Decimal | None], Row] = {
-        (row.text("对方") + row.text("事由"), row.resource.period.end, None): row
-        for row in books.rows("debts")
-    }
-    for entry in reversed(books.payments):
-        rows[entry.summary, entry.day, entry.amount] = rows[entry.summary, entry.day, None] = entry.row
-    return rows
+def lacks_minutes(books: Books, start: date, end: date) -> bool:
+    """Return whether a record of a meeting from ``start`` to ``end`` is held back."""
+    unread = (one.period for item, *_columns in _RECORDS for one in books.unusable(item))
+    return any(period.start <= end and start <= period.end for period in unread)
 
 
 def _decision(
@@ -149,9 +141,9 @@ def _decision(
         list(days_named(_SHORT_DAY.sub(r"\1月\2日", books.without_citations(cited)), day)) if is_named else []
     )
     asked = spans or [(day - _VALID_FOR, day + _RATIFIED_WITHIN)]
-    held = [m for m in meetings if _is_within(m.days, asked)]
+    held, pairs = [m for m in meetings if _is_within(m.days, asked)], pairs_of(matter_of(about))
     keys, exceeded, likely = frozenset(books.citations(about)), None, None
-    for meeting in reversed(held):
+    for meeting in reversed([one for one in held if keys & one.keys or not pairs.isdisjoint(one.pairs)]):
         state = _has_decided(meeting, about, keys, amount, is_named=is_named)
         if state is None:
             continue
@@ -169,8 +161,7 @@ def _decision(
             return found
     if likely is not None:
         return likely
-    unread = (r.period for item, *_columns in _RECORDS for r in books.unusable(item))
-    if any(period.start <= end and start <= period.end for period in unread for start, end in asked):
+    if any(lacks_minutes(books, *span) for span in asked):
         return Decision(DecisionState.UNKNOWN)
     if not is_named:
         return Decision(DecisionState.NONE_NAMED)
@@ -208,7 +199,11 @@ def meetings_of(books: Books) -> Sequence[Meeting]:
                 passed = []
             days = [one for one in (row.day(day), *(vote.day("日期") for vote in own)) if one]
             keys = frozenset(books.citations("。".join(passed)))
-            found.append(Meeting(row, tuple(days or [row.resource.period.end]), tuple(passed), keys, whole))
+            held, pairs = (
+                tuple(days or [row.resource.period.end]),
+                frozenset[str]().union(*map(pairs_of, passed)),
+            )
+            found.append(Meeting(row, held, tuple(passed), keys, whole, pairs))
     return sorted(found, key=lambda meeting: meeting.days[0])
 
 

@@ -13,7 +13,7 @@ from itertools import islice
 from operator import attrgetter
 
 from generator._internal.checks.books import stated_sums as kinds
-from generator._internal.checks.books.other_money import most_towards
+from generator._internal.checks.books.other_money import FEES, most_towards
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.stated_sums import READERS, ZERO, StatedSum
 from generator._internal.checks.books.village_books import Books
@@ -38,7 +38,7 @@ _MONEY_WORDS = lazy_regex(
 )
 # The ledger has many other incomes in the categories of these.
 _OFTEN_ALIKE = (kinds.RENT, kinds.GRANT, kinds.SALE, kinds.RECEIVABLE)
-_SIDE_COSTS = lazy_regex("设计|监理|审计|勘[测察]|测绘|代理|误工|误餐|会议|验收费|维修|养护|清淤|电费")
+_SIDE_COSTS = lazy_regex(f"{FEES}|误工|误餐|会议|验收费|维修|养护|清淤|电费")
 _BALANCE = lazy_regex("[尾余]款|进度款|结算款")
 _TOWN = lazy_regex(r"^\w{0,6}?[县镇乡村](?=\w{4})")
 _SEVERAL = lazy_regex("等|[户民]$")
@@ -124,7 +124,8 @@ class _Linker:
         payee: Callable[[LedgerEntry], str],
     ) -> None:
         self._books, self._entries, self._links, self._payee = books, entries, links, payee
-        self._spent: dict[tuple[str, LedgerEntry], Decimal] = {}
+        pools: dict[str, dict[LedgerEntry, Decimal]] = {}
+        self._unspent = {link: pools.setdefault(_pool(link), {}) for link in links}
         self._joined: set[tuple[Link, LedgerEntry]] = set()
         self._takers: dict[LedgerEntry, StatedSum] = {}
         self._by_key: dict[object, list[LedgerEntry]] = {}
@@ -218,6 +219,8 @@ class _Linker:
 
     def _add_surplus(self, link: Link, entries: Iterable[LedgerEntry]) -> None:
         for entry in entries:
+            if not self._left(link, entry):
+                continue
             left = self._left(link, entry) - entry.amount + most_towards(link.stated, entry)
             is_ahead = link.stated.kind is kinds.RENT and (
                 len(self._years(entry)) > 1 or re.search("预[收交缴]|一次", entry.summary + entry.remark)
@@ -232,10 +235,10 @@ class _Linker:
                 self._spend(link, entry, left)
 
     def _left(self, link: Link, entry: LedgerEntry) -> Decimal:
-        return entry.amount - self._spent.get((_pool(link), entry), ZERO)
+        return self._unspent[link].get(entry, entry.amount)
 
     def _spend(self, link: Link, entry: LedgerEntry, share: Decimal) -> None:
-        self._spent[_pool(link), entry] = entry.amount - self._left(link, entry) + share
+        self._unspent[link][entry] = self._left(link, entry) - share
         self._takers.setdefault(entry, link.stated)
         if link.stated.key not in self._cited.get(entry, ()):
             link.likely.add(entry)

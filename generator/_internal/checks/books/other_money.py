@@ -1,4 +1,4 @@
-"""Tells an entry that says it is other money than a table states: a deposit, interest, another year's."""
+"""Tells an entry that says it is other money than a table states: a deposit, a fee, another year's."""
 
 from __future__ import annotations
 
@@ -18,12 +18,15 @@ _BESIDE_INCOME = lazy_regex(f"{_BESIDE}|借[款入]|暂借|贷款(?!贴)|往来�
 _BESIDE_RENT = lazy_regex(f"{_BESIDE_INCOME.pattern}|赔[偿款]|[水电]费")
 # What was kept back of a price is called a 保证金 too.
 _BESIDE_PRICE = lazy_regex("押金|(?:履约|投标|工资)保证金|利息|违约金|滞纳金|罚[款金息]")
+FEES = "设计|监理|审计|勘[测察]|测绘|代理"
+# 设计变更 and 按审计结果 speak of the price itself.
+_FEE = rf"(?:{FEES})(?=(?:服务|咨询|[及和与、]\w\w)*[费款])|(?:设计|监理)(?=$|\()"
 _OTHER = {
     kinds.RENT: _BESIDE_RENT,
     kinds.SALE: _BESIDE_RENT,
     kinds.LOAN: _BESIDE_PRINCIPAL,
     kinds.RECEIVABLE: _BESIDE_PRINCIPAL,
-    kinds.WORKS: _BESIDE_PRICE,
+    kinds.WORKS: lazy_regex(f"{_BESIDE_PRICE.pattern}|{_FEE}"),
     kinds.PAYABLE: _BESIDE_PRICE,
 }
 _CLAUSE = lazy_regex("[及和与含、,;+]|抵|转[为作]|扣")

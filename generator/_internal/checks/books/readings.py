@@ -16,7 +16,7 @@ class Reading(NamedTuple):
     ``text`` is all that they say, also what they refuse, and ``sums`` are those read from them for the row.
     """
 
-    row: Row | None
+    row: Row
     amount: Decimal | None
     meeting: Row
     day: date

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from generator._internal.checks.books.links import Link, links_of
 from generator._internal.checks.books.rows import Row
-from generator._internal.checks.books.stated_sums import READERS, bypasses_ledger
+from generator._internal.checks.books.stated_sums import READERS, bypasses_ledger, is_said_to_bypass
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.messages import translate_term
@@ -46,7 +46,9 @@ def _differs(books: Books, link: Link) -> bool:
     if link.likely or not link.has_keys or link.stated.row.number(link.stated.column) is None:
         return False
     if link.missing:
-        return link.is_comparable(books) and not bypasses_ledger(books, link.stated)
+        return link.is_comparable(books) and not (
+            bypasses_ledger(books, link.stated) or is_said_to_bypass(books, link.stated, link.missing)
+        )
     return not link.is_outdated
 
 

@@ -8,7 +8,8 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
 
-from generator._internal.checks.books.decisions import days_named, meetings_of, sums_in
+from generator._internal.checks.books.decisions import Meeting, days_named, sums_in
+from generator._internal.checks.books.resolutions import said_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, party_of, share_named
@@ -44,6 +45,7 @@ WORKS = Kind(("工程建设",), lazy_regex("工程|[尾付]款|进度款|保证�
 DIVIDEND = Kind((), lazy_regex("分红|收益分配|分配收益|股[利息]|红利"))
 LOAN = Kind((), lazy_regex("^[借还]|借[款入给出]|贷款|还[本贷款]|[归偿]还|本金"))
 PAYABLE = Kind((), lazy_regex("欠|尾款|保证金|质保金|付清"))
+_MAY_BYPASS = (WORKS, GRANT, GIFT, COMPENSATION)
 
 
 @dataclass(slots=True, eq=False)
@@ -279,19 +281,18 @@ def may_come_later(books: Books, stated: StatedSum, booked: Decimal) -> bool:
     return is_up_to_date or any(day and last - timedelta(10) < day <= until for day in days)
 
 
-def has_decided(books: Books, stated: StatedSum, words: re.Pattern[str]) -> bool:
-    """Return whether a meeting on record said one of ``words`` about the row's matter."""
+def said_of(books: Books, stated: StatedSum, amount: Decimal, words: re.Pattern[str]) -> list[str]:
+    """Return each meeting's sentences with ``words`` about the row's matter, of which ``amount`` is asked."""
 
     def names(text: str) -> bool:
         is_named = are_alike(stated.name, text) and share_named(stated.name, text) >= 0.4
         return is_named or stated.key in books.citations(text) or bool(stated.party and stated.party in text)
 
-    return any(
-        meeting.days[0] >= stated.start - _YEAR
-        and any(map(words.search, meeting.sentences))
-        and any(map(words.search, meeting.on(names)))
-        for meeting in books.once(meetings_of)
-    )
+    def pick(meeting: Meeting) -> str:
+        own = meeting.on(names) if any(map(words.search, meeting.sentences)) else ()
+        return "。".join(filter(words.search, own))
+
+    return said_on(books, stated.row, amount, pick, stated.start - _YEAR)
 
 
 def paid_before_ledger(books: Books, stated: StatedSum) -> Decimal:
@@ -314,13 +315,16 @@ def paid_before_ledger(books: Books, stated: StatedSum) -> Decimal:
     return max([sum(said, ZERO), *listed])
 
 
+def is_said_to_bypass(books: Books, stated: StatedSum, amount: Decimal) -> bool:
+    """Return whether minutes say that another body held or paid the money."""
+    return stated.kind in _MAY_BYPASS and bool(said_of(books, stated, amount, PAID_ELSEWHERE))
+
+
 def bypasses_ledger(books: Books, stated: StatedSum) -> bool:
-    """Return whether the records show that another body held or paid the money. A remark alone does not."""
+    """Return whether the tables show that another body held or paid the money. A remark alone does not."""
     row = stated.row
-    if stated.kind not in (WORKS, GRANT, GIFT, RUNNING_COSTS, COMPENSATION):
+    if stated.kind not in _MAY_BYPASS:
         return False
-    if has_decided(books, stated, PAID_ELSEWHERE) and stated.kind is not RUNNING_COSTS:
-        return True
     other = {"projects": "special_funds", "special_funds": "projects"}.get(stated.item, "")
     related = [
         one for one in books.rows(other) if _pays_for(*((one, row) if other != "projects" else (row, one)))

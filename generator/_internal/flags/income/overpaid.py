@@ -22,7 +22,7 @@ from generator._internal.flags.income.linked import (
     subject_of_row,
 )
 from generator._internal.flags.income.unbooked import Unbooked
-from generator._internal.flags.payments.likeness import POST
+from generator._internal.flags.payments.likeness import PAY, POST
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.flags.works.overruns import allowed_price
 from generator._internal.messages import N_, _, translate_term
@@ -31,7 +31,6 @@ from generator._internal.model.period import Period
 from generator._internal.system.lazy_regex import lazy_regex
 
 _BORROWING = lazy_regex("贷款|借入|向.{1,12}借|收到?(?!回)[^还]{0,12}借款|[归偿]?还.{0,12}借款")
-PAY_CATEGORIES = ("干部报酬", "误工补贴")
 _PAY = lazy_regex(
     f"误工(?!餐)|(?:{POST.pattern}).{{0,8}}(?:报酬|工资|补[贴助]|津贴|奖|绩效|(?:通讯|交通|电话|值[班守]|加班|辛苦)费)"
 )
@@ -86,9 +85,11 @@ class ProjectOverpaid(RedFlag):
         "工程表公布以后才付的，只和价款比；会议同意了变更、钱数也够的，只和「已付」比。"
         "付给同一施工单位的尾款，和写着同一次会议、施工单位或地点也相同的工程款，记在别的类别也算。"
         "账的头一个月以前付的，按工程表的备注或往年的表加上；看不出付过多少的，列为没有比对。"
+        "写着设计费、监理费、押金、利息的，有项目号也不算工程款。没有项目号而写着维修、养护、误工的，"
+        "一般也不算。"
     )
     why = N_("同一项工程换个说法再付一次，每一笔单看都有手续。")
-    innocent = N_("经过批准的变更；工程表还没有更新；设计费、监理费也写了这个项目号。")
+    innocent = N_("经过批准的变更；工程表还没有更新；别的开支也写了这个项目号。")
     look_at = N_("合同、结算书、变更签证和每一笔付款的发票。")
     needs = (LEDGER, "projects")
     also_reads = ("meeting",)
@@ -177,6 +178,7 @@ class DebtDiffers(_Differs):
     rule = N_(
         "债权债务表里借款的增减、应付款的减少，和账上相差 {least} 元以上；"
         "或者账上有借入、归还的借款，当期的表里没有。"
+        "摘要写着利息、暂借、预支或备用金的，只凭字面就不当作表里漏列的借款。"
     )
     why = N_("借来的钱不进账，债却由集体背；没有借过的钱，也可以用还款的名义付出去。")
     innocent = N_("贷款直接付给了供货方；借新还旧；利息和本金记成了一笔；债务被减免。")
@@ -228,7 +230,7 @@ class PayAboveTable(RedFlag):
             tables.setdefault(row.resource.period, []).append(row)
         for resource in books.unusable("cadre_pay"):
             tables.pop(resource.period, None)
-        paid = [e for e in books.payments if e.category in PAY_CATEGORIES or _PAY.search(e.summary)]
+        paid = [e for e in books.payments if e.category in PAY or _PAY.search(e.summary)]
         entries = {period: [e for e in paid if period.start <= e.day <= period.end] for period in tables}
         over = {period: _sum(entries[period]) - _stated(tables[period]) for period in tables}
         whole = {period for period in tables if books.covers(period.start, period.end)}

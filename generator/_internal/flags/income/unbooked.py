@@ -2,22 +2,19 @@
 
 from __future__ import annotations
 
-import re
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
-from datetime import timedelta
 from decimal import Decimal
 from operator import attrgetter
 from typing import ClassVar
 
 from generator._internal.checks.books import stated_sums as kinds
-from generator._internal.checks.books.decisions import Meeting
 from generator._internal.checks.books.links import Link
 from generator._internal.checks.books.other_money import most_towards
-from generator._internal.checks.books.resolutions import excused, said_on
+from generator._internal.checks.books.resolutions import excused
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books
-from generator._internal.checks.books.wording import are_alike, names_matter, share_named
+from generator._internal.checks.books.wording import names_matter
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import (
     all_links,
@@ -56,10 +53,11 @@ class Unbooked(RedFlag):
                 continue
             if not link.is_comparable(books):
                 unknown.append(link)
+            elif kinds.is_said_to_bypass(books, stated, link.missing):
+                continue
             elif kinds.bypasses_ledger(books, stated):
-                if not _said(books, link, kinds.PAID_ELSEWHERE):
-                    reason = _("{row}的钱，按记录由别的单位代管或直接支付，没有和村里的账比对。")
-                    yield self.not_compared(books, reason.format(row=row_title(stated)), link.missing)
+                reason = _("{row}的钱，按记录由别的单位代管或直接支付，没有和村里的账比对。")
+                yield self.not_compared(books, reason.format(row=row_title(stated)), link.missing)
             elif not self._is_settled(books, link):
                 groups = matters.setdefault((link.missing, stated.is_income, stated.end.year), [])
                 same = next((group for group in groups[:_MOST_ENTRIES] if _repeats(link, group)), None)
@@ -84,7 +82,8 @@ class Unbooked(RedFlag):
                 row.number("期末余额") or 0 for row in rows if kinds.DIVIDEND.words.search(row.role("lead"))
             )
             return link.missing - sum(owed) < self.least
-        said = _said(books, link, _WRITTEN_OFF) if link.stated.item in ("debts", "receivables") else []
+        is_debt = link.stated.item in ("debts", "receivables")
+        said = kinds.said_of(books, link.stated, link.missing, _WRITTEN_OFF) if is_debt else []
         return bool(said) and link.missing - excused(said, link.missing) < self.least
 
     def _flag(self, books: Books, group: Sequence[Link]) -> Flag:
@@ -100,7 +99,7 @@ class Unbooked(RedFlag):
             message += _("表里写了由别处代管或支付，但没有别的记录可以印证。")
         if aside := _set_aside(books, link):
             message += _(
-                "{rows}提到了它，但已经冲销、退回，或者写明是押金、利息、借款、别的年份的钱，没有算。"
+                "{rows}提到了它，但已经冲销、退回，或者写明是押金、利息、借款、设计监理费、别的年份的钱，没有算。"
             ).format(rows=title_of_rows([entry.row for entry in aside]))
         rivals = dict(list(link.rivals.items())[:_MOST_ENTRIES])
         others = list(dict.fromkeys(one.row for one in rivals.values()))
@@ -118,20 +117,6 @@ class Unbooked(RedFlag):
             subject=subject_of_row(stated),
             is_likely=is_likely,
         )
-
-
-def _said(books: Books, link: Link, words: re.Pattern[str]) -> list[str]:
-    """Return each meeting's sentences with ``words`` about the row's matter."""
-    stated = link.stated
-
-    def names(text: str) -> bool:
-        is_named = are_alike(stated.name, text) and share_named(stated.name, text) >= 0.4
-        return is_named or stated.key in books.citations(text) or bool(stated.party and stated.party in text)
-
-    def pick(meeting: Meeting) -> str:
-        return "。".join(filter(words.search, meeting.on(names)))
-
-    return said_on(books, stated.row, link.missing, pick, stated.start - timedelta(366))
 
 
 def _set_aside(books: Books, link: Link) -> list[LedgerEntry]:
@@ -208,6 +193,7 @@ class FundNotBooked(Unbooked):
         "几张表写的是同一笔钱的，只问一次。"
         "写着「直接付给施工队」的，要有工程表或会议记录印证，才不提出。"
         "救灾款物这样写、又已用掉大半的，列为没有比对。"
+        "物资，和来源写着集体、其他的运转经费，不查。"
     )
     why = N_("账外的钱没有人审核，怎么花的也不会公开。")
     innocent = N_("乡镇直接付给了施工单位或农户；记在了别的季度；摘要写的是另一个名称。")
@@ -224,7 +210,10 @@ class ProjectPaymentNotBooked(Unbooked):
     kind = N_("坐收坐支、公款私存")
     title = N_("工程已付的钱，账上没有")
     question = N_("这笔工程款是用哪里的钱付的？")
-    rule = N_("工程的「已付」，比开工以来账上找到的付款多 {least} 元以上。")
+    rule = N_(
+        "工程的「已付」，比开工以来账上找到的付款多 {least} 元以上。"
+        "写着设计费、监理费、押金、利息的，有项目号也不算工程款。"
+    )
     why = N_("付了钱而账上没有，要么用的是账外的钱，要么施工单位并没有拿到。")
     innocent = N_("上级直接付给了施工单位；开工前很久就预付了；把还欠的质量保证金也算成了已付。")
     look_at = N_("施工单位的收款记录和付款单位的凭证。")

@@ -19,7 +19,8 @@ from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import subject_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import all_links
-from generator._internal.flags.income.overpaid import PAY_CATEGORIES, ProjectOverpaid
+from generator._internal.flags.income.overpaid import ProjectOverpaid
+from generator._internal.flags.payments.likeness import PAY
 from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag, title_of_rows
 from generator._internal.flags.works.overruns import CHANGE, allowed_price
 from generator._internal.messages import N_, _
@@ -160,8 +161,8 @@ class _Decisions:
             take_readings(books)
             text, matter = entry.summary, stated.get(entry)
             is_running = entry.amount <= 2 * usual.get(subject_of(text), 0) and _RUNNING.search(text)
-            is_pay = _WAGES.search(text) and (entry.category in PAY_CATEGORIES or "工资" in text)
-            is_in_pay_table = entry.category in PAY_CATEGORIES and any(
+            is_pay = _WAGES.search(text) and (entry.category in PAY or "工资" in text)
+            is_in_pay_table = entry.category in PAY and any(
                 one.period.start <= entry.day <= one.period.end for one in books.resources("cadre_pay")
             )
             # Repaying a listed debt, or paying a dividend as planned, was decided before.

@@ -9,7 +9,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 from functools import cache, partial
 
-from generator._internal.checks.books.decisions import Meeting, clauses_of, days_named, sums_in
+from generator._internal.checks.books.decisions import Meeting, clauses_of, days_named, lacks_minutes, sums_in
 from generator._internal.checks.books.newest_rows import current_rows
 from generator._internal.checks.books.other_money import is_other_nature, years_in
 from generator._internal.checks.books.resolutions import excused, said_on
@@ -113,11 +113,13 @@ class UnpaidRent(RedFlag):
             message = _("「{name}」应在 {due} 前交清，{table}里还欠 {amount} 元，").format(
                 name=debt.name, due=debt.due, table=debt.row.resource.title, amount=money(debt.amount)
             )
-            message += (
-                _("会议记录里读到缓交或减免的只有 {amount} 元。").format(amount=money(allowed))
-                if allowed
-                else _("没有找到同意缓交的会议。")
-            )
+            is_unread = lacks_minutes(books, since, books.as_of)
+            if allowed:
+                message += _("会议记录里读到缓交或减免的只有 {amount} 元。").format(amount=money(allowed))
+            if is_unread:
+                message += _("有的会议记录暂不公开，不知道那里有没有同意缓交。")
+            elif not allowed:
+                message += _("没有找到同意缓交的会议。")
             message += (
                 "" if debt.is_stated else _("表里没有填付款日，这个日子是从备注、年份或到期日推出来的。")
             )
@@ -135,7 +137,7 @@ class UnpaidRent(RedFlag):
                 message,
                 day=debt.due,
                 subject=subject,
-                is_likely=is_inferred,
+                is_likely=is_inferred or is_unread,
                 is_dated=True,
             )
 

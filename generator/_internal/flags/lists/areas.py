@@ -84,6 +84,7 @@ class GrowingArea(RedFlag):
     rule = N_(
         "同一种补贴，一户的面积连续两年增加、一共多了 {percent}% 以上，或者一年就多了 {jump_percent}% 以上，"
         "而且至少多 {least} 亩。全村普遍增加的部分不算。"
+        "名称是合作社、农场或公司的，列为没有比对。"
     )
     why = N_("每年多报一点，单看哪一年都不显眼。")
     innocent = N_("种了别人的地。别的户相应减少了，或者合同表里有这一户的承包合同的，不提出。")
@@ -101,6 +102,11 @@ class GrowingArea(RedFlag):
             yield self.not_compared(books, _("按亩发的补贴只有一年的名单，没有往年的可比"))
         for year, run in self.runs(books):
             entry = run[0]
+            more = round(entry.amount * (1 - run[-1].quantity / entry.quantity), 2)
+            if entry.is_firm:
+                reason = _("一户的面积变大了；只有名称说它是合作社、农场或公司，无法核对。")
+                yield from self.unproved(books, reason, [(entry.row, more)])
+                continue
             message = _(
                 "名单第 {line} 行这一户的面积，从 {year} 年的 {first} 亩增加到 {area} 亩，多了 "
                 "{percent}% 以上（程序的默认值），别的户没有相应减少。往年的行是按组和姓名对上的。"
@@ -113,7 +119,7 @@ class GrowingArea(RedFlag):
             )
             yield self.flag(
                 [one.row for one in run],
-                round(entry.amount * (1 - run[-1].quantity / entry.quantity), 2),
+                more,
                 message,
                 known_by=year.history(entry.household)[-1].row,
                 is_likely=True,
@@ -133,7 +139,7 @@ class GrowingArea(RedFlag):
                     expected *= steps.ratios[at]
                 usual = run[-1].quantity * expected
                 more, percent = run[0].quantity - usual, self.percent if len(run) > 2 else self.jump_percent
-                if more < self.least or more * 100 < usual * percent or run[0].is_firm:
+                if more < self.least or more * 100 < usual * percent:
                     continue
                 if not steps.is_transfer(household, len(run) - 1, more) and not _rents(books, run[0], more):
                     yield year, run

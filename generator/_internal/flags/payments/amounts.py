@@ -58,11 +58,14 @@ class SplitSpending(RedFlag):
         "写明期次又附着同一张发票的、"
         "开会定过总数的、工程项目表里有着落的，不算。县里没有定限额的，{lower_line} 元这条线也查。"
         "cunwu export 写出的 split_spending.sql 用县里的限额（没有定的用 {lower_line} 元），只按类别粗查。"
+        "只凭字面就不查的：摘要写着工资、租金、利息、水电、保洁、清运、分期或还贷的，"
+        "和各笔写着不同月份、季度、节日的。"
     )
     why = N_("超过限额的支出要开会决定；拆成几笔，每一笔就都不用开会。")
     innocent = N_("几样不相关的东西，碰巧前后脚买。")
     look_at = N_("几张发票是不是同一家开的，号码是不是连着，东西是不是一次送来的。")
     needs = (LEDGER,)
+    also_reads = ("projects", "meeting")
 
     large_expense: Decimal = LARGE_EXPENSE
     lower_line: Decimal = Decimal(5000)
@@ -139,7 +142,7 @@ class SplitSpending(RedFlag):
             is_copy = (first.day, first.amount, first.summary) == (last.day, last.amount, last.summary)
             if (is_apart and not is_close) or is_copy or is_repeat(books, first, last):
                 return False
-        return not any(is_on_a_project(books, e, total) or is_decided(books, e, total) for e in (first, last))
+        return not any(is_on_a_project(books, e, total) or is_decided(books, e, group) for e in (first, last))
 
 
 class RoundSum(RedFlag):
@@ -155,11 +158,14 @@ class RoundSum(RedFlag):
         "超过 {large_expense} 元的，由大额支出的规则去问。"
         "已经作为拆开付的支出提出的，并在那一条里问。"
         "cunwu export 写出的 round_sums.sql 列出全部这样的整数，不看有没有依据。"
+        "只凭字面就不查的：摘要写着工资、租金、利息、水电、保洁、清运、分期或还贷的，"
+        "和摘要、备注里有两个数相乘正好是金额的。整月的票据附在一起的，算有票据。"
     )
     why = N_("照实结算的开支很少正好是整千元；没有依据的整数，可能是先定了数再找名目。")
     innocent = N_("讲好的包干价；定额的捐助或奖励。")
     look_at = N_("协议、报价单或结算单，收款人是谁，东西或活在哪里。")
     needs = (LEDGER,)
+    also_reads = ("projects", "debts", "meeting")
 
     least: Decimal = Decimal(5000)
     large_expense: Decimal = LARGE_EXPENSE
@@ -170,18 +176,15 @@ class RoundSum(RedFlag):
             amount = entry.amount
             if not self.least <= amount <= self.large_expense or amount % 1000 or _has_basis(books, entry):
                 continue
-            state = decision_of(books, entry.remark, entry.summary, amount, entry.day).state
-            if state is DecisionState.LIKELY:
-                reason = _("一笔整数支出和写到的会议只是字面相近，不能肯定有依据。")
-                yield from self.unproved(books, reason, [(entry.row, amount)])
-            elif books.has_only_ledger or state is DecisionState.UNKNOWN:
+            state = decision_of(books, entry.remark, entry.summary, amount, entry.day, row=entry.row).state
+            if books.has_only_ledger or state is DecisionState.UNKNOWN:
                 yield self.not_compared(
                     books,
                     _("没有可查的会议记录，不知道 {day} 的整数支出有没有依据。").format(day=entry.day)
                     + _("见{rows}。").format(rows=title_of_rows([entry.row])),
                     amount,
                 )
-            elif state is not DecisionState.DECIDED:
+            elif state not in (DecisionState.DECIDED, DecisionState.LIKELY):
                 message = _("{day} 付了整整 {amount} 元，记录里找不到票据、决议、合同或单价。")
                 yield self.flag([entry.row], amount, message.format(day=entry.day, amount=money(amount)))
 

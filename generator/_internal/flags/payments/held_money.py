@@ -102,12 +102,13 @@ class OpenAdvance(RedFlag):
         "没有票据的，列为没有比对：只退回一部分就写着结清的，和再没有下文的预付货款。"
         "冲销了的还款、利息和别的借款人还的钱，不算还。看不出还的是哪一笔的，几笔都列出；"
         "还款写的人或事对不上的，列为没有比对。"
+        "摘要里同时写着利息、归还、退回、已经报销或结算的，只凭字面就不当作预支。"
     )
     why = N_("挪用的钱常常以借款的名义挂在账上，账是平的，钱不在。")
     innocent = N_("预支的钱不久就报了账，只是账上没有写明是哪一笔。")
     look_at = N_("借条和批准人，钱用在了哪里，有没有还款或报账的凭证。")
     needs = ()
-    also_reads = (LEDGER, "debts")
+    also_reads = (LEDGER, "debts", "meeting")
 
     days: int = 60
 
@@ -155,7 +156,7 @@ class OpenAdvance(RedFlag):
             if self._is_stale(books, debt) and not _is_in_order(books, debt, ""):
                 yield self._of_debt(debt)
         said = [(one.entry.row, one.unproved) for one in books.once(advances_of) if one.unproved]
-        reason = _("有的预支只退回了一部分，其余写着已经报账，没有附票据，无法核对。")
+        reason = _("有的预支写着已经报账，账上退回或报销的只有一部分，又没有附票据，无法核对。")
         yield from self.unproved(books, reason, said)
         reason = _("有的预支按金额算是还了，但还款写的人或事和它对不上，不能肯定是同一笔。")
         yield from self.unproved(books, reason, [(a.entry.row, a.doubtful) for a in advances if a.doubtful])
@@ -233,7 +234,7 @@ def _settle(entry: LedgerEntry, meant: Sequence[tuple[_Fit, Advance]]) -> None:
         advance.last = max(advance.last, entry.day)
         advance.doubtful += share if fit.party < 0 or not fit.is_related else 0
         if _IN_FULL.search(entry.summary) and entry.amount == entry.booked:
-            if entry.is_income and not (entry.row.receipts or advance.entry.row.receipts):
+            if not (entry.row.receipts or advance.entry.row.receipts):
                 advance.unproved = advance.left
             advance.left = Decimal(0)
 
@@ -280,7 +281,8 @@ def _is_in_order(books: Books, debt: Row, cited: str) -> bool:
     if not left or due is None or due < books.as_of:
         return not left
     about, day = debt.text("对方") + debt.text("事由"), debt.resource.period.end
-    return decision_of(books, debt.text("备注") or cited, about, left, day).state is DecisionState.DECIDED
+    decision = decision_of(books, debt.text("备注") or cited, about, left, day, row=debt)
+    return decision.state is DecisionState.DECIDED
 
 
 class CashAboveLimit(RedFlag):

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from decimal import Decimal
 from functools import lru_cache
 from operator import attrgetter
 
 from generator._internal.checks.books.decisions import DecisionState, decision_of
+from generator._internal.checks.books.other_money import is_other_nature
 from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.readings import readings_of
 from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.stated_sums import WORKS
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, plain, same_party, share_named, subject_of
 from generator._internal.system.lazy_regex import lazy_regex
@@ -82,9 +85,13 @@ def equal_amounts(entries: Iterable[LedgerEntry], margin: Decimal) -> Iterator[l
             group.append(entry)
 
 
-def is_decided(books: Books, entry: LedgerEntry, amount: Decimal) -> bool:
-    """Return whether a meeting on record decided to spend ``amount`` on what ``entry`` pays."""
-    return decision_of(books, entry.remark, entry.summary, amount, entry.day).state is DecisionState.DECIDED
+def is_decided(books: Books, entry: LedgerEntry, paid: Sequence[LedgerEntry]) -> bool:
+    """Return whether a meeting decided to spend all that is ``paid`` on what ``entry``, one of them, pays."""
+    readings = books.once(readings_of)
+    before = len(readings)
+    decision = decision_of(books, entry.remark, entry.summary, total_of(paid), entry.day, row=entry.row)
+    readings[before:] = [one._replace(row=e.row, amount=e.amount) for one in readings[before:] for e in paid]
+    return decision.state is DecisionState.DECIDED
 
 
 def is_on_a_project(books: Books, entry: LedgerEntry, amount: Decimal) -> bool:
@@ -97,6 +104,7 @@ def is_on_a_project(books: Books, entry: LedgerEntry, amount: Decimal) -> bool:
             or (are_alike(name := row.text("项目"), entry.summary) and share_named(name, entry.summary) > 0.6)
             or (entry.category == "工程建设" and are_alike(row.text("施工单位"), entry.summary))
         )
+        and not is_other_nature(WORKS, entry, row.text("项目"))
         for row in books.rows("projects")
     )
 

@@ -101,19 +101,23 @@ class PaidAgain(RedFlag):
         "付给不同职务的人的，整百元而分别写着材料、人工、运费的，也不算。"
         "{odd_days} 天内分毫不差的零散金额（不是 50 的整数倍；不满 2000 元的，不是 10 的），"
         "不论摘要和类别都算，除非三个以上的月份都有这个数。"
+        "只有期次（第二期、尾款）或备注不同的，列为没有比对。月份、组别、职务只看摘要的字面；"
+        "摘要写着工资、租金、利息、水电、保洁、清运、分期或还贷的，不在同一个月就算按月一笔。"
     )
     why = N_("隔几周换个说法再报一次，逐月看账的人不容易发现；两件不同的事，金额很少正好一样。")
     innocent = N_("分期付款；按月发的工资；同样的东西又买了一次。")
     look_at = N_("两笔各自的发票、送货单或验收记录：日期和号码是不是不同，东西是不是有两份。")
     needs = (LEDGER,)
+    also_reads = ("projects", "cadre_pay")
 
     days: int = 120
     small_days: int = 45
     odd_days: int = 60
     least: Decimal = Decimal(200)
 
-    def find(self, books: Books) -> Iterator[Flag]:
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each payment that others repeat; the last of them comes first."""
+        parts: dict[Row, Decimal] = {}
         for equal in books.once(equal_payments):
             if equal[0].amount < self.least:
                 continue
@@ -125,9 +129,13 @@ class PaidAgain(RedFlag):
                 for before in range(at - 1, max(at - NEIGHBOURS, 0) - 1, -1):
                     if (later.day - equal[before].day).days > days:
                         break
-                    if is_repeat(books, equal[before], later, odd_days) and not _is_regular(
+                    if _resembles(books, equal[before], later, odd_days) and not _is_regular(
                         equal, before, at
                     ):
+                        if _is_next_part(equal[before], later):
+                            parts[later.row] = later.amount
+                            continue
+                        parts.pop(later.row, None)
                         chains[at] = [later, *chains.pop(before, [equal[before]])[:NEIGHBOURS]]
                         break
             for chain in chains.values():
@@ -142,6 +150,10 @@ class PaidAgain(RedFlag):
                 )
                 message += _said_of_all(chain)
                 yield self.flag([e.row for e in chain], total_of(chain[:-1]), message, is_likely=True)
+        reason = _(
+            "有的支出和前一笔金额相同、摘要相近，只是写着不同的期次，或者备注写着不同的月份，无法核对。"
+        )
+        yield from self.unproved(books, reason, list(parts.items()))
 
 
 def _said_of_all(entries: Sequence[LedgerEntry]) -> str:
@@ -164,13 +176,26 @@ def _may_be_one(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
     return not shared and same_payee(books, first, second) is not False
 
 
-def is_repeat(books: Books, first: LedgerEntry, second: LedgerEntry, odd_days: int = -1) -> bool:
-    """Return whether ``second`` seems to pay what ``first`` has paid, in other words or on another day.
+def is_repeat(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
+    """Return whether ``second`` seems to pay what ``first`` has paid, in other words or on another day."""
+    return _resembles(books, first, second, -1) and not _is_next_part(first, second)
+
+
+def _is_next_part(first: LedgerEntry, second: LedgerEntry) -> bool:
+    return bool(marked_apart(first.summary, second.summary) or marked_apart(first.remark, second.remark))
+
+
+def _resembles(books: Books, first: LedgerEntry, second: LedgerEntry, odd_days: int) -> bool:
+    """Return whether only words for an instalment, or remarks, could tell two payments apart.
 
     Within ``odd_days`` the same odd amount is sign enough.
     """
     ours, theirs, amount = first.summary, second.summary, second.amount
-    if marked_apart(ours, theirs) or are_apart(ours, theirs) or abs(first.amount - amount) > _MARGIN:
+    if (
+        marked_apart(ours, theirs) - {"part"}
+        or are_apart(ours, theirs)
+        or abs(first.amount - amount) > _MARGIN
+    ):
         return False
     if first.day == second.day and plain(ours) == plain(theirs):
         return False
@@ -199,7 +224,6 @@ def is_repeat(books: Books, first: LedgerEntry, second: LedgerEntry, odd_days: i
     is_odd = amount == first.amount and amount % (10 if amount < 2000 else 50) != 0 and not is_by_rate
     return (
         (sum(signs) >= 3 or (is_odd and (second.day - first.day).days <= odd_days))
-        and not marked_apart(first.remark, second.remark)
         and _may_be_one(books, first, second)
         and not (is_on_a_project(books, first, 2 * amount) and is_on_a_project(books, second, 2 * amount))
     )

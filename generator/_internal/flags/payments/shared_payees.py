@@ -43,6 +43,7 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
         "并且占全乡镇或全县这类工程的 {percent}% 以上。"
         "村里有招标记录、却没有那一天的，写了开标日也算。"
         "cunwu export 写出的 shared_payees.sql 列出全部承接了不止一项的单位。"
+        "施工单位写着本村、自建、村民投工或待定的，只凭字面就不算。"
     )
     why = N_("每一项都小到不用比选，在一个村里看不出什么；几个村都找同一家，可能是有人打了招呼。")
     innocent = N_("附近只有这一家能做；乡镇统一比选过，村里没有写。")
