@@ -202,13 +202,11 @@ class _Linker:
         in_time: bool,
     ) -> None:
         for link in [link for link in self._links if link.booked != link.stated.amount]:
+            unspent = self._unspent[link]
             for entry in offered(link):
-                if (
-                    self._left(link, entry)
-                    and self._is_in_time(link.stated, entry) == in_time
-                    and fits(link, entry)
-                ):
-                    share = min(link.missing, self._left(link, entry), self._most(link.stated, entry))
+                left = unspent.get(entry, entry.amount)
+                if left and self._is_in_time(link.stated, entry) == in_time and fits(link, entry):
+                    share = min(link.missing, left, self._most(link.stated, entry))
                     if share > 0 and (link, entry) not in self._joined:
                         self._joined.add((link, entry))
                         link.entries.append(entry)

@@ -227,14 +227,14 @@ def _is_overdue(books: Books, debt: _Debt) -> bool:
         return False
     # What a contract of an earlier table brings in may be for any year.
     is_running = debt.row.resource.item.name == "contracts"
-    later = [one for one in _rents(books, debt) if one.day > shown]
+    later = list(_rents(books, debt, shown + timedelta(1)))
     named = sum(one.amount for one in later if is_running and debt.is_named_in(one.summary))
     return named < debt.amount and all(one.amount != debt.amount for one in later)
 
 
-def _rents(books: Books, debt: _Debt) -> Iterator[LedgerEntry]:
-    """Yield the incomes that may be rent; a deposit or a penalty is none."""
-    for one in books.incomes:
+def _rents(books: Books, debt: _Debt, since: date) -> Iterator[LedgerEntry]:
+    """Yield the incomes from ``since`` on that may be rent; a deposit or a penalty is none."""
+    for one in (one for one in books.incomes if one.day >= since):
         is_like = one.category in RENT.categories or _ANY_RENT.search(one.summary)
         if (is_like or party_of(debt.party) in one.summary) and not is_other_nature(RENT, one, debt.name):
             yield one
@@ -260,9 +260,8 @@ def _uncounted(books: Books, debt: _Debt) -> list[LedgerEntry]:
     is_running = debt.row.resource.item.name == "contracts"
     return [
         one
-        for one in _rents(books, debt)
-        if one.day >= period.start
-        and one not in counted
+        for one in _rents(books, debt, period.start)
+        if one not in counted
         and debt.is_named_in(one.summary)
         and (
             period.end.year in (years_in(one.summary, one.day) or {one.day.year})
