@@ -33,9 +33,6 @@ disclosure:
       say: "一共欠别人 {期末余额:sum}，共 {count}。"
       none: 表里没有欠别人的钱。
       also:
-        - where: {种类: [借款, 应付款, 其他债务], 对方: [村委会, 村民委员会, 村集体, 组级集体, 居委会]}
-          having: 期末余额
-          say: "其中 {期末余额:sum}是欠{对方:list}的。"
         - {where: {种类: [借款, 应付款, 其他债务]}, say: "欠的钱{期末余额:change}。"}
         - {where: {种类: [应收款, 其他债权]}, having: 期末余额, say: "别人还欠我们 {期末余额:sum}。"}
       heading: 一共欠别人
@@ -69,6 +66,17 @@ disclosure:
       say: "借款还有 {期末余额:sum}没有还，是向{对方:list}借的。"
       none: 表里没有未还的借款。
       heading: 借款还欠
+      figure: "期末余额:sum"
+    entity_owes:
+      question: "{主体}欠别人多少钱？"
+      asked: ["{主体}欠了多少钱", "{主体}一共欠了多少钱"]
+      each: 主体
+      having: 期末余额
+      counts: 笔
+      time: end
+      where: {种类: [借款, 应付款, 其他债务]}
+      say: "{主体}欠别人 {期末余额:sum}，共 {count}。"
+      heading: "{主体}欠别人"
       figure: "期末余额:sum"
     creditor:
       question: "欠{对方}多少钱？"

@@ -13,16 +13,38 @@ from playwright.sync_api import Browser, Page
 from generator._internal.checks.check_village import check_village
 from generator._internal.config.county_config import load_config
 from generator._internal.desk.web.board.group_message import group_message
+from generator._internal.desk.web.board.spoken_figures import spoken_figures
 from generator._internal.git.queries import NO_VERSIONS
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
+from generator._internal.site.answers.village_answers import item_lead, lead_answer, village_answers
 from generator._internal.site.village_data import village_data
 from tests.support.browser.axe import violations_of_whole
 from tests.support.browser.browsing import PHONE
 from tests.support.browser.passing_on import WATCH_PEN, Picture, shared
+from tests.support.pages.parsing import Parsed
 from tests.support.sample import AS_OF, ROOT
 
 LEDGER = "qingshi/finance/2026-09/"
+# Draws each answer of search that has remarks; returns those with what is copied, heard and drawn of them.
+PASS_ON = """async () => {
+  const make = (tag, kind, parent, text) => {
+    const part = Object.assign(document.createElement(tag), { className: kind, textContent: text || "" });
+    return parent ? parent.appendChild(part) : part;
+  };
+  const cards = cunwuCards({}, () => "", make), told = [];
+  HTMLCanvasElement.prototype.toDataURL = () => "";  // only the words matter, and encoding takes long
+  window.fetch = (own => url => /json/.test(url) ? own(url) : Promise.reject())(fetch);
+  for (const answer of (await (await fetch("answers.json")).json()).filter(one => one.remarks)) {
+    const card = document.querySelector("article").appendChild(cards.cardOf(answer));
+    const button = card.querySelector("button"), points = await cunwuPoints.shared(button);
+    cunwuPicture({ ...points, address: "" });
+    const picture = drawn.splice(0).map(one => one[0]).join("");
+    told.push([answer.remarks, [cunwuPoints.text(points), cunwuPoints.heard(button).join(""), picture]]);
+    card.remove();
+  }
+  return told;
+}"""
 
 
 @pytest.fixture
@@ -148,6 +170,7 @@ def test_long_texts_and_huge_or_negative_figures_fit(page: Page):
 
         assert picture.misfits == []
         assert all(words in picture.words for words in ("-9,999.9亿元", *more.get("remarks", ())))
+        assert picture.words.count("1,234.56元") == 90 * ("sentences" in more)
 
 
 def test_without_scripts_neither_button_is_shown(browser: Browser, address: str):
@@ -174,6 +197,42 @@ def test_the_desk_sends_the_same_text_and_picture_as_the_page(page: Page, addres
 
         assert (message.text, at_the_desk.texts) == (text, picture.texts), item
         assert 200 <= len(message.loudspeaker) <= 240 if item == "finance" else not message.loudspeaker
+
+
+def test_every_answer_s_caveats_reach_every_outlet_whole(page: Page, address: str, sample: Path):
+    config = load_config(sample)
+    (village,) = (one for one in walk_county(config).villages if one.slug == "qingshi")
+    data = village_data(
+        check_village(PackageReader(config).read_package(village), config, AS_OF), config, NO_VERSIONS
+    )
+    page.goto(address + "qingshi/search/#q=村里欠了多少钱")
+    page.locator("[data-sentence]").first.wait_for()
+    shared(page)
+    told = page.evaluate(PASS_ON)
+    answers = [one for one in village_answers(data) if one.remarks]
+    assert {one.remarks for one in answers} <= {tuple(remarks) for remarks, _outlets in told}
+
+    def text_at(url: str) -> str:
+        return Parsed((sample / "site" / url / "index.html").read_text("utf-8")).text
+
+    for resource in data.checked_village.package.resources:
+        if (lead := lead_answer(data, resource)) and lead.omissions:
+            message = group_message(data, resource, "")
+            told.append(
+                (lead.omissions, [text_at(data.resource_url(resource)), message.text, message.points])
+            )
+            told.append(
+                ([spoken_figures(one) for one in lead.omissions], filter(None, [message.loudspeaker]))
+            )
+    told += [(item_lead(data, item).omissions, [text_at(data.url)]) for item in ("finance", "debts")]
+    told += [(one.omissions[:1], [text_at(one.url)]) for one in answers if one.name.split("@")[0] == "year"]
+
+    def bare(text: str) -> str:
+        return "".join(text.replace("\u2060", "").split())
+
+    pairs = [(remark, text) for remarks, outlets in told for text in outlets for remark in remarks]
+    assert len(pairs) > 300
+    assert [pair for pair in pairs if bare(pair[0]) not in bare(pair[1])] == []
 
 
 def test_an_answer_that_search_has_drawn_is_passed_on_with_its_table_s_address(page: Page, address: str):

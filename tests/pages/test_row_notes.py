@@ -1,15 +1,68 @@
-"""A clerk's words are passed on unless they name a person."""
+"""An answer says what its rows say beside their figures: notes, own debts, money that passes or has moved."""
 
 from __future__ import annotations
 
-from generator._internal.site.answers.village_answers import item_answers
-from tests.support.pages.drawing import SmallCounty
+from generator._internal.site.answers.village_answers import item_answers, village_answers
+from tests.support.pages.answers import PLAN, answers, put, text_of
+from tests.support.pages.drawing import LEDGER, SmallCounty
 
 DEBTS = "编号,主体,种类,对方,事由,期初余额,本期增加,本期减少,期末余额,约定日,备注\n"
 
 
 def test_a_note_that_names_a_person_is_pointed_to_and_not_quoted(county: SmallCounty):
     county.put("debts/2026Q3.csv", DEBTS + "Z1,村集体,借款,信用社,修路,9.00,0,0,9.00,,由村民王建国担保\n")
-    answers = repr(item_answers(county.book(), "debts"))
+    said = repr(item_answers(county.book(), "debts"))
 
-    assert ("王建国" in answers, "这一行另有备注" in answers) == (False, True)
+    assert ("王建国" in said, "这一行另有备注" in said) == (False, True)
+
+
+def test_a_sum_quotes_a_few_notes_counts_more_and_skips_a_meeting_s_name(county: SmallCounty):
+    pay = "B{0},村委会,{1},1,100,月,3,300,,{2}".format
+    put(county, "cadre_pay/2026Q2", pay(1, "副书记", "暂未发放"), pay(2, "会计", "2026-03-20 村民代表会议"))
+    put(county, "cadre_pay/2026Q3", pay(1, "副书记", ""), pay(2, "委员", "含补发"), pay(3, "文书", "请假"))
+    found = answers(county, "cadre_pay")
+
+    assert found["post/副书记"].note == "2026年第二季度「副书记」备注：暂未发放。"
+    assert found["pay"].note == "其中 3 行有备注，见 4 至 9 月的原表。"
+    assert found["pay"].note in found["pay"].in_short
+
+
+def test_debts_between_the_village_s_own_bodies_are_told_on_both_sides(county: SmallCounty):
+    own = ("村集体经济组织", "股份经济合作社", f"{county.book().village.name}村民委员会")
+    others = ("集体经济组织成员", "别处村经济合作社", "一组农户", "茶叶专业合作社")
+    rows = [f"Z{n},村委会,应付款,{name},垫款,10,0,0,10,," for n, name in enumerate((*own, *others))]
+    put(county, "debts/2026Q3", *rows, "Z9,村集体,应收款,村委,垫款,5,0,0,5,,")
+
+    assert answers(county, "debts")["owed"].omissions == (
+        "「一共欠别人 70 元」里，有 30 元是村里自己的几本账之间欠的，不是和外人的账。",
+        "「别人还欠我们 5 元」都是村里自己的几本账之间欠的，不是和外人的账。",
+    )
+
+
+def test_a_deposit_and_a_loan_are_told_wherever_balance_and_income_are(county: SmallCounty):
+    county.put(
+        "finance/2026-08.csv",
+        LEDGER + "001,2026-08-01,,期初,村集体,银行,期初,,,900,\n"
+        "002,2026-08-02,记-1,转存定期,村集体,银行,内部转账,,400,500,\n"
+        "003,2026-08-03,记-2,向信用社借款,村集体,银行,其他收入,100,,600,\n"
+        "004,2026-08-04,记-3,付借款利息,村集体,银行,其他支出,,10,590,\n",
+    )
+    county.put(
+        "finance/2026-09.csv",
+        LEDGER + "001,2026-09-01,,上月结转,村集体,银行,上月结转,,,590,\n"
+        "002,2026-09-02,记-1,定期到期,村集体,银行,内部转账,150,,740,\n",
+    )
+    found, site = answers(county, "finance"), county.site()
+    home = county.book().url
+
+    assert found["income"].omissions == ("从摘要看，收入里有借款或还款 100 元，不一定是村里挣的。",)
+    assert "另有 250 元转到了" in found["balance"].in_short
+    assert all("另有250元转到了" in text_of(site, home + url) for url in ("", "year/", "finance/2026-09/"))
+    assert "借款或还款100元" in text_of(site, home + "year/")
+
+
+def test_search_has_the_dividend_of_the_year_before_too(county: SmallCounty):
+    county.put("distribution/2025.yaml", PLAN)
+    county.put("distribution/2024.yaml", PLAN.replace("2025", "2024").replace("2026", "2025"))
+
+    assert {"dividend", "dividend@2024"} <= {one.name for one in village_answers(county.book())}

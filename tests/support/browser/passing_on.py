@@ -63,7 +63,7 @@ class Picture:
             text
             for n, (text, size, left, right, line) in enumerate(self.texts)
             if size < 28
-            or not (0 <= left < right <= 750 and size * 0.8 <= line <= 1330)
+            or not (0 <= left < right <= 750 and size * 0.8 <= line <= self.image.height - 4)
             or any(
                 left < other_right - 1 and other_left < right - 1 and line - size * 0.75 < other < line + 1
                 for m, (_text, _size, other_left, other_right, other) in enumerate(self.texts)

@@ -54,6 +54,8 @@ class Answer(NamedTuple):
     is_outgoing: bool = False
     # The one of ``remarks`` that leaves nothing out: it splits the main figure by accounting entity.
     shares: str = ""
+    # The one of ``remarks`` that passes on the notes of its rows.
+    note: str = ""
 
     @property
     def omissions(self) -> tuple[str, ...]:

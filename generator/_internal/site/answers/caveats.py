@@ -5,17 +5,18 @@ With a caveat an answer has a remark and compares nothing. If rows may be missin
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+import re
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import timedelta
+from functools import lru_cache
 from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.continuity import Continuity
 from generator._internal.checks.books.rows import notes_of
 from generator._internal.messages import N_, _, translate_term
-from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
-from generator._internal.site.answers.figures import Rows
+from generator._internal.model.table import Table
 from generator._internal.site.answers.left_out_accounts import not_carried_remarks
 from generator._internal.site.answers.named_persons import lists_persons, names_somebody
 from generator._internal.site.answers.repeats import restate_each_other
@@ -36,6 +37,25 @@ _WARNINGS = {
 }
 # For so long an entity or a file that has gone is missed.
 _MEMORY = timedelta(days=366)
+_OTHER_NOTES = ("说明", "催收情况")
+# What can change no figure's meaning: a meeting's name, a reference, a number of entries, "none".
+_BARE = (
+    r"[\d年月日./-]*(?:(?:[村居]民|成员|户主|党员)(?:代表)?(?:会议|大会)|村?两委会议?)(?:通过|决定|同意|追认)?"
+    r"|(?:合同|项目)[\d-]+|(?:逐笔)?见(?:应收款|收益分配)|共\d+笔(?:，最大一笔：.*)?|无|[-—/]"
+)
+_BARE_NOTE = re.compile(rf"(?:(?:{_BARE})(?:[，,；;。（）()]+|$)|[（(])*")
+# A ledger's amount is what was paid, whatever the rate.
+_RATE = re.compile(r"(?:[\d.]+[人户亩份]，)?每(?:[人户亩份工天]|小时|公斤)[\d.]+元[，；]?|^[\d.]+个工$")
+_MOST_QUOTED, _QUOTED_LETTERS = 2, 40
+
+
+class RowNote(NamedTuple):
+    """What the clerk wrote beside a row. A note that ``is_personal`` is counted, and never quoted."""
+
+    period: Period
+    label: str
+    text: str
+    is_personal: bool
 
 
 class _Caveat(NamedTuple):
@@ -148,12 +168,66 @@ def _lacking(village_data: VillageData, files: Sequence[Resource]) -> list[str]:
     ] or fewer
 
 
-def quoted_note(item: DisclosureItem, rows: Rows) -> str:
-    """Return the note of a single public row; of one that names a person, only that there is a note."""
-    if len(rows.rows) != 1 or item.is_private:
+def row_notes(village_data: VillageData, resource: Resource, part: str = "") -> dict[int, RowNote]:
+    """Return by row the public notes of a table that may bear on what its figures mean."""
+    table, item = resource.parts[part] if part else village_data.tables[resource.path], resource.item
+    labels = table.texts.get(table.schema.name_of("lead") or "", ())
+    notes = {}
+    for index, written in enumerate(_written_notes(resource, table)):
+        if (
+            written
+            and (text := " ".join(written.split()).rstrip("。"))
+            and not _is_bare(text, item.is_ledger)
+        ):
+            label = labels[index] if labels else ""
+            is_personal = item.is_private or lists_persons(table.schema) or names_somebody(text)
+            notes[index] = RowNote(resource.period, label, text, is_personal)
+    return notes
+
+
+def _written_notes(resource: Resource, table: Table) -> Sequence[str]:
+    notes = notes_of(resource.item, table)
+    for field in () if resource.item.is_ledger or resource.item.is_document else table.schema.fields:
+        if field.name in _OTHER_NOTES and not field.role and field.name in table.texts:
+            notes = [" ".join(both).strip() for both in zip(notes, table.texts[field.name], strict=True)]
+    return notes
+
+
+@lru_cache(maxsize=4_096)
+def _is_bare(text: str, is_ledger: bool) -> bool:
+    text = text.replace(" ", "")
+    return _BARE_NOTE.fullmatch(_RATE.sub("", text) if is_ledger else text) is not None
+
+
+def quoted_note(note: RowNote) -> str:
+    """Return the note of a single row; of one that is about a person, only that there is a note."""
+    return _("这一行另有备注，请看原表") if note.is_personal else _("备注：{note}").format(note=note.text)
+
+
+def notes_remark(notes: Iterable[RowNote], period: Period | None) -> str:
+    """Return the notes of the rows that an answer about ``period`` counts, or how many they are."""
+    notes = list(notes)
+    if not notes:
         return ""
-    table, index = rows.rows[0]
-    note = " ".join(notes_of(item, table)[index].split()).rstrip("。")
-    if not note or lists_persons(rows.schema):
-        return ""
-    return _("这一行另有备注，请看原表") if names_somebody(note) else _("备注：{note}").format(note=note)
+    periods: dict[tuple[str, str], set[Period]] = {}
+    for note in notes:
+        periods.setdefault((note.label, note.text), set()).add(note.period)
+    if (
+        len(periods) > _MOST_QUOTED
+        or sum(len(label + text) for label, text in periods) > _QUOTED_LETTERS
+        or any(note.is_personal or not note.label or names_somebody(note.label) for note in notes)
+    ):
+        own = {note.period for note in notes}
+        wording = (
+            _("其中 {count} 行有备注，见原表。")
+            if own == {period}
+            else _("其中 {count} 行有备注，见 {period}的原表。")
+        )
+        return wording.format(count=len(notes), period=_named(own))
+    quotes = (
+        (_("「{label}」备注：{note}") if own == {period} else _("{period}「{label}」备注：{note}")).format(
+            period=_named(own), label=label, note=text
+        )
+        for (label, text), own in periods.items()
+    )
+    return _("{text}。").format(text=_("；").join(quotes))

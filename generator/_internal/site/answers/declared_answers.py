@@ -24,14 +24,28 @@ from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import ZERO, Table
 from generator._internal.privacy.detectors.person_names import is_person_heading
 from generator._internal.site.answers.answer import Answer, AnswerLine
-from generator._internal.site.answers.caveats import can_compare, is_complete, quoted_note, remarks_on
+from generator._internal.site.answers.caveats import (
+    RowNote,
+    can_compare,
+    is_complete,
+    notes_remark,
+    quoted_note,
+    remarks_on,
+    row_notes,
+)
 from generator._internal.site.answers.fewer_rows import unsaid_conditions, with_conditions
 from generator._internal.site.answers.figures import Figure, Rows, change, figure_of, number
 from generator._internal.site.answers.group_rates import as_average, averaged_column
 from generator._internal.site.answers.later_notices import deadline_remarks, lapse_of
+from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.answers.other_records import other_records, record_name, some_of
 from generator._internal.site.answers.remainders import with_remainders
-from generator._internal.site.answers.repeats import like_labels, repeats_a_person, restate_each_other
+from generator._internal.site.answers.repeats import (
+    like_labels,
+    own_debts_remark,
+    repeats_a_person,
+    restate_each_other,
+)
 from generator._internal.site.answers.time_spans import (
     events_of,
     files_of,
@@ -78,6 +92,8 @@ class DeclaredAnswer:
         self._remarks: list[str] = []
         self._is_about_year = False
         self._shares = ""
+        self._counted: dict[tuple[int, int], RowNote | None] = {}
+        self._notes: dict[int, dict[int, RowNote]] = {}
         self._average = averaged_column(resource)
         self._alike: dict[str, list[str]] | None = None
 
@@ -107,7 +123,7 @@ class DeclaredAnswer:
     def _answer(self, key: Any) -> Answer | None:
         rule, resource, first = self._rule, self._resource, self._rule.sentences[0]
         self._key, self._remarks = key, list(self._left_out)
-        self._shares = ""
+        self._shares, self._counted = "", {}
         rows = self._chosen(resource, first.rows)
         sentence = self._said(first, rows, is_first=True) if rows.rows or not rule.each else None
         if sentence is None:
@@ -127,8 +143,8 @@ class DeclaredAnswer:
         question = self._filled(translate_term(rule.question), rows, first.rows)
         asked = (self._filled(text, rows, first.rows) if "{" in text else text for text in rule.asked)
         is_over_year = first.rows.is_over_year
-        if (note := quoted_note(resource.item, rows)) and not any(note in line.note for line in lines):
-            self._remarks.append(_("{note}。").format(note=note))
+        if note := self._note(rows):
+            self._remarks.append(note)
         self._remarks += self._like_rows() if rule.each else ()
         self._remarks += other_events(self._village, resource)
         self._remarks += other_records(self._village, resource, rule)
@@ -159,7 +175,28 @@ class DeclaredAnswer:
             is_outgoing=rule.lines is not None and rule.lines.is_outgoing,
             may_name_persons=rule.lines is not None and self._may_name_persons(rule.lines),
             shares=self._shares,
+            note=note,
         )
+
+    def _count(self, rows: Rows) -> None:
+        """Remember the rows of which something is said, for the sake of their notes."""
+        for table, index in rows.rows:
+            self._counted[id(table), index] = self._notes[id(table)].get(index)
+
+    def _note(self, rows: Rows) -> str:
+        """Return the remark on the notes of all counted rows; ``rows`` are those of the first sentence."""
+        notes = list(filter(None, self._counted.values()))
+        if len(notes) == 1 and (own := self._own_note(rows)):
+            return _("{note}。").format(note=own)
+        return notes_remark(notes, self._resource.period)
+
+    def _own_note(self, rows: Rows) -> str:
+        """Return the note of a single row that is not in a list of persons."""
+        if len(rows.rows) != 1 or self._resource.item.is_private or lists_persons(rows.schema):
+            return ""
+        table, index = rows.rows[0]
+        note = self._notes[id(table)].get(index)
+        return quoted_note(note) if note else ""
 
     def _like_rows(self) -> Iterator[str]:
         """Yield what the rule's last sum is under other values of ``each`` that may mean the same."""
@@ -216,6 +253,9 @@ class DeclaredAnswer:
         text = self._filled(wording, rows, choice) if wording else None
         if text is None:
             return None
+        self._count(rows)
+        if own_debts := own_debts_remark(rows, wording, text, self._village.village.name):
+            self._remarks.append(own_debts)
         if rows.unsure and any(name == COUNT or form for _words, name, form in pieces_of(wording)):
             for name, count in rows.unsure:
                 if is_first:
@@ -333,6 +373,8 @@ class DeclaredAnswer:
 
     def _lines(self, rule: LinesRule) -> Iterator[AnswerLine]:
         rows = self._chosen(self._resource, rule.rows)
+        if rule.figure:
+            self._count(rows)
         _words, name, operation = pieces_of(rule.figure)[0] if rule.figure else ("", None, "")
         groups = [
             (own, self._figure(own, rule.rows, name, operation) if name else None)
@@ -344,7 +386,7 @@ class DeclaredAnswer:
         most = len(groups) if things is not None and things.key == rule.by else _MOST_LINES
         shown = groups if len(groups) <= most + 1 else groups[:most]
         for own, figure in shown:
-            notes = [*self._phrases(rule.notes, own), quoted_note(self._resource.item, own)]
+            notes = [*self._phrases(rule.notes, own), self._own_note(own)]
             label = self._filled(translate_term(rule.label), own, rule.rows) or _("没有写")
             yield AnswerLine(
                 label=_qualified(label, self._phrases(rule.qualifiers, own)),
@@ -408,6 +450,8 @@ class DeclaredAnswer:
             files = self._tables if resource is self._resource else files_of(self._village, resource)
             resources = self._year(resource) if choice.is_over_year else files
             tables = [self._table(one, choice.part) for one in resources]
+            for one, table in zip(resources, tables, strict=True):
+                self._notes[id(table)] = self._village.once(row_notes, one, choice.part) if len(table) else {}
             entries = [
                 (table, index)
                 for table in tables

@@ -63,6 +63,11 @@ def events_answer(
         remarks=(
             *(_("{text}。").format(text=text) for text in held),
             *(text for one in shown for text in remarks_on(village_data, [one], is_year=True)),
+            *(
+                _("{row}：{request}").format(row=one.as_part(one.period.title), request=note)
+                for one in shown
+                if (note := leads[one.path].note)
+            ),
         ),
     )
 

@@ -165,4 +165,6 @@ def _listed(rows: Rows, field: Field, cells: list[Any], blank: int) -> Figure | 
     if not words:
         return None
     text = _("、").join(words[:_MOST_LISTED])
+    if blank and field.is_numeric and len(words) <= _MOST_LISTED:
+        return Figure(text + _("（另有 {count} 行没有写）").format(count=blank))
     return Figure(_("{names}等").format(names=text) if blank or len(words) > _MOST_LISTED else text)

@@ -26,6 +26,7 @@ _CHANGE = re.compile(
     "|取消(?!.{0,6}资格)|暂[停缓]|作废|不再?(?:开|召开|举[行办])"
 )
 _MEETING = re.compile("会议|大会|开会|召开|(?:代表|座谈|听证|议事|院坝)会|选举|投票")
+_OUTAGE = re.compile("停[水电气]|断[水电]|封[路闭]|禁止通行|放假")
 _APPLYING = re.compile("截止|报名|登记|[日号]之?前")
 
 
@@ -56,7 +57,7 @@ def lapse_of(village_data: VillageData, resource: Resource) -> list[str]:
     if deadline := deadline_of(village_data, resource):
         if not village_data.is_past(deadline):
             return []
-        return [_("日子已过") if is_meeting(resource) else _("已过截止日")]
+        return [_("日子已过") if is_meeting(resource) or is_outage(resource) else _("已过截止日")]
     return [_("往年的通知")] if resource.period.end < village_data.now("year").start else []
 
 
@@ -65,6 +66,14 @@ def is_meeting(resource: Resource) -> bool:
     if resource.item.name != _NOTICE:
         return False
     return bool(_MEETING.search(notice_title(resource))) and not _APPLYING.search(_text(resource))
+
+
+def is_outage(resource: Resource) -> bool:
+    """Return whether a notice says that something stops for a while, so that its day is when that ends."""
+    is_notice = resource.item.name == _NOTICE
+    return (
+        is_notice and bool(_OUTAGE.search(notice_title(resource))) and not _APPLYING.search(_text(resource))
+    )
 
 
 def later_notices(village_data: VillageData, resource: Resource) -> list[Resource]:

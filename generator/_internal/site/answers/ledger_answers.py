@@ -13,7 +13,14 @@ from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer, AnswerLine
-from generator._internal.site.answers.caveats import can_compare, entities_of, is_complete, remarks_on
+from generator._internal.site.answers.caveats import (
+    can_compare,
+    entities_of,
+    is_complete,
+    notes_remark,
+    remarks_on,
+    row_notes,
+)
 from generator._internal.site.answers.declared_answers import entities_remark
 from generator._internal.site.answers.figures import change, number, unrounded
 from generator._internal.site.answers.ledger_payments import (
@@ -39,8 +46,15 @@ from generator._internal.site.answers.time_spans import (
 from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary
 from generator._internal.site.parts.number_text import YUAN, day, in_unit, join_sentences, month_day
 from generator._internal.site.village_data import VillageData
+from generator._internal.site.year.entry_remarks import SIDES, entry_remarks, moved_remarks
 
 _LARGEST, _MOST_LINES = 5, 12
+# The answers that add up entries, with the sides that their sentences tell of.
+_SUMS: dict[str, Sequence[str]] = {
+    **dict.fromkeys(("month", "year", "income", "entity_income"), SIDES),
+    **dict.fromkeys(("spending", "spending_on", "entity_spending"), SIDES[1:]),
+    "income_of": SIDES[:1],
+}
 
 
 def _yuan(value: Decimal) -> str:
@@ -129,6 +143,13 @@ class _Books:
                 payment.marked(self.label(payment)), payment.amount, _("，").join(filter(None, notes)), url
             )
 
+    def notes_on(self, payments: Iterable[Payment]) -> tuple[str, ...]:
+        """Return the remark on the notes of ``payments``, if they have any."""
+        public = (one for one in payments if one.resource.path in self.village.tables)
+        notes = (self.village.once(row_notes, one.resource, "").get(one.row) for one in public)
+        first, last = self.resources[0].period, self.resources[-1].period
+        return tuple(filter(None, [notes_remark(filter(None, notes), first if first == last else None)]))
+
     def entity_lines(self) -> tuple[AnswerLine, ...]:
         """Return each entity's expense and income, where there are several."""
         income, expense = self.by_entity("income"), self.by_entity("expense")
@@ -153,7 +174,10 @@ class _Wording:
             words.format(when=self._when, category=category, entity=category)
             for words in self._asked.get(rule, ())
         )
-        base = self.base
+        base, books, remarks = self.base, self.books, self.base.remarks
+        if rule in _SUMS:
+            own = {"entity" if rule.startswith("entity") else "category": category} if category else {}
+            remarks += entry_remarks(books.village, books.resources, _SUMS[rule], **own)
         return Answer(
             base.item,
             name,
@@ -163,7 +187,7 @@ class _Wording:
             heading if value is not None else "",
             value,
             YUAN if value is not None else "",
-            remarks=base.remarks,
+            remarks=remarks,
             is_outgoing=rule not in ("balance", "income", "income_of", "entity_income", "entity_balance"),
         )
 
@@ -188,6 +212,8 @@ class _Wording:
         answer = self.answer(name, question, self.books.flows(), _("一共支出"), self.books.total("expense"))
         lines = self.books.entity_lines()
         remarks = (*answer.remarks, *self.books.negative("expense"), *self.books.negative("income"))
+        # Its page, picture and loudspeaker text have the balance too.
+        remarks += moved_remarks(self.books.village, self.books.resources[-1])
         return answer._replace(lines=lines, lines_title=_("各本账的支出") if lines else "", remarks=remarks)
 
     def largest_sentence(self) -> str:
@@ -213,7 +239,8 @@ class _Wording:
                 name, question, self.largest_sentence(), _("最大一笔支出"), payments[0].amount
             )
             lines = tuple(self.books.payment_lines(payments[:_LARGEST]))
-            yield answer._replace(lines=lines, lines_title=_("最大的几笔"))
+            remarks = (*answer.remarks, *self.books.notes_on(payments[:_LARGEST]))
+            yield answer._replace(lines=lines, lines_title=_("最大的几笔"), remarks=remarks)
 
 
 def _last_day(village_data: VillageData, resources: Sequence[Resource]) -> date | None:
@@ -300,7 +327,7 @@ def _balance_remarks(village_data: VillageData, resources: Sequence[Resource]) -
     """Return what the balance of the ledgers of one period leaves out."""
     count = sum(not one.is_held_back for one in files_of(village_data, resources[-1]))
     others = [] if len(resources) >= count else [_("这一期还有别的表，没有算在里面。")]
-    return (*others, *remarks_on(village_data, resources))
+    return (*others, *remarks_on(village_data, resources), *moved_remarks(village_data, resources[-1]))
 
 
 def year_remarks(
@@ -463,8 +490,18 @@ def _entities(wording: _Wording, title: str) -> Iterator[Answer]:
 def _categories(wording: _Wording, title: str) -> Iterator[Answer]:
     """Yield the sum of each category."""
     for name, side, question, text in (
-        ("income_of", "income", _("{period}{category}收了多少？"), _("{category}一共收了 {amount}。")),
-        ("spending_on", "expense", _("{period}{category}花了多少？"), _("{category}一共花了 {amount}。")),
+        (
+            "income_of",
+            "income",
+            _("{period}{category}收了多少？"),
+            _("按账上记的类别，{category}一共收了 {amount}。"),
+        ),
+        (
+            "spending_on",
+            "expense",
+            _("{period}{category}花了多少？"),
+            _("按账上记的类别，{category}一共花了 {amount}。"),
+        ),
     ):
         for category, value, shares in wording.books.by_category(side):
             if category:
@@ -507,7 +544,10 @@ def _large(wording: _Wording, title: str) -> Answer:
             _line(_("其余 {count} 项").format(count=len(rest)), sum((one.amount for one in rest), ZERO))
         )
     return answer._replace(
-        lines=tuple(lines), lines_title=_("每一笔") if lines else "", may_name_persons=True
+        lines=tuple(lines),
+        lines_title=_("每一笔") if lines else "",
+        may_name_persons=True,
+        remarks=(*answer.remarks, *wording.books.notes_on(large)),
     )
 
 

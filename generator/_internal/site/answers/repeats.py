@@ -1,16 +1,26 @@
-"""Finds what would be counted twice: a person in two rows, a matter in two tables or under two names."""
+"""Finds what would be counted twice: a person in two rows, a matter in two tables, a debt to oneself."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-from generator._internal.model.answer_rule import RowChoice
+from generator._internal.checks.books.named_party import is_own_body
+from generator._internal.messages import _
+from generator._internal.model.answer_rule import RowChoice, pieces_of
 from generator._internal.model.resource import Resource
 from generator._internal.privacy.detectors.person_names import is_person_heading
-from generator._internal.site.answers.figures import Rows
+from generator._internal.site.answers.figures import Rows, figure_of
 
-_DEPUTY = "副"
+_DEPUTY, _PARTY = "副", "对方"
+_THE_REST = re.compile("^其[他它余]的?(?=..)")
+# A body of the village, as it is called without the village's name.
+_BODY = re.compile(
+    r"本?(?:村|社区)?(?:[村居]民?委员?会?|两委|(?:[村组]级?)?集体(?:经济(?:组织)?)?|党?总?支部"
+    r"|(?:集体)?(?:股份)?(?:经济(?:合作|联合)社|经联社)|股份合作社"
+    r"|(?:第?[\d一二三四五六七八九十]+(?:村民)?小?组|村民小组)(?:集体)?)$"
+)
 
 
 def like_labels(labels: Iterable[str]) -> dict[str, list[str]]:
@@ -20,12 +30,14 @@ def like_labels(labels: Iterable[str]) -> dict[str, list[str]]:
         for character in set(label):
             holding.setdefault(character, []).append(label)
     for short in labels:
-        for long in min((holding[character] for character in short), key=len):
+        core = _THE_REST.sub("", short)
+        for long in min((holding[character] for character in core), key=len):
             rest = iter(long)
             if (
                 long != short
                 and (_DEPUTY in short) == (_DEPUTY in long)
-                and all(one in rest for one in short)
+                and all(one in rest for one in core)
+                and long not in alike.get(short, ())
             ):
                 alike.setdefault(short, []).append(long)
                 alike.setdefault(long, []).append(short)
@@ -67,3 +79,31 @@ def restate_each_other(resources: Sequence[Resource]) -> bool:
             return True
         seen |= own
     return False
+
+
+def own_debts_remark(rows: Rows, wording: str, said: str, village: str) -> str:
+    """Return how much of the debts that ``wording`` adds up is between the village's own bodies.
+
+    ``said`` is the filled wording. Its clause is quoted, since one answer may tell of both sides.
+    """
+    if not rows.rows or _PARTY not in rows.rows[0][0].values:
+        return ""
+    stocks = (rows.schema.name_of("closing"), rows.schema.name_of("balance"))
+    name = next((name for _words, name, form in pieces_of(wording) if form == "sum" and name in stocks), None)
+    parties = zip(rows.rows, rows.cells(_PARTY), strict=True)
+    own = Rows(rows.schema, [row for row, party in parties if name and _is_own(party or "", village)])
+    if not name or not own.rows:
+        return ""
+    total, part = figure_of(rows, name, "sum"), figure_of(own, name, "sum")
+    if total is None or part is None or not part.value:
+        return ""
+    remark = _("「{total}」里，有 {part}是村里自己的几本账之间欠的，不是和外人的账。")
+    if part.value == total.value:
+        remark = _("「{total}」都是村里自己的几本账之间欠的，不是和外人的账。")
+    clause = next((one for one in re.split(r"[，。]|[,.](?: |$)", said) if total.text in one), total.text)
+    return remark.format(total=clause, part=part.text)
+
+
+def _is_own(party: str, village: str) -> bool:
+    name = re.sub(r"\s|[(（].*", "", party)
+    return bool(_BODY.match(name) or (_BODY.search(name) and is_own_body(name, village)))

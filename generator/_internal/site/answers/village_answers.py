@@ -299,6 +299,8 @@ def _of_village(village_data: VillageData) -> Iterator[Answer]:
             yield from _earlier_events(village_data, item.name, now)
         elif now and not item.is_private:
             yield from _earlier_yearly(village_data, item.name, now)
+            if item.entitlement is not None and item.entitlement.per_share:
+                yield from _earlier_dividend(village_data, item.name, now[0])
     yield from guide_answers(village_data)
 
 
@@ -326,6 +328,14 @@ def _earlier_yearly(village_data: VillageData, item_name: str, now: list[Answer]
                     if answer.asked[0] not in questions:
                         questions.add(answer.asked[0])
                         yield _dated(answer, resource.stem)
+
+
+def _earlier_dividend(village_data: VillageData, item_name: str, now: Answer) -> Iterator[Answer]:
+    """Yield the leads of the plans of the year before that of ``now``."""
+    for resource in village_data.items[item_name]:
+        lead = lead_answer(village_data, resource) if resource.period.end.year == now.end.year - 1 else None
+        if lead is not None and lead.asked[0] == now.asked[0]:
+            yield _dated(lead, resource.stem)
 
 
 def _earlier_events(village_data: VillageData, item_name: str, now: list[Answer]) -> Iterator[Answer]:

@@ -25,6 +25,7 @@ from generator._internal.site.parts.number_text import day, rounded_amount
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.home_page import main_ledger_item
 from generator._internal.site.village_data import VillageData
+from generator._internal.site.year.entry_remarks import moved_remarks
 from generator._internal.site.year.ledger_charts import in_yuan, is_in_money
 
 
@@ -51,7 +52,11 @@ def newest_books(village_data: VillageData) -> list[NewestBooks]:
             is_partial = any(one.period == period and one.is_held_back for one in resources)
             is_outdated = any(one.period > period and one.is_held_back for one in resources)
             files = [one.resource for one in summaries if one.resource.period == period]
-            flags = is_partial, is_outdated, bool(remarks_on(village_data, files))
+            flags = (
+                is_partial,
+                is_outdated,
+                bool(remarks_on(village_data, files) or moved_remarks(village_data, files[0])),
+            )
             for account in summary.accounts:
                 own = in_yuan(summary, [account])
                 figures = str(own.income), str(own.expense), str(own.closing)

@@ -26,6 +26,7 @@ from generator._internal.site.answers.group_rates import as_average, averaged_co
 from generator._internal.site.answers.later_notices import (
     deadline_of,
     is_meeting,
+    is_outage,
     later_notices,
     notice_title,
 )
@@ -526,6 +527,8 @@ def _is_current(village_data: VillageData, kind: str, day: date) -> bool:
 def _when(kind: str, day: str, resource: Resource) -> str:
     if kind == "from":
         return _("{day}起").format(day=day)
+    if kind == "until" and is_outage(resource):
+        return _("到 {day}").format(day=day)
     return _("{day}截止").format(day=day) if kind == "until" and not is_meeting(resource) else day
 
 

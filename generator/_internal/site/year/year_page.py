@@ -34,6 +34,7 @@ from generator._internal.site.year.bill_parts import (
     side_rows,
     yuan,
 )
+from generator._internal.site.year.entry_remarks import entry_remarks, moved_remarks
 from generator._internal.site.year.ledger_charts import FlowChart, flow_chart, in_yuan
 from generator._internal.site.year.ledger_words import icon_of
 from generator._internal.site.year.ledger_year import (
@@ -148,7 +149,11 @@ def year_view(
     span, remarks = span_of(village_data, year), tuple(left_out(village_data, year))
     if not year.summaries:
         return YearView(title, span, remarks, "", links)
-    remarks += negative_remarks(category_sums(village_data, year.summaries, is_income=False))
+    ledgers = [summary.resource for summary in year.summaries]
+    remarks += entry_remarks(village_data, ledgers)
+    for is_income in (False, True):
+        remarks += negative_remarks(category_sums(village_data, year.summaries, is_income=is_income))
+    remarks += moved_remarks(village_data, ledgers[-1])
     is_over = village_data.is_past(date(year.year, 12, 31))
     source = _("{span}的「{item}」。").format(span=span, item=item_title) + (
         _("自家账户之间转钱不算收支。") if year.has_rows else _("这一年只有汇总的数，没有逐笔的账。")
@@ -327,7 +332,12 @@ def _averages(
     is_whole = is_complete(village_data, _files(year, {_months(newest.resource.period)}))
     if last is not None and newest.accounts and is_whole:
         figures.append((_("{day}账上有").format(day=month_day(last)), in_yuan(newest).closing))
-    if debts is not None and debts.value is not None and debts.unit == YUAN and not debts.omissions:
+    if (
+        debts is not None
+        and debts.value is not None
+        and debts.unit == YUAN
+        and set(debts.omissions) <= {debts.note}
+    ):
         figures.append((debts.heading, debts.value))
     for label, value in figures:
         yield label, in_unit(amount(_rounded(value / households), 0), YUAN)

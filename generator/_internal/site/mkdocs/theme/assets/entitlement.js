@@ -26,10 +26,10 @@
   function numberOf(typed, kind) {
     var text = typed.replace(/[！-～]/g, function (wide) { return String.fromCharCode(wide.charCodeAt(0) - 0xfee0); });
     text = text.trim().replace(/[.。]$/, "").replace(/[两兩]/g, "二").replace(/〇/g, "零").replace(/[点點。]/, ".");
-    var tenths = kind === "area" && /^(?:([^.]+)[亩畝]([\d一二三四五六七八九])分?|([\d一二三四五六七八九])分)地?$/.exec(text);
-    if (tenths) { // 一亩二分, 3亩5, 八分: a 分 is a tenth of a 亩
-      var mu = numberOf(tenths[1] || "0", "whole"), fen = numberOf(tenths[2] || tenths[3], "whole");
-      return /^\d+$/.test(mu) ? mu + "." + fen : "";
+    var tenths = kind === "area" && /^(?:([^.]+)[亩畝])?([\d一二三四五六七八九])(分(?:([\d一二三四五六七八九])[厘釐]?|(半))?)?地?$/.exec(text);
+    if (tenths && (tenths[1] || tenths[3])) { // 一亩二分五, 3亩5, 八分半: a 分 is a tenth of a 亩, a 厘 a tenth of that
+      var mu = numberOf(tenths[1] || "0", "whole"), fen = numberOf(tenths[2], "whole");
+      return /^\d+$/.test(mu) ? mu + "." + fen + (tenths[5] ? "5" : numberOf(tenths[4] || "", "whole")) : "";
     }
     var half = /^(.+)半$/.exec(text);
     if (half && !UNITS[kind].test(half[1])) return "";

@@ -1,4 +1,5 @@
 // Draws a page's points as the picture for a WeChat group: 750 × 1334, no type under 28 px. The desk uses it too.
+// No sentence, remark, label or day is ever cut, for its end may take back its beginning: the picture grows instead.
 (function () {
   "use strict";
   var WIDTH = 750, HEIGHT = 1334, EDGE = 40, ROOM = WIDTH - 2 * EDGE, LEAST = 28, FOOT = 220;
@@ -78,8 +79,8 @@
 
   // Two texts at the two ends of a line, or one under the other.
   function ends(left, right) {
-    var line = paragraph(left, fitted(left || "", 32, false, ROOM), false, PALE, 2);
-    if (!right || widthOf(left + right, 32) + 24 > ROOM) return stack([line, paragraph(right, 32, false, PALE, 2)]);
+    var line = paragraph(left, fitted(left || "", 32, false, ROOM), false, PALE);
+    if (!right || widthOf(left + right, 32) + 24 > ROOM) return stack([line, paragraph(right, 32, false, PALE)]);
     return block(line.height, function (y) {
       line.paint(y);
       write(right, 32, false, PALE, WIDTH - EDGE, y + line.height / 2, "right");
@@ -91,7 +92,7 @@
     var heading = points.heading || "", half = Math.ceil(heading.length / 2);
     var room = ROOM - widthOf(unit, 60, true) - 12, beside = /^[\u4e00-\u9fff]{4}$/.test(heading) ? 140 : 0;
     var size = fitted(number, beside ? 184 : 150, true, room - beside), height = Math.max(size, beside);
-    return stack([!beside && paragraph(heading, 40, true, "#fff", 2), block(height + (/,/.test(number) ? size / 10 : 0), function (y) {
+    return stack([!beside && paragraph(heading, 40, true, "#fff"), block(height + (/,/.test(number) ? size / 10 : 0), function (y) {
       if (beside) [heading.slice(0, half), heading.slice(half)].forEach(function (words, n) {
         write(words, 58, true, "#fff", EDGE, y + height / 2 + 68 * n - 34);
       });
@@ -124,16 +125,16 @@
     });
   }
 
-  // On one line if any type allows it, else on two.
+  // On one line if any type allows it.
   function rowWords(text, room, x) {
-    return paragraph(text, widthOf(text, LEAST) > room ? 32 : fitted(text, 36, false, room), false, INK, 2, room, x);
+    return paragraph(text, widthOf(text, LEAST) > room ? 32 : fitted(text, 36, false, room), false, INK, Infinity, room, x);
   }
 
   function line(one, n) {
     var size = fitted(one.figure || "", 40, true, ROOM * .55), taken = widthOf(one.figure || "", size, true);
     var isBelow = taken > ROOM * .6, room = isBelow ? ROOM : ROOM - taken - 20;
     var label = rowWords(one.label, room);
-    var words = stack([label, isBelow && paragraph(one.figure, 34, true, INK, 2)]), height = Math.max(58, words.height + 10);
+    var words = stack([label, isBelow && paragraph(one.figure, 34, true, INK)]), height = Math.max(58, words.height + 10);
     return block(height, function (y) {
       if (n) fill("#e2ded1", EDGE, y, ROOM, 2);
       words.paint(y + (height - words.height) / 2);
@@ -165,20 +166,18 @@
   // Only a notice's text is cut before the lines and days have made way. Beside a figure it is left out.
   function body(points, room) {
     var GAP = 16, prose = !points.figure && points.text, parts, left;
-    function lay(plan, most) {
+    function lay(plan) {
       parts = [
-        stack((points.sentences || []).map(function (text) { return paragraph(text, plan[0], false, INK, most); })),
+        stack((points.sentences || []).map(function (text) { return paragraph(text, plan[0], false, INK); })),
         list(points.linesTitle, points.lines, plan[1], line),
-        stack((points.remarks || []).map(function (text) { return paragraph(text, LEAST, false, DUE, most); })),
+        stack((points.remarks || []).map(function (text) { return paragraph(text, LEAST, false, DUE); })),
         list(_("从 {day}起，记住这几天", { day: points.today }), points.days, plan[2], day)
       ].filter(function (part) { return part && part.height; });
       left = room - stack(parts).height - GAP * (parts.length + 1);
       var wanted = prose ? Math.min(7 * 50, paragraph(prose, 36, false, INK, 99).height) + GAP : 0;
       return left >= wanted;
     }
-    if (!PLANS.some(function (plan) { return lay(plan, 99); })) {
-      for (var most = 24; most && left < 0; most--) lay([LEAST, 0, 0], most);
-    }
+    if (!PLANS.some(lay) && left < 0) lay([LEAST, 0, 0]);
     if (prose && left >= 50 + GAP) {
       var text = paragraph(prose, 44, false, INK, 99);
       if (text.height > left - GAP) text = paragraph(prose, 36, false, INK, Math.floor((left - GAP) / 50));
@@ -200,8 +199,8 @@
   }
 
   // A picture with little else to say has its code large, in the room that is `free` above the foot.
-  function foot(points, free) {
-    var top = HEIGHT - FOOT, rows = points.address && cunwuCode.matrix(points.address), side = 0;
+  function foot(points, top, free) {
+    var rows = points.address && cunwuCode.matrix(points.address), side = 0;
     fill("#f5f2e9", 0, top, WIDTH, FOOT);
     if (rows && free > 480) code(rows, Math.min(free - 40, 600), top - free / 2, WIDTH / 2);
     else if (rows) code(rows, side = FOOT - 10, top + FOOT / 2, WIDTH - 20 - side / 2);
@@ -218,14 +217,15 @@
   // Returns the picture as a data URL: WeChat can save and send that, and no other kind made on the phone.
   window.cunwuPicture = function (points) {
     var canvas = document.createElement("canvas");
-    canvas.width = WIDTH;
-    canvas.height = HEIGHT;
     pen = canvas.getContext("2d");
-    fill("#fff", 0, 0, WIDTH, HEIGHT);
     var top = stack([head(points), points.tiles && tiles(points.tiles)]);
     var all = stack([top, body(points, HEIGHT - FOOT - top.height)]);
+    var end = Math.max(HEIGHT - FOOT, Math.ceil(all.height) + 16);
+    canvas.width = WIDTH;
+    canvas.height = end + FOOT;
+    fill("#fff", 0, 0, WIDTH, canvas.height);
     all.paint(0);
-    foot(points, HEIGHT - FOOT - all.height);
+    foot(points, end, end - all.height);
     return canvas.toDataURL("image/png");
   };
 })();

@@ -22,6 +22,10 @@
     return words(within.querySelector(selector));
   }
 
+  function once(texts) {
+    return Array.from(new Set(texts.filter(Boolean)));
+  }
+
   function cardOf(button) {
     return button.closest("[data-answer]") || all("[data-answer]", article)[0];
   }
@@ -93,7 +97,7 @@
       var sides = all(".fat .head", card), source = card.querySelector(".src a, .btns a");
       points.sentences = all("[data-sentence]", card).map(words);
       points.told = points.sentences.concat(balanceOf(card));
-      points.remarks = points.remarks.concat(all(".note", card).map(words));
+      points.remarks = once(points.remarks.concat(all(".note", card).map(words)));
       points.source = wordsIn(card, ".src");
       points.linesTitle = own.title;
       points.lines = own.lines;
@@ -170,7 +174,8 @@
       return all("[data-sentence], .note", card).map(words).join(" ");
     })) : [];
     var told = [].concat(days, answers, all(".say", article).slice(0, HEARD_ANSWERS).map(words), all("[data-until]", article).map(words), texts);
-    return [wordsIn(article, "h1") || document.title].concat(warnings(), told.length ? told : heardPlainly()).filter(Boolean);
+    var first = warnings().filter(function (warning) { return told.indexOf(warning) < 0; });
+    return [wordsIn(article, "h1") || document.title].concat(once(first), told.length ? told : heardPlainly()).filter(Boolean);
   }
 
   window.cunwuPoints = { shared: shared, text: text, heard: heard };
