@@ -125,16 +125,17 @@ def _entries(village_data: VillageData, resource: Resource) -> list[_Entry]:
     if not rows:
         return []
     moves, factor = check.transfer_rows(table), money_factor(unit_of(resource)) or 1
+    others = categories_of(item, "expense"), categories_of(item, "income")
     return [
         _Entry(
             side,
             entities[row] or "",
-            category_label(categories[row] or "", categories_of(item, other), name),
+            category_label(categories[row] or "", other, name),
             factor * amount,
             kinds[row],
             notes.get(row),
         )
-        for side, other in (SIDES, SIDES[::-1])
+        for side, other in zip(SIDES, others, strict=True)
         if (name := table.schema.name_of(side))
         for row in rows
         if not moves[row] and (amount := table.values[name][row])
