@@ -53,12 +53,11 @@ def test_a_deposit_and_a_loan_are_told_wherever_balance_and_income_are(county: S
         "002,2026-09-02,记-1,定期到期,村集体,银行,内部转账,150,,740,\n",
     )
     found, site = answers(county, "finance"), county.site()
-    home = county.book().url
 
     assert found["income"].omissions[1:] == ("从摘要看，收入里有借款或还款 100 元，不一定是村里挣的。",)
     assert "另有 250 元转到了" in found["balance"].in_short
-    assert all("另有250元转到了" in text_of(site, home + url) for url in ("", "year/", "finance/2026-09/"))
-    assert "借款或还款100元" in text_of(site, home + "year/")
+    assert all("另有250元转到了" in text_of(site, url) for url in ("", "year/", "finance/2026-09/"))
+    assert "借款或还款100元" in text_of(site, "year/")
 
 
 def test_search_has_the_dividend_of_the_year_before_too(county: SmallCounty):
