@@ -155,7 +155,7 @@ def test_a_work_without_payments_contract_or_photographs_still_says_how_it_stand
     found = Parsed(page_at(county.site(), "projects/no-2026-07/").content)
 
     assert "未开工，等汛期过去" in found.texts("p")
-    assert found.texts("h2") == ["东沟桥花多少钱，谁做的，做到哪一步？", "有疑问"]
+    assert found.texts("h2") == ["累计已付", "有疑问"]
     assert "照片" not in found.text
 
 
