@@ -56,11 +56,12 @@ class Village:
             path.unlink() if content is None else path.write_bytes(content)
         return change.concerned
 
-    def bring(self, content, *overrides, name="流水.csv"):
-        return self.write(take_statement(self.books(), BroughtFile(name, content, "", overrides), AS_OF))
+    def bring(self, content, *overrides, name="流水.csv", today=AS_OF):
+        file = BroughtFile(name, content, "", overrides)
+        return self.write(take_statement(self.books(), file, today))
 
     def left(self, moves):
-        result = self.bring(export(export_rows(OPENING, moves)), Override.WHOLE)[-1]
+        result = self.bring(export(export_rows(OPENING, moves)), Override.WHOLE, today=date(2027, 1, 1))[-1]
         return sorted(item.line.amount for item in result.outstanding if item.is_open)
 
     def explain(self, reference, text="已核对银行回单"):
@@ -179,6 +180,7 @@ def test_each_usual_export_of_a_sound_month_marks_it(village, content):
             for x in ("账户余额：5001337.60", "Records 4", "小计,4662.40")
         ),
         (export(ROWS, holder="邻水县xi村股份经济合作社"), "别的账户"),
+        (export([*ROWS, "账号：999900001111", ROWS[0]]), "几个账户"),
         (export([ROWS[0], *ROWS[2:]]), "差 1,600.00 元：中间缺了一页"),
         (export(export_rows(OPENING, [*MOVES, ("2026-03-02", 5, "")])), "2026年3月的账还没有公开"),
         (as_csv(row[:2] for row in SIGNED), "没有余额"),
@@ -192,6 +194,56 @@ def test_a_bad_export_is_refused_with_its_cause_and_no_personal_value(village, c
         village.bring(content)
 
     assert PERSON not in str(refusal.value) and NUMBER[-6:] not in str(refusal.value)
+
+
+@pytest.mark.parametrize(
+    "note",
+    [
+        "起止日期：2026年1月1日至1月25日",
+        "起止日期：2026-01-01至01-25",
+        "起止日期：20260101-0125",
+        "查询期间：2026年1月1日-25日",
+        "期间：1.1~1.25",
+        "对账截止日：2026-01-23",
+        "起始日期：2026-01-02",
+        "起止日期：2026-01-01 至 2026-01-31,打印日期：2026-01-25 10:21:07",
+        "导出时间：20260131102107",
+        "2026/1/25 10:21",
+        "打印日期：25/01/2026",
+        "二〇二六年一月二十五日",
+        "2026年1月上半月",
+    ],
+)
+def test_a_day_within_the_month_that_a_statement_names_is_asked_about(village, note):
+    content = export([*ROWS, "期末余额：5001337.60"], note)
+
+    with pytest.raises(BankError, match="第 3 行写的日子") as refusal:
+        village.bring(content)
+    village.bring(content, Override.WHOLE)
+
+    assert refusal.value.override is Override.WHOLE
+    assert village.marked() == ["2026-01"]
+
+
+@pytest.mark.parametrize(
+    "note",
+    [
+        "起止日期：2026年1月1日至31日,打印日期：2026年2月1日",
+        "起止日期：2026-01-01 00:00:00至01-31 23:59:59",
+        "账单期间：202601,开户日期：2019-01-25,导出时间：20260203091011",
+        "对账截止日：2026-01-31,请于2月15日前反馈",
+        "查询时间,2026-01-01,2026-01-31",
+    ],
+)
+def test_the_ends_of_the_month_and_days_outside_it_are_not_asked_about(village, note):
+    village.bring(export(ROWS, note))
+
+    assert village.marked() == ["2026-01"]
+
+
+def test_a_month_that_is_not_over_takes_no_statement(village):
+    with pytest.raises(BankError, match="2026年1月还没有过完"):
+        village.bring(export(ROWS), Override.WHOLE, today=date(2026, 1, 31))
 
 
 def test_a_statement_is_taken_once_and_another_of_its_month_takes_the_mark_away(village):

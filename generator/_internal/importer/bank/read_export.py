@@ -19,6 +19,7 @@ from generator._internal.formats.cells.amounts import is_nothing, read_amount
 from generator._internal.formats.cells.date_parser import day_of_serial, read_day
 from generator._internal.formats.cells.grid import BLANK, Cell, Grid, cell_name
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
+from generator._internal.importer.bank.named_days import NamedDay, named_days, without_days
 from generator._internal.importer.read.open_file import open_workbook
 from generator._internal.importer.read.picture_sheet import is_picture
 from generator._internal.messages import _
@@ -140,6 +141,7 @@ class Export:
     lines: list[ExportLine] = field(default_factory=list)
     stated: dict[str, list[Decimal]] = field(default_factory=dict)
     days: list[date] = field(default_factory=list)
+    named_days: list[NamedDay] = field(default_factory=list)
     numbers: set[str] = field(default_factory=set)
     holder: str = ""
     pages: set[tuple[int, int]] = field(default_factory=set)
@@ -264,7 +266,10 @@ def _read_row(export: Export, cells: Sequence[Cell], number: int, day: date | No
         export.state("opening", balance)
     elif balance is not None and any(map(_CLOSING.search, labels)):
         export.state("closing", balance)
+        export.named_days += named_days(str(day or _joined(cells)), number + 1)
     elif day is not None:
+        if not any(map(_SUBTOTAL.search, labels)) and not (balance or amount or words):
+            export.named_days += named_days(str(day), number + 1)
         figures = (x for x in (balance, income, expense, amount and figure("amount")) if x)
         export.loose += (LooseFigure(number + 1, len(export.lines), abs(x), "") for x in figures)
     else:
@@ -278,9 +283,15 @@ def _read_row(export: Export, cells: Sequence[Cell], number: int, day: date | No
         export.serials.update(int(text) for text in texts("serial") if text.isdecimal())
 
 
+def _joined(cells: Sequence[Cell]) -> str:
+    return unicodedata.normalize("NFKC", "|".join(_text(cell) for cell in cells if not cell.is_blank))
+
+
 def _read_note(export: Export, cells: Sequence[Cell], row: int) -> bool:
     """Note what a row outside the lines says, and return whether it states a figure."""
-    text = unicodedata.normalize("NFKC", "|".join(_text(cell) for cell in cells if not cell.is_blank))
+    text = _joined(cells)
+    if not re.search("[本当]日|日小?计|小计", text):
+        export.named_days += named_days(text, row)
     export.numbers.update(_NUMBER.findall(text))
     export.holder = export.holder or "".join(_HOLDER.findall(text)[:1])
     text = re.sub(r"(共\s*\d+\s*页)[\s,/|]*(第\s*\d+\s*页)", r"\2\1", text)
@@ -294,7 +305,8 @@ def _read_note(export: Export, cells: Sequence[Cell], row: int) -> bool:
             amount = read_amount(match[1])
             export.state(name, amount.number if amount else None)
             text, is_stating = text.replace(match[0], "#", 1), True
-    for pattern in (_NUMBER, _PAGE, _ASIDE, _LABELLED):
+    text = without_days(_NUMBER.sub("#", text))
+    for pattern in (_PAGE, _ASIDE, _LABELLED):
         text = pattern.sub("#", text)
     if "本页" in text or "小计" in text:
         text = re.sub(r"\d+[\s|]*[笔条]|[笔条]数[\s:|]*\d+", "#", text)

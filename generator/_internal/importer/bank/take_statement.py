@@ -7,7 +7,7 @@ import re
 from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 from functools import cache
 from itertools import accumulate
 
@@ -68,12 +68,18 @@ def take_statement(books: Books, file: BroughtFile, today: date) -> BankChange:
     """Return the change that puts an export on file; raises BankError."""
     bank_folder(books)
     files, export = read_bank_files(books.package), read_export(file.content, file.name)
+    if len({re.sub(r"[^\d*]", "", number)[-4:] for number in export.numbers}) > 1:
+        raise BankError(_("这个文件里有几个账户，请一个账户导出一份"))
     proved = prove_export(export)
+    if today <= proved.months[-1].end:
+        raise BankError(_("{month}还没有过完，请下个月再导出对账单").format(month=proved.months[-1].title))
     if month := next((month for month in proved.months if month not in books.months), None):
         raise BankError(
             _("{month}的账还没有公开，或有错暂不公开，公开以后再交对账单").format(month=month.title)
         )
     account = _account(books, files, export, proved, file)
+    if Override.WHOLE not in file.overrides:
+        _require_no_day_within(export, proved)
     if proved.strange and Override.WHOLE not in file.overrides:
         problem = _(
             "第 {line} 行有一个数，程序看不懂，也和各笔对不上；如果是笔数、页数或余额，对账单可能不全"
@@ -105,8 +111,6 @@ def _account(
     numbers = sorted(
         {re.sub(r"[^\d*]", "", number) for number in export.numbers}, key=lambda n: ("*" in n, n)
     )
-    if len({number[-4:] for number in numbers}) > 1:
-        raise BankError(_("这个文件里有几个账户，请一个账户导出一份"))
     if file.entity and file.entity not in ledgers:
         problem = _("{village}的账上没有这个主体的银行存款，有的是：{known}")
         raise BankError(problem.format(village=village.name, known=_("、").join(ledgers) or _("（没有）")))
@@ -261,6 +265,24 @@ def _require_end(result: Reconciliation) -> None:
     if len(late) > 1 and (result.month.end - late[0].day).days > _TRANSIT_DAYS:
         problem = _("对账单到 {day} 就没有了，账上在这以后还有 {count} 笔，像是半个月的，或末尾缺了一页")
         raise BankError(problem.format(day=max(days), count=len(late)), Override.WHOLE)
+
+
+def _require_no_day_within(export: Export, proved: ProvedExport) -> None:
+    """Raise BankError if the export names a day within the month that fits as its first or last."""
+    start, end, day = proved.months[0].start, proved.months[-1].end, timedelta(1)
+    days = [line.day for line in proved.lines]
+    first, last = min(days, default=end - day), max(days, default=start + day)
+    for named in export.named_days:
+        # More may be booked on the day of printing.
+        spans = (
+            (start + day, min(first, end - day)),
+            (max(last, start + day), end if named.is_made else end - day),
+        )
+        if any(named.may_be_within(*span) for span in spans):
+            problem = _(
+                "第 {line} 行写的日子在月中，或者程序看不懂；如果是起止或打印的日期，对账单就不是整月的"
+            )
+            raise BankError(problem.format(line=named.row), Override.WHOLE)
 
 
 def _require_range(export: Export, month: Period) -> None:
