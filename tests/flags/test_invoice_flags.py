@@ -65,6 +65,9 @@ def books(root: Path, *entries: str, slug: str = "xi"):
         (["01 1000 a", "03 1000 a"], ["overused finance/2026-03:3 1000.00"]),
         (["01 600 a", "03 400 a"], []),
         (["01 1200 ac", "02 300 c"], []),
+        (["01 500 c", "02 500 c", "03 100 ac"], ["overused finance/2026-02:3 500.00"]),
+        (["01 500 ac", "02 1000 a"], []),
+        (["01 800 c", "02 100 ac"], ["overused finance/2026-01:3 300.00"]),
         (["01 1300 a"], ["short finance/2026-01:3 300.00"]),
         (["01 1500 ab"], ["short finance/2026-01:3 500.00"]),
         (["01 1500 ac"], []),
@@ -111,3 +114,12 @@ def test_two_villages_may_share_an_invoice_up_to_its_amount(tmp_path: Path):
     assert list(ReceiptTwice().compare(files, villages[0].config)) == []
     assert list(rule.compare(facts[:2], villages[0].config)) == []
     assert [flag.amount for flag in rule.compare(facts, villages[0].config)] == [500] * 3
+
+
+def test_a_larger_invoice_on_a_third_payment_covers_none_of_two_villages_payments(tmp_path: Path):
+    rule = rules.InvoiceOverused()
+    villages = [books(tmp_path, "01 500 c", "02 100 ac"), books(tmp_path, "01 500 c", slug="bei")]
+
+    flags = rule.compare([fact for village in villages for fact in rule.facts(village)], villages[0].config)
+
+    assert sorted((flag.village, flag.amount) for flag in flags) == [("bei", 500), ("xi", 500)]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -18,6 +18,7 @@ from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.flags.evidence.invoice_cover import Limits, lowest_readings, overpaid, sharing
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.formats.invoices.invoice import FIELDS, Invoice, by_number
 from generator._internal.messages import N_, _
@@ -31,8 +32,6 @@ _NO_BILL = lazy_regex("合同|协议|纪要|决议|通知|方案|验收|照片|�
 _ON_BEHALF = lazy_regex("代[付缴交购垫]|垫[付支]")
 _PAID_BACK_WITHIN, _MOST_ROWS = 180, 20
 _GENUINE = N_("发票原件，并在税务机关的发票查验平台上查这个号码。")
-# The most that each invoice can be for, by its number.
-_Limits = Mapping[str, Decimal | None]
 
 
 @dataclass(slots=True, eq=False)
@@ -44,7 +43,7 @@ class _Invoiced:
     unread: tuple[Receipt, ...]
 
     @property
-    def limits(self) -> _Limits:
+    def limits(self) -> Limits:
         return {invoice.number: invoice.most for invoice in self.invoices}
 
 
@@ -87,39 +86,12 @@ def _invoiced(books: Books) -> list[_Invoiced]:
     return [one for one in books.once(_with_receipts) if one.invoices]
 
 
-def _sharing(limits: Sequence[_Limits]) -> list[list[int]]:
-    """Return the indexes of the payments in groups that are tied together by invoices."""
-    leaders, first = list(range(len(limits))), dict[str, int]()
-
-    def leader(index: int) -> int:
-        while leaders[index] != index:
-            leaders[index] = leaders[leaders[index]]
-            index = leaders[index]
-        return index
-
-    for index, numbers in enumerate(limits):
-        for number in numbers:
-            leaders[leader(index)] = leader(first.setdefault(number, index))
-    groups: dict[int, list[int]] = {}
-    for index in range(len(limits)):
-        groups.setdefault(leader(index), []).append(index)
-    return list(groups.values())
-
-
 def _groups(books: Books) -> list[list[_Invoiced]]:
     payments = books.once(_invoiced)
-    return [[payments[index] for index in group] for group in _sharing([one.limits for one in payments])]
+    return [[payments[index] for index in group] for group in sharing([one.limits for one in payments])]
 
 
-def _covered(limits: Iterable[_Limits]) -> Decimal | None:
-    """Return the most that the invoices cover together, each at its lowest reading, or None."""
-    read: dict[str, list[Decimal]] = {}
-    for number, limit in (pair for one in limits for pair in one.items()):
-        read.setdefault(number, []).extend(() if limit is None else (limit,))
-    return sum(map(min, read.values()), Decimal(0)) if all(read.values()) else None
-
-
-def _most_shared(limits: Iterable[_Limits]) -> str:
+def _most_shared(limits: Iterable[Limits]) -> str:
     return Counter(number for one in limits for number in one).most_common(1)[0][0]
 
 
@@ -132,7 +104,7 @@ class InvoiceOverused(CountyRedFlag[LedgerInvoices]):
     question = N_("这几笔支出为什么用同一张发票？")
     rule = N_(
         "同一个发票号码附在几笔支出上，不论哪个月、哪个村，也不论是不是同一个文件，这几笔加起来超过所附发票的价税合计。"
-        "只读到不含税金额的，按最高税率 13% 算。分次付、合起来不超过的不算。"
+        "一张发票只抵它所附的那几笔。只读到不含税金额的，按最高税率 13% 算。分次付、合起来不超过的不算。"
     )
     why = N_("电子发票可以反复打印，每一份都像原件。")
     innocent = N_("附错了文件；其中一笔另有发票，还没有附。")
@@ -142,14 +114,15 @@ class InvoiceOverused(CountyRedFlag[LedgerInvoices]):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each invoice that one village has overpaid; the last payment comes first."""
-        for group in (group for group in books.once(_groups) if len(group) > 1):
-            limits = [one.limits for one in group]
-            paid, covered = sum((one.entry.amount for one in group), Decimal(0)), _covered(limits)
-            number = _most_shared(limits)
+        uses = books.once(_invoiced)
+        for indexes, covered in overpaid([one.entry.amount for one in uses], [one.limits for one in uses]):
+            group = [uses[index] for index in indexes]
+            paid = sum((one.entry.amount for one in group), Decimal(0))
+            number = _most_shared(one.limits for one in group)
             if covered is None:
                 reason = _("尾号 {number} 的发票附在几笔支出上，发票的金额不明，没有比对")
                 yield self.not_compared(books, reason.format(number=number[-8:]))
-            elif paid > covered:
+            else:
                 rows = [one.entry.row for one in reversed(group)]
                 yield self.flag(
                     rows, paid - covered, _overuse(number, len(group), paid, covered), subject=number
@@ -179,12 +152,12 @@ class InvoiceOverused(CountyRedFlag[LedgerInvoices]):
     def compare(self, facts: Sequence[LedgerInvoices], config: CountyConfig) -> Iterator[Flag]:
         """Yield a flag in each village whose invoice, with another village's payments, is exceeded."""
         uses = list(_shared_between_villages(facts))
-        for indexes in _sharing([limits for _row, _day, _paid, limits in uses]):
+        for indexes, covered in overpaid([use[2] for use in uses], [use[3] for use in uses]):
             group = sorted((uses[index] for index in indexes), key=lambda use: use[1], reverse=True)
             rows, days, amounts, limits = zip(*group, strict=True)
-            paid, covered, number = sum(amounts, Decimal(0)), _covered(limits), _most_shared(limits)
+            paid, number = sum(amounts, Decimal(0)), _most_shared(limits)
             villages = {row.village: at for at, row in reversed(list(enumerate(rows)))}
-            if len(villages) == 1 or (covered is not None and paid <= covered):
+            if len(villages) == 1:
                 continue
             message = _("尾号 {number} 的发票在 {count} 个村的账上都附着。").format(
                 number=number[-8:], count=len(villages)
@@ -207,14 +180,14 @@ class InvoiceOverused(CountyRedFlag[LedgerInvoices]):
 
 def _shared_between_villages(
     facts: Sequence[LedgerInvoices],
-) -> Iterator[tuple[FlaggedRow, date, Decimal, _Limits]]:
+) -> Iterator[tuple[FlaggedRow, date, Decimal, Limits]]:
     """Yield the payments of the villages that have a number in common with another."""
-    owners, sharing = dict[str, str](), set[str]()
+    owners, shared = dict[str, str](), set[str]()
     for ledger in facts:
         for number in re.findall(r"([^\t]*)=", ledger.payments):
             if owners.setdefault(number, ledger.village) != ledger.village:
-                sharing |= {owners[number], ledger.village}
-    for ledger in (ledger for ledger in facts if ledger.village in sharing):
+                shared |= {owners[number], ledger.village}
+    for ledger in (ledger for ledger in facts if ledger.village in shared):
         for text in ledger.payments.split("\n"):
             line, key, day, paid, *invoices = text.split("\t")
             parts = (one.rpartition("=") for one in invoices)
@@ -248,7 +221,7 @@ class InvoiceShort(RedFlag):
     question = N_("多付的部分有什么凭据？")
     rule = N_(
         "一笔支出比它所附各张发票的价税合计多 {least} 元以上。只读到不含税金额的，按最高税率 13% 算。"
-        "另附着读不出金额的收据或发票的，不比。"
+        "另附着读不出金额的收据或发票的，不比；说明里写着合同、清单、照片之类的不算收据。"
     )
     why = N_("发票只能证明它写的那个数。")
     innocent = N_("还有发票没有附；一部分是付给农户的，没有发票。")
@@ -260,9 +233,10 @@ class InvoiceShort(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such payment; those that share an invoice are ``InvoiceOverused``'s."""
-        for one, *sharing in books.once(_groups):
-            entry, covered = one.entry, _covered([one.limits])
-            if sharing or (covered is not None and entry.amount - covered < self.least):
+        for one, *others in books.once(_groups):
+            entry, most = one.entry, lowest_readings([one.limits])
+            covered = None if most is None else sum(most.values(), Decimal(0))
+            if others or (covered is not None and entry.amount - covered < self.least):
                 continue
             if covered is None or not all(_NO_BILL.search(receipt.caption) for receipt in one.unread):
                 reason = _("{day} 付的 {paid} 元附着读不出金额的票据，没有比对")
