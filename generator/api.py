@@ -158,13 +158,10 @@ class CountyRecords:
         self._reopen()
         config, county = self._config, self._county
         require_valid_checks(config.catalogue)
-        named = county.village_named(village)
-        if village and named is None:
-            raise KeyError(village)
+        slugs = [self._slug_of(village)] if village else None
         if period:
             self._require_period("", period)
         day, cache = effective_date(as_of, config.settings.check_as_of), copied_histories(config.root)
-        slugs = [named.slug] if named else None
         found = read_flags(config, county, day, slugs=slugs, workers=workers, cache=cache)
         report = FlagReport(found, (Period.parse(period),) if period else ())
         for warning in report.warnings():
@@ -218,14 +215,20 @@ class CountyRecords:
             _warn(_("这里没有名单的仓库，读不到{item}").format(item=self.items[name]), stacklevel=3)
         if not village:
             self._warn_of_unread((finding for finding in self._county.findings if finding.is_error), name)
-        for slug in [self.villages[village].slug] if village else self.villages:
+        for slug in [self._slug_of(village)] if village else self.villages:
             if slug not in self._records:
                 self._records[slug] = checked_records(self._county, self.villages[slug], *self._checker)
             self._warn_of_unread(self._records[slug].unread, name)
             resources = [one for one in self._records[slug].resources if name in ("", one.item.name)]
-            if name and period:
+            if period:
                 _warn_of_shorter(resources, Period.parse(period))
             yield from (RecordTable(one) for one in resources if period in ("", one.period.text))
+
+    def _slug_of(self, village: str) -> str:
+        named = self._county.village_named(village)
+        if named is None:
+            raise KeyError(village)
+        return named.slug
 
     def _require_period(self, name: str, period: str) -> None:
         try:

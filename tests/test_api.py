@@ -11,6 +11,7 @@ import pytest
 
 from generator.api import CountyRecords, RecordsWarning, SetupError, open_county
 from tests.support import counties
+from tests.support.privacy.planted import number
 from tests.support.sample import AS_OF, ROOT, lean_sample
 
 LEDGER = "content/qingxi/qingshi/finance/2026-09.csv"
@@ -158,6 +159,22 @@ def test_tables_follow_the_schemas_that_the_last_run_used(tmp_path: Path, call: 
     assert county.table("finance", village="qingshi", period="2026-09").is_held_back
 
 
-def test_a_year_warns_of_the_tables_within_it_that_are_named_by_their_day(county: CountyRecords):
+@pytest.mark.parametrize(("item", "period"), [("meeting", "2026"), ("", "2026-09")])
+def test_a_period_warns_of_the_tables_within_it_that_are_named_by_their_day(
+    county: CountyRecords, item: str, period: str
+):
     with pytest.warns(RecordsWarning, match=r"2026-\d\d-\d\d"):
-        assert list(county.tables("meeting", village="qingshi", period="2026")) == []
+        assert all(table.period == period for table in county.tables(item, village="青石村", period=period))
+
+
+def test_a_withheld_village_s_errors_of_an_earlier_build_are_not_reported_again(tmp_path: Path):
+    root = lean_sample(tmp_path, "finance")
+    county, text = open_county(root), (root / LEDGER).read_text("utf-8")
+    (root / LEDGER).unlink()
+    (root / LEDGER).write_text(text.replace(",90.00,", ",91.00,"), "utf-8")
+    assert [error["code"] for error in county.build(AS_OF).errors] == ["running-balance"]
+    (root / LEDGER).write_text(text.replace("公厕疏通", f"身份证{number(1)}"), "utf-8")
+
+    report = county.build(AS_OF)
+
+    assert report.errors == report.withheld[0].errors

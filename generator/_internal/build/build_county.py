@@ -211,7 +211,9 @@ class _Build:
         report.errors = [masked(finding) for finding in findings if finding.is_error]
         report.warnings = len(findings) - len(report.errors)
         report.errors += [error for withheld in report.withheld for error in withheld.errors]
-        for village in self._county.villages:
+        # What an earlier build found in a village that could not be built now may be fixed since.
+        stale = report.unbuilt
+        for village in (village for village in self._county.villages if village.slug not in stale):
             site = self._sites.get(village.slug)
             report.errors += site.errors
             report.warnings += site.warnings
