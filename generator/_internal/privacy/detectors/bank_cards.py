@@ -64,7 +64,7 @@ def claim_account(numbers: Numbers, at: int) -> bool:
     kind = _KIND_BY_LABEL.get(label)
     groups = _length_in_groups_of_four(numbers, at) if length == 4 else 0
     if is_invoice_number(numbers.digits_at(at, groups or length)) and not _is_called_account(numbers, at):
-        numbers.release(at, groups or length)
+        numbers.mark_taken(at, groups or length)
         return False
     if groups and label not in _NON_CARD_LABELS:
         return numbers.take(kind or "account", at, groups)

@@ -204,7 +204,7 @@ def split_hits(cells: Row, offices: frozenset[str]) -> Iterator[tuple[int, Match
             )
             if wanted not in labels and not is_likely:
                 continue
-        numbers.release(at, length)
+        numbers.mark_taken(at, length)
         for index in dict.fromkeys(indexes):
             cell_runs = [run for run, other in zip(runs, indexes, strict=True) if other == index]
             yield index, error(kind, cell_runs[0].start - starts[index], cell_runs[-1].end - starts[index])

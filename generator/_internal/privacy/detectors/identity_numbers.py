@@ -87,13 +87,13 @@ class Numbers:
         run = self.joined.runs[self.joined.run_index(at)]
         return run.end - run.start
 
-    def release(self, at: int, length: int) -> None:
+    def mark_taken(self, at: int, length: int) -> None:
         """Claim ``length`` digits from ``at`` without a hit, so that other detectors skip them."""
         self.taken[at : at + length] = b"\1" * length
 
     def take(self, kind: str, at: int, length: int) -> bool:
         """Claim ``length`` digits from ``at`` as a personal number of ``kind``."""
-        self.release(at, length)
+        self.mark_taken(at, length)
         self.hits.append(error(kind, *self.joined.span(at, length)))
         return True
 

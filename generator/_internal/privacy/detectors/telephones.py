@@ -69,7 +69,7 @@ def claim_mobile(numbers: Numbers, at: int) -> bool:
         if gap == FAR or not _is_mobile_in_context(numbers, at, subscriber, gap):
             continue
         if digits in numbers.offices:
-            numbers.release(at, length)
+            numbers.mark_taken(at, length)
             return False
         return numbers.take("mobile", at, length)
     return False
@@ -183,7 +183,7 @@ def _claim_unless_office(numbers: Numbers, at: int, length: int, gap: int, code:
     if code:
         digits = "0" + digits.removeprefix(code)
     if digits in numbers.offices or (length < 9 and any(line.endswith(digits) for line in numbers.offices)):
-        numbers.release(at, length)
+        numbers.mark_taken(at, length)
         return False
     text, label = numbers.text, numbers.label(at)
     start, end = numbers.joined.span(at, length)
