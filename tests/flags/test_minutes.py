@@ -105,7 +105,8 @@ def test_a_row_that_minutes_mention_is_flagged_or_listed_with_their_words(
 def test_a_flag_on_an_excess_says_which_part_a_meeting_approved(tmp_path):
     files = DEARER | meeting(DAY, "村务", "同意三组道路硬化追加 3000 元。")
     [flag] = SettlementAboveContract().examine(books_of(tmp_path, files))
-    assert flag.message.endswith("多 20,000.00 元，会议记录里读到同意增加的只有 3,000.00 元。")
+    assert "多 20,000.00 元，会议记录里读到同意增加的只有 3,000.00 元。" in flag.message
+    assert "追加 3000 元。」程序从中读到的钱数：3,000.00 元。" in flag.message and flag.is_likely
 
 
 @pytest.mark.parametrize(

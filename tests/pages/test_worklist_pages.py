@@ -113,3 +113,10 @@ def test_a_village_without_flags_is_not_called_clean_and_says_what_was_not_compa
 
     assert "没列出来，不等于没问题" in text and "没有账" in text and "没有一个月的账可查" in text
     assert text.index("要由人来读的会议记录") < text.index("<i>同意缓交") < text.index("没能比对的")
+
+
+def test_the_reason_for_a_visit_counts_all_that_is_not_closed_in_the_village():
+    worklist = large_worklist()
+    question = worklist.questions[2]
+    first, *_others = next_visits(worklist, [question.village], [question] * 12)
+    assert first.reason.startswith("共 12 件事没有了结，其中有一件涉及 29,700 元的事，还没问。")

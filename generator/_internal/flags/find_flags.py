@@ -9,7 +9,7 @@ from decimal import Decimal
 from functools import partial
 from typing import TypeVar
 
-from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.config.county_config import CountyConfig, mask_digits
 from generator._internal.flags.flag_ids import with_ids
 from generator._internal.flags.flagged_rows import forget_tables, without_leaks, without_officers
@@ -23,6 +23,7 @@ from generator._internal.flags.payments.receipts import NoReceipt
 from generator._internal.flags.private_facts import with_private_facts
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.flags.registry import RED_FLAGS
+from generator._internal.flags.unseen_records import months_named, unused_parties, with_unseen
 from generator._internal.messages import _, translate_term
 from generator._internal.model.flag import Flag, NotCompared
 
@@ -77,22 +78,23 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
             found.append(NotCompared(name, slug, _("这里没有不公开的目录，涉及个人的不比对")))
         else:
             found += _attempt(name, partial(red_flag.examine, books), failures)
-            items = (*red_flag.needs, *red_flag.also_reads) if held_back else ()
+            items = (*red_flag.needs, *red_flag.also_reads)
             found += (NotCompared(name, slug, _why_missing(one, books)) for one in items if one in held_back)
+            if LEDGER in items:
+                found += (NotCompared(name, slug, reason) for reason in books.once(unused_parties))
         if len(failures) > broken:
             found.append(NotCompared(name, slug, _("程序出错，这一条没有比对")))
     found = [
-        without_officers(with_private_facts(one, red_flags[one.name], books), books)
-        if isinstance(one, Flag)
-        else one
+        _completed(one, red_flags[one.name], books) if isinstance(one, Flag) else one
         for one in _joined(found)
     ]
+    left_out = tuple(_left_out(books))
     forget_tables()
     books.forget()
     return replace(
         _finished(found, failures),
         facts={name: stated for name, stated in facts.items() if stated},
-        left_out=tuple(_left_out(books)),
+        left_out=left_out,
     )
 
 
@@ -112,6 +114,10 @@ def county_flags(results: Iterable[VillageFlags], config: CountyConfig) -> Villa
                 for one in _attempt(name, partial(red_flag.compare, facts[name], config), failures)
             )
     return _finished(found, failures)
+
+
+def _completed(flag: Flag, red_flag: RedFlag, books: Books) -> Flag:
+    return without_officers(with_private_facts(with_unseen(flag, red_flag, books), red_flag, books), books)
 
 
 def _attempt(name: str, look: Callable[[], Iterable[_Found]], failures: list[str]) -> tuple[_Found, ...]:
@@ -174,6 +180,12 @@ def _left_out(books: Books) -> Iterator[str]:
     for resource in books.package.resources:
         if resource.is_held_back:
             yield _("{file} 有错，暂不公开，没有比对").format(file=mask_digits(resource.path))
+    held = [resource.period for resource in books.unusable(LEDGER)]
+    if missing := [m for m in books.gaps if not any(one.start <= m.start <= one.end for one in held)]:
+        yield _("{village}缺 {months} 的账，没有比对").format(
+            village=books.village.name, months=months_named(missing)
+        )
+    yield from books.once(unused_parties)
     read = {books.package.publications_path, *(resource.path for resource in books.package.resources)}
     for file in sorted({finding.place.file for finding in books.package.findings if finding.is_error} - read):
         yield _("{file} 没有读进来，没有比对").format(file=mask_digits(file))

@@ -145,7 +145,8 @@ class GoneFlag(NamedTuple):
         """Return what became of it, as far as that is known."""
         if self.is_unsure:
             return _(
-                "疑点 {id} {state}。这个村有的表有错，没有比对，不知道它现在还在不在；答复和经过仍然保留"
+                "疑点 {id} {state}。这个村有的表有错或者还缺，没有比对，不知道它现在还在不在；"
+                "答复和经过仍然保留"
             ).format(id=self.id, state=_("已了结") if self.is_closed else _("还没有了结"))
         if self.is_closed:
             return _("疑点 {id} 已了结，现在也不再出现；答复和经过仍然保留").format(id=self.id)
@@ -194,6 +195,11 @@ class FlagLog:
             elif is_old:
                 state, asked_on = FlagState.OPEN, None
                 note = _("有关的行后来改过，以前的答复和了结不再算数")
+                if flag.caveat and flag.caveat not in step.matter:
+                    note = _(
+                        "它和答复、了结时不一样，可能只是因为有的表现在看不到。"
+                        "请先补齐那些表：那时各行没有变的话，以前的答复和了结仍然算数"
+                    )
             else:
                 is_closed = step.kind is StepKind.CLOSE and digest
                 state, note = FlagState.CLOSED if is_closed else FlagState.ANSWERED, ""

@@ -170,7 +170,7 @@ class FlagReport:
         shown = left_out if len(found.villages) == 1 else left_out[:_SHOWN_REASONS]
         yield from shown
         if rest := len(left_out) - len(shown):
-            yield _("另有 {count} 个文件有错，没有比对；用 cunwu check 查看").format(count=rest)
+            yield _("另有 {count} 处有错或者还缺，没有比对；用 cunwu check 查看").format(count=rest)
         yield from found.problems
         if found.failures:
             yield _("程序出错 {count} 次，有的规则没有比对").format(count=len(found.failures))

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from functools import cache
@@ -77,7 +78,7 @@ class RedFlag(ABC):
         return rule + minutes if "meeting" in self.also_reads else rule
 
     def examine(self, books: Books) -> list[Flag | NotCompared]:
-        """Return what ``find`` yields, and a note on the rows that it looked up in minutes and let pass."""
+        """Return what ``find`` yields, with the minutes that it read sums in, and notes on rows let off."""
         try:
             found = list(self.find(books))
         finally:
@@ -86,6 +87,10 @@ class RedFlag(ABC):
             return found
         flagged = {(r.item, r.stem, r.line) for one in found if isinstance(one, Flag) for r in one.rows}
         passed = (one for one in readings if _place(one.row) not in flagged)
+        read: dict[tuple[str, str, int], list[Reading]] = {}
+        for reading in (one for one in readings if one.sums):
+            read.setdefault(_place(reading.row), []).append(reading)
+        found = [_with_words(books, one, read) if isinstance(one, Flag) else one for one in found]
         return [*found, *self.on_minutes(books, passed)]
 
     def on_minutes(self, books: Books, readings: Iterable[Reading]) -> Iterator[NotCompared]:
@@ -170,6 +175,25 @@ class RedFlag(ABC):
 
 def _place(row: Row) -> tuple[str, str, int]:
     return row.resource.item.name, row.resource.stem, row.line
+
+
+def said_as_read(sums: Iterable[Decimal]) -> str:
+    """Return what a flag says after quoting the words in which ``sums`` were read."""
+    read = _("程序从中读到的钱数：{sums} 元。").format(sums=_("、").join(map(money, sums)))
+    return read + _("可能读错，请以原话为准。")
+
+
+def _with_words(books: Books, flag: Flag, read: Mapping[tuple[str, str, int], Sequence[Reading]]) -> Flag:
+    """Return ``flag`` as only likely, with the minutes' own words, if sums were read there for its rows."""
+    own = [one for row in flag.rows for one in read.get((row.item, row.stem, row.line), ())]
+    said = "".join(
+        _("{day} 的会议原话：「{words}」").format(
+            day=one.day, words=quoted(books, one.text, [one.meeting, *(other.row for other in own)])
+        )
+        + said_as_read(one.sums)
+        for one in {one.meeting: one for one in own}.values()
+    )
+    return replace(flag, message=flag.message + said, is_likely=True) if own else flag
 
 
 def _with_reversals(rows: Sequence[Row]) -> list[Row]:

@@ -43,7 +43,8 @@ class Flag:
     and outlasts a change of its rows; where several share it, ``variant`` does, and gives each a
     ``reference``. No private name goes into these. ``amount`` is the money concerned in 元, if any, and not a
     loss. ``day`` is when it happened if it ``is_dated``, else the day up to which its records reach.
-    One that ``is_likely`` rests on a link that no key declares.
+    One that ``is_likely`` rests on a link that no key declares, on a sum read from words, or on records with
+    gaps; the ``caveat``, which is part of its message, names those gaps.
     An amount that ``is_estimate`` moves with other rows than its own. ``stand_in`` ranks a flag without one.
     """
 
@@ -60,6 +61,7 @@ class Flag:
     is_dated: bool = True
     variant: str = ""
     reference: str = ""
+    caveat: str = ""
 
     @property
     def subject_id(self) -> str:

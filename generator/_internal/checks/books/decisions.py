@@ -21,7 +21,7 @@ from generator._internal.checks.books.wording import (
     share_named,
     subject_of,
 )
-from generator._internal.formats.cells.numerals import read_sum
+from generator._internal.checks.books.written_sums import UNREAD, in_figures, sums_in
 from generator._internal.system.lazy_regex import lazy_regex
 
 _MEETING = lazy_regex(r"会议|大会|代表会|议事会|[民员组委事长]会(?!计)|会上|开会|决议|表决|四议")
@@ -29,14 +29,11 @@ _DAY = lazy_regex(
     r"(?<![\d.])(?:((?:19|20)\d\d)(?:[-./年](\d\d?)(?:[-./月](\d\d?))?|(\d\d)(\d\d))|(\d\d?)月(?:(\d\d?)[日号])?)(?!\d)"
 )
 _SHORT_DAY = lazy_regex(r"(?<![\d.\-/])(\d\d?)[./](\d\d?)(?=\s?[^\W\d万元亩]{0,5}会)")
-_SUM = lazy_regex(r"(\d[\d,]*(?:\.\d+)?)(万元?|元)")
-_SPELT = lazy_regex(
-    r"(?<![\d万千])[一二两三四五六七八九十壹贰叁肆伍陆柒捌玖拾][零一二两三四五六七八九十百千万壹贰叁肆伍陆柒捌玖拾佰仟]*元"
-)
-_CLAUSE = lazy_regex(r"[，。；;]|,(?!\d{3})")
+_CLAUSE = lazy_regex(r"[。；;]|(?<!\d)[，,]|[，,](?!\d)")
+_SEVERALLY = lazy_regex(r"分别|各(?=[为是约]?[\d.]+元)")
+_AND = lazy_regex("[和与及、]")
 _NEXT_MATTER = lazy_regex("^(?:同意|[另并再]|购|采购|买|安装|[新修]建|维修)")
 _EACH = lazy_regex(r"每(\w)[^,\d]*(\d+(?:\.\d+)?)元")
-_RATE = lazy_regex(r"每[^,;。]*\d元|元[/一每]")
 _REFUSAL = lazy_regex(r"不同意(?!的|\d)|否决|[未没不]有?通过|暂不|不予|暂缓(?![交缴收])|再议|搁置")
 _FORBIDDEN = lazy_regex(
     r"(?:不(?:得|准|许|能|可|允许|再|作|(?=承|参[与加]|追加|增加|变更))|禁止|严禁)(?!超|[高低多少]于)[^，,]*"
@@ -285,8 +282,10 @@ def _has_decided(
 
 def _limit(meeting: Meeting, about: str) -> tuple[Decimal | None, str]:
     """Return the most that the meeting allowed for the matter, None for a rate or no sum, and its words."""
-    stating = (one for one in meeting.sentences if _is_on(about, one) and sums_in(one))
+    stating = (one for one in meeting.sentences if "元" in in_figures(one) and _is_on(about, one))
     own = "。".join(_less_other_matters(one, about) for one in stating)
+    if UNREAD in in_figures(own):
+        return None, ""
     sums = sums_in(own, with_rates=False)
     best = max(meeting.sentences, key=lambda sentence: share_named(about, sentence))
     if not sums or (sums_in(best) and not sums_in(best, with_rates=False)):
@@ -298,6 +297,15 @@ def _limit(meeting: Meeting, about: str) -> tuple[Decimal | None, str]:
 
 def _less_other_matters(sentence: str, about: str) -> str:
     """Return the part of a sentence that is on ``about``, if it gives several matters a sum each."""
+    head, *tail = _SEVERALLY.split(in_figures(sentence), maxsplit=1)
+    if tail and (sums := sums_in(tail[0], with_rates=False)):
+        # 挡墙和水塔，预算分别为 A 和 B.
+        names = _AND.split(next(filter(_AND.search, reversed(clauses_of(head))), ""))
+        sums *= len(names) if len(sums) == 1 and "分别" not in sentence else 1
+        own = [f"{name}{one}元" for name, one in zip(names, sums, strict=False) if _is_on(about, name)]
+        return "，".join(own) if own and len(names) == len(sums) else UNREAD
+    if UNREAD in head:
+        return UNREAD
     matters: list[str] = []
     for clause in clauses_of(sentence):
         if matters and not (_NEXT_MATTER.search(clause) and sums_in(matters[-1])):
@@ -309,30 +317,13 @@ def _less_other_matters(sentence: str, about: str) -> str:
 
 def _product(sentence: str) -> Decimal | None:
     """Return quantity times price, if the sentence has one of each: 10 套，每套 800 元."""
-    text = _in_figures(sentence)
-    if text.count("每") != 1 or len(_SUM.findall(text)) != 1 or not (each := _EACH.search(text)):
+    text = in_figures(sentence)
+    if text.count("每") != 1 or len(sums_in(text)) != 1 or not (each := _EACH.search(text)):
         return None
     counts = re.findall(rf"(?<![\d.,])(\d+(?:\.\d+)?){each[1]}", text) if each[1] not in "年月日" else []
     return Decimal(counts[0]) * Decimal(each[2]) if len(counts) == 1 else None
 
 
-def _in_figures(text: str) -> str:
-    return _SPELT.sub(lambda m: f"{one:.0f}元" if (one := read_sum(m[0])) else m[0], plain(text))
-
-
 def clauses_of(text: str) -> list[str]:
     """Return the clauses of ``text``; a comma within a figure ends none."""
     return [clause.strip() for clause in _CLAUSE.split(text)]
-
-
-def sums_in(text: str, *, with_rates: bool = True) -> list[Decimal]:
-    """Return the sums in 元 that ``text`` states."""
-    if "元" not in text and "万" not in text:
-        return []
-    clauses = (_in_figures(clause) for clause in re.split(r"[，。；：、;]|,(?!\d{3})", text))
-    return [
-        Decimal(number.replace(",", "")) * (1 if unit == "元" else 10_000)
-        for clause in clauses
-        if with_rates or not _RATE.search(clause)
-        for number, unit in _SUM.findall(clause)
-    ]

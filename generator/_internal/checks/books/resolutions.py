@@ -7,10 +7,11 @@ from collections.abc import Callable
 from datetime import date
 from decimal import Decimal
 
-from generator._internal.checks.books.decisions import Meeting, meetings_of, sums_in
+from generator._internal.checks.books.decisions import Meeting, meetings_of
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_apart, names_matter
+from generator._internal.checks.books.written_sums import sums_in
 
 
 def said_on(

@@ -8,11 +8,12 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
 
-from generator._internal.checks.books.decisions import Meeting, days_named, sums_in
+from generator._internal.checks.books.decisions import Meeting, clauses_of, days_named
 from generator._internal.checks.books.resolutions import said_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, party_of, share_named
+from generator._internal.checks.books.written_sums import sums_in
 from generator._internal.model.resource import Resource
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -302,7 +303,7 @@ def paid_before_ledger(books: Books, stated: StatedSum) -> Decimal:
         return ZERO
     said = (
         amount
-        for clause in re.split("[，；。;]", row.text("备注"))
+        for clause in clauses_of(row.text("备注"))
         if re.search("(?<![未应待再])付", clause)
         and any(end < first for _start, end in days_named(clause, stated.start + _YEAR / 2))
         for amount in sums_in(clause)

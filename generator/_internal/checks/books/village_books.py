@@ -119,6 +119,13 @@ class Books:
         return frozenset(month for period in known for month in months_between(period.start, period.end))
 
     @cached_property
+    def gaps(self) -> Sequence[Period]:
+        """Return the months that are missing or held back, from the ledger's first on file to its last."""
+        filed = [*self.months, *(resource.period for resource in self.unusable(LEDGER))]
+        span = months_between(min(p.start for p in filed), max(p.end for p in filed)) if filed else ()
+        return [month for month in span if month not in self.months]
+
+    @cached_property
     def last_day(self) -> date:
         """Return the end of the ledger's last known month."""
         return max((month.end for month in self.months), default=date.min)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
 
@@ -13,7 +14,9 @@ from generator._internal.checks.books.links import Link
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike, share_named
+from generator._internal.checks.books.written_sums import sums_in
 from generator._internal.checks.figures import money
+from generator._internal.flags.flagged_rows import quoted
 from generator._internal.flags.income.linked import (
     all_links,
     column_title,
@@ -23,7 +26,7 @@ from generator._internal.flags.income.linked import (
 )
 from generator._internal.flags.income.unbooked import Unbooked
 from generator._internal.flags.payments.likeness import PAY, POST
-from generator._internal.flags.red_flag import RedFlag
+from generator._internal.flags.red_flag import RedFlag, said_as_read
 from generator._internal.flags.works.overruns import allowed_price
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.flag import Flag, NotCompared
@@ -104,7 +107,11 @@ class ProjectOverpaid(RedFlag):
                 continue
             before = kinds.paid_before_ledger(books, stated)
             if found := self.exceeded(books, link):
-                yield _over(self, link, translate_term(found[0]), found[1], before)
+                flag = _over(self, link, translate_term(found[0]), found[1], before)
+                if before and (sums := sums_in(remark := stated.row.text("备注"))):
+                    said = _("备注原话：「{words}」").format(words=quoted(books, remark, [stated.row]))
+                    flag = replace(flag, message=flag.message + said + said_as_read(sums), is_likely=True)
+                yield flag
             elif not (before or link.missing or books.covers(stated.needed[0], stated.needed[0])):
                 reason = _("工程开工时的账不在这里，不知道那时付过没有，有没有重复付款没有比对。")
                 yield from self.unproved(books, reason, [(stated.row, link.total)])

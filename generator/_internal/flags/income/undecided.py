@@ -58,7 +58,7 @@ class _Undecided(RedFlag):
         for entry, decision in decisions.above(self.large_expense):
             if decision.state is DecisionState.LIKELY and not decision.meeting:
                 claimed.append((entry.row, entry.amount))
-            elif decision.state in _PASSED and self.state is DecisionState.OTHER_MATTER:
+            elif (decision.limit or decision.state in _PASSED) and self.state is DecisionState.OTHER_MATTER:
                 books.once(readings_of).extend(decisions.readings[entry])
             if decision.state is self.state:
                 keys = tuple(books.citations(entry.summary + entry.remark))
@@ -107,7 +107,7 @@ class _Undecided(RedFlag):
             return _("写到的会议在会议记录里没有找到。")
         if decision.limit is None:
             return _("写到的 {day} 的会议，记录里没有通过这件事。").format(day=decision.day)
-        said = _("{day} 的会议同意的是 {limit} 元。")
+        said = _("比程序从 {day} 的会议记录里读到的 {limit} 元多。")
         return said.format(day=decision.day, limit=money(decision.limit))
 
 

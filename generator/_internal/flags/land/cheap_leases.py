@@ -9,10 +9,11 @@ from decimal import Decimal
 from statistics import median
 from typing import NamedTuple
 
-from generator._internal.checks.books.decisions import DecisionState, clauses_of, decision_of, sums_in
+from generator._internal.checks.books.decisions import DecisionState, clauses_of, decision_of
 from generator._internal.checks.books.readings import readings_of, take_readings
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter, plain, subject_of
+from generator._internal.checks.books.written_sums import sums_in
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.flags.land.leases import ENDLESS, Lease, leases_of, ranked_by_area, years_in
@@ -65,7 +66,7 @@ class LongCheapLease(RedFlag):
     )
     look_at = N_("看合同原件和当年的会议记录，到现场看地现在做什么用。")
     needs = ("contracts",)
-    also_reads = ("meeting",)
+    also_reads = ("meeting", "finance")
 
     years: int = 20
     per_mu: Decimal = Decimal(50)
@@ -146,7 +147,7 @@ class LowRent(CountyRedFlag[Rents]):
     )
     look_at = N_("到现场和同类的比一比，问承租人实际交多少、有没有转租。")
     needs = ("contracts",)
-    also_reads = ("meeting",)
+    also_reads = ("meeting", "finance")
 
     percent: int = 50
     in_village: int = 2

@@ -9,7 +9,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 from functools import cache, partial
 
-from generator._internal.checks.books.decisions import Meeting, clauses_of, days_named, lacks_minutes, sums_in
+from generator._internal.checks.books.decisions import Meeting, clauses_of, days_named, lacks_minutes
 from generator._internal.checks.books.newest_rows import current_rows
 from generator._internal.checks.books.other_money import is_other_nature, years_in
 from generator._internal.checks.books.resolutions import excused, said_on
@@ -17,6 +17,7 @@ from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.stated_sums import RENT
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, are_apart, party_of, plain
+from generator._internal.checks.books.written_sums import sums_in
 from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import lasting_name
@@ -80,7 +81,7 @@ class UnpaidRent(RedFlag):
     innocent = N_("会议同意缓交，或者制表以后已经补交。会议记录、账上看得到的，不提出。")
     look_at = N_("直接问承包人交了没有、交给了谁，看催收的记录。")
     needs = ()
-    also_reads = ("contracts", "receivables", "meeting")
+    also_reads = ("contracts", "receivables", "meeting", "finance")
 
     days: int = 366
 
@@ -130,7 +131,7 @@ class UnpaidRent(RedFlag):
                 )
             elif is_inferred:
                 message += _("制表以后的账上，也没有找到这笔钱。")
-            rows, subject = [one.row for one in same], f"{lasting_name(debt.row)}/{debt.due}"
+            rows, subject = [one.row for one in same], lasting_name(debt.row)
             yield self.flag(
                 [*rows, *(one.row for one in paid)],
                 debt.amount - allowed,

@@ -118,10 +118,6 @@ class HandlerApproves(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each person and year; the largest payment comes first."""
         files = books.once(party_files).values()
-        for file in files:
-            if file.unfit != []:
-                reason = _("{file} 里有对不上账的行，那些行没有用。").format(file=file.path)
-                yield self.not_compared(books, reason)
         if not any(one.handler and one.approver for file in files for one in file.by_row.values()):
             yield self.not_compared(books, _("没有记下经办人和审批人，没有比对"))
             return

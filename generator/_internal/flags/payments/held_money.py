@@ -144,13 +144,15 @@ class OpenAdvance(RedFlag):
                 "{day} 预支或借出 {amount} 元，"
                 "过了 {days} 天（程序的默认值），还有 {left} 元在账上找不到退回或报账。"
             )
+            caveat = advance.caveat or _without_payees(books, advance, advances)
             yield self.flag(
                 [entry.row, *([debt] if debt else []), *advance.further_rows],
                 advance.left,
                 message.format(
                     day=entry.day, amount=money(entry.booked), days=self.days, left=money(advance.left)
                 )
-                + advance.caveat,
+                + caveat,
+                is_likely=bool(caveat),
             )
         for debt in debts.values():
             if self._is_stale(books, debt) and not _is_in_order(books, debt, ""):
@@ -176,6 +178,24 @@ class OpenAdvance(RedFlag):
         )
         message += _("约定 {day} 归还。").format(day=due) if due else _("没有写约定日。")
         return self.flag([debt], left, message)
+
+
+def _without_payees(books: Books, advance: Advance, advances: Sequence[Advance]) -> str:
+    """Return the sentence that only payees, which are not here, tell whose advance came back."""
+    if books.config.settings.private_content is not None:
+        return ""
+    words = ("", _own_words(advance.entry.summary))
+    others = [
+        one.entry.row
+        for one in advances[-20 * NEIGHBOURS :]
+        if one is not advance
+        and any(
+            back.day >= max(advance.entry.day, one.entry.day) and _own_words(back.summary) in words
+            for back in (*one.returns, *advance.returns)
+        )
+    ]
+    said = _("这里没有不公开的目录，看不到收款人；没有结清的也可能是{rows}，金额也会不同。")
+    return said.format(rows=title_of_rows(others)) if others else ""
 
 
 def advances_of(books: Books) -> Sequence[Advance]:

@@ -6,11 +6,11 @@ from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
 
-from generator._internal.checks.books.decisions import sums_in
 from generator._internal.checks.books.resolutions import resolved_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import plain
+from generator._internal.checks.books.written_sums import sums_in
 from generator._internal.checks.figures import money
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.flags.works.projects import projects_of

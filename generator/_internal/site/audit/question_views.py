@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from generator._internal.flags.flag_log import FlagState, GoneFlag, Step, StepKind
+from generator._internal.flags.unseen_records import months_named
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.flag import FlaggedRow
 from generator._internal.records.receipt_store import look_up
@@ -167,4 +168,8 @@ def ledger_words(worklist: Worklist, slug: str) -> str:
     end = worklist.examined[slug].ledger_end
     if end is None and worklist.villages[slug].kind in ("township", "county"):
         return _("这是乡镇或县自己的公开内容。")
+    if end and (gaps := worklist.examined[slug].gaps):
+        return _("账查到 {month}，{months} 的账还没有或者暂不公开。").format(
+            month=month_of(end), months=months_named(gaps)
+        )
     return _("账查到 {month}。").format(month=month_of(end)) if end else _("没有一个月的账可查。")

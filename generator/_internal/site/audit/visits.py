@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -36,8 +37,12 @@ def next_visits(
     """Return which of ``villages`` to visit; ``questions`` are theirs, most money first."""
     day, visits = worklist.as_of, dict[str, Visit]()
     present = [one for one in villages if one.kind in ("village", "community") and one.is_open_on(day)]
+    unclosed = Counter(q.village.slug for q in questions if q.state is not FlagState.CLOSED)
     groups = (
-        (_UNANSWERED, (_unanswered(worklist, q) for q in questions if q.state in _WAITING)),
+        (
+            _UNANSWERED,
+            (_unanswered(worklist, q, unclosed[q.village.slug]) for q in questions if q.state in _WAITING),
+        ),
         (_ANSWERED, (_answered(worklist, q) for q in questions if q.state is FlagState.ANSWERED)),
         (_SILENT, _silent(worklist, present)),
     )
@@ -60,9 +65,11 @@ def next_visits(
     return list(visits.values())
 
 
-def _unanswered(worklist: Worklist, question: Question) -> Visit:
+def _unanswered(worklist: Worklist, question: Question, unclosed: int) -> Visit:
     amount = question.flag.amount
     matter = _("有一件涉及 {amount} 元的事").format(amount=plain_amount(amount)) if amount else _("有一件事")
+    if unclosed > 1:
+        matter = _("共 {count} 件事没有了结，其中{matter}").format(count=unclosed, matter=matter)
     days = question.status.age(worklist.as_of)
     if question.state is FlagState.OPEN:
         reason = _("{matter}，还没问。").format(matter=matter)
@@ -72,11 +79,17 @@ def _unanswered(worklist: Worklist, question: Question) -> Visit:
         reason = _("{matter}，今天刚问。").format(matter=matter)
     else:
         reason = _("{matter}，问了 {days} 天没有答复。").format(matter=matter, days=days)
-    return Visit(question.village, reason, _(worklist.rules[question.flag.name].look_at))
+    return Visit(
+        question.village, reason + question.flag.caveat, _(worklist.rules[question.flag.name].look_at)
+    )
 
 
 def _answered(worklist: Worklist, question: Question) -> Visit:
-    return Visit(question.village, _("有答复，还没有核实。"), _(worklist.rules[question.flag.name].look_at))
+    return Visit(
+        question.village,
+        _("有答复，还没有核实。") + question.flag.caveat,
+        _(worklist.rules[question.flag.name].look_at),
+    )
 
 
 def _silent(worklist: Worklist, villages: Sequence[Village]) -> Iterator[Visit]:

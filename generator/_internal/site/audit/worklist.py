@@ -20,6 +20,7 @@ from generator._internal.flags.flag_log import FlagLog, FlagState, FlagStatus, G
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import _
 from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.model.period import Period
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import County
 from generator._internal.records.receipt_store import ReceiptStore, store_of
@@ -27,18 +28,19 @@ from generator._internal.site.parts.pagination import township_titles
 
 
 class ExaminedVillage(NamedTuple):
-    """What the red flags found in one village, what was said about it, and the last day of its ledger."""
+    """What the red flags found in one village, what was said about it, and its ledger's last day and gaps."""
 
     found: VillageFlags
     log: FlagLog
     ledger_end: date | None
+    gaps: tuple[Period, ...] = ()
 
 
 def examine(books: Books) -> ExaminedVillage:
     """Return all that the worklist needs of one village."""
     ends = (month.end for month in books.months if month.start <= books.as_of)
     log = read_flag_log(books.village, books.config, books.as_of)
-    return ExaminedVillage(village_flags(books), log, max(ends, default=None))
+    return ExaminedVillage(village_flags(books), log, max(ends, default=None), tuple(books.gaps))
 
 
 class Question(NamedTuple):

@@ -1,0 +1,52 @@
+"""Says on a flag itself which of the records that its rule reads could not be seen."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+
+from generator._internal.checks.books.parties import party_files
+from generator._internal.checks.books.village_books import LEDGER, Books
+from generator._internal.config.county_config import mask_digits
+from generator._internal.flags.red_flag import RedFlag
+from generator._internal.messages import _, translate_term
+from generator._internal.model.flag import Flag
+from generator._internal.model.period import Period
+
+
+def months_named(months: Iterable[Period]) -> str:
+    """Return how a sentence names ``months``."""
+    return _("、").join(month.text for month in months)
+
+
+def unused_parties(books: Books) -> list[str]:
+    """Return a sentence for each file of parties that is not used in full; ask through ``books.once``."""
+    unread, unfit = _("{file} 没有读进来，没有比对"), _("{file} 里有对不上账的行，那些行没有用。")
+    return [
+        (unfit if file.unfit else unread).format(file=mask_digits(file.path))
+        for file in books.once(party_files).values()
+        if file.unfit != []
+    ]
+
+
+def with_unseen(flag: Flag, red_flag: RedFlag, books: Books) -> Flag:
+    """Return ``flag`` as only likely, and saying why, if records that could change it are not there."""
+    if not (unseen := _("；").join(_unseen(flag, (*red_flag.needs, *red_flag.also_reads), books))):
+        return flag
+    caveat = _("{unseen}，所以这件事和它的金额都可能不对。").format(unseen=unseen)
+    return replace(flag, message=flag.message + caveat, is_likely=True, caveat=caveat)
+
+
+def _unseen(flag: Flag, items: tuple[str, ...], books: Books) -> Iterator[str]:
+    if LEDGER in items and (books.gaps or books.once(unused_parties)):
+        tables = {(row.item, row.stem) for row in flag.rows}
+        starts = (one.period.start for one in books.package.resources if (one.item.name, one.stem) in tables)
+        first, files = min([flag.day, *starts]), books.once(party_files)
+        if gaps := [month for month in books.gaps if month.end >= first]:
+            yield _("{months} 的账还没有或者暂不公开").format(months=months_named(gaps))
+        unused = (r.period for r in books.resources(LEDGER) if r.path in files and files[r.path].unfit != [])
+        if months := [month for month in unused if month.end >= first]:
+            yield _("{months} 的收款人、经办人有的没有读进来").format(months=months_named(months))
+    for item in dict.fromkeys(items):
+        if item != LEDGER and (held := [one for one in books.unusable(item) if one.is_held_back]):
+            yield _("「{item}」有的暂不公开").format(item=translate_term(held[0].item.title))
