@@ -14,6 +14,7 @@ from generator._internal.flags.lot_seed import lot_seed
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared
 from generator._internal.model.village import Township, Village
 from generator._internal.records.find_files import County
+from generator._internal.site.audit.visits import next_visits
 from generator._internal.site.audit.worklist import ExaminedVillage, Worklist, gather_worklist
 from generator._internal.site.audit.worklist_addresses import Addresses, Selection
 from generator._internal.site.audit.worklist_pages import WorklistPages
