@@ -167,6 +167,8 @@ class RedFlag(ABC):
         self, books: Books, reason: str, rows: Sequence[tuple[Row, Decimal | None]]
     ) -> Iterator[NotCompared]:
         """Yield one note for the ``rows``, each with its money, that are let pass on words alone."""
+        if len(rows) > _MOST_NAMED:
+            rows = sorted(rows, key=lambda one: -(one[1] or 0))
         if rows:
             where = _("见{rows}。").format(rows=title_of_rows([row for row, _amount in rows]))
             total = sum((amount for _row, amount in rows if amount), Decimal(0))

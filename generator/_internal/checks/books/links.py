@@ -1,4 +1,9 @@
-"""Links the sums that tables state with the ledger's entries: by key, or else by name, party and amount."""
+"""Links the sums that tables state with the ledger's entries: by key, or else by name, party and amount.
+
+A *stated sum* is money that a table says came in or went out, such as a contract's 已收. Its *link* is the
+ledger's entries that were taken for that money. An entry is *declared* if it cites the row's key, as in
+「（合同 2024-03）」, and else only *likely*. A row's *matter* is the thing that it is about: a pond.
+"""
 
 from __future__ import annotations
 
@@ -36,6 +41,13 @@ _MONEY_WORDS = lazy_regex(
     r"承包金?|发包|租[金赁]?|流转|补[助贴偿]|奖补|转移支付|财政[所局]?|政府|上级|下?拨[付入来]?|[县镇乡]里?|捐[赠助]?|收[入回]"
     r"|[交缴转][来纳入]?|各[户组]|农户|部分|剩余|结算|[归偿]?还|[借贷]入?|本金|征地|土地|留用|工作|一次性|预收|处置"
 )
+# Words that the names of unrelated matters share.
+_GENERIC = lazy_regex(
+    "村?干部|产业|发展|高速|公路|[征占]地|农[村业]|乡村|振兴|经济|基本|人员|服务|运转|组织|保障"
+)
+# Keys as clerks write them by hand: 合同2025-01、2025-02两户合交.
+_KEY = "[A-Za-z0-9]++(?:-[A-Za-z0-9]++)++"
+_LOOSE_KEYS = lazy_regex(rf"(\w\w)(?:编?号)?[:： ]*({_KEY}(?: *[、，,和及/] *{_KEY})*)")
 # The ledger has many other incomes in the categories of these.
 _OFTEN_ALIKE = (kinds.RENT, kinds.GRANT, kinds.SALE, kinds.RECEIVABLE)
 _SIDE_COSTS = lazy_regex(f"{FEES}|误工|误餐|会议|验收费|维修|养护|清淤|电费")
@@ -53,8 +65,9 @@ _PETTY = Decimal(500)
 class Link:
     """The ``entries`` that make up a stated sum, and how much of them is ``booked`` towards it.
 
-    ``surplus`` has the entries of the same matter that are left over, each with its amount. ``likely`` are
-    those of both that cite no key. ``has_keys`` says that the ledger cites rows of this table at all.
+    ``surplus`` is what the ledger has for the same matter beyond the stated sum, by entry: a second payment
+    for one road. ``likely`` are the entries and the surplus that cite no key. A link ``is_weak`` if a person
+    has to see whether those are the stated money. ``has_keys`` says that the ledger cites rows of this table.
     ``rivals`` are entries that went to another row and fit this one as well, each with that row's sum.
     """
 
@@ -64,6 +77,7 @@ class Link:
     surplus: dict[LedgerEntry, Decimal] = field(default_factory=dict)
     likely: set[LedgerEntry] = field(default_factory=set)
     has_keys: bool = False
+    is_weak: bool = False
     rivals: dict[LedgerEntry, StatedSum] = field(default_factory=dict)
 
     @property
@@ -113,6 +127,18 @@ def _core(text: str) -> str:
     return _MONEY_WORDS.sub("", subject_of(text))
 
 
+@lru_cache(maxsize=8_192)
+def _distinct(text: str) -> str:
+    """Return the core of ``text`` without generic words: 培训 of 村干部培训经费."""
+    return _GENERIC.sub("", _core(text))
+
+
+def _share_a_word(first: str, second: str) -> bool:
+    """Return whether two texts share more than generic words, or have the same core."""
+    is_same = _core(first) == _core(second) != ""
+    return is_same or not pairs_of(_distinct(first)).isdisjoint(pairs_of(_distinct(second)))
+
+
 class _Linker:
     """Shares out one side of the ledger, the surest links first."""
 
@@ -139,17 +165,22 @@ class _Linker:
         self._lengths = set(map(len, self._tenants)) - {0, 1}
         self._named: dict[LedgerEntry, list[StatedSum]] = {}
         known = {link.stated.key for link in links}
+        self._cited_words: set[str] = set()
         for entry in entries:
+            text = f"{entry.summary}；{entry.remark}"
+            keys = books.citations(text)
+            self._cited_words.update(key[0] for key in keys if key in known)
+            for word, run in _LOOSE_KEYS.findall(text) if "-" in text else ():
+                keys += [(word, key) for key in re.findall(_KEY, run)]
             # A key that no row has may be mistyped, and binds the entry to nothing.
-            for key in books.citations(entry.summary + entry.remark):
+            for key in dict.fromkeys(keys):
                 if key in known:
                     self._by_key.setdefault(key, []).append(entry)
                     self._cited.setdefault(entry, []).append(key)
 
     def run(self, by_key_only: bool) -> None:
-        words = {word for keys in self._cited.values() for word, _key in keys}
         for link in self._links:
-            link.has_keys = link.stated.key is not None and link.stated.key[0] in words
+            link.has_keys = link.stated.key is not None and link.stated.key[0] in self._cited_words
         self._fill(self._declared, lambda _link, _entry: True, in_time=True)
         self._fill(self._declared, lambda _link, _entry: True, in_time=False)
         for in_time in () if by_key_only else (True, False):
@@ -169,6 +200,33 @@ class _Linker:
                 self._add_surplus(link, [e for e in self._candidates(link) if self._is_further(link, e)])
             if link.missing and not by_key_only:
                 link.rivals = {e: self._takers[e] for e in self._candidates(link) if self._is_rival(link, e)}
+        largest: dict[LedgerEntry, StatedSum] = {}
+        for link in sorted(self._links, key=lambda link: link.stated.amount):
+            if link.stated.kind in (kinds.GRANT, kinds.RUNNING_COSTS):
+                largest.update(dict.fromkeys(link.entries, link.stated))
+        for link in self._links:
+            link.is_weak = not self._is_strong(link, largest)
+
+    def _is_strong(self, link: Link, largest: dict[LedgerEntry, StatedSum]) -> bool:
+        """Return whether the likely entries have the sum's amount, its name or party, and its category.
+
+        None may be a part of a larger grant of another table; ``largest`` has each entry's.
+        """
+        stated, likely = link.stated, [entry for entry in link.entries if entry in link.likely]
+        if not likely:
+            return True
+        total = sum(entry.amount for entry in link.entries)
+        whole = stated.row.number("收到") if stated.kind is kinds.COMPENSATION else None
+        return any(one and abs(total - one) < 1 for one in (stated.amount, whole)) and all(
+            _is_filed_as(stated.kind, entry)
+            and (_has_name(stated, entry) or self._names_own_party(stated, entry))
+            and largest.get(entry, stated).amount <= stated.amount
+            for entry in likely
+        )
+
+    def _names_own_party(self, stated: StatedSum, entry: LedgerEntry) -> bool:
+        """Return whether an entry names the row's party, unless that is an office, which grants much."""
+        return stated.kind is not kinds.GRANT and self._names_party(stated, entry)
 
     def _is_rival(self, link: Link, entry: LedgerEntry) -> bool:
         stated, taker = link.stated, self._takers.get(entry, link.stated)
@@ -349,7 +407,8 @@ class _Linker:
 
     def _is_part(self, link: Link, entry: LedgerEntry) -> bool:
         stated = link.stated
-        return _is_of(stated.kind, entry) and _share(stated, entry) == 1 and not _is_side_cost(stated, entry)
+        is_named = _is_of(stated.kind, entry) and _share(stated, entry) == 1
+        return is_named and _share_a_word(stated.name, entry.summary) and not _is_side_cost(stated, entry)
 
     def _is_similar_part(self, link: Link, entry: LedgerEntry) -> bool:
         stated = link.stated
@@ -359,6 +418,7 @@ class _Linker:
             return _is_entity(stated, entry)
         core, name = _core(entry.summary), _core(stated.name + "，" + stated.row.text("指定用途"))
         is_named = _share(stated, entry) > 0.5 or share_named(core, name) > 0.7
+        is_named = is_named and (not _distinct(stated.name) or _share_a_word(name, entry.summary))
         is_tenant = stated.kind in (kinds.RENT, kinds.LOAN, kinds.GIFT) and self._names_party(stated, entry)
         return (is_named or is_tenant or self._says_only_party(stated, entry)) and not _is_side_cost(
             stated, entry
@@ -372,11 +432,13 @@ class _Linker:
         ):
             return False
         core, name = _core(entry.summary), _core(stated.name + "，" + stated.row.text("指定用途"))
-        if self._names_party(stated, entry) or (pairs_of(core) & pairs_of(name) and _may_be(stated, entry)):
+        if self._names_party(stated, entry) or (
+            _share_a_word(name, entry.summary) and _may_be(stated, entry)
+        ):
             return True
         is_hinted = (
-            not core
-            or set(core) & set(name)
+            not _distinct(core)
+            or set(_distinct(core)) & set(_distinct(name))
             or stated.kind not in _OFTEN_ALIKE
             or (stated.kind is kinds.RECEIVABLE and stated.kind.words.search(entry.summary))
         )
@@ -388,7 +450,7 @@ class _Linker:
         if not _is_of(stated.kind, entry) or not _is_entity(stated, entry):
             return False
         if stated.kind is kinds.RUNNING_COSTS:
-            return stated.start <= entry.day <= stated.end
+            return stated.start <= entry.day <= stated.end and self._is_unclaimed(stated, entry)
         return len(_core(entry.summary)) < 2 and self._is_unclaimed(stated, entry)
 
     def _is_of_series(self, link: Link, entry: LedgerEntry) -> bool:
@@ -410,8 +472,10 @@ class _Linker:
             taker is None
             or taker.item == stated.item
             or taker.amount == stated.amount
-            or stated.item in ("debts", "receivables", "operating_funds")
-            or not pairs_of(_core(taker.name)).isdisjoint(pairs_of(_core(stated.name)))
+            or stated.item in ("debts", "receivables")
+            # Running costs under a generic name may be the total of several grants.
+            or (stated.item == "operating_funds" and not _distinct(stated.name))
+            or _share_a_word(taker.name, stated.name)
         )
 
     def _is_further(self, link: Link, entry: LedgerEntry) -> bool:
@@ -450,6 +514,19 @@ def _pool(link: Link) -> str:
 
 def _is_of(kind: kinds.Kind, entry: LedgerEntry) -> bool:
     return entry.category in kind.categories or kind.words.search(entry.summary) is not None
+
+
+def _is_filed_as(kind: kinds.Kind, entry: LedgerEntry) -> bool:
+    """Return whether an entry has a category of ``kind``, or its words and no category of another."""
+    is_taken = kind.categories or entry.category in (*kinds.RENT.categories, *kinds.GIFT.categories)
+    is_free = entry.category.startswith("其他") or not is_taken
+    return entry.category in kind.categories or (is_free and kind.words.search(entry.summary) is not None)
+
+
+def _has_name(stated: StatedSum, entry: LedgerEntry) -> bool:
+    """Return whether an entry repeats what tells the row's matter from others. A dividend has no name."""
+    share = share_named(_distinct(stated.name), _distinct(entry.summary))
+    return stated.kind is kinds.DIVIDEND or share > 0.7 or _share(stated, entry) == 1
 
 
 def _may_be(stated: StatedSum, entry: LedgerEntry) -> bool:

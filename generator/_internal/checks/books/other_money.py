@@ -14,8 +14,9 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _BESIDE = "押金|保证金|利息|付息|违约金|滞纳金|罚[款金息]"
 _BESIDE_PRINCIPAL = lazy_regex(_BESIDE)
-_BESIDE_INCOME = lazy_regex(f"{_BESIDE}|借[款入]|暂借|贷款(?!贴)|往来款|保险[赔理]")
-_BESIDE_RENT = lazy_regex(f"{_BESIDE_INCOME.pattern}|赔[偿款]|[水电]费")
+_BESIDE_INCOME = lazy_regex(f"{_BESIDE}|借[款入]|暂借|贷款(?!贴)|往来款|保险[赔理][款赔]?")
+_BESIDE_RENT = lazy_regex(f"{_BESIDE_INCOME.pattern}|赔[偿款]|[水电]费|补助|奖补|捐[款赠]")
+_BESIDE_GIVEN = lazy_regex(f"{_BESIDE_INCOME.pattern}|(?:租金|租赁费|承包[费款金])(?![补奖])")
 # What was kept back of a price is called a 保证金 too.
 _BESIDE_PRICE = lazy_regex("押金|(?:履约|投标|工资)保证金|利息|违约金|滞纳金|罚[款金息]")
 FEES = "设计|监理|审计|勘[测察]|测绘|代理"
@@ -24,6 +25,9 @@ _FEE = rf"(?:{FEES})(?=(?:服务|咨询|[及和与、]\w\w)*[费款])|(?:设计|
 _OTHER = {
     kinds.RENT: _BESIDE_RENT,
     kinds.SALE: _BESIDE_RENT,
+    kinds.COMPENSATION: _BESIDE_GIVEN,
+    kinds.GRANT: _BESIDE_GIVEN,
+    kinds.GIFT: _BESIDE_GIVEN,
     kinds.LOAN: _BESIDE_PRINCIPAL,
     kinds.RECEIVABLE: _BESIDE_PRINCIPAL,
     kinds.WORKS: lazy_regex(f"{_BESIDE_PRICE.pattern}|{_FEE}"),
@@ -42,18 +46,25 @@ _RELATIVE = {
 
 def is_other_nature(kind: Kind, entry: LedgerEntry, matter: str = "") -> bool:
     """Return whether ``entry`` is only a deposit, interest or the like, and ``matter`` is no such thing."""
+    return bool(other_nature(kind, entry, matter))
+
+
+def other_nature(kind: Kind, entry: LedgerEntry, matter: str) -> str:
+    """Return the word by which ``entry`` is of another nature than ``matter``; "" if it is not."""
     other, text = _OTHER.get(kind, _BESIDE_INCOME), plain(entry.summary)
     # The remark and the category speak only where the summary does not say what it is.
     said = other.findall(text if kind.words.search(text) else f"{text}/{entry.category}/{entry.remark[:6]}")
-    if all(word in matter for word in said) or _PRINCIPAL.search(text):
-        return False
-    return not any(kind.words.search(part) and not other.search(part) for part in _CLAUSE.split(text))
+    word = next((word for word in said if word not in matter), "")
+    if not word or _PRINCIPAL.search(text):
+        return ""
+    is_mixed = any(kind.words.search(part) and not other.search(part) for part in _CLAUSE.split(text))
+    return "" if is_mixed else word
 
 
 def most_towards(stated: StatedSum, entry: LedgerEntry) -> Decimal:
     """Return how much of ``entry`` can be the stated money, going by what it says it is."""
     row, kind = stated.row, stated.kind
-    if is_other_nature(kind, entry, stated.name + row.text("指定用途")):
+    if other_nature(kind, entry, stated.name + row.text("指定用途")):
         return ZERO
     if kind is not kinds.WORKS and (parts := _INCLUDED.findall(plain(f"{entry.summary};{entry.remark}"))):
         return min(entry.amount, max(ZERO, entry.booked - max(map(Decimal, parts))))

@@ -38,7 +38,6 @@ _PAY = lazy_regex(
     f"误工(?!餐)|(?:{POST.pattern}).{{0,8}}(?:报酬|工资|补[贴助]|津贴|奖|绩效|(?:通讯|交通|电话|值[班守]|加班|辛苦)费)"
 )
 _ARREARS = lazy_regex("补发|上季度|[上去]年")
-_MOST_ROWS = 24
 
 
 def _over(red_flag: RedFlag, link: Link, column: str, limit: Decimal, before: Decimal = kinds.ZERO) -> Flag:
@@ -66,7 +65,7 @@ def _over(red_flag: RedFlag, link: Link, column: str, limit: Decimal, before: De
         booked=money(link.total),
         excess=money(excess),
     )
-    others = [entry.row for entry in entries[-_MOST_ROWS:] if entry is not first]
+    others = [entry.row for entry in entries if entry is not first]
     return red_flag.flag(
         [*([first.row] if first else []), link.stated.row, *others],
         excess,
@@ -205,7 +204,7 @@ class DebtDiffers(_Differs):
             tables = [r for r in books.resources("debts") if r.period.start <= entry.day <= r.period.end]
             is_loan = _BORROWING.search(entry.summary) and not re.search("息|[暂预]|备用金", entry.summary)
             if tables and is_loan and entry.amount >= self.least and entry.category != "利息":
-                message = _("账上 {day} 有一笔 {amount} 元的借款或还款，「{table}」里没有找到。").format(
+                message = _("账上 {day} 有一笔 {amount} 元像是借款或还款，「{table}」里没有找到。").format(
                     day=entry.day, amount=money(entry.amount), table=tables[0].title
                 )
                 yield self.flag([entry.row], entry.amount, message + likely_note(True), is_likely=True)
@@ -258,10 +257,8 @@ class PayAboveTable(RedFlag):
 
     def _flag(self, rows: Sequence[Row], entries: Sequence[LedgerEntry], excess: Decimal) -> Flag:
         times = Counter(entry.amount for entry in entries)
-        listed, posts = (
-            {row.number("发放金额") for row in rows},
-            [row.role("lead") for row in rows[:_MOST_ROWS]],
-        )
+        listed = {row.number("发放金额") for row in rows}
+        posts = {row.role("lead") for row in rows}
 
         def oddness(entry: LedgerEntry) -> tuple[bool, bool, bool, Decimal, date]:
             is_regular = entry.amount in listed or times[entry.amount] == 3
@@ -271,14 +268,13 @@ class PayAboveTable(RedFlag):
             return abs(entry.amount - excess) < 1, not is_regular, not is_listed, entry.amount, entry.day
 
         table = rows[0].resource
-        message = _(
-            "账上这一期的报酬和补贴共 {booked} 元，「{table}」合计 {stated} 元；"
-            "抵掉别的期间的，还多 {excess} 元。"
-        )
+        message = _("账上这一期的报酬和补贴共 {booked} 元，「{table}」合计 {stated} 元；")
+        is_net = excess != _sum(entries) - _stated(rows)
+        message += _("抵掉别的期间的，还多 {excess} 元。") if is_net else _("多 {excess} 元。")
         return self.flag(
             [
-                *(entry.row for entry in sorted(entries, key=oddness, reverse=True)[:_MOST_ROWS]),
-                *rows[:_MOST_ROWS],
+                *(entry.row for entry in sorted(entries, key=oddness, reverse=True)),
+                *rows,
             ],
             excess,
             message.format(

@@ -10,10 +10,10 @@ from typing import ClassVar
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.links import Link
-from generator._internal.checks.books.other_money import most_towards
+from generator._internal.checks.books.other_money import most_towards, other_nature
 from generator._internal.checks.books.resolutions import excused
 from generator._internal.checks.books.rows import LedgerEntry
-from generator._internal.checks.books.village_books import LEDGER, Books
+from generator._internal.checks.books.village_books import LEDGER, Books, months_between
 from generator._internal.checks.books.wording import names_matter
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import (
@@ -46,13 +46,17 @@ class Unbooked(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each missing sum, however many tables state it."""
         matters: dict[object, list[list[Link]]] = {}
-        unknown: list[Link] = []
+        unknown: dict[str, list[Link]] = {}
+        weak: dict[tuple[LedgerEntry, ...], list[Link]] = {}
         for link in books.once(all_links):
             stated = link.stated
-            if stated.kind not in self.sums or not link.missing or link.missing < self.least:
+            if stated.kind not in self.sums:
                 continue
-            if not link.is_comparable(books):
-                unknown.append(link)
+            if not link.missing or link.missing < self.least:
+                if link.is_weak and link.booked >= self.least:
+                    weak.setdefault(tuple(e for e in link.entries if e in link.likely), []).append(link)
+            elif not link.is_comparable(books):
+                unknown.setdefault(_why_unknown(books, link), []).append(link)
             elif kinds.is_said_to_bypass(books, stated, link.missing):
                 continue
             elif kinds.bypasses_ledger(books, stated):
@@ -66,12 +70,13 @@ class Unbooked(RedFlag):
                 else:
                     same.append(link)
         yield from (self._flag(books, group) for groups in matters.values() for group in groups)
-        if unknown:
-            reason = _("{tables}里有的钱账上没有找到；它可能记在的月份，账还没有或者暂不公开，所以没有比对。")
-            rows = title_of_rows([link.stated.row for link in unknown])
-            yield self.not_compared(
-                books, reason.format(tables=rows), sum((link.missing for link in unknown), kinds.ZERO)
+        for reason, links in unknown.items():
+            yield from self.unproved(books, reason, [(link.stated.row, link.missing) for link in links])
+        for entries, links in weak.items():
+            reason = _("表里的钱没有按编号对上，是把{entries}当作了它，不能肯定是同一笔钱。").format(
+                entries=title_of_rows([entry.row for entry in entries])
             )
+            yield from self.unproved(books, reason, [(link.stated.row, link.booked) for link in links])
 
     def _is_settled(self, books: Books, link: Link) -> bool:
         """Return whether a meeting wrote the debt off, or the dividend is on record as still owed."""
@@ -88,29 +93,31 @@ class Unbooked(RedFlag):
 
     def _flag(self, books: Books, group: Sequence[Link]) -> Flag:
         link, stated = group[0], group[0].stated
-        message = _("{row}的「{column}」是 {stated} 元，账上找到 {booked} 元，少 {missing} 元。").format(
-            row=row_title(stated),
-            column=column_title(stated),
-            stated=money(stated.amount),
-            booked=money(link.booked),
-            missing=money(link.missing),
-        )
+        message = _shortfall(link)
         if kinds.PAID_ELSEWHERE.search(_OF_HOUSEHOLDS.sub("", kinds.note_of(stated.row))):
-            message += _("表里写了由别处代管或支付，但没有别的记录可以印证。")
-        if aside := _set_aside(books, link):
-            message += _(
-                "{rows}提到了它，但已经冲销、退回，或者写明是押金、利息、借款、设计监理费、别的年份的钱，没有算。"
-            ).format(rows=title_of_rows([entry.row for entry in aside]))
-        rivals = dict(list(link.rivals.items())[:_MOST_ENTRIES])
-        others = list(dict.fromkeys(one.row for one in rivals.values()))
+            message += _("表里写了由别处代管或支付，但没有找到别的记录可以印证。")
+        aside: dict[str, list[LedgerEntry]] = {}
+        for entry in _set_aside(books, link):
+            word = other_nature(stated.kind, entry, stated.name + stated.row.text("指定用途"))
+            aside.setdefault(word, []).append(entry)
+        for word, own in aside.items():
+            said = (
+                _("{rows}像是提到了它，但写着「{word}」，没有算。")
+                if word
+                else _("{rows}像是提到了它，没有算。")
+            )
+            message += said.format(rows=title_of_rows([entry.row for entry in own]), word=word)
+        rivals = sorted(link.rivals, key=lambda entry: -entry.amount)
+        others = list(dict.fromkeys(link.rivals[entry].row for entry in rivals))
         if others:
             message += _("账上有的钱看不出是哪一行的，少的也可能是{rows}的。").format(
                 rows=title_of_rows(others)
             )
-        entries = dict.fromkeys((*link.entries[-_MOST_ENTRIES:], *aside, *rivals))
+        beside = (entry for own in (*aside.values(), rivals) for entry in own[:_MOST_ENTRIES])
+        entries = dict.fromkeys((*link.entries, *beside))
         is_likely = bool(link.likely or rivals) or not link.has_keys
         return self.flag(
-            [*(one.stated.row for one in group), *others, *(entry.row for entry in entries)],
+            [*(one.stated.row for one in group), *others[:_MOST_ENTRIES], *(entry.row for entry in entries)],
             link.missing,
             message + likely_note(is_likely),
             day=next(filter(None, map(stated.row.day, _DAYS)), stated.needed[1]),
@@ -119,11 +126,30 @@ class Unbooked(RedFlag):
         )
 
 
+def _shortfall(link: Link) -> str:
+    return _("{row}的「{column}」是 {stated} 元，账上找到 {booked} 元，少 {missing} 元。").format(
+        row=row_title(link.stated),
+        column=column_title(link.stated),
+        stated=money(link.stated.amount),
+        booked=money(link.booked),
+        missing=money(link.missing),
+    )
+
+
+def _why_unknown(books: Books, link: Link) -> str:
+    """Return what the ledger lacks of a sum, and the days in which that may still stand."""
+    said = _shortfall(link) if link.booked else _("表里有的钱，账上没有找到。")
+    lacking = [month for month in months_between(*link.stated.needed) if month not in books.months]
+    if any(month.start <= books.last_day for month in lacking) or not books.months:
+        return said + _("它可能记在的月份，有的账还没有或者暂不公开，所以没有比对。")
+    return said + _("账只到 {day}，它可能记在这以后，所以没有比对。").format(day=books.last_day)
+
+
 def _set_aside(books: Books, link: Link) -> list[LedgerEntry]:
-    """Return the entries of a sum's time that speak of its matter, and do not count towards it."""
+    """Return the entries of a sum's time that speak of its matter, and do not count; largest first."""
     stated, entries = link.stated, books.net_entries
     first = bisect_left(entries, stated.start, key=attrgetter("day"))
-    return [
+    found = (
         entry
         for entry in entries[first : first + _MOST_READ]
         if entry.is_income == stated.is_income
@@ -133,7 +159,8 @@ def _set_aside(books: Books, link: Link) -> list[LedgerEntry]:
             or stated.key in books.citations(entry.summary + entry.remark)
         )
         and not most_towards(stated, entry)
-    ][:_MOST_ENTRIES]
+    )
+    return sorted(found, key=lambda entry: -entry.booked)
 
 
 def _repeats(link: Link, group: Sequence[Link]) -> bool:
@@ -153,6 +180,7 @@ class IncomeNotBooked(Unbooked):
         "合同的「已收」、收回的应收款或资产的「处置收入」，比账上找到的收入多 {least} 元以上。"
         "先按摘要和备注里的合同号找，再按名称、对方、金额和日期找；账上的一笔钱只算一次。"
         "账要记到表公开的上一个月；还差几个月的，钱可能记在那几个月里，只列为没有比对。"
+        "账上已有的租金够到账的最后一个月、表又是在那以后公开的，少的部分也只列为没有比对。"
         "金额相同、却写明是别的收入的（如保险赔款），不算找到。"
         "押金、利息、违约金、借款，写着合同号也不算；别的年份的租金，只在表里的数多于一年的租金、或者备注说含着它时才算。"
         "备注写着哪个月预收、而那个月的账不在这里的，也列为没有比对。"

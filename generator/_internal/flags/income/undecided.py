@@ -1,4 +1,9 @@
-"""Red flags on large payments that no meeting on record decided."""
+"""Red flags on large payments that no meeting on record decided.
+
+A *decision* is what the minutes show for one payment. A *reading* is a passage of the minutes that let a
+payment pass, kept so that a person can read it again. A *link* joins a sum that a table states with the
+ledger's entries for it, and its *surplus* is what was paid beyond that sum (see ``checks.books.links``).
+"""
 
 from __future__ import annotations
 
@@ -21,7 +26,7 @@ from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.overpaid import ProjectOverpaid
 from generator._internal.flags.payments.likeness import PAY
-from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag, title_of_rows
+from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag
 from generator._internal.flags.works.overruns import CHANGE, allowed_price
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -50,8 +55,8 @@ class _Undecided(RedFlag):
     large_expense: Decimal = LARGE_EXPENSE
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
-        """Yield one flag for each matter, with all its large payments."""
-        matters: dict[object, list[tuple[LedgerEntry, Decision]]] = {}
+        """Yield one flag for the large payments on each thing, or under each sum that a meeting allowed."""
+        groups: dict[object, list[tuple[LedgerEntry, Decision]]] = {}
         unknown: list[LedgerEntry] = []
         claimed: list[tuple[Row, Decimal]] = []
         decisions = books.once(_Decisions)
@@ -62,15 +67,15 @@ class _Undecided(RedFlag):
                 books.once(readings_of).extend(decisions.readings[entry])
             if decision.state is self.state:
                 keys = tuple(books.citations(entry.summary + entry.remark))
-                matter = keys or (subject_of(entry.summary), entry.remark, entry.day.year, entry.day.month)
-                matters.setdefault((decision.day, decision.passed) if decision.limit else matter, []).append(
+                thing = keys or (subject_of(entry.summary), entry.remark, entry.day.year, entry.day.month)
+                groups.setdefault((decision.day, decision.passed) if decision.limit else thing, []).append(
                     (entry, decision)
                 )
             if decision.state is DecisionState.UNKNOWN:
                 unknown.append(entry)
         is_set = "large_expense" in books.config.settings.thresholds
         line = _("大额的线是县里定的 {line} 元。") if is_set else _("大额的线是程序的默认值 {line} 元。")
-        for payments in matters.values():
+        for payments in groups.values():
             (first, decision), total = payments[0], sum((entry.amount for entry, _d in payments), kinds.ZERO)
             paid = (
                 _("{day} 付了 {amount} 元，")
@@ -89,15 +94,15 @@ class _Undecided(RedFlag):
             ]
             yield self.flag(rows, total, message + line.format(line=money(self.large_expense)))
         if self.state is DecisionState.NONE_NAMED:
-            reason = _("有的大额支出按摘要是工资、水电费或代发的钱，不用开会；没有别的记录可以印证。")
+            reason = _("有的大额支出没有找到决定它的会议，只凭摘要里的字当作了不用开会的开支。")
             yield from self.unproved(books, reason, claimed)
         if unknown and self.state is DecisionState.NOT_ON_RECORD:
             reason = _(
                 "{count} 笔大额支出没有和会议对照：那时的会议记录没有公开、暂不公开，或者还不到公开的时候。"
             )
-            rows = [entry.row for entry in unknown]
-            reason = reason.format(count=len(rows)) + _("见{rows}。").format(rows=title_of_rows(rows))
-            yield self.not_compared(books, reason, sum((entry.amount for entry in unknown), kinds.ZERO))
+            yield from self.unproved(
+                books, reason.format(count=len(unknown)), [(e.row, e.amount) for e in unknown]
+            )
 
     def said(self, decision: Decision) -> str:
         """Return what the records show of the decision."""
@@ -106,7 +111,7 @@ class _Undecided(RedFlag):
         if decision.state is DecisionState.NOT_ON_RECORD:
             return _("写到的会议在会议记录里没有找到。")
         if decision.limit is None:
-            return _("写到的 {day} 的会议，记录里没有通过这件事。").format(day=decision.day)
+            return _("写到的 {day} 的会议，记录里没有读到通过了这件事。").format(day=decision.day)
         said = _("比程序从 {day} 的会议记录里读到的 {limit} 元多。")
         return said.format(day=decision.day, limit=money(decision.limit))
 
@@ -145,7 +150,7 @@ class _Decisions:
         books = self._books
         asked = [entry for entry in books.payments if entry.amount > line or "会" in entry.remark]
         links = books.once(all_links) if asked else ()
-        stated = {entry: link.stated for link in reversed(links) for entry in link.entries}
+        sum_of = {entry: link.stated for link in reversed(links) for entry in link.entries}
         overpaid = {
             e
             for link in links
@@ -159,14 +164,14 @@ class _Decisions:
         shares = sum((row.number("分配到户") or 0 for row in books.rows("land_compensation")), kinds.ZERO)
         for entry in asked:
             take_readings(books)
-            text, matter = entry.summary, stated.get(entry)
+            text, stated = entry.summary, sum_of.get(entry)
             is_running = entry.amount <= 2 * usual.get(subject_of(text), 0) and _RUNNING.search(text)
             is_pay = _WAGES.search(text) and (entry.category in PAY or "工资" in text)
             is_in_pay_table = entry.category in PAY and any(
                 one.period.start <= entry.day <= one.period.end for one in books.resources("cadre_pay")
             )
             # Repaying a listed debt, or paying a dividend as planned, was decided before.
-            is_owed = matter is not None and matter.kind is not kinds.WORKS and matter.column != "本期增加"
+            is_owed = stated is not None and stated.kind is not kinds.WORKS and stated.column != "本期增加"
             is_handed_on = _HANDED_ON.search(text) and (
                 "补" not in text or books.resources("land_compensation")
             )
@@ -174,23 +179,23 @@ class _Decisions:
                 kinds.COMPENSATION.words.search(text) and _TO_HOUSEHOLDS.search(text)
             )
             shares -= entry.amount if is_share else 0
-            keys = [*books.citations(entry.remark), *([matter.key] if matter and matter.key else [])]
+            keys = [*books.citations(entry.remark), *([stated.key] if stated and stated.key else [])]
             about = text + "".join(f"（{word} {key}）" for word, key in keys)
             cited = entry.remark + (
                 "；" + text if re.search("[经按据].*会|会.*(?:决|通过|同意)", text) else ""
             )
             decision = decision_of(books, cited, about, entry.amount, entry.day, row=entry.row)
             if (
-                matter is not None
-                and matter.kind is kinds.WORKS
+                stated is not None
+                and stated.kind is kinds.WORKS
                 and decision.state is not DecisionState.DECIDED
             ):
                 # The project's row may name the meeting, and the meeting the project in other words.
-                named = matter.row.text("决议") if decision.state is DecisionState.NONE_NAMED else cited
-                decision = decision_of(books, named, matter.name, entry.amount, entry.day, row=entry.row)
+                named = stated.row.text("决议") if decision.state is DecisionState.NONE_NAMED else cited
+                decision = decision_of(books, named, stated.name, entry.amount, entry.day, row=entry.row)
             if entry in overpaid and decision.meeting is not None:
                 continue
-            if matter and _is_changed(books, matter.row, entry, decision):
+            if stated and _is_changed(books, stated.row, entry, decision):
                 # The red flags on prices hold a change against what was allowed.
                 decision = decision._replace(state=DecisionState.DECIDED, limit=None, passed="")
             self.readings[entry] = [

@@ -43,6 +43,8 @@ _KINDS = tuple(
     )
 )
 _KEY = lazy_regex(r"合同号? ?([A-Za-z0-9-]+)")
+# The county's comparison can flag so many of a village's cheapest contracts of a kind, and of its largest.
+_DRAFTED = 4
 _OF_TIME = ("季", "年")
 _DEPOSIT = lazy_regex("押金|保证金|[定订]金|违约金")
 
@@ -84,7 +86,7 @@ class LongCheapLease(RedFlag):
             if state in (DecisionState.DECIDED, DecisionState.LIKELY):
                 continue
             if _is_shared(books, lease):
-                reason = _("合同期限长、租金低；账上有它的分成收入，够不够数没有比对。")
+                reason = _("合同期限长、租金低；账上有像是它的分成的收入，够不够数没有比对。")
                 yield from self.unproved(books, reason, [(lease.row, round(lease.rent or ZERO, 2))])
                 continue
             term = (
@@ -107,7 +109,7 @@ class LongCheapLease(RedFlag):
             )
             is_unknown = state is DecisionState.UNKNOWN
             if is_unknown and lease.rent:
-                reason = _("「{name}」期限长、租金低，写到的会议不在现有的记录里，无法核对")
+                reason = _("「{name}」期限长、租金低，当时的会议记录不在这里，无法核对")
                 yield self.not_compared(books, reason.format(name=lease.name), round(lease.rent, 2))
                 continue
             message += _("当时的会议记录不在这里，无法核对。") if is_unknown else _("没有找到决定它的会议。")
@@ -116,15 +118,17 @@ class LongCheapLease(RedFlag):
 
 
 class Rents(NamedTuple):
-    """A village's ``prices`` of one ``kind`` and unit, ascending, and its cheapest unflagged contracts.
+    """A village's ``prices`` of one ``kind`` and unit, ascending, and its unflagged contracts.
 
-    Each of those is a price, a quantity, and a flag that has the contract's name for a message, or the note
-    on the minutes that speak for it.
+    Each of those is a price and a quantity. The ``drafted`` have a flag with the contract's name for a
+    message, or the note on the minutes that speak for it; the ``rest`` only the title of their row.
     """
 
+    village: str
     kind: tuple[str, str]
     prices: tuple[Decimal, ...]
-    cheapest: tuple[tuple[Decimal, Decimal, Flag | NotCompared], ...]
+    drafted: tuple[tuple[Decimal, Decimal, Flag | NotCompared], ...]
+    rest: tuple[tuple[Decimal, Decimal, str], ...]
 
 
 class LowRent(CountyRedFlag[Rents]):
@@ -137,6 +141,7 @@ class LowRent(CountyRedFlag[Rents]):
     rule = N_(
         "单价不到同类合同中位数的 {percent}%。同类是种类和计量单位都相同；没有写单价的，用年租金除以数量。"
         "先和本村的比（至少另有 {in_village} 份），再和全县别的村比（至少 {in_county} 份）。"
+        "和全县比时，一个村的一类合同里最便宜的和数量最大的各四份逐份提出，其余偏低的列为没有比对。"
         "种类先看资源表，再看名称；认不出种类、本村也没有叫法相同的，"
         "和本村计量单位相同的全部合同比，不算低的也列为没有比对。"
         "已经到期、「状态」写着已终止的合同不查。"
@@ -183,13 +188,21 @@ class LowRent(CountyRedFlag[Rents]):
         """Yield the village's prices of each kind."""
         for kind, priced in books.once(_priced).items():
             prices = self._beside(books, kind)[0]
-            cheapest = [
+            unflagged = [
                 (price, quantity, lease)
-                for price, quantity, lease in priced
+                for price, quantity, lease in sorted(priced, key=lambda one: (one[0], -one[1]))
                 if self._undercut(price, prices, [price], self.in_village) is None
+                and not LongCheapLease().applies_to(lease)
             ]
-            drafts = ((p, q, draft) for p, q, lease in cheapest[:2] for draft in self._drafts(books, lease))
-            yield Rents(kind, tuple(one[0] for one in priced), tuple(drafts))
+            others = sorted(unflagged[_DRAFTED:], key=lambda one: -one[1])
+            chosen = unflagged[:_DRAFTED] + others[:_DRAFTED]
+            yield Rents(
+                books.village.slug,
+                kind,
+                tuple(one[0] for one in priced),
+                tuple((p, q, draft) for p, q, lease in chosen for draft in self._drafts(books, lease)),
+                tuple((p, q, title_of_rows([lease.row])) for p, q, lease in others[_DRAFTED:]),
+            )
 
     def compare(self, facts: Sequence[Rents], config: CountyConfig) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each contract that is cheap beside those of the other villages."""
@@ -200,14 +213,21 @@ class LowRent(CountyRedFlag[Rents]):
             prices.sort()
         for fact in facts:
             prices = county[fact.kind]
-            for price, quantity, draft in fact.cheapest:
-                if (usual := self._undercut(price, prices, fact.prices, self.in_county)) is not None:
+            # The median is the same for all of them, and nothing costs less than 0.
+            middle = self._undercut(ZERO, prices, fact.prices, self.in_county) or ZERO
+            if rest := [one for one in fact.rest if one[0] * 100 < middle * self.percent]:
+                reason = _("{rows}的租金也比全县同类的低很多，没有逐份提出，也没有查会议记录。")
+                short = round(sum(((middle - price) * quantity for price, quantity, _row in rest), ZERO), 2)
+                rows = _("、").join(one[2] for one in rest)
+                yield NotCompared(self.name, fact.village, reason.format(rows=rows), short)
+            for price, quantity, draft in fact.drafted:
+                if price * 100 < middle * self.percent:
                     message = _(
                         "「{name}」{price}，全县别的村 {count} 份同类合同的中位数是 {usual} 元，"
                         "不到它的 {percent}%（同类相比）。"
                     )
                     count = len(prices) - len(fact.prices)
-                    yield self._worded(draft, message, fact.kind, (price, quantity, usual), count)
+                    yield self._worded(draft, message, fact.kind, (price, quantity, middle), count)
 
     def _undercut(
         self, price: Decimal, prices: Sequence[Decimal], own: Sequence[Decimal], least: int

@@ -19,7 +19,6 @@ from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
 
-_MOST_RATES = 8
 _ROUNDING = Decimal("0.01")
 
 
@@ -70,14 +69,14 @@ class RateBelowStandard(CountyRedFlag[Standard | PaidRate]):
     needs = ("subsidy",)
 
     def facts(self, books: Books) -> Iterator[Standard | PaidRate]:
-        """Yield the county's standards, or the lowest rates of each of a village's schemes and years."""
+        """Yield the county's standards, or the rates of each of a village's schemes and years."""
         for row in books.rows("subsidy_standard"):
             year = row.resource.period.start.year
             yield Standard(plain(row.text("项目")), year, row.text("单位"), row.number("标准"))
         for resource in books.unusable("subsidy_standard"):
             yield Standard("", resource.period.start.year, "", None)
         for (scheme, year, unit), rates in _rates(books).items():
-            for (rate, is_derived), entries in sorted(rates.items())[:_MOST_RATES]:
+            for (rate, is_derived), entries in sorted(rates.items()):
                 newest = next(one for one in entries if one.resource is entries[-1].resource)
                 title = newest.resource.item.schemes.get(scheme, scheme)
                 draft = self.flag([newest.row], None, "", known_by=entries[0].row)

@@ -40,7 +40,7 @@ _FIGURE = lazy_regex(r"\d+(?:\.\d+)?")
 # Words that many unrelated purchases have in common.
 _COMMON = frozenset(
     ("维修", "更换", "材料", "用工", "人工", "安装", "修补", "修复", "清理", "配件", "运费", "抢修")
-)
+).union(*map(pairs_of, ("春节", "元旦", "清明节", "端午节", "中秋节", "国庆节", "重阳节", "村干部")))
 
 
 class SplitSpending(RedFlag):
@@ -185,7 +185,7 @@ class RoundSum(RedFlag):
                     amount,
                 )
             elif state not in (DecisionState.DECIDED, DecisionState.LIKELY):
-                message = _("{day} 付了整整 {amount} 元，记录里找不到票据、决议、合同或单价。")
+                message = _("{day} 付了整整 {amount} 元，记录里找不到票据、决议、工程项目或单价。")
                 yield self.flag([entry.row], amount, message.format(day=entry.day, amount=money(amount)))
 
 

@@ -244,7 +244,8 @@ class NoReceipt(RedFlag):
                 yield self.not_compared(books, reason.format(period=period.title))
             else:
                 message = _(
-                    "{period}有 {count} 笔支出没有附票据，共 {amount} 元；同类相比，当月有 {others} 笔附了。"
+                    "{period}有 {count} 笔支出没有附票据，共 {amount} 元；"
+                    "同类相比，当月至少有 {others} 笔附了。"
                 )
                 lacking.sort(key=lambda entry: -entry.amount)
                 total = total_of(lacking)

@@ -87,7 +87,7 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
                 ):
                     continue
                 message = _(
-                    "{year} 年同一家施工单位在 {count} 个村不经比选承接了 {amount} 元的工程；"
+                    "{year} 年同一家施工单位在 {count} 个村承接了 {amount} 元的工程，都没有找到比选记录；"
                     "同类相比，占{area}的 {percent}%。"
                 ).format(
                     year=year,
@@ -96,11 +96,12 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
                     area=_("全县") if township is None else _("全乡镇"),
                     percent=int(total * 100 / whole),
                 )
+                largest = sorted(works, key=lambda work: -work.price)[:NEIGHBOURS]
                 subject = f"{year}/{short_digest(builder)}"
                 for village, own in by_village.items():
                     if (village, subject) not in asked:
                         asked.add((village, subject))
-                        others = (work for work in works[:NEIGHBOURS] if work.row.village != village)
+                        others = (work for work in largest if work.row.village != village)
                         rows = tuple(work.row for work in (*own, *others))
                         day, is_dated = own[0].day, "开工日" in dict(rows[0].cells)
                         yield Flag(

@@ -83,7 +83,8 @@ class SplitWorks(RedFlag):
                 prices = [_price(project) for project in job]
                 total = sum(prices, ZERO)
                 message = _(
-                    "「{name}」等 {count} 项工程由同一单位施工，时间相近，从名称看在同一地点，都没有招标。"
+                    "「{name}」等 {count} 项工程由同一单位施工，时间相近，从名称看在同一地点，"
+                    "都没有找到招标记录。"
                     "最大的一项 {largest} 元，合计 {total} 元，超过招标线 {line} 元（{whose}）。"
                 ).format(
                     name=job[0].name,

@@ -64,7 +64,7 @@ class SoleValidOffer(RedFlag):
             message = (
                 _("「{name}」有 {count} 家报价，除了中选的一家，都不合格、高于控制价或者是同一单位。")
                 if count > 1
-                else _("「{name}」只有中选的一家报价。")
+                else _("「{name}」的记录里只有中选的一家报价。")
             )
             yield self.flag([tender, *offers], price, message.format(name=tender.text("项目"), count=count))
 
