@@ -51,6 +51,11 @@ CASES = {
         ["2026-05-06,收镇财政拨抗旱补助,财政补助,8000,"],
         ["flag 5000"],
     ),
+    "running costs for a grant": (
+        grant("卫生室改造补助", 9000),
+        monthly("镇拨运转经费", 5000),
+        ["flag 9000"],
+    ),
     "rent for compensation": (LAND, ["2026-08-02,收县道拓宽临时占地租金,租赁收入,30000,"], ["flag 30000"]),
     "a grant for rent": (POND, ["2026-03-02,收二组鱼塘补助款,财政补助,8000,"], ["flag 8000"]),
     "one month of the running costs": (

@@ -39,7 +39,7 @@ _REPEATING = frozenset({"relief_funds", "operating_funds", "assist_government", 
 # Words that say what kind of money it is, and not for what.
 _MONEY_WORDS = lazy_regex(
     r"承包金?|发包|租[金赁]?|流转|补[助贴偿]|奖补|转移支付|财政[所局]?|政府|上级|下?拨[付入来]?|[县镇乡]里?|捐[赠助]?|收[入回]"
-    r"|[交缴转][来纳入]?|各[户组]|农户|部分|剩余|结算|[归偿]?还|[借贷]入?|本金|征地|土地|留用|工作|一次性|预收|处置"
+    r"|(?:[交缴]|(?<!运)转)[来纳入]?|各[户组]|农户|部分|剩余|结算|[归偿]?还|[借贷]入?|本金|征地|土地|留用|工作|一次性|预收|处置"
 )
 # Words that the names of unrelated matters share.
 _GENERIC = lazy_regex(
@@ -226,7 +226,8 @@ class _Linker:
 
     def _names_own_party(self, stated: StatedSum, entry: LedgerEntry) -> bool:
         """Return whether an entry names the row's party, unless that is an office, which grants much."""
-        return stated.kind is not kinds.GRANT and self._names_party(stated, entry)
+        is_short_name = len(said := _distinct(entry.summary)) > 2 and said in stated.party
+        return stated.kind is not kinds.GRANT and (is_short_name or self._names_party(stated, entry))
 
     def _is_rival(self, link: Link, entry: LedgerEntry) -> bool:
         stated, taker = link.stated, self._takers.get(entry, link.stated)
@@ -525,7 +526,8 @@ def _is_filed_as(kind: kinds.Kind, entry: LedgerEntry) -> bool:
 
 def _has_name(stated: StatedSum, entry: LedgerEntry) -> bool:
     """Return whether an entry repeats what tells the row's matter from others. A dividend has no name."""
-    share = share_named(_distinct(stated.name), _distinct(entry.summary))
+    said = _distinct(entry.summary)
+    share = max(share_named(_distinct(name), said) for name in (stated.name, stated.row.text("指定用途")))
     return stated.kind is kinds.DIVIDEND or share > 0.7 or _share(stated, entry) == 1
 
 
