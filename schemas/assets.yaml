@@ -35,9 +35,10 @@ disclosure:
       also:
         - {say: "净值合计 {净值:sum}。"}
         - {where: {使用状况: [已处置]}, say: "其中 {count}已经处置。"}
+        - {where: {使用状况: [已处置]}, having: 净值, say: "已处置的净值 {净值:sum}也算在里面。"}
       heading: 固定资产净值
       figure: "净值:sum"
-      lines: {title: 各项净值, by: 名称, figure: "净值:sum", note: "{使用状况:list}"}
+      lines: {title: 各项净值, by: 名称, figure: "净值:sum", note: "{使用状况:list}", qualifiers: [{where: {使用状况: [已处置]}, say: "{count}已处置"}]}
     asset:
       question: "{名称}值多少钱？"
       asked: ["{名称}谁在用"]
@@ -49,6 +50,7 @@ disclosure:
         - {rows: several, say: "这是同名的 {count}加在一起。"}
         - {say: "使用状况：{使用状况:list}。"}
       heading: 净值
+      ended: [{rows: one, where: {使用状况: [已处置]}, say: "{使用状况}"}]
       figure: "净值:sum"
   laws:
     sums: {rules: [{is: 净值, of: [原值], less: [累计折旧]}]}

@@ -93,7 +93,7 @@ disclosure:
       remark: 这里只算本年的；以前年度的旧欠，看「债权债务」和「应收款」。
       heading: "{year} 年欠收"
       figure: "欠收:sum"
-      lines: {title: 谁欠的, by: 合同号, figure: 欠收, note: "{承包方}", label: "{标的}"}
+      lines: {title: 谁欠的, by: 合同号, figure: 欠收, note: "{承包方}", label: "{标的}", qualifiers: [{where: {状态: [已到期, 已终止]}, say: "{状态}"}]}
     relatives:
       question: 有没有包给干部或者干部亲属的？
       asked: [干部亲戚包了什么, 有没有干部自己承包, 承包的人和干部有没有关系]

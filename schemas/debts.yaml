@@ -64,7 +64,9 @@ disclosure:
       time: end
       where: {种类: [借款]}
       say: "借款还有 {期末余额:sum}没有还，是向{对方:list}借的。"
-      none: 表里没有未还的借款。
+      none: 记作「借款」的，没有未还的。
+      also:
+        - {where: {种类: [其他债务]}, having: 期末余额, say: "另有记作其他债务的 {期末余额:sum}，是{事由:list}。"}
       heading: 借款还欠
       figure: "期末余额:sum"
     entity_owes:
@@ -91,6 +93,15 @@ disclosure:
       remark: 这里只算「债权债务」表里记的；工程的合同款付了多少，看「工程项目」。
       heading: "欠{对方}"
       figure: "期末余额:sum"
+    repaid:
+      question: "欠{对方}多少钱？"
+      asked: ["{对方}的钱还完没有"]
+      each: 对方
+      rows: one
+      time: end
+      where: {种类: [借款, 应付款, 其他债务], 期末余额: ["0"]}
+      say: "欠{对方}的{事由}，余额是 {期末余额}。"
+      remark: 这里只算「债权债务」表里记的；工程的合同款付了多少，看「工程项目」。
   laws:
     sums: {rules: [{is: 期末余额, of: [期初余额, 本期增加], less: [本期减少]}]}
     continuity: {by: [主体, 编号], opening: 期初余额, closing: 期末余额}

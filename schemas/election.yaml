@@ -151,7 +151,7 @@ disclosure:
       say: "{名称}的投票日是 {选举日}。"
       also:
         - {part: 投票, rows: several, say: "那是第一轮；最后一轮（{轮次:latest}）在 {投票日:latest}。"}
-        - {part: 罢免, rows: one, say: "结果：{结果}。"}
+        - {part: 罢免, rows: each, say: "{职务}：同意 {同意}，反对 {反对}，{结果}。"}
       lines: {title: 这一次当选的人, part: 候选人, where: {结果: [当选]}, by: 姓名, figure: 得票, note: "{职务:list}", also: [{where: {轮次: [另行选举, 再次投票]}, say: "{轮次}"}]}
     elected:
       question: 谁当选了，得了多少票？
@@ -186,7 +186,8 @@ disclosure:
       say: "首次投票登记选民 {登记选民}，参加投票 {参加投票}。"
       also:
         - {part: 投票, where: {轮次: [首次投票]}, say: "其中委托投票 {委托投票}。"}
-      heading: 参加投票
+        - {part: 投票, rows: each, where: {轮次: [另行选举, 再次投票]}, say: "{轮次}参加投票 {参加投票}。"}
+      heading: 参加首次投票
       figure: 参加投票
   laws:
     gaps:

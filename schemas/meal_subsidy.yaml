@@ -25,7 +25,7 @@ disclosure:
       asked: [老人吃饭补多少钱, 助餐补贴发了多少, 老年食堂补贴]
       say: "助餐补贴合计 {金额:sum}。"
       also:
-        - {say: "标准是每{单位} {标准:list}。"}
+        - {where: {单位: [人次]}, say: "标准是每{单位} {标准:list}。"}
         - {where: {单位: [人次]}, say: "共 {数量:sum}。"}
       heading: 助餐补贴合计
       figure: "金额:sum"

@@ -48,7 +48,8 @@ disclosure:
       asked: [最近开会定了什么, "{议题}多少人同意"]
       say: "{span}的会议，议的是「{议题}」。"
       also:
-        - {part: 表决, say: "{会议:latest}实到 {实到:latest}，同意 {同意:latest}，反对 {反对:latest}，弃权 {弃权:latest}。"}
+        - {say: "决议：{决议:brief}。"}
+        - {part: 表决, rows: each, say: "{会议}实到 {实到}，同意 {同意}，反对 {反对}，弃权 {弃权}。"}
   laws:
     majority: {votes: 表决, households: 户代表, notice: 通知日, urgent: 紧急, is_urgent: 是}
     date_order: {rules: [{dates: [通知日, 会议日, 公布日]}, {dates: [会议日, 落实期限]}]}

@@ -47,7 +47,7 @@ disclosure:
       say: "{项目}有 {报价家数}报价，{中选单位}以 {中选价}中选，控制价是 {控制价}。"
       heading: 中选价
       figure: 中选价
-      lines: {title: 各家报价, by: 单位, figure: 报价, note: "{结果}", part: 报价}
+      lines: {title: 各家报价, by: 单位, figure: 报价, part: 报价, qualifiers: [{say: "{结果}"}, {where: {是否合格: [不合格]}, say: "{是否合格}"}]}
   laws:
     counts: {rules: [{stated: 报价家数, part: 报价}]}
     sizes:

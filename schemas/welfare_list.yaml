@@ -7,7 +7,7 @@ fields:
   - {name: 户主, type: string, example: 田某甲, role: person, aliases: [户主姓名, 姓名], constraints: {required: true, maxLength: 20}}
   - {name: 类别, type: string, example: 低保, role: category, constraints: {required: true, enum: [低保, 特困供养, 临时救助]}}
   - {name: 保障人数, type: integer, unit: 人, example: "2", aliases: [享受人数, 人数, 保障人口], constraints: {minimum: "1"}}
-  - {name: 数量, type: integer, example: "3", role: quantity, description: 发了几个月或几次；写了，网页才按标准算每月多少, aliases: [月数], constraints: {minimum: "1"}}
+  - {name: 数量, type: integer, example: "3", role: quantity, description: 发了几个月或几次, aliases: [月数], constraints: {minimum: "1"}}
   - {name: 单位, type: string, example: 月, role: measure, constraints: {enum: [月, 次]}}
   - {name: 标准, type: number, unit: 元, step: "0.01", example: "420.00", role: standard, description: 这一户一个月或一次的钱；乘以数量就是金额, aliases: [月标准, 月保障金额, 月发放标准, 保障标准, 救助标准, 月保障金, 月保障金(元)], constraints: {minimum: "0"}}
   - {name: 金额, type: number, unit: 元, step: "0.01", example: "1260.00", role: amount, aliases: [金额(元), 发放金额, 救助金额, 救助金, 救助资金], constraints: {required: true, minimum: "0"}}
@@ -28,8 +28,8 @@ disclosure:
     - {until: display, say: "看{title}的名单，有意见就提"}
   answers:
     dibao:
-      question: 低保有几户，一个月多少钱？
-      asked: [低保一共有几户, 村里有多少低保户, 低保多少钱, 低保一个月多少钱, 低保新加了几户, 新增低保几户, 多少人领低保, 低保有多少人, 几户领低保]
+      question: 低保有几户，发了多少钱？
+      asked: [低保一共有几户, 低保有几户, 村里有多少低保户, 低保多少钱, 低保一个月多少钱, 低保新加了几户, 新增低保几户, 多少人领低保, 低保有多少人, 几户领低保]
       counts: 户
       closed: 这是名单上各类救助合在一起的数，金额不一定是一个月的；公示期以外不再分类显示。
       where: {类别: [低保]}
@@ -37,15 +37,13 @@ disclosure:
       also:
         - {where: {类别: [低保]}, say: "保障 {保障人数:sum}。"}
         - {where: {类别: [低保]}, say: "金额合计 {金额:sum}，不一定是一个月的。"}
-        - {where: {类别: [低保], 单位: [月]}, having: 数量, say: "每月合计 {标准:sum}。"}
-        - {where: {类别: [低保], 单位: [月]}, having: 数量, say: "每户每月最少 {标准:smallest}，最多 {标准:largest}。"}
         - {where: {类别: [低保]}, this_year: 起始年月, say: "其中 {year} 年新纳入 {count}。", none: "其中没有 {year} 年新纳入的。"}
         - {where: {类别: [特困供养]}, say: "另有特困供养 {count}。"}
         - {where: {类别: [临时救助]}, say: "另有临时救助 {count}。"}
       heading: 低保
       figure: count
     tekun:
-      question: 特困供养有几户，一个月多少钱？
+      question: 特困供养有几户，发了多少钱？
       asked: [五保户一共有几户, 有多少五保户, 五保户有多少人, 五保户一个月多少钱, 五保户一个月给多少钱]
       counts: 户
       where: {类别: [特困供养]}
@@ -53,7 +51,6 @@ disclosure:
       also:
         - {where: {类别: [特困供养]}, say: "保障 {保障人数:sum}。"}
         - {where: {类别: [特困供养]}, say: "金额合计 {金额:sum}，不一定是一个月的。"}
-        - {where: {类别: [特困供养], 单位: [月]}, having: 数量, say: "每月合计 {标准:sum}。"}
         - {where: {类别: [特困供养]}, this_year: 起始年月, say: "其中 {year} 年新纳入 {count}。", none: "其中没有 {year} 年新纳入的。"}
         - {where: {类别: [低保]}, say: "另有低保 {count}。"}
         - {where: {类别: [临时救助]}, say: "另有临时救助 {count}。"}

@@ -72,6 +72,7 @@ ARITHMETIC = {
     "total-stray",
     "of-which-stray",
     *("ballots-exceed", "ballots-split", "ballots-votes", "ballots-ceiling", "ballots-seats"),
+    "product-per-person",
     *("ballots-reference", "ballots-answers", "ballots-channels", "ballots-proxies", "ballots-roll"),
     *("votes-split", "votes-exceed", "sums", "limits", "counts", "part-totals", "ratio", "of-which"),
     *("sum-in-words", "not-negative", "cross-total", "credit-code", "display-order"),

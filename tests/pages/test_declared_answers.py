@@ -27,6 +27,8 @@ LAND = "编号,主体,项目,补偿种类,面积,每亩标准,收到,集体留�
 LAND += "分配到户,未分配,涉及户数,户均,决定会议,成员总数,同意人数,备注\n"
 # The sample has no record for these answers.
 OTHERS = {
+    "debts/2026Q3.csv": "编号,主体,种类,对方,事由,期初余额,本期增加,本期减少,期末余额,约定日,备注\n"
+    "Z01,村集体,借款,信用社,修路,0,800,800,0,,\n",
     "cadre_pay/2026Q3.csv": PAY + "B01,村委会,监委会主任,1,3600.00,年,1,3600.00,,\n"
     "B02,村委会,会计,1,2000.00,月,3,6000.00,,\nB03,村集体,会计,1,2000.00,月,3,6000.00,,\n",
     "land_compensation/2026-03-10.csv": LAND
@@ -96,6 +98,8 @@ def worked_out(rows: list[dict[str, str]], fields: list[dict], name: str, operat
     values = [Decimal(cell) if field["type"] in ("number", "integer") else cell for cell in cells]
     if not values:
         return None
+    if operation == "brief":
+        return [" ".join(values[0].split())] if len(values[0]) <= 80 else []
     if operation == "list":
         return list(dict.fromkeys(values))[:6]
     if reduce := {"sum": sum, "closing": sum, "largest": max, "smallest": min}.get(operation):

@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 # Placeholders that are no columns: the number of rows, the span of time, the record's title and its year.
 COUNT, SPAN, TITLE, YEAR = "count", "span", "title", "year"
+EACH_ROW = "each"
 # A ledger's answers follow from its balance check. Its schema only adds ways of asking, under these names.
 LEDGER_ANSWERS = (
     *("balance", "month", "largest", "year", "income", "spending"),
@@ -27,7 +28,8 @@ class RowChoice:
 
     They hold one of the words of ``where`` in each of its columns, a number above zero in ``having``,
     and a day or month of the record's year in ``this_year``. If ``is_over_year``, the year's earlier periods
-    count too. With ``number`` ("one" or "several") none is chosen unless there are that many to choose from.
+    count too. With ``number`` ("one" or "several") none is chosen unless there are that many to choose from;
+    with "each" the sentence is said of every row by itself.
     """
 
     part: str = ""

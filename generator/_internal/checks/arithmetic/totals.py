@@ -16,7 +16,8 @@ from generator._internal.checks.options import Column, Columns, NumberColumn, Nu
 from generator._internal.messages import N_
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
-from generator._internal.model.table import OF_WHICH, ZERO
+from generator._internal.model.list_commitment import COUNTED_UNITS
+from generator._internal.model.table import OF_WHICH, ZERO, Table
 
 # Precise enough for the product of any cells that the column parsers accept.
 _EXACT = Precision(prec=100)
@@ -98,9 +99,20 @@ class Product(Check):
                 continue
             terms = " × ".join(f"{name} {factor}" for name, factor in zip(self.of, factors, strict=True))
             place = rows.place(index, self.is_)
-            yield Finding.of(
-                "product", place, factors=terms, target=self.is_, computed=rounded, stated=stated
-            )
+            facts = {"factors": terms, "target": self.is_, "computed": rounded, "stated": stated}
+            if per_person := self._per_person(table, index, computed, stated):
+                yield Finding.of("product-per-person", place, **facts, **per_person)
+            else:
+                yield Finding.of("product", place, **facts)
+
+    def _per_person(self, table: Table, index: int, computed: Decimal, stated: Decimal) -> dict[str, Any]:
+        """Return what a household's rate should be if the amount shows that a person's was written."""
+        rate = table.schema.name_of("standard")
+        for field in table.schema.fields if rate in self.of and table.schema.name_of("person") else ():
+            persons = table.column(field.name)[index] if field.unit in COUNTED_UNITS else None
+            if rate and persons and field.name not in self.of and computed * persons == stated:
+                return {"persons": field.name, "column": rate, "rate": table.column(rate)[index] * persons}
+        return {}
 
 
 def _are_exact_products(columns: Sequence[Sequence[Any]], stated: Sequence[Any]) -> bool:

@@ -9,6 +9,7 @@ from generator._internal.config.config_reader import Section
 from generator._internal.messages import _
 from generator._internal.model.answer_rule import (
     COUNT,
+    EACH_ROW,
     LEDGER_ANSWERS,
     SPAN,
     TIMES,
@@ -30,6 +31,7 @@ _OPERATIONS = {
     "largest": (*_NUMBERS, "date"),
     "smallest": (*_NUMBERS, "date"),
     "latest": None,
+    "brief": ("string",),
     "list": (*_NUMBERS, "string"),
     "change": _NUMBERS,
     "yearly": _NUMBERS,
@@ -149,7 +151,7 @@ def _choice(section: Section, item: DisclosureItem, part: str = "") -> RowChoice
     is_periodic = item.period_kind not in (None, "year") or (item.cadence == "event" and not item.is_document)
     if is_over_year and (not is_periodic or item.is_private):
         section.fail(_("只有按月、按季、按半年或随事公开的表才能按年相加，名单不能"), "over")
-    number = section.choice("rows", ("any", "one", "several"), "any").removeprefix("any")
+    number = section.choice("rows", ("any", "one", "several", EACH_ROW), "any").removeprefix("any")
     if number and "none" in section:
         section.fail(_("rows 和 none 不能一起写"), "rows")
     return RowChoice(rows.part, where, having, this_year, is_over_year, number)

@@ -78,6 +78,11 @@ ARITHMETIC_WORDING: dict[str, Wording] = {
         N_("请核对这几个数"),
         example="subsidy/2025Q4--elderly.csv 第 3 行「金额」 | computed=300.00 | factors=数量 3 × 标准 100.00 | stated=3000.00 | target=金额",
     ),
+    "product-per-person": Wording(
+        N_("{factors} ＝ {computed}，表上{target}是 {stated}；再乘{persons}才对得上"),
+        N_("「{column}」像是每人的。请改写成全户的，这一行是 {rate}；月数不用改"),
+        example="welfare_list/2025-10-08.csv 第 2 行「金额」 | column=标准 | computed=1260.00 | factors=数量 3 × 标准 420.00 | persons=保障人数 | rate=1260.00 | stated=3780.00 | target=金额",
+    ),
     "total": Wording(
         N_("{series}{total}写 {stated}，各行相加是 {computed}"),
         N_("请核对各行和{total}"),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from functools import reduce
 from typing import Any
 
 from generator._internal.checks.arithmetic.stray_totals import declared_total, entry_rows
@@ -39,6 +40,13 @@ from generator._internal.site.answers.group_rates import as_average, averaged_co
 from generator._internal.site.answers.later_notices import deadline_remarks, lapse_of
 from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.answers.other_records import other_records, record_name, some_of
+from generator._internal.site.answers.other_rows import (
+    earlier_others,
+    is_of_each_row,
+    of_one_row,
+    other_kinds,
+    run_out,
+)
 from generator._internal.site.answers.remainders import with_remainders
 from generator._internal.site.answers.repeats import (
     like_labels,
@@ -63,7 +71,7 @@ from generator._internal.site.village.period.question_replies import row_anchor
 from generator._internal.site.village_data import VillageData
 
 ROW = N_("条")
-_MOST_LINES = 12
+_MOST_LINES, _MOST_TOLD = 12, 6
 # With one of these warnings a row may be the sum of others, and a sum would count it twice.
 _DOUBTFUL_TOTALS = ("total-suspected", "total-unlabelled")
 _ALL = object()
@@ -146,6 +154,10 @@ class DeclaredAnswer:
         if note := self._note(rows):
             self._remarks.append(note)
         self._remarks += self._like_rows() if rule.each else ()
+        self._remarks += earlier_others(first, rows) if not is_of_each_row(rule, first, rows) else ()
+        if not rows.rows and (table := self._groups(resource, first.rows).get(key)):
+            self._remarks += other_kinds(first.rows, table, resource.period.end.year)
+        self._remarks += run_out(self._village, resource, rows)
         self._remarks += other_events(self._village, resource)
         self._remarks += other_records(self._village, resource, rule)
         self._remarks += deadline_remarks(self._village, resource)
@@ -250,7 +262,8 @@ class DeclaredAnswer:
         tables = self._year(self._resource) if choice.is_over_year else self._tables
         if wording and not rows.rows and not is_complete(self._village, tables):
             wording = _("从表里还说不准。") if is_first else ""
-        text = self._filled(wording, rows, choice) if wording else None
+        fill = self._of_each_row if rows.rows and is_of_each_row(self._rule, sentence, rows) else self._filled
+        text = fill(wording, rows, choice) if wording else None
         if text is None:
             return None
         self._count(rows)
@@ -272,6 +285,20 @@ class DeclaredAnswer:
         is_record = self._rule.time == "record" and not choice.is_over_year
         opening = _("据 {span}的记录，{text}") if is_record else _("{span}，{text}")
         return opening.format(span=self._span_of(choice), text=text)
+
+    def _of_each_row(self, wording: str, rows: Rows, choice: RowChoice) -> str | None:
+        """Return a sentence for each row; if not all can be told, only how many they are."""
+        singles = [Rows(rows.schema, [row]) for row in rows.rows[:_MOST_TOLD]]
+        known = self._resource.period.end if len(singles) == 1 else None
+        texts = [
+            of_one_row(text, one, known) for one in singles if (text := self._filled(wording, one, choice))
+        ]
+        if not texts:
+            return None
+        if len(texts) < len(rows.rows):
+            table = translate_term(choice.part or self._resource.item.title)
+            return _("「{table}」有 {count} 条，请逐条看原表。").format(table=table, count=len(rows.rows))
+        return reduce(join_sentences, texts)
 
     def _standing(self, choice: RowChoice) -> list[Resource]:
         """Return the year's tables in which the value of ``each`` stands; others may call it otherwise."""

@@ -13,15 +13,18 @@ from typing import Any
 
 from generator._internal.checks.check_context import typed_words
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.messages import _
-from generator._internal.model.answer_rule import RowChoice
+from generator._internal.messages import N_, _
+from generator._internal.model.answer_rule import EACH_ROW, RowChoice
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.table import Table
+from generator._internal.site.answers.named_persons import names_somebody
 from generator._internal.site.parts.html_tables import format_cell
 from generator._internal.site.parts.number_text import YUAN, day, exact_amount, in_unit
 
 _MOST_LISTED = 6
 _MONTHS = 12
+_BRIEF_LETTERS = 80
+_MONTH = N_("月")
 
 
 @dataclass(slots=True)
@@ -49,7 +52,7 @@ class Rows:
     def chosen(self, choice: RowChoice, year: int) -> Rows:
         """Return the rows that meet the conditions of ``choice`` in a record of ``year``."""
         rows = self
-        if choice.number and (len(self.rows) == 1) != (choice.number == "one"):
+        if choice.number not in ("", EACH_ROW) and (len(self.rows) == 1) != (choice.number == "one"):
             return Rows(self.schema, ())
         for name, words in choice.where.items():
             rows = rows._meeting(name, typed_words(self.schema.field_named(name), words).__contains__)
@@ -131,6 +134,10 @@ def figure_of(rows: Rows, name: str, operation: str) -> Figure | None:
         days = rows.cells(rows.schema.name_of("date") or "")
         last = None if None in days else max(days)
         filled = [cell for cell, when in zip(cells, days, strict=True) if last and when == last]
+    elif operation == "brief":
+        # Never its beginning, which its end may take back; and no name, since sentences go to the group.
+        if len(filled[0]) > _BRIEF_LETTERS or names_somebody(filled[0]):
+            return Figure(_("请看原文"))
     elif operation == "yearly":
         filled = [_MONTHS * cell for cell in filled]
     elif operation or (field.is_numeric and field.role != "standard"):
@@ -156,6 +163,8 @@ def _cell(rows: Rows, field: Field, value: Any, blank: int = 0) -> Figure | None
         return number(value, field.unit, blank)
     # Without a unit of its own, a column has that of its rows, and sacks are not added to quilts.
     units = set(rows.cells(rows.schema.name_of("measure") or ""))
+    if units == {_MONTH}:
+        units = {_("个月")}
     return number(value, units.pop(), blank) if len(units) == 1 and None not in units else None
 
 

@@ -25,6 +25,7 @@ _CHANGE = re.compile(
     "原定|改[期为到在至]|[更变]改|变更|更正|调整[为到至]|延[期长后迟至到]|顺延|推[迟后]|提前[到至]"
     "|取消(?!.{0,6}资格)|暂[停缓]|作废|不再?(?:开|召开|举[行办])"
 )
+_PLAN_YEAR = re.compile(r"(20\d\d) ?年度?的?[^\W\d]{0,6}?(?:分红|收益)")
 _MEETING = re.compile("会议|大会|开会|召开|(?:代表|座谈|听证|议事|院坝)会|选举|投票")
 _OUTAGE = re.compile("停[水电气]|断[水电]|封[路闭]|禁止通行|放假")
 _APPLYING = re.compile("截止|报名|登记|[日号]之?前")
@@ -113,6 +114,10 @@ def _follows(later: _Notice, own: _Notice) -> bool:
 
 def _moves_record(notice: _Notice, resource: Resource) -> bool:
     """Return whether a notice of a change has the day or the words of a reminder, such as a dividend's."""
+    # A plan is paid after its year, so only an earlier year shows that another plan is meant.
+    years = [int(year) for year in _PLAN_YEAR.findall(notice.text)]
+    if years and max(years) < resource.period.start.year and resource.item.entitlement is not None:
+        return False
     return any(
         -_AHEAD <= notice.posted - due <= _GRACE
         and ((due.month, due.day) in notice.days or any(word in notice.text for word in _words(words)))

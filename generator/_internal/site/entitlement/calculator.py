@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import date
 from functools import cache
 from typing import NamedTuple
 
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 from generator._internal.model.site import File
+from generator._internal.site.answers.later_notices import later_notices
 from generator._internal.site.entitlement.standards import StandardsCard, standards_cards
 from generator._internal.site.mkdocs.theme_folder import PACKAGE_THEME, compact, with_digest
 from generator._internal.site.village_data import VillageData
@@ -63,11 +65,27 @@ def _calculated(view: CalculatorView) -> CalculatorView | None:
 
 
 def current_standards(village_data: VillageData) -> list[Resource]:
-    """Return each item's resources of the newest year that has begun, or else of the first to come."""
+    """Return each item's resources of the newest year that has begun, or else of the first to come.
+
+    An earlier dividend follows while it may still be unpaid.
+    """
     year, current = village_data.now("year").start.year, []
     for resources in village_data.items.values():
         if resources[-1].item.entitlement is not None:
             begun = [resource.period for resource in resources if resource.period.start.year <= year]
             period = max(begun, default=resources[0].period)
             current += [resource for resource in resources if resource.period == period]
+            current += [one for one in resources if one.period < period and _may_be_unpaid(village_data, one)]
     return current
+
+
+def _may_be_unpaid(village_data: VillageData, plan: Resource) -> bool:
+    """Return whether a dividend's day is still to come, or a notice of this year may have moved it."""
+    rule, table = plan.item.entitlement, village_data.tables.get(plan.path)
+    if rule is None or not rule.per_share or table is None:
+        return False
+    days = [cell for cell in table.values.get(rule.paid, ()) if isinstance(cell, date)]
+    this_year = village_data.now("year").start
+    return not all(map(village_data.is_past, days)) or any(
+        notice.period.start >= this_year for notice in later_notices(village_data, plan)
+    )

@@ -156,7 +156,8 @@
   function list(title, all, most, row) {
     if (!all || !all.length || !most) return null;
     var rest = all.length - most, note = rest > 0 ? _("还有 {count} 项", { count: rest }) : "";
-    var heading = paragraph(title, 32, true, SOFT, 2, ROOM - widthOf(note, LEAST) - 16);
+    var room = ROOM - widthOf(note, LEAST) - 16;
+    var heading = paragraph(title, fitted(title, 32, true, room), true, SOFT, 2, room);
     return stack([block(Math.max(heading.height, note ? 44 : 0), function (y) {
       heading.paint(y);
       write(note, LEAST, false, SOFT, WIDTH - EDGE, y + 22, "right");

@@ -79,6 +79,12 @@
     return meta && meta.content.slice(-title.length) !== title && document.title.indexOf(meta.content) !== 0 ? [meta.content] : [];
   }
 
+  // A record's own text, unless the answer has quoted it whole.
+  function unquoted(selector) {
+    var texts = all(selector, article).map(words);
+    return wordsIn(article, "[data-sentence]").indexOf(texts.join(" ").replace(/。$/, "")) < 0 ? texts : [];
+  }
+
   function pointsOf(card) {
     var site = document.querySelector('meta[property="og:site_name"]'), canonical = document.querySelector('link[rel="canonical"]');
     var place = wordsIn(document, ".cw-bar__name b") || (site ? site.content : ""), title = wordsIn(article, "h1");
@@ -88,7 +94,7 @@
       today: _("{year} 年 {month} 月 {day} 日", { year: date[0], month: date[1], day: date[2], month_name: month }),
       isDemo: Boolean(document.querySelector(".cw-demo")),
       sentences: description(title), remarks: warnings(), lines: [],
-      text: isList || article.querySelector("[data-text][data-names]") ? "" : all("[data-text]", article).map(words).join("\n")
+      text: isList || article.querySelector("[data-text][data-names]") ? "" : unquoted("[data-text]").join("\n")
     };
     var lasting = article.querySelector("[data-address]");
     if (lasting) points.address = new URL(lasting.dataset.address, points.address).href;
@@ -168,7 +174,7 @@
 
   function heard(button) {
     if (button.closest("[data-answer]")) return heardOf(cardOf(button)).filter(Boolean);
-    var cards = all("[data-answer]", article), texts = isList ? [] : all("[data-text], .article > *", article).map(words);
+    var cards = all("[data-answer]", article), texts = isList ? [] : unquoted("[data-text], .article > *");
     var days = daysIn(article).map(function (day) { return day.when + _("，") + day.text; });
     var answers = cards.length ? heardOf(cards[0]).concat(cards.slice(1, HEARD_ANSWERS).map(function (card) {
       return all("[data-sentence], .note", card).map(words).join(" ");
