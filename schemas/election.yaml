@@ -144,7 +144,7 @@ disclosure:
       say: "任期到 {任期止}。"
       also:
         - {say: 下次选举另行公告。}
-      lines: {title: 这一次当选的人, part: 候选人, where: {结果: [当选]}, by: 姓名, figure: 得票, note: "{职务:list}", also: [{where: {轮次: [另行选举, 再次投票]}, say: "{轮次}"}]}
+      lines: {title: 这一次当选的人, part: 候选人, where: {结果: [当选]}, by: 姓名, figure: 得票, note: "{职务:list}", qualifiers: [{where: {轮次: [另行选举, 再次投票]}, say: "{轮次}"}]}
     day:
       question: 最近一次投票是哪天？
       asked: [上次选举是哪天, 什么时候选的, 选举哪天投的票]
@@ -152,7 +152,7 @@ disclosure:
       also:
         - {part: 投票, rows: several, say: "那是第一轮；最后一轮（{轮次:latest}）在 {投票日:latest}。"}
         - {part: 罢免, rows: each, say: "{职务}：同意 {同意}，反对 {反对}，{结果}。"}
-      lines: {title: 这一次当选的人, part: 候选人, where: {结果: [当选]}, by: 姓名, figure: 得票, note: "{职务:list}", also: [{where: {轮次: [另行选举, 再次投票]}, say: "{轮次}"}]}
+      lines: {title: 这一次当选的人, part: 候选人, where: {结果: [当选]}, by: 姓名, figure: 得票, note: "{职务:list}", qualifiers: [{where: {轮次: [另行选举, 再次投票]}, say: "{轮次}"}]}
     elected:
       question: 谁当选了，得了多少票？
       asked: [谁当选了, 选举结果, 谁选上了, 得了多少票]
@@ -167,7 +167,7 @@ disclosure:
         - {part: 候选人, where: {轮次: [另行选举], 结果: [当选]}, say: "{轮次}当选的是{姓名:list}。"}
         - {part: 投票, where: {轮次: [再次投票]}, say: "{轮次}在 {投票日}。"}
         - {part: 候选人, where: {轮次: [再次投票], 结果: [当选]}, say: "{轮次}当选的是{姓名:list}。"}
-      lines: {title: 这一次当选的人, part: 候选人, where: {结果: [当选]}, by: 姓名, figure: 得票, note: "{职务:list}", also: [{where: {轮次: [另行选举, 再次投票]}, say: "{轮次}"}]}
+      lines: {title: 这一次当选的人, part: 候选人, where: {结果: [当选]}, by: 姓名, figure: 得票, note: "{职务:list}", qualifiers: [{where: {轮次: [另行选举, 再次投票]}, say: "{轮次}"}]}
     head:
       # 括号里的话使它排在干部名册的回答后面。
       question: 谁是主任（据选举结果）？
@@ -177,7 +177,7 @@ disclosure:
       say: "当选主任的是{姓名}。"
       also:
         - {say: "任期到 {任期止}。"}
-      lines: {title: 这一次当选的人, by: 姓名, figure: 得票}
+      lines: {title: 这一次当选的人, by: 姓名, figure: 得票, qualifiers: [{where: {轮次: [另行选举, 再次投票]}, say: "{轮次}"}]}
     turnout:
       question: 选举有多少人投票？
       asked: [多少人参加投票, 有多少选民, 上次委托投票的有多少人, 多少人投票]

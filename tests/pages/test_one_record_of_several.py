@@ -131,6 +131,11 @@ def test_a_post_s_sum_names_only_the_months_in_which_it_stands(county: SmallCoun
 
 
 def test_a_sentence_about_fewer_households_says_how_many(county: SmallCounty):
+    schema = county.root / "schemas/welfare_list.yaml"
+    own = '      also:\n        - {where: {类别: [低保], 单位: [月]}, say: "按月发了 {金额:sum}。"}\n'
+    text = schema.read_text("utf-8").replace("      also:\n", own, 1)
+    schema.unlink()
+    schema.write_text(text, "utf-8")
     county.put_private(
         "welfare_list/2026-10-15.csv",
         "编号,组,户主,类别,保障人数,数量,单位,标准,金额,起始年月\n"

@@ -158,3 +158,15 @@ def test_last_year_s_postponed_dividend_can_still_be_calculated(county: SmallCou
     cards = calculator_of(book, *current_standards(book)).cards
 
     assert {card.anchor[13:17]: "推迟" in card.warning for card in cards} == {"2025": True, "2026": False}
+
+
+def test_a_fund_says_that_another_has_its_name_and_no_area_is_no_approval(county: SmallCounty):
+    put(county, "special_funds/2026Q3", *(f"X0{n},村集体,水利补助,县,水渠,0,80{n},0,80{n}," for n in (1, 2)))
+    heading = min((ROOT / "content_private/qingxi/qingshi/homesteads").glob("*.csv")).read_text("utf-8-sig")
+    row = "{},二组,{},新建,,120,{},建设用地,,2026-08-20,2026-08-24,2026-09-03,2026-10-09,"
+    rows = (heading.splitlines()[0], row.format("001", "田某甲", 120), row.format("002", "田某乙", 0))
+    county.put_private("homesteads/2026-10-15.csv", "\n".join(rows))
+    county.register("homesteads,2026-10-15,1,公开,会计,监委会,2026-10-15,2026-10-15,2026-10-30,公开栏,")
+
+    assert "另有同名的 1 条" in answers(county, "special_funds")["fund/X01"].in_short
+    assert "批准宅基地 1 户" in answers(county, "homesteads")["summary"].sentence

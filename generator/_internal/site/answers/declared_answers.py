@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from functools import reduce
 from typing import Any
@@ -103,6 +104,7 @@ class DeclaredAnswer:
         self._counted: dict[tuple[int, int], RowNote | None] = {}
         self._notes: dict[int, dict[int, RowNote]] = {}
         self._average = averaged_column(resource)
+        self._names = Counter[str]()
         self._alike: dict[str, list[str]] | None = None
 
     def can_add_files(self) -> bool:
@@ -153,7 +155,7 @@ class DeclaredAnswer:
         is_over_year = first.rows.is_over_year
         if note := self._note(rows):
             self._remarks.append(note)
-        self._remarks += self._like_rows() if rule.each else ()
+        self._remarks += (*self._like_rows(), *self._namesakes(rows)) if rule.each else ()
         self._remarks += earlier_others(first, rows) if not is_of_each_row(rule, first, rows) else ()
         if not rows.rows and (table := self._groups(resource, first.rows).get(key)):
             self._remarks += other_kinds(first.rows, table, resource.period.end.year)
@@ -209,6 +211,16 @@ class DeclaredAnswer:
         table, index = rows.rows[0]
         note = self._notes[id(table)].get(index)
         return quoted_note(note) if note else ""
+
+    def _namesakes(self, rows: Rows) -> Iterator[str]:
+        """Yield how many other numbered rows have the name by which this one is asked for."""
+        lead, rule = rows.schema.name_of("lead"), self._rule
+        if lead and len(rows.rows) == 1 and rule.each in rows.schema.primary_key:
+            if not self._names:
+                groups = self._groups(self._resource, rule.sentences[0].rows).values()
+                self._names.update(name for own in groups for name in own.cells(lead) if name)
+            if (count := self._names[rows.cells(lead)[0]] - 1) > 0:
+                yield _("表里另有同名的 {count} 条，没有算在里面。").format(count=count)
 
     def _like_rows(self) -> Iterator[str]:
         """Yield what the rule's last sum is under other values of ``each`` that may mean the same."""
