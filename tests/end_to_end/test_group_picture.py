@@ -173,6 +173,23 @@ def test_long_texts_and_huge_or_negative_figures_fit(page: Page):
         assert picture.words.count("1,234.56元") == 90 * ("sentences" in more)
 
 
+def test_the_heading_of_the_days_keeps_to_one_line_beside_their_number(page: Page):
+    for name in ("qr.js", "picture.js"):
+        page.add_script_tag(path=ROOT / "generator/_internal/site/mkdocs/theme/assets" / name)
+    days = [{"when": "2 月 28 日截止", "text": "缴费"}] * 19
+    page.evaluate("cunwuPicture", {"title": "杨湾村", "days": days, "today": "2026 年 12 月 27 日"})
+
+    assert "从 2026 年 12 月 27 日起，记住这几天" in page.evaluate("drawn.map(one => one[0])")
+
+
+def test_a_meeting_s_resolution_is_passed_on_once(page: Page, address: str):
+    page.goto(address + "qingshi/meeting/2026-06-26/")
+    resolution = page.inner_text("[data-text]").rstrip("。")
+    _picture, text = shared(page)
+
+    assert text.count(resolution) == 1 and "决议：" in text
+
+
 def test_without_scripts_neither_button_is_shown(browser: Browser, address: str):
     with browser.new_context(viewport=PHONE, java_script_enabled=False) as context:
         page = context.new_page()

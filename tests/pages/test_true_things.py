@@ -23,7 +23,7 @@ def test_each_body_has_its_own_members_and_each_round_its_own_winners(books):
     assert "党组织的委员是戊氏冬梅。村民委员会的委员是戊氏冬梅、己氏秧田。" in members.sentence
     assert "最后一轮（另行选举）在 2026 年 5 月 9 日" in said["election", "day"].sentence
     assert "另行选举在 2026 年 5 月 9 日。另行选举当选的是己氏秧田。" in said["election", "elected"].sentence
-    assert [line.label for line in lead.lines] == ["戊氏冬梅", "甲氏青松", "丙氏秋兰", "己氏秧田"]
+    assert [line.label for line in lead.lines] == ["戊氏冬梅", "甲氏青松", "丙氏秋兰", "己氏秧田（另行选举）"]
     assert lead.may_name_persons and "氏" not in lead.in_short
 
 
