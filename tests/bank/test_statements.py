@@ -21,6 +21,7 @@ from generator._internal.checks.books.named_party import is_other_seller
 from generator._internal.flags.evidence.bank_statements import BankBalanceDiffers, OnlyAtBank, OnlyInLedger
 from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.importer.bank.take_statement import BroughtFile, take_statement
+from generator._internal.model.flag import Flag
 from generator._internal.records.invoice_file import invoice_content
 from tests.support.bank import NUMBER, PERSON, export, export_rows, made_up
 from tests.support.flags.books import AS_OF, books_of, ledger, raised
@@ -372,7 +373,8 @@ def test_an_explanation_holds_for_its_month_unless_the_lines_cancel(village, bac
     ("old", "new", "marked"),
     [
         ("312.40", "312.50", []),
-        ("修水渠", "修路", ["2026-02"]),
+        ("修水渠", "修路", []),
+        ("买水泥", "买砂石", ["2026-01"]),
         ("2026-02-02,买水泥", "2026-02-20,买水泥", []),
     ],
 )
@@ -385,6 +387,34 @@ def test_a_correction_takes_away_the_marks_that_rest_on_it(tmp_path, old, new, m
     village.files = ledger(*(entry.replace(old, new) for entry in entries), end="2026-02")
 
     assert village.marked() == marked
+
+
+def test_a_correction_of_a_cheque_from_before_the_first_statement_takes_the_mark_away(tmp_path):
+    entries = ("2026-01-05,修水渠,维修养护,,{}", "2026-01-30,买水泥,工程建设,,{}")
+    village = Village(tmp_path, *map(str.format, entries, (5650, 3000)))
+    village.bring(export(export_rows(OPENING - 5650, [("2026-02-02", -3000, "")])), Override.WHOLE)
+    assert village.marked() == ["2026-02"]
+
+    village.files = ledger(*map(str.format, entries, (5560, 3090)), end="2026-02")
+
+    assert village.marked() == []
+
+
+@pytest.mark.parametrize(
+    ("later", "end", "words", "is_likely"),
+    [
+        ([], "2026-01", "下个月的账还没有公开", False),
+        ([], "2026-02", "也没有对得上的", False),
+        (["2026-02-09,补记挖机费,工程建设,,3000.00"], "2026-02", "可能就是它", True),
+    ],
+)
+def test_a_flag_says_of_the_next_month_s_ledger_only_what_is_known(tmp_path, later, end, words, is_likely):
+    village = Village(tmp_path, *ENTRIES, *later, end=end)
+    village.left([*MOVES, ("2026-01-24", -3000, "")])
+
+    (flag,) = (one for one in OnlyAtBank().find(village.books()) if isinstance(one, Flag))
+
+    assert words in flag.message and flag.is_likely == is_likely
 
 
 def test_a_stored_statement_that_was_edited_is_not_believed(village, tmp_path):
@@ -649,6 +679,10 @@ def paid(root, summary, payee, parties, receipt=""):
         ("付水泥款", "宏达建材有限公司", "新新宏达建材有限公司"),
         ("付水泥款", "宏达（四川）建材有限公司", "宏达（重庆）建材有限公司"),
         ("付工程款", "金龙建筑有限公司", "金龙建筑队"),
+        ("付工程款", "示范县华安建筑有限公司", "示范县华安建筑劳务有限公司"),
+        ("付租车费", "恒通汽车租赁公司", "示范县恒通汽车有限公司"),
+        ("付水泥款", "宏达建材", "宏达建材运输有限公司"),
+        ("付水泥款", "示范县宏达有限公司", FIRM),
         ("付工程款", "示范县建筑工程公司", "示范县鑫源建筑工程公司"),
         ("付材料款", "李某某", "李某某五金店"),
         ("付水泥款（永兴砂石厂、宏达建材有限公司）", "", FIRM),

@@ -1,6 +1,6 @@
 """The public record of which months agreed with the bank, and whether the ledger is still what agreed.
 
-It holds nothing of the bank's: a digest of the ledger's rows, and the later rows that a match rests on.
+It holds nothing of the bank's: a digest of the ledger's rows, and other months' rows that a match rests on.
 """
 
 from __future__ import annotations
@@ -32,7 +32,8 @@ def marks_content(results: Iterable[Reconciliation], before: bytes, today: date)
     """Return the record of the ``results`` that agree, None if none does; an unchanged mark keeps its day."""
     known, marks = read_marks(before), []
     for result in (result for result in results if result.agrees):
-        later = " ".join(sorted({_name(x) for item in result.outstanding for x in item.later if x.row}))
+        others = (*result.earlier, *(x for item in result.outstanding for x in item.later if x.row))
+        later = " ".join(sorted(set(map(_name, others))))
         key, digest = (result.month.text, result.entity), result.ledger.digest
         day = known[key].day if key in known and known[key].digest == digest else today
         marks.append(Mark(*key, day, digest, later, result.explained))
@@ -44,14 +45,17 @@ def _name(line: Line) -> str:
 
 
 def standing_marks(books: Books) -> Iterator[Mark]:
-    """Yield the marks whose rows and balances are still those that agreed."""
+    """Yield the marks whose rows and balances, and those of earlier marks, are still those that agreed."""
     marks = read_marks(books.package.marks)
     for entity, months in books.once(bank_ledger).items() if marks else ():
         names = None
         for period, month in months.items():
             mark = marks.get((period.text, entity))
-            if mark is None or mark.digest != month.digest:
+            if mark is None:
                 continue
+            if mark.digest != month.digest:
+                # What no longer matches in this month is outstanding in every later one.
+                break
             if mark.later and names is None:
                 names = {_name(line) for other in months.values() for line in other.lines}
             if set(mark.later.split()) <= (names or set()):

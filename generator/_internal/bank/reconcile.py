@@ -50,7 +50,8 @@ class Reconciliation(NamedTuple):
 
     ``gap`` is by how much the next month's statements begin otherwise than these end. It ``has_open_end``
     if neither a statement's own figures nor the next one show that no line is missing there. ``unproved``
-    are the matches that nobody is asked about, and that rest on amount and day alone.
+    are the matches that nobody is asked about, and that rest on amount and day alone. ``earlier`` are the
+    ledger's rows of former months that match its lines.
     """
 
     entity: str
@@ -63,6 +64,7 @@ class Reconciliation(NamedTuple):
     questions: tuple[Question, ...] = ()
     has_open_end: bool = False
     unproved: tuple[tuple[Line, ...], ...] = ()
+    earlier: tuple[Line, ...] = ()
 
     @property
     def bank_balance(self) -> Decimal:
@@ -211,6 +213,9 @@ def _reconcile_run(
             tuple(questions_of(month, own, asked, explained)),
             any(s.has_open_end and s.account not in following for s in by_month[month]),
             tuple(match for match in unproved if any(start <= line.day <= end for line in match)),
+            tuple(
+                x for m in crossing if any(y.day >= start for y in m) for x in m if x.row and x.day < start
+            ),
         )
 
 

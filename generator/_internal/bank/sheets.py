@@ -165,8 +165,8 @@ def _notes(result: Reconciliation, mark: Mark | None) -> Iterator[str]:
 def _verdict(result: Reconciliation, mark: Mark | None) -> str:
     if result.agrees:
         if mark is None:
-            return _("每一笔都对上或有说明，余额相符；还没有记为已与银行对账。")
-        return _("每一笔都对上或有说明，余额相符；{day} 记为已与银行对账。").format(day=mark.day)
+            return _("每一笔都对上或有说明，调节后余额相符；还没有记为已与银行对账。")
+        return _("每一笔都对上或有说明，调节后余额相符；{day} 记为已与银行对账。").format(day=mark.day)
     reasons = [_("还缺{account}的对账单").format(account=account.title) for account in result.lacking]
     for in_ledger, side in ((False, _("银行有 {what}")), (True, _("账上有 {what}"))):
         unmatched = [x.line for x in result.outstanding if x.is_open and bool(x.line.row) == in_ledger]
@@ -202,6 +202,8 @@ def side_of(line: Line) -> str:
 
 
 def _what(line: Line) -> str:
+    if line.row is not None and (serial := line.row.text("序号")):
+        return _("账上序号 {serial}：{summary}").format(serial=serial, summary=masked_text(line.text))
     if line.row is not None:
         return _("账上第 {line} 行：{summary}").format(line=line.line, summary=masked_text(line.text))
     kind = _(line.kind.value) if line.kind is not LineKind.PLAIN else ""

@@ -43,6 +43,7 @@ _BETWEEN_NAMES = lazy_regex(r"[、,;/](?![^(]*\))|等.{0,5}$")
 _FOR_MANY = lazy_regex("工资|补贴|补助|分红|误工|慰问|报酬")
 _TOWNSHIP = lazy_regex("(?:[镇乡]|街道|办事处|苏木)$")
 _COUNTY = lazy_regex("[县旗]|(?<!自治|开发|管理|.[新社园地])区")
+_LONGEST_BARE_NAME = 3
 _OWN_BODY = (
     r"(?:^|[省市县区旗镇乡道木处共(（]){}(?:村|社区|嘎查)?(?:$|[)）]|[村居]民?委|委员?会|股份|经济|经联|集体|党|总?支部"
     r"|[村居]务|第?[\d一二三四五六七八九十]+[组社村]|\w{{0,5}}(?:小组|经济合作社))"
@@ -189,7 +190,9 @@ def is_same(named: str, name: str) -> bool:
         return bool(short.body)
     # What is omitted is a trade, in words of two characters, and not a branch or a union of the firm.
     is_trade = rest != long.body and len(rest) % 2 == 0 and not re.search(f"{_FORM}|[分支]$", rest)
-    return is_trade and bool(long.form) and not _TRADE.fullmatch(short.body)
+    # 华安建筑 and 华安建筑劳务 are two firms, and a name with 有限 is written in full.
+    is_bare = (len(short.body) <= _LONGEST_BARE_NAME or rest == "工程") and "有限" not in short.form
+    return is_trade and is_bare and bool(long.form) and not _TRADE.fullmatch(short.body)
 
 
 def may_be(named: str, name: str) -> bool:

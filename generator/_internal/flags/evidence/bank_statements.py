@@ -86,6 +86,18 @@ def _statement_row(books: Books, statement: Statement, line: Line | None = None)
     )
 
 
+def _next_month(books: Books, result: Reconciliation, line: Line) -> tuple[str, bool]:
+    """Return what the next month's ledger says of a line of the bank, and whether it may have booked it."""
+    following = result.month.following
+    if following not in books.months:
+        return _("下个月的账还没有公开，或有错暂不公开。"), False
+    is_compared = any((x.entity, x.month) == (result.entity, following) for x in books.once(reconciliations))
+    month = books.once(bank_ledger).get(result.entity, {}).get(following)
+    if month and not is_compared and any(row.amount == line.amount for row in month.lines):
+        return _("下个月的账上有金额相同的一笔，可能就是它；那个月的对账单还没有交来。"), True
+    return _("下个月的账上也没有对得上的。"), False
+
+
 class OnlyAtBank(_BankFlag):
     """The bank moved money that the ledger lacks."""
 
@@ -131,7 +143,7 @@ class OnlyAtBank(_BankFlag):
                 message = (
                     _("{entity}的账户 {month}有 {count} 笔手续费、利息，共 {amount} 元，账上没有。")
                     if group is charges
-                    else _("{entity}的账户 {day} 有一笔 {amount} 元：{side}，下个月也没有补上。")
+                    else _("{entity}的账户 {day} 有一笔 {amount} 元：{side}。")
                 ).format(
                     entity=translate_term(result.entity),
                     month=result.month.title,
@@ -140,10 +152,19 @@ class OnlyAtBank(_BankFlag):
                     amount=money(amount),
                     side=side_of(lines[0]),
                 )
+                said, is_likely = ("", False) if group is charges else _next_month(books, result, lines[0])
+                message += said
                 message += _("对账时有过说明。") if all(item.explanation for item in group) else ""
                 rows = tuple(_statement_row(books, statements[line.account], line) for line in lines)
                 yield Flag(
-                    self.name, books.village.slug, group[0].reference, lines[0].day, amount, message, rows
+                    self.name,
+                    books.village.slug,
+                    group[0].reference,
+                    lines[0].day,
+                    amount,
+                    message,
+                    rows,
+                    is_likely,
                 )
 
 
