@@ -214,7 +214,10 @@ class CountyRecords:
             # No table must not be read as no payment.
             _warn(_("这里没有名单的仓库，读不到{item}").format(item=self.items[name]), stacklevel=3)
         if not village:
-            self._warn_of_unread((finding for finding in self._county.findings if finding.is_error), name)
+            # A village whose village.yaml has an error is read all the same, by an earlier version of it.
+            read = {*self._county.stand_ins, *(file.rpartition("/")[0] for file in self._county.stand_ins)}
+            errors = (one for one in self._county.findings if one.is_error and one.place.file not in read)
+            self._warn_of_unread(errors, name)
         for slug in [self._slug_of(village)] if village else self.villages:
             if slug not in self._records:
                 self._records[slug] = checked_records(self._county, self.villages[slug], *self._checker)
@@ -348,7 +351,12 @@ class RecordTable:
 
     def _warn_if_unreliable(self) -> None:
         if self.is_held_back:
-            _warn(_("{file} 有错，网站不公布这张表，原因见 findings").format(file=self.path), stacklevel=3)
+            _warn(
+                _("{file} 有错，网站不公布这张表，读不出来的行也不在里面；原因见 findings").format(
+                    file=self.path
+                ),
+                stacklevel=3,
+            )
         self._warn_if_rows_missing(stacklevel=4)
 
     def _warn_if_rows_missing(self, *, stacklevel: int) -> None:

@@ -8,6 +8,7 @@ from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
+from generator._internal import PACKAGE_FOLDER
 from generator._internal.build.build_lock import LOCK_TIMEOUT, build_lock
 from generator._internal.build.build_paths import BuildPaths
 from generator._internal.build.build_report import BuildReport
@@ -17,6 +18,7 @@ from generator._internal.build.find_changes import find_changed_villages, open_r
 from generator._internal.build.flag_cache import FlagCache
 from generator._internal.build.forget_purged import PurgedListsError, forget_purged, predates_erasure
 from generator._internal.build.jobs import BuildContext, BuildResult, VillageJob
+from generator._internal.build.loaded_program import require_unchanged_program
 from generator._internal.build.portal.build_portal import PortalVillage, write_portal
 from generator._internal.build.portal.build_worklist import write_worklist
 from generator._internal.build.portal.portal_context import PortalContext
@@ -259,6 +261,7 @@ def _checked_config(
     root: Path, cache: CacheDatabase, before: int, notify: Callable[[str], None]
 ) -> LoadedConfig:
     """Return the configuration of a county that is safe to build; raises SetupError."""
+    require_unchanged_program(PACKAGE_FOLDER)
     try:
         loaded = cached_config(root, cache, before)
     except SetupError:

@@ -1,0 +1,30 @@
+"""Notices that the program's code changed under a process that builds more than once, such as a server."""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+
+# By folder, the modules' times and sizes at this process's first build.
+_first_seen: dict[Path, dict[str, tuple[int, int]]] = {}
+
+
+def require_unchanged_program(folder: Path) -> None:
+    """Raise SetupError if a module below ``folder`` changed since the first call.
+
+    The old code in memory would save its pages under the digest of the new, and no later build would differ.
+    """
+    seen, folders = {}, [str(folder)]
+    for path in folders:
+        with os.scandir(path) as entries:
+            for entry in entries:
+                if entry.name.endswith(".py"):
+                    stat = entry.stat()
+                    seen[entry.path] = stat.st_mtime_ns, stat.st_size
+                elif entry.name != "__pycache__" and entry.is_dir(follow_symlinks=False):
+                    folders.append(entry.path)
+    if _first_seen.setdefault(folder, seen) != seen:
+        raise SetupError(_("程序在运行的时候改动或升级了，请停下来重新启动"))
