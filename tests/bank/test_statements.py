@@ -335,6 +335,8 @@ def test_an_open_line_is_a_flag_once_the_next_month_is_overdue_and_stays_one_if_
     (result,) = village.bring(export(export_rows(OPENING, moves)))
 
     assert raised(OnlyAtBank(), village.books(date(2026, 2, 20))) == []
+    for rule, amount in ((OnlyAtBank(), Decimal("4321.09")), (OnlyInLedger(), 800)):
+        assert [note.amount for note in rule.find(village.books(date(2026, 2, 20)))] == [amount]
     assert raised(OnlyAtBank(), village.books()) == ["finance/2026-01:5 4321.09"]
     assert raised(OnlyInLedger(), village.books()) == ["finance/2026-01:5 800.00"]
     assert PERSON not in repr(list(OnlyAtBank().find(village.books())))

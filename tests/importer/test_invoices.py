@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 import json
 import shutil
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
@@ -119,6 +120,7 @@ def payment(key: str, day: int, summary: str = "修路灯", payee: str = "", amo
         ([WHOLE], [payment("a", 11, amount=Decimal(320)), payment("b", 25)], ["b"]),
         ([WHOLE], [payment("a", 11), payment("b", 13)], [None]),
         ([WHOLE], [payment("a", 11), payment("b", 27)], ["a"]),
+        ([replace(WHOLE, day=DAY.replace(year=2024))], [payment("a", 11, payee="亮堂五金商行")], [None]),
         ([WHOLE], [payment("a", 11), payment("b", 13, payee="亮堂五金商行")], ["b"]),
         ([WHOLE], [payment("a", 11), payment("b", 13, "付亮堂五金灯泡款")], ["b"]),
         ([WHOLE], [payment("a", 11, "付示范电脑公司电脑款")], [None]),

@@ -43,6 +43,16 @@ class _BankFlag(RedFlag):
     def look(self, books: Books, results: Sequence[Reconciliation]) -> Iterator[Flag | NotCompared]:
         """Yield the flags of the village's reconciliations."""
 
+    def pending(
+        self, books: Books, result: Reconciliation, items: Sequence[Outstanding]
+    ) -> Iterator[NotCompared]:
+        """Yield a note of the unmatched ``items``, which the next month may still match."""
+        if amount := sum((abs(item.line.amount) for item in items), Decimal(0)):
+            reason = _(
+                "{month}有 {count} 笔没有和银行对上，见调节表；下个月的账公开或到期时还没有对上，就是疑点"
+            )
+            yield self.not_compared(books, reason.format(month=result.month.title, count=len(items)), amount)
+
 
 def _marked(books: Books) -> set[tuple[str, str]]:
     return {(mark.month, mark.entity) for mark in standing_marks(books)}
@@ -53,16 +63,18 @@ def _is_wrongly_marked(books: Books, result: Reconciliation) -> bool:
     return not result.agrees and (result.month.text, result.entity) in books.once(_marked)
 
 
-def _overdue(books: Books, result: Reconciliation, *, in_ledger: bool) -> list[Outstanding]:
-    """Return a side's unmatched lines of this month, once the ledger of the next is in or should be."""
+def _is_overdue(books: Books, result: Reconciliation) -> bool:
+    """Return whether a month's unmatched lines are flags: once the ledger of the next is in or should be."""
     following, item = result.month.following, books.config.catalogue.versions[LEDGER][-1]
     period = Period.holding(following.start, item.period_kind or "month")
     due = due_of(item, period, books.village.kind, books.config)[0]
     is_early = following not in books.months and books.as_of <= (
         due.day if due else period.end + _USUAL_DELAY
     )
-    if is_early and not _is_wrongly_marked(books, result):
-        return []
+    return not is_early or _is_wrongly_marked(books, result)
+
+
+def _unmatched(result: Reconciliation, *, in_ledger: bool) -> list[Outstanding]:
     own = (item for item in result.outstanding if item.line.day >= result.month.start)
     return [item for item in own if not (item.later or item.is_settled) and bool(item.line.row) == in_ledger]
 
@@ -133,7 +145,10 @@ class OnlyAtBank(_BankFlag):
                 yield self.not_compared(
                     books, reason.format(month=result.month.title, count=len(question.doubts))
                 )
-            items = _overdue(books, result, in_ledger=False)
+            items = _unmatched(result, in_ledger=False)
+            if not _is_overdue(books, result):
+                yield from self.pending(books, result, items)
+                continue
             is_charge = {item: item.line.kind in (LineKind.FEE, LineKind.INTEREST) for item in items}
             charges = [item for item in items if is_charge[item]]
             statements = {statement.account.number: statement for statement in result.statements}
@@ -190,7 +205,11 @@ class OnlyInLedger(_BankFlag):
                 yield self.not_compared(books, reason)
                 continue
             is_sure = (result.entity, result.month.following) in seen
-            for line in (x.line for x in _overdue(books, result, in_ledger=True) if is_sure or x.is_open):
+            items = [item for item in _unmatched(result, in_ledger=True) if is_sure or item.is_open]
+            if not _is_overdue(books, result):
+                yield from self.pending(books, result, items)
+                continue
+            for line in (item.line for item in items):
                 message = _("{entity}账上 {day} 的 {amount} 元：{side}。").format(
                     entity=translate_term(result.entity),
                     day=line.day,

@@ -26,7 +26,7 @@ from generator._internal.records.invoice_file import Invoices
 from generator._internal.records.party_file import EntryKey, fit_lines, read_party_lines
 
 # In days: how far apart payment and invoice may be on the amount alone, and by how much one must be nearer.
-_FARTHEST, _NEARER = 60, 7
+_FARTHEST, _FARTHEST_IF_NAMED, _NEARER = 60, 366, 7
 _MOST_CHOICES = 100
 
 
@@ -164,7 +164,7 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[Payment]) -> Propo
         return Proposal(None, _("金额相同的支出不止一笔，请自己选"), choices)
     if has_invoice:
         return Proposal(None, _("金额相同的那一笔已经有别的发票，请自己选"), choices)
-    if is_unnamed and days > _FARTHEST:
+    if days > (_FARTHEST if is_unnamed else _FARTHEST_IF_NAMED):
         return Proposal(None, _("金额相同的那一笔隔了 {days} 天，请自己选").format(days=days), choices)
     reasons = (
         _("金额相同") if whole.total is not None else _("加上税可能是这个数"),
