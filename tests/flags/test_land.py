@@ -170,7 +170,10 @@ def test_a_village_without_like_things_is_compared_with_the_others_and_none_is_a
         (DUE_LATER, []),
         (
             contracts(OWED)
-            | table("receivables/2026", OLD | {"合同号": "2020-01", "应收": 6000, "尚欠": 6000}),
+            | table(
+                "receivables/2026",
+                OLD | {"合同号": "2020-01", "应收": 6000, "尚欠": 6000, "约定日": "2026-06-30"},
+            ),
             ["contracts/2026:2 6000.00"],
         ),
         (table("receivables/2025", OLD) | table("receivables/2026", OLD), ["receivables/2026:2 900.00"]),

@@ -23,7 +23,7 @@ from generator._internal.flags.payments.receipts import NoReceipt
 from generator._internal.flags.private_facts import with_private_facts
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.flags.registry import RED_FLAGS
-from generator._internal.flags.unseen_records import months_named, unused_parties, with_unseen
+from generator._internal.flags.unseen_records import missing_tables, months_named, unused_parties, with_unseen
 from generator._internal.messages import _, translate_term
 from generator._internal.model.flag import Flag, NotCompared
 
@@ -65,6 +65,7 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
     failures: list[str] = []
     slug, red_flags = books.village.slug, red_flags_of(books.config)
     held_back = {resource.item.name for resource in books.package.resources if resource.is_held_back}
+    overdue = {} if only_facts else missing_tables(books, red_flags.values())
     for name, red_flag in red_flags.items():
         lacks_lists = red_flag.names_persons and books.config.settings.private_content is None
         broken = len(failures)
@@ -80,6 +81,7 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
             found += _attempt(name, partial(red_flag.examine, books), failures)
             items = (*red_flag.needs, *red_flag.also_reads)
             found += (NotCompared(name, slug, _why_missing(one, books)) for one in items if one in held_back)
+            found += (NotCompared(name, slug, overdue[one]) for one in items if one in overdue)
             if LEDGER in items:
                 found += (NotCompared(name, slug, reason) for reason in books.once(unused_parties))
         if len(failures) > broken:

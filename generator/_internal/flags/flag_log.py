@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from codecs import BOM_UTF8
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
@@ -151,8 +152,8 @@ class GoneFlag(NamedTuple):
         if self.is_closed:
             return _("疑点 {id} 已了结，现在也不再出现；答复和经过仍然保留").format(id=self.id)
         return _(
-            "疑点 {id} 现在不再出现，还没有了结：可能是那几行改了、删了，表暂不公开，或者编号写错了。"
-            "答复和经过仍然保留，请看过再了结"
+            "疑点 {id} 现在不再出现，还没有了结：可能是那几行改了、删了，有了更新的表，表暂不公开，"
+            "或者编号写错了。答复和经过仍然保留，请看过再了结"
         ).format(id=self.id)
 
 
@@ -194,7 +195,9 @@ class FlagLog:
                 state, asked_on, note = FlagState.ASKED, asked_on if is_waiting else step.day, ""
             elif is_old:
                 state, asked_on = FlagState.OPEN, None
-                note = _("有关的行后来改过，以前的答复和了结不再算数")
+                note = _(
+                    "有关的行后来改过，或者所附的收款人、经办人、发票改了、删了，以前的答复和了结不再算数"
+                )
                 if flag.caveat and flag.caveat not in step.matter:
                     note = _(
                         "它和答复、了结时不一样，可能只是因为有的表现在看不到。"
@@ -239,7 +242,10 @@ def read_flag_log(village: Village, config: CountyConfig, today: date) -> FlagLo
     if path is None or path.is_symlink() or not path.is_file():
         return FlagLog(is_known=path is not None and not path.is_symlink())
     try:
-        return parse_flag_log(path.read_bytes(), config.display_path(path), today)
+        content, file = path.read_bytes(), config.display_path(path)
+        if not content.removeprefix(BOM_UTF8).strip():
+            return FlagLog(problems=(_("{file} 是空的；以前有问答的话，请从备份里找回").format(file=file),))
+        return parse_flag_log(content, file, today)
     except OSError:
         problem = _("{file} 没有读进来，没有比对").format(file=config.display_path(path))
         return FlagLog(problems=(problem,), is_known=False)

@@ -113,6 +113,8 @@ def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
     """Return where ``row`` stands and what it says; of a list, or with ``hides_words``, only its figures."""
     resource, keys, filled = row.resource, _keys_of(row.table), _shown(row)
     entered = list(_entered(row, _filled(row)))
+    # The same household on the next list is paid anew.
+    entered += [resource.stem] if resource.item.is_private else []
     # A document's head stands for its lists too, as the roster's for its names.
     for table in () if row.part else resource.parts.values():
         entered += sorted(map(repr, zip(*table.texts.values(), strict=True)))

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from generator._internal.checks.books.parties import party_files
 from generator._internal.checks.books.village_books import LEDGER, Books
+from generator._internal.checks.calendar.obligations import missing_periods
 from generator._internal.config.county_config import mask_digits
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import _, translate_term
@@ -17,6 +18,23 @@ from generator._internal.model.period import Period
 def months_named(months: Iterable[Period]) -> str:
     """Return how a sentence names ``months``."""
     return _("、").join(month.text for month in months)
+
+
+def missing_tables(books: Books, red_flags: Iterable[RedFlag]) -> dict[str, str]:
+    """Return a sentence for each item that ``red_flags`` read, and of which a period is due and missing."""
+    items = {item for one in red_flags for item in (*one.needs, *one.also_reads)}
+    periods: dict[str, list[Period]] = {}
+    titles = {}
+    for item, period in missing_periods(books.package, books.config, books.as_of, items):
+        # The ledger's gaps are named with the tables that are left out.
+        if item.name != LEDGER or period not in books.gaps:
+            periods.setdefault(item.name, []).append(period)
+            titles[item.name] = item.title
+    text = _("缺 {periods} 的「{item}」，没有比对")
+    return {
+        name: text.format(periods=months_named(own), item=translate_term(titles[name]))
+        for name, own in periods.items()
+    }
 
 
 def unused_parties(books: Books) -> list[str]:

@@ -9,7 +9,15 @@ from functools import lru_cache
 from operator import itemgetter
 
 from generator._internal.checks.books.rows import LedgerEntry, Reversal
-from generator._internal.checks.books.wording import are_apart, pairs_of, plain, same_party, share_named
+from generator._internal.checks.books.wording import (
+    are_apart,
+    pairs_of,
+    party_of,
+    plain,
+    same_party,
+    share_named,
+    subject_of,
+)
 from generator._internal.system.lazy_regex import lazy_regex
 
 DEPOSIT = lazy_regex("押金|保证金")
@@ -21,7 +29,7 @@ _SETTLES = lazy_regex("报[销账]|[结剩]余|余款")
 _LENT = lazy_regex("[借贷垫]|预[支领]|暂[付支领]|先[支领]|备用金|周转|[预先][付拨].*(?:经费|差旅|考察)")
 _RETURNED = lazy_regex("[还退]|收回")
 _NO_SUBJECT = lazy_regex(
-    r"(?:凭证|记)-?\d+号?|红[字冲]|冲[销减回正账]?|退[回还票货]?|[收追]回|更正|作废|[多错误][记付收发账]|记[账错重]|重复|支付"
+    r"(?:凭证|记)-?\d+号?|红[字冲]|冲[销减回正账]?|退[回还票货]?|[收追]回|更正|作废|[多错误][记付收发账交缴]|记[账错重]|重复|支付"
 )
 _VOUCHER = lazy_regex(r"(?:凭证|记)\D{0,2}0*(\d+)(?![\d年月元])")
 _WHEN = lazy_regex(r"(\d{1,2})月(?:(\d{1,2})[日号])?|20\d\d-(\d\d)-(\d\d)")
@@ -81,6 +89,8 @@ def _meant(
             and month in ({when for when, _day in times} or {undo.day.month})
         )
         is_named = bool(shared) and share_named(subject, one.summary) >= (0.6 if undo.amount < 0 else 0.75)
+        if shared and not is_named and REFUND.search(undo.summary):
+            is_named = _is_refund_of(subject, one.summary, payee(undo), payee(one))
         is_sure = is_named or is_voucher or (is_whole and bool(shared or is_then or cited & theirs))
         is_likely = undo.amount < 0 and (
             (is_near and one.amount >= amount and bool(shared or is_then or cited & theirs))
@@ -108,6 +118,20 @@ def _meant(
         if len(found) >= _MOST_WEIGHED:
             break
     return sorted(found, key=itemgetter(0), reverse=True)
+
+
+def _is_refund_of(subject: str, summary: str, ours: str, other: str) -> bool:
+    """Return whether a refund's ``subject`` is that of ``summary`` but for a party's name.
+
+    ``ours`` and ``other`` are the two entries' parties, where they are known.
+    """
+    if ours and other and not same_party(ours, other):
+        return False
+    party, matter = party_of(other), subject_of(summary)
+    if party and (ours or party in subject):
+        return share_named(subject.replace(plain(other), "").replace(party, ""), summary) >= 0.75
+    # Words such as 承包 alone fit anybody's payment.
+    return len(matter) >= 4 and matter in subject_of(subject)
 
 
 def _take_off(undo: LedgerEntry, meant: list[tuple[float, LedgerEntry]]) -> bool:

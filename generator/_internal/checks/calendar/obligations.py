@@ -5,7 +5,7 @@ The register is the village's publications.csv. 本期无 ("nil") marks a period
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from enum import StrEnum
@@ -128,6 +128,18 @@ def obligations_of(package: Package, config: CountyConfig, as_of: date) -> tuple
     return tuple(reversed(obligations))
 
 
+def missing_periods(
+    package: Package, config: CountyConfig, as_of: date, items: Container[str]
+) -> Iterator[tuple[DisclosureItem, Period]]:
+    """Yield the periods of ``items`` that are past their day, and have neither a file nor 本期无."""
+    with_file = {(resource.item.name, resource.period) for resource in package.resources}
+    for item, period in _required_periods(package, config, as_of, items):
+        if (item.name, period) not in with_file:
+            state = _obligation_without_file(item, period, package, config, as_of).state
+            if state in (ObligationStatus.OVERDUE, ObligationStatus.SUGGESTED):
+                yield item, period
+
+
 def _declared_nil(package: Package, config: CountyConfig) -> dict[tuple[str, Period], DisclosureItem]:
     """Return the items and periods that the register declares 本期无, even if they are not yet due."""
     declared = {}
@@ -141,11 +153,11 @@ def _declared_nil(package: Package, config: CountyConfig) -> dict[tuple[str, Per
 
 
 def _required_periods(
-    package: Package, config: CountyConfig, as_of: date
+    package: Package, config: CountyConfig, as_of: date, only: Container[str] | None = None
 ) -> Iterator[tuple[DisclosureItem, Period]]:
     village = package.village
     start = max(day for day in (config.settings.disclosure_start, village.valid_from) if day is not None)
-    for name, versions in config.kept_items():
+    for name, versions in (one for one in config.kept_items() if only is None or one[0] in only):
         for kind in sorted({version.period_kind for version in versions if version.period_kind is not None}):
             period = Period.holding(start, kind)
             if period.start < start:

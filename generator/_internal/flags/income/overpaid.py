@@ -171,6 +171,7 @@ class DividendDiffers(_Differs):
     innocent = N_("补发往年的分红；有的成员还没有领；由乡镇代发。")
     look_at = N_("分红的签领表和银行代发清单。")
     needs = (LEDGER, "distribution")
+    also_reads = ("meeting", "debts")
     sums = (kinds.DIVIDEND,)
 
 
@@ -182,9 +183,9 @@ class DebtDiffers(_Differs):
     title = N_("借的钱、还的钱，和账上不一样")
     question = N_("这笔借款或还款，钱从哪里来，到了哪里？")
     rule = N_(
-        "债权债务表里借款的增减、应付款的减少，和账上相差 {least} 元以上；"
-        "或者账上有借入、归还的借款，当期的表里没有。"
-        "摘要写着利息、暂借、预支或备用金的，只凭字面就不当作表里漏列的借款。"
+        "债权债务表里借款的增减、应付款的减少，和账上相差 {least} 元以上；或者账上有借入、归还的借款，"
+        "当期的表里没有。摘要写着利息、暂借、预支或备用金的，只凭字面就不当作表里漏列的借款。"
+        "账上的借款所在的一期没有可用的表的，不查。会议核销、减免了的不提出。"
     )
     why = N_("借来的钱不进账，债却由集体背；没有借过的钱，也可以用还款的名义付出去。")
     innocent = N_("贷款直接付给了供货方；借新还旧；利息和本金记成了一笔；债务被减免。")
@@ -219,8 +220,8 @@ class PayAboveTable(RedFlag):
     question = N_("多出来的报酬或补贴发给了谁，依据是什么？")
     rule = N_(
         "一期里账上的干部报酬和误工补贴（记在别的类别的也算），比报酬表的合计多 {least} 元以上。"
-        "前一期或后一期少发的，先抵掉。"
-        "写着职务的通讯、交通、值班费也算。写着补发、前一期又没法比的，列为没有比对。"
+        "前一期或后一期少发的，先抵掉。写着职务的通讯、交通、值班费也算。写着补发、前一期又没法比的，"
+        "列为没有比对。已经过完的一期没有可用的报酬表的，那一期发的钱也列为没有比对。"
     )
     why = N_("报酬表按标准填，账上另外再发，只看一张表看不出来。")
     innocent = N_("确实出了工，表里漏填了；补发或提前发了别的季度的。")
@@ -238,6 +239,10 @@ class PayAboveTable(RedFlag):
             tables.pop(resource.period, None)
         paid = [e for e in books.payments if e.category in PAY or _PAY.search(e.summary)]
         entries = {period: [e for e in paid if period.start <= e.day <= period.end] for period in tables}
+        compared = {entry for own in entries.values() for entry in own}
+        running = Period.holding(books.as_of, next((period.kind for period in tables), "quarter"))
+        rest = [(e.row, e.amount) for e in paid if e not in compared and e.day < running.start]
+        yield from self.unproved(books, _("有的报酬和补贴，那一期没有可用的报酬表，没有比对。"), rest)
         over = {period: _sum(entries[period]) - _stated(tables[period]) for period in tables}
         whole = {period for period in tables if books.covers(period.start, period.end)}
         for period, rows in tables.items():

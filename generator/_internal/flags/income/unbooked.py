@@ -10,11 +10,13 @@ from typing import ClassVar
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.links import Link
+from generator._internal.checks.books.netting import DEPOSIT, REFUND
 from generator._internal.checks.books.other_money import most_towards, other_nature
+from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.resolutions import excused
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books, months_between
-from generator._internal.checks.books.wording import names_matter
+from generator._internal.checks.books.wording import names_matter, party_of, plain
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import (
     all_links,
@@ -30,6 +32,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _OF_HOUSEHOLDS = lazy_regex("[^，；。]*[到农各]户[^，；。]*")
 _WRITTEN_OFF = lazy_regex("核销|减免|免除|免收|抵[扣顶销]|冲抵")
+_GIVEN_BACK = lazy_regex(f"{REFUND.pattern}|退[给付]|返[还回给]")
 _MOST_ENTRIES, _MOST_READ = 12, 1000
 # The columns that say when the money moved or was due.
 _DAYS = ("收到日", "接收日", "约定付款日", "验收日", "完工日", "发放起", "通过日期")
@@ -70,6 +73,7 @@ class Unbooked(RedFlag):
                 else:
                     same.append(link)
         yield from (self._flag(books, group) for groups in matters.values() for group in groups)
+        yield from self._refunds(books)
         for reason, links in unknown.items():
             yield from self.unproved(books, reason, [(link.stated.row, link.missing) for link in links])
         for entries, links in weak.items():
@@ -77,6 +81,18 @@ class Unbooked(RedFlag):
                 entries=title_of_rows([entry.row for entry in entries])
             )
             yield from self.unproved(books, reason, [(link.stated.row, link.booked) for link in links])
+
+    def _refunds(self, books: Books) -> Iterator[NotCompared]:
+        """Yield a note on refunds that name the matter or party of a sum, and were taken off no entry."""
+        refunds = books.once(_loose_refunds)
+        links = [one for one in books.once(all_links) if one.stated.kind in self.sums] if refunds else []
+        rows = [
+            (entry.row, entry.amount)
+            for entry in refunds
+            if any(_may_undo(books, entry, link) for link in links[:_MOST_READ])
+        ]
+        reason = _("账上有像是退款的钱，提到了表里的事或对方；看不出退的是哪一笔，没有从中减去。")
+        yield from self.unproved(books, reason, rows)
 
     def _is_settled(self, books: Books, link: Link) -> bool:
         """Return whether a meeting wrote the debt off, or the dividend is on record as still owed."""
@@ -124,6 +140,32 @@ class Unbooked(RedFlag):
             subject=subject_of_row(stated),
             is_likely=is_likely,
         )
+
+
+def _loose_refunds(books: Books) -> list[LedgerEntry]:
+    """Return what reads like money given back, other than a deposit, and is neither netted nor linked."""
+    found = [
+        entry
+        for entry in books.net_entries
+        if entry.amount and _GIVEN_BACK.search(entry.summary) and not DEPOSIT.search(entry.summary)
+    ]
+    if not found:
+        return []
+    taken = {(id(one.row.table), one.row.index) for e in books.net_entries for one in e.row.reversals}
+    linked = {entry for link in books.once(all_links) for entry in link.all_entries}
+    return [e for e in found if e not in linked and (id(e.row.table), e.row.index) not in taken]
+
+
+def _may_undo(books: Books, refund: LedgerEntry, link: Link) -> bool:
+    stated, text = link.stated, refund.summary + refund.remark
+    if refund.is_income == stated.is_income or not link.entries or refund.day < link.entries[0].day:
+        return False
+    party = party_of(stated.party)
+    return (
+        (len(party) > 1 and party in plain(text + parties_of(books, refund).payee))
+        or names_matter(refund.summary, stated.name)
+        or stated.key in books.citations(text)
+    )
 
 
 def _shortfall(link: Link) -> str:
@@ -181,9 +223,10 @@ class IncomeNotBooked(Unbooked):
         "先按摘要和备注里的合同号找，再按名称、对方、金额和日期找；账上的一笔钱只算一次。"
         "账要记到表公开的上一个月；还差几个月的，钱可能记在那几个月里，只列为没有比对。"
         "账上已有的租金够到账的最后一个月、表又是在那以后公开的，少的部分也只列为没有比对。"
-        "金额相同、却写明是别的收入的（如保险赔款），不算找到。"
-        "押金、利息、违约金、借款，写着合同号也不算；别的年份的租金，只在表里的数多于一年的租金、或者备注说含着它时才算。"
-        "备注写着哪个月预收、而那个月的账不在这里的，也列为没有比对。"
+        "金额相同、却写明是别的收入的（如保险赔款），不算找到。押金、利息、违约金、借款，写着合同号也不算；"
+        "别的年份的租金，只在表里的数多于一年的租金、或者备注说含着它时才算。"
+        "备注写着哪个月预收、而那个月的账不在这里的，也列为没有比对。「已收」空着的不查。"
+        "会议核销、减免了的应收款不提出。几张表同一时期少的数相同的，当作同一笔，只问一次。"
     )
     why = N_("收了租金不记账，账本自己照样是平的，只有和合同对照才看得出来。")
     innocent = N_("上一年预收的；几笔并成一笔记了；用工程款或工资抵了；表填错了。")
@@ -200,7 +243,11 @@ class CompensationNotBooked(Unbooked):
     kind = N_("坐收坐支、公款私存")
     title = N_("集体留用的补偿费，账上没有")
     question = N_("集体留用的补偿费现在存在哪个账户？")
-    rule = N_("征地补偿的「集体留用」，比公布前半年到公布后三个月账上找到的收入多 {least} 元以上。")
+    rule = N_(
+        "征地补偿的「集体留用」，比公布前半年到公布后三个月账上找到的收入多 {least} 元以上。"
+        "以后的表里主体、项目、补偿种类和钱数都相同的一行，当作同一笔，不再查。写着由别处代管的，"
+        "要有会议记录印证，才不提出。"
+    )
     why = N_("补偿费数目大、不常有，不进账就可以不经审批花掉，或者存进个人的账户。")
     innocent = N_("在最早的一个月以前已经入账；由乡镇代管；钱还没有拨到。")
     look_at = N_("征地协议、拨款凭证、银行流水和乡镇的代管账。")
@@ -217,17 +264,23 @@ class FundNotBooked(Unbooked):
     question = N_("这笔拨款或捐款进了哪个账户？")
     rule = N_(
         "专项资金、运转经费、委托经费、救灾资金或捐款的本期收到数，"
-        "比当期和前后各一个月账上找到的收入多 {least} 元以上。"
-        "几张表写的是同一笔钱的，只问一次。"
-        "写着「直接付给施工队」的，要有工程表或会议记录印证，才不提出。"
-        "救灾款物这样写、又已用掉大半的，列为没有比对。"
-        "物资，和来源写着集体、其他的运转经费，不查。"
+        "比当期和前后各一个月账上找到的收入多 {least} 元以上。几张表写的是同一笔钱的，只问一次。"
+        "写着「直接付给施工队」的，要有工程表或会议记录印证，才不提出。救灾款物这样写、又已用掉大半的，"
+        "列为没有比对。物资，和来源写着集体、其他的运转经费，不查。同一笔钱是指同一时期、少的数又相同；"
+        "编号、日期和金额都相同的行也只算一次。捐款只查以元、万元计的。"
     )
     why = N_("账外的钱没有人审核，怎么花的也不会公开。")
     innocent = N_("乡镇直接付给了施工单位或农户；记在了别的季度；摘要写的是另一个名称。")
     look_at = N_("拨款单位的凭证、捐款收据和银行流水。")
     needs = (LEDGER,)
-    also_reads = ("meeting", "special_funds", "donations", "relief_funds", "operating_funds")
+    also_reads = (
+        "meeting",
+        "special_funds",
+        "donations",
+        "relief_funds",
+        "operating_funds",
+        "assist_government",
+    )
     sums = (kinds.GRANT, kinds.RUNNING_COSTS, kinds.GIFT)
 
 
@@ -239,8 +292,9 @@ class ProjectPaymentNotBooked(Unbooked):
     title = N_("工程已付的钱，账上没有")
     question = N_("这笔工程款是用哪里的钱付的？")
     rule = N_(
-        "工程的「已付」，比开工以来账上找到的付款多 {least} 元以上。"
-        "写着设计费、监理费、押金、利息的，有项目号也不算工程款。"
+        "工程的「已付」，比开工以来账上找到的付款多 {least} 元以上。写着设计费、监理费、押金、利息的，"
+        "有项目号也不算工程款。一项工程只看最新的一行。写着由上级直接支付、资金来源或专项资金表也相符的，"
+        "列为没有比对。"
     )
     why = N_("付了钱而账上没有，要么用的是账外的钱，要么施工单位并没有拿到。")
     innocent = N_("上级直接付给了施工单位；开工前很久就预付了；把还欠的质量保证金也算成了已付。")

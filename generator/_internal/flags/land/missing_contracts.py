@@ -62,9 +62,10 @@ class LetWithoutContract(RedFlag):
     title = N_("包出去了，合同表里却没有")
     question = N_("包给了谁？合同在哪里，租金交到了哪里？")
     rule = N_(
-        "资源表写着发包、资产表写着出租，合同表里却没有那一年还有效的合同；"
-        "或者发包的面积里，有 {percent}% 以上、至少 {least} 亩没有合同。"
-        "没有填发包面积、「经营方式」写着家庭承包或到户的，只凭字面就不查。"
+        "资源表写着发包、资产表写着出租，合同表里却没有那一年还有效的合同；或者发包的面积里，"
+        "有 {percent}% 以上、至少 {least} 亩没有合同。没有填发包面积、「经营方式」写着家庭承包或到户的，"
+        "只凭字面就不查。只看最新的资源表和资产表。各年的合同表都算，那一年以前到期或已终止的除外；"
+        "合同没有写面积的，算作全部都有合同。"
     )
     why = N_("没有登记的合同，租金就可以不进账。")
     innocent = N_(
@@ -92,8 +93,13 @@ class LetWithoutContract(RedFlag):
             is_unread = any(resource.period.end >= start for resource in books.unusable("contracts"))
             if is_unread or all(period.end < start for period in known):
                 yield self.not_compared(books, _("有发包、出租的资产资源，但那一年以来的合同表不全或不能用"))
-                return
-            leases = [one for one in books.once(leases_of) if (one.row.day("到期日") or start) >= start]
+                continue
+            leases = [
+                one
+                for one in books.once(leases_of)
+                if (one.row.day("到期日") or start) >= start
+                and (one.row.text("状态") != "已终止" or one.row.resource.period.end >= start)
+            ]
             _cover(things, leases)
             yield from (flag for thing in things if not thing.is_covered for flag in self._ask(thing))
             reason = _("有的发包的资产资源没有同名的合同，只是按面积或坐落配上了一份，不能肯定。")

@@ -10,7 +10,7 @@ from decimal import Decimal
 from functools import cache, partial
 
 from generator._internal.checks.books.decisions import Meeting, clauses_of, days_named, lacks_minutes
-from generator._internal.checks.books.newest_rows import current_rows
+from generator._internal.checks.books.newest_rows import current_rows, lasting_key
 from generator._internal.checks.books.other_money import is_other_nature, years_in
 from generator._internal.checks.books.resolutions import excused, said_on
 from generator._internal.checks.books.rows import LedgerEntry, Row
@@ -39,6 +39,7 @@ _AGREED = lazy_regex("同意|批准|准予|允许|通过")
 _UNTIL = lazy_regex("[缓延迟][交缴期]?[到至]([^,;。]+)")
 _EVERYBODY = lazy_regex(r"(?:各|所有|全部|全体)(?:承[包租]|租|欠|旧欠)")
 _ARREARS = lazy_regex(r"欠|补[交缴收]|[上去往]年")
+_YEAR = lazy_regex(r"20\d\d ?年")
 _TERMS = lazy_regex(r"^(?!.*[已催]).*[交付缴]")
 _SPELT = lazy_regex(r"[一二三四五六七八九十]+(?=[月日号])")
 _YEAR_OWED = lazy_regex(
@@ -48,7 +49,10 @@ _YEAR_OWED = lazy_regex(
 
 @dataclass(slots=True, eq=False)
 class _Debt:
-    """Rent that ``row`` shows as owed; ``name`` is what it is for. ``due`` may be read from its words."""
+    """Rent that ``row`` shows as owed; ``name`` is what it is for. ``due`` may be read from its words.
+
+    It ``is_old`` if its table is not the newest.
+    """
 
     row: Row
     name: str
@@ -56,6 +60,7 @@ class _Debt:
     amount: Decimal
     due: date | None
     is_stated: bool
+    is_old: bool
 
     def is_named_in(self, text: str) -> bool:
         key, party = self.row.text("合同号"), party_of(self.party)
@@ -72,13 +77,20 @@ class UnpaidRent(RedFlag):
     title = N_("过了约定的日子，租金还没有收到")
     question = N_("为什么还没有收？催过没有？")
     rule = N_(
-        "最新的合同表或应收款表里，租金、承包费过了约定的日子还欠着。"
-        "没有写付款日的，看备注里的日子；再没有，往年的欠款、已经过去的一年的表和已经到期的合同都算过期，其余列为没有比对。"
-        "会议同意缓交的，{days} 天之内不问；写了缓到哪个月的，过了就问。"
-        "写了缓交、减免多少钱的，其余的照样问。"
+        "合同表或应收款表里，租金、承包费过了约定的日子还欠着。合同每一年的欠款各是一件事；"
+        "应收款表里年年列着的同一笔是一件事。往年的表里欠着的，"
+        "以后的应收款表没有列、合同的「本年应收」或「已收」也没有多出这么多，照样问；列得少了的，"
+        "列为没有比对。应收款只查写了合同号，或者事由、对方里有租、承包、流转、占用费这类字的。"
+        "没有写付款日的，看备注里的日子；再没有，往年的欠款、已经过去的一年的表和已经到期的合同都算过期，"
+        "其余列为没有比对。制表以后才到期的，看账上交了没有；账不全，或者只有一笔金额相同的，列为没有比对。"
+        "会议同意缓交的，{days} 天之内不问；写了缓到哪个月的，过了就问。写了缓交、减免多少钱的，"
+        "其余的照样问。"
     )
     why = N_("该收的不收，等于白给人用；也可能已经收了，没有入账。")
-    innocent = N_("会议同意缓交，或者制表以后已经补交。会议记录、账上看得到的，不提出。")
+    innocent = N_(
+        "会议同意缓交，或者表没有更新。表的期间过后账上写明补交够了的，不提出；账上有钱而表里没有算的，"
+        "仍然要问，并列出那几行。"
+    )
     look_at = N_("直接问承包人交了没有、交给了谁，看催收的记录。")
     needs = ()
     also_reads = ("contracts", "receivables", "meeting", "finance")
@@ -91,22 +103,23 @@ class UnpaidRent(RedFlag):
             books.resources("contracts") or books.resources("receivables")
         ):
             yield self.not_compared(books, _("没有可用的合同表和应收款表"))
-        debts = list(_debts(books))
+        debts: list[_Debt] = []
         matters: dict[object, list[_Debt]] = {}
-        for debt in debts:
-            if debt.due is None:
-                reason = _("「{table}」第 {line} 行有欠款，没有写哪天该交，不知道是否过期。")
-                row = debt.row
-                yield self.not_compared(
-                    books, reason.format(table=row.resource.title, line=row.line), debt.amount
-                )
-            elif _is_overdue(books, debt):
+        for debt, doubt in _debts(books):
+            debts.append(debt)
+            if debt.due is not None and debt.due >= books.as_of:
+                continue
+            if reason := doubt or _why_unknown(books, debt):
+                reason = reason.format(table=debt.row.resource.title, line=debt.row.line)
+                yield self.not_compared(books, reason, debt.amount)
+            elif debt.due is not None and not _is_paid_in_time(books, debt):
                 key = debt.row.text("合同号")
-                matters.setdefault((key, debt.amount) if key else debt, []).append(debt)
+                matters.setdefault((key, debt.amount, debt.due.year) if key else debt, []).append(debt)
+        spent: dict[LedgerEntry, Decimal] = {}
         deferred = cache(partial(_deferred, books, debts))
         for same in matters.values():
             debt, since = same[0], books.as_of - timedelta(self.days)
-            if _is_paid_since(books, debt):
+            if _is_paid_since(books, debt, spent):
                 continue
             said = said_on(books, debt.row, debt.amount, partial(_words_on, deferred, same), since)
             if (allowed := excused(said, debt.amount)) == debt.amount:
@@ -124,6 +137,7 @@ class UnpaidRent(RedFlag):
             message += (
                 "" if debt.is_stated else _("表里没有填付款日，这个日子是从备注、年份或到期日推出来的。")
             )
+            message += _("以后的表里没有找到这笔欠款，也可能后来已经交了。") if debt.is_old else ""
             is_inferred = not _is_shown_overdue(books, debt)
             if paid := _uncounted(books, debt):
                 message += _("账上另有 {amount} 元可能是交的这笔租金，表里没有算，这里也没有减去。").format(
@@ -132,13 +146,15 @@ class UnpaidRent(RedFlag):
             elif is_inferred:
                 message += _("制表以后的账上，也没有找到这笔钱。")
             rows, subject = [one.row for one in same], lasting_name(debt.row)
+            # A contract's row owes its own year's rent; a receivable is one debt in every table.
+            subject += f"/{debt.row.resource.period.text}" if _is_contract(debt.row) else ""
             yield self.flag(
                 [*rows, *(one.row for one in paid)],
                 debt.amount - allowed,
                 message,
                 day=debt.due,
                 subject=subject,
-                is_likely=is_inferred or is_unread,
+                is_likely=is_inferred or is_unread or debt.is_old,
                 is_dated=True,
             )
 
@@ -183,20 +199,69 @@ def _deferred(books: Books, debts: Sequence[_Debt], meeting: Meeting) -> dict[_D
     return found
 
 
-def _debts(books: Books) -> Iterator[_Debt]:
-    for row in current_rows(books, "contracts"):
-        if (owed := row.number("欠收") or ZERO) > 0:
-            due = row.day("约定付款日")
-            yield _Debt(
-                row, row.text("标的"), row.text("承包方"), owed, due or _implied_day(books, row), bool(due)
+def _is_contract(row: Row) -> bool:
+    return row.resource.item.name == "contracts"
+
+
+def _debts(books: Books) -> Iterator[tuple[_Debt, str]]:
+    """Yield the newest tables' debts, then the older ones that no table carries on, each with any doubt."""
+    current = [*current_rows(books, "contracts"), *current_rows(books, "receivables")]
+    yield from ((debt, "") for row in current if (debt := _debt(books, row, is_old=False)))
+    newest, rows = set(current), (*books.rows("contracts"), *books.rows("receivables"))
+    old = [debt for row in reversed(rows) if row not in newest and (debt := _debt(books, row, is_old=True))]
+    index: dict[str, list[Row]] = {}
+    for row in rows if old else ():
+        for key in {lasting_key(row)} if _is_contract(row) else _debtor(row) if _is_rent(row) else ():
+            index.setdefault(key, []).append(row)
+    held = [one.period.end for item in ("contracts", "receivables") for one in books.unusable(item)]
+    for debt in old:
+        keys = (lasting_key(debt.row), *_debtor(debt.row))
+        listed = max((_carried(debt, row) for key in keys for row in index.get(key, ())), default=ZERO)
+        if listed < debt.amount:
+            doubt = _("「{table}」第 {line} 行有欠款；以后的表里列得少了，或者表不能用，不知道交了没有。")
+            yield (
+                debt,
+                doubt if listed > 0 or any(end >= debt.row.resource.period.end for end in held) else "",
             )
-    for row in current_rows(books, "receivables"):
-        is_rent = row.text("合同号") or _RENT.search(row.text("事由") + row.text("对方"))
-        if is_rent and (owed := row.number("尚欠") or ZERO) > 0:
-            due = row.day("约定日")
-            yield _Debt(
-                row, row.text("事由"), row.text("对方"), owed, due or _implied_day(books, row), bool(due)
-            )
+
+
+def _debt(books: Books, row: Row, *, is_old: bool) -> _Debt | None:
+    name, party, owed, day = (
+        ("标的", "承包方", "欠收", "约定付款日") if _is_contract(row) else ("事由", "对方", "尚欠", "约定日")
+    )
+    if (amount := row.number(owed) or ZERO) <= 0 or not _is_rent(row):
+        return None
+    due = row.day(day)
+    return _Debt(
+        row, row.text(name), row.text(party), amount, due or _implied_day(books, row), bool(due), is_old
+    )
+
+
+def _is_rent(row: Row) -> bool:
+    return bool(_is_contract(row) or row.text("合同号") or _RENT.search(row.text("事由") + row.text("对方")))
+
+
+def _debtor(row: Row) -> set[str]:
+    return {row.text("合同号"), party_of(row.text("承包方") or row.text("对方"))} - {""}
+
+
+def _carried(debt: _Debt, row: Row) -> Decimal:
+    """Return how much of an older table's debt ``row`` lists again; it is of the same contract or party."""
+    period, end = debt.row.resource.period, row.resource.period.end
+    if end < period.end or (end == period.end and row.resource.item.name == debt.row.resource.item.name):
+        return ZERO
+    if _is_contract(row):
+        most = max(row.number("本年应收") or ZERO, row.number("已收") or ZERO)
+        return most - (row.number("年租金") or debt.row.number("本年应收") or most)
+    keys, day = {row.text("合同号"), debt.row.text("合同号")} - {""}, row.day("约定日")
+    if len(keys) > 1:
+        return ZERO
+    if plain(row.text("事由")) != plain(debt.name) or _is_contract(debt.row):
+        years = years_in(row.text("事由"), end) or ({day.year} if day else set())
+        ours = years_in(debt.name, period.end) or {period.end.year, (debt.due or period.end).year}
+        if years and years.isdisjoint(ours):
+            return ZERO
+    return row.number("应收") or row.number("尚欠") or ZERO
 
 
 def _implied_day(books: Books, row: Row) -> date | None:
@@ -219,18 +284,28 @@ def _is_shown_overdue(books: Books, debt: _Debt) -> bool:
     return due < shown or (not debt.is_stated and due == shown < books.as_of)
 
 
-def _is_overdue(books: Books, debt: _Debt) -> bool:
-    """Return whether the table shows the debt as overdue, or it fell due later and the ledger lacks it."""
-    shown = reporting_day(debt.row.resource, books.as_of)
-    if debt.due is None or _is_shown_overdue(books, debt):
-        return debt.due is not None
-    if debt.due >= books.as_of or not books.covers(shown + timedelta(1), debt.due + timedelta(1)):
-        return False
+def _why_unknown(books: Books, debt: _Debt) -> str:
+    """Return why it cannot be told whether a debt is overdue, with places for its table and line."""
+    if debt.due is None:
+        return _("「{table}」第 {line} 行有欠款，没有写哪天该交，不知道是否过期。")
+    if _is_shown_overdue(books, debt) or _is_paid_in_time(books, debt):
+        return ""
+    since = reporting_day(debt.row.resource, books.as_of) + timedelta(1)
+    if not books.covers(since, debt.due + timedelta(1)):
+        return _("「{table}」第 {line} 行的欠款在制表以后到期，那时的账不全，不知道交了没有。")
+    if any(one.amount == debt.amount for one in _rents(books, debt, since)):
+        return _("「{table}」第 {line} 行的欠款在制表以后到期，账上有一笔金额相同的租金，不能肯定是它。")
+    return ""
+
+
+def _is_paid_in_time(books: Books, debt: _Debt) -> bool:
+    """Return whether a contract's rent fell due after its table was drawn up, and the ledger has it."""
     # What a contract of an earlier table brings in may be for any year.
-    is_running = debt.row.resource.item.name == "contracts"
-    later = list(_rents(books, debt, shown + timedelta(1)))
-    named = sum(one.amount for one in later if is_running and debt.is_named_in(one.summary))
-    return named < debt.amount and all(one.amount != debt.amount for one in later)
+    if _is_shown_overdue(books, debt) or not _is_contract(debt.row):
+        return False
+    later = _rents(books, debt, reporting_day(debt.row.resource, books.as_of) + timedelta(1))
+    end = max(debt.row.resource.period.end, debt.due or date.min) if debt.is_old else date.max
+    return sum(one.amount for one in later if one.day <= end and debt.is_named_in(one.summary)) >= debt.amount
 
 
 def _rents(books: Books, debt: _Debt, since: date) -> Iterator[LedgerEntry]:
@@ -241,24 +316,33 @@ def _rents(books: Books, debt: _Debt, since: date) -> Iterator[LedgerEntry]:
             yield one
 
 
-def _is_paid_since(books: Books, debt: _Debt) -> bool:
-    """Return whether the ledger has the money after the table's end, and not as a later year's rent."""
-    end = debt.row.resource.period.end
-    paid = (
-        one.amount
-        for one in books.incomes
-        if one.day > end
-        and (_ARREARS.search(one.summary) or f"{end.year}年" in plain(one.summary))
-        and debt.is_named_in(one.summary)
-        and not is_other_nature(RENT, one, debt.name)
-    )
-    return sum(paid, ZERO) >= debt.amount
+def _is_paid_since(books: Books, debt: _Debt, spent: dict[LedgerEntry, Decimal]) -> bool:
+    """Return whether the ledger has the money after the table's end, not as another year's nor ``spent``."""
+    end, rest, shares = debt.row.resource.period.end, debt.amount, {}
+    years = {end.year, (debt.due or end).year, *years_in(debt.name, end)}
+    for one in books.incomes:
+        if (
+            one.day > end
+            and (_ARREARS.search(one.summary) or f"{end.year}年" in plain(one.summary))
+            and debt.is_named_in(one.summary)
+            and not is_other_nature(RENT, one, debt.name)
+            and not (
+                _is_contract(debt.row)
+                and _YEAR.search(one.summary)
+                and years.isdisjoint(years_in(one.summary, one.day))
+            )
+        ):
+            share = min(rest, one.amount - spent.get(one, ZERO))
+            shares[one], rest = spent.get(one, ZERO) + share, rest - share
+    if not rest:
+        spent.update(shares)
+    return not rest
 
 
 def _uncounted(books: Books, debt: _Debt) -> list[LedgerEntry]:
     """Return what the ledger has for a debt since its table's period began, and no table counts."""
     period, counted = debt.row.resource.period, books.once(_counted)
-    is_running = debt.row.resource.item.name == "contracts"
+    is_running = _is_contract(debt.row)
     return [
         one
         for one in _rents(books, debt, period.start)

@@ -68,11 +68,15 @@ def next_visits(
 def _unanswered(worklist: Worklist, question: Question, unclosed: int) -> Visit:
     amount = question.flag.amount
     matter = _("有一件涉及 {amount} 元的事").format(amount=plain_amount(amount)) if amount else _("有一件事")
-    if unclosed > 1:
+    if unclosed > 1 and question.state is FlagState.UNKNOWN:
+        matter = _("共列出 {count} 件事，其中{matter}").format(count=unclosed, matter=matter)
+    elif unclosed > 1:
         matter = _("共 {count} 件事没有了结，其中{matter}").format(count=unclosed, matter=matter)
     days = question.status.age(worklist.as_of)
     if question.state is FlagState.OPEN:
         reason = _("{matter}，还没问。").format(matter=matter)
+    elif question.state is FlagState.UNKNOWN:
+        reason = _("{matter}，看不到问过、了结过没有。").format(matter=matter)
     elif days is None:
         reason = _("{matter}，看不到哪天问过。").format(matter=matter)
     elif not days:

@@ -108,6 +108,8 @@ class WorklistPages:
             del titles[FlagState.UNKNOWN]
         elif unknown == len(everything) and not selection.state:
             titles = {"": _("全部")}
+        elif unknown:
+            titles[""] = _("没了结或看不到的")
         closed = [question for question in everything if question.state is FlagState.CLOSED]
         closed.sort(key=lambda question: question.status.steps[-1].day, reverse=True)
         rule = _(worklist.rules[selection.rule].title) if selection.rule else ""
@@ -204,6 +206,7 @@ class WorklistPages:
             self._to.visits(township),
             title,
             heading=title,
+            notices=self._worklist.notices,
             as_of=self._worklist.as_of,
             visits=[self._visit(visit, has_entries=True) for visit in self.visits(township)],
             lot=_("抽签每季度一次，种子取自不公开的名单仓库。")
@@ -256,6 +259,7 @@ class WorklistPages:
         views = {}
         for name, rule in self._worklist.rules.items():
             raised = self.within(Selection(rule=name))
+            states = Counter(question.state for question in raised)
             views[name] = RuleView(
                 _(rule.title),
                 self._to.rule(name),
@@ -267,7 +271,7 @@ class WorklistPages:
                     (_("去看什么"), _(rule.look_at)),
                 ],
                 len(raised),
-                sum(question.state is FlagState.CLOSED for question in raised),
+                None if states[FlagState.UNKNOWN] else states[FlagState.CLOSED],
                 lacking[name],
                 self._to.listing(Selection(rule=name)) if raised else "",
             )

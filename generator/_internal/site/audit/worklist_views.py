@@ -134,14 +134,17 @@ class VillageView(NamedTuple):
 
 
 class RuleView(NamedTuple):
-    """A red flag, with how often it is raised and closed, and in how many villages it lacked something."""
+    """A red flag, with how often it is raised and closed, and in how many villages it lacked something.
+
+    ``closed`` is None while some states are unknown.
+    """
 
     title: str
     url: str
     question: str
     texts: Sequence[tuple[str, str]]
     raised: int
-    closed: int
+    closed: int | None
     not_compared: int
     list_url: str
 
