@@ -32,6 +32,7 @@ from generator._internal.site.year.ledger_words import HOSPITALITY, HOSPITALITY_
 from generator._internal.site.year.ledger_year import LedgerYear, category_sums, left_out, span_of, year_url
 
 ROWS_PER_PAGE = 500
+# The name of the answer on what was spent on hospitality.
 GUESTS = "guests"
 # The style sheet has a rule for each of so many kinds; the last takes all further categories.
 _MOST_KINDS = 16
