@@ -199,7 +199,9 @@ class FlagReport:
             notes = [note for note in found.unseen(slug).not_compared if not note.quotes_minutes]
             reasons.update(list(dict.fromkeys(note.reason for note in notes if not note.amount)))
             sums += dict.fromkeys((note.amount, names[slug], note.reason) for note in notes if note.amount)
-        yield from (_("没有比对的（写上村名可以看到全部：cunwu flags 村名）："),) if reasons or sums else ()
+        yield from (
+            (_("没有比对的（只写一个村名可以看到全部：cunwu flags 村名）："),) if reasons or sums else ()
+        )
         for amount, name, reason in sorted(sums, key=lambda one: -one[0])[:_SHOWN_SUMS]:
             yield "  " + _("{village}，涉及 {amount} 元：{reason}").format(
                 village=name, amount=money(amount), reason=reason
@@ -225,7 +227,7 @@ class FlagReport:
             yield f"  {_(red_flags[name].title)}  [{name}]"
             yield from (without_unseen(f"    {names[one.village]} {one.reason}") for one in notes[:shown])
             if rest := counts[name] - len(notes[:shown]):
-                yield "    " + _("还有 {count} 处，写上村名可以看到全部").format(count=rest)
+                yield "    " + _("还有 {count} 处，只写一个村名可以看到全部").format(count=rest)
 
     def _names(self) -> dict[str, str]:
         county = self.found.county

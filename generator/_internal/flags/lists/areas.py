@@ -52,6 +52,8 @@ class CollectiveFieldArea(RedFlag):
         "名单上一户的面积，等于资源表里一块地的面积，或者它发包、自用、闲置的面积。"
         "在常见范围里的面积容易碰巧相同，只和耕地比，而且要大于中位数、名单上只有这一户。"
         "水面和建设用地不比；耕地的补贴不和林地比。"
+        "特别大的面积，相差 0.05 亩以内也算。只比每种补贴最近一年按亩写了数量的行，"
+        "一户有几行的取最大的一行。承包合同够八成面积就算有，水面的合同不算。金额是这一行的全部补贴。"
     )
     why = N_("把集体的地报在个人名下，补贴就进了个人的账户。")
     innocent = N_("这一户承包了这块地，或者只是碰巧。合同表里有这一户的承包合同的，不提出。")
@@ -85,6 +87,8 @@ class GrowingArea(RedFlag):
         "同一种补贴，一户的面积连续两年增加、一共多了 {percent}% 以上，或者一年就多了 {jump_percent}% 以上，"
         "而且至少多 {least} 亩。全村普遍增加的部分不算。"
         "名称是合作社、农场或公司的，列为没有比对。"
+        "只比每种补贴最近一年按亩写了数量的行，一户有几行的取最大的一行。承包合同够八成面积就算有，"
+        "水面的合同不算。金额是增加的面积领到的补贴。"
     )
     why = N_("每年多报一点，单看哪一年都不显眼。")
     innocent = N_("种了别人的地。别的户相应减少了，或者合同表里有这一户的承包合同的，不提出。")
@@ -152,7 +156,11 @@ class LargeArea(RedFlag):
     kind = N_("虚报面积")
     title = N_("一户的面积比别人大得多")
     question = N_("这一户真的种了这么多地吗？")
-    rule = N_("一户的面积超过同一名单中位数的 {times} 倍，也超过九成农户的面积的 {times_high} 倍。")
+    rule = N_(
+        "一户的面积超过同一名单中位数的 {times} 倍，也超过九成农户的面积的 {times_high} 倍。"
+        "不满五户的名单不比。只比每种补贴最近一年按亩写了数量的行，一户有几行的取最大的一行。"
+        "承包合同够八成面积就算有，水面的合同不算。金额是这一行的全部补贴。"
+    )
     why = N_("补贴按亩发，多报一亩就多领一亩的钱。")
     innocent = N_(
         "种了别人的地。合同表里有这一户的承包合同、别的户相应减少了的，不提出；"
@@ -277,6 +285,8 @@ def _rents(books: Books, entry: ListEntry, area: Decimal) -> bool:
     own = (
         lease.area or ZERO
         for lease in books.once(leases_of)
-        if party_of(lease.row.text("承包方")).endswith(name) and (lease.row.day("到期日") or start) >= start
+        if party_of(lease.row.text("承包方")).endswith(name)
+        and not _NO_FIELD.search(lease.row.text("标的"))
+        and (lease.row.day("到期日") or start) >= start
     )
     return sum(own, ZERO) * 5 >= area * 4

@@ -19,7 +19,8 @@ from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
 
-_ROUNDING = Decimal("0.01")
+_STEPS = (Decimal(1), Decimal("0.1"), Decimal("0.01"))
+_Rates = dict[tuple[str, int, str], dict[tuple[Decimal, bool], list[ListEntry]]]
 
 
 class Standard(NamedTuple):
@@ -36,7 +37,7 @@ class PaidRate:
     """The ``count`` rows of a village's lists of a year that pay one ``rate``, for ``quantity`` in all.
 
     ``draft`` is a flag on the first of them in the newest list. A rate that ``is_derived`` comes from
-    amounts, which may be rounded.
+    amounts, to the fen; rounding may have taken less than ``slack`` off their sum, ``amount``.
     """
 
     scheme: str
@@ -46,6 +47,8 @@ class PaidRate:
     is_derived: bool
     count: int
     quantity: Decimal
+    amount: Decimal
+    slack: Decimal
     draft: Flag
 
 
@@ -60,6 +63,8 @@ class RateBelowStandard(CountyRedFlag[Standard | PaidRate]):
         "名单上的标准（没有写就用金额除以数量）低于县里当年的补贴标准；当年的还没有公布，用以前最近一年的。"
         "分档的补贴，不等于任何一档的，和高一档比。"
         "备注写着补发、补差，又不超过前一笔一半的，加在前一笔上算。"
+        "同一年另一份名单里同户、同数量的，也加在一起（按月发的要同一期）。算出来的标准只和最低一档比，"
+        "金额抹去的零头不算少发。没有写数量的行，列为没有比对。"
     )
     why = N_("每亩、每月少发一点，各户不容易发觉，合起来就不少。")
     innocent = N_(
@@ -68,6 +73,12 @@ class RateBelowStandard(CountyRedFlag[Standard | PaidRate]):
     look_at = N_("拿县里的拨款数和名单的合计比，问几户实际收到多少。")
     needs = ("subsidy",)
 
+    def find(self, books: Books) -> Iterator[NotCompared]:
+        """Yield a note on the rows that have no quantity, and so no rate."""
+        entries = (one for _resource, entries in books.once(subsidy_lists) for one in entries)
+        rows = [(one.row, one.amount) for one in entries if one.amount and not one.quantity]
+        yield from self.unproved(books, _("名单上有的行没有写数量，没有和标准比。"), rows)
+
     def facts(self, books: Books) -> Iterator[Standard | PaidRate]:
         """Yield the county's standards, or the rates of each of a village's schemes and years."""
         for row in books.rows("subsidy_standard"):
@@ -75,13 +86,19 @@ class RateBelowStandard(CountyRedFlag[Standard | PaidRate]):
             yield Standard(plain(row.text("项目")), year, row.text("单位"), row.number("标准"))
         for resource in books.unusable("subsidy_standard"):
             yield Standard("", resource.period.start.year, "", None)
-        for (scheme, year, unit), rates in _rates(books).items():
+        found, later = _rates(books)
+        for (scheme, year, unit), rates in found.items():
             for (rate, is_derived), entries in sorted(rates.items()):
                 newest = next(one for one in entries if one.resource is entries[-1].resource)
                 title = newest.resource.item.schemes.get(scheme, scheme)
                 draft = self.flag([newest.row], None, "", known_by=entries[0].row)
                 quantity = sum(map(attrgetter("quantity"), entries), ZERO)
-                yield PaidRate(title, year, unit, rate, is_derived, len(entries), quantity, draft)
+                sums = [one.amount + later.get(one, ZERO) for one in entries] if is_derived else []
+                amount = sum(sums, ZERO) if is_derived else rate * quantity
+                slack = sum((next((step for step in _STEPS if not one % step), ZERO) for one in sums), ZERO)
+                yield PaidRate(
+                    title, year, unit, rate, is_derived, len(entries), quantity, amount, slack, draft
+                )
 
     def compare(
         self, facts: Sequence[Standard | PaidRate], config: CountyConfig
@@ -110,8 +127,7 @@ class RateBelowStandard(CountyRedFlag[Standard | PaidRate]):
 
 def _due(paid: PaidRate, grades: Sequence[Decimal]) -> Decimal | None:
     """Return the grade that a rate falls short of, if any."""
-    slack = paid.rate * _ROUNDING if paid.is_derived else ZERO
-    if any(abs(paid.rate - grade) <= slack for grade in grades):
+    if paid.rate in grades or any(abs(grade * paid.quantity - paid.amount) < paid.slack for grade in grades):
         return None
     # Two payments together may exceed a grade without being meant for the next.
     return next((grade for grade in (grades[:1] if paid.is_derived else grades) if grade > paid.rate), None)
@@ -119,7 +135,7 @@ def _due(paid: PaidRate, grades: Sequence[Decimal]) -> Decimal | None:
 
 def _worded(short: Sequence[tuple[PaidRate, Decimal]], year: int, lowest: Decimal) -> Flag:
     first, due = short[0]
-    missing = round(sum(((grade - one.rate) * one.quantity for one, grade in short), ZERO), 2)
+    missing = round(sum((grade * one.quantity - one.amount for one, grade in short), ZERO), 2)
     message = _(
         "{scheme}名单第 {line} 行按每{unit} {rate} 元发，{year} 年的标准是 {due} 元（县里定的）。"
         "低于标准的至少有 {count} 行，共少 {missing} 元。"
@@ -133,6 +149,8 @@ def _worded(short: Sequence[tuple[PaidRate, Decimal]], year: int, lowest: Decima
         count=sum(one.count for one, _grade in short),
         missing=money(missing),
     )
+    if first.is_derived:
+        message += _("这一行的标准是用金额除以数量算的，四舍五入到分。")
     is_likely = year != first.year or due != lowest
     if is_likely:
         message += _("名单没有写明用哪一年、哪一档的标准，这里是推测的。")
@@ -140,10 +158,10 @@ def _worded(short: Sequence[tuple[PaidRate, Decimal]], year: int, lowest: Decima
     return replace(first.draft, amount=missing, message=message, rows=rows, is_likely=is_likely)
 
 
-def _rates(books: Books) -> dict[tuple[str, int, str], dict[tuple[Decimal, bool], list[ListEntry]]]:
+def _rates(books: Books) -> tuple[_Rates, dict[ListEntry, Decimal]]:
     """Return the entries by scheme, year and unit, and then by their rate and whether that is derived.
 
-    What a household gets later for the same thing is added to its first entry.
+    What a household gets later for the same thing counts for its first entry, and is returned too.
     """
     schemes: dict[str, dict[Household, ListEntry]] = {}
     later: dict[ListEntry, Decimal] = {}
@@ -159,18 +177,18 @@ def _rates(books: Books) -> dict[tuple[str, int, str], dict[tuple[Decimal, bool]
             elif entry.quantity:
                 firsts[entry.household] = entry
                 own.append(entry)
-    found: dict[tuple[str, int, str], dict[tuple[Decimal, bool], list[ListEntry]]] = {}
+    found: _Rates = {}
     for scheme, year, own in kept:
         for (unit, stated), run in groupby(own, key=attrgetter("unit", "rate")):
             rates, usual = found.setdefault((scheme, year, unit), {}), None
             for entry in run:
                 if stated is None or entry in later:
-                    rate = round((entry.amount + later.get(entry, ZERO)) / entry.quantity, 1)
+                    rate = round((entry.amount + later.get(entry, ZERO)) / entry.quantity, 2)
                     rates.setdefault((rate, True), []).append(entry)
                 else:
                     usual = usual or rates.setdefault((stated, False), [])
                     usual.append(entry)
-    return found
+    return found, later
 
 
 def _is_rest(first: ListEntry, entry: ListEntry) -> bool:

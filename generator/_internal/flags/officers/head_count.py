@@ -13,6 +13,7 @@ from generator._internal.checks.books.officers import ELECTION, ROSTER, SUPERVIS
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books, months_between
 from generator._internal.checks.books.wording import plain
+from generator._internal.flags.officers.mentions import sum_by_table
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -35,10 +36,14 @@ _Groups = tuple[int, ...]
 
 @dataclass(slots=True)
 class _Paid:
-    """The officers of some ``groups`` whom ``rows`` pay for a period; ``months`` count for all of them."""
+    """The officers of some ``groups`` whom ``rows`` pay for a period; ``months`` count for all of them.
+
+    Pay that is not by the month counts as one month's, in a period of one.
+    """
 
     period: Period
     groups: _Groups
+    is_monthly: bool = True
     rows: list[Row] = field(default_factory=list)
     count: int = 0
     months: Decimal = Decimal(0)
@@ -52,7 +57,7 @@ class _Paid:
 
     @property
     def span(self) -> int:
-        return len(list(months_between(self.period.start, self.period.end)))
+        return len(list(months_between(self.period.start, self.period.end))) if self.is_monthly else 1
 
 
 class MoreOfficersPaid(RedFlag):
@@ -69,6 +74,8 @@ class MoreOfficersPaid(RedFlag):
         "这只看岗位和摘要的字面，不另行核对："
         "写着聘用、离任、后备、文书、会计、网格员、驻村、误工、保险这类词的，整行都不数；"
         "报酬表里补差额、调标准的行也不数。"
+        "按工、按年、按次算的，每行单独数；和别的行加起来才多的，列为没有比对。岗位或摘要看不出是干部的，"
+        "和账上没有写人数的，数不了。"
     )
     why = N_("不在岗的人照领报酬，账上的数仍然是平的。")
     innocent = N_("和干部一起发的聘用人员；新旧交接；名册没有更新。")
@@ -83,13 +90,18 @@ class MoreOfficersPaid(RedFlag):
         bodies = [[o for o in officers_of(books) if o.body in group] for group in _GROUPS]
         listed = [any(o.row.resource.item.name != ELECTION for o in group) for group in bodies]
         since = [_complete_since(group) if group else date.min for group in bodies]
-        for paid in payrolls:
+        heads: dict[tuple[Period, _Groups], int] = {}
+        unsure: list[tuple[Row, Decimal]] = []
+        for paid in sorted(payrolls, key=lambda one: not one.is_monthly):
             groups = [bodies[group] for group in paid.groups]
             if not all(listed[group] for group in paid.groups):
                 yield self.not_compared(books, _("有一类干部领了报酬，名册里没有这一类，人数没有比对"))
                 continue
             named = len({name for at in paid.groups for name in _serving(bodies[at], since[at], paid.period)})
+            before = heads.get(key := (paid.period, paid.groups), 0)
+            heads[key] = max(before, paid.count) if paid.is_monthly else before + paid.count
             if paid.count <= named:
+                unsure += [(paid.rows[0], paid.amount)] if not paid.is_monthly and heads[key] > named else []
                 continue
             starts = {o.name: o.start for g in groups for o in sorted(g, key=lambda o: o.start, reverse=True)}
             begun = sum(paid.period.start <= start <= paid.period.end for start in starts.values())
@@ -98,26 +110,22 @@ class MoreOfficersPaid(RedFlag):
             )
             if paid.period.end < (first := max(since[group] for group in paid.groups)):
                 like = (p for p in payrolls if p.groups == paid.groups and p.period.end < first)
-                allowed = max(allowed, min(p.count for p in like))
+                allowed = max(allowed, min(p.count for p in like if p.is_monthly == paid.is_monthly))
             if (excess := paid.months - allowed * paid.span - begun) > 0:
                 one = (paid, named, round(paid.amount * excess / paid.months, 2))
                 found.setdefault((paid.groups, paid.period.end.year), []).append(one)
+        reason = _("有的干部报酬不按月算，人数和别的行加起来多于名册，看不出是不是同一批人。")
+        yield from self.unproved(books, reason, unsure)
         for (kinds, year), excesses in found.items():
             paid, named, _amount = excesses[0]
-            sums: dict[str, Decimal] = {}
-            for other, _named, amount in excesses:
-                item = other.rows[0].resource.item.name
-                sums[item] = sums.get(item, 0) + amount
+            total, sums = sum_by_table((other.rows[0], amount) for other, _named, amount in excesses)
             message = _("{period}给 {paid} 位干部发了报酬，名册上这一类是 {named} 位。金额是按人头平均估的。")
             others = dict.fromkeys(one.period.title for one, *_rest in excesses if one.period != paid.period)
-            also = (
-                _("{periods}也多发了，金额是各期的合计。").format(periods=_("、").join(others))
-                if others
-                else ""
-            )
+            also = _("{periods}也多发了。").format(periods=_("、").join(others)) if others else ""
+            also += _("多发的部分：{sums}").format(sums=sums) if len(excesses) > 1 else ""
             yield self.flag(
                 [*(row for other, *_rest in excesses for row in other.rows), books.rows(ROSTER)[-1]],
-                max(sums.values()),
+                total,
                 message.format(period=paid.period.title, paid=paid.count, named=named) + also,
                 subject=f"{year}/{kinds}",
                 is_likely=True,
@@ -165,15 +173,11 @@ def _by_pay_table(books: Books) -> list[_Paid]:
     # The row with most persons is the one to look at.
     for row in sorted(books.rows("cadre_pay"), key=lambda r: (r.resource.period, -(r.number("人数") or 0))):
         post, amount, period = plain(row.text("岗位")), row.number("发放金额"), row.resource.period
-        if (
-            amount
-            and row.text("计算单位") == "月"
-            and not _ARREARS.search(post)
-            and (groups := _groups_in(post))
-        ):
+        if amount and not _ARREARS.search(post) and (groups := _groups_in(post)):
+            is_monthly = row.text("计算单位") == "月"
             key = (period, groups, row.text("主体"), tuple(_BONUS.findall(post)))
-            paid = found.setdefault(key, _Paid(period, groups))
-            months = min(row.number("数量") or Decimal(0), Decimal(paid.span))
+            paid = found.setdefault(key if is_monthly else row, _Paid(period, groups, is_monthly))
+            months = Decimal(min(row.number("数量") or paid.span, paid.span) if is_monthly else 1)
             paid.add(row, int(row.number("人数") or 0), months, amount)
     return list(found.values())
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from datetime import date, timedelta
 from decimal import Decimal
 from typing import NamedTuple
@@ -12,6 +13,7 @@ from generator._internal.checks.books.resolutions import said_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter, plain
+from generator._internal.checks.figures import money
 from generator._internal.messages import _, translate_term
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -74,6 +76,21 @@ def mention_in(books: Books, text: str, day: date, *, is_party: bool = False) ->
 def _harmless(_books: Books) -> set[str]:
     """Return the set for the texts that proved to name no officer and no post."""
     return set()
+
+
+def sum_by_table(rows: Iterable[tuple[Row, Decimal]]) -> tuple[Decimal, str]:
+    """Return the largest of the sums by kind of table, which may tell of the same money, and all in words."""
+    sums: dict[str, Decimal] = {}
+    for row, amount in rows:
+        title = translate_term(row.resource.item.title)
+        sums[title] = sums.get(title, 0) + amount
+    most = max(sums.values())
+    if len(sums) == 1:
+        return most, _("共 {amount} 元。").format(amount=money(most))
+    each = (_("「{table}」里共 {amount} 元").format(table=t, amount=money(one)) for t, one in sums.items())
+    return most, _("{sums}；其中可能有同一笔钱，所以没有相加，金额取最大的一项。").format(
+        sums=_("、").join(each)
+    )
 
 
 def is_voted(books: Books, mention: Mention, about: str, day: date, row: Row, amount: Decimal | None) -> bool:

@@ -14,9 +14,8 @@ from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.resolutions import said_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import are_apart, names_matter, party_of
-from generator._internal.checks.figures import money
-from generator._internal.flags.officers.mentions import Mention, is_voted, mention_in
+from generator._internal.checks.books.wording import are_apart, is_lasting, names_matter, party_of
+from generator._internal.flags.officers.mentions import Mention, is_voted, mention_in, sum_by_table
 from generator._internal.flags.payments.held_money import ADVANCE
 from generator._internal.flags.payments.likeness import PAY
 from generator._internal.flags.red_flag import RedFlag
@@ -65,6 +64,8 @@ class OfficerBuilder(RedFlag):
         "其中没有票据的列为没有比对。"
         "会议记录写明这件事交给这位干部的，不算；只说干部不得承揽、应当回避的，仍然要问。"
         "摘要写明只是经手、审批、验收的人，只凭字面就不算；上任一年以前的也不算。"
+        "同一项工程后来的付款，跟着这项工程算；预支、暂借由别的规则去问。"
+        "工程的钱数依次取结算价、合同价、中选价、已付、预算。几种表里都有的，分别写出，金额取最大的一项。"
     )
     why = N_("发包、验收和付款都由干部决定；自己承揽，就没有人替村里讲价。")
     innocent = N_("同名的另一个人；事先申报，会议表决同意了。")
@@ -90,7 +91,7 @@ class OfficerBuilder(RedFlag):
                 first
                 for one, first in cleared[:20]
                 if one.mention.person == person
-                and (job.key == one.key != "" or names_matter(job.about, one.about))
+                and (job.key == one.key if job.key and one.key else names_matter(job.about, one.about))
             )
             first = next(same, job)
             is_long_before = officer is not None and officer.start - first.day > _YEAR
@@ -99,13 +100,10 @@ class OfficerBuilder(RedFlag):
             else:
                 found.setdefault(person, []).append(job)
         for jobs in found.values():
-            sums: dict[str, Decimal] = {}
-            for job in jobs:
-                sums[job.row.resource.item.name] = sums.get(job.row.resource.item.name, 0) + job.amount
-            if (total := max(sums.values())) >= self.least:
-                message = jobs[0].mention.said_of(_("施工或收款的一方")) + _(
-                    "共 {amount} 元；已有的会议记录里，没有看到写明由干部承揽的决议。"
-                ).format(amount=money(total))
+            if sum(job.amount for job in jobs) >= self.least:
+                total, sums = sum_by_table((job.row, job.amount) for job in jobs)
+                message = jobs[0].mention.said_of(_("施工或收款的一方")) + sums
+                message += _("已有的会议记录里，没有看到写明由干部承揽的决议。")
                 yield self.flag([job.row for job in jobs], total, message, day=jobs[0].day, is_likely=True)
         reason = _("有的支出收款人和村干部同名，按摘要是报销或代买，没有附票据，无法核对。")
         yield from self.unproved(books, reason, repaid)
@@ -132,9 +130,15 @@ class OfficerBuilder(RedFlag):
                 repaid.append((entry.row, entry.amount))
 
 
+def _latest(books: Books, item: str, key: str, name: str) -> list[Row]:
+    """Return each matter's latest row; a key without a year may be used again for another matter."""
+    rows = {(r.text(key), "" if is_lasting(r.text(key)) else r.text(name)): r for r in books.rows(item)}
+    return list(rows.values())
+
+
 def _awards(books: Books) -> Iterator[_Job]:
-    projects = {row.text("项目号"): row for row in books.rows("projects")}
-    for row in (*projects.values(), *books.rows("tenders")):
+    projects = _latest(books, "projects", "项目号", "项目")
+    for row in (*projects, *books.rows("tenders")):
         day = row.day("开标日") or row.day("开工日") or min(row.resource.period.end, books.as_of)
         if mention := mention_in(books, row.text("施工单位") or row.text("中选单位"), day, is_party=True):
             amounts = (row.number(name) for name in ("结算价", "合同价", "中选价", "已付", "预算"))
@@ -153,6 +157,7 @@ class OfficerTenant(RedFlag):
         "合同的承包方里有签订时在任的村干部的姓名，「关系」写着「无」或空着。会议记录写明包给这位干部的不算；"
         "只说干部不得承包的，仍然要问。签在本届任职以前的也不算；但是上一届没有记录的，列为没有比对，"
         "其中书记、主任（多是连任）和欠着租金的，备注没有写是任职以前签的，仍然要问。"
+        "金额是年租金，没有写的用合同总额。"
     )
     why = N_("自己把村里的东西租给自己，价钱、年限和催租都是自己说了算。")
     innocent = N_("同名的另一个人；当干部以前就承包了。")
@@ -165,7 +170,7 @@ class OfficerTenant(RedFlag):
         """Yield a flag for each contract, on its latest row."""
         if reason := _why_unknown(books):
             yield self.not_compared(books, reason)
-        for row in {row.text("合同号"): row for row in books.rows("contracts")}.values():
+        for row in _latest(books, "contracts", "合同号", "标的"):
             day = row.day("签订日") or row.day("开始日") or min(row.resource.period.end, books.as_of)
             is_declared = row.text("关系") not in ("", "无")
             mention = None if is_declared else mention_in(books, row.text("承包方"), day, is_party=True)
@@ -192,6 +197,7 @@ class OfficerOnWelfare(RedFlag):
     rule = N_(
         "低保、特困或临时救助名单上的户主，和在任的村干部同名。同名的是别的组的组长的不算；"
         "一年内有会议记录写明干部申请救助、已经申报或回避，名单上又只有这一位的，列为没有比对。只比户主，比不了家里的其他人。"
+        "金额是这一户在各期名单上的合计。"
     )
     why = N_("名单由村里评议上报，干部容易把自己写进去。")
     innocent = N_("同名的另一个人；家里确实困难，已经备案。")

@@ -12,7 +12,7 @@ from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import party_of
 from generator._internal.checks.figures import money
-from generator._internal.flags.officers.mentions import Mention, is_voted, mention_in
+from generator._internal.flags.officers.mentions import Mention, is_voted, mention_in, sum_by_table
 from generator._internal.flags.payments.held_money import OWED_TO_US, advances_of
 from generator._internal.flags.payments.likeness import total_of
 from generator._internal.flags.red_flag import RedFlag
@@ -36,6 +36,8 @@ class OfficerDebtor(RedFlag):
         "预支、暂借的摘要或领款人，或者欠村里钱的对方，和在任的村干部同名，合计不少于 {least} 元。"
         "{days} 天内结清的不算；还不到这么多天的，{large} 元以上才问。开会同意、写明是干部的，不算。"
         "写明只是经手、审批的人，只凭字面就不算。"
+        "此后的账不全的，也是这么大的才问。欠款只看最近一期的表，本期新欠、不久到约定日的小额欠款不算。"
+        "预支算还没有还的部分，过期才还清的算全数。几种表里都有的，分别写出，金额取最大的一项。"
     )
     why = N_("干部自己借村里的钱，批的人和用的人是同一个。")
     innocent = N_("同名的另一个人；为村里办事预支，不久就报了账。")
@@ -55,13 +57,10 @@ class OfficerDebtor(RedFlag):
             found.setdefault(debt[0].person, []).append(debt)
         advances = {one.entry.row: one for one in books.once(advances_of)} if found else {}
         for debts in found.values():
-            sums: dict[str, Decimal] = {}
-            for _mention, row, amount in debts:
-                sums[row.resource.item.name] = sums.get(row.resource.item.name, 0) + amount
-            if (total := max(sums.values())) >= self.least:
-                message = debts[0][0].said_of(_("预支或欠款的一方")) + _(
-                    "共 {amount} 元，已有的记录里看不到在 {days} 天（程序的默认值）内结清。"
-                ).format(amount=money(total), days=self.days)
+            if sum(amount for _mention, _row, amount in debts) >= self.least:
+                total, sums = sum_by_table(debt[1:] for debt in debts)
+                message = debts[0][0].said_of(_("预支或欠款的一方")) + sums
+                message += _("已有的记录里看不到在 {days} 天（程序的默认值）内结清。").format(days=self.days)
                 rows = [row for _mention, row, _amount in debts]
                 own = [advances[row] for row in rows if row in advances]
                 rows += (row for one in own for row in one.further_rows)
@@ -108,7 +107,10 @@ class HandlerApproves(RedFlag):
     kind = N_("挪用")
     title = N_("经办人和审批人是同一个人")
     question = N_("这些支出除了经办的人，还有谁看过？")
-    rule = N_("一笔支出的审批人就是它的经办人，没有第二个人。同一个人一年里的合成一条；已经结清的预支不算。")
+    rule = N_(
+        "一笔支出的审批人就是它的经办人，没有第二个人。同一个人一年里的合成一条；已经结清的预支不算。"
+        "经办人或审批人空着的那几笔，比不了。"
+    )
     why = N_("自己经手、自己批准的钱，没有第二个人把关。")
     innocent = N_("同名的两个人；另有人在票据上签了字，表上没有写。")
     look_at = N_("票据上经办人、审批人和监督委员会的签字。")

@@ -139,7 +139,7 @@ class SplitSpending(RedFlag):
         if len(group) == 2:
             is_close = min(first.amount, last.amount) >= self.large_expense * _JUST_UNDER
             is_apart = (last.day - first.day).days > _SOON or marked_apart(first.summary, last.summary)
-            is_copy = (first.day, first.amount, first.summary) == (last.day, last.amount, last.summary)
+            is_copy = (first.day, first.booked, first.summary) == (last.day, last.booked, last.summary)
             if (is_apart and not is_close) or is_copy or is_repeat(books, first, last):
                 return False
         return not any(is_on_a_project(books, e, total) or is_decided(books, e, group) for e in (first, last))
@@ -160,6 +160,7 @@ class RoundSum(RedFlag):
         "cunwu export 写出的 round_sums.sql 列出全部这样的整数，不看有没有依据。"
         "只凭字面就不查的：摘要写着工资、租金、利息、水电、保洁、清运、分期或还贷的，"
         "和摘要、备注里有两个数相乘正好是金额的。整月的票据附在一起的，算有票据。"
+        "押金只按金额对，不看是谁的。"
     )
     why = N_("照实结算的开支很少正好是整千元；没有依据的整数，可能是先定了数再找名目。")
     innocent = N_("讲好的包干价；定额的捐助或奖励。")

@@ -18,7 +18,7 @@ from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.stated_sums import LOAN
 from generator._internal.checks.books.village_books import LEDGER, Books
-from generator._internal.checks.books.wording import are_alike, party_of, plain, subject_of
+from generator._internal.checks.books.wording import are_alike, are_apart, party_of, plain, subject_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.payments.likeness import NEIGHBOURS, same_payee
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
@@ -57,6 +57,7 @@ class _Fit(NamedTuple):
     is_same: bool
     signs: int
     likeness: float
+    is_doubtful: bool
 
 
 @dataclass(slots=True, eq=False)
@@ -103,6 +104,7 @@ class OpenAdvance(RedFlag):
         "冲销了的还款、利息和别的借款人还的钱，不算还。看不出还的是哪一笔的，几笔都列出；"
         "还款写的人或事对不上的，列为没有比对。"
         "摘要里同时写着利息、归还、退回、已经报销或结算的，只凭字面就不当作预支。"
+        "账上没有还、债权债务表里却没有余额的，也列为没有比对。"
     )
     why = N_("挪用的钱常常以借款的名义挂在账上，账是平的，钱不在。")
     innocent = N_("预支的钱不久就报了账，只是账上没有写明是哪一笔。")
@@ -122,13 +124,17 @@ class OpenAdvance(RedFlag):
         }
         advances = books.once(advances_of)
         named = {key for key, row in debts.items() if any(_is_debtor(books, a.entry, row) for a in advances)}
+        written_off: list[tuple[Row, Decimal]] = []
         for advance in advances:
             entry, due = advance.entry, advance.entry.day + timedelta(self.days)
             key = next((key for key, row in debts.items() if _is_debtor(books, entry, row)), None) or next(
                 (key for key, row in debts.items() if key not in named and _is_listed(entry, row)), None
             )
             debt = debts.pop(key) if key else None
-            if advance.left <= 0 or due > books.as_of or (debt and _is_in_order(books, debt, entry.remark)):
+            if advance.left <= 0 or due > books.as_of:
+                continue
+            if debt and _is_in_order(books, debt, entry.remark):
+                written_off += [] if debt.number("期末余额") else [(entry.row, advance.left)]
                 continue
             if not books.covers(entry.day, due):
                 reason = _("{day} 预支或借出一笔，此后 {days} 天的账不全，不知道有没有结清。")
@@ -157,6 +163,8 @@ class OpenAdvance(RedFlag):
         for debt in debts.values():
             if self._is_stale(books, debt) and not _is_in_order(books, debt, ""):
                 yield self._of_debt(debt)
+        reason = _("有的预支在账上找不到退回或报账，债权债务表里像是它的一笔却没有余额，无法核对。")
+        yield from self.unproved(books, reason, written_off)
         said = [(one.entry.row, one.unproved) for one in books.once(advances_of) if one.unproved]
         reason = _("有的预支写着已经报账，账上退回或报销的只有一部分，又没有附票据，无法核对。")
         yield from self.unproved(books, reason, said)
@@ -235,8 +243,18 @@ def _returned(books: Books, entry: LedgerEntry, advances: Sequence[Advance]) -> 
         if signs + is_return >= 3 or (is_named and len(owing) == 1):
             is_dated = f"{taken.day.month}月{taken.day.day}日" in plain(words)
             likeness = len(set(ours) & set(theirs)) / (len(set(ours + theirs)) or 1)
-            found.append((_Fit(party, is_dated, not is_strange, likeness > _ALIKE, signs, likeness), one))
+            is_doubtful = party < 0 or is_strange or are_apart(taken.summary, entry.summary)
+            is_doubtful |= not (party > 0 and is_named) and _has_own_matter(books, entry, taken)
+            fit = _Fit(party, is_dated, not is_strange, likeness > _ALIKE, signs, likeness, is_doubtful)
+            found.append((fit, one))
     return sorted(found, key=itemgetter(0), reverse=True)
+
+
+def _has_own_matter(books: Books, entry: LedgerEntry, advance: LedgerEntry) -> bool:
+    """Return whether ``entry`` names somebody or something that the ``advance`` and its payee do not."""
+    ours = set(_own_words(entry.summary))
+    own = ours.difference(plain(advance.summary + advance.remark + parties_of(books, advance).payee))
+    return len(own) > 1 or (bool(own) and own == ours)
 
 
 def _settle(entry: LedgerEntry, meant: Sequence[tuple[_Fit, Advance]]) -> None:
@@ -252,7 +270,7 @@ def _settle(entry: LedgerEntry, meant: Sequence[tuple[_Fit, Advance]]) -> None:
         advance.left, rest = advance.left - share, rest - share
         advance.returns.append(entry)
         advance.last = max(advance.last, entry.day)
-        advance.doubtful += share if fit.party < 0 or not fit.is_related else 0
+        advance.doubtful += share if fit.is_doubtful else 0
         if _IN_FULL.search(entry.summary) and entry.amount == entry.booked:
             if not (entry.row.receipts or advance.entry.row.receipts):
                 advance.unproved = advance.left
@@ -312,7 +330,10 @@ class CashAboveLimit(RedFlag):
     kind = N_("白条抵库")
     title = N_("账上的现金超过限额")
     question = N_("这些现金还在保险柜里吗？")
-    rule = N_("一个主体账上的现金超过 {cash_limit} 元，{days} 个工作日内没有发出去或存回银行。")
+    rule = N_(
+        "一个主体账上的现金超过 {cash_limit} 元，{days} 个工作日内没有发出去或存回银行。"
+        "只看账户写着「现金」的行的结余；金额是最多时的结余。"
+    )
     why = N_("账上的现金多而不动，柜里放的可能是白条，钱已经被人拿去用了。")
     innocent = N_("取了现金准备发放，发放的日子推迟了。")
     look_at = N_("不打招呼，当面点一次现金，和账上的结余比。")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from decimal import Decimal
 from functools import lru_cache
 from operator import attrgetter
@@ -14,7 +14,14 @@ from generator._internal.checks.books.readings import readings_of
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.stated_sums import WORKS
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import are_alike, plain, same_party, share_named, subject_of
+from generator._internal.checks.books.wording import (
+    are_alike,
+    party_of,
+    plain,
+    same_party,
+    share_named,
+    subject_of,
+)
 from generator._internal.system.lazy_regex import lazy_regex
 
 PAY = ("干部报酬", "误工补贴")
@@ -30,6 +37,7 @@ POST = lazy_regex(
     "(?<![老任休])干部|两委|班子|书记|支书|主任|主席|委员(?!会)|会计|出纳|文书|报账员|组长|连长|工作人员"
 )
 _BOUGHT = lazy_regex("[购买](?!电|服务)|设备|工程|安装")
+_SHOP = ("店", "商店", "商行", "门市", "门市部", "经营部", "经销部")
 _DIGITS = str.maketrans("一二三四五六七八九", "123456789")
 _RUNNING = lazy_regex(r"工资|报酬|月租|[租息]金|利息|[电水话网]费|宽带|保洁|清运|分期|月供|贷款|[还偿].*借款")
 
@@ -70,14 +78,24 @@ def same_payee(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool | 
     """Return whether one party received both; None unless both payees are known."""
     ours = parties_of(books, first).payee
     theirs = parties_of(books, second).payee if ours else ""
-    return same_party(ours, theirs) if theirs else None
+    return _is_one_payee(ours, theirs) if theirs else None
 
 
-def equal_amounts(entries: Iterable[LedgerEntry], margin: Decimal) -> Iterator[list[LedgerEntry]]:
+@lru_cache(maxsize=8_192)
+def _is_one_payee(first: str, second: str) -> bool:
+    short, long = sorted((party_of(first), party_of(second)), key=len)
+    return same_party(first, second) or (len(short) > 1 and long in (short + word for word in _SHOP))
+
+
+def equal_amounts(
+    entries: Iterable[LedgerEntry],
+    margin: Decimal,
+    amount: Callable[[LedgerEntry], Decimal] = attrgetter("amount"),
+) -> Iterator[list[LedgerEntry]]:
     """Yield each two or more entries whose amounts lie within ``margin`` of the least, by day."""
     group: list[LedgerEntry] = []
-    for entry in (*sorted(entries, key=attrgetter("amount")), None):
-        if group and (entry is None or entry.amount - group[0].amount > margin):
+    for entry in (*sorted(entries, key=amount), None):
+        if group and (entry is None or amount(entry) - amount(group[0]) > margin):
             if len(group) > 1:
                 yield sorted(group, key=attrgetter("day", "row.index"))
             group = []

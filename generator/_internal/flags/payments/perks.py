@@ -127,6 +127,7 @@ class FestivalPayouts(RedFlag):
         "或者一笔按人头发的节日补贴、干部补贴。给老人、困难户、学生的，平时也照样发的，写明工数的，"
         "报酬表里列着或开会定过的，不算；过节费、购物卡总是算。"
         "发给谁、工数只看摘要的字面，不另行核对；写着工资、报酬的，和没有写给干部的慰问，一般也不算。"
+        "各在不同月份的几笔不算。和报酬表里的一行只是钱数相同的，列为没有比对。"
     )
     why = N_("真的出工，各人的天数多半不一样；节前人人一样的钱，常常是换了名目的过节费。")
     innocent = N_("节日真的排了值班；别的季度出的工，到节前才发。")
@@ -158,10 +159,13 @@ class FestivalPayouts(RedFlag):
             yield self.not_compared(
                 books, _("没有 {year} 年的放假安排，不知道哪些日子是节前。").format(year=year)
             )
+        by_total: list[tuple[Row, Decimal]] = []
         for entries in rounds.values():
             rare = [entry for entry in entries if (entry.amount, subject_of(entry.summary)) not in ordinary]
             for paid in _payouts(rare, named):
-                if _FESTIVAL_MONEY.search(plain(paid[0].summary)) or not _is_accounted_for(books, paid):
+                if _FESTIVAL_MONEY.search(plain(paid[0].summary)) or not (
+                    _pay_rows(books, paid) or is_decided(books, paid[0], paid)
+                ):
                     message = _(
                         "{day} 起在节日前后发了 {count} 笔补贴，"
                         "每笔约 {each} 元，共 {amount} 元，看不出是按出工发的。"
@@ -172,6 +176,12 @@ class FestivalPayouts(RedFlag):
                         amount=money(total_of(paid)),
                     )
                     yield self.flag([entry.row for entry in paid], total_of(paid), message)
+                elif (rows := _pay_rows(books, paid)) and not any(
+                    are_alike(row.text("岗位"), paid[0].summary) for row in rows
+                ):
+                    by_total += ((entry.row, entry.amount) for entry in paid)
+        reason = _("有的节前补贴和报酬表里的一行钱数相同，写的事却对不上，不能肯定是同一笔。")
+        yield from self.unproved(books, reason, by_total)
 
 
 @lru_cache(maxsize=8_192)
@@ -235,9 +245,9 @@ def _payouts(entries: Sequence[LedgerEntry], named: set[LedgerEntry]) -> Iterato
             yield [entry]
 
 
-def _is_accounted_for(books: Books, paid: Sequence[LedgerEntry]) -> bool:
-    """Return whether a pay table of about that time lists these sums, or a meeting decided them."""
-    first, total = paid[0], total_of(paid)
+def _pay_rows(books: Books, paid: Sequence[LedgerEntry]) -> list[Row]:
+    """Return the rows of the pay tables of about that time that may list these sums."""
+    first, total, found = paid[0], total_of(paid), []
     for row in books.rows("cadre_pay"):
         each = (row.number("标准") or 0) * (row.number("数量") or 0)
         is_close = -100 <= (first.day - row.resource.period.end).days <= 200
@@ -249,5 +259,5 @@ def _is_accounted_for(books: Books, paid: Sequence[LedgerEntry]) -> bool:
                 and are_alike(row.text("岗位"), first.summary)
             )
         ):
-            return True
-    return is_decided(books, first, paid)
+            found.append(row)
+    return found

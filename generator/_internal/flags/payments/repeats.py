@@ -6,7 +6,9 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from datetime import date
 from decimal import Decimal
+from functools import partial
 
+from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike, are_apart, plain
@@ -50,6 +52,8 @@ class PaidTwice(RedFlag):
     rule = N_(
         "同一天有两笔以上支出，摘要相同，金额相差不超过 1 元，不论记在哪个主体、账户和类别。"
         "已经冲销的、收款方不同的、月月都这样成对发的，不算；只有备注写着不同月份或期次的，列为没有比对。"
+        "后来退回不到一半的，仍按原来的金额比。收款方只差「店」「经营部」这类字的，算同一家。"
+        "附着同一张票据的，由票据的规则去问。金额不含第一笔。"
     )
     why = N_("把一张单据再报一次，是最省事的多领办法。")
     innocent = N_("同一天付给两个人同样的钱；一笔款分两次转出；记重了，还没有冲销。")
@@ -65,20 +69,19 @@ class PaidTwice(RedFlag):
                 same.setdefault((plain(entry.summary), entry.day), []).append(entry)
             sets = {key: entries for key, entries in same.items() if len(entries) > 1}
             months = Counter(words for words, _month in {(words, day.month) for words, day in sets})
-            for (words, day), (first, *others) in sets.items():
-                twins = [
-                    e for e in others if months[words] < _REGULAR_MONTHS - 1 and _may_be_one(books, first, e)
-                ]
+            rare = (entries for (words, _day), entries in sets.items() if months[words] < _REGULAR_MONTHS - 1)
+            for first, *twins in (own for entries in rare for own in _by_payee(books, entries)):
+                each = _compared(books, first)
                 again = [entry for entry in twins if not marked_apart(first.remark, entry.remark)]
                 remarked += ((e.row, e.amount) for e in twins if marked_apart(first.remark, e.remark))
                 if again:
                     message = (
                         _("{day} 有 {count} 笔支出摘要相同，每笔都是 {amount} 元。")
-                        if all(entry.amount == first.amount for entry in again)
+                        if all(_compared(books, entry) == each for entry in again)
                         else _(
                             "{day} 有 {count} 笔支出摘要相同，一笔是 {amount} 元，其余的和它相差不超过 1 元。"
                         )
-                    ).format(day=day, count=len(again) + 1, amount=money(first.amount))
+                    ).format(day=first.day, count=len(again) + 1, amount=money(each))
                     message += _said_of_all([*again, first])
                     yield self.flag([e.row for e in (*reversed(again), first)], total_of(again), message)
         reason = _("有的支出同一天、同样的摘要和金额，只有备注写着不同的月份或期次，无法核对。")
@@ -103,6 +106,8 @@ class PaidAgain(RedFlag):
         "不论摘要和类别都算，除非三个以上的月份都有这个数。"
         "只有期次（第二期、尾款）或备注不同的，列为没有比对。月份、组别、职务只看摘要的字面；"
         "摘要写着工资、租金、利息、水电、保洁、清运、分期或还贷的，不在同一个月就算按月一笔。"
+        "上面说不算的（比如组别不同），金额再零散也不算。后来退回不到一半的，仍按原来的金额比。"
+        "金额不含第一笔。"
     )
     why = N_("隔几周换个说法再报一次，逐月看账的人不容易发现；两件不同的事，金额很少正好一样。")
     innocent = N_("分期付款；按月发的工资；同样的东西又买了一次。")
@@ -136,9 +141,10 @@ class PaidAgain(RedFlag):
                             parts[later.row] = later.amount
                             continue
                         parts.pop(later.row, None)
-                        chains[at] = [later, *chains.pop(before, [equal[before]])[:NEIGHBOURS]]
+                        chains[at] = chains.pop(before, [equal[before]])
+                        chains[at].append(later)
                         break
-            for chain in chains.values():
+            for chain in (one[::-1] for one in chains.values()):
                 message = _(
                     "{day} 付了 {amount} 元，"
                     "{earlier} 已经付过 {before} 元。按摘要和金额看可能是同一件事，不能肯定。"
@@ -167,7 +173,29 @@ def _said_of_all(entries: Sequence[LedgerEntry]) -> str:
 
 def equal_payments(books: Books) -> list[list[LedgerEntry]]:
     """Return the sets of payments of one amount; ask through ``books.once``."""
-    return list(equal_amounts(books.payments, _MARGIN))
+    return list(equal_amounts(books.payments, _MARGIN, partial(_compared, books)))
+
+
+def _compared(books: Books, entry: LedgerEntry) -> Decimal:
+    """Return the net amount; or the booked one, if another payment has it too and most of it stayed paid."""
+    is_kept = entry.row.reversals and 2 * entry.amount > entry.booked
+    return entry.booked if is_kept and books.once(_booked)[entry.booked] > 1 else entry.amount
+
+
+def _booked(books: Books) -> Counter[Decimal]:
+    return Counter(entry.booked for entry in books.payments)
+
+
+def _by_payee(books: Books, entries: Sequence[LedgerEntry]) -> list[list[LedgerEntry]]:
+    """Return the payments of one day in sets that may be one expense, each in the ledger's order."""
+    found: list[list[LedgerEntry]] = []
+    for entry in sorted(entries, key=lambda one: parties_of(books, one).payee, reverse=True):
+        own = next((one for one in found[-NEIGHBOURS:] if _may_be_one(books, one[0], entry)), None)
+        if own is None:
+            found.append([entry])
+        else:
+            own.append(entry)
+    return [sorted(own, key=lambda entry: entry.row.index) for own in found]
 
 
 def _may_be_one(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
@@ -190,12 +218,9 @@ def _resembles(books: Books, first: LedgerEntry, second: LedgerEntry, odd_days: 
 
     Within ``odd_days`` the same odd amount is sign enough.
     """
-    ours, theirs, amount = first.summary, second.summary, second.amount
-    if (
-        marked_apart(ours, theirs) - {"part"}
-        or are_apart(ours, theirs)
-        or abs(first.amount - amount) > _MARGIN
-    ):
+    ours, theirs = first.summary, second.summary
+    earlier, amount = _compared(books, first), _compared(books, second)
+    if marked_apart(ours, theirs) - {"part"} or are_apart(ours, theirs) or abs(earlier - amount) > _MARGIN:
         return False
     if first.day == second.day and plain(ours) == plain(theirs):
         return False
@@ -217,11 +242,11 @@ def _resembles(books: Books, first: LedgerEntry, second: LedgerEntry, odd_days: 
         shared > 0 and 2 * shared >= shorter,
         first.category == second.category and not is_by_rate,
         # The less round an amount, the less likely it is met twice by chance.
-        3 if amount % 1 and amount == first.amount else 1 if first.amount % 10 else -is_round,
+        3 if amount % 1 and amount == earlier else 1 if earlier % 10 else -is_round,
         amount >= 5000 and amount % 1000 != 0,
         2 * bool(same_payee(books, first, second)),
     )
-    is_odd = amount == first.amount and amount % (10 if amount < 2000 else 50) != 0 and not is_by_rate
+    is_odd = amount == earlier and amount % (10 if amount < 2000 else 50) != 0 and not is_by_rate
     return (
         (sum(signs) >= 3 or (is_odd and (second.day - first.day).days <= odd_days))
         and _may_be_one(books, first, second)
