@@ -78,6 +78,10 @@ disclosure:
       asked: ["{entity}{when}一共花了多少钱"]
     entity_balance:
       asked: ["{entity}一共还有多少钱", "{entity}有多少钱"]
+    account_balance:
+      asked: ["{account}有多少钱", "{account}里有多少钱", "{account}里还有多少钱", "村里还有多少{account}", "村里有多少{account}"]
+    part_of_year:
+      asked: ["{when}一共收了多少钱", "{when}一共花了多少钱", "{when}收支情况"]
     income_of:
       asked: ["{when}{category}一共有多少", "{when}{category}一共收了多少钱"]
     spending_on:

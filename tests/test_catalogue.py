@@ -47,7 +47,7 @@ _DATA_MODULES = {
     "importer/write/register_entry.py",
     "_compat/former_totals.py",
     "site/year/ledger_words.py",
-    "site/year/entry_remarks.py",
+    "site/year/passing_money.py",
     "site/answers/later_notices.py",
     "site/answers/fewer_rows.py",
     "site/answers/repeats.py",

@@ -15,7 +15,7 @@ EACH_ROW = "each"
 LEDGER_ANSWERS = (
     *("balance", "month", "largest", "year", "income", "spending"),
     *("year_largest", "large", "income_of", "spending_on"),
-    *("entity_income", "entity_spending", "entity_balance"),
+    *("entity_income", "entity_spending", "entity_balance", "account_balance", "part_of_year"),
 )
 # How an answer relates to its period: within it, at its end, as its record has it, or from the start
 # up to that record.

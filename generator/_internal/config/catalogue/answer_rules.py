@@ -40,7 +40,7 @@ _OPERATIONS = {
 }
 _STOCK_ROLES = ("opening", "closing", "balance")
 _CHOICE_KEYS = ("part", "where", "having", "this_year", "over", "rows")
-_LEDGER_PLACEHOLDERS = ("when", "category", "entity")
+_LEDGER_PLACEHOLDERS = ("when", "category", "entity", "account")
 
 
 def load_answers(disclosure: Section, item: DisclosureItem) -> tuple[AnswerRule, ...]:

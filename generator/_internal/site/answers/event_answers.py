@@ -38,7 +38,7 @@ def events_answer(
     span = (_("{year} 年") if first == end.year else _("{first} 至 {year} 年")).format(
         first=first, year=end.year
     )
-    sentence = _("{span}有 {count} 次记录，说的可能是同一笔钱，所以不相加。").format(
+    sentence = _("{span}有 {count} 次记录，看不出有没有重复记的钱，所以不相加。").format(
         span=span, count=len(events)
     )
     if len(told) == len(shown) <= _MOST_TOLD:

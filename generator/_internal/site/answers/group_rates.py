@@ -21,6 +21,16 @@ def group_rates(
         yield str(row[rule.name] or ""), common if stated is None and is_common else stated
 
 
+def group_average(resource: Resource, rule: GroupRates, group: str) -> Decimal | None:
+    """Return a group's sum divided by its shares, if both are published and that gives whole fen."""
+    table = resource.parts.get(rule.part)
+    rows = [row for row in (table.records() if table is not None else ()) if row[rule.name] == group]
+    if len(rows) != 1 or not rows[0][rule.shares] or rows[0][rule.amount] is None:
+        return None
+    average = Decimal(rows[0][rule.amount]) / rows[0][rule.shares]
+    return average if average == round(average, 2) else None
+
+
 def averaged_column(resource: Resource) -> str:
     """Return the column of a plan's rate if its groups get other rates, else ""."""
     rule = resource.item.entitlement

@@ -7,6 +7,7 @@ from datetime import date
 from decimal import Decimal
 from functools import cached_property
 
+from generator._internal.checks.arithmetic.balances import RunningBalance, flows_of
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.period import Period
@@ -32,6 +33,7 @@ from generator._internal.site.answers.ledger_payments import (
     standing,
 )
 from generator._internal.site.answers.time_spans import (
+    STATEMENTS,
     bill_url,
     files_of,
     months_of,
@@ -46,12 +48,12 @@ from generator._internal.site.answers.time_spans import (
 from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary
 from generator._internal.site.parts.number_text import YUAN, day, in_unit, join_sentences, month_day
 from generator._internal.site.village_data import VillageData
-from generator._internal.site.year.entry_remarks import SIDES, entry_remarks, moved_remarks
+from generator._internal.site.year.entry_remarks import SIDES, entry_remarks, moved_remarks, payment_remarks
 
 _LARGEST, _MOST_LINES = 5, 12
 # The answers that add up entries, with the sides that their sentences tell of.
 _SUMS: dict[str, Sequence[str]] = {
-    **dict.fromkeys(("month", "year", "income", "entity_income"), SIDES),
+    **dict.fromkeys(("month", "year", "part_of_year", "income", "entity_income"), SIDES),
     **dict.fromkeys(("spending", "spending_on", "entity_spending"), SIDES[1:]),
     "income_of": SIDES[:1],
 }
@@ -143,12 +145,13 @@ class _Books:
                 payment.marked(self.label(payment)), payment.amount, _("，").join(filter(None, notes)), url
             )
 
-    def notes_on(self, payments: Iterable[Payment]) -> tuple[str, ...]:
-        """Return the remark on the notes of ``payments``, if they have any."""
+    def notes_on(self, payments: Sequence[Payment]) -> tuple[str, ...]:
+        """Return the remarks on what of ``payments`` passed through or came back, and on their notes."""
         public = (one for one in payments if one.resource.path in self.village.tables)
         notes = (self.village.once(row_notes, one.resource, "").get(one.row) for one in public)
         first, last = self.resources[0].period, self.resources[-1].period
-        return tuple(filter(None, [notes_remark(filter(None, notes), first if first == last else None)]))
+        money = payment_remarks(self.village, self.resources, {one.place for one in payments})
+        return (*money, *filter(None, [notes_remark(filter(None, notes), first if first == last else None)]))
 
     def entity_lines(self) -> tuple[AnswerLine, ...]:
         """Return each entity's expense and income, where there are several."""
@@ -171,12 +174,13 @@ class _Wording:
         """Return an answer that begins with the span; ``name`` may end in "/" and a category or entity."""
         rule, _slash, category = name.partition("/")
         asked = (
-            words.format(when=self._when, category=category, entity=category)
+            words.format(when=self._when, category=category, entity=category, account=category)
             for words in self._asked.get(rule, ())
         )
         base, books, remarks = self.base, self.books, self.base.remarks
         if rule in _SUMS:
-            own = {"entity" if rule.startswith("entity") else "category": category} if category else {}
+            is_part = category and rule != "part_of_year"
+            own = {"entity" if rule.startswith("entity") else "category": category} if is_part else {}
             remarks += entry_remarks(books.village, books.resources, _SUMS[rule], **own)
         return Answer(
             base.item,
@@ -188,7 +192,7 @@ class _Wording:
             value,
             YUAN if value is not None else "",
             remarks=remarks,
-            is_outgoing=rule not in ("balance", "income", "income_of", "entity_income", "entity_balance"),
+            is_outgoing="balance" not in rule and "income" not in rule,
         )
 
     def of_entity(self, entity: str) -> _Wording:
@@ -321,6 +325,47 @@ def entity_balances(village_data: VillageData, resources: Sequence[Resource]) ->
         yield wording.answer(
             f"entity_balance/{entity}", question.format(entity=name), text, heading.format(entity=name), value
         )
+
+
+def account_balances(village_data: VillageData, resources: Sequence[Resource]) -> Iterator[Answer]:
+    """Yield what is left in cash, and what in the bank, at the end of the ledgers of one period."""
+    closing: dict[str, dict[str, Decimal]] = {}
+    for resource in resources:
+        by, name_of = (
+            (resource.item.check(RunningBalance) or RunningBalance()).by,
+            resource.table.schema.name_of,
+        )
+        factor = money_factor(village_data.summaries[resource.path].unit) or 1
+        for flow in flows_of(resource) if name_of("account") in by else ():
+            series = dict(zip(by, map(str, flow.series), strict=True))
+            shares = closing.setdefault(series[name_of("account") or ""], {})
+            entity = series.get(name_of("entity") or "", "")
+            shares[entity] = shares.get(entity, ZERO) + factor * flow.closing
+    wording = _Wording(_Books(village_data, resources), balance_answer(village_data, resources), "")
+    for account, shares in closing.items():
+        name, value = translate_term(account), sum(shares.values(), ZERO)
+        question = _("{account}还有多少钱？").format(account=name)
+        text = _("{account}结余 {amount}。").format(account=name, amount=_yuan(value))
+        yield _with_shares(wording.answer(f"account_balance/{account}", question, text, name, value), shares)
+
+
+def parts_of_year(village_data: VillageData, item: str, year: int) -> Iterator[Answer]:
+    """Yield income and expense of each quarter and half year that is over and wholly published."""
+    counted, held = _year_of(village_data, item, year)
+    stated = {one.period for one in village_data.items.get(STATEMENTS, ()) if not one.is_held_back}
+    periods = [Period.holding(date(year, month, 1), "quarter") for month in (1, 4, 7, 10)]
+    for period in (*periods, *(Period.holding(date(year, month, 1), "half") for month in (1, 7))):
+        months = months_of([period])
+        own = [one for one in counted if months_of([one.period]) < months]
+        is_whole = months_of(one.period for one in own) - months_of(one.period for one in held) == months
+        if is_whole and village_data.is_past(period.end) and period not in stated:
+            source = _("{period} {what}").format(period=period.title, what=translate_term(own[-1].item.title))
+            url, remarks = village_data.item_url(item), tuple(remarks_on(village_data, own, is_year=True))
+            base = Answer(
+                item, "", (), "", period.title, period.start, period.end, source, url, remarks=remarks
+            )
+            wording = _Wording(_Books(village_data, own), base, period.title)
+            yield wording.flows(f"part_of_year/{period.text}", period.title)
 
 
 def _balance_remarks(village_data: VillageData, resources: Sequence[Resource]) -> tuple[str, ...]:

@@ -16,10 +16,14 @@ from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.resource import Resource
 from generator._internal.model.spoken_references import row_keys
+from generator._internal.model.table import ZERO
+from generator._internal.site.answers.figures import number
 from generator._internal.site.ledger_summary import LedgerSummary, category_label, unit_of
+from generator._internal.site.parts.number_text import YUAN
 from generator._internal.site.village.period.question_replies import row_anchor
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.ledger_words import MEETING
+from generator._internal.site.year.passing_money import Place, money_of
 
 # What villagers mean by a large payment: 过万.
 LARGE = Decimal(10_000)
@@ -31,7 +35,8 @@ class Payment(NamedTuple):
 
     ``category`` is as written, ``kind`` as the sums by category have it. ``row`` is the entry's index, and
     ``url`` its address below the village. It ``is_reversed`` if negative entries of the same ledgers cancel
-    it, and ``is_questioned`` if any negative entry, even a later one, may concern it.
+    it, and ``is_questioned`` if any negative entry, even a later one, may concern it, or if
+    ``refunded`` 元 in the income column may.
     """
 
     amount: Decimal
@@ -46,10 +51,19 @@ class Payment(NamedTuple):
     row: int
     is_reversed: bool = False
     is_questioned: bool = False
+    refunded: Decimal = ZERO
+
+    @property
+    def place(self) -> Place:
+        """Return where the entry stands."""
+        return self.resource.path, self.row
 
     @property
     def caution(self) -> str:
         """Return the words that stand beside a questioned payment, else ""."""
+        if self.is_questioned and self.refunded:
+            wording = _("后来账上有退回 {amount}，可能和这一笔有关")
+            return wording.format(amount=number(self.refunded, YUAN).text)
         return _("后来账上有冲销或退回，可能和这一笔有关") if self.is_questioned else ""
 
     def marked(self, label: str) -> str:
@@ -68,7 +82,10 @@ def payments_of(village_data: VillageData, resources: Iterable[Resource]) -> lis
     for resource in resources:
         own = village_data.once(_payments_in, resource)
         if rows := village_data.once(_questioned_rows, resource.item.name).get(resource.path):
-            own = [one._replace(is_questioned=True) if one.row in rows else one for one in own]
+            own = [
+                one._replace(is_questioned=True, refunded=rows[one.row]) if one.row in rows else one
+                for one in own
+            ]
         payments += own
     for index in _reversals(payments).cancelled:
         payments[index] = payments[index]._replace(is_reversed=True, is_questioned=False)
@@ -81,13 +98,17 @@ def _reversals(payments: Sequence[Payment]) -> Reversals:
     return reversals_in((one.amount, one.entity, one.category, one.label, one.day) for one in payments)
 
 
-def _questioned_rows(village_data: VillageData, item_name: str) -> dict[str, set[int]]:
-    """Return by path the rows that any negative entry of an item's ledgers cancels or may concern."""
+def _questioned_rows(village_data: VillageData, item_name: str) -> dict[str, dict[int, Decimal]]:
+    """Return by path the rows that a later entry may concern, each with what the other side gave back."""
     ledgers = (one for one in village_data.items[item_name] if one.path in village_data.summaries)
     payments = [payment for ledger in ledgers for payment in village_data.once(_payments_in, ledger)]
-    found, rows = _reversals(payments), dict[str, set[int]]()
+    found, rows = _reversals(payments), dict[str, dict[int, Decimal]]()
     for index in found.cancelled | found.questioned:
-        rows.setdefault(payments[index].resource.path, set()).add(payments[index].row)
+        rows.setdefault(payments[index].resource.path, {})[payments[index].row] = ZERO
+    for refund in money_of(village_data, item_name).refunds:
+        for (path, row), share in refund.shares.items() if refund.is_opposite and not refund.is_loose else ():
+            own = rows.setdefault(path, {})
+            own[row] = own.get(row, ZERO) + min(share, refund.amount)
     return rows
 
 

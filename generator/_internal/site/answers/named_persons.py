@@ -9,6 +9,7 @@ from generator._internal.privacy.detectors.find_names import find_names
 from generator._internal.privacy.detectors.named_facts import plain_text
 from generator._internal.privacy.detectors.person_names import is_person_heading
 from generator._internal.site.answers.answer import Answer
+from generator._internal.site.year.ledger_words import PAYS_A_JOB
 
 _UNMASKED_PRIVACIES = ("", "public")
 
@@ -24,7 +25,7 @@ def lists_persons(schema: TableSchema) -> bool:
 @lru_cache(maxsize=4_096)
 def names_somebody(text: str) -> bool:
     """Return whether a clerk's own words seem to hold a person's name."""
-    return bool(find_names(plain_text(text)))
+    return bool(find_names(plain_text(PAYS_A_JOB.sub("", text))))
 
 
 def has_private_lines(answer: Answer) -> bool:

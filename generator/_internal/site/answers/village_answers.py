@@ -22,11 +22,13 @@ from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.declared_answers import DeclaredAnswer
 from generator._internal.site.answers.event_answers import events_answer
 from generator._internal.site.answers.ledger_answers import (
+    account_balances,
     answers_of_year,
     balance_answer,
     entity_balances,
     largest_answers,
     month_answer,
+    parts_of_year,
 )
 from generator._internal.site.answers.other_records import is_overtaken, is_paid_yearly
 from generator._internal.site.answers.plain_answers import (
@@ -217,8 +219,10 @@ def _of_item(village_data: VillageData, item_name: str) -> Iterator[Answer]:
         yield from _of_each(village_data, current)
     if ledgers:
         yield from _of_year(village_data, item_name, ledgers[0].period.end.year)
-        for answer in entity_balances(village_data, ledgers[::-1]):
-            yield _with_later(village_data, ledgers[0], answer)
+        for balances in (entity_balances, account_balances):
+            for answer in balances(village_data, ledgers[::-1]):
+                yield _with_later(village_data, ledgers[0], answer)
+        yield from parts_of_year(village_data, item_name, ledgers[0].period.end.year)
 
 
 def _of_each(village_data: VillageData, current: list[Resource]) -> Iterator[Answer]:

@@ -11,7 +11,7 @@ from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.item import EntitlementRule
 from generator._internal.model.resource import Resource
-from generator._internal.site.answers.group_rates import group_rates
+from generator._internal.site.answers.group_rates import group_average, group_rates
 from generator._internal.site.answers.later_notices import deadline_remarks
 from generator._internal.site.answers.time_spans import document_name
 from generator._internal.site.parts.facts import facts_of
@@ -168,7 +168,11 @@ def _rates(resource: Resource, rule: EntitlementRule, record: _Record, kind: str
         groups = [(str(record.get(rule.who) or ""), rate)]
     for who, own in groups:
         if own is None:
-            yield RateView(who, _("没有公布每份多少"))
+            text = _("没有公布每份多少")
+            if rule.groups and (average := group_average(resource, rule.groups, who)):
+                figure = in_unit(exact_amount(average).removesuffix(".00"), unit)
+                text = _("{text}；按公布的金额和份数，平均每份 {figure}").format(text=text, figure=figure)
+            yield RateView(who, text)
             continue
         factor = money_factor(unit)
         value = Decimal(own) * (factor or 1)

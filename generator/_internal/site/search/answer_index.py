@@ -80,6 +80,7 @@ def _entry(village_data: VillageData, answer: Answer, until: date | None) -> dic
         "end": answer.end.isoformat(),
         "flow": is_flow,
         "year": is_year and answer.end.year,
+        "timed": answer.name.startswith("part_of_year/"),
         "until": until and until.isoformat(),
         "money": answer.unit == YUAN,
         "standard": item.entitlement is not None,
@@ -118,7 +119,7 @@ def _time_of(item: DisclosureItem, answer: Answer) -> tuple[bool, bool]:
     rule = next((one for one in item.answers if one.name == name and one.sentences), None)
     if rule is None:
         is_flow = name in (*LEDGER_ANSWERS, GUESTS, EVENTS) and not name.endswith("balance")
-        return is_flow, is_flow and name not in ("month", "largest")
+        return is_flow, is_flow and name not in ("month", "largest", "part_of_year")
     if rule.sentences[0].rows.is_over_year:
         return True, True
     is_flow = rule.time == TIMES[0]

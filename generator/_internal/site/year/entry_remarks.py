@@ -1,45 +1,32 @@
-"""Says what a ledger's totals do not: notes beside entries, money that only passes, and money moved away."""
+"""Says what a ledger's totals do not: notes, and money that only passed, came back or was moved away."""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from decimal import Decimal
-from functools import lru_cache
 from typing import NamedTuple
 
-from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.arithmetic.sides import categories_of
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.messages import N_, _
+from generator._internal.messages import _
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.caveats import RowNote, notes_remark, row_notes
 from generator._internal.site.answers.figures import number
 from generator._internal.site.answers.time_spans import files_by_period
-from generator._internal.site.ledger_summary import category_label, unit_of
+from generator._internal.site.ledger_summary import category_label
 from generator._internal.site.parts.number_text import YUAN
 from generator._internal.site.village_data import VillageData
+from generator._internal.site.year.passing_money import DEPOSIT, KINDS, Place, entries_in, money_of, place_of
 
 SIDES = ("income", "expense")
-_DEPOSIT = N_("定期存款")
-_BODY = "(?:村委会?|居委会|村集体|经济合作社|经济组织)"
-# Money that is neither earned nor used up, by the words of an entry; the first that fits counts.
-_PASSING = {
-    _DEPOSIT: re.compile("定期存|[转存]入?.{0,4}定期|定期(?:到期|转|支取)|定存|存单"),
-    N_("借款或还款"): re.compile("借[款入给出支]|向.{1,12}借|暂借|贷款|还[本贷款]|[归偿]还|本金|周转金"),
-    N_("代收代付"): re.compile("代[收付发缴交管扣]|暂[收存]|转[付发交]|过[账路]款"),
-    N_("征地补偿"): re.compile("征地|[占土]地补偿|青苗|拆迁|安置补[助偿]"),
-    N_("押金"): re.compile("押金|[收退].*保证金"),
-    N_("村内互拨"): re.compile(f"^收?到?{_BODY}[拨转]|^[拨转][付给]?{_BODY}"),
-}
-_INTEREST = re.compile("(?<!本)息|手续费")
 
 
 class _Entry(NamedTuple):
-    """An entry, in 元, that has a note or whose money is of a ``kind`` that only passes."""
+    """An entry, in 元, that has a note, a part in a refund, or money of a ``kind`` that only passes."""
 
+    place: Place
     side: str
     entity: str
     category: str
@@ -67,22 +54,70 @@ def entry_remarks(
         return ()
     period = resources[0].period if resources[0].period == resources[-1].period else None
     notes = notes_remark((entry.note for entry in entries if entry.note), period)
-    return (*_passing_remarks(entries), *filter(None, [notes]))
+    return (*_money_remarks(village_data, resources, entries), *filter(None, [notes]))
 
 
-def _passing_remarks(entries: Sequence[_Entry]) -> Iterator[str]:
+def payment_remarks(
+    village_data: VillageData, resources: Sequence[Resource], places: Container[Place]
+) -> tuple[str, ...]:
+    """Return how much of the payments at ``places`` only passed through, or may have come back."""
+    entries = [
+        entry
+        for resource in resources
+        for entry in village_data.once(_entries, resource)
+        if entry.side == SIDES[1] and entry.place in places
+    ]
+    return tuple(_money_remarks(village_data, resources, entries))
+
+
+def _money_remarks(
+    village_data: VillageData, resources: Sequence[Resource], entries: Sequence[_Entry]
+) -> Iterator[str]:
     for side in SIDES:
-        sums = dict.fromkeys(_PASSING, ZERO)
-        for entry in entries:
-            if entry.kind and entry.side == side:
-                sums[entry.kind] += entry.amount
-        if parts := [f"{_(kind)} {number(value, YUAN).text}" for kind, value in sums.items() if value > 0]:
-            wording = (
-                _("从摘要看，收入里有{parts}，不一定是村里挣的。")
-                if side == SIDES[0]
-                else _("从摘要看，支出里有{parts}，不一定是村里用掉的。")
-            )
-            yield wording.format(parts=_("、").join(parts))
+        if own := [entry for entry in entries if entry.side == side]:
+            yield from _passing_remarks(own, is_income=side == SIDES[0])
+            yield from _refund_remarks(village_data, resources, own, is_income=side == SIDES[0])
+
+
+def _passing_remarks(entries: Iterable[_Entry], *, is_income: bool) -> Iterator[str]:
+    sums = dict.fromkeys(KINDS, ZERO)
+    for entry in entries:
+        if entry.kind:
+            sums[entry.kind] += entry.amount
+    if parts := [f"{_(kind)} {number(value, YUAN).text}" for kind, value in sums.items() if value > 0]:
+        wording = (
+            _("从摘要看，收入里有{parts}，不一定是村里挣的。")
+            if is_income
+            else _("从摘要看，支出里有{parts}，不一定是村里用掉的。")
+        )
+        yield wording.format(parts=_("、").join(parts))
+
+
+def _refund_remarks(
+    village_data: VillageData, resources: Sequence[Resource], entries: Iterable[_Entry], *, is_income: bool
+) -> Iterator[str]:
+    places, paths = {entry.place for entry in entries}, {one.path for one in resources}
+    tied = loose = ZERO
+    for refund in money_of(village_data, resources[-1].item.name).refunds:
+        if not refund.is_loose:
+            # A negative entry among those that are added up has been taken off.
+            tied += refund.share_of(places) if refund.is_opposite or refund.place not in places else ZERO
+        elif (len(paths) > 1 or refund.place[0] in paths) and refund.share_of(places):
+            loose += refund.amount
+    if tied:
+        wording = (
+            _("这些收入里可能有 {amount}后来退回或冲销了，没有减去。")
+            if is_income
+            else _("这些支出里可能有 {amount}后来退回或冲销了，没有减去。")
+        )
+        yield wording.format(amount=number(tied, YUAN).text)
+    if loose:
+        wording = (
+            _("支出一栏另有退回的 {amount}，看不出退的是哪一笔，没有从收入里减去。")
+            if is_income
+            else _("收入一栏另有退回的 {amount}，看不出退的是哪一笔，没有从支出里减去。")
+        )
+        yield wording.format(amount=number(loose, YUAN).text)
 
 
 def moved_remarks(village_data: VillageData, ledger: Resource) -> tuple[str, ...]:
@@ -94,49 +129,40 @@ def moved_remarks(village_data: VillageData, ledger: Resource) -> tuple[str, ...
 
 def _moved_away(village_data: VillageData, item_name: str) -> dict[Period, Decimal]:
     """Return by period the 元 that have been transferred or deposited, and have not come back."""
-    away, by_period = ZERO, {}
+    away, by_period, kinds = ZERO, {}, money_of(village_data, item_name).kinds
+    has_deposits = DEPOSIT in kinds.values()
     for period, files in village_data.once(files_by_period, item_name).items():
         for summary in filter(None, (village_data.summaries.get(one.path) for one in files)):
             away -= (money_factor(summary.unit) or 1) * sum(account.moved for account in summary.accounts)
-            for entry in village_data.once(_entries, summary.resource):
-                if entry.kind == _DEPOSIT:
-                    away += -entry.amount if entry.side == SIDES[0] else entry.amount
+            for entry in village_data.once(entries_in, summary.resource) if has_deposits else ():
+                if kinds.get(place_of(entry)) == DEPOSIT:
+                    away += -entry.amount if entry.is_income else entry.amount
         by_period[period] = away = max(away, ZERO)
     return by_period
 
 
-@lru_cache(maxsize=4_096)
-def _kind_of(label: str) -> str:
-    kind = next((kind for kind, words in _PASSING.items() if words.search(label)), "")
-    return "" if kind and _INTEREST.search(label) else kind
+def _concerned(village_data: VillageData, item_name: str) -> set[Place]:
+    kinds, refunds = money_of(village_data, item_name)
+    return {*kinds, *(place for refund in refunds for place in (refund.place, *refund.shares))}
 
 
 def _entries(village_data: VillageData, resource: Resource) -> list[_Entry]:
-    table, item = village_data.tables.get(resource.path), resource.item
-    check = item.check(RunningBalance)
-    if table is None or check is None or item.is_private:
+    entries, item = village_data.once(entries_in, resource), resource.item
+    if not entries:
         return []
-    labels, entities, categories = (
-        table.values.get(table.schema.name_of(role) or "", [None] * len(table))
-        for role in ("lead", "entity", "category")
-    )
-    notes, kinds = village_data.once(row_notes, resource, ""), [_kind_of(label or "") for label in labels]
-    rows = [row for row, kind in enumerate(kinds) if kind or row in notes]
-    if not rows:
-        return []
-    moves, factor = check.transfer_rows(table), money_factor(unit_of(resource)) or 1
-    others = categories_of(item, "expense"), categories_of(item, "income")
+    notes, kinds = village_data.once(row_notes, resource, ""), money_of(village_data, item.name).kinds
+    concerned = village_data.once(_concerned, item.name)
+    others = dict(zip(SIDES, (categories_of(item, "expense"), categories_of(item, "income")), strict=True))
     return [
         _Entry(
-            side,
-            entities[row] or "",
-            category_label(categories[row] or "", other, name),
-            factor * amount,
-            kinds[row],
-            notes.get(row),
+            place,
+            side := SIDES[not entry.is_income],
+            entry.entity,
+            category_label(entry.category, others[side], entry.row.table.schema.name_of(side) or ""),
+            entry.amount,
+            kinds.get(place, ""),
+            notes.get(entry.row.index),
         )
-        for side, other in zip(SIDES, others, strict=True)
-        if (name := table.schema.name_of(side))
-        for row in rows
-        if not moves[row] and (amount := table.values[name][row])
+        for entry in entries
+        if (place := place_of(entry)) in concerned or entry.row.index in notes
     ]

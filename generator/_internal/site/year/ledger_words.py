@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import re
 
+# 付 is a surname too, and 保洁 could be a given name.
+PAYS_A_JOB = re.compile("^付(?=保洁[员费工人]|保安[员费])")
 MEETING = re.compile("会议|两委会|村委会(?:研究|讨论|决定)|大会|代表会|议事会|理事会|开会|四议")
 HOSPITALITY_WORDS = ("招待", "接待", "宴请", "餐", "饭", "烟", "酒")
 HOSPITALITY = re.compile("|".join(HOSPITALITY_WORDS))

@@ -28,6 +28,7 @@ from generator._internal.site.renderer import Renderer
 from generator._internal.site.templating.escaping import escape_html
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.bill_parts import category_name, yuan
+from generator._internal.site.year.entry_remarks import payment_remarks
 from generator._internal.site.year.ledger_words import HOSPITALITY, HOSPITALITY_WORDS, MEETING
 from generator._internal.site.year.ledger_year import LedgerYear, category_sums, left_out, span_of, year_url
 
@@ -142,6 +143,8 @@ class YearPayments:
             span=span_of(self._village_data, year), count=total, total=yuan(year.expense)
         )
         remarks = list(left_out(self._village_data, year))
+        ledgers, places = [one.resource for one in year.summaries], {one.place for one in self.payments}
+        remarks += payment_remarks(self._village_data, ledgers, places)
         if negative := sum(payment.amount < 0 for payment in self.payments):
             wording = ngettext("其中 {count} 笔是负数（冲销或退回），排在最后，已从合计里减去。", negative)
             remarks.append(wording.format(count=negative))

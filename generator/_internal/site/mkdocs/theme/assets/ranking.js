@@ -293,7 +293,7 @@ self.cunwuRanking = function (tables, ownName, fold) {
   function covers(wording, question, today) {
     var answer = wording.answer, time = question.time;
     if (answer.until < today || question.isVague || question.isUnsure) return false;
-    if (!time) return true;
+    if (!time) return !answer.timed; // a quarter is told only to whoever asks for it
     var year = time.months === 12 && Number(time.start.slice(0, 4)), isNamed = Boolean(wording.time) && wording.time.start === time.start && wording.time.end === time.end;
     // Last year's dividend that is paid this year is 今年分红, and 去年分红 may mean the one before it.
     var isPaidLater = answer.standard && answer.year && new RegExp(answer.year + 1 + " ?年 ?\\d+ ?月 ?\\d+ ?日").test(answer.sentence);
@@ -333,6 +333,7 @@ self.cunwuRanking = function (tables, ownName, fold) {
       return words.some(function (key, n) { return n > 0 && /^副?主任$/.test(key) && isShared(key) && !isShared(words[n - 1]); });
     }
     if (isOtherPost(wording.words, has(keys))) return true;
+    if (["最大", "收入"].every(has(keys)) && !has(keys)("支出") && wording.answer.out) return true;
     if (question.words.every(isOwn)) return false;
     return !question.time && keys.filter(isOwn).every(has(["村委会"])) || isOtherPost(question.words, isOwn);
   }
@@ -347,6 +348,7 @@ self.cunwuRanking = function (tables, ownName, fold) {
       if (question.words.length && !wording.words.some(isSaid) && (!time || size(question.words) > 2)) return;
       if (isOtherSubject(question, wording)) return;
       var isMeanwhile = Boolean(time) && answer.flow && answer.start <= time.end && answer.end >= time.start;
+      if (answer.timed && !(isMeanwhile && time.months > 1 && time.months < 12)) return;
       if (time && !isMeanwhile && !wording.words.length) return;
       var worth = 2 * common / (whole + size(own)) + (!isMeanwhile ? 0 : (time.months > 1) === Boolean(answer.year) ? 0.4 : 0.2);
       if (!own.every(isSaid) && own.every(has(keys.concat(before)))) worth += 0.6; // its subject was named just before

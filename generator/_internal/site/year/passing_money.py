@@ -1,0 +1,191 @@
+"""Finds the money of a ledger that only passed through or came back, in whichever column it stands."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Container, Iterator, Sequence
+from dataclasses import replace
+from decimal import Decimal
+from functools import lru_cache
+from typing import NamedTuple
+
+from generator._internal.checks.arithmetic.balances import RunningBalance
+from generator._internal.checks.books.netting import REFUND, net_entries
+from generator._internal.checks.books.rows import LedgerEntry, Row
+from generator._internal.checks.books.wording import are_alike, matter_of
+from generator._internal.formats.cells.units import money_factor
+from generator._internal.messages import N_
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import ZERO
+from generator._internal.site.ledger_summary import unit_of
+from generator._internal.site.village_data import VillageData
+
+# A ledger's path, and the index of a row.
+Place = tuple[str, int]
+
+DEPOSIT = N_("定期存款")
+_COLLECTED, _LAND, _BETWEEN_BOOKS, _RETURNED = N_("代收代付"), N_("征地补偿"), N_("村内互拨"), N_("退回的钱")
+_BODY = "(?:村委会?|居委会|村集体|村?(?:股份)?(?:经济)?合作社|经联社|(?:集体)?经济组织)"
+# Money that is neither earned nor used up, by the words of an entry; the first that fits counts.
+_PASSING = {
+    DEPOSIT: re.compile("定期存|[转存]入?.{0,4}定期|定期(?:到期|转|支取)|定存|存单"),
+    N_("借款或还款"): re.compile(
+        "借[款入给出支]|向.{1,12}借|暂借|贷款|还[本贷款]|[归偿]还|本金|周转金|(?<![发投存])放[款贷]"
+    ),
+    _COLLECTED: re.compile(
+        "代[收付发缴交管扣领]|暂[收存]|转[付发交]|过[账路]款|^(?!.*(?:干部|职工|两委|[补资]助|经费|宣传|奖))"
+        ".*(?:医保|医疗保险|新农合|合作医疗|(?:[村居]民|群众|农户).{0,6}(?:养老[保金]|社保|保[险费]))"
+    ),
+    _LAND: re.compile("征地|[占土]地补偿|青苗|拆迁|安置补[助偿]"),
+    N_("押金"): re.compile("押金|(?:[收退交缴].*|投标|履约)保证金|保证金.*[退返]"),
+    _BETWEEN_BOOKS: re.compile(
+        f"^(?!.*(?:分红|租金|承包))(?:收?到?{_BODY}(?:[拨转划]|上[缴交])|(?:[拨转划][付给入往]?|上[缴交]){_BODY})"
+    ),
+    N_("垫付或预支"): re.compile("垫[付支资交缴款]|代垫|预[支借]"),
+    N_("转存或取现"): re.compile(
+        "^(?:转存|[存提取]现|提?取?备用金|提取现金|现金[存缴]|存入?(?:银行|信用社))"
+    ),
+}
+KINDS = (*_PASSING, _RETURNED)
+_INTEREST = re.compile("(?<!本)息|手续费")
+_PRINCIPAL = re.compile("本金(?!利?的?息)|(?:[贷借存]款|到期)[及和、]利?息")
+_BACK = re.compile("退(?![耕休役伍职任林出])[回还]?")
+# The others tell of a refund only if an earlier entry is about the same: 税费返还 is an income.
+_MAYBE_BACK = re.compile(
+    f"{_BACK.pattern}|返[还回款]|[收追]回|冲[销减回正账]|红[字冲]|上[缴交](?=.*[结剩]余)"
+)
+# How far a refund reaches back, and how far apart the two entries of money that passed through may lie.
+_MOST_ENTRIES, _MOST_DAYS = 1_000, 366
+_DAYS_APART = {_COLLECTED: 92, _BETWEEN_BOOKS: 7}
+
+
+class Refund(NamedTuple):
+    """The entry at ``place`` gave back ``amount`` 元, of which ``shares`` may fall to earlier entries.
+
+    It is negative on their side, or ``is_opposite``. If it ``is_loose``, nothing says which of them it means.
+    """
+
+    place: Place
+    amount: Decimal
+    is_opposite: bool
+    shares: dict[Place, Decimal]
+    is_loose: bool = False
+
+    def share_of(self, places: Container[Place]) -> Decimal:
+        """Return the most that it may have given back of the entries at ``places``."""
+        return min(self.amount, sum((part for place, part in self.shares.items() if place in places), ZERO))
+
+
+class PassingMoney(NamedTuple):
+    """The ``kinds`` of the entries that were not earned or used up, and the ``refunds``."""
+
+    kinds: dict[Place, str]
+    refunds: list[Refund]
+
+
+def money_of(village_data: VillageData, item_name: str) -> PassingMoney:
+    """Return what passed through or came back in all published ledgers of an item."""
+    return village_data.once(_money_of, item_name)
+
+
+def _money_of(village_data: VillageData, item_name: str) -> PassingMoney:
+    entries = [entry for one in village_data.items[item_name] for entry in village_data.once(entries_in, one)]
+    kinds = {place_of(entry): kind for entry in entries if (kind := _kind_of(entry.summary))}
+    kinds |= dict(_counterparts(entries, kinds))
+    # What was lent or deposited and comes back is told as that.
+    entries = [one for one in entries if kinds.get(place_of(one), _LAND) in (_LAND, _COLLECTED)]
+    refunds = list(_refunds(entries))
+    return PassingMoney({one.place: _RETURNED for one in refunds if one.is_opposite} | kinds, refunds)
+
+
+def place_of(entry: LedgerEntry) -> Place:
+    """Return where an entry stands."""
+    return entry.row.resource.path, entry.row.index
+
+
+def entries_in(village_data: VillageData, resource: Resource) -> list[LedgerEntry]:
+    """Return the entries of a ledger as it is published, in 元 and without transfers or remarks."""
+    table, check = village_data.tables.get(resource.path), resource.item.check(RunningBalance)
+    if table is None or check is None or resource.item.is_private:
+        return []
+    incomes, expenses, days, labels, entities, categories = (
+        table.values.get(table.schema.name_of(role) or "", [None] * len(table))
+        for role in ("income", "expense", "date", "lead", "entity", "category")
+    )
+    moves, factor = check.transfer_rows(table), money_factor(unit_of(resource)) or 1
+    return [
+        LedgerEntry(
+            row=Row(resource, table, row),
+            day=days[row] or resource.period.end,
+            amount=factor * amount,
+            is_income=is_income,
+            entity=entities[row] or "",
+            account="",
+            category=categories[row] or "",
+            summary=labels[row] or "",
+            remark="",
+        )
+        for is_income, amounts in ((True, incomes), (False, expenses))
+        for row, amount in enumerate(amounts)
+        if amount and not moves[row]
+    ]
+
+
+@lru_cache(maxsize=4_096)
+def _kind_of(label: str) -> str:
+    kind = next((kind for kind, words in _PASSING.items() if words.search(label)), "")
+    return "" if kind and _INTEREST.search(label) and not _PRINCIPAL.search(label) else kind
+
+
+def _counterparts(entries: Sequence[LedgerEntry], kinds: dict[Place, str]) -> Iterator[tuple[Place, str]]:
+    """Yield the other halves of money that passed through, where only one half has the words for it."""
+    halves = [(one, kind) for one in entries if (kind := kinds.get(place_of(one), "")) in _DAYS_APART]
+    by_amount: dict[tuple[bool, Decimal], list[LedgerEntry]] = {}
+    for entry in entries if halves else ():
+        by_amount.setdefault((entry.is_income, entry.amount), []).append(entry)
+    for half, kind in halves:
+        others = [
+            one
+            for one in by_amount.get((not half.is_income, half.amount), [])[-_MOST_ENTRIES:]
+            if abs((one.day - half.day).days) <= _DAYS_APART[kind]
+            and (_are_alike(one.summary, half.summary) if kind == _COLLECTED else one.entity != half.entity)
+        ]
+        if len(others) == 1 and place_of(others[0]) not in kinds:
+            yield place_of(others[0]), kind
+
+
+def _are_alike(first: str, second: str) -> bool:
+    return are_alike(first, second) and are_alike(matter_of(first), matter_of(second))
+
+
+def _refunds(entries: Sequence[LedgerEntry]) -> Iterator[Refund]:
+    """Yield the refunds that netting ties to entries, and the others with those that they may concern."""
+    undoing = [one for one in entries if one.amount < 0 or _MAYBE_BACK.search(one.summary)]
+    if not undoing:
+        return
+    tied: dict[Place, dict[Place, Decimal]] = {}
+    for entry in net_entries([replace(one) for one in entries], lambda _text: (), lambda _entry: ""):
+        for taken in entry.row.reversals:
+            shares = tied.setdefault((taken.row.resource.path, taken.row.index), {})
+            shares[place_of(entry)] = taken.amount or entry.booked
+    places = set(map(place_of, undoing))
+    others = [one for one in entries if place_of(one) not in places]
+    for undo in undoing:
+        refund = Refund(place_of(undo), abs(undo.amount), undo.amount > 0, tied.get(place_of(undo), {}))
+        if refund.shares:
+            yield refund
+            continue
+        earlier = [
+            one
+            for one in others
+            if one.is_income != (undo.is_income == refund.is_opposite)
+            and 0 <= (undo.day - one.day).days <= _MOST_DAYS
+        ][-_MOST_ENTRIES:]
+        holding = [one for one in earlier if one.amount >= refund.amount]
+        subject = _MAYBE_BACK.sub("", undo.summary)
+        is_said = refund.is_opposite and bool(REFUND.search(undo.summary) or _BACK.search(undo.summary))
+        meant = [one for one in holding if _are_alike(subject, one.summary)]
+        meant = meant or [one for one in holding if is_said and one.amount == refund.amount]
+        if meant or is_said:
+            shares = {place_of(one): one.amount for one in meant or holding or earlier}
+            yield refund._replace(shares=shares, is_loose=not meant)

@@ -1,0 +1,134 @@
+"""Money that came back or only passed through, in the words of village clerks."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+
+from generator._internal.site.answers.named_persons import names_somebody
+from generator._internal.site.answers.village_answers import year_answers
+from generator._internal.site.year.passing_money import money_of
+from tests.support.pages.answers import answers, put, text_of
+from tests.support.pages.drawing import LEDGER, SmallCounty
+
+
+def write(county: SmallCounty, months: dict[str, list[str]]) -> None:
+    """Write ledgers of rows "summary,category,income,expense", each in 村集体's bank account."""
+    balance = Decimal(900_000)
+    for month, rows in months.items():
+        lines = [f"001,{month}-01,,上月结转,村集体,银行,上月结转,,,{balance},"]
+        for number, row in enumerate(rows, 2):
+            summary, category, income, expense = row.split(",")
+            balance += Decimal(income or 0) - Decimal(expense or 0)
+            cells = f"{summary},村集体,银行,{category},{income},{expense},{balance},"
+            lines.append(f"{number:03},{month}-{min(number, 28):02},,{cells}")
+        county.put(f"finance/{month}.csv", LEDGER + "\n".join(lines) + "\n")
+
+
+def of_year(county: SmallCounty, year: int = 2026):
+    return {answer.name: answer for answer in year_answers(county.book(), year)}
+
+
+def test_a_bounced_payment_says_so_wherever_it_counts(county: SmallCounty):
+    months = {
+        "2026-01": ["付大发公司水渠工程款,工程建设,,40000"],
+        "2026-02": ["大发公司水渠工程款退回（账号错误）,其他收入,40000,"],
+        "2026-03": ["重付大发公司水渠工程款,工程建设,,40000", "付电费,水电费,,300"],
+    }
+    write(county, months)
+    year, site = of_year(county), county.site()
+
+    assert year["spending_on/工程建设"].value == 80_000
+    for name in ("year", "spending", "spending_on/工程建设", "large", "year_largest"):
+        assert "支出里可能有 40,000 元后来退回或冲销了" in year[name].in_short, name
+    assert "退回" not in year["spending_on/水电费"].in_short
+    assert "收入里有退回的钱 40,000 元" in year["income_of/其他收入"].in_short
+    assert ["退回 40,000 元" in line.label for line in year["large"].lines] == [True, False]
+    for url in ("year/", "year/2026/payments/", "finance/2026-01/"):
+        assert "可能有40,000元后来退回" in text_of(site, url), url
+
+
+def test_a_refund_in_part_in_a_later_year_or_of_no_known_row_is_told(county: SmallCounty):
+    months = {
+        "2025-11": ["付大发公司水渠工程款,工程建设,,58000", "收鱼塘承包费,发包收入,9000,"],
+        "2025-12": ["购水泵,维修养护,,2000", "收退款,其他收入,700,"],
+        "2026-01": ["施工队退回多付水渠工程款,其他收入,15000,", "返还多收鱼塘承包费,其他支出,,1000"],
+        "2026-02": ["冲销购水泵,其他支出,,-500"],
+    }
+    write(county, months)
+    year = of_year(county, 2025)
+
+    assert "可能有 15,000 元后来退回" in year["spending_on/工程建设"].in_short
+    assert "可能有 500 元后来退回" in year["spending_on/维修养护"].in_short
+    assert "收入里可能有 1,000 元后来退回" in year["income_of/发包收入"].in_short
+    assert "收入一栏另有退回的 700 元，看不出退的是哪一笔" in year["spending"].in_short
+
+
+# Summary, the side (+ is income), amount, and what it is if not earned or used up.
+AWKWARD = """\
+收村民医保款 +80000 代收代付
+上缴村民医保款 -80000 代收代付
+收新农合 +7100 代收代付
+交群众养老保险 -7200 代收代付
+缴村干部养老保险 -7300
+收镇拨种粮补贴 +6000 代收代付
+代发种粮补贴 -6000 代收代付
+信用社放款 +50000 借款或还款
+还贷款本金及利息 -20500 借款或还款
+付贷款利息 -510
+暂借砂石场 -3000 借款或还款
+垫付五保户丧葬费 -2100 垫付或预支
+收回垫付款 +2100 垫付或预支
+预支差旅费 -900 垫付或预支
+交用电保证金 -1100 押金
+退鱼塘押金 -1200 押金
+转存定期 -30000 定期存款
+转存农商行 -31000 转存或取现
+提取备用金 -1300 转存或取现
+收承包费存入银行 +1400
+拨村委会经费 -25000 村内互拨
+收合作社转来经费 +25000 村内互拨
+收合作社转来分红 +2600
+付路灯电费 -800
+供电所退电费 +80 退回的钱
+付树苗款 -5000
+追回树苗款 +450 退回的钱
+收税费返还 +333
+收退耕还林补助 +4400
+慰问退伍军人 -600
+发放款项给困难户 -650
+收修桥专项资金 +70000
+上缴修桥结余资金 -4100 退回的钱"""
+
+
+def test_awkward_rows_are_told_from_what_was_earned_and_used_up(county: SmallCounty):
+    rows = [(*line.split(), "")[:3] for line in AWKWARD.splitlines()]
+    sides = {"+": "{},其他收入,{},", "-": "{},其他支出,,{}"}
+    write(county, {"2026-05": [sides[amount[0]].format(text, amount[1:]) for text, amount, _kind in rows]})
+    book = county.book()
+
+    kinds = {row: kind for (_path, row), kind in money_of(book, "finance").kinds.items()}
+
+    assert {text: kinds.get(n, "") for n, (text, *_rest) in enumerate(rows, 1)} == {
+        text: kind for text, _amount, kind in rows
+    }
+    assert "支出里有代收代付 80,000 元" in of_year(county)["year_largest"].in_short
+
+
+def test_cash_a_quarter_and_the_day_of_one_debt_of_two_have_answers(county: SmallCounty):
+    write(county, {f"2026-0{month}": [f"付电费,水电费,,{month}00"] for month in range(1, 8)})
+    put(
+        county,
+        "debts/2026Q3",
+        "Z1,村集体,应付款,大发建材,水泥款,500,0,0,500,2026-12-31,",
+        "Z2,村集体,应付款,大发建材,砂石款,300,0,0,300,,",
+    )
+    said = answers(county, "finance")
+
+    parts = {name: one.value for name, one in said.items() if name.startswith("part_of_year")}
+    assert parts == {"part_of_year/2026Q1": 600, "part_of_year/2026Q2": 1500, "part_of_year/2026H1": 2100}
+    assert said["account_balance/银行"].value == 897_200 and "account_balance/现金" not in said
+    assert "约定 2026 年 12 月 31 日" in answers(county, "debts")["creditor/大发建材"].sentence
+
+
+def test_a_cleaner_s_wage_names_nobody():
+    assert not names_somebody("付保洁员工资") and names_somebody("付保洁员王秀英工资")
