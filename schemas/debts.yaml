@@ -90,7 +90,7 @@ disclosure:
       say: "欠{对方} {期末余额:sum}，是{事由:list}。"
       also:
         - {where: {种类: [借款, 应付款, 其他债务]}, having: 期末余额, rows: one, say: "约定 {约定日}还。"}
-        - {where: {种类: [借款, 应付款, 其他债务]}, having: 期末余额, rows: several, say: "写了日子的，约定 {约定日:list}还。"}
+        - {where: {种类: [借款, 应付款, 其他债务]}, having: 期末余额, rows: several, say: "表里写的还款日是 {约定日:list}。"}
       remark: 这里只算「债权债务」表里记的；工程的合同款付了多少，看「工程项目」。
       heading: "欠{对方}"
       figure: "期末余额:sum"

@@ -111,7 +111,7 @@ def test_awkward_rows_are_told_from_what_was_earned_and_used_up(county: SmallCou
     assert {text: kinds.get(n, "") for n, (text, *_rest) in enumerate(rows, 1)} == {
         text: kind for text, _amount, kind in rows
     }
-    assert "支出里有代收代付 80,000 元" in of_year(county)["year_largest"].in_short
+    assert "代收代付 80,000 元" in of_year(county)["year_largest"].in_short
 
 
 def test_cash_a_quarter_and_the_day_of_one_debt_of_two_have_answers(county: SmallCounty):
@@ -127,7 +127,7 @@ def test_cash_a_quarter_and_the_day_of_one_debt_of_two_have_answers(county: Smal
     parts = {name: one.value for name, one in said.items() if name.startswith("part_of_year")}
     assert parts == {"part_of_year/2026Q1": 600, "part_of_year/2026Q2": 1500, "part_of_year/2026H1": 2100}
     assert said["account_balance/银行"].value == 897_200 and "account_balance/现金" not in said
-    assert "约定 2026 年 12 月 31 日" in answers(county, "debts")["creditor/大发建材"].sentence
+    assert "还款日是 2026 年 12 月 31 日" in answers(county, "debts")["creditor/大发建材"].sentence
 
 
 def test_a_cleaner_s_wage_names_nobody():

@@ -32,7 +32,7 @@ _OPERATIONS = {
     "smallest": (*_NUMBERS, "date"),
     "latest": None,
     "brief": ("string",),
-    "list": (*_NUMBERS, "string"),
+    "list": (*_NUMBERS, "string", "date"),
     "change": _NUMBERS,
     "yearly": _NUMBERS,
     "opening": _NUMBERS,

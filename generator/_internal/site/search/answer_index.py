@@ -24,6 +24,11 @@ from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.payment_pages import GUESTS
 
 _GUIDE = "guide/"
+# An entry's keys, in the order that packs best.
+_KEYS = (
+    *("end", "start", "flow", "standard", "year", "until", "money", "span", "source", "url", "asked"),
+    *("title", "private", "out", "lines", "timed", "heading", "figure", "sentence", "remarks"),
+)
 
 
 def answers_file(village_data: VillageData) -> File:
@@ -107,7 +112,7 @@ def _entry(village_data: VillageData, answer: Answer, until: date | None) -> dic
     if answer.value is not None:
         figures = (rounded_amount(answer.value, answer.unit).strip(), exact_figure(answer.value, answer.unit))
         entry["figure"] = (*figures, answer.span)
-    return {key: value for key, value in entry.items() if value}
+    return {key: entry[key] for key in _KEYS if entry.get(key)}
 
 
 def _time_of(item: DisclosureItem, answer: Answer) -> tuple[bool, bool]:
