@@ -28,7 +28,7 @@ from generator._internal.site.village.home_page import resource_title
 from generator._internal.site.village_data import VillageData
 
 # Bytes of one file before it is compressed: with the answers and the shared words, below 100 kB on the wire.
-LIMIT = 140_000
+LIMIT = 128_000
 TITLES = "titles.json"
 _ENTRY_OVERHEAD = 100  # bytes that a page's entry takes beside its lines
 _BATCH_LINES = 400  # lines that are kept together
