@@ -3,6 +3,9 @@
 A *stated sum* is money that a table says came in or went out, such as a contract's 已收. Its *link* is the
 ledger's entries that were taken for that money. An entry is *declared* if it cites the row's key, as in
 「（合同 2024-03）」, and else only *likely*. A row's *matter* is the thing that it is about: a pond.
+
+How an entry is shared out among rows is a guess, unless its own words give the parts. So figures are told
+only of the links that ``together`` returns, in which the rows that share an entry are one.
 """
 
 from __future__ import annotations
@@ -10,7 +13,7 @@ from __future__ import annotations
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from decimal import Decimal
 from functools import lru_cache
@@ -18,13 +21,14 @@ from itertools import islice
 from operator import attrgetter
 
 from generator._internal.checks.books import stated_sums as kinds
-from generator._internal.checks.books.other_money import FEES, most_towards
-from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.other_money import FEES, is_mixed, most_towards, other_part
+from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.stated_sums import READERS, ZERO, StatedSum
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import (
     are_apart,
     firm_of,
+    names_matter,
     pairs_of,
     party_of,
     places_of,
@@ -32,6 +36,7 @@ from generator._internal.checks.books.wording import (
     share_named,
     subject_of,
 )
+from generator._internal.checks.books.written_sums import parts_in
 from generator._internal.system.lazy_regex import lazy_regex
 
 # These tables show money again that another may show too, so each has the whole ledger to itself.
@@ -69,6 +74,8 @@ class Link:
     for one road. ``likely`` are the entries and the surplus that cite no key. A link ``is_weak`` if a person
     has to see whether those are the stated money. ``has_keys`` says that the ledger cites rows of this table.
     ``rivals`` are entries that went to another row and fit this one as well, each with that row's sum.
+    Of a ``mixed`` entry an unknown part is other money; the part of a ``read`` one was read from its words.
+    The ``shared`` ones are other rows' too. A link for several rows has their links as ``joined``.
     """
 
     stated: StatedSum
@@ -79,6 +86,25 @@ class Link:
     has_keys: bool = False
     is_weak: bool = False
     rivals: dict[LedgerEntry, StatedSum] = field(default_factory=dict)
+    mixed: set[LedgerEntry] = field(default_factory=set)
+    read: set[LedgerEntry] = field(default_factory=set)
+    shared: set[LedgerEntry] = field(default_factory=set)
+    joined: Sequence[Link] = ()
+
+    @property
+    def sums(self) -> list[StatedSum]:
+        """Return what each of its rows states."""
+        return [link.stated for link in self.joined or (self,)]
+
+    @property
+    def rows(self) -> list[Row]:
+        """Return the rows that state the sum."""
+        return [stated.row for stated in self.sums]
+
+    @property
+    def is_likely(self) -> bool:
+        """Return whether its figures rest on more than keys and the ledger's amounts."""
+        return bool(self.likely or self.mixed or self.read)
 
     @property
     def missing(self) -> Decimal:
@@ -103,7 +129,22 @@ class Link:
 
     def is_comparable(self, books: Books) -> bool:
         """Return whether the ledger is known wherever the missing money could stand."""
-        return books.covers(*self.stated.needed) and not kinds.may_come_later(books, self.stated, self.booked)
+        return all(
+            books.covers(*link.stated.needed) and not kinds.may_come_later(books, link.stated, link.booked)
+            for link in self.joined or (self,)
+        )
+
+    def has_stopped(self, books: Books) -> bool:
+        """Return whether nothing but its size suggests that the missing money came after the ledger's end."""
+        if not self.entries or not all(
+            books.covers(*one.needed) and not kinds.may_come_later(books, one, ZERO) for one in self.sums
+        ):
+            return False
+        last = max(self.entries, key=_DAY)
+        is_running = last.day >= books.last_day.replace(day=1) or any(
+            not self.missing % entry.amount for entry in self.entries
+        )
+        return not is_running or sum(entry.booked - entry.amount for entry in self.entries) >= self.missing
 
 
 def links_of(
@@ -119,6 +160,70 @@ def links_of(
         if own := [link for link in links if link.stated.is_income == is_income]:
             _Linker(books, books.incomes if is_income else books.payments, own, payee).run(by_key_only)
     return links
+
+
+def together(links: Sequence[Link]) -> list[Link]:
+    """Return ``links`` with one joint link in place of those that share entries."""
+    groups = {link: [link] for link in links}
+    first: dict[object, Link] = {}
+    for link in links:
+        for entry in link.shared:
+            ours, theirs = groups[link], groups[first.setdefault(_claim(link, entry), link)]
+            if ours is not theirs:
+                small, large = sorted((ours, theirs), key=len)
+                large += small
+                groups.update(dict.fromkeys(small, large))
+    ordered: dict[Link, list[Link]] = {}
+    for link in links:
+        ordered.setdefault(groups[link][0], []).append(link)
+    return [_joint(group) if len(group) > 1 else group[0] for group in ordered.values()]
+
+
+def _claim(link: Link, entry: LedgerEntry) -> object:
+    """Return what is equal for the links of one column of one table that take ``entry``."""
+    stated = link.stated
+    return entry, stated.item, stated.column, "" if stated.kind is kinds.WORKS else stated.row.resource.stem
+
+
+def _joint(links: Sequence[Link]) -> Link:
+    stated = replace(links[0].stated, amount=sum((link.stated.amount for link in links), ZERO))
+    joint = Link(stated, joined=links, has_keys=links[0].has_keys, is_weak=any(one.is_weak for one in links))
+    joint.booked = sum((link.booked for link in links), ZERO)
+    rows = set(joint.rows)
+    for link in links:
+        joint.entries += link.entries
+        joint.likely |= link.likely
+        joint.mixed |= link.mixed
+        joint.read |= link.read
+        joint.rivals |= {entry: one for entry, one in link.rivals.items() if one.row not in rows}
+        for entry, left in link.surplus.items():
+            # What one row leaves of a shared entry may be what another lacks.
+            if moved := min(left, joint.missing) if entry in link.shared else ZERO:
+                joint.booked += moved
+                joint.entries.append(entry)
+            if left > moved:
+                joint.surplus[entry] = joint.surplus.get(entry, ZERO) + left - moved
+    joint.entries = list(dict.fromkeys(joint.entries))
+    return joint
+
+
+def _parts(entry: LedgerEntry, cited: Sequence[StatedSum]) -> dict[object, Decimal]:
+    """Return the part of each key, if the entry's own words give them all."""
+    parts: dict[object, Decimal] = {}
+    for words, amount in parts_in(entry.summary, entry.amount) or parts_in(entry.remark, entry.amount):
+        written = re.findall("[a-z0-9-]+", words)
+        by_key = {one.key for one in cited if one.key and plain(one.key[1]) in written}
+        by_name = {
+            one.key
+            for one in cited
+            if names_matter(words, one.name) or (one.party and plain(one.party) in words)
+        }
+        meant = by_key & by_name if by_key and by_name else by_key | by_name
+        if len(meant) != 1:
+            return {}
+        key = meant.pop()
+        parts[key] = parts.get(key, ZERO) + amount
+    return parts if len(parts) == len(cited) else {}
 
 
 @lru_cache(maxsize=8_192)
@@ -150,7 +255,7 @@ class _Linker:
         payee: Callable[[LedgerEntry], str],
     ) -> None:
         self._books, self._entries, self._links, self._payee = books, entries, links, payee
-        pools: dict[str, dict[LedgerEntry, Decimal]] = {}
+        pools: dict[str, dict[object, Decimal]] = {}
         self._unspent = {link: pools.setdefault(_pool(link), {}) for link in links}
         self._joined: set[tuple[Link, LedgerEntry]] = set()
         self._takers: dict[LedgerEntry, StatedSum] = {}
@@ -164,7 +269,8 @@ class _Linker:
         self._tenants = {party_of(one.party): one for one in rents if not _SEVERAL.search(one.party)}
         self._lengths = set(map(len, self._tenants)) - {0, 1}
         self._named: dict[LedgerEntry, list[StatedSum]] = {}
-        known = {link.stated.key for link in links}
+        self._parts: dict[LedgerEntry, dict[object, Decimal]] = {}
+        known = {link.stated.key: link.stated for link in links}
         self._cited_words: set[str] = set()
         for entry in entries:
             text = f"{entry.summary}；{entry.remark}"
@@ -177,6 +283,11 @@ class _Linker:
                 if key in known:
                     self._by_key.setdefault(key, []).append(entry)
                     self._cited.setdefault(entry, []).append(key)
+            if len(cited := self._cited.get(entry, ())) > 1:
+                self._parts[entry] = _parts(entry, [known[key] for key in cited])
+        # A row takes what is its alone before what it shares.
+        for own in self._by_key.values() if self._parts else ():
+            own.sort(key=self._parts.__contains__)
 
     def run(self, by_key_only: bool) -> None:
         for link in self._links:
@@ -206,13 +317,35 @@ class _Linker:
                 largest.update(dict.fromkeys(link.entries, link.stated))
         for link in self._links:
             link.is_weak = not self._is_strong(link, largest)
+        self._mark_shared()
+
+    def _mark_shared(self) -> None:
+        """Mark the entries that several rows of a table took or are cited by, with no parts given."""
+        claims: dict[object, list[tuple[Link, LedgerEntry]]] = {}
+        for link in self._links:
+            cited = (
+                entry
+                for entry in self._declared(link)
+                if entry in self._parts
+                and self._is_in_time(link.stated, entry)
+                and self._most(link.stated, entry)
+            )
+            for entry in dict.fromkeys((*link.entries, *link.surplus, *cited)):
+                if self._part(link, entry) is None:
+                    claims.setdefault(_claim(link, entry), []).append((link, entry))
+        for own in claims.values():
+            for link, entry in own if len(own) > 1 else ():
+                link.shared.add(entry)
 
     def _is_strong(self, link: Link, largest: dict[LedgerEntry, StatedSum]) -> bool:
         """Return whether the likely entries have the sum's amount, its name or party, and its category.
 
-        None may be a part of a larger grant of another table; ``largest`` has each entry's.
+        None may be a part of a larger grant of another table; ``largest`` has each entry's. A link that is
+        topped up, or has an entry of mixed nature, is never strong.
         """
         stated, likely = link.stated, [entry for entry in link.entries if entry in link.likely]
+        if link.mixed or len(likely) < len(link.entries):
+            return not (link.mixed or likely)
         if not likely:
             return True
         total = sum(entry.amount for entry in link.entries)
@@ -261,9 +394,8 @@ class _Linker:
         in_time: bool,
     ) -> None:
         for link in [link for link in self._links if link.booked != link.stated.amount]:
-            unspent = self._unspent[link]
             for entry in offered(link):
-                left = unspent.get(entry, entry.amount)
+                left = self._left(link, entry)
                 if left and self._is_in_time(link.stated, entry) == in_time and fits(link, entry):
                     share = min(link.missing, left, self._most(link.stated, entry))
                     if share > 0 and (link, entry) not in self._joined:
@@ -291,14 +423,24 @@ class _Linker:
                 link.surplus[entry] = left
                 self._spend(link, entry, left)
 
+    def _part(self, link: Link, entry: LedgerEntry) -> Decimal | None:
+        return self._parts[entry].get(link.stated.key) if entry in self._parts else None
+
     def _left(self, link: Link, entry: LedgerEntry) -> Decimal:
+        if entry in self._parts and (part := self._part(link, entry)):
+            return self._unspent[link].get((entry, link.stated.key), part)
         return self._unspent[link].get(entry, entry.amount)
 
     def _spend(self, link: Link, entry: LedgerEntry, share: Decimal) -> None:
-        self._unspent[link][entry] = self._left(link, entry) - share
-        self._takers.setdefault(entry, link.stated)
-        if link.stated.key not in self._cited.get(entry, ()):
+        stated, part, cited = link.stated, self._part(link, entry), self._cited.get(entry, ())
+        self._unspent[link][(entry, stated.key) if part else entry] = self._left(link, entry) - share
+        self._takers.setdefault(entry, stated)
+        if stated.key not in cited:
             link.likely.add(entry)
+        if part or other_part(stated, entry):
+            link.read.add(entry)
+        elif is_mixed(stated, entry) or len({word for word, _key in cited}) > 1:
+            link.mixed.add(entry)
 
     def _years(self, entry: LedgerEntry) -> range:
         """Return the years that an entry says it is for."""
@@ -321,6 +463,13 @@ class _Linker:
     def _most(self, stated: StatedSum, entry: LedgerEntry) -> Decimal:
         """Return how much of an entry can be meant by the row, going by its day and its words."""
         if not stated.start - stated.leeway <= entry.day <= stated.end + _LATE:
+            return ZERO
+        if (
+            stated.kind is kinds.RENT
+            and entry not in self._cited
+            and kinds.predates(stated, entry.day, entry.summary + entry.remark)
+            and stated.start.year not in self._years(entry)
+        ):
             return ZERO
         if (most := most_towards(stated, entry)) < entry.amount:
             return most

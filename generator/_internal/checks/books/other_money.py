@@ -10,6 +10,7 @@ from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.stated_sums import ZERO, Kind, StatedSum
 from generator._internal.checks.books.wording import plain
+from generator._internal.checks.books.written_sums import parts_in
 from generator._internal.system.lazy_regex import lazy_regex
 
 _BESIDE = "押金|保证金|利息|付息|违约金|滞纳金|罚[款金息]"
@@ -33,7 +34,8 @@ _OTHER = {
     kinds.WORKS: lazy_regex(f"{_BESIDE_PRICE.pattern}|{_FEE}"),
     kinds.PAYABLE: _BESIDE_PRICE,
 }
-_CLAUSE = lazy_regex("[及和与含、,;+]|抵|转[为作]|扣")
+_SET_OFF = lazy_regex("抵|转[为作]|扣")
+_CLAUSE = lazy_regex(f"[及和与含、,;+]|{_SET_OFF.pattern}")
 _INCLUDED = lazy_regex(rf"(?:含|其中)[^,;)\d]{{0,4}}(?:{_BESIDE})(\d+(?:\.\d+)?)元")
 _PRINCIPAL = lazy_regex("本[金息]|还本")
 _YEARS = lazy_regex(r"(20\d\d)(?:年?[-—~至到、](20\d\d))?[年度](?!\d+月|签|合同|发包|起)")
@@ -57,8 +59,32 @@ def other_nature(kind: Kind, entry: LedgerEntry, matter: str) -> str:
     word = next((word for word in said if word not in matter), "")
     if not word or _PRINCIPAL.search(text):
         return ""
-    is_mixed = any(kind.words.search(part) and not other.search(part) for part in _CLAUSE.split(text))
-    return "" if is_mixed else word
+    has_both = any(kind.words.search(part) and not other.search(part) for part in _CLAUSE.split(text))
+    return "" if has_both else word
+
+
+def is_mixed(stated: StatedSum, entry: LedgerEntry) -> bool:
+    """Return whether ``entry`` says that it holds other money too, and not how much."""
+    text = plain(entry.summary)
+    is_named = _names_other(stated, text) and not _SET_OFF.search(text) and "不含" not in text
+    return is_named and not other_part(stated, entry)
+
+
+def other_part(stated: StatedSum, entry: LedgerEntry) -> Decimal:
+    """Return how much of ``entry`` is a deposit or the like, by its own words."""
+    if "元" not in entry.summary and "元" not in entry.remark:
+        return ZERO
+    text = plain(f"{entry.summary};{entry.remark}")
+    if stated.kind is not kinds.WORKS and (included := _INCLUDED.findall(text)):
+        return max(map(Decimal, included))
+    parts = parts_in(entry.summary, entry.booked) or parts_in(entry.remark, entry.booked)
+    others = (amount for words, amount in parts if _names_other(stated, words))
+    return ZERO if _SET_OFF.search(text) else sum(others, ZERO)
+
+
+def _names_other(stated: StatedSum, text: str) -> bool:
+    words = _OTHER.get(stated.kind, _BESIDE_INCOME).findall(text)
+    return any(word not in stated.name + stated.row.text("指定用途") for word in words)
 
 
 def most_towards(stated: StatedSum, entry: LedgerEntry) -> Decimal:
@@ -66,8 +92,8 @@ def most_towards(stated: StatedSum, entry: LedgerEntry) -> Decimal:
     row, kind = stated.row, stated.kind
     if other_nature(kind, entry, stated.name + row.text("指定用途")):
         return ZERO
-    if kind is not kinds.WORKS and (parts := _INCLUDED.findall(plain(f"{entry.summary};{entry.remark}"))):
-        return min(entry.amount, max(ZERO, entry.booked - max(map(Decimal, parts))))
+    if other := other_part(stated, entry):
+        return min(entry.amount, max(ZERO, entry.booked - other))
     if kind not in (kinds.RENT, kinds.DIVIDEND, kinds.RECEIVABLE):
         return entry.amount
     year, years = row.resource.period.start.year, years_in(entry.summary, entry.day)

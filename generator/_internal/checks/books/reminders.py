@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from generator._internal.checks.books.links import Link, links_of
+from generator._internal.checks.books.links import Link, links_of, together
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.stated_sums import READERS, bypasses_ledger, is_said_to_bypass
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -23,31 +23,33 @@ def ledger_reminders(books: Books) -> Iterator[Finding]:
     if not items or not books.resources(LEDGER):
         return
     # The search without keys takes longer, and in most villages nothing calls for it.
-    if not any(_differs(books, link) for link in links_of(books, items, by_key_only=True)):
+    if not any(_differs(books, link) for link in together(links_of(books, items, by_key_only=True))):
         return
-    for link in links_of(books, items):
+    for link in together(links_of(books, items)):
         stated = link.stated
         if stated.key is None or not _differs(books, link):
             continue
         facts = {
-            "thing": " ".join(stated.key),
+            "thing": f"{stated.key[0]} "
+            + "、".join(dict.fromkeys(one.key[1] for one in link.sums if one.key)),
             "item": translate_term(stated.row.resource.item.title),
             "column": stated.column,
             "stated": money(stated.amount),
             "booked": money(link.total),
         }
-        yield Finding.of("ledger-differs", _place(stated.row, stated.column), **facts)
+        for row in link.rows:
+            yield Finding.of("ledger-differs", _place(row, stated.column), **facts)
         for entry in link.all_entries[-1:]:
             column = entry.row.table.schema.name_of("income" if entry.is_income else "expense")
             yield Finding.of("ledger-differs", _place(entry.row, column), **facts)
 
 
 def _differs(books: Books, link: Link) -> bool:
-    if link.likely or not link.has_keys or link.stated.row.number(link.stated.column) is None:
+    if link.is_likely or not link.has_keys or link.stated.row.number(link.stated.column) is None:
         return False
     if link.missing:
-        return link.is_comparable(books) and not (
-            bypasses_ledger(books, link.stated) or is_said_to_bypass(books, link.stated, link.missing)
+        return link.is_comparable(books) and not any(
+            bypasses_ledger(books, one) or is_said_to_bypass(books, one, link.missing) for one in link.sums
         )
     return not link.is_outdated
 

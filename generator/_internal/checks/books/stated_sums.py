@@ -282,6 +282,12 @@ def may_come_later(books: Books, stated: StatedSum, booked: Decimal) -> bool:
     return is_up_to_date or any(day and last - timedelta(10) < day <= until for day in days)
 
 
+def predates(stated: StatedSum, day: date, text: str) -> bool:
+    """Return whether ``day`` is before a contract, and neither ``text`` nor the row says "paid ahead"."""
+    since = min(filter(None, map(stated.row.day, ("签订日", "开始日"))), default=date.min)
+    return day < since and not _BOOKED_EARLIER.search(f"{text}；{note_of(stated.row)}")
+
+
 def said_of(books: Books, stated: StatedSum, amount: Decimal, words: re.Pattern[str]) -> list[str]:
     """Return each meeting's sentences with ``words`` about the row's matter, of which ``amount`` is asked."""
 

@@ -13,7 +13,7 @@ from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.checks.books.fitted_parties import fitted_parties
 from generator._internal.checks.books.netting import net_entries
 from generator._internal.checks.books.rows import LedgerEntry, Row, notes_of
-from generator._internal.checks.books.wording import citation_pattern
+from generator._internal.checks.books.wording import citation_pattern, citations_in
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.period import Period, read_stem
@@ -104,7 +104,7 @@ class Books:
         """Return word and key of each citation in ``text``: ("合同", "2024-03")."""
         if not self.cited_as or ("（" not in text and "(" not in text):
             return []
-        return citation_pattern(tuple(self.cited_as.values())).findall(text)
+        return citations_in(text, tuple(self.cited_as.values()))
 
     def without_citations(self, text: str) -> str:
         """Return ``text`` less its citations, whose keys may look like dates."""

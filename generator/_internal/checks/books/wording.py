@@ -25,6 +25,7 @@ _GENERAL = lazy_regex(
     "|首付|付清|另?一半|分期"
 )
 _LEGAL_FORM = lazy_regex(r"(?:股份|有限|责任|集团|公司|专业|合作社|个体工商户|同志|先生|女士|师傅|老板)+$")
+_KEYS = lazy_regex("[A-Za-z0-9-]++(?: *[、，,和及] *[A-Za-z0-9-]++)+")
 _TRADE = "建筑|建设|工程|施工|安装|劳务|市政|水利|装饰|建材|队"
 _FIRM = lazy_regex(rf"((?:.{{2,}}(?:[省县区镇乡]|市(?![政场])))?)(.{{2,}}?)((?:{_TRADE})*)")
 
@@ -121,6 +122,15 @@ def citation_pattern(words: tuple[str, ...]) -> re.Pattern[str]:
     """
     key = r"(?: |(?=[A-Za-z0-9-]+[）)]))((?:[^（）()\n]|[（(][^（）()\n]*+[）)])++)"
     return re.compile(rf"[（(]({'|'.join(map(re.escape, words))}){key}[）)]")
+
+
+def citations_in(text: str, words: tuple[str, ...]) -> list[tuple[str, str]]:
+    """Return word and key of each citation; 「（专项 X01、X02）」 is two."""
+    return [
+        (word, key)
+        for word, run in citation_pattern(words).findall(text)
+        for key in (re.split(" *[、，,和及] *", run) if _KEYS.fullmatch(run) else (run,))
+    ]
 
 
 def is_lasting(key: str) -> bool:

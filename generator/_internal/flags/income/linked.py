@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from generator._internal.checks.books.links import Link, links_of
+from generator._internal.checks.books.links import Link, links_of, together
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.stated_sums import READERS, StatedSum
 from generator._internal.checks.books.village_books import Books
@@ -18,9 +18,21 @@ def all_links(books: Books) -> Sequence[Link]:
     return links_of(books, READERS, lambda entry: parties_of(books, entry).payee)
 
 
-def row_title(stated: StatedSum) -> str:
-    """Return how a message names the row, without its text, which may name a person."""
-    return title_of_rows([stated.row])
+def joint_links(books: Books) -> Sequence[Link]:
+    """Return the links of which figures may be told; ask through ``books.once``."""
+    return together(books.once(all_links))
+
+
+def sharing_note(link: Link) -> str:
+    """Return the sentences that say which entries hold more than one matter, and how they were counted."""
+    said = _("这几行的钱有记在同一笔账里的，看不出各是多少，上面的数是合在一起算的。") if link.joined else ""
+    for entries, sentence in (
+        (link.read, _("{rows}里不止一项钱，是按它自己写的分项算的，可能读错。")),
+        (link.mixed, _("{rows}里还有别的钱，看不出各是多少，可能算多了。")),
+    ):
+        if entries:
+            said += sentence.format(rows=title_of_rows([e.row for e in link.all_entries if e in entries]))
+    return said
 
 
 def column_title(stated: StatedSum) -> str:

@@ -20,13 +20,14 @@ from generator._internal.flags.flagged_rows import quoted
 from generator._internal.flags.income.linked import (
     all_links,
     column_title,
+    joint_links,
     likely_note,
-    row_title,
+    sharing_note,
     subject_of_row,
 )
 from generator._internal.flags.income.unbooked import Unbooked
 from generator._internal.flags.payments.likeness import PAY, POST
-from generator._internal.flags.red_flag import RedFlag, said_as_read
+from generator._internal.flags.red_flag import RedFlag, said_as_read, title_of_rows
 from generator._internal.flags.works.overruns import allowed_price
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.flag import Flag, NotCompared
@@ -58,7 +59,7 @@ def _over(red_flag: RedFlag, link: Link, column: str, limit: Decimal, before: De
         else _("{row}的「{column}」是 {stated} 元，账上有 {count} 笔，共 {booked} 元，多 {excess} 元。")
     ).format(
         before=money(before),
-        row=row_title(link.stated),
+        row=title_of_rows(link.rows),
         column=column,
         stated=money(limit),
         count=len(entries),
@@ -67,11 +68,11 @@ def _over(red_flag: RedFlag, link: Link, column: str, limit: Decimal, before: De
     )
     others = [entry.row for entry in entries if entry is not first]
     return red_flag.flag(
-        [*([first.row] if first else []), link.stated.row, *others],
+        [*([first.row] if first else []), *link.rows, *others],
         excess,
-        message + likely_note(bool(link.likely)),
+        message + sharing_note(link) + likely_note(bool(link.likely)),
         subject=subject_of_row(link.stated),
-        is_likely=bool(link.likely),
+        is_likely=link.is_likely,
     )
 
 
@@ -88,7 +89,7 @@ class ProjectOverpaid(RedFlag):
         "付给同一施工单位的尾款，和写着同一次会议、施工单位或地点也相同的工程款，记在别的类别也算。"
         "账的头一个月以前付的，按工程表的备注或往年的表加上；看不出付过多少的，列为没有比对。"
         "写着设计费、监理费、押金、利息的，有项目号也不算工程款。没有项目号而写着维修、养护、误工的，"
-        "一般也不算。"
+        "一般也不算。几项工程记成一笔、又没有写各是多少的，合在一起比。"
     )
     why = N_("同一项工程换个说法再付一次，每一笔单看都有手续。")
     innocent = N_("经过批准的变更；工程表还没有更新；别的开支也写了这个项目号。")
@@ -100,30 +101,36 @@ class ProjectOverpaid(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each project that was paid too much."""
-        for link in books.once(all_links):
+        for link in books.once(joint_links):
             stated = link.stated
             if stated.kind is not kinds.WORKS or not link.total:
                 continue
-            before = kinds.paid_before_ledger(books, stated)
+            before = _paid_before(books, link)
             if found := self.exceeded(books, link):
                 flag = _over(self, link, translate_term(found[0]), found[1], before)
-                if before and (sums := sums_in(remark := stated.row.text("备注"))):
-                    said = _("备注原话：「{words}」").format(words=quoted(books, remark, [stated.row]))
+                if before and (sums := sums_in(remark := "；".join(row.text("备注") for row in link.rows))):
+                    said = _("备注原话：「{words}」").format(words=quoted(books, remark, link.rows))
                     flag = replace(flag, message=flag.message + said + said_as_read(sums), is_likely=True)
                 yield flag
             elif not (before or link.missing or books.covers(stated.needed[0], stated.needed[0])):
                 reason = _("工程开工时的账不在这里，不知道那时付过没有，有没有重复付款没有比对。")
-                yield from self.unproved(books, reason, [(stated.row, link.total)])
+                yield from self.unproved(
+                    books, reason, [(row, None if at else link.total) for at, row in enumerate(link.rows)]
+                )
 
     def exceeded(self, books: Books, link: Link) -> tuple[str, Decimal] | None:
         """Return the column of a project's row that its payments exceed, and its sum."""
-        row = link.stated.row
         if link.stated.kind is not kinds.WORKS:
             return None
-        before = kinds.paid_before_ledger(books, link.stated)
+        before = _paid_before(books, link)
         is_outdated = link.is_outdated and link.booked + before <= link.stated.amount
-        for column, limit in (("已付", row.number("已付")), _price(row)):
-            if limit is None or link.total + before - limit < self.least:
+        prices = [_price(row) for row in link.rows]
+        for column, limits in (
+            ("已付", [row.number("已付") for row in link.rows]),
+            (prices[0][0], [price for _column, price in prices]),
+        ):
+            limit = sum(filter(None, limits), kinds.ZERO)
+            if None in limits or link.total + before - limit < self.least:
                 continue
             if not is_outdated if column == "已付" else not _is_approved(books, link):
                 return column, limit
@@ -135,13 +142,19 @@ def _price(row: Row) -> tuple[str, Decimal | None]:
     return column, row.number(column) or None
 
 
+def _paid_before(books: Books, link: Link) -> Decimal:
+    return sum((kinds.paid_before_ledger(books, stated) for stated in link.sums), kinds.ZERO)
+
+
 def _is_approved(books: Books, link: Link) -> bool:
-    row, paid = link.stated.row, link.total + kinds.paid_before_ledger(books, link.stated)
-    agreed = row.number("合同价") or row.number("结算价") or kinds.ZERO
-    return (
-        paid > agreed
-        and allowed_price(books, row, agreed, paid, row.day("开标日") or row.day("开工日")) >= paid
+    paid = link.total + _paid_before(books, link)
+    agreed = {row: row.number("合同价") or row.number("结算价") or kinds.ZERO for row in link.rows}
+    excess = paid - sum(agreed.values())
+    allowed = (
+        allowed_price(books, row, price, price + excess, row.day("开标日") or row.day("开工日"))
+        for row, price in agreed.items()
     )
+    return excess > 0 and sum(allowed) >= paid
 
 
 class _Differs(Unbooked):
@@ -150,7 +163,7 @@ class _Differs(Unbooked):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each difference."""
         yield from super().find(books)
-        for link in books.once(all_links):
+        for link in books.once(joint_links):
             stated = link.stated
             if stated.kind in self.sums and link.surplus and link.total - stated.amount >= self.least:
                 yield _over(self, link, column_title(stated), stated.amount)

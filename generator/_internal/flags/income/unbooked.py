@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from decimal import Decimal
 from operator import attrgetter
 from typing import ClassVar
@@ -14,15 +14,16 @@ from generator._internal.checks.books.netting import DEPOSIT, REFUND
 from generator._internal.checks.books.other_money import most_towards, other_nature
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.resolutions import excused
-from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books, months_between
 from generator._internal.checks.books.wording import names_matter, party_of, plain
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import (
     all_links,
     column_title,
+    joint_links,
     likely_note,
-    row_title,
+    sharing_note,
     subject_of_row,
 )
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
@@ -50,21 +51,21 @@ class Unbooked(RedFlag):
         """Yield one flag for each missing sum, however many tables state it."""
         matters: dict[object, list[list[Link]]] = {}
         unknown: dict[str, list[Link]] = {}
-        weak: dict[tuple[LedgerEntry, ...], list[Link]] = {}
-        for link in books.once(all_links):
+        weak: dict[str, list[Link]] = {}
+        for link in books.once(joint_links):
             stated = link.stated
             if stated.kind not in self.sums:
                 continue
             if not link.missing or link.missing < self.least:
                 if link.is_weak and link.booked >= self.least:
-                    weak.setdefault(tuple(e for e in link.entries if e in link.likely), []).append(link)
-            elif not link.is_comparable(books):
+                    weak.setdefault(_why_weak(link), []).append(link)
+            elif not (link.is_comparable(books) or link.has_stopped(books)):
                 unknown.setdefault(_why_unknown(books, link), []).append(link)
-            elif kinds.is_said_to_bypass(books, stated, link.missing):
+            elif any(kinds.is_said_to_bypass(books, one, link.missing) for one in link.sums):
                 continue
-            elif kinds.bypasses_ledger(books, stated):
+            elif any(kinds.bypasses_ledger(books, one) for one in link.sums):
                 reason = _("{row}的钱，按记录由别的单位代管或直接支付，没有和村里的账比对。")
-                yield self.not_compared(books, reason.format(row=row_title(stated)), link.missing)
+                yield self.not_compared(books, reason.format(row=title_of_rows(link.rows)), link.missing)
             elif not self._is_settled(books, link):
                 groups = matters.setdefault((link.missing, stated.is_income, stated.end.year), [])
                 same = next((group for group in groups[:_MOST_ENTRIES] if _repeats(link, group)), None)
@@ -75,12 +76,9 @@ class Unbooked(RedFlag):
         yield from (self._flag(books, group) for groups in matters.values() for group in groups)
         yield from self._refunds(books)
         for reason, links in unknown.items():
-            yield from self.unproved(books, reason, [(link.stated.row, link.missing) for link in links])
-        for entries, links in weak.items():
-            reason = _("表里的钱没有按编号对上，是把{entries}当作了它，不能肯定是同一笔钱。").format(
-                entries=title_of_rows([entry.row for entry in entries])
-            )
-            yield from self.unproved(books, reason, [(link.stated.row, link.booked) for link in links])
+            yield from self.unproved(books, reason, _rows_of(links, attrgetter("missing")))
+        for reason, links in weak.items():
+            yield from self.unproved(books, reason, _rows_of(links, attrgetter("booked")))
 
     def _refunds(self, books: Books) -> Iterator[NotCompared]:
         """Yield a note on refunds that name the matter or party of a sum, and were taken off no entry."""
@@ -109,7 +107,9 @@ class Unbooked(RedFlag):
 
     def _flag(self, books: Books, group: Sequence[Link]) -> Flag:
         link, stated = group[0], group[0].stated
-        message = _shortfall(link)
+        message, may_be_later = _shortfall(link), not link.is_comparable(books)
+        if may_be_later:
+            message += _("账只到 {day}，少的钱也可能是这以后才收的。").format(day=books.last_day)
         if kinds.PAID_ELSEWHERE.search(_OF_HOUSEHOLDS.sub("", kinds.note_of(stated.row))):
             message += _("表里写了由别处代管或支付，但没有找到别的记录可以印证。")
         aside: dict[str, list[LedgerEntry]] = {}
@@ -131,14 +131,18 @@ class Unbooked(RedFlag):
             )
         beside = (entry for own in (*aside.values(), rivals) for entry in own[:_MOST_ENTRIES])
         entries = dict.fromkeys((*link.entries, *beside))
-        is_likely = bool(link.likely or rivals) or not link.has_keys
+        lacks_keys = bool(link.likely or rivals) or not link.has_keys
         return self.flag(
-            [*(one.stated.row for one in group), *others[:_MOST_ENTRIES], *(entry.row for entry in entries)],
+            [
+                *(row for one in group for row in one.rows),
+                *others[:_MOST_ENTRIES],
+                *(entry.row for entry in entries),
+            ],
             link.missing,
-            message + likely_note(is_likely),
+            message + likely_note(lacks_keys),
             day=next(filter(None, map(stated.row.day, _DAYS)), stated.needed[1]),
             subject=subject_of_row(stated),
-            is_likely=is_likely,
+            is_likely=lacks_keys or link.is_likely or may_be_later,
         )
 
 
@@ -168,19 +172,32 @@ def _may_undo(books: Books, refund: LedgerEntry, link: Link) -> bool:
     )
 
 
+def _rows_of(links: Sequence[Link], amount: Callable[[Link], Decimal]) -> list[tuple[Row, Decimal | None]]:
+    return [(row, None if at else amount(link)) for link in links for at, row in enumerate(link.rows)]
+
+
+def _why_weak(link: Link) -> str:
+    taken = [entry.row for entry in link.entries if entry in link.likely]
+    said = _("表里的钱没有按编号对上，是把{entries}当作了它，不能肯定是同一笔钱。") if taken else ""
+    return said.format(entries=title_of_rows(taken)) + (sharing_note(link) if link.mixed else "")
+
+
 def _shortfall(link: Link) -> str:
-    return _("{row}的「{column}」是 {stated} 元，账上找到 {booked} 元，少 {missing} 元。").format(
-        row=row_title(link.stated),
+    said = _("{row}的「{column}」是 {stated} 元，账上找到 {booked} 元，少 {missing} 元。").format(
+        row=title_of_rows(link.rows),
         column=column_title(link.stated),
         stated=money(link.stated.amount),
         booked=money(link.booked),
         missing=money(link.missing),
     )
+    return said + sharing_note(link)
 
 
 def _why_unknown(books: Books, link: Link) -> str:
     """Return what the ledger lacks of a sum, and the days in which that may still stand."""
     said = _shortfall(link) if link.booked else _("表里有的钱，账上没有找到。")
+    if rows := [one.row for entry in link.entries for one in (entry, *entry.row.reversals)]:
+        said += _("算进去的是{rows}。").format(rows=title_of_rows(rows))
     lacking = [month for month in months_between(*link.stated.needed) if month not in books.months]
     if any(month.start <= books.last_day for month in lacking) or not books.months:
         return said + _("它可能记在的月份，有的账还没有或者暂不公开，所以没有比对。")
@@ -189,6 +206,8 @@ def _why_unknown(books: Books, link: Link) -> str:
 
 def _set_aside(books: Books, link: Link) -> list[LedgerEntry]:
     """Return the entries of a sum's time that speak of its matter, and do not count; largest first."""
+    if link.joined:
+        return list(dict.fromkeys(entry for one in link.joined for entry in _set_aside(books, one)))
     stated, entries = link.stated, books.net_entries
     first = bisect_left(entries, stated.start, key=attrgetter("day"))
     found = (
@@ -222,7 +241,10 @@ class IncomeNotBooked(Unbooked):
         "合同的「已收」、收回的应收款或资产的「处置收入」，比账上找到的收入多 {least} 元以上。"
         "先按摘要和备注里的合同号找，再按名称、对方、金额和日期找；账上的一笔钱只算一次。"
         "账要记到表公开的上一个月；还差几个月的，钱可能记在那几个月里，只列为没有比对。"
-        "账上已有的租金够到账的最后一个月、表又是在那以后公开的，少的部分也只列为没有比对。"
+        "账上已有的租金够到账的最后一个月、表又是在那以后公开的，少的部分可能是以后才收的：像是下一期租金的，"
+        "或者最后一个月还在收的，只列为没有比对；其余的和退了款的照样提出，标为不确定。"
+        "没有合同号、又记在签订和开始以前的钱，写明是预收的才算。"
+        "几份合同记成一笔、又没有写各是多少的，合在一起比。租金和押金记成一笔、没有写各是多少的，列为没有比对。"
         "金额相同、却写明是别的收入的（如保险赔款），不算找到。押金、利息、违约金、借款，写着合同号也不算；"
         "别的年份的租金，只在表里的数多于一年的租金、或者备注说含着它时才算。"
         "备注写着哪个月预收、而那个月的账不在这里的，也列为没有比对。「已收」空着的不查。"

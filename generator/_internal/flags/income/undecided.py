@@ -23,7 +23,7 @@ from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import subject_of
 from generator._internal.checks.figures import money
-from generator._internal.flags.income.linked import all_links
+from generator._internal.flags.income.linked import all_links, joint_links
 from generator._internal.flags.income.overpaid import ProjectOverpaid
 from generator._internal.flags.payments.likeness import PAY
 from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag
@@ -153,7 +153,7 @@ class _Decisions:
         sum_of = {entry: link.stated for link in reversed(links) for entry in link.entries}
         overpaid = {
             e
-            for link in links
+            for link in (books.once(joint_links) if asked else ())
             if link.surplus and ProjectOverpaid().exceeded(books, link)
             for e in link.surplus
         }
