@@ -196,7 +196,8 @@ def _shortfall(link: Link) -> str:
 def _why_unknown(books: Books, link: Link) -> str:
     """Return what the ledger lacks of a sum, and the days in which that may still stand."""
     said = _shortfall(link) if link.booked else _("表里有的钱，账上没有找到。")
-    if rows := [one.row for entry in link.entries for one in (entry, *entry.row.reversals)]:
+    undoing = [one.row for entry in link.entries for one in entry.row.reversals if one.amount]
+    if rows := [entry.row for entry in link.entries] + undoing:
         said += _("算进去的是{rows}。").format(rows=title_of_rows(rows))
     lacking = [month for month in months_between(*link.stated.needed) if month not in books.months]
     if any(month.start <= books.last_day for month in lacking) or not books.months:
