@@ -40,7 +40,7 @@ class RedFlag(ABC):
     worklist asks, ``innocent`` the harmless explanations, and ``look_at`` what to see on a visit. It does not
     run in a village without a usable table of each item that it ``needs``, nor, if it ``names_persons``,
     without the private content folder. It runs without the items that it ``also_reads``, and says so if
-    one of them is held back.
+    one of them is held back. With ``looks_back``, a row is compared with at most so many earlier ones.
     """
 
     name: ClassVar[str]
@@ -54,6 +54,7 @@ class RedFlag(ABC):
     needs: ClassVar[tuple[str, ...]]
     also_reads: ClassVar[tuple[str, ...]] = ()
     names_persons: ClassVar[bool] = False
+    looks_back: ClassVar[int] = 0
 
     # No dataclass: making sixty of those would delay every build that has a changed row.
     def __init__(self, **numbers: object) -> None:
@@ -74,6 +75,9 @@ class RedFlag(ABC):
     def stated_rule(self) -> str:
         """Return the rule with its numbers."""
         rule = _(self.rule).format(**{name: getattr(self, name) for name in numbers_of(type(self))})
+        if self.looks_back:
+            limit = _("每一笔只和此前最近的 {count} 笔可比的支出比（已经归成一组的算一笔），更早的不比。")
+            rule += limit.format(count=self.looks_back)
         minutes = _("凭会议记录里的话而不提出的，都连同原话列在没有比对的事里。")
         return rule + minutes if "meeting" in self.also_reads else rule
 
@@ -96,7 +100,11 @@ class RedFlag(ABC):
     def on_minutes(self, books: Books, readings: Iterable[Reading]) -> Iterator[NotCompared]:
         """Yield a note for each meeting and sum, with its words and the rows that it let off."""
         meetings: dict[object, dict[object, Reading]] = {}
+        merged: dict[object, Reading] = {}
         for one in readings:
+            before = merged.get(key := (one.meeting, _place(one.row)), one)
+            merged[key] = one._replace(sums=tuple(sorted({*before.sums, *one.sums})))
+        for one in merged.values():
             meetings.setdefault((one.meeting, one.sums), {})[_place(one.row)] = one
         for own in (list(by_row.values()) for by_row in meetings.values()):
             first, totals, places = own[0], dict[str, Decimal](), []

@@ -33,8 +33,10 @@ _CLAUSE = lazy_regex(r"[。；;]|(?<!\d)[，,]|[，,](?!\d)")
 _SEVERALLY = lazy_regex(r"分别|各(?=[为是约]?[\d.]+元)")
 _AND = lazy_regex("[和与及、]")
 _NEXT_MATTER = lazy_regex("^(?:同意|[另并再]|购|采购|买|安装|[新修]建|维修)")
+_TOTAL = lazy_regex("不超过|以内|预算|总投资|总[价额]|合计|共|元结算|结算[价为]")
 _EACH = lazy_regex(r"每(\w)[^,\d]*(\d+(?:\.\d+)?)元")
 _REFUSAL = lazy_regex(r"不同意(?!的|\d)|否决|[未没不]有?通过|暂不|不予|暂缓(?![交缴收])|再议|搁置")
+_APPROVAL = lazy_regex(r"\s*(?:会议|一致)?(?:同意|批准)(?!的|\s*\d+\s*[人票户名])")
 _FORBIDDEN = lazy_regex(
     r"(?:不(?:得|准|许|能|可|允许|再|作|(?=承|参[与加]|追加|增加|变更))|禁止|严禁)(?!超|[高低多少]于)[^，,]*"
 )
@@ -67,8 +69,9 @@ class DecisionState(Enum):
 class Decision(NamedTuple):
     """Whether a matter was decided, and by which ``meeting`` on which ``day``.
 
-    With OTHER_MATTER it is the meeting that was named. ``limit`` is the sum that it allowed for the matter,
-    if any, and ``passed`` are its sentences with that sum, or else all on the matter.
+    With OTHER_MATTER it is the meeting that was named, and ``text`` all that it says. ``limit`` is the sum
+    that it allowed for the matter, if any, and ``passed`` are its sentences with that sum, or else all on
+    the matter.
     """
 
     state: DecisionState
@@ -76,6 +79,7 @@ class Decision(NamedTuple):
     day: date | None = None
     limit: Decimal | None = None
     passed: str = ""
+    text: str = ""
 
 
 class Meeting(NamedTuple):
@@ -165,7 +169,7 @@ def _decision(
     if exceeded is not None:
         return exceeded
     if spans and held:
-        return Decision(DecisionState.OTHER_MATTER, held[0].row, held[0].days[0])
+        return Decision(DecisionState.OTHER_MATTER, held[0].row, held[0].days[0], text=held[0].text)
     latest = max(end for _start, end in spans) if spans else day
     is_recent = timedelta(0) <= books.as_of - latest < _ENTERED_WITHIN
     if is_recent or latest < books.once(_recorded_since):
@@ -192,7 +196,8 @@ def meetings_of(books: Books) -> Sequence[Meeting]:
             if item == "distribution":
                 texts.append("成员分红 股东分红 收益分配")
             passed = _passed(texts)
-            if _has_failed(own[-1] if own else row) or _REFUSAL.match(row.text(columns[-1])):
+            is_refused = _REFUSAL.match(row.text(columns[-1])) and not any(map(_APPROVAL.match, passed))
+            if _has_failed(own[-1] if own else row) or is_refused:
                 passed = []
             days = [one for one in (row.day(day), *(vote.day("日期") for vote in own)) if one]
             keys = frozenset(books.citations("。".join(passed)))
@@ -212,11 +217,16 @@ def _passed(texts: Sequence[str]) -> list[str]:
     )
     kept = [_FORBIDDEN.sub("", one) for one in said if not _REFUSAL.search(one)]
     refused = [one for one in said if one not in kept]
+
+    def stands(matter: str) -> bool:
+        return not any(are_alike(matter, one) for one in refused) or any(
+            are_alike(matter, one) for one in kept
+        )
+
     return [
-        _FORBIDDEN.sub("", topic)
+        _FORBIDDEN.sub("", "、".join(filter(stands, _AND.split(topic))) if refused else topic)
         for topic in topics
-        if not _REFUSAL.search(topic)
-        and (not any(are_alike(topic, one) for one in refused) or any(are_alike(topic, one) for one in kept))
+        if not _REFUSAL.search(topic) and stands(topic)
     ] + kept
 
 
@@ -292,7 +302,7 @@ def _limit(meeting: Meeting, about: str) -> tuple[Decimal | None, str]:
         own = best if sums_in(best) and _is_on(about, best) else own
         total = _product(own)
         return total, own if total else ""
-    return max(sums) if re.search(r"不超过|以内|预算|总投资|合计|共", own) else sum(sums, Decimal(0)), own
+    return max(sums) if _TOTAL.search(own) else sum(sums, Decimal(0)), own
 
 
 def _less_other_matters(sentence: str, about: str) -> str:

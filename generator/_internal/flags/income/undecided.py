@@ -23,6 +23,7 @@ from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import subject_of
 from generator._internal.checks.figures import money
+from generator._internal.flags.flagged_rows import quoted
 from generator._internal.flags.income.linked import all_links, joint_links
 from generator._internal.flags.income.overpaid import ProjectOverpaid
 from generator._internal.flags.payments.likeness import PAY
@@ -73,6 +74,8 @@ class _Undecided(RedFlag):
                 )
             if decision.state is DecisionState.UNKNOWN:
                 unknown.append(entry)
+        if self.state is DecisionState.OTHER_MATTER:
+            books.once(readings_of).extend(decisions.overpaid)
         is_set = "large_expense" in books.config.settings.thresholds
         line = _("大额的线是县里定的 {line} 元。") if is_set else _("大额的线是程序的默认值 {line} 元。")
         for payments in groups.values():
@@ -92,6 +95,9 @@ class _Undecided(RedFlag):
                 *(entry.row for entry, _d in payments[at:] + payments[:at]),
                 *filter(None, [decision.meeting]),
             ]
+            if decision.text:
+                words = quoted(books, decision.text, rows)
+                message += _("{day} 的会议原话：「{words}」").format(day=decision.day, words=words)
             yield self.flag(rows, total, message + line.format(line=money(self.large_expense)))
         if self.state is DecisionState.NONE_NAMED:
             reason = _("有的大额支出没有找到决定它的会议，只凭摘要里的字当作了不用开会的开支。")
@@ -122,6 +128,8 @@ class _Decisions:
     def __init__(self, books: Books) -> None:
         self._books = books
         self.readings: dict[LedgerEntry, list[Reading]] = {}
+        # Another red flag asks about these payments, but who reads the minutes must see them too.
+        self.overpaid: list[Reading] = []
         self._found: dict[Decimal, list[tuple[LedgerEntry, Decision]]] = {}
 
     def above(self, line: Decimal) -> list[tuple[LedgerEntry, Decision]]:
@@ -194,6 +202,7 @@ class _Decisions:
                 named = stated.row.text("决议") if decision.state is DecisionState.NONE_NAMED else cited
                 decision = decision_of(books, named, stated.name, entry.amount, entry.day, row=entry.row)
             if entry in overpaid and decision.meeting is not None:
+                self.overpaid += take_readings(books)
                 continue
             if stated and _is_changed(books, stated.row, entry, decision):
                 # The red flags on prices hold a change against what was allowed.

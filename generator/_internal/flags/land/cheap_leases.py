@@ -42,6 +42,7 @@ _KINDS = tuple(
         ("耕地", "田|耕地|旱地|菜地|机动地"),
     )
 )
+_BUILDINGS = ("门面", "厂房仓库", "房屋")
 _KEY = lazy_regex(r"合同号? ?([A-Za-z0-9-]+)")
 # The county's comparison can flag so many of a village's cheapest contracts of a kind, and of its largest.
 _DRAFTED = 4
@@ -62,6 +63,7 @@ class LongCheapLease(RedFlag):
         "写了期限、租金的要和合同相符；没有写租金的，列为没有比对。已经到期、「状态」写着已终止的合同不查。"
         "到期是指在最新的合同表那一年以前到期。看不出期限的不查。没有写年租金的，"
         "用合同总额、单价或本年应收来算。有租金、而当时的会议记录不在这里的，列为没有比对。"
+        "按平方米写的折成亩，两条线都查。"
     )
     why = N_("租金越低，越碰不到「大额合同要开会」的线，而集体几十年都收不回这块地。")
     innocent = N_(
@@ -77,7 +79,8 @@ class LongCheapLease(RedFlag):
 
     def applies_to(self, lease: Lease) -> bool:
         """Return whether a contract is that long and that cheap."""
-        most = self.per_mu * lease.area if lease.row.text("计量单位") == "亩" and lease.area else self.yearly
+        most = self.per_mu * (lease.area or ZERO)
+        most = most if most and lease.row.text("计量单位") == "亩" else max(most, self.yearly)
         return (lease.years or ZERO) >= self.years and (lease.rent or ZERO) <= most
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
@@ -147,7 +150,7 @@ class LowRent(CountyRedFlag[Rents]):
         "再看名称；认不出种类、本村也没有叫法相同的，和本村计量单位相同的全部合同比，"
         "不算低的也列为没有比对。最新的合同表那一年以前到期、「状态」写着已终止的，"
         "没有写数量、计量单位或租金的，和归「一包几十年」那一条管的合同，不查。问的是合同定的价，"
-        "所以一份合同只问一次，金额是一年少收的钱。"
+        "所以一份合同只问一次，金额是一年少收的钱。按平方米写的土地、水面和大棚，折成亩再比。"
     )
     why = N_("低价租给熟人，差价就是集体少收的钱，账上却看不出错。")
     innocent = N_(
@@ -318,6 +321,8 @@ def _priced(books: Books) -> dict[tuple[str, str], list[tuple[Decimal, Decimal, 
             price = lease.row.number("单价")
             rent = price * 4 if price and unit == "季" else rent
             unit, quantity = "", Decimal(1)
+        elif lease.area and kind not in _BUILDINGS and kind in books.once(_known_kinds):
+            unit, quantity = "亩", lease.area
         elif not unit:
             continue
         if kind and quantity and rent is not None:
@@ -352,7 +357,8 @@ def _decision(books: Books, lease: Lease) -> DecisionState:
     readings[-1] = readings[-1]._replace(amount=round(rent, 2), sums=tuple(sums))
     if years and lease.years and lease.years > max(years) + 1:
         return DecisionState.OTHER_MATTER
-    price, agreed = rent / (row.number("数量") or 1), (rent, row.number("单价"), row.number("合同总额"))
+    quantity = lease.area if lease.area and "亩" in decision.passed else row.number("数量")
+    price, agreed = rent / (quantity or 1), (rent, row.number("单价"), row.number("合同总额"))
     if _FREE.search(decision.passed) or any(one <= price + 1 or one in agreed for one in sums):
         return DecisionState.DECIDED
     return DecisionState.OTHER_MATTER if sums else DecisionState.LIKELY

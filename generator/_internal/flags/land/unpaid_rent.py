@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
@@ -39,6 +39,7 @@ _AGREED = lazy_regex("同意|批准|准予|允许|通过")
 _UNTIL = lazy_regex("[缓延迟][交缴期]?[到至]([^,;。]+)")
 _EVERYBODY = lazy_regex(r"(?:各|所有|全部|全体)(?:承[包租]|租|欠|旧欠)")
 _ARREARS = lazy_regex(r"欠|补[交缴收]|[上去往]年")
+_REST = lazy_regex("[余剩已]")
 _YEAR = lazy_regex(r"20\d\d ?年")
 _TERMS = lazy_regex(r"^(?!.*[已催]).*[交付缴]")
 _SPELT = lazy_regex(r"[一二三四五六七八九十]+(?=[月日号])")
@@ -84,7 +85,7 @@ class UnpaidRent(RedFlag):
         "没有写付款日的，看备注里的日子；再没有，往年的欠款、已经过去的一年的表和已经到期的合同都算过期，"
         "其余列为没有比对。制表以后才到期的，看账上交了没有；账不全，或者只有一笔金额相同的，列为没有比对。"
         "会议同意缓交的，{days} 天之内不问；写了缓到哪个月的，过了就问。写了缓交、减免多少钱的，"
-        "其余的照样问。"
+        "其余的照样问；一个钱数管着几笔欠款，或者没有写是谁的，几笔合在一起算。会后才签的合同不算在内。"
     )
     why = N_("该收的不收，等于白给人用；也可能已经收了，没有入账。")
     innocent = N_(
@@ -116,47 +117,91 @@ class UnpaidRent(RedFlag):
                 key = debt.row.text("合同号")
                 matters.setdefault((key, debt.amount, debt.due.year) if key else debt, []).append(debt)
         spent: dict[LedgerEntry, Decimal] = {}
-        deferred = cache(partial(_deferred, books, debts))
+        deferred, since = cache(partial(_deferred, books, debts)), books.as_of - timedelta(self.days)
+        asked: dict[_Debt, list[_Debt]] = {}
+        under: dict[str, dict[_Debt, None]] = {}
         for same in matters.values():
-            debt, since = same[0], books.as_of - timedelta(self.days)
-            if _is_paid_since(books, debt, spent):
+            if _is_paid_since(books, debt := same[0], spent):
                 continue
             said = said_on(books, debt.row, debt.amount, partial(_words_on, deferred, same), since)
-            if (allowed := excused(said, debt.amount)) == debt.amount:
-                continue
-            message = _("「{name}」应在 {due} 前交清，{table}里还欠 {amount} 元，").format(
-                name=debt.name, due=debt.due, table=debt.row.resource.title, amount=money(debt.amount)
+            if all(sums_in(words, with_rates=False) for words in said):
+                asked[debt] = same
+                for words in "。".join(said).split("。"):
+                    if sums_in(words, with_rates=False):
+                        under.setdefault(words, {})[debt] = None
+        is_unread = bool(asked) and lacks_minutes(books, since, books.as_of)
+        for own, allowed in _together(list(asked), under):
+            if allowed < _total(own):
+                yield self._of_debts(books, [asked[one] for one in own], allowed, is_unread=is_unread)
+
+    def _of_debts(
+        self, books: Books, matters: Sequence[Sequence[_Debt]], allowed: Decimal, *, is_unread: bool
+    ) -> Flag:
+        """Return the flag on the ``matters``, of which meetings ``allowed`` so much in all to wait."""
+        own = [same[0] for same in matters]
+        debt, is_joint = own[0], len(own) > 1
+        message = (
+            _("{count} 笔过期的租金看不出缓的是哪几笔，合在一起算，没有分到各笔：共欠 {amount} 元，")
+            if is_joint
+            else _("「{name}」应在 {due} 前交清，{table}里还欠 {amount} 元，")
+        ).format(
+            name=debt.name,
+            due=debt.due,
+            table=debt.row.resource.title,
+            count=len(own),
+            amount=money(_total(own)),
+        )
+        if allowed:
+            message += _("会议记录里读到缓交或减免的只有 {amount} 元。").format(amount=money(allowed))
+        if is_unread:
+            message += _("有的会议记录暂不公开，不知道那里有没有同意缓交。")
+        elif not allowed:
+            message += _("没有找到同意缓交的会议。")
+        if not all(one.is_stated for one in own):
+            message += _("表里没有填付款日，这个日子是从备注、年份或到期日推出来的。")
+        if is_old := any(one.is_old for one in own):
+            message += _("以后的表里没有找到这笔欠款，也可能后来已经交了。")
+        is_inferred = not all(_is_shown_overdue(books, one) for one in own)
+        if paid := dict.fromkeys(entry for one in own for entry in _uncounted(books, one)):
+            message += _("账上另有 {amount} 元可能是交的这笔租金，表里没有算，这里也没有减去。").format(
+                amount=money(sum((one.amount for one in paid), ZERO))
             )
-            is_unread = lacks_minutes(books, since, books.as_of)
-            if allowed:
-                message += _("会议记录里读到缓交或减免的只有 {amount} 元。").format(amount=money(allowed))
-            if is_unread:
-                message += _("有的会议记录暂不公开，不知道那里有没有同意缓交。")
-            elif not allowed:
-                message += _("没有找到同意缓交的会议。")
-            message += (
-                "" if debt.is_stated else _("表里没有填付款日，这个日子是从备注、年份或到期日推出来的。")
-            )
-            message += _("以后的表里没有找到这笔欠款，也可能后来已经交了。") if debt.is_old else ""
-            is_inferred = not _is_shown_overdue(books, debt)
-            if paid := _uncounted(books, debt):
-                message += _("账上另有 {amount} 元可能是交的这笔租金，表里没有算，这里也没有减去。").format(
-                    amount=money(sum((one.amount for one in paid), ZERO))
-                )
-            elif is_inferred:
-                message += _("制表以后的账上，也没有找到这笔钱。")
-            rows, subject = [one.row for one in same], lasting_name(debt.row)
-            # A contract's row owes its own year's rent; a receivable is one debt in every table.
-            subject += f"/{debt.row.resource.period.text}" if _is_contract(debt.row) else ""
-            yield self.flag(
-                [*rows, *(one.row for one in paid)],
-                debt.amount - allowed,
-                message,
-                day=debt.due,
-                subject=subject,
-                is_likely=is_inferred or is_unread or debt.is_old,
-                is_dated=True,
-            )
+        elif is_inferred and not is_joint:
+            message += _("制表以后的账上，也没有找到这笔钱。")
+        # A contract's row owes its own year's rent; a receivable is one debt in every table.
+        year = f"/{debt.row.resource.period.text}" if _is_contract(debt.row) else ""
+        return self.flag(
+            [*(one.row for same in matters for one in same), *(one.row for one in paid)],
+            _total(own) - allowed,
+            message,
+            day=debt.due,
+            subject=lasting_name(debt.row) + year,
+            is_likely=is_inferred or is_unread or is_old or is_joint,
+            is_dated=True,
+        )
+
+
+def _total(debts: Iterable[_Debt]) -> Decimal:
+    return sum((debt.amount for debt in debts), ZERO)
+
+
+def _together(
+    debts: Sequence[_Debt], under: dict[str, dict[_Debt, None]]
+) -> Iterator[tuple[list[_Debt], Decimal]]:
+    """Yield the debts that are ``under`` the same words as one group, with what is deferred of it in all."""
+    head = {debt: debt for debt in debts}
+    for own in under.values():
+        heads, first = {head[debt] for debt in own}, head[next(iter(own))]
+        if len(heads) > 1:
+            head = {debt: first if one in heads else one for debt, one in head.items()}
+    groups: dict[_Debt, list[_Debt]] = {}
+    for debt, one in head.items():
+        groups.setdefault(one, []).append(debt)
+    allowed = dict.fromkeys(groups, ZERO)
+    # A sum that is stated again for the same debts counts once.
+    for covered, amount in {(tuple(own), excused([words], _total(own))) for words, own in under.items()}:
+        allowed[head[covered[0]]] += amount
+    return ((group, allowed[one]) for one, group in groups.items())
 
 
 def _words_on(
@@ -166,7 +211,7 @@ def _words_on(
 
 
 def _deferred(books: Books, debts: Sequence[_Debt], meeting: Meeting) -> dict[_Debt, str]:
-    """Return the clauses that defer each debt: by name, all of them, or by the sum of rows in a run."""
+    """Return the clauses that defer each debt: by name, all of them, or by a sum that names none."""
     is_agreed = any(map(_AGREED.search, meeting.sentences))
     clauses = {
         sentence: "，".join(
@@ -182,21 +227,22 @@ def _deferred(books: Books, debts: Sequence[_Debt], meeting: Meeting) -> dict[_D
     until = days_named(",".join(_UNTIL.findall(plain(passed))), meeting.days[0] + timedelta(240))
     if not _ANY_RENT.search(text) or max((end for _start, end in until), default=date.max) < books.as_of:
         return {}
-    found = {}
+    for sentence, words in clauses.items():
+        if words and not sums_in(words) and not _REST.search(words):
+            # 旧欠 900 元，同意缓交.
+            owed = (one for one in clauses_of(sentence) if _ANY_RENT.search(one) and not _REST.search(one))
+            clauses[sentence] = "，".join([*filter(sums_in, owed), words])
     named = {sentence: {debt for debt in debts if debt.is_named_in(sentence)} for sentence in clauses}
-    for debt in debts:
-        if _EVERYBODY.search(passed) or debt.is_named_in(text):
-            own = (words for one, words in clauses.items() if debt in named[one] or not named[one])
-            found[debt] = "。".join(filter(None, own))
-    sums, total, starts = sums_in(passed), ZERO, {ZERO: 0}
-    for end, debt in enumerate(debts, 1):
-        total += debt.amount
-        starts[total] = end
-        for start in (starts[total - one] for one in sums if total - one in starts):
-            found |= {
-                one: passed for one in debts[start:end] if one not in found and not are_apart(one.name, text)
-            }
-    return found
+    meant = [debt for debt in debts if _EVERYBODY.search(passed) or debt.is_named_in(text)]
+    if not meant and sums_in("。".join(clauses.values()), with_rates=False):
+        meant = [debt for debt in debts if not are_apart(debt.name, text)]
+    return {
+        debt: "。".join(
+            words for one, words in clauses.items() if words and (debt in named[one] or not named[one])
+        )
+        for debt in meant
+        if (debt.row.day("签订日") or date.min) <= max(meeting.days)
+    }
 
 
 def _is_contract(row: Row) -> bool:

@@ -68,12 +68,12 @@ class OfficerDebtor(RedFlag):
                 yield self.flag(list(dict.fromkeys(rows)), total, message, is_likely=True)
 
     def _advances(self, books: Books) -> Iterator[_Debt]:
+        counted: dict[tuple[int, str], Decimal] = {}
         for advance in books.once(advances_of):
             entry, due = advance.entry, advance.entry.day + timedelta(self.days)
             # What came back may have been for a rival.
-            left = advance.left or min(
-                entry.amount, max((one.left for one in advance.rivals), default=Decimal(0))
-            )
+            joint = sum((one.left for one in advance.rivals), advance.left)
+            left = min(entry.amount, joint)
             if not left and advance.last <= due:
                 continue
             if entry.booked < self.large and (books.as_of < due or not books.covers(entry.day, due)):
@@ -83,7 +83,12 @@ class OfficerDebtor(RedFlag):
             mention = mention_in(books, text, entry.day)
             amount = left or entry.booked
             if mention and not is_voted(books, mention, entry.summary, entry.day, entry.row, amount):
-                yield mention, entry.row, amount
+                if left:
+                    key = id(advance.together), mention.person
+                    amount = min(left, joint - counted.setdefault(key, Decimal(0)))
+                    counted[key] += amount
+                if amount > 0:
+                    yield mention, entry.row, amount
 
     def _debts(self, books: Books) -> Iterator[_Debt]:
         for item, column in (("debts", "期末余额"), ("receivables", "尚欠")):

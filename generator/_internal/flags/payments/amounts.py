@@ -65,6 +65,7 @@ class SplitSpending(RedFlag):
     innocent = N_("几样不相关的东西，碰巧前后脚买。")
     look_at = N_("几张发票是不是同一家开的，号码是不是连着，东西是不是一次送来的。")
     needs = (LEDGER,)
+    looks_back = NEIGHBOURS
     also_reads = ("projects", "meeting")
 
     large_expense: Decimal = LARGE_EXPENSE

@@ -43,20 +43,20 @@ _LENDING = lazy_regex(
     "预[支借领付拨]|[暂出挪]?借[支给出用予]?|暂[付支领]|周转金?|备用金|[归偿退]?还|[退收交缴转]?回|[退冲]|核销|结[算清余]|报[销账]|剩余"
 )
 _FIRM = lazy_regex("(?:[场厂店队]|公司|合作社)$")
-# Above this share of common characters, two summaries name the same.
-_ALIKE = 0.8
+# How many of the latest advances a return is compared with.
+_RECENT = 4 * NEIGHBOURS
 OWED_TO_US = ("应收款", "其他债权")
 
 
 class _Fit(NamedTuple):
-    """How well a return fits an advance, the weightiest first. ``party`` is -1 for another, 0 if unknown."""
+    """What shows that a return is for an advance, the weightiest first.
+
+    ``party`` is -1 for another, 0 if unknown. It ``is_same`` if neither names anything that the other lacks.
+    """
 
     party: int
     is_dated: bool
-    is_related: bool
     is_same: bool
-    signs: int
-    likeness: float
     is_doubtful: bool
 
 
@@ -65,7 +65,8 @@ class Advance:
     """What is ``left`` of an advance, since the day on which something ``last`` came back.
 
     ``unproved`` is what an entry without a receipt only says was spent, and ``doubtful`` what came back in
-    another name. ``rivals`` are the advances that one of the returns fits as well, each with that return.
+    other words. It is ``together`` in one list with those that a return fits as well, and then only the sum
+    of what is left of them is known.
     """
 
     entry: LedgerEntry
@@ -74,19 +75,32 @@ class Advance:
     unproved: Decimal = Decimal(0)
     doubtful: Decimal = Decimal(0)
     returns: list[LedgerEntry] = field(default_factory=list)
-    rivals: dict[Advance, LedgerEntry] = field(default_factory=dict)
+    together: list[Advance] = field(default_factory=list)
+
+    def __post_init__(self) -> None:
+        self.together.append(self)
+
+    @property
+    def rivals(self) -> list[Advance]:
+        """Return the latest others that it is judged together with."""
+        return [one for one in self.together[-_RECENT:] if one is not self]
 
     @property
     def further_rows(self) -> list[Row]:
-        """Return the rows of its rivals, and of what came back or may have."""
-        entries = (*(one.entry for one in self.rivals), *self.returns, *self.rivals.values())
-        return [entry.row for entry in dict.fromkeys(entries)]
+        """Return the rows of its rivals, and of what came back."""
+        return _rows_of([self, *self.rivals])[1:]
 
     @property
     def caveat(self) -> str:
-        """Return the sentence that it may be a rival that is open, if it has one."""
-        said = _("退回的钱看不出还的是哪一笔，没有结清的也可能是{rows}。")
-        return said.format(rows=title_of_rows([one.entry.row for one in self.rivals])) if self.rivals else ""
+        """Return the sentence that what came back is not divided, if it has rivals."""
+        said = _("退回的钱看不出还的是哪一笔，{rows}合在一起算，没有分到各笔。")
+        rows = [one.entry.row for one in self.together[-_RECENT:]]
+        return said.format(rows=title_of_rows(rows)) if len(rows) > 1 else ""
+
+
+def _rows_of(advances: Sequence[Advance]) -> list[Row]:
+    entries = (*(one.entry for one in advances), *(back for one in advances for back in one.returns))
+    return [entry.row for entry in dict.fromkeys(entries)]
 
 
 class OpenAdvance(RedFlag):
@@ -101,10 +115,12 @@ class OpenAdvance(RedFlag):
         "过了 {days} 天还没有退回或报账；或者债权债务表里这样的一笔还有余额，"
         "而且过了约定日、没有约定日，或者已经挂了一整期。开会同意、又没有到约定日的，不算。"
         "没有票据的，列为没有比对：只退回一部分就写着结清的，和再没有下文的预付货款。"
-        "冲销了的还款、利息和别的借款人还的钱，不算还。看不出还的是哪一笔的，几笔都列出；"
-        "还款写的人或事对不上的，列为没有比对。"
+        "冲销了的还款、利息和别的借款人还的钱，不算还。看不出还的是哪一笔的，几笔合在一起算，都列出。"
+        "收款人不是同一个、写的人或事又不完全一样的还款（王某和李某也是两个人），先按金额减去，并列为没有比对。"
         "摘要里同时写着利息、归还、退回、已经报销或结算的，只凭字面就不当作预支。"
         "账上没有还、债权债务表里却没有余额的，也列为没有比对。"
+        "一笔还款只和此前最近的 48 笔预支比；预付货款的下文只在此后的 240 笔支出以内找；"
+        "看不到收款人时，另有可能没有结清的，只在最后 240 笔预支里找。"
     )
     why = N_("挪用的钱常常以借款的名义挂在账上，账是平的，钱不在。")
     innocent = N_("预支的钱不久就报了账，只是账上没有写明是哪一笔。")
@@ -125,13 +141,19 @@ class OpenAdvance(RedFlag):
         advances = books.once(advances_of)
         named = {key for key, row in debts.items() if any(_is_debtor(books, a.entry, row) for a in advances)}
         written_off: list[tuple[Row, Decimal]] = []
+        undivided: list[tuple[Row, Decimal]] = []
+        overdue: dict[int, dict[Advance, Row | None]] = {}
         for advance in advances:
             entry, due = advance.entry, advance.entry.day + timedelta(self.days)
             key = next((key for key, row in debts.items() if _is_debtor(books, entry, row)), None) or next(
                 (key for key, row in debts.items() if key not in named and _is_listed(entry, row)), None
             )
             debt = debts.pop(key) if key else None
-            if advance.left <= 0 or due > books.as_of:
+            if advance.left <= 0:
+                continue
+            if due > books.as_of:
+                if any((books.as_of - one.entry.day).days >= self.days for one in advance.rivals):
+                    undivided.append((entry.row, advance.left))
                 continue
             if debt and _is_in_order(books, debt, entry.remark):
                 written_off += [] if debt.number("期末余额") else [(entry.row, advance.left)]
@@ -146,20 +168,10 @@ class OpenAdvance(RedFlag):
                         books, reason.format(day=entry.day, days=self.days) + where, advance.left
                     )
                 continue
-            message = _(
-                "{day} 预支或借出 {amount} 元，"
-                "过了 {days} 天（程序的默认值），还有 {left} 元在账上找不到退回或报账。"
-            )
-            caveat = advance.caveat or _without_payees(books, advance, advances)
-            yield self.flag(
-                [entry.row, *([debt] if debt else []), *advance.further_rows],
-                advance.left,
-                message.format(
-                    day=entry.day, amount=money(entry.booked), days=self.days, left=money(advance.left)
-                )
-                + caveat,
-                is_likely=bool(caveat),
-            )
+            overdue.setdefault(id(advance.together), {})[advance] = debt
+        yield from (self._of_advances(books, own) for own in overdue.values())
+        reason = _("有的预支还没有到期；退回的钱看不出还的是哪一笔，没有结清的也可能是更早的一笔。")
+        yield from self.unproved(books, reason, undivided)
         for debt in debts.values():
             if self._is_stale(books, debt) and not _is_in_order(books, debt, ""):
                 yield self._of_debt(debt)
@@ -168,10 +180,33 @@ class OpenAdvance(RedFlag):
         said = [(one.entry.row, one.unproved) for one in books.once(advances_of) if one.unproved]
         reason = _("有的预支写着已经报账，账上退回或报销的只有一部分，又没有附票据，无法核对。")
         yield from self.unproved(books, reason, said)
-        reason = _("有的预支按金额算是还了，但还款写的人或事和它对不上，不能肯定是同一笔。")
+        reason = _("有的预支按金额算是还了，但还款写的人或事和它不完全一样，不能肯定是同一笔。")
         yield from self.unproved(books, reason, [(a.entry.row, a.doubtful) for a in advances if a.doubtful])
         reason = _("有的预付款没有附票据，账上也没有后续的付款，不知道东西到了没有。")
         yield from self.unproved(books, reason, [(one.row, one.amount) for one in _prepayments(books)])
+
+    def _of_advances(self, books: Books, overdue: dict[Advance, Row | None]) -> Flag:
+        """Return the flag on advances that are judged together, each with its row in the debts."""
+        first, left = next(iter(overdue)), sum((one.left for one in overdue), Decimal(0))
+        own = list(dict.fromkeys([*overdue, *first.together]))
+        message = (
+            _("{day} 起 {count} 笔共预支或借出 {amount} 元，")
+            if first.rivals
+            else _("{day} 预支或借出 {amount} 元，")
+        ) + _("过了 {days} 天（程序的默认值），还有 {left} 元在账上找不到退回或报账。")
+        message = message.format(
+            day=min(one.entry.day for one in own),
+            count=len(own),
+            amount=money(sum((one.entry.booked for one in own), Decimal(0))),
+            days=self.days,
+            left=money(left),
+        )
+        caveat = first.caveat + _without_payees(books, first, books.once(advances_of))
+        if doubtful := sum((one.doubtful for one in own), Decimal(0)):
+            caveat += _("已经减去的钱里，有 {amount} 元不能肯定是还这里的。").format(amount=money(doubtful))
+        head, *others = _rows_of(own)
+        rows = [head, *filter(None, overdue.values()), *others]
+        return self.flag(rows, left, message + caveat, is_likely=bool(caveat))
 
     def _is_stale(self, books: Books, debt: Row) -> bool:
         """Return whether the latest table still has the debt, and it is old, overdue or has no term."""
@@ -214,7 +249,7 @@ def advances_of(books: Books) -> Sequence[Advance]:
             days = (one.day for one in entry.row.reversals if one.amount)
             found.append(Advance(entry, entry.amount, max(days, default=entry.day)))
         elif found and _RETURN.search(f"{plain(entry.summary)}/{entry.remark}"):
-            _settle(entry, _returned(books, entry, found[-4 * NEIGHBOURS :]))
+            _settle(entry, _returned(books, entry, found[-_RECENT:]), found[-_RECENT:])
     return found
 
 
@@ -225,7 +260,8 @@ def _returned(books: Books, entry: LedgerEntry, advances: Sequence[Advance]) -> 
     if not (entry.is_income or (is_named and _IN_FULL.search(words))):
         return []
     is_return = is_named or "还" in words or bool(_IN_FULL.search(entry.summary) or REFUND.search(words))
-    owing, found = [one for one in advances if one.left > 0], []
+    unsettled = {id(one.together) for one in advances if one.left > 0}
+    owing, found = [one for one in advances if id(one.together) in unsettled], []
     for one in owing:
         taken, theirs = one.entry, _own_words(one.entry.summary)
         is_same = same_payee(books, taken, entry)
@@ -240,41 +276,51 @@ def _returned(books: Books, entry: LedgerEntry, advances: Sequence[Advance]) -> 
         if is_anothers or is_firms or is_other_nature(LOAN, entry, taken.summary):
             continue
         signs = 2 * (one.left == entry.booked) + 2 * (party > 0 or are_alike(taken.summary, entry.summary))
-        if signs + is_return >= 3 or (is_named and len(owing) == 1):
+        if signs + is_return >= 3 or (is_named and (len(unsettled) == 1 or not ours)):
             is_dated = f"{taken.day.month}月{taken.day.day}日" in plain(words)
-            likeness = len(set(ours) & set(theirs)) / (len(set(ours + theirs)) or 1)
-            is_doubtful = party < 0 or is_strange or are_apart(taken.summary, entry.summary)
-            is_doubtful |= not (party > 0 and is_named) and _has_own_matter(books, entry, taken)
-            fit = _Fit(party, is_dated, not is_strange, likeness > _ALIKE, signs, likeness, is_doubtful)
-            found.append((fit, one))
-    return sorted(found, key=itemgetter(0), reverse=True)
+            payees = [party_of(parties_of(books, x).payee) for x in (taken, entry)]
+            matter, other = (text.replace(payees[0], "").replace(payees[1], "") for text in (ours, theirs))
+            is_ours = (is_same and (is_named or matter in other)) or (ours and ours == payees[0])
+            is_doubtful = (
+                party < 0 or are_apart(taken.summary, entry.summary) or not (is_ours or matter == other)
+            )
+            found.append((_Fit(party, is_dated, matter == other and not is_doubtful, is_doubtful), one))
+    return sorted(found, key=lambda x: (x[0][:3], x[1].left == entry.booked, x[1].left > 0), reverse=True)
 
 
-def _has_own_matter(books: Books, entry: LedgerEntry, advance: LedgerEntry) -> bool:
-    """Return whether ``entry`` names somebody or something that the ``advance`` and its payee do not."""
-    ours = set(_own_words(entry.summary))
-    own = ours.difference(plain(advance.summary + advance.remark + parties_of(books, advance).payee))
-    return len(own) > 1 or (bool(own) and own == ours)
-
-
-def _settle(entry: LedgerEntry, meant: Sequence[tuple[_Fit, Advance]]) -> None:
-    """Take ``entry`` off the likeliest advance, and what is over off the next."""
-    rest = entry.amount
-    for fit, advance in meant:
-        best, first = meant[0]
-        if advance is not first and not (rest and entry.is_income):
-            if fit == best and entry.amount:
-                advance.rivals[first] = first.rivals[advance] = entry
-            continue
+def _settle(entry: LedgerEntry, meant: Sequence[tuple[_Fit, Advance]], recent: Sequence[Advance]) -> None:
+    """Take ``entry`` off the advances that it fits best, which become one matter, then off the next."""
+    if not (meant and entry.amount):
+        for _fit, advance in meant[:1]:
+            advance.returns.append(entry)
+        return
+    (best, first), rest = meant[0], entry.amount
+    tied = [one for fit, one in meant if fit[:3] == best[:3]]
+    for one in tied:
+        if one.together is not first.together:
+            few, many = sorted((one.together, first.together), key=len)
+            many += few
+            for moved in few:
+                moved.together = many
+    is_in_full = bool(_IN_FULL.search(entry.summary)) and entry.amount == entry.booked
+    doubts = dict.fromkeys(
+        (*tied, *(one for one in recent if one.together is first.together)), best.is_doubtful
+    )
+    doubts |= {one: fit.is_doubtful or not best.is_doubtful for fit, one in meant if one not in doubts}
+    for advance in (one for one in doubts if one.left > 0):
         share = min(rest, advance.left)
         advance.left, rest = advance.left - share, rest - share
         advance.returns.append(entry)
         advance.last = max(advance.last, entry.day)
-        advance.doubtful += share if fit.is_doubtful else 0
-        if _IN_FULL.search(entry.summary) and entry.amount == entry.booked:
+        advance.doubtful += share if doubts[advance] else 0
+        if is_in_full:
             if not (entry.row.receipts or advance.entry.row.receipts):
                 advance.unproved = advance.left
+            elif doubts[advance] or len(tied) > 1:
+                advance.doubtful += advance.left
             advance.left = Decimal(0)
+        if not (rest and entry.is_income):
+            return
 
 
 @lru_cache(maxsize=8_192)

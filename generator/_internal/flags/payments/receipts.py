@@ -80,6 +80,7 @@ class ReceiptTwice(CountyRedFlag[TableReceipts]):
     innocent = N_("一张发票分几次付；几个村合买，共用一张发票；附错了文件。")
     look_at = N_("票据原件上的金额、日期和抬头，够不够这几笔加起来的数。")
     needs = ()
+    looks_back = NEIGHBOURS
     also_reads = (LEDGER,)
 
     def find(self, books: Books) -> Iterator[Flag]:

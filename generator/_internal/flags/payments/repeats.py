@@ -59,6 +59,7 @@ class PaidTwice(RedFlag):
     innocent = N_("同一天付给两个人同样的钱；一笔款分两次转出；记重了，还没有冲销。")
     look_at = N_("每一笔各自的原始凭证和银行回单：是不是两张，收款人是谁。")
     needs = (LEDGER,)
+    looks_back = NEIGHBOURS
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each set of such payments; the last of them comes first."""
@@ -113,6 +114,7 @@ class PaidAgain(RedFlag):
     innocent = N_("分期付款；按月发的工资；同样的东西又买了一次。")
     look_at = N_("两笔各自的发票、送货单或验收记录：日期和号码是不是不同，东西是不是有两份。")
     needs = (LEDGER,)
+    looks_back = NEIGHBOURS
     also_reads = ("projects", "cadre_pay")
 
     days: int = 120
