@@ -35,13 +35,20 @@ disclosure:
       lines: {title: 各种补偿, by: 补偿种类, figure: "收到:sum", note: "分到户 {分配到户:sum}"}
     kind:
       question: "征地的{补偿种类}有多少？"
-      asked: ["{补偿种类}一亩多少钱", "{补偿种类}怎么分的"]
+      asked: ["{补偿种类}怎么分的"]
       each: 补偿种类
       say: "{补偿种类}收到 {收到:sum}，分到户 {分配到户:sum}。"
       also:
         - {say: "每亩标准是 {每亩标准:list}。"}
       heading: "{补偿种类}"
       figure: "收到:sum"
+    rate:
+      question: "{补偿种类}一亩多少钱？"
+      asked: ["{补偿种类}每亩多少"]
+      each: 补偿种类
+      say: "{补偿种类}每亩标准是 {每亩标准:list}。"
+      heading: 每亩
+      figure: 每亩标准
   laws:
     sums: {rules: [{is: 收到, of: [集体留用, 分配到户, 未分配]}]}
     ratios:

@@ -40,6 +40,7 @@ disclosure:
         - {where: {类别: [低保]}, this_year: 起始年月, say: "其中 {year} 年新纳入 {count}。", none: "其中没有 {year} 年新纳入的。"}
         - {where: {类别: [特困供养]}, say: "另有特困供养 {count}。"}
         - {where: {类别: [临时救助]}, say: "另有临时救助 {count}。"}
+      remark: 这不是低保的月标准；标准看县里的「补贴标准」，或者问村委会。
       heading: 低保
       figure: count
     tekun:

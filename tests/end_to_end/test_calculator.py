@@ -86,10 +86,11 @@ def test_an_area_is_multiplied_exactly_and_a_rounded_sum_says_so(calculator: Pag
 def test_an_area_is_read_in_mu_and_fen(calculator: Page):
     expected = {"一亩二分": "132", "八分": "88", "2亩3分": "253", "3亩5": "385", "十二亩半": "1,375"}
     expected |= {"一亩二分五": "137.50", "三分半": "38.50", "两亩三分半": "258.50"}
+    expected |= {"3.5分": "38.50", "三点五分": "38.50", "2亩3.5分地": "258.50"}
 
     for typed, total in expected.items():
         assert results(calculator, AREA, typed)[0] == f"{total} 元", typed
-    for typed in ("12分", "1.5亩2分", "亩二分", "一亩十二分"):
+    for typed in ("12分", "12.5分", "1.5亩2分", "亩二分", "一亩十二分"):
         assert results(calculator, AREA, typed) == [], typed
 
 

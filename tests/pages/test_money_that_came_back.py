@@ -82,6 +82,20 @@ AWKWARD = """\
 交用电保证金 -1100 押金
 退鱼塘押金 -1200 押金
 转存定期 -30000 定期存款
+购买理财产品 -200000 理财或投资
+赎回理财本金及收益 +20300 理财或投资
+收理财收益 +310
+申购货币基金 -8100 理财或投资
+购三年期国债 -8200 理财或投资
+入股茶叶合作社 -8300 理财或投资
+投资兴农公司 -8400 理财或投资
+收入股分红 +830
+收国债项目资金 +8500
+付道路工程投资款 -8600
+付民主理财小组误工 -320
+捐教育基金 -340
+购大额存单 -8700 定期存款
+出借砖厂 -8800 借款或还款
 转存农商行 -31000 转存或取现
 提取备用金 -1300 转存或取现
 收承包费存入银行 +1400
@@ -112,6 +126,28 @@ def test_awkward_rows_are_told_from_what_was_earned_and_used_up(county: SmallCou
         text: kind for text, _amount, kind in rows
     }
     assert "代收代付 80,000 元" in of_year(county)["year_largest"].in_short
+
+
+def test_invested_money_is_told_beside_the_balance_until_it_is_back(county: SmallCounty):
+    write(county, {"2026-01": ["购买理财产品,其他支出,,200000"], "2026-02": ["赎回理财,其他收入,150000,"]})
+
+    assert "另有 50,000 元拿去理财或投资了" in answers(county, "finance")["balance"].in_short
+
+
+def test_a_large_catch_all_category_is_told_with_its_largest_row_whatever_its_words(county: SmallCounty):
+    rows = [
+        "还贷款,其他支出,,90000",
+        "稳盈九十天,其他支出,,80000",
+        "购纸,其他支出,,100",
+        "修路,工程建设,,30000",
+    ]
+    write(county, {"2026-01": [*rows, "卖废品,其他收入,2000,", "收承包费,发包收入,90000,"]})
+    year = of_year(county)
+
+    for name in ("year", "spending"):
+        said = "170,100 元记作「其他支出」，最大一笔是「还贷款」90,000 元。其中还有「稳盈九十天」80,000 元。"
+        assert said in year[name].in_short and "卖废品" not in year[name].in_short
+    assert "其他支出" not in year["spending_on/工程建设"].in_short
 
 
 def test_cash_a_quarter_and_the_day_of_one_debt_of_two_have_answers(county: SmallCounty):

@@ -86,6 +86,10 @@ def test_a_deadline_stands_below_the_later_notice_that_may_have_moved_it(county:
         ("10月29号那天不用来了。", ["关于召开村民大会的通知"]),
         ("原定10月29日的会推迟。", ["关于召开村民大会的通知"]),
         ("下周的事因故取消。", ["关于召开村民大会的通知", "医保缴费"]),
+        ("因大雪封路，原定下周三的村民代表会不开了。", ["关于召开村民大会的通知"]),
+        ("因大雪封路，下周的事取消。", ["关于召开村民大会的通知", "医保缴费"]),
+        ("会议等各项活动一律推迟。", ["关于召开村民大会的通知", "医保缴费"]),
+        ("老年人体检提前到10月29日。", []),
         ("10月28日停水，请提前备水。", []),
     ],
 )
@@ -101,6 +105,40 @@ def test_a_later_notice_of_any_title_marks_the_days_that_it_may_move(county: Sma
 
     assert [line.title.partition("（")[0] for line in lines if "日子可能变了" in line.title] == marked
     assert [line.note for line in lines] == ["10 月 29 日", "10 月 30 日截止"]
+
+
+def test_every_later_notice_is_named_a_cancellation_first_and_an_outage_has_its_start(county: SmallCounty):
+    notice = "标题: {}\n日期: '2026-10-{}'\n发布: 村民委员会\n正文: {}\n{}\n".format
+    for cells in (
+        ("召开村民代表会议", "05", "请到。", "截止日: '2026-10-29'"),
+        ("紧急通知", "12", "村民代表会不开了。", ""),
+        ("告知", "14", "时间改为上午。", ""),
+        ("停水通知", "16", "10月27日至10月29日停水。", "截止日: '2026-10-29'"),
+    ):
+        county.put(f"notice/2026-10-{cells[1]}.yaml", notice(*cells))
+
+    assert "10月12日「紧急通知」、2026年10月14日「告知」。" in text_of(county.site(), "notice/2026-10-05/")
+    assert "停水通知（10 月 27 日起）" in [line.title for line in week_lines(county.book())]
+
+
+def test_a_blank_cell_a_rate_and_a_missing_entity_are_told_for_what_they_are(county: SmallCounty):
+    county.put(
+        "contracts/2026.csv",
+        "合同号,主体,标的,承包方,关系,决议,签订日,开始日,到期日,数量,计量单位,单价,年租金,年租金大写,"
+        "本年应收,已收,欠收,约定付款日,状态,合同类型,备注\n"
+        "4,村集体,茶园,某公司,无,,2026-01-01,2026-01-01,2035-12-31,,,,7000,,7000,,,,执行中,,\n",
+    )
+    land = "{},村集体,水库,{},2,{},80000,0,80000,0,4,20000,成员大会,600,500,".format
+    rows = land(1, "青苗费", 40000), land(2, "土地补偿费", 40000), land(3, "土地补偿费", "")
+    put(county, "land_compensation/2026-05-10", *rows)
+    clerk = "{},{},文书,1,500,月,3,1500,,".format
+    put(county, "cadre_pay/2026Q2", clerk(1, "村委会"), clerk(2, "村集体"))
+    put(county, "cadre_pay/2026Q3", clerk(1, "村委会"))
+    rates, arrears = answers(county, "land_compensation"), answers(county, "contracts")["arrears"]
+
+    assert "从表里还说不准。「茶园」没有写「欠收」。" in arrears.sentence and arrears.value is None
+    assert (rates["rate/青苗费"].value, rates["rate/土地补偿费"].value) == (40_000, None)
+    assert "那一期村集体的是「文书」。" in answers(county, "cadre_pay")["post/文书"].in_short
 
 
 def test_a_notice_may_move_the_day_of_a_dividend(county: SmallCounty):

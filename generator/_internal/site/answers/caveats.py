@@ -164,8 +164,26 @@ def _lacking(village_data: VillageData, files: Sequence[Resource]) -> list[str]:
     wording = _("这一期的表里没有{entity}的，{period}的表里有。")
     return [
         wording.format(entity=translate_term(entity), period=earlier.title)
+        + _rows_of(village_data, village_data.once(files_by_period, item.name)[earlier], entity)
         for entity, earlier in last_seen.items()
     ] or fewer
+
+
+def _rows_of(village_data: VillageData, files: Sequence[Resource], entity: str) -> str:
+    """Return what an entity's few rows were about, so that a reader sees whether they concern her answer."""
+    labels: dict[str, None] = {}
+    for resource in files:
+        table, item = village_data.tables.get(resource.path), resource.item
+        if table is None or item.is_private or item.is_ledger or lists_persons(table.schema):
+            return ""
+        leads, entities = (
+            table.texts.get(table.schema.name_of(role) or "", ()) for role in ("lead", "entity")
+        )
+        labels |= {label: None for label, own in zip(leads, entities, strict=False) if own == entity}
+    if not 0 < len(labels) <= _MOST_QUOTED or not all(labels) or any(map(names_somebody, labels)):
+        return ""
+    named = _("、").join(_("「{label}」").format(label=label) for label in labels)
+    return _("那一期{entity}的是{rows}。").format(entity=translate_term(entity), rows=named)
 
 
 def row_notes(village_data: VillageData, resource: Resource, part: str = "") -> dict[int, RowNote]:

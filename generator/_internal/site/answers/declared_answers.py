@@ -270,6 +270,9 @@ class DeclaredAnswer:
         ):
             return None  # one row has no range
         # That there is none cannot be said while a blank cell may hide one.
+        if is_first and sentence.none and rows.unsure and not rows.rows:
+            doubt = reduce(join_sentences, self._blank_cells(rows, choice), _("从表里还说不准。"))
+            return _("据 {span}的记录，{text}").format(span=self._span_of(choice), text=doubt)
         wording = translate_term(sentence.say if rows.rows else "" if rows.unsure else sentence.none)
         tables = self._year(self._resource) if choice.is_over_year else self._tables
         if wording and not rows.rows and not is_complete(self._village, tables):
@@ -297,6 +300,19 @@ class DeclaredAnswer:
         is_record = self._rule.time == "record" and not choice.is_over_year
         opening = _("据 {span}的记录，{text}") if is_record else _("{span}，{text}")
         return opening.format(span=self._span_of(choice), text=text)
+
+    def _blank_cells(self, rows: Rows, choice: RowChoice) -> Iterator[str]:
+        """Yield which rows could not be chosen; only things, such as contracts, are named."""
+        table, lead = self._groups(self._resource, choice)[self._key], rows.schema.name_of("lead")
+        for name, count in rows.unsure:
+            pairs = zip(table.cells(lead or name), table.cells(name), strict=True)
+            labels = [_("「{label}」").format(label=label) for label, cell in pairs if label and cell is None]
+            if self._resource.item.things is not None and len(labels) == count <= _MOST_TOLD:
+                yield _("{rows}没有写「{column}」。").format(
+                    rows=_("、").join(labels), column=translate_term(name)
+                )
+            else:
+                yield _("有 {count} 行没有写「{column}」。").format(count=count, column=translate_term(name))
 
     def _of_each_row(self, wording: str, rows: Rows, choice: RowChoice) -> str | None:
         """Return a sentence for each row; if not all can be told, only how many they are."""

@@ -29,10 +29,23 @@ _PLAN_YEAR = re.compile(r"(20\d\d) ?年度?的?[^\W\d]{0,6}?(?:分红|收益)")
 _MEETING = re.compile("会议|大会|开会|召开|(?:代表|座谈|听证|议事|院坝)会|选举|投票")
 _OUTAGE = re.compile("停[水电气]|断[水电]|封[路闭]|禁止通行|放假")
 _APPLYING = re.compile("截止|报名|登记|[日号]之?前")
+_CALLED_OFF = re.compile("延[期后迟]|顺延|推[迟后]|改期|取消|暂[停缓]|作废|不再?(?:开|召开|举[行办])")
+_MATTERS = (
+    _MEETING,
+    *map(re.compile, ("[停断供]水", "[停断供]电", "[停断供]气", "封路|通行", "体检|义诊|接种|疫苗|筛查")),
+    *map(re.compile, ("医保|社保|保险|合作医疗|新农合|[缴交收]费|缴纳", "分红|收益|补[贴助]|津贴|发放|发钱")),
+)
+# In such a clause a matter may be only the cause of the change, or one of several that change.
+_NOT_PLAIN = re.compile("因(?!故)|由于|影响|期间|[都均等和及与、]|一[律切]|所有|全部|各项|其[他余它]")
+_CLAUSE = re.compile(r"[^，。；！,;!]+")
+_FROM_DAY = re.compile(r"(\d\d?) ?月 ?(\d\d?) ?[日号][^，。；月日]{0,10}?[起至到—~～]")
 
 
 class _Notice(NamedTuple):
-    """A public notice: the ``days`` that it names, as month and day, and the ``words`` of its title."""
+    """A public notice: the ``days`` that it names, as month and day, and the ``words`` of its title.
+
+    It speaks of ``matters``, and is plainly about its ``subjects``; both are indices of ``_MATTERS``.
+    """
 
     resource: Resource
     posted: date
@@ -41,6 +54,8 @@ class _Notice(NamedTuple):
     days: set[tuple[int, int]]
     words: set[str]
     is_change: bool
+    matters: set[int]
+    subjects: set[int]
 
 
 def deadline_of(village_data: VillageData, resource: Resource) -> date | None:
@@ -77,8 +92,20 @@ def is_outage(resource: Resource) -> bool:
     )
 
 
+def outage_start(village_data: VillageData, resource: Resource) -> date | None:
+    """Return the day from which something stops, if a notice names one such day before its last."""
+    last = deadline_of(village_data, resource) if is_outage(resource) else None
+    starts = (
+        {(int(month), int(number)) for month, number in _FROM_DAY.findall(_text(resource))} if last else ()
+    )
+    if last is None or len(starts) != 1:
+        return None
+    days = (date.fromordinal(max(1, last.toordinal() - back)) for back in range(1, _AHEAD.days))
+    return next((one for one in days if (one.month, one.day) in starts), None)
+
+
 def later_notices(village_data: VillageData, resource: Resource) -> list[Resource]:
-    """Return the public notices that may have changed a day that ``resource`` announces, the newest first."""
+    """Return the notices that may have changed a day that ``resource`` announces, cancellations first."""
     if (
         not resource.item.reminders
         or not resource.item.is_document
@@ -95,6 +122,12 @@ def later_notices(village_data: VillageData, resource: Resource) -> list[Resourc
 def _moves_notice(later: _Notice, own: _Notice, notices: Iterable[_Notice]) -> bool:
     """Return whether ``later`` has a day or the subject of ``own``, or changes it does not say what."""
     if not _follows(later, own):
+        return False
+    # A notice whose own matter is not known may still be meant, unless another one is.
+    is_other = later.subjects and not later.matters & own.matters
+    if is_other and (
+        own.matters or any(_follows(later, one) and later.subjects & one.matters for one in notices)
+    ):
         return False
     if own.days & later.days or (own.deadline and own.words & later.words):
         return True
@@ -123,16 +156,23 @@ def _moves_record(notice: _Notice, resource: Resource) -> bool:
         and ((due.month, due.day) in notice.days or any(word in notice.text for word in _words(words)))
         for reminder in resource.item.reminders
         for words in [" ".join(piece[0] for piece in pieces_of(reminder.text))]
+        if not (notice.subjects and _matters(words) and not notice.matters & _matters(words))
         for due in (() if reminder.part else resource.table.values.get(reminder.column, ()))
         if isinstance(due, date)
     )
 
 
 def deadline_remarks(village_data: VillageData, resource: Resource) -> Iterator[str]:
-    """Yield a remark that names the newest of the ``later_notices``."""
-    for later in later_notices(village_data, resource)[:1]:
-        remark = _("{day}另有通知「{title}」，日子可能变了。")
-        yield remark.format(day=day(later.period.start), title=notice_title(later))
+    """Yield a remark that names all ``later_notices``."""
+    later = [
+        {"day": day(one.period.start), "title": notice_title(one)}
+        for one in later_notices(village_data, resource)
+    ]
+    if len(later) == 1:
+        yield _("{day}另有通知「{title}」，日子可能变了。").format(**later[0])
+    elif later:
+        named = _("、").join(_("{day}「{title}」").format(**one) for one in later)
+        yield _("后来另有通知，日子可能变了：{notices}。").format(notices=named)
 
 
 def notice_title(resource: Resource) -> str:
@@ -146,7 +186,7 @@ def _text(resource: Resource) -> str:
 
 
 def _notices(village_data: VillageData) -> dict[str, _Notice]:
-    """Return the public notices by path, the newest first."""
+    """Return the public notices by path: those that cancel or postpone, then other changes; newest first."""
     notices = {}
     for resource in reversed(village_data.items.get(_NOTICE, ())):
         if resource.path in village_data.tables:
@@ -156,8 +196,23 @@ def _notices(village_data: VillageData) -> dict[str, _Notice]:
             days = days - {(posted.month, posted.day)} | ({(due.month, due.day)} if due else set())
             words = _words(notice_title(resource).replace(village_data.village.name, " "))
             is_change = _CHANGE.search(text) is not None
-            notices[resource.path] = _Notice(resource, posted, due, text, days, words, is_change)
-    return notices
+            subjects = _subjects(notice_title(resource), text)
+            notices[resource.path] = _Notice(
+                resource, posted, due, text, days, words, is_change, _matters(text), subjects
+            )
+    ranked = sorted(notices.values(), key=lambda one: (not _CALLED_OFF.search(one.text), not one.is_change))
+    return {one.resource.path: one for one in ranked}
+
+
+def _matters(text: str) -> set[int]:
+    return {index for index, words in enumerate(_MATTERS) if words.search(text)}
+
+
+def _subjects(title: str, text: str) -> set[int]:
+    """Return the matters that a notice plainly changes or, if it changes nothing, those of its title."""
+    clauses = [one for one in (title, *_CLAUSE.findall(text.removeprefix(title))) if _CHANGE.search(one)]
+    clauses = clauses or [title]
+    return set() if any(map(_NOT_PLAIN.search, clauses)) else _matters(" ".join(clauses))
 
 
 def _words(title: str) -> set[str]:

@@ -29,6 +29,7 @@ from generator._internal.site.answers.later_notices import (
     is_outage,
     later_notices,
     notice_title,
+    outage_start,
 )
 from generator._internal.site.answers.ledger_answers import entity_sentence
 from generator._internal.site.answers.time_spans import document_name, months_of, months_text
@@ -454,6 +455,8 @@ def _later_days(village_data: VillageData, resource: Resource, reminder: HomeDay
 
 
 def _with_caution(village_data: VillageData, resource: Resource, text: str) -> str:
+    if start := outage_start(village_data, resource):
+        text = _("{name}（{unit}）").format(name=text, unit=_("{day}起").format(day=month_day(start)))
     if later_notices(village_data, resource):
         return _("{title}（后来另有通知，日子可能变了）").format(title=text)
     return text

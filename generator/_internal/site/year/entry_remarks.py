@@ -7,20 +7,33 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.sides import categories_of
+from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_term
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.caveats import RowNote, notes_remark, row_notes
 from generator._internal.site.answers.figures import number
+from generator._internal.site.answers.named_persons import names_somebody
 from generator._internal.site.answers.time_spans import files_by_period
 from generator._internal.site.ledger_summary import category_label
-from generator._internal.site.parts.number_text import YUAN
+from generator._internal.site.parts.number_text import YUAN, month_day
 from generator._internal.site.village_data import VillageData
-from generator._internal.site.year.passing_money import DEPOSIT, KINDS, Place, entries_in, money_of, place_of
+from generator._internal.site.year.passing_money import (
+    CATCH_ALL,
+    DEPOSIT,
+    INVESTED,
+    KINDS,
+    Place,
+    entries_in,
+    money_of,
+    place_of,
+)
 
 SIDES = ("income", "expense")
+# A part of a total is large from this share and this many 元 on.
+_LARGE_SHARE, _LARGE_SUM = Decimal("0.2"), 1_000
 
 
 class _Entry(NamedTuple):
@@ -50,11 +63,50 @@ def entry_remarks(
         for entry in village_data.once(_entries, resource)
         if entry.side in sides and entity in (None, entry.entity) and category in (None, entry.category)
     ]
+    unsorted = [
+        remark
+        for is_income in (side == SIDES[0] for side in sides)
+        if category in (None, CATCH_ALL[is_income])
+        for remark in _catch_all_remarks(village_data, resources, entity, is_income=is_income)
+    ]
     if not entries:
-        return ()
+        return tuple(unsorted)
     period = resources[0].period if resources[0].period == resources[-1].period else None
     notes = notes_remark((entry.note for entry in entries if entry.note), period)
-    return (*_money_remarks(village_data, resources, entries), *filter(None, [notes]))
+    return (*_money_remarks(village_data, resources, entries), *unsorted, *filter(None, [notes]))
+
+
+def _catch_all_remarks(
+    village_data: VillageData, resources: Sequence[Resource], entity: str | None, *, is_income: bool
+) -> Iterator[str]:
+    """Yield the sum and the largest entry of the catch-all category, if it is a large part of its side."""
+    entries = [
+        entry
+        for resource in resources
+        for entry in village_data.once(entries_in, resource)
+        if entry.is_income == is_income and entity in (None, entry.entity)
+    ]
+    own = sorted(
+        (one for one in entries if one.category == CATCH_ALL[is_income]), key=lambda one: -one.amount
+    )
+    large = max(_LARGE_SUM, _LARGE_SHARE * sum(one.amount for one in entries))
+    if (amount := sum((one.amount for one in own), ZERO)) < large:
+        return
+    yield _("有 {amount}记作「{category}」，最大一笔是{entry}。").format(
+        amount=number(amount, YUAN).text, category=translate_term(own[0].category), entry=_quoted(own[0])
+    )
+    # An entry that its words explain must not hide a large one that they do not.
+    kinds = money_of(village_data, resources[-1].item.name).kinds
+    unexplained = next((one for one in own if place_of(one) not in kinds), own[0])
+    if unexplained is not own[0] and unexplained.amount >= large / 2:
+        yield _("其中还有{entry}。").format(entry=_quoted(unexplained))
+
+
+def _quoted(entry: LedgerEntry) -> str:
+    amount = number(entry.amount, YUAN).text
+    if not entry.summary or names_somebody(entry.summary):
+        return _("{day}的 {amount}").format(day=month_day(entry.day), amount=amount)
+    return _("「{label}」{amount}").format(label=entry.summary, amount=amount)
 
 
 def payment_remarks(
@@ -121,21 +173,28 @@ def _refund_remarks(
 
 
 def moved_remarks(village_data: VillageData, ledger: Resource) -> tuple[str, ...]:
-    """Return a remark if, up to the period of ``ledger``, money has gone to accounts that no ledger shows."""
-    away = village_data.once(_moved_away, ledger.item.name).get(ledger.period)
-    remark = _("按已公开的账，另有 {amount}转到了这里没有列的账户（比如定期存款），不在结余里。")
-    return (remark.format(amount=number(away, YUAN).text),) if away else ()
+    """Return remarks on what, up to the period of ``ledger``, is invested or in accounts of no ledger."""
+    remarks = {
+        DEPOSIT: _("按已公开的账，另有 {amount}转到了这里没有列的账户（比如定期存款），不在结余里。"),
+        INVESTED: _("从摘要看，另有 {amount}拿去理财或投资了，不在结余里。"),
+    }
+    return tuple(
+        remark.format(amount=number(away, YUAN).text)
+        for kind, remark in remarks.items()
+        if (away := village_data.once(_moved_away, ledger.item.name, kind).get(ledger.period))
+    )
 
 
-def _moved_away(village_data: VillageData, item_name: str) -> dict[Period, Decimal]:
-    """Return by period the 元 that have been transferred or deposited, and have not come back."""
+def _moved_away(village_data: VillageData, item_name: str, kind: str) -> dict[Period, Decimal]:
+    """Return by period the 元 of a ``kind`` that have not come back; a transfer counts as a deposit."""
     away, by_period, kinds = ZERO, {}, money_of(village_data, item_name).kinds
-    has_deposits = DEPOSIT in kinds.values()
+    has_kind = kind in kinds.values()
     for period, files in village_data.once(files_by_period, item_name).items():
         for summary in filter(None, (village_data.summaries.get(one.path) for one in files)):
-            away -= (money_factor(summary.unit) or 1) * sum(account.moved for account in summary.accounts)
-            for entry in village_data.once(entries_in, summary.resource) if has_deposits else ():
-                if kinds.get(place_of(entry)) == DEPOSIT:
+            if kind == DEPOSIT:
+                away -= (money_factor(summary.unit) or 1) * sum(one.moved for one in summary.accounts)
+            for entry in village_data.once(entries_in, summary.resource) if has_kind else ():
+                if kinds.get(place_of(entry)) == kind:
                     away += -entry.amount if entry.is_income else entry.amount
         by_period[period] = away = max(away, ZERO)
     return by_period

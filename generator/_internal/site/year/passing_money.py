@@ -23,14 +23,21 @@ from generator._internal.site.village_data import VillageData
 # A ledger's path, and the index of a row.
 Place = tuple[str, int]
 
-DEPOSIT = N_("定期存款")
+DEPOSIT, INVESTED = N_("定期存款"), N_("理财或投资")
+# The categories that say nothing of an entry, by whether it is an income.
+CATCH_ALL = {True: "其他收入", False: "其他支出"}
 _COLLECTED, _LAND, _BETWEEN_BOOKS, _RETURNED = N_("代收代付"), N_("征地补偿"), N_("村内互拨"), N_("退回的钱")
 _BODY = "(?:村委会?|居委会|村集体|村?(?:股份)?(?:经济)?合作社|经联社|(?:集体)?经济组织)"
 # Money that is neither earned nor used up, by the words of an entry; the first that fits counts.
 _PASSING = {
-    DEPOSIT: re.compile("定期存|[转存]入?.{0,4}定期|定期(?:到期|转|支取)|定存|存单"),
+    DEPOSIT: re.compile("定期存|[转存]入?.{0,4}定期|定期(?:到期|转|支取)|定存|存单|(?:结构性|通知|协定)存款"),
+    INVESTED: re.compile(
+        "^(?:(?=.*(?:本金|赎回))|(?!.*(?:收益|分红|[红股]利|工程|建设|补助|专项|项目资金|误工)))"
+        ".*(?:(?<!民主)理财(?!小组|人员|员)|(?:[购买]|赎回).{0,8}(?:基金|国债|债券|股[票权份])|(?:基金|国债|债券)(?:到期|兑付|赎回)"
+        "|[入参退]股|股[金本]|注资|信托|(?:对外|[长短]期|股权|收回.{0,12})投资|投资款|^投资$|[投出]资.{0,12}(?:公司|合作社|企业|厂))"
+    ),
     N_("借款或还款"): re.compile(
-        "借[款入给出支]|向.{1,12}借|暂借|贷款|还[本贷款]|[归偿]还|本金|周转金|(?<![发投存])放[款贷]"
+        "借[款入给予出支]|[出拆]借|向.{1,12}借|暂借|贷款|还[本贷款]|[归偿]还|本金|周转金|(?<![发投存])放[款贷]"
     ),
     _COLLECTED: re.compile(
         "代[收付发缴交管扣领]|暂[收存]|转[付发交]|过[账路]款|^(?!.*(?:干部|职工|两委|[补资]助|经费|宣传|奖))"

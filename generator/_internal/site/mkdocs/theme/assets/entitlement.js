@@ -26,6 +26,7 @@
   function numberOf(typed, kind) {
     var text = typed.replace(/[！-～]/g, function (wide) { return String.fromCharCode(wide.charCodeAt(0) - 0xfee0); });
     text = text.trim().replace(/[.。]$/, "").replace(/[两兩]/g, "二").replace(/〇/g, "零").replace(/[点點。]/, ".");
+    if (kind === "area") text = text.replace(/\.([\d一二三四五六七八九])分/, "分$1"); // 3.5分 is 3分5
     var tenths = kind === "area" && /^(?:([^.]+)[亩畝])?([\d一二三四五六七八九])(分(?:([\d一二三四五六七八九])[厘釐]?|(半))?)?地?$/.exec(text);
     if (tenths && (tenths[1] || tenths[3])) { // 一亩二分五, 3亩5, 八分半: a 分 is a tenth of a 亩, a 厘 a tenth of that
       var mu = numberOf(tenths[1] || "0", "whole"), fen = numberOf(tenths[2], "whole");
