@@ -62,7 +62,7 @@ UNPAID = '{where: {状态: [未交]}, say: "未交 {count}。", none: 都交了�
         ('{say: "用水 {数量:sum}。"}', "一组,,,1,吨,\n二组,,,2,吨,\n", "用水 3 吨。"),
         ('{say: "用水 {数量:sum}。"}', "一组,,,1,吨,\n二组,,,2,桶,\n", "集体供水共 2 条。"),
         (UNPAID, "一组,已交,,,,\n", "都交了。"),
-        (UNPAID, "一组,已交,,,,\n二组,,,,,\n", "集体供水共 2 条。"),
+        (UNPAID, "一组,已交,,,,\n二组,,,,,\n", "从表里还说不准。有 1 行没有写「状态」。"),
     ],
 )
 def test_a_sentence_is_said_only_as_far_as_the_cells_prove_it(county, answer: str, rows: str, said: str):

@@ -272,7 +272,7 @@ class DeclaredAnswer:
         # That there is none cannot be said while a blank cell may hide one.
         if is_first and sentence.none and rows.unsure and not rows.rows:
             doubt = reduce(join_sentences, self._blank_cells(rows, choice), _("从表里还说不准。"))
-            return _("据 {span}的记录，{text}").format(span=self._span_of(choice), text=doubt)
+            return self._with_span(doubt, choice)
         wording = translate_term(sentence.say if rows.rows else "" if rows.unsure else sentence.none)
         tables = self._year(self._resource) if choice.is_over_year else self._tables
         if wording and not rows.rows and not is_complete(self._village, tables):
@@ -297,6 +297,9 @@ class DeclaredAnswer:
         has_same_span, self._is_about_year = choice.is_over_year == self._is_about_year, choice.is_over_year
         if f"{{{SPAN}}}" in wording or (has_same_span and not is_first):
             return text
+        return self._with_span(text, choice)
+
+    def _with_span(self, text: str, choice: RowChoice) -> str:
         is_record = self._rule.time == "record" and not choice.is_over_year
         opening = _("据 {span}的记录，{text}") if is_record else _("{span}，{text}")
         return opening.format(span=self._span_of(choice), text=text)

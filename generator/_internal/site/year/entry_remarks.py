@@ -33,7 +33,7 @@ from generator._internal.site.year.passing_money import (
 
 SIDES = ("income", "expense")
 # A part of a total is large from this share and this many 元 on.
-_LARGE_SHARE, _LARGE_SUM = Decimal("0.2"), 1_000
+_LARGE_SHARE, _LARGE_SUM = Decimal("0.2"), Decimal(1_000)
 
 
 class _Entry(NamedTuple):
