@@ -29,6 +29,8 @@ from generator._internal.model.flag import Flag, NotCompared
 # In 元, where the county sets no ``large_expense``.
 LARGE_EXPENSE = Decimal(10_000)
 _MOST_NAMED = 8
+# A rule whose text has one of these looks for words.
+_ON_WORDS = ("摘要", "字面", "写着", "写明")
 _Fact = TypeVar("_Fact")
 
 
@@ -78,6 +80,8 @@ class RedFlag(ABC):
         if self.looks_back:
             limit = _("每一笔只和此前最近的 {count} 笔可比的支出比（已经归成一组的算一笔），更早的不比。")
             rule += limit.format(count=self.looks_back)
+        if "finance" in (*self.needs, *self.also_reads) and any(word in self.rule for word in _ON_WORDS):
+            rule += _("上面没有写明看备注的地方，账上的字眼以摘要为准，只写在备注里的可能查不出来。")
         minutes = _("凭会议记录里的话而不提出的，都连同原话列在没有比对的事里。")
         return rule + minutes if "meeting" in self.also_reads else rule
 

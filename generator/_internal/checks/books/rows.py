@@ -16,6 +16,12 @@ from generator._internal.model.table import Table
 
 _NOTE = "备注"
 _NUMBER = (Decimal, int)
+# Optional cells that follow from two others, unless a third is filled: beside a total, a price may be
+# that of the whole term. The columns that a schema marks as derived are filled in before.
+_FOLLOWS = {
+    "欠收": (Decimal.__sub__, "本年应收", "已收", None),
+    "年租金": (Decimal.__mul__, "数量", "单价", "合同总额"),
+}
 
 
 class Reversal(NamedTuple):
@@ -57,8 +63,12 @@ class Row:
         return "" if cell is None else str(cell)
 
     def number(self, column: str | None) -> Decimal | None:
-        """Return a cell's number, None if it has none."""
+        """Return a cell's number, or that which a contract's other cells give it; None if it has none."""
         cell = self._cell(column)
+        if cell is None and column in _FOLLOWS:
+            compute, first, second, unless = _FOLLOWS[column]
+            a, b = self.number(first), self.number(second)
+            return None if a is None or b is None or self.number(unless) else compute(a, b)
         return Decimal(cell) if isinstance(cell, _NUMBER) else None
 
     def day(self, column: str | None) -> date | None:

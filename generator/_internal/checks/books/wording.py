@@ -104,11 +104,22 @@ def firm_of(name: str) -> tuple[str, str, str]:
     return (match[1], match[2], match[3]) if match else ("", party_of(name), "")
 
 
+@lru_cache(maxsize=8_192)
+def short_name(name: str) -> str:
+    """Return a firm's name without its town's suffix: 白云石工队 of 白云镇石工队."""
+    town, own, trade = firm_of(name)
+    return re.sub("(?<=..)[省市县区镇乡]", "", town) + own + trade
+
+
 def same_party(first: str, second: str) -> bool:
     """Return whether two names mean one party; a firm's may have its town, and more of its trade."""
     short, long = sorted((party_of(first), party_of(second)), key=len)
     if not short or short == long or (len(short) >= 4 and long.endswith(short)):
         return bool(short)
+    if len(bare := short_name(first).removesuffix("队")) >= 4 and bare == short_name(second).removesuffix(
+        "队"
+    ):
+        return True
     (town, own, trade), (other_town, other, other_trade) = firm_of(first), firm_of(second)
     less, more = sorted((trade.removesuffix("队"), other_trade.removesuffix("队")), key=len)
     return own == other and bool(more) and less in more and (town in other_town or other_town in town)

@@ -38,6 +38,7 @@ _BORROWING = lazy_regex("贷款|借入|向.{1,12}借|收到?(?!回)[^还]{0,12}�
 _PAY = lazy_regex(
     f"误工(?!餐)|(?:{POST.pattern}).{{0,8}}(?:报酬|工资|补[贴助]|津贴|奖|绩效|(?:通讯|交通|电话|值[班守]|加班|辛苦)费)"
 )
+_ONLY_MENTIONED = lazy_regex("[不无未另含]|审批|批准|经手|经办|签字|验收|代[发领]")
 _ARREARS = lazy_regex("补发|上季度|[上去]年")
 
 
@@ -90,6 +91,7 @@ class ProjectOverpaid(RedFlag):
         "账的头一个月以前付的，按工程表的备注或往年的表加上；看不出付过多少的，列为没有比对。"
         "写着设计费、监理费、押金、利息的，有项目号也不算工程款。没有项目号而写着维修、养护、误工的，"
         "一般也不算。几项工程记成一笔、又没有写各是多少的，合在一起比。"
+        "已付、合同价、结算价都没有写的，列为没有比对。"
     )
     why = N_("同一项工程换个说法再付一次，每一笔单看都有手续。")
     innocent = N_("经过批准的变更；工程表还没有更新；别的开支也写了这个项目号。")
@@ -112,6 +114,11 @@ class ProjectOverpaid(RedFlag):
                     said = _("备注原话：「{words}」").format(words=quoted(books, remark, link.rows))
                     flag = replace(flag, message=flag.message + said + said_as_read(sums), is_likely=True)
                 yield flag
+            elif all(row.number("已付") is None and _price(row)[1] is None for row in link.rows):
+                reason = _("工程表没有写已付、合同价和结算价，不知道账上有没有多付。")
+                yield from self.unproved(
+                    books, reason, [(row, None if at else link.total) for at, row in enumerate(link.rows)]
+                )
             elif not (before or link.missing or books.covers(stated.needed[0], stated.needed[0])):
                 reason = _("工程开工时的账不在这里，不知道那时付过没有，有没有重复付款没有比对。")
                 yield from self.unproved(
@@ -235,6 +242,7 @@ class PayAboveTable(RedFlag):
         "一期里账上的干部报酬和误工补贴（记在别的类别的也算），比报酬表的合计多 {least} 元以上。"
         "前一期或后一期少发的，先抵掉。写着职务的通讯、交通、值班费也算。写着补发、前一期又没法比的，"
         "列为没有比对。已经过完的一期没有可用的报酬表的，那一期发的钱也列为没有比对。"
+        "备注里连同职务写着报酬、补贴的也算，同一句里有不、含、另、审批、经手这类字的除外。"
     )
     why = N_("报酬表按标准填，账上另外再发，只看一张表看不出来。")
     innocent = N_("确实出了工，表里漏填了；补发或提前发了别的季度的。")
@@ -250,7 +258,7 @@ class PayAboveTable(RedFlag):
             tables.setdefault(row.resource.period, []).append(row)
         for resource in books.unusable("cadre_pay"):
             tables.pop(resource.period, None)
-        paid = [e for e in books.payments if e.category in PAY or _PAY.search(e.summary)]
+        paid = [e for e in books.payments if e.category in PAY or _PAY.search(e.summary) or _is_pay(e.remark)]
         entries = {period: [e for e in paid if period.start <= e.day <= period.end] for period in tables}
         compared = {entry for own in entries.values() for entry in own}
         running = Period.holding(books.as_of, next((period.kind for period in tables), "quarter"))
@@ -303,6 +311,12 @@ class PayAboveTable(RedFlag):
             ),
             subject=f"cadre_pay/{table.period.text}",
         )
+
+
+def _is_pay(remark: str) -> bool:
+    """Return whether a clause of the remark calls the payment an officer's pay."""
+    clauses = re.split("[，,；;。]", remark) if _PAY.search(remark) else ()
+    return any(POST.search(one) and _PAY.search(one) and not _ONLY_MENTIONED.search(one) for one in clauses)
 
 
 def _sum(entries: Sequence[LedgerEntry]) -> Decimal:

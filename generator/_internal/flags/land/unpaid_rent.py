@@ -86,6 +86,7 @@ class UnpaidRent(RedFlag):
         "其余列为没有比对。制表以后才到期的，看账上交了没有；账不全，或者只有一笔金额相同的，列为没有比对。"
         "会议同意缓交的，{days} 天之内不问；写了缓到哪个月的，过了就问。写了缓交、减免多少钱的，"
         "其余的照样问；一个钱数管着几笔欠款，或者没有写是谁的，几笔合在一起算。会后才签的合同不算在内。"
+        "「欠收」空着的，按「本年应收」减「已收」算；算不出来、又写了本年应收或付款日的，列为没有比对。"
     )
     why = N_("该收的不收，等于白给人用；也可能已经收了，没有入账。")
     innocent = N_(
@@ -104,6 +105,8 @@ class UnpaidRent(RedFlag):
             books.resources("contracts") or books.resources("receivables")
         ):
             yield self.not_compared(books, _("没有可用的合同表和应收款表"))
+        reason = _("有的合同没有写「欠收」，「本年应收」和「已收」也不全，不知道欠不欠。")
+        yield from self.unproved(books, reason, list(_unstated(books)))
         debts: list[_Debt] = []
         matters: dict[object, list[_Debt]] = {}
         for debt, doubt in _debts(books):
@@ -269,6 +272,16 @@ def _debts(books: Books) -> Iterator[tuple[_Debt, str]]:
                 debt,
                 doubt if listed > 0 or any(end >= debt.row.resource.period.end for end in held) else "",
             )
+
+
+def _unstated(books: Books) -> Iterator[tuple[Row, Decimal]]:
+    """Yield the contracts of which no cell tells whether the rent that is due came in, with that rent."""
+    for row in books.rows("contracts"):
+        rent, due = row.number("本年应收"), row.day("约定付款日")
+        if rent is None and due:
+            rent = (row.number("年租金") or ZERO) - (row.number("已收") or ZERO)
+        if rent and rent > 0 and row.number("欠收") is None and not (due and due >= books.as_of):
+            yield row, rent
 
 
 def _debt(books: Books, row: Row, *, is_old: bool) -> _Debt | None:

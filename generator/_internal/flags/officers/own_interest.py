@@ -66,6 +66,7 @@ class OfficerBuilder(RedFlag):
         "摘要写明只是经手、审批、验收的人，只凭字面就不算；上任一年以前的也不算。"
         "同一项工程后来的付款，跟着这项工程算；预支、暂借由别的规则去问。"
         "工程的钱数依次取结算价、合同价、中选价、已付、预算。几种表里都有的，分别写出，金额取最大的一项。"
+        "记在别的类别的误工费，不到 {passed_on} 元、又不像工程款的，也不算。"
     )
     why = N_("发包、验收和付款都由干部决定；自己承揽，就没有人替村里讲价。")
     innocent = N_("同名的另一个人；事先申报，会议表决同意了。")
@@ -121,6 +122,8 @@ class OfficerBuilder(RedFlag):
             if mention is None or mention.officer is None or ADVANCE.search(entry.summary.removeprefix("垫")):
                 continue
             is_firm = mention.person in party_of(payee) != mention.person
+            if "误工" in entry.summary and not (is_works or is_firm) and entry.amount < self.passed_on:
+                continue
             is_spent = entry.category in ("办公费", "会议学习", "水电费") or _EXPENSE.search(entry.summary)
             is_expense = (is_spent and not is_works) or _PASSED_ON.search(entry.summary + entry.remark)
             if is_firm or not is_expense or entry.amount >= self.passed_on:

@@ -30,10 +30,12 @@ from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
 
+_COUNT = r"[\d一二两三四五六七八九十]+"
 _TREAT = (
     "烟酒|香烟|卷烟|[条包买购]烟(?![花雾苗叶囱])|中华烟|[白红啤名]酒|酒水|酒席|"
     "[瓶箱买购]酒(?!精)|茅台|五粮液|宴请|宴席|请客|送礼|礼金|土特产|ktv|足浴|"
-    r"[软硬]盒?中华|中华\d+[条包]|(?<![烤晒种])烟[款钱]|[烟酒]\d+[条包瓶箱件]|酒[款钱]|[黄米洋烧]酒|葡萄酒|"
+    f"[软硬]盒?中华|中华{_COUNT}[条包](?![街路])|{_COUNT}[条包]中华|(?<![烤晒种])烟[款钱]|"
+    f"[烟酒]{_COUNT}[条包瓶箱件]|酒[款钱]|[黄米洋烧]酒|葡萄酒|"
     "芙蓉王|黄鹤楼|利群烟|玉溪烟|苏烟|红塔山|剑南春|泸州老窖|国窖|[汾郎习]酒|[海天梦]之蓝"
 )
 _GUESTS = "(?<!访)(?<!游客)(?<!群众)[接招]待(?!室|站|中心|大厅|日|窗口|台|群众)"
@@ -166,10 +168,15 @@ class FestivalPayouts(RedFlag):
                 if _FESTIVAL_MONEY.search(plain(paid[0].summary)) or not (
                     _pay_rows(books, paid) or is_decided(books, paid[0], paid)
                 ):
+                    summary = plain(paid[0].summary)
+                    word = _FESTIVAL_MONEY.search(summary) or _FESTIVAL.search(summary)
                     message = _(
-                        "{day} 起在节日前后发了 {count} 笔补贴，"
-                        "每笔约 {each} 元，共 {amount} 元，看不出是按出工发的。"
+                        "{day} 起付了 {count} 笔，每笔约 {each} 元，共 {amount} 元，"
+                        "{sign}，看不出是按出工发的。"
                     ).format(
+                        sign=_("摘要里有「{word}」").format(word=word[0])
+                        if word
+                        else _("在法定节假日前 {days} 天内").format(days=self.days),
                         day=paid[0].day,
                         count=len(paid),
                         each=money(paid[0].amount),

@@ -17,6 +17,7 @@ from generator._internal.checks.books.wording import (
     places_of,
     plain,
     same_party,
+    short_name,
     subject_of,
 )
 from generator._internal.checks.figures import money
@@ -46,6 +47,7 @@ class SplitWorks(RedFlag):
         "只写了开标日、没有招标记录的，不算招过标；村里一份可用的招标记录也没有的，列为没有比对。"
         "施工单位写着自建、村集体或待定的，只凭字面就不查。价款依次看合同价、结算价、预算；"
         "没有写价款或施工单位的不查。没有写开工日的，同一年就算相近。"
+        "单位名称只差镇、乡、县或公司、队这类字的，算同一家。"
     )
     why = N_("把一项工程拆成几项，就可以不招标，直接交给选好的人。")
     innocent = N_(
@@ -66,7 +68,7 @@ class SplitWorks(RedFlag):
             is_small = _price(project) and (county_line is None or _price(project) <= county_line)
             if is_small and project.builder and not project.tenders:
                 # A firm's town may stand before its name, and its trade after it.
-                builders.setdefault(firm_of(project.builder)[1][-2:], []).append(project)
+                builders.setdefault(firm_of(short_name(project.builder))[1][-2:], []).append(project)
         for whole in (job for own in builders.values() if len(own) > 1 for job in self._jobs(own)):
             if self._line(whole, county_line) is None:
                 continue
@@ -95,6 +97,8 @@ class SplitWorks(RedFlag):
                     line=money(line),
                     whose=_("程序的默认值") if county_line is None else _("县里定的"),
                 )
+                if len({plain(project.builder) for project in job}) > 1:
+                    message += _("施工单位的写法不全一样，可能是同一家，不能肯定。")
                 if any(project.row.day("开标日") for project in job):
                     message += _("表里写了开标日，但没有找到招标记录。")
                 rows = [project.row for project in job]
