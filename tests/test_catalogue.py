@@ -51,6 +51,7 @@ _DATA_MODULES = {
     "site/answers/later_notices.py",
     "site/answers/fewer_rows.py",
     "site/answers/repeats.py",
+    "site/answers/ledger_payments.py",
     "site/answers/other_records.py",
     "site/village/thing_finder.py",
     "site/village/thing_states.py",

@@ -168,3 +168,22 @@ def test_cash_a_quarter_and_the_day_of_one_debt_of_two_have_answers(county: Smal
 
 def test_a_cleaner_s_wage_names_nobody():
     assert not names_somebody("付保洁员工资") and names_somebody("付保洁员王秀英工资")
+
+
+def test_a_payment_that_is_reversed_and_booked_again_says_so_beside_its_day(county: SmallCounty):
+    months = {
+        "2026-01": ["付水渠工程款,工程建设,,50000", "付电费,水电费,,300"],
+        "2026-02": [
+            "红冲1月水渠工程款（科目有误）,工程建设,,-50000",
+            "水渠工程款转维修,维修养护,,50000",
+            "冲销重复记账的电费,水电费,,-300",
+            "付电费,水电费,,300",
+        ],
+    }
+    write(county, months)
+    largest, site, said = of_year(county)["year_largest"], county.site(), "可能是冲销后重记的"
+
+    assert said in largest.sentence
+    assert [line.value for line in largest.lines if said in line.label] == [50_000]
+    for url in ("", "year/", "year/2026/payments/", "finance/2026-02/"):
+        assert said in text_of(site, url), url

@@ -65,3 +65,19 @@ def test_search_has_the_dividend_of_the_year_before_too(county: SmallCounty):
     county.put("distribution/2024.yaml", PLAN.replace("2025", "2024").replace("2026", "2025"))
 
     assert {"dividend", "dividend@2024"} <= {one.name for one in village_answers(county.book())}
+
+
+def test_a_value_that_is_the_village_or_a_general_word_takes_no_general_question(county: SmallCounty):
+    parties = ("村集体", "村里", "一组", "村民", county.book().village.name)
+    rows = [f"Z{n},村委会,借款,{name},借款,10,0,0,10,," for n, name in enumerate((*parties, "信用社"))]
+    put(county, "debts/2026Q3", *rows)
+    put(county, "cadre_pay/2026Q3", "B1,村委会,村干部,1,100,月,3,300,,")
+    found = answers(county, "debts")
+
+    for name in parties:
+        assert found[f"creditor/{name}"].asked == (f"村委会欠{name}多少钱？",)
+        assert found[f"creditor/{name}"].heading == f"村委会欠{name}"
+    assert "村委会欠信用社 10 元" in found["creditor/信用社"].sentence
+    assert "欠信用社多少钱" in found["creditor/信用社"].asked
+    assert "借款还欠多少钱" not in found["creditor/信用社"].asked
+    assert answers(county, "cadre_pay")["post/村干部"].asked == ("只算表里这样写的：村干部拿多少钱？",)

@@ -50,6 +50,7 @@ from generator._internal.site.answers.other_rows import (
 )
 from generator._internal.site.answers.remainders import with_remainders
 from generator._internal.site.answers.repeats import (
+    is_general,
     like_labels,
     own_debts_remark,
     repeats_a_person,
@@ -151,7 +152,13 @@ class DeclaredAnswer:
             heading = as_average(heading)
         lines = tuple(self._lines(rule.lines)) if rule.lines is not None else ()
         question = self._filled(translate_term(rule.question), rows, first.rows)
-        asked = (self._filled(text, rows, first.rows) if "{" in text else text for text in rule.asked)
+        if question and self._sounds_general(rule.question, rows):
+            question = _("只算表里这样写的：{question}").format(question=question)
+        asked = (
+            self._filled(text, rows, first.rows) if "{" in text else text
+            for text in rule.asked
+            if not self._sounds_general(text, rows)
+        )
         is_over_year = first.rows.is_over_year
         if note := self._note(rows):
             self._remarks.append(note)
@@ -191,6 +198,17 @@ class DeclaredAnswer:
             shares=self._shares,
             note=note,
         )
+
+    def _sounds_general(self, wording: str, rows: Rows) -> bool:
+        """Return whether the cells in a way of asking for one value make it a question about more."""
+        if not self._rule.each:
+            return False
+        names = {name for _words, name, _operation in pieces_of(wording)}
+        fields = [field for field in rows.schema.fields if field.name in names]
+        if not fields or any(field.role in ("entity", "group") for field in fields):
+            return False
+        village = self._village.village.name
+        return all(is_general(str(cell), village) for field in fields for cell in rows.cells(field.name))
 
     def _count(self, rows: Rows) -> None:
         """Remember the rows of which something is said, for the sake of their notes."""

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from operator import attrgetter
 from typing import NamedTuple
@@ -12,6 +13,7 @@ from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.arithmetic.sides import categories_of
 from generator._internal.checks.books.reversals import Reversals, reversals_in
 from generator._internal.checks.books.rows import notes_of
+from generator._internal.checks.books.wording import are_alike
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.resource import Resource
@@ -28,6 +30,9 @@ from generator._internal.site.year.passing_money import Place, money_of
 # What villagers mean by a large payment: 过万.
 LARGE = Decimal(10_000)
 _AMOUNT = attrgetter("amount")
+# After a reversal for one of these reasons nothing is left to book again.
+_FOR_GOOD = re.compile("重复|多[记付]|退")
+_DAYS_TO_REBOOK = 31
 
 
 class Payment(NamedTuple):
@@ -36,7 +41,7 @@ class Payment(NamedTuple):
     ``category`` is as written, ``kind`` as the sums by category have it. ``row`` is the entry's index, and
     ``url`` its address below the village. It ``is_reversed`` if negative entries of the same ledgers cancel
     it, and ``is_questioned`` if any negative entry, even a later one, may concern it, or if
-    ``refunded`` 元 in the income column may.
+    ``refunded`` 元 in the income column may. It ``is_rebooked`` if it seems to replace a reversed entry.
     """
 
     amount: Decimal
@@ -52,6 +57,7 @@ class Payment(NamedTuple):
     is_reversed: bool = False
     is_questioned: bool = False
     refunded: Decimal = ZERO
+    is_rebooked: bool = False
 
     @property
     def place(self) -> Place:
@@ -60,7 +66,11 @@ class Payment(NamedTuple):
 
     @property
     def caution(self) -> str:
-        """Return the words that stand beside a questioned payment, else ""."""
+        """Return the words that stand beside a questioned or rebooked payment, else ""."""
+        rebooked = _("可能是冲销后重记的，钱不一定是这天付的") if self.is_rebooked else ""
+        return _("，").join(filter(None, (rebooked, self._doubt())))
+
+    def _doubt(self) -> str:
         if self.is_questioned and self.refunded:
             wording = _("后来账上有退回 {amount}，可能和这一笔有关")
             return wording.format(amount=number(self.refunded, YUAN).text)
@@ -68,7 +78,7 @@ class Payment(NamedTuple):
 
     def marked(self, label: str) -> str:
         """Return ``label`` with the caution in it, which pictures, shared texts and speech then keep."""
-        return _("{name}（{unit}）").format(name=label, unit=self.caution) if self.is_questioned else label
+        return _("{name}（{unit}）").format(name=label, unit=self.caution) if self.caution else label
 
 
 def questioned_sentence(count: int) -> str:
@@ -86,6 +96,8 @@ def payments_of(village_data: VillageData, resources: Iterable[Resource]) -> lis
                 one._replace(is_questioned=True, refunded=rows[one.row]) if one.row in rows else one
                 for one in own
             ]
+        if places := village_data.once(_rebooked_places, resource.item.name):
+            own = [one._replace(is_rebooked=True) if one.place in places else one for one in own]
         payments += own
     for index in _reversals(payments).cancelled:
         payments[index] = payments[index]._replace(is_reversed=True, is_questioned=False)
@@ -98,10 +110,39 @@ def _reversals(payments: Sequence[Payment]) -> Reversals:
     return reversals_in((one.amount, one.entity, one.category, one.label, one.day) for one in payments)
 
 
+def _all_payments(village_data: VillageData, item_name: str) -> list[Payment]:
+    ledgers = (one for one in village_data.items[item_name] if one.path in village_data.summaries)
+    return [payment for ledger in ledgers for payment in village_data.once(_payments_in, ledger)]
+
+
+def _rebooked_places(village_data: VillageData, item_name: str) -> set[Place]:
+    """Return the entries that follow a reversal and have two of its day, its amount and its subject."""
+    payments = village_data.once(_all_payments, item_name)
+    undoing = [(index, one) for index, one in enumerate(payments) if one.amount < 0]
+    by_day, places = dict[tuple[str, date | None], list[int]](), set[Place]()
+    for index, one in enumerate(payments) if undoing else ():
+        if one.amount > 0:
+            by_day.setdefault((one.entity, one.day), []).append(index)
+    for position, undo in undoing:
+        if undo.day is None or _FOR_GOOD.search(undo.label):
+            continue
+        days = [undo.day + timedelta(days=gap) for gap in range(_DAYS_TO_REBOOK + 1)]
+        later = (index for day in days for index in by_day.get((undo.entity, day), ()))
+        likeness = {
+            one.place: (one.amount == -undo.amount) + (one.day == undo.day) + are_alike(undo.label, one.label)
+            for index in later
+            # Above its reversal, an entry of the same category is the one that is reversed.
+            if ((one := payments[index]).category != undo.category or index > position)
+            and one.place not in places
+        }
+        if likeness and max(likeness.values()) >= 2:
+            places.add(max(likeness, key=likeness.__getitem__))
+    return places
+
+
 def _questioned_rows(village_data: VillageData, item_name: str) -> dict[str, dict[int, Decimal]]:
     """Return by path the rows that a later entry may concern, each with what the other side gave back."""
-    ledgers = (one for one in village_data.items[item_name] if one.path in village_data.summaries)
-    payments = [payment for ledger in ledgers for payment in village_data.once(_payments_in, ledger)]
+    payments = village_data.once(_all_payments, item_name)
     found, rows = _reversals(payments), dict[str, dict[int, Decimal]]()
     for index in found.cancelled | found.questioned:
         rows.setdefault(payments[index].resource.path, {})[payments[index].row] = ZERO

@@ -21,6 +21,11 @@ _BODY = re.compile(
     r"|(?:集体)?(?:股份)?(?:经济(?:合作|联合)社|经联社)|股份合作社"
     r"|(?:第?[\d一二三四五六七八九十]+(?:村民)?小?组|村民小组)(?:集体)?)$"
 )
+# What a question may say of the whole village, or of all things of a kind.
+_GENERAL = re.compile(
+    r"[本全我咱]?(?:村[里上]?|社区|大队)|我们|公家|别人|人家|外[面头边]|其[他它余]|村民|农户|群众|个人"
+    r"|(?:村|村?集体)?(?:干部|工程|项目|资金|资产|土地|合同|补[贴助偿]|工资|[借贷欠]款|债务?|往来款)"
+)
 
 
 def like_labels(labels: Iterable[str]) -> dict[str, list[str]]:
@@ -102,6 +107,12 @@ def own_debts_remark(rows: Rows, wording: str, said: str, village: str) -> str:
         remark = _("「{total}」都是村里自己的几本账之间欠的，不是和外人的账。")
     clause = next((one for one in re.split(r"[，。]|[,.](?: |$)", said) if total.text in one), total.text)
     return remark.format(total=clause, part=part.text)
+
+
+def is_general(value: str, village: str) -> bool:
+    """Return whether a cell names the village, one of its bodies or a whole kind, rather than one thing."""
+    name = re.sub(r"\s|[(（].*", "", value)
+    return name == village or bool(_GENERAL.fullmatch(name)) or _is_own(name, village)
 
 
 def _is_own(party: str, village: str) -> bool:

@@ -182,7 +182,7 @@ class YearPayments:
             notes = self._notes(payment, is_guests) if payment.note or payment.amount >= LARGE else ""
             if payment.is_reversed:
                 notes += f"<br>{escape_html(_('这一笔后来全部冲销了'))}"
-            elif payment.is_questioned:
+            elif payment.caution:
                 notes += f"<br>{escape_html(payment.caution)}"
             lines.append(
                 f'<a class="{self._anchors[payment.kind]}{" g" * is_guests}" href="{home}{payment.url}">'

@@ -315,7 +315,7 @@ self.cunwuQuestion = function (tables, ownName) {
       if (kind === "-" || isOpening) continue;
       if (list === found.words ? !(/^(结余|村里)$/.test(key) && key === list[list.length - 1]) : list.indexOf(key) < 0) list.push(key); // 账上还剩, 我们村
     }
-    if (isOurs && found.words.indexOf("村里") >= 0) found.words.unshift("我"); // in 我们欠村里 we are not the village
+    if (isOurs && /村里|^欠 集体$/.test(found.words.join(" "))) found.words.unshift("我"); // in 我们欠村里 we are not the village
     found.free.sort();
     return found;
   }
