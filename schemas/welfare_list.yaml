@@ -25,7 +25,7 @@ disclosure:
   privacy: {户主: hidden, 组: hidden}
   schemes: {dibao: 低保, tekun: 特困供养, linshi: 临时救助}
   reminders:
-    - {until: display, say: "看{title}的名单，有意见就提"}
+    - {until: display, say: "核对{title}名单"}
   answers:
     dibao:
       question: 低保有几户，发了多少钱？

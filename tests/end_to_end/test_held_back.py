@@ -118,7 +118,8 @@ def test_nothing_of_the_table_is_printed_but_the_row_in_question(planted: Plante
 
 
 def test_its_bytes_are_not_offered_for_download(planted: Planted):
-    assert set(planted.clean) - set(planted.site) == {
+    # With fewer rows the search index may need a file less.
+    assert {path for path in planted.clean.keys() - planted.site.keys() if "/search/" not in path} == {
         "qingshi/data/finance-2026-03.csv",
         "qingshi/data/finance-2026-03-excel.csv",
     }

@@ -18,8 +18,8 @@ from tests.support.sample import ROOT
 
 # With a dozen items in its menu; the sample's fullest village has over sixty.
 USUAL, FULLEST = "shiqiao", "qingshi"
-# Bytes of a page around its own content, before it is compressed.
-MOST = {USUAL: 6_900, FULLEST: 10_500}
+# Bytes of a page around its own content and description, before it is compressed.
+MOST = {USUAL: 6_800, FULLEST: 10_400}
 
 
 @pytest.fixture(scope="module")
@@ -53,5 +53,6 @@ def test_every_kind_of_page_is_filled_as_material_prints_it_whole(
 def test_the_frame_around_a_page_is_small(sites: dict[str, Site], shell: PageRenderer, slug: str):
     for page in sites[slug].pages:
         html = shell.render(sites[slug], page)
-        assert len(html.encode()) - len(page.content.encode()) < MOST[slug], page.url
+        own = page.content + page.description * html.count('description" content=')
+        assert len(html.encode()) - len(own.encode()) < MOST[slug], page.url
         assert re.search(r"^[ \t]", html.replace(page.content, ""), re.MULTILINE) is None, page.url

@@ -237,7 +237,7 @@ def notes_remark(notes: Iterable[RowNote], period: Period | None) -> str:
     ):
         own = {note.period for note in notes}
         wording = (
-            _("其中 {count} 行有备注，见原表。")
+            _("原表 {count} 行有备注。")
             if own == {period}
             else _("其中 {count} 行有备注，见 {period}的原表。")
         )
