@@ -34,7 +34,7 @@ def bank_figures(folder: Path, lines: int = LINES) -> dict[str, float]:
             "--village",
             "qingshi",
             "--as-of",
-            "2026-12-31",
+            "2027-01-05",
         )
         for _run in range(RUNS):
             shutil.rmtree(county / "content_private/qingxi/qingshi/_bank", ignore_errors=True)
