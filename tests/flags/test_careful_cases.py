@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.checks.books.wording import same_party
+from generator._internal.checks.books.sameness import same_party
 from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.income.overpaid import DebtDiffers, ProjectOverpaid
 from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked, ProjectPaymentNotBooked

@@ -21,6 +21,15 @@ _NEW_TERM = roster(
     "村民委员会,主任,甲青松,2026-03-02", "村民委员会,委员,乙山,2026-03-02", published="2026-03-10"
 )
 
+_ELECTED = {
+    "election/2026-04-18.yaml": (
+        Path(__file__).parents[2] / "content/qingxi/qingshi/election/2026-04-18.yaml"
+    )
+    .read_text(encoding="utf-8")
+    .replace("戊氏冬梅", "甲氏青松")
+    .replace("己氏秧田", "丙氏秋兰")
+}
+
 
 def paid(*entries: str) -> Files:
     return ledger(*entries, start="2026-03", end="2026-07")
@@ -130,6 +139,19 @@ _CASES: dict[str, tuple[RedFlag, Files, Files, list[str]]] = {
         {},
         [],
     ),
+    "the replaced are still paid": (
+        MoreOfficersPaid(),
+        _ELECTED | pay(("村干部", 4, 3), stem="2026Q3"),
+        {},
+        ["cadre_pay/2026Q3:2 6000.00"],
+    ),
+    "old and new share a month": (
+        MoreOfficersPaid(),
+        _ELECTED | pay(("村干部", 2, 3), ("委员", 2, 1)),
+        {},
+        [],
+    ),
+    "a builder who was voted out": (OfficerBuilder(), _ELECTED | project("乙山施工队"), {}, []),
     "the director builds": (OfficerBuilder(), project("甲青松"), {}, _PROJECT),
     "a remark is no vote": (OfficerBuilder(), project("乙山施工队", 备注="已申报，已回避表决"), {}, _PROJECT),
     "he wins the tender": (
@@ -200,3 +222,12 @@ def test_an_officer_on_the_welfare_list_is_asked_about_unless_the_records_explai
     tmp_path: Path, files: Files, private: Files, is_raised: bool
 ) -> None:
     check(tmp_path, OfficerOnWelfare(), files, private, ["welfare_list/2026-07-06:2 1200.00"] * is_raised)
+
+
+def test_a_count_that_comes_from_an_election_is_not_called_the_rosters(tmp_path: Path) -> None:
+    [flag] = MoreOfficersPaid().find(
+        books_of(tmp_path, roster() | _ELECTED | pay(("村干部", 4, 3), stem="2026Q3"))
+    )
+    assert isinstance(flag, Flag)
+    assert "同时在任的至多 2 位" in flag.message
+    assert "名册上" not in flag.message

@@ -4,9 +4,12 @@ from __future__ import annotations
 
 import pytest
 
+from generator._internal.checks.books.sameness import Sameness, party_groups, sameness
+from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.income.overpaid import PayAboveTable, ProjectOverpaid
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerTenant
+from generator._internal.flags.payments.amounts import SplitSpending
 from generator._internal.flags.payments.held_money import OpenAdvance
 from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
 from generator._internal.flags.works.split_works import SplitWorks
@@ -34,6 +37,12 @@ def labour(remark):
     return table("cadre_pay/2026Q2", PAY) | paid(*entries)
 
 
+def fee(summary):
+    return table("cadre_pay/2026Q2", PAY) | paid(
+        "08,保洁员工资,干部报酬,,100", f"06,{summary},其他支出,,3140"
+    )
+
+
 def ditches(*builders):
     return table("projects/2026", *(DITCH | {"施工单位": one} for one in builders))
 
@@ -57,6 +66,10 @@ CASES = {
     "officers' pay in the remark": (PayAboveTable, labour("村干部误工补贴"), MAY),
     "a remark that denies it": (PayAboveTable, labour("不含村干部误工补贴"), []),
     "a remark on who approved": (PayAboveTable, labour("村主任审批的民工工资"), []),
+    "a date between post and fee": (PayAboveTable, fee("发村干部2026年4月至6月通讯费"), MAY),
+    "the fee before the post": (PayAboveTable, fee("发第二季度话费（两委成员）"), MAY),
+    "an officer who hands it on": (PayAboveTable, fee("发高龄补贴（村主任经手）"), []),
+    "a fare": (PayAboveTable, fee("报销村干部赴县城参加培训的交通费"), []),
     "a town without its suffix": (SplitWorks, ditches("白云镇石工队", "白云石工队"), HALVES),
     "a town's only builders": (SplitWorks, ditches("白云镇建筑队", "白云建筑队"), HALVES),
     "another town": (SplitWorks, ditches("白云镇石工队", "青山镇石工队"), []),
@@ -97,3 +110,48 @@ def test_a_payout_is_flagged_with_the_condition_that_it_met(tmp_path, entry, sai
 
 def test_a_rule_that_looks_for_words_says_that_the_remark_may_be_unread():
     assert "只写在备注里" in OpenAdvance().stated_rule
+
+
+@pytest.mark.parametrize(
+    ("other", "expected"),
+    [
+        ("示范县 鑫源五金店（王强）", Sameness.CERTAIN),
+        ("鑫源五金经营部", Sameness.LIKELY),
+        ("示范县鑫源五金门市", Sameness.LIKELY),
+        ("鑫原五金店", Sameness.NEAR),
+        ("鑫源饭店", Sameness.OTHER),
+    ],
+)
+def test_two_spellings_are_one_party_as_surely_as_they_show(other, expected):
+    assert sameness("鑫源五金店", other) is sameness(other, "鑫源五金店") is expected
+
+
+def test_a_kind_of_firm_joins_no_two_firms():
+    assert len(set(party_groups(["顺发建筑工程队", "建筑工程队", "天宇建筑工程队"]).values())) == 3
+
+
+def test_payments_to_three_spellings_of_a_shop_are_added_up_whole(tmp_path):
+    rows = [
+        ("02", "购护栏", 4900, "示范县鑫源五金店"),
+        ("03", "购油漆", 4800, "清溪镇鑫源五金经营部"),
+        ("04", "购焊条", 4700, "鑫源五金"),
+    ]
+    files = paid(*(f"{day},{what},维修养护,,{amount}" for day, what, amount, _who in rows))
+    private = parties(*(f"2026-05-{day},{what},{amount},{who},," for day, what, amount, who in rows))
+    [flag] = SplitSpending().find(books_of(tmp_path, files, private=private))
+    assert (flag.amount, flag.is_likely) == (14400, True)
+
+
+def test_an_officers_open_advance_is_one_flag(tmp_path):
+    files = roster() | ledger("2026-03-18,甲青松预支差旅费,其他支出,,3700")
+    [flag] = village_flags(books_of(tmp_path, files, private={})).flags
+    assert flag.name == "officer-debtor"
+    assert "找不到退回或报账" in flag.message
+
+
+def test_a_project_paid_again_is_one_flag(tmp_path):
+    row = DITCH | {"项目号": "2026-07", "合同价": 43000, "已付": 43000}
+    entries = (f"2026-{day},付五组排水沟工程款（项目 2026-07）,工程建设,,43000" for day in ("08-29", "09-22"))
+    flags = village_flags(books_of(tmp_path, table("projects/2026", row) | ledger(*entries))).flags
+    assert "paid-again" not in [flag.name for flag in flags]
+    assert [flag.name for flag in flags if "已经付过" in flag.message] == ["project-overpaid"]

@@ -7,7 +7,8 @@ from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 
 from generator._internal.bank.contradictions import contradiction
 from generator._internal.bank.lines import Line, LineKind
-from generator._internal.checks.books.wording import are_alike, same_party
+from generator._internal.checks.books.sameness import same_party
+from generator._internal.checks.books.wording import are_alike
 
 Pair = tuple[Line, Line]
 Key = Callable[[Line], Hashable]

@@ -13,13 +13,17 @@ from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.config.county_config import CountyConfig, mask_digits
 from generator._internal.flags.flag_ids import with_ids
 from generator._internal.flags.flagged_rows import forget_tables, without_leaks, without_officers
+from generator._internal.flags.income.overpaid import ProjectOverpaid
 from generator._internal.flags.income.undecided import (
     MeetingNotOnRecord,
     MeetingOnOtherMatter,
     NoMeetingNamed,
 )
+from generator._internal.flags.officers.taken_money import OfficerDebtor
 from generator._internal.flags.payments.amounts import RoundSum, SplitSpending
+from generator._internal.flags.payments.held_money import OpenAdvance
 from generator._internal.flags.payments.receipts import NoReceipt
+from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
 from generator._internal.flags.private_facts import with_private_facts
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.flags.registry import RED_FLAGS
@@ -137,11 +141,19 @@ def _joined(found: Sequence[Flag | NotCompared]) -> list[Flag | NotCompared]:
     undecided = (NoMeetingNamed.name, MeetingNotOnRecord.name, MeetingOnOtherMatter.name)
     flags = {at: one for at, one in enumerate(found) if isinstance(one, Flag)}
     kept = dict(enumerate(found))
-    for lesser, greater in ((NoReceipt.name, undecided), (RoundSum.name, (SplitSpending.name,))):
+    for lesser, greater in (
+        (NoReceipt.name, undecided),
+        (RoundSum.name, (SplitSpending.name,)),
+        (PaidTwice.name, (ProjectOverpaid.name,)),
+        (PaidAgain.name, (ProjectOverpaid.name,)),
+        (OpenAdvance.name, (OfficerDebtor.name,)),
+    ):
         asked = {row: at for at, flag in flags.items() if flag.name in greater for row in flag.rows}
         for at, flag in list(flags.items()):
             main = asked.get(flag.rows[0]) if flag.name == lesser else None
-            if main is not None and all(asked.get(row) == main for row in flag.rows):
+            if main is None or (flag.amount or 0) > (flags[main].amount or 0):
+                continue
+            if all(asked.get(row) == main for row in flag.rows):
                 kept[main] = flags[main] = replace(flags[main], message=flags[main].message + flag.message)
                 del kept[at]
     return list(kept.values())

@@ -23,6 +23,7 @@ from operator import attrgetter
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.other_money import FEES, is_mixed, most_towards, other_part
 from generator._internal.checks.books.rows import LedgerEntry, Row
+from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.stated_sums import READERS, ZERO, StatedSum
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import (
@@ -540,6 +541,8 @@ class _Linker:
                     self._index.setdefault(token, []).append(entry)
 
     def _names_party(self, stated: StatedSum, entry: LedgerEntry) -> bool:
+        if self._payees[entry] and same_party(stated.party, self._payees[entry]):
+            return True
         party = party_of(stated.party)
         if stated.kind is kinds.WORKS:
             _town, own, trade = firm_of(party)

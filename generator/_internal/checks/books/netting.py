@@ -9,12 +9,12 @@ from functools import lru_cache
 from operator import itemgetter
 
 from generator._internal.checks.books.rows import LedgerEntry, Reversal
+from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.wording import (
     are_apart,
     pairs_of,
     party_of,
     plain,
-    same_party,
     share_named,
     subject_of,
 )

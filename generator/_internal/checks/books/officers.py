@@ -18,6 +18,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 ROSTER, SUPERVISORS, ELECTION = "roster", "supervision_committee", "election"
 OFFICER_ITEMS = (ROSTER, SUPERVISORS, ELECTION)
 SUPERVISION = "监督委员会"
+_HEAD = ("主任", "村主任", "村委会主任", "居委会主任")
 _HAN = "\u3400-\u9fff"
 # A name of two characters is often a piece of another word, so it counts only between such neighbours.
 _BEFORE = lazy_regex(
@@ -75,7 +76,13 @@ def _stands_alone(name: str, text: str) -> bool:
 
 
 def _officers(books: Books) -> list[Officer]:
-    found = [*_listed(books, ROSTER, "名单"), *_listed(books, SUPERVISORS, "成员"), *_elected(books)]
+    elected = list(_elected(books))
+    found = [*_listed(books, ROSTER, "名单"), *_listed(books, SUPERVISORS, "成员"), *elected]
+    for head in books.rows(ELECTION):
+        winners = [one for one in elected if one.row.resource is head.resource]
+        found = (
+            [_succeeded(books, o, winners, head.text("类型") == "换届") for o in found] if winners else found
+        )
     recalls = [row for row in books.rows(ELECTION, "罢免") if row.text("结果") == "罢免通过"]
     for recall in recalls:
         name, day = _name(recall), recall.day("投票日") or recall.resource.period.end
@@ -85,6 +92,19 @@ def _officers(books: Books) -> list[Officer]:
         ]
     # A masked name, such as 王某某 or 王*, is that of too many.
     return [o for o in found if len(o.name) > 1 and not re.search("[*×]|某$", o.name)]
+
+
+def _succeeded(books: Books, officer: Officer, winners: Sequence[Officer], is_general: bool) -> Officer:
+    """Return the post as ended by an election; only a general one shows who left, but for the head."""
+    day = winners[0].start
+    is_head = officer.post in _HEAD and any(one.post in _HEAD for one in winners)
+    is_seat = is_head or (is_general and re.search("主任|委员", officer.post))
+    if not (is_seat and officer.body.endswith("民委员会") and officer.start < day <= officer.end):
+        return officer
+    # A roster that was published later knows of the election.
+    heads = (head for head in books.rows(ROSTER) if head.resource is officer.row.resource)
+    is_newer = any((head.day("公布日") or date.min) >= day for head in heads)
+    return officer if is_newer else officer._replace(end=day - timedelta(days=1))
 
 
 def _name(row: Row) -> str:

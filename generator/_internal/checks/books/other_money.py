@@ -9,7 +9,7 @@ from decimal import Decimal
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.stated_sums import ZERO, Kind, StatedSum
-from generator._internal.checks.books.wording import plain
+from generator._internal.checks.books.wording import WHEN, plain
 from generator._internal.checks.books.written_sums import parts_in
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -36,7 +36,7 @@ _OTHER = {
 }
 _SET_OFF = lazy_regex("抵|转[为作]|扣")
 _CLAUSE = lazy_regex(f"[及和与含、,;+]|{_SET_OFF.pattern}")
-_INCLUDED = lazy_regex(rf"(?:含|其中)[^,;)\d]{{0,4}}(?:{_BESIDE})(\d+(?:\.\d+)?)元")
+_INCLUDED = lazy_regex(rf"(?:含|其中){WHEN}[^,;)\d]{{0,4}}(?:{_BESIDE})(\d+(?:\.\d+)?)元")
 _PRINCIPAL = lazy_regex("本[金息]|还本")
 _YEARS = lazy_regex(r"(20\d\d)(?:年?[-—~至到、](20\d\d))?[年度](?!\d+月|签|合同|发包|起)")
 _RELATIVE = {

@@ -12,7 +12,7 @@ from generator._internal.checks.books.decisions import Meeting, clauses_of, days
 from generator._internal.checks.books.resolutions import said_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import are_alike, party_of, share_named
+from generator._internal.checks.books.wording import WHEN, are_alike, party_of, share_named
 from generator._internal.checks.books.written_sums import sums_in
 from generator._internal.model.resource import Resource
 from generator._internal.system.lazy_regex import lazy_regex
@@ -20,9 +20,11 @@ from generator._internal.system.lazy_regex import lazy_regex
 ZERO = Decimal(0)
 _DAY, _MONTH, _YEAR = timedelta(1), timedelta(31), timedelta(365)
 PAID_ELSEWHERE = lazy_regex(
-    r"直接?(?:[支拨]?付|拨|转|发|打)|代[管付]|专户|报账制|[不未没]有?(?:进|入|经过?|走)[^，；]{0,6}账"
+    r"直接?(?:[支拨]?付|拨|转|发|打)|代[管付]|专户|报账制|[不未没]有?(?:进|入|经过?|走)[^，,；;。]*账"
 )
-_BOOKED_EARLIER = lazy_regex(r"预[收交缴付]|一次性?[交付缴收]|提前|期初|[上去]年[^，；]{0,6}[收交缴入]")
+_BOOKED_EARLIER = lazy_regex(
+    rf"预[收交缴付]|一次性?[交付缴收]|提前|期初|[上去]年{WHEN}[^，；]{{0,6}}[收交缴入]"
+)
 _OUTSIDE_MONEY = lazy_regex(r"补助|奖补|财政|上级|专项|衔接|[县镇乡市省局]|捐")
 _NOTES = ("备注", "说明", "用在哪里", "用途", "完成情况", "催收情况")
 

@@ -9,6 +9,8 @@ from itertools import pairwise
 
 from generator._internal.system.lazy_regex import lazy_regex
 
+# Months, days and quarters, which may stand between any two words that belong together.
+WHEN = r"(?:\d\d?(?!\d)|[一二三四五六七八九十第、至到~月日份季度上下半的 -])*"
 _YEAR = lazy_regex(r"(?:19|20)\d\d")
 _BRACKETS = lazy_regex(r"\([^()]*\)")
 _PLACE = lazy_regex(r"(\d+|[一二三四五六七八九十]+)(组|社|号)")
@@ -109,20 +111,6 @@ def short_name(name: str) -> str:
     """Return a firm's name without its town's suffix: 白云石工队 of 白云镇石工队."""
     town, own, trade = firm_of(name)
     return re.sub("(?<=..)[省市县区镇乡]", "", town) + own + trade
-
-
-def same_party(first: str, second: str) -> bool:
-    """Return whether two names mean one party; a firm's may have its town, and more of its trade."""
-    short, long = sorted((party_of(first), party_of(second)), key=len)
-    if not short or short == long or (len(short) >= 4 and long.endswith(short)):
-        return bool(short)
-    if len(bare := short_name(first).removesuffix("队")) >= 4 and bare == short_name(second).removesuffix(
-        "队"
-    ):
-        return True
-    (town, own, trade), (other_town, other, other_trade) = firm_of(first), firm_of(second)
-    less, more = sorted((trade.removesuffix("队"), other_trade.removesuffix("队")), key=len)
-    return own == other and bool(more) and less in more and (town in other_town or other_town in town)
 
 
 @lru_cache(maxsize=64)

@@ -8,12 +8,13 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
+from functools import lru_cache
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.links import Link
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
-from generator._internal.checks.books.wording import are_alike, share_named
+from generator._internal.checks.books.wording import are_alike, plain, share_named
 from generator._internal.checks.books.written_sums import sums_in
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import quoted
@@ -34,10 +35,17 @@ from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.period import Period
 from generator._internal.system.lazy_regex import lazy_regex
 
-_BORROWING = lazy_regex("贷款|借入|向.{1,12}借|收到?(?!回)[^还]{0,12}借款|[归偿]?还.{0,12}借款")
+_BORROWING = lazy_regex("贷款|借入|向[^，,；;]+借|收到?(?!回)[^还，,；;]*借款|还[^，,；;]*借款")
+_LOST_TIME = lazy_regex("误工(?!餐)")
 _PAY = lazy_regex(
-    f"误工(?!餐)|(?:{POST.pattern}).{{0,8}}(?:报酬|工资|补[贴助]|津贴|奖|绩效|(?:通讯|交通|电话|值[班守]|加班|辛苦)费)"
+    "报酬|工资|补[贴助]|津贴|奖(?![状品杯牌补])|绩效|[车油话]补|(?:通[讯信]|交通|话|手机|值[班守]|加班|辛苦)等?费"
 )
+# The holder of a post who only passes the money on, and a room that is named after a post.
+_NOT_PAID = lazy_regex(
+    rf"(?:{POST.pattern})(?:办公[室楼]|会议室|活动室|\w{{0,3}}(?:经[手办]|审批|批准|签字|代[发领]|垫付|看望|慰问(?![金费品补])))"
+    rf"|(?:经[手办]|审批|批准|代领)人?:\w*|(?:经[手办]|审批|批准|代领)人\w*"
+)
+_JOURNEY = lazy_regex("出差|差旅|赴|培训|参加|开会|考察|办事")
 _ONLY_MENTIONED = lazy_regex("[不无未另含]|审批|批准|经手|经办|签字|验收|代[发领]")
 _ARREARS = lazy_regex("补发|上季度|[上去]年")
 
@@ -243,6 +251,8 @@ class PayAboveTable(RedFlag):
         "前一期或后一期少发的，先抵掉。写着职务的通讯、交通、值班费也算。写着补发、前一期又没法比的，"
         "列为没有比对。已经过完的一期没有可用的报酬表的，那一期发的钱也列为没有比对。"
         "备注里连同职务写着报酬、补贴的也算，同一句里有不、含、另、审批、经手这类字的除外。"
+        "职务和名目写在摘要的哪里都算；只是经手、代发、去慰问的干部，和报销出差、培训的交通费，不算。"
+        "记在别的类别、只写姓名不写职务的，除了误工都查不出来。"
     )
     why = N_("报酬表按标准填，账上另外再发，只看一张表看不出来。")
     innocent = N_("确实出了工，表里漏填了；补发或提前发了别的季度的。")
@@ -258,7 +268,7 @@ class PayAboveTable(RedFlag):
             tables.setdefault(row.resource.period, []).append(row)
         for resource in books.unusable("cadre_pay"):
             tables.pop(resource.period, None)
-        paid = [e for e in books.payments if e.category in PAY or _PAY.search(e.summary) or _is_pay(e.remark)]
+        paid = [e for e in books.payments if e.category in PAY or _is_pay(e.summary) or _notes_pay(e.remark)]
         entries = {period: [e for e in paid if period.start <= e.day <= period.end] for period in tables}
         compared = {entry for own in entries.values() for entry in own}
         running = Period.holding(books.as_of, next((period.kind for period in tables), "quarter"))
@@ -313,10 +323,19 @@ class PayAboveTable(RedFlag):
         )
 
 
-def _is_pay(remark: str) -> bool:
+@lru_cache(maxsize=8_192)
+def _is_pay(text: str) -> bool:
+    """Return whether ``text`` has lost time, or a post and a word for pay, wherever they stand."""
+    words = plain(text)
+    if _JOURNEY.search(words) and not words.startswith(("发", "补发")):
+        words = words.replace("交通费", "")
+    return bool(_LOST_TIME.search(words) or (_PAY.search(words) and POST.search(_NOT_PAID.sub(",", words))))
+
+
+def _notes_pay(remark: str) -> bool:
     """Return whether a clause of the remark calls the payment an officer's pay."""
-    clauses = re.split("[，,；;。]", remark) if _PAY.search(remark) else ()
-    return any(POST.search(one) and _PAY.search(one) and not _ONLY_MENTIONED.search(one) for one in clauses)
+    clauses = re.split("[，,；;。]", remark) if POST.search(remark) else ()
+    return any(POST.search(one) and _is_pay(one) and not _ONLY_MENTIONED.search(one) for one in clauses)
 
 
 def _sum(entries: Sequence[LedgerEntry]) -> Decimal:

@@ -36,7 +36,9 @@ from generator._internal.system.lazy_regex import lazy_regex
 _WAGES = lazy_regex("工资|报酬|补贴|误工|用工|个工|绩效|津贴")
 _RUNNING = lazy_regex("工资|[电水]费|保洁|清运|社保|保险|月份?")
 _UTILITY = lazy_regex("[电水气]费|水电|[用供][水电]|电量")
-_HANDED_ON = lazy_regex("代[发缴]|补偿[费款]|安置补助|[退缴]税|税款|退还?.{0,6}(?:押金|保证金)")
+_HANDED_ON = lazy_regex(
+    "代[发缴]|补偿[费款]|安置补助|[退缴]税|税款|退(?![耕休役伍])[^，,；;。]*(?:押金|保证金)"
+)
 _TO_HOUSEHOLDS = lazy_regex("兑[付现]|分配|发|[农到各]户|村民")
 # A payment of one subject in this many months is a running cost.
 _MONTHS = 3

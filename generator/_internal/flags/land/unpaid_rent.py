@@ -16,7 +16,7 @@ from generator._internal.checks.books.resolutions import excused, said_on
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.stated_sums import RENT
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import are_alike, are_apart, party_of, plain
+from generator._internal.checks.books.wording import WHEN, are_alike, are_apart, party_of, plain
 from generator._internal.checks.books.written_sums import sums_in
 from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
@@ -44,7 +44,8 @@ _YEAR = lazy_regex(r"20\d\d ?年")
 _TERMS = lazy_regex(r"^(?!.*[已催]).*[交付缴]")
 _SPELT = lazy_regex(r"[一二三四五六七八九十]+(?=[月日号])")
 _YEAR_OWED = lazy_regex(
-    r"(?:(20\d\d)年|[去上往]年|[旧陈](?=欠))[^,;。已]{0,6}(?:欠|租|承包[费款金]|未[交付缴])(?![^,;。]*已)"
+    rf"(?:(20\d\d)年|[去上往]年|[旧陈](?=欠)){WHEN}[^,;。已]{{0,6}}"
+    r"(?:欠|租|承包[费款金]|未[交付缴])(?![^,;。]*已)"
 )
 
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from functools import lru_cache
 
@@ -23,7 +23,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 _LEADERS = lazy_regex("(?:[村居]民)?小?组?组长|组干部")
 _SUPERVISORS = lazy_regex("监督委员会(?:副?主任|成员|委员)?|监委会?(?:副?主任|成员|委员)?")
 _COMMITTEES = lazy_regex("干部|两委|书记|主任|委员|支委")
-_FORMER = lazy_regex("离任|退休|卸任|离职|老干部|驻村|第一书记|挂职|选举|误工|保险")
+_FORMER = lazy_regex("离任|原(?:任|村干部|两委)|退休|卸任|离职|老干部|驻村|第一书记|挂职|选举|误工|保险")
 _HIRED = lazy_regex("聘|后备|文书|会计|报账员|专干|网格员|妇联|妇女|团支|民兵")
 _PAY = lazy_regex("报酬|工资|补贴|绩效")
 _BONUS = lazy_regex("绩效|奖|通讯|交通|考核")
@@ -31,6 +31,8 @@ _ARREARS = lazy_regex("差额|调[增整标资]|提标")
 _COUNT = lazy_regex(r"(?<![\d.每])(\d{1,3}|[一二两三四五六七八九十]{1,3})[人名位](?!均)")
 _MONTH = lazy_regex(r"(?<![\d至到~-])(\d\d?)月(?![至到~-])")
 _GROUPS = (("党组织", "村民委员会", "居民委员会"), ("村民小组", "居民小组"), (SUPERVISION,))
+# A handover that begins so shortly before a period may fall into it.
+_HANDOVER = timedelta(14)
 _Groups = tuple[int, ...]
 
 
@@ -76,6 +78,8 @@ class MoreOfficersPaid(RedFlag):
         "报酬表里补差额、调标准的行也不数。"
         "按工、按年、按次算的，每行单独数；和别的行加起来才多的，列为没有比对。岗位或摘要看不出是干部的，"
         "和账上没有写人数的，数不了。"
+        "名册公布以后换届的，村委会按当选的人数；补选主任的，原主任不再算；"
+        "补选别的职务的，看不出谁离任，新旧都算。一期里人数有变的，按同时在任最多的一天算。"
     )
     why = N_("不在岗的人照领报酬，账上的数仍然是平的。")
     innocent = N_("和干部一起发的聘用人员；新旧交接；名册没有更新。")
@@ -85,7 +89,7 @@ class MoreOfficersPaid(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each group of officers and year."""
-        found: dict[tuple[_Groups, int], list[tuple[_Paid, int, Decimal]]] = {}
+        found: dict[tuple[_Groups, int], list[tuple[_Paid, list[Officer], Decimal]]] = {}
         payrolls = [*_by_pay_table(books), *_by_ledger(books)]
         bodies = [[o for o in officers_of(books) if o.body in group] for group in _GROUPS]
         listed = [any(o.row.resource.item.name != ELECTION for o in group) for group in bodies]
@@ -97,14 +101,17 @@ class MoreOfficersPaid(RedFlag):
             if not all(listed[group] for group in paid.groups):
                 yield self.not_compared(books, _("有一类干部领了报酬，名册里没有这一类，人数没有比对"))
                 continue
-            named = len({name for at in paid.groups for name in _serving(bodies[at], since[at], paid.period)})
+            serving = [o for at in paid.groups for o in _serving(bodies[at], since[at], paid.period)]
+            named = _count(serving)
             before = heads.get(key := (paid.period, paid.groups), 0)
             heads[key] = max(before, paid.count) if paid.is_monthly else before + paid.count
             if paid.count <= named:
                 unsure += [(paid.rows[0], paid.amount)] if not paid.is_monthly and heads[key] > named else []
                 continue
             starts = {o.name: o.start for g in groups for o in sorted(g, key=lambda o: o.start, reverse=True)}
-            begun = sum(paid.period.start <= start <= paid.period.end for start in starts.values())
+            begun = sum(
+                paid.period.start - _HANDOVER <= start <= paid.period.end for start in starts.values()
+            )
             allowed = named + (
                 _hired(books, paid.period) if paid.rows[0].resource.item.name != "cadre_pay" else 0
             )
@@ -112,21 +119,26 @@ class MoreOfficersPaid(RedFlag):
                 like = (p for p in payrolls if p.groups == paid.groups and p.period.end < first)
                 allowed = max(allowed, min(p.count for p in like if p.is_monthly == paid.is_monthly))
             if (excess := paid.months - allowed * paid.span - begun) > 0:
-                one = (paid, named, round(paid.amount * excess / paid.months, 2))
+                one = (paid, serving, round(paid.amount * excess / paid.months, 2))
                 found.setdefault((paid.groups, paid.period.end.year), []).append(one)
         reason = _("有的干部报酬不按月算，人数和别的行加起来多于名册，看不出是不是同一批人。")
         yield from self.unproved(books, reason, unsure)
         for (kinds, year), excesses in found.items():
-            paid, named, _amount = excesses[0]
+            paid, serving, _amount = excesses[0]
             total, sums = sum_by_table((other.rows[0], amount) for other, _named, amount in excesses)
-            message = _("{period}给 {paid} 位干部发了报酬，名册上这一类是 {named} 位。金额是按人头平均估的。")
+            lists = {officer.row.resource.path for officer in serving}
+            elections = (row for row in books.rows(ELECTION) if row.resource.path in lists)
             others = dict.fromkeys(one.period.title for one, *_rest in excesses if one.period != paid.period)
             also = _("{periods}也多发了。").format(periods=_("、").join(others)) if others else ""
             also += _("多发的部分：{sums}").format(sums=sums) if len(excesses) > 1 else ""
             yield self.flag(
-                [*(row for other, *_rest in excesses for row in other.rows), books.rows(ROSTER)[-1]],
+                [
+                    *(row for other, *_rest in excesses for row in other.rows),
+                    books.rows(ROSTER)[-1],
+                    *elections,
+                ],
                 total,
-                message.format(period=paid.period.title, paid=paid.count, named=named) + also,
+                _said_of(books, paid, serving) + also,
                 subject=f"{year}/{kinds}",
                 is_likely=True,
             )
@@ -137,12 +149,37 @@ def _complete_since(group: Sequence[Officer]) -> date:
     return max(min(o.start for o in group if o.body == body) for body in {o.body for o in group})
 
 
-def _serving(group: Sequence[Officer], since: date, period: Period) -> set[str]:
-    """Return who is on the list that is in force in ``period``, or else on the nearest one."""
+def _serving(group: Sequence[Officer], since: date, period: Period) -> list[Officer]:
+    """Return the most who are on the lists in force on one day of ``period``, or else on the nearest."""
     first = min(max(period.start, since), max(officer.end for officer in group))
-    last = max(first, period.end)
-    lists = {o.row.resource.path for o in group if o.start <= last and first <= o.end}
-    return {o.name for o in group if o.row.resource.path in lists and first <= o.end}
+
+    def on(day: date) -> list[Officer]:
+        lists = {o.row.resource.path for o in group if o.serves(day)}
+        return [o for o in group if o.row.resource.path in lists and day <= o.end]
+
+    days = sorted({first, *(o.start for o in group if first < o.start <= period.end)}, reverse=True)
+    return max(map(on, days), key=_count)
+
+
+def _count(officers: Iterable[Officer]) -> int:
+    return len({officer.name for officer in officers})
+
+
+def _said_of(books: Books, paid: _Paid, serving: Sequence[Officer]) -> str:
+    """Return both counts; that of those in office is the roster's only if one roster holds just them."""
+    lists = {o.row.resource.path for o in serving}
+    bodies = {body for group in paid.groups for body in _GROUPS[group]}
+    listed = (o for o in officers_of(books) if o.row.resource.path in lists and o.body in bodies)
+    is_roster = len(lists) == 1 and serving[0].row.resource.item.name == ROSTER
+    message = (
+        _("{period}给 {paid} 位干部发了报酬，名册上这一类是 {named} 位。金额是按人头平均估的。")
+        if is_roster and _count(listed) == _count(serving)
+        else _(
+            "{period}给 {paid} 位干部发了报酬；按任职和选举的记录推算，这一类同时在任的至多 {named} 位。"
+            "金额是按人头平均估的。"
+        )
+    )
+    return message.format(period=paid.period.title, paid=paid.count, named=_count(serving))
 
 
 @lru_cache(maxsize=1_024)

@@ -20,7 +20,10 @@ from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
 
-_TITLE = lazy_regex("村?(?:委会)?副?(?:主任|书记|支书|会计|出纳|文书|报账员)|同意|已审|代签")
+_TITLE = lazy_regex(
+    "村?(?:委会|党?总?支部|党总支|监委会?|妇女|妇联|合作社)?副?兼?"
+    "(?:主任|书记|支书|会计|出纳|文书|报账员|理事长|委员)|同意|已审|代签"
+)
 _BETWEEN = lazy_regex("[、，,；;/／]")
 _Debt = tuple[Mention, Row, Decimal]
 

@@ -22,6 +22,7 @@ from generator._internal.flags.payments.likeness import (
     marked_apart,
     overlap,
     same_payee,
+    spelling_note,
     total_of,
 )
 from generator._internal.flags.payments.receipts import has_period_receipts
@@ -61,6 +62,8 @@ class SplitSpending(RedFlag):
         "只凭字面就不查的：摘要写着工资、租金、利息、水电、保洁、清运、分期或还贷的，"
         "和各笔写着不同月份、季度、节日的。"
         "两笔相差不超过 1 元、像是重复报销的，由重复报销的规则去问，核对时也要看是不是拆开付的。"
+        "名称只差空格、括号、开头的地名或结尾的「店」「经营部」「公司」的，算同一个收款方；"
+        "字号只差一个字的，当作不知道收款方。"
     )
     why = N_("超过限额的支出要开会决定；拆成几笔，每一笔就都不用开会。")
     innocent = N_("几样不相关的东西，碰巧前后脚买。")
@@ -91,7 +94,7 @@ class SplitSpending(RedFlag):
                 and not is_running_cost(entry)
             ):
                 near = (g for g in reversed(groups[-NEIGHBOURS:]) if (entry.day - g[0].day).days <= self.days)
-                group = next((g for g in near if self._belongs(books, g[-1], entry)), None)
+                group = next((g for g in near if self._joins(books, g, entry)), None)
                 if group is None:
                     groups.append([entry])
                 else:
@@ -111,8 +114,17 @@ class SplitSpending(RedFlag):
                     whose=self.whose("large_expense", books.config),
                     amount=money(total),
                 )
-                message += _("收款方是同一个。") if is_known else _("按摘要看可能是同一件事，不能肯定。")
-                yield self.flag([entry.row for entry in group], total, message, is_likely=not is_known)
+                doubt = spelling_note(books, group) if is_known else _("按摘要看可能是同一件事，不能肯定。")
+                message += doubt or _("收款方是同一个。")
+                yield self.flag([entry.row for entry in group], total, message, is_likely=bool(doubt))
+
+    def _joins(self, books: Books, group: Sequence[LedgerEntry], entry: LedgerEntry) -> bool:
+        """Return whether ``entry`` follows the group's last payment, or else the last with a known payee."""
+        known = (one for one in reversed(group[-NEIGHBOURS:]) if same_payee(books, one, entry) is not None)
+        last = next(known, group[-1])
+        return self._belongs(books, last, entry) or (
+            last is not group[-1] and self._belongs(books, group[-1], entry)
+        )
 
     def _belongs(self, books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
         ours, theirs, is_same = first.summary, second.summary, same_payee(books, first, second)

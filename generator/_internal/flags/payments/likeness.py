@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from decimal import Decimal
 from functools import lru_cache
+from itertools import combinations
 from operator import attrgetter
 
 from generator._internal.checks.books.decisions import DecisionState, decision_of
@@ -12,16 +13,17 @@ from generator._internal.checks.books.other_money import is_other_nature
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.readings import readings_of
 from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.sameness import Sameness, party_groups, sameness
 from generator._internal.checks.books.stated_sums import WORKS
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import (
     are_alike,
-    party_of,
+    are_apart,
     plain,
-    same_party,
     share_named,
     subject_of,
 )
+from generator._internal.messages import _
 from generator._internal.system.lazy_regex import lazy_regex
 
 PAY = ("干部报酬", "误工补贴")
@@ -37,9 +39,10 @@ POST = lazy_regex(
     "(?<![老任休])干部|两委|班子|书记|支书|主任|主席|委员(?!会)|会计|出纳|文书|报账员|组长|连长|工作人员"
 )
 _BOUGHT = lazy_regex("[购买](?!电|服务)|设备|工程|安装")
-_SHOP = ("店", "商店", "商行", "门市", "门市部", "经营部", "经销部")
 _DIGITS = str.maketrans("一二三四五六七八九", "123456789")
-_RUNNING = lazy_regex(r"工资|报酬|月租|[租息]金|利息|[电水话网]费|宽带|保洁|清运|分期|月供|贷款|[还偿].*借款")
+_RUNNING = lazy_regex(
+    r"工资|报酬|[月房]租|水电$|[租息]金|利息|[电水话网]费|宽带|保洁|清运|分期|月供|贷款|还贷|[还偿].*借款"
+)
 
 
 @lru_cache(maxsize=8_192)
@@ -75,16 +78,29 @@ def shared_characters(first: str, second: str) -> tuple[int, int]:
 
 
 def same_payee(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool | None:
-    """Return whether one party received both; None unless both payees are known."""
+    """Return whether one party received both; None if a payee is unknown, or the names leave it open."""
     ours = parties_of(books, first).payee
     theirs = parties_of(books, second).payee if ours else ""
-    return _is_one_payee(ours, theirs) if theirs else None
+    if not theirs:
+        return None
+    if (found := sameness(ours, theirs)) >= Sameness.LIKELY:
+        return True
+    if len(set(ours) & set(theirs)) > 1 and not are_apart(ours, theirs):
+        groups = books.once(_payee_groups)
+        if groups.get(ours, ours) == groups.get(theirs, theirs):
+            return True
+    return None if found is Sameness.NEAR else False
 
 
-@lru_cache(maxsize=8_192)
-def _is_one_payee(first: str, second: str) -> bool:
-    short, long = sorted((party_of(first), party_of(second)), key=len)
-    return same_party(first, second) or (len(short) > 1 and long in (short + word for word in _SHOP))
+def _payee_groups(books: Books) -> dict[str, str]:
+    return party_groups(parties_of(books, entry).payee for entry in books.payments)
+
+
+def spelling_note(books: Books, entries: Iterable[LedgerEntry]) -> str:
+    """Return the sentence that the known payees are only likely one, if so."""
+    names = dict.fromkeys(filter(None, (parties_of(books, entry).payee for entry in entries)))
+    is_certain = all(sameness(*pair) is Sameness.CERTAIN for pair in combinations(names, 2))
+    return "" if is_certain else _("收款方的写法不全一样，可能是同一家，不能肯定。")
 
 
 def equal_amounts(

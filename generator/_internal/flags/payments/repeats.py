@@ -24,6 +24,7 @@ from generator._internal.flags.payments.likeness import (
     overlap,
     same_payee,
     shared_characters,
+    spelling_note,
     total_of,
 )
 from generator._internal.flags.red_flag import RedFlag
@@ -54,6 +55,9 @@ class PaidTwice(RedFlag):
         "已经冲销的、收款方不同的、月月都这样成对发的，不算；只有备注写着不同月份或期次的，列为没有比对。"
         "后来退回不到一半的，仍按原来的金额比。收款方只差「店」「经营部」这类字的，算同一家。"
         "附着同一张票据的，由票据的规则去问。金额不含第一笔。"
+        "名称只差空格、括号、开头的地名或结尾的「店」「经营部」「公司」的，算同一个收款方；"
+        "字号只差一个字的，当作不知道收款方。"
+        "已经作为多付的工程款提出的，并在那一条里问。"
     )
     why = N_("把一张单据再报一次，是最省事的多领办法。")
     innocent = N_("同一天付给两个人同样的钱；一笔款分两次转出；记重了，还没有冲销。")
@@ -83,8 +87,10 @@ class PaidTwice(RedFlag):
                             "{day} 有 {count} 笔支出摘要相同，一笔是 {amount} 元，其余的和它相差不超过 1 元。"
                         )
                     ).format(day=first.day, count=len(again) + 1, amount=money(each))
-                    message += _said_of_all([*again, first])
-                    yield self.flag([e.row for e in (*reversed(again), first)], total_of(again), message)
+                    doubt = spelling_note(books, [*again, first])
+                    message += _said_of_all([*again, first]) + doubt
+                    rows = [e.row for e in (*reversed(again), first)]
+                    yield self.flag(rows, total_of(again), message, is_likely=bool(doubt))
         reason = _("有的支出同一天、同样的摘要和金额，只有备注写着不同的月份或期次，无法核对。")
         yield from self.unproved(books, reason, remarked)
 
@@ -109,6 +115,8 @@ class PaidAgain(RedFlag):
         "摘要写着工资、租金、利息、水电、保洁、清运、分期或还贷的，不在同一个月就算按月一笔。"
         "上面说不算的（比如组别不同），金额再零散也不算。后来退回不到一半的，仍按原来的金额比。"
         "金额不含第一笔。"
+        "月份要带「月」字才认得。收款方是不是同一个，和同一天重复报销的规则一样看。"
+        "已经作为多付的工程款提出的，并在那一条里问。"
     )
     why = N_("隔几周换个说法再报一次，逐月看账的人不容易发现；两件不同的事，金额很少正好一样。")
     innocent = N_("分期付款；按月发的工资；同样的东西又买了一次。")

@@ -7,6 +7,7 @@ from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
+from generator._internal.checks.books.sameness import party_groups
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import party_of
 from generator._internal.checks.figures import money
@@ -45,6 +46,7 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
         "cunwu export 写出的 shared_payees.sql 列出全部承接了不止一项的单位。"
         "施工单位写着本村、自建、村民投工或待定的，只凭字面就不算。"
         "没有写合同价或施工单位的，比不了。金额是其中本村的合同价；比例舍去小数。"
+        "单位名称只差开头的地名或公司、队这类字的，算同一家。"
     )
     why = N_("每一项都小到不用比选，在一个村里看不出什么；几个村都找同一家，可能是有人打了招呼。")
     innocent = N_("附近只有这一家能做；乡镇统一比选过，村里没有写。")
@@ -70,10 +72,11 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
     def compare(self, facts: Sequence[UntenderedWork], config: CountyConfig) -> Iterator[Flag]:
         """Yield a flag in each village that gave works to such a builder."""
         areas: dict[tuple[int, str | None], dict[str, list[UntenderedWork]]] = {}
+        firms = party_groups(work.builder for work in sorted(facts, key=lambda work: work.day))
         for is_county in (True, False):
             for work in facts:
                 area = areas.setdefault((work.day.year, None if is_county else work.township), {})
-                area.setdefault(work.builder, []).append(work)
+                area.setdefault(firms[work.builder], []).append(work)
         asked: set[tuple[str, str]] = set()
         for (year, township), builders in areas.items():
             whole = sum(work.price for works in builders.values() for work in works)
@@ -97,6 +100,8 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
                     area=_("全县") if township is None else _("全乡镇"),
                     percent=int(total * 100 / whole),
                 )
+                if is_likely := len({work.builder for work in works}) > 1:
+                    message += _("施工单位的写法不全一样，可能是同一家，不能肯定。")
                 largest = sorted(works, key=lambda work: -work.price)[:NEIGHBOURS]
                 subject = f"{year}/{short_digest(builder)}"
                 for village, own in by_village.items():
@@ -106,7 +111,15 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
                         rows = tuple(work.row for work in (*own, *others))
                         day, is_dated = own[0].day, "开工日" in dict(rows[0].cells)
                         yield Flag(
-                            self.name, village, subject, day, _price(own), message, rows, is_dated=is_dated
+                            self.name,
+                            village,
+                            subject,
+                            day,
+                            _price(own),
+                            message,
+                            rows,
+                            is_likely,
+                            is_dated=is_dated,
                         )
 
 

@@ -8,16 +8,14 @@ from datetime import date
 from decimal import Decimal
 from math import ceil
 
+from generator._internal.checks.books.sameness import party_groups
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import (
     are_alike,
     are_apart,
-    firm_of,
     names_matter,
     places_of,
     plain,
-    same_party,
-    short_name,
     subject_of,
 )
 from generator._internal.checks.figures import money
@@ -48,6 +46,7 @@ class SplitWorks(RedFlag):
         "施工单位写着自建、村集体或待定的，只凭字面就不查。价款依次看合同价、结算价、预算；"
         "没有写价款或施工单位的不查。没有写开工日的，同一年就算相近。"
         "单位名称只差镇、乡、县或公司、队这类字的，算同一家。"
+        "项目名称里有相同的组别或字眼、又没有写着不同组别的，就当作可能在同一地点。"
     )
     why = N_("把一项工程拆成几项，就可以不招标，直接交给选好的人。")
     innocent = N_(
@@ -64,11 +63,11 @@ class SplitWorks(RedFlag):
         """Yield a flag for each set of projects that looks like one job."""
         county_line = books.config.settings.thresholds.get("tender")
         builders: dict[str, list[Project]] = {}
+        firms = party_groups(project.builder for project in books.once(projects_of))
         for project in books.once(projects_of):
             is_small = _price(project) and (county_line is None or _price(project) <= county_line)
             if is_small and project.builder and not project.tenders:
-                # A firm's town may stand before its name, and its trade after it.
-                builders.setdefault(firm_of(short_name(project.builder))[1][-2:], []).append(project)
+                builders.setdefault(firms[project.builder], []).append(project)
         for whole in (job for own in builders.values() if len(own) > 1 for job in self._jobs(own)):
             if self._line(whole, county_line) is None:
                 continue
@@ -86,7 +85,8 @@ class SplitWorks(RedFlag):
                 prices = [_price(project) for project in job]
                 total = sum(prices, ZERO)
                 message = _(
-                    "「{name}」等 {count} 项工程由同一单位施工，时间相近，从名称看在同一地点，"
+                    "「{name}」等 {count} 项工程由同一单位施工，时间相近，"
+                    "名称里有相同的组别或字眼（是不是同一地点，不能肯定），"
                     "都没有找到招标记录。"
                     "最大的一项 {largest} 元，合计 {total} 元，超过招标线 {line} 元（{whose}）。"
                 ).format(
@@ -111,7 +111,7 @@ class SplitWorks(RedFlag):
         return line if sum(prices, ZERO) > line else None
 
     def _jobs(self, projects: Sequence[Project], *, by_grant: bool = False) -> Iterator[list[Project]]:
-        """Yield the sets of projects in which each follows another of its builder and place."""
+        """Yield the sets of projects in which each of one builder follows another of its place."""
         jobs: list[list[Project]] = []
         for project in sorted(projects, key=_start):
             recent = (
@@ -134,7 +134,6 @@ class SplitWorks(RedFlag):
         grants = _grants(first), _grants(second)
         return (
             is_near
-            and same_party(first.builder, second.builder)
             and _are_in_one_place(first.name, second.name)
             and not (by_grant and all(grants) and not are_alike(*grants))
         )

@@ -6,8 +6,9 @@ from collections.abc import Iterator
 from datetime import timedelta
 
 from generator._internal.checks.books.resolutions import resolved_on
+from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import party_of, plain, same_party
+from generator._internal.checks.books.wording import party_of, plain
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.flags.works.projects import Project, offers_of, projects_of
 from generator._internal.messages import N_, _
@@ -19,7 +20,7 @@ _NO_RIVAL = lazy_regex(r"[只仅]有?\s*[一1]\s*家|流标|单一来源|不足\
 _AGAIN = lazy_regex(r"(?:重新|另行|再次)(?:组织|公开)?(?:比选|招标|询价|采购|竞价)[^，,。仍]*(?:。|$)")
 _REPAIR = lazy_regex(r"抢险|抢修|排险|水毁|灾后|应急(?:修|处|加固)")
 _URGENT = lazy_regex(rf"{_REPAIR.pattern}|紧急|先行?(?:[开动施]工)")
-_WITHDRAWN = lazy_regex(r"放弃|弃标|退出|递补|解除合同|取消.{0,4}资格")
+_WITHDRAWN = lazy_regex(r"放弃|弃标|退出|递补|解除合同|取消[^，,；;。]*资格")
 _RENAMED = lazy_regex(r"更名|改名|名称变更|变更名称|原名")
 _REPLACED = lazy_regex(rf"{_WITHDRAWN.pattern}|{_RENAMED.pattern}|改由|[更改]换施工")
 _OWN_TRADE = lazy_regex("劳务|装饰|建材")

@@ -1,0 +1,105 @@
+"""Says whether two names mean one party, for every red flag and link, and groups names by party."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from enum import IntEnum
+from functools import lru_cache
+
+from generator._internal.checks.books.named_party import is_firm, is_same
+from generator._internal.checks.books.wording import are_apart, firm_of, party_of, plain, short_name
+from generator._internal.system.lazy_regex import lazy_regex
+
+_SHOP = lazy_regex(
+    "(?<=..)(?:商[店行场]|门[市店]部?|(?:经营|经销|销售|批发|服务)[部处点店]|专[卖营]店|超市|[店厂])$"
+)
+# A kind of firm, which fits many and so joins none.
+_KIND = lazy_regex(
+    "[县镇乡村]?(?:建[筑设材]|工程|施工|安装|劳务|市政|水利|装饰|五金|农资|百货|文具|广告|队)+"
+)
+_NUMBER = lazy_regex(r"[\d一二三四五六七八九十]")
+# How many names with the same letters one is compared with, so that time stays linear.
+_REACH = 12
+
+
+class Sameness(IntEnum):
+    """How surely two names mean one party. Those that are ``NEAR`` tell neither for it nor against it."""
+
+    OTHER = 0
+    NEAR = 1
+    LIKELY = 2
+    CERTAIN = 3
+
+
+@lru_cache(maxsize=8_192)
+def sameness(first: str, second: str) -> Sameness:
+    """Return how surely two names mean one party; only what a name omits leaves it certain."""
+    if not party_of(first) or not party_of(second) or are_apart(first, second):
+        return Sameness.OTHER
+    if plain(first) == plain(second) or is_same(first, second):
+        return Sameness.CERTAIN
+    if _fit(party_of(first), party_of(second)) or _fit(_bare(first), _bare(second)):
+        return Sameness.LIKELY
+    return Sameness.NEAR if _are_near(first, second) else Sameness.OTHER
+
+
+def same_party(first: str, second: str) -> bool:
+    """Return whether two names certainly or likely mean one party."""
+    return sameness(first, second) >= Sameness.LIKELY
+
+
+def party_groups(names: Iterable[str]) -> dict[str, str]:
+    """Return for each name the first of its party's; two that fit a third are one party."""
+    order = {name: at for at, name in enumerate(dict.fromkeys(names))}
+    heads = {name: name for name in order}
+    seen: dict[str, list[str]] = {}
+
+    def head(name: str) -> str:
+        while heads[name] != name:
+            heads[name] = heads[heads[name]]
+            name = heads[name]
+        return name
+
+    for name in order:
+        bare = _bare(name)
+        keys = (firm_of(bare)[1][:2], firm_of(short_name(bare))[1][-2:])
+        for key in dict.fromkeys((f"={bare}",) if _KIND.fullmatch(bare) else (f"={bare}", *keys)):
+            for other in seen.setdefault(key, [])[-_REACH:]:
+                if head(other) != head(name) and same_party(name, other):
+                    earlier, later = sorted((head(name), head(other)), key=order.__getitem__)
+                    heads[later] = earlier
+            seen[key].append(name)
+    return {name: head(name) for name in order}
+
+
+@lru_cache(maxsize=8_192)
+def _bare(name: str) -> str:
+    return _SHOP.sub("", party_of(name))
+
+
+def _fit(first: str, second: str) -> bool:
+    """Return whether two names differ only in that one has a town, or more of its trade."""
+    short, long = sorted((first, second), key=len)
+    if short == long or (len(short) >= 4 and long.endswith(short)):
+        return True
+    ours, theirs = (short_name(name).removesuffix("队") for name in (first, second))
+    if len(ours) >= 4 and ours == theirs:
+        return True
+    (town, own, trade), (other_town, other, other_trade) = firm_of(first), firm_of(second)
+    less, more = sorted((trade.removesuffix("队"), other_trade.removesuffix("队")), key=len)
+    return own == other and less in more and (town in other_town or other_town in town)
+
+
+def _are_near(first: str, second: str) -> bool:
+    """Return whether firms are one character apart, in a county and in a town, or one is in brackets."""
+    if f"({plain(first)})" in plain(second) or f"({plain(second)})" in plain(first):
+        return True
+    (town, *ours), (other_town, *theirs) = firm_of(_bare(first)), firm_of(_bare(second))
+    if town not in other_town and other_town not in town:
+        return ours == theirs and bool(re.search("[镇乡]$", town)) != bool(re.search("[镇乡]$", other_town))
+    one, other = "".join(ours), "".join(theirs)
+    if len(one) != len(other) or len(one) < 4 or not (is_firm(first) or is_firm(second)):
+        return False
+    differing = [a + b for a, b in zip(one, other, strict=True) if a != b]
+    return len(differing) == 1 and not _NUMBER.search(differing[0])
