@@ -27,19 +27,43 @@ from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
 from generator._internal.flags.private_facts import with_private_facts
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.flags.registry import RED_FLAGS
-from generator._internal.flags.unseen_records import missing_tables, months_named, unused_parties, with_unseen
+from generator._internal.flags.unseen_records import (
+    Unseen,
+    missing_tables,
+    months_named,
+    unseen_by,
+    unused_parties,
+    with_unseen,
+)
 from generator._internal.messages import _, translate_term
 from generator._internal.model.flag import Flag, NotCompared
 
 _Found = TypeVar("_Found")
+# What the items that red flags need are called, for a county that has no schema for one.
+_TITLES = {
+    "cadre_pay": "干部报酬与误工补贴",
+    "contracts": "承包租赁合同",
+    "debts": "债权债务",
+    "distribution": "收益分配",
+    "election": "换届选举",
+    "finance": "财务收支",
+    "land_compensation": "征地补偿",
+    "projects": "工程项目",
+    "resources": "资源",
+    "roster": "干部名册",
+    "subsidy": "补贴发放",
+    "tenders": "招标比选",
+    "welfare_list": "低保特困救助公示",
+}
 
 
 @dataclass(frozen=True, slots=True)
 class VillageFlags:
     """What the red flags found, most money first. Those of ``county_flags`` are about several villages.
 
-    ``facts`` are what the county's red flags compare, by their names. ``left_out`` names the tables that no
-    red flag could see, as sentences. ``failures`` are the tracebacks of red flags that broke.
+    ``facts`` are what the county's red flags compare, by their names, and what they could not see.
+    ``left_out`` names the tables that no red flag could see, as sentences. ``failures`` are the tracebacks of
+    red flags that broke.
     """
 
     flags: tuple[Flag, ...] = ()
@@ -75,6 +99,8 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
         broken = len(failures)
         if isinstance(red_flag, CountyRedFlag) and not lacks_lists:
             facts[name] = _attempt(name, partial(red_flag.facts, books), failures)
+            if facts[name] and (unseen := unseen_by(red_flag, books)):
+                facts[f"{name}/unseen"] = (unseen,)
         if only_facts or not all(_applies(item, books) for item in red_flag.needs):
             continue
         if missing := next((item for item in red_flag.needs if not books.resources(item)), ""):
@@ -114,12 +140,18 @@ def county_flags(results: Iterable[VillageFlags], config: CountyConfig) -> Villa
     failures: list[str] = []
     for name, red_flag in red_flags_of(config).items():
         if isinstance(red_flag, CountyRedFlag) and name in facts:
+            unseen = {one.village: one for one in facts.get(f"{name}/unseen", ()) if isinstance(one, Unseen)}
             found += (
-                # The same red flag may have raised one on this row in its village.
-                replace(one, subject=f"{one.subject}/county") if isinstance(one, Flag) else one
+                _of_county(one, unseen.get(one.village)) if isinstance(one, Flag) else one
                 for one in _attempt(name, partial(red_flag.compare, facts[name], config), failures)
             )
     return _finished(found, failures)
+
+
+def _of_county(flag: Flag, unseen: Unseen | None) -> Flag:
+    # The same red flag may have raised one on this row in its village.
+    flag = replace(flag, subject=f"{flag.subject}/county")
+    return unseen.said_on(flag, flag.day) if unseen else flag
 
 
 def _completed(flag: Flag, red_flag: RedFlag, books: Books) -> Flag:
@@ -180,7 +212,7 @@ def _applies(item: str, books: Books) -> bool:
 
 def _why_missing(item: str, books: Books) -> str:
     versions = books.config.catalogue.versions.get(item)
-    title = translate_term(versions[-1].title) if versions else item
+    title = translate_term(versions[-1].title if versions else _TITLES.get(item, item))
     if books.resources(item):
         return _("「{item}」有一部分有错，暂不公开，那一部分没有比对").format(item=title)
     if any(resource.is_held_back for resource in books.unusable(item)):

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from dataclasses import replace
+from datetime import date
+from typing import NamedTuple
 
 from generator._internal.checks.books.parties import party_files
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -47,24 +49,50 @@ def unused_parties(books: Books) -> list[str]:
     ]
 
 
+class Unseen(NamedTuple):
+    """What a rule could not see in a ``village``: months of the ledger and of its parties, and items.
+
+    The ``held_back`` items are given by their titles.
+    """
+
+    village: str
+    gaps: tuple[Period, ...]
+    without_parties: tuple[Period, ...]
+    held_back: tuple[str, ...]
+
+    def said_on(self, flag: Flag, first: date) -> Flag:
+        """Return ``flag`` as only likely, and saying why, if records from ``first`` on could change it."""
+        said = [
+            sentence.format(months=months_named(own))
+            for sentence, months in (
+                (_("{months} 的账还没有或者暂不公开"), self.gaps),
+                (_("{months} 的收款人、经办人有的没有读进来"), self.without_parties),
+            )
+            if (own := [month for month in months if month.end >= first])
+        ]
+        said += (_("「{item}」有的暂不公开").format(item=translate_term(title)) for title in self.held_back)
+        if not said:
+            return flag
+        caveat = _("{unseen}，所以这件事和它的金额都可能不对。").format(unseen=_("；").join(said))
+        return replace(flag, message=flag.message + caveat, is_likely=True, caveat=caveat)
+
+
+def unseen_by(red_flag: RedFlag, books: Books) -> Unseen | None:
+    """Return what ``red_flag`` reads and is not there; None if all is."""
+    items = dict.fromkeys((*red_flag.needs, *red_flag.also_reads))
+    gaps, unused = tuple(books.gaps if LEDGER in items else ()), list[Period]()
+    if LEDGER in items and books.once(unused_parties):
+        files = books.once(party_files)
+        unused += (r.period for r in books.resources(LEDGER) if r.path in files and files[r.path].unfit != [])
+    held = (one for item in items if item != LEDGER for one in books.unusable(item) if one.is_held_back)
+    titles = tuple(dict.fromkeys(one.item.title for one in held))
+    return Unseen(books.village.slug, gaps, tuple(unused), titles) if gaps or unused or titles else None
+
+
 def with_unseen(flag: Flag, red_flag: RedFlag, books: Books) -> Flag:
     """Return ``flag`` as only likely, and saying why, if records that could change it are not there."""
-    if not (unseen := _("；").join(_unseen(flag, (*red_flag.needs, *red_flag.also_reads), books))):
+    if (unseen := unseen_by(red_flag, books)) is None:
         return flag
-    caveat = _("{unseen}，所以这件事和它的金额都可能不对。").format(unseen=unseen)
-    return replace(flag, message=flag.message + caveat, is_likely=True, caveat=caveat)
-
-
-def _unseen(flag: Flag, items: tuple[str, ...], books: Books) -> Iterator[str]:
-    if LEDGER in items and (books.gaps or books.once(unused_parties)):
-        tables = {(row.item, row.stem) for row in flag.rows}
-        starts = (one.period.start for one in books.package.resources if (one.item.name, one.stem) in tables)
-        first, files = min([flag.day, *starts]), books.once(party_files)
-        if gaps := [month for month in books.gaps if month.end >= first]:
-            yield _("{months} 的账还没有或者暂不公开").format(months=months_named(gaps))
-        unused = (r.period for r in books.resources(LEDGER) if r.path in files and files[r.path].unfit != [])
-        if months := [month for month in unused if month.end >= first]:
-            yield _("{months} 的收款人、经办人有的没有读进来").format(months=months_named(months))
-    for item in dict.fromkeys(items):
-        if item != LEDGER and (held := [one for one in books.unusable(item) if one.is_held_back]):
-            yield _("「{item}」有的暂不公开").format(item=translate_term(held[0].item.title))
+    tables = {(row.item, row.stem) for row in flag.rows}
+    starts = (one.period.start for one in books.package.resources if (one.item.name, one.stem) in tables)
+    return unseen.said_on(flag, min([flag.day, *starts]))

@@ -210,7 +210,10 @@ def _works(books: Books) -> Iterator[StatedSum]:
     projects: dict[str, list[list[Row]]] = {}
     for row in books.rows("projects"):
         # A new year may give the number to another project.
-        runs = projects.setdefault(row.text("项目号"), [])
+        runs = projects.setdefault(key := row.text("项目号"), [])
+        if runs and (last := runs[-1][-1]).resource.period == row.resource.period and not _is_same(last, row):
+            # Two groups may each have a table of the period, with the same numbers.
+            runs = projects.setdefault(f"{key}/{row.resource.slug}", [])
         if not runs or not (re.search(r"20\d\d", row.text("项目号")) or _is_same(runs[-1][-1], row)):
             runs.append([])
         runs[-1].append(row)

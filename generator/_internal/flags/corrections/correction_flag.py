@@ -38,6 +38,12 @@ class CorrectionFlag(RedFlag):
 
     least: Decimal = Decimal(1000)
 
+    @property
+    def stated_rule(self) -> str:
+        """Return the rule, and which changes it leaves alone."""
+        rest = _("一次改动只按最重的一条提出。逐行登记的表只是添了新行、记了后来的进展的，不算改动。")
+        return super().stated_rule + rest
+
     @abstractmethod
     def marks(self, case: CorrectionCase) -> bool:
         """Return whether the correction has this mark."""

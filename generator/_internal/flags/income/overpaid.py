@@ -47,6 +47,7 @@ _NOT_PAID = lazy_regex(
 )
 _JOURNEY = lazy_regex("出差|差旅|赴|培训|参加|开会|考察|办事")
 _ONLY_MENTIONED = lazy_regex("[不无未另含]|审批|批准|经手|经办|签字|验收|代[发领]")
+_FREE_OF_INTEREST = lazy_regex("(?:[无免低]|不计)息|贴息(?=[借贷])")
 _ARREARS = lazy_regex("补发|上季度|[上去]年")
 
 
@@ -211,8 +212,9 @@ class DebtDiffers(_Differs):
     title = N_("借的钱、还的钱，和账上不一样")
     question = N_("这笔借款或还款，钱从哪里来，到了哪里？")
     rule = N_(
-        "债权债务表里借款的增减、应付款的减少，和账上相差 {least} 元以上；或者账上有借入、归还的借款，"
-        "当期的表里没有。摘要写着利息、暂借、预支或备用金的，只凭字面就不当作表里漏列的借款。"
+        "债权债务表里借款的增减和账上相差、应付款的减少比账上付的多 {least} 元以上；"
+        "或者账上有借入、归还的借款，"
+        "当期的表里没有。摘要写着利息、本息、暂借、预支或备用金的，只凭字面就不当作表里漏列的借款。"
         "账上的借款所在的一期没有可用的表的，不查。会议核销、减免了的不提出。"
     )
     why = N_("借来的钱不进账，债却由集体背；没有借过的钱，也可以用还款的名义付出去。")
@@ -231,7 +233,8 @@ class DebtDiffers(_Differs):
             if ("借" not in entry.summary and "贷" not in entry.summary) or entry in linked:
                 continue
             tables = [r for r in books.resources("debts") if r.period.start <= entry.day <= r.period.end]
-            is_loan = _BORROWING.search(entry.summary) and not re.search("息|[暂预]|备用金", entry.summary)
+            text = _FREE_OF_INTEREST.sub("", entry.summary)
+            is_loan = _BORROWING.search(text) and not re.search("(?<!信)息|[暂预]|备用金", text)
             if tables and is_loan and entry.amount >= self.least and entry.category != "利息":
                 message = _("账上 {day} 有一笔 {amount} 元像是借款或还款，「{table}」里没有找到。").format(
                     day=entry.day, amount=money(entry.amount), table=tables[0].title

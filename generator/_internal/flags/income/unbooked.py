@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from bisect import bisect_left
 from collections.abc import Callable, Iterator, Sequence
 from decimal import Decimal
@@ -11,6 +12,7 @@ from typing import ClassVar
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.links import Link
 from generator._internal.checks.books.netting import DEPOSIT, REFUND
+from generator._internal.checks.books.newest_rows import current_rows
 from generator._internal.checks.books.other_money import most_towards, other_nature
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.resolutions import excused
@@ -47,11 +49,18 @@ class Unbooked(RedFlag):
 
     least: Decimal = Decimal(100)
 
+    @property
+    def stated_rule(self) -> str:
+        """Return the rule, and how far the ledger is searched."""
+        reach = _("账上没有写编号的，字词或金额相同的各只看那一期里还没有对上的前 40 笔，和此前的 40 笔。")
+        return super().stated_rule + reach
+
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each missing sum, however many tables state it."""
         matters: dict[object, list[list[Link]]] = {}
         unknown: dict[str, list[Link]] = {}
         weak: dict[str, list[Link]] = {}
+        owed: list[Link] = []
         for link in books.once(joint_links):
             stated = link.stated
             if stated.kind not in self.sums:
@@ -73,6 +82,11 @@ class Unbooked(RedFlag):
                     groups.append([link])
                 else:
                     same.append(link)
+            elif stated.kind is kinds.DIVIDEND:
+                owed.append(link)
+        if len(owed) > 1 and sum(one.missing for one in owed) - _dividends_owed(books, None) >= self.least:
+            reason = _("几年的分红账上都少了，表里列为应付的不够合计，看不出是哪一年的。")
+            unknown[reason] = owed
         yield from (self._flag(books, group) for groups in matters.values() for group in groups)
         yield from self._refunds(books)
         for reason, links in unknown.items():
@@ -95,12 +109,9 @@ class Unbooked(RedFlag):
     def _is_settled(self, books: Books, link: Link) -> bool:
         """Return whether a meeting wrote the debt off, or the dividend is on record as still owed."""
         if link.stated.kind is kinds.DIVIDEND:
-            newest = books.resources("debts")[-1:]
-            rows = (row for row in books.rows("debts") if row.resource is newest[0])
-            owed = (
-                row.number("期末余额") or 0 for row in rows if kinds.DIVIDEND.words.search(row.role("lead"))
+            return (
+                link.missing - _dividends_owed(books, link.stated.row.resource.period.end.year) < self.least
             )
-            return link.missing - sum(owed) < self.least
         is_debt = link.stated.item in ("debts", "receivables")
         said = kinds.said_of(books, link.stated, link.missing, _WRITTEN_OFF) if is_debt else []
         return bool(said) and link.missing - excused(said, link.missing) < self.least
@@ -144,6 +155,23 @@ class Unbooked(RedFlag):
             subject=subject_of_row(stated),
             is_likely=lacks_keys or link.is_likely or may_be_later,
         )
+
+
+def _dividends_owed(books: Books, year: int | None) -> Decimal:
+    """Return the dividends that the village owes, of the plan for ``year`` or else of any."""
+    total = kinds.ZERO
+    for row in current_rows(books, "debts"):
+        if row.text("种类") not in ("应收款", "其他债权") and kinds.DIVIDEND.words.search(row.role("lead")):
+            # A dividend may be called after the year in which it is paid.
+            years = set(map(int, re.findall(r"20\d\d", row.role("lead"))))
+            if (
+                year is None
+                or not years
+                or min(years) - 1 <= year <= max(years)
+                or "以前" in row.role("lead")
+            ):
+                total += row.number("期末余额") or 0
+    return total
 
 
 def _loose_refunds(books: Books) -> list[LedgerEntry]:

@@ -7,7 +7,6 @@ ledger's entries for it, and its *surplus* is what was paid beyond that sum (see
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from datetime import timedelta
 from decimal import Decimal
@@ -40,6 +39,7 @@ _HANDED_ON = lazy_regex(
     "代[发缴]|补偿[费款]|安置补助|[退缴]税|税款|退(?![耕休役伍])[^，,；;。]*(?:押金|保证金)"
 )
 _TO_HOUSEHOLDS = lazy_regex("兑[付现]|分配|发|[农到各]户|村民")
+_CITES = lazy_regex("[经按据].*会|会.*(?:决|通过|同意)")
 # A payment of one subject in this many months is a running cost.
 _MONTHS = 3
 _PASSED = (DecisionState.DECIDED, DecisionState.LIKELY)
@@ -158,7 +158,14 @@ class _Decisions:
 
     def _look_up(self, line: Decimal) -> Iterator[tuple[LedgerEntry, Decision]]:
         books = self._books
-        asked = [entry for entry in books.payments if entry.amount > line or "会" in entry.remark]
+        asked = [
+            entry
+            for entry in books.payments
+            if entry.amount > line
+            or "会" in entry.remark
+            or "决议" in entry.remark
+            or ("会" in entry.summary and _CITES.search(entry.summary))
+        ]
         links = books.once(all_links) if asked else ()
         sum_of = {entry: link.stated for link in reversed(links) for entry in link.entries}
         overpaid = {
@@ -168,10 +175,14 @@ class _Decisions:
             for e in link.surplus
         }
         series: dict[str, dict[tuple[int, int], Decimal]] = {}
-        for entry in asked:
+        # A running cost may be just under the line in its other months.
+        for entry in (*(one for one in books.payments if line < 2 * one.amount), *asked):
             series.setdefault(subject_of(entry.summary), {})[entry.day.year, entry.day.month] = entry.amount
         usual = {subject: median(one.values()) for subject, one in series.items() if len(one) >= _MONTHS}
-        shares = sum((row.number("分配到户") or 0 for row in books.rows("land_compensation")), kinds.ZERO)
+        shares = _shares(books)
+        owed: dict[LedgerEntry, Decimal] = {}
+        for link in (one for one in links if one.stated.kind is kinds.PAYABLE):
+            owed |= {entry: owed.get(entry, 0) + link.booked for entry in link.entries}
         for entry in asked:
             take_readings(books)
             text, stated = entry.summary, sum_of.get(entry)
@@ -182,6 +193,7 @@ class _Decisions:
             )
             # Repaying a listed debt, or paying a dividend as planned, was decided before.
             is_owed = stated is not None and stated.kind is not kinds.WORKS and stated.column != "本期增加"
+            is_owed = is_owed and entry.amount - owed.get(entry, entry.amount) <= line
             is_handed_on = _HANDED_ON.search(text) and (
                 "补" not in text or books.resources("land_compensation")
             )
@@ -191,9 +203,7 @@ class _Decisions:
             shares -= entry.amount if is_share else 0
             keys = [*books.citations(entry.remark), *([stated.key] if stated and stated.key else [])]
             about = text + "".join(f"（{word} {key}）" for word, key in keys)
-            cited = entry.remark + (
-                "；" + text if re.search("[经按据].*会|会.*(?:决|通过|同意)", text) else ""
-            )
+            cited = entry.remark + ("；" + text if _CITES.search(text) else "")
             decision = decision_of(books, cited, about, entry.amount, entry.day, row=entry.row)
             if (
                 stated is not None
@@ -221,6 +231,15 @@ class _Decisions:
                     decision = Decision(DecisionState.UNKNOWN)
             yield entry, decision
         take_readings(books)
+
+
+def _shares(books: Books) -> Decimal:
+    """Return the compensation that goes to households; a later table may list the same payment again."""
+    tables: dict[object, dict[str, Decimal]] = {}
+    for row in books.rows("land_compensation"):
+        own = tables.setdefault(tuple(map(row.text, ("主体", "项目", "补偿种类", "收到"))), {})
+        own[row.resource.path] = own.get(row.resource.path, 0) + (row.number("分配到户") or kinds.ZERO)
+    return sum((max(own.values()) for own in tables.values()), kinds.ZERO)
 
 
 def _is_changed(books: Books, row: Row, entry: LedgerEntry, decision: Decision) -> bool:

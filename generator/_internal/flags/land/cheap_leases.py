@@ -16,6 +16,7 @@ from generator._internal.checks.books.wording import names_matter, plain, subjec
 from generator._internal.checks.books.written_sums import sums_in
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.flags.flagged_rows import without_officers
 from generator._internal.flags.land.leases import ENDLESS, Lease, leases_of, ranked_by_area, years_in
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag, title_of_rows
 from generator._internal.messages import N_, _
@@ -256,7 +257,7 @@ class LowRent(CountyRedFlag[Rents]):
             if state in (DecisionState.DECIDED, DecisionState.LIKELY):
                 yield from self.on_minutes(books, readings)
             else:
-                yield self.flag([lease.row], None, lease.name)
+                yield without_officers(self.flag([lease.row], None, lease.name), books)
 
     def _worded(
         self,

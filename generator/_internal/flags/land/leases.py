@@ -25,6 +25,7 @@ _NO_TERM = lazy_regex("[第前头每满].{1,3}?年|(?<![十限期])一年")
 _ENDLESS = lazy_regex(r"长期|永久|无限期")
 ENDLESS = Decimal("Infinity")
 _STAND_IN_PER_MU = 300
+_IN_YEAR = {"年": 1, "季": 4}
 
 
 @dataclass(slots=True, eq=False)
@@ -76,6 +77,9 @@ def _lease(row: Row) -> Lease:
         else None
     )
     rent, price, total = row.number("年租金"), row.number("单价"), row.number("合同总额")
+    if price and unit in _IN_YEAR and not (row.text("年租金") or total):
+        # The quantity may be the whole term.
+        rent = price * _IN_YEAR[unit]
     if not rent and total and years and years != ENDLESS:
         rent = total / years
     if rent is None:
@@ -91,7 +95,8 @@ def _years(row: Row) -> Decimal | None:
     named = [int(year) for year in _YEAR.findall(term)]
     if len(named) > 1:
         return Decimal(named[-1] - named[0])
-    if not named and (match := _YEARS.search(term)):
+    # Beside a date, a bare number is its day.
+    if (match := _YEARS.search(term)) and (not named or match[0].endswith("年")):
         return Decimal(match[1]) if match[1] else read_sum(f"{match[2]}元")
     if _ENDLESS.search(term):
         return ENDLESS

@@ -66,6 +66,7 @@ class LetWithoutContract(RedFlag):
         "有 {percent}% 以上、至少 {least} 亩没有合同。没有填发包面积、「经营方式」写着家庭承包或到户的，"
         "只凭字面就不查。只看最新的资源表和资产表。各年的合同表都算，那一年以前到期或已终止的除外；"
         "合同没有写面积的，算作全部都有合同。"
+        "合同多于 40 份时，名称不同的只和字词、坐落或面积相同的前 40 份比。"
     )
     why = N_("没有登记的合同，租金就可以不进账。")
     innocent = N_(
@@ -222,7 +223,9 @@ def _size(area: Decimal | None) -> int | None:
 
 
 def _cited(thing: _Thing) -> list[str]:
-    return re.findall(r"[A-Za-z0-9-]+", thing.row.text("备注").partition("合同")[2])
+    before, word, after = thing.row.text("备注").partition("合同")
+    keys = re.findall(r"[A-Za-z0-9]++-[A-Za-z0-9-]+" + ("|[A-Za-z0-9]++(?= ?号? ?$)" if word else ""), before)
+    return [*keys, *re.findall(r"[A-Za-z0-9-]+", after)]
 
 
 def _is_cited(thing: _Thing, lease: Lease) -> bool:

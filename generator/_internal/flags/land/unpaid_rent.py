@@ -22,7 +22,7 @@ from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import lasting_name
 from generator._internal.flags.income.linked import all_links
-from generator._internal.flags.red_flag import RedFlag
+from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -64,11 +64,22 @@ class _Debt:
     is_stated: bool
     is_old: bool
 
-    def is_named_in(self, text: str) -> bool:
+    def is_cited_in(self, text: str) -> bool:
         key, party = self.row.text("合同号"), party_of(self.party)
-        if (len(key) > 3 and key in text) or (party and party in plain(text) and not are_apart(party, text)):
-            return True
-        return are_alike(_ANY_RENT.sub("", self.name), text)
+        return (len(key) > 3 and key in text) or bool(
+            party and party in plain(text) and not are_apart(party, text)
+        )
+
+    def is_named_in(self, text: str) -> bool:
+        return self.is_cited_in(text) or are_alike(_ANY_RENT.sub("", self.name), text)
+
+    def is_paid_by(self, books: Books, entry: LedgerEntry) -> bool:
+        """Return whether ``entry`` names this debt, and not another's contract or tenant."""
+        key, word = self.row.text("合同号"), books.cited_as.get("contracts")
+        if key and (keys := [k for w, k in books.citations(entry.summary + entry.remark) if w == word]):
+            return key in keys
+        text = entry.summary
+        return self.is_cited_in(text) or (self.is_named_in(text) and not books.once(_citing)(text))
 
 
 class UnpaidRent(RedFlag):
@@ -88,6 +99,7 @@ class UnpaidRent(RedFlag):
         "会议同意缓交的，{days} 天之内不问；写了缓到哪个月的，过了就问。写了缓交、减免多少钱的，"
         "其余的照样问；一个钱数管着几笔欠款，或者没有写是谁的，几笔合在一起算。会后才签的合同不算在内。"
         "「欠收」空着的，按「本年应收」减「已收」算；算不出来、又写了本年应收或付款日的，列为没有比对。"
+        "账上写着别的合同号、或者别的欠款人的钱，不算交了这一笔。"
     )
     why = N_("该收的不收，等于白给人用；也可能已经收了，没有入账。")
     innocent = N_(
@@ -110,7 +122,7 @@ class UnpaidRent(RedFlag):
         yield from self.unproved(books, reason, list(_unstated(books)))
         debts: list[_Debt] = []
         matters: dict[object, list[_Debt]] = {}
-        for debt, doubt in _debts(books):
+        for debt, doubt in books.once(_all_debts):
             debts.append(debt)
             if debt.due is not None and debt.due >= books.as_of:
                 continue
@@ -121,11 +133,14 @@ class UnpaidRent(RedFlag):
                 key = debt.row.text("合同号")
                 matters.setdefault((key, debt.amount, debt.due.year) if key else debt, []).append(debt)
         spent: dict[LedgerEntry, Decimal] = {}
+        payers: dict[LedgerEntry, list[_Debt]] = {}
         deferred, since = cache(partial(_deferred, books, debts)), books.as_of - timedelta(self.days)
         asked: dict[_Debt, list[_Debt]] = {}
         under: dict[str, dict[_Debt, None]] = {}
         for same in matters.values():
-            if _is_paid_since(books, debt := same[0], spent):
+            if entries := _paid_since(books, debt := same[0], spent):
+                for entry in entries:
+                    payers.setdefault(entry, []).append(debt)
                 continue
             said = said_on(books, debt.row, debt.amount, partial(_words_on, deferred, same), since)
             if all(sums_in(words, with_rates=False) for words in said):
@@ -136,12 +151,22 @@ class UnpaidRent(RedFlag):
         is_unread = bool(asked) and lacks_minutes(books, since, books.as_of)
         for own, allowed in _together(list(asked), under):
             if allowed < _total(own):
-                yield self._of_debts(books, [asked[one] for one in own], allowed, is_unread=is_unread)
+                rivals = {e: payers[e] for one in own for e in _arrears(books, one) if e in payers}
+                yield self._of_debts(books, [asked[one] for one in own], allowed, rivals, is_unread=is_unread)
 
     def _of_debts(
-        self, books: Books, matters: Sequence[Sequence[_Debt]], allowed: Decimal, *, is_unread: bool
+        self,
+        books: Books,
+        matters: Sequence[Sequence[_Debt]],
+        allowed: Decimal,
+        rivals: dict[LedgerEntry, list[_Debt]],
+        *,
+        is_unread: bool,
     ) -> Flag:
-        """Return the flag on the ``matters``, of which meetings ``allowed`` so much in all to wait."""
+        """Return the flag on the ``matters``, of which meetings ``allowed`` so much in all to wait.
+
+        ``rivals`` are the entries that fit them too, each with the debts that it was taken for.
+        """
         own = [same[0] for same in matters]
         debt, is_joint = own[0], len(own) > 1
         message = (
@@ -166,21 +191,25 @@ class UnpaidRent(RedFlag):
         if is_old := any(one.is_old for one in own):
             message += _("以后的表里没有找到这笔欠款，也可能后来已经交了。")
         is_inferred = not all(_is_shown_overdue(books, one) for one in own)
-        if paid := dict.fromkeys(entry for one in own for entry in _uncounted(books, one)):
+        if others := list(dict.fromkeys(one.row for debts in rivals.values() for one in debts)):
+            message += _("{entries}补交的钱看不出是哪一笔的，算给了{rows}；欠着的也可能是那里的。").format(
+                entries=title_of_rows([entry.row for entry in rivals]), rows=title_of_rows(others)
+            )
+        if paid := dict.fromkeys(e for one in own for e in _uncounted(books, one) if e not in rivals):
             message += _("账上另有 {amount} 元可能是交的这笔租金，表里没有算，这里也没有减去。").format(
                 amount=money(sum((one.amount for one in paid), ZERO))
             )
-        elif is_inferred and not is_joint:
+        elif is_inferred and not (is_joint or rivals):
             message += _("制表以后的账上，也没有找到这笔钱。")
         # A contract's row owes its own year's rent; a receivable is one debt in every table.
         year = f"/{debt.row.resource.period.text}" if _is_contract(debt.row) else ""
         return self.flag(
-            [*(one.row for same in matters for one in same), *(one.row for one in paid)],
+            [*(one.row for same in matters for one in same), *others, *(one.row for one in (*paid, *rivals))],
             _total(own) - allowed,
             message,
             day=debt.due,
             subject=lasting_name(debt.row) + year,
-            is_likely=is_inferred or is_unread or is_old or is_joint,
+            is_likely=is_inferred or is_unread or is_old or is_joint or bool(rivals),
             is_dated=True,
         )
 
@@ -275,6 +304,15 @@ def _debts(books: Books) -> Iterator[tuple[_Debt, str]]:
             )
 
 
+def _all_debts(books: Books) -> list[tuple[_Debt, str]]:
+    return list(_debts(books))
+
+
+def _citing(books: Books) -> Callable[[str], bool]:
+    """Return the test of whether a text names the contract or the tenant of any debt."""
+    return cache(lambda text: any(debt.is_cited_in(text) for debt, _doubt in books.once(_all_debts)))
+
+
 def _unstated(books: Books) -> Iterator[tuple[Row, Decimal]]:
     """Yield the contracts of which no cell tells whether the rent that is due came in, with that rent."""
     for row in books.rows("contracts"):
@@ -365,7 +403,7 @@ def _is_paid_in_time(books: Books, debt: _Debt) -> bool:
         return False
     later = _rents(books, debt, reporting_day(debt.row.resource, books.as_of) + timedelta(1))
     end = max(debt.row.resource.period.end, debt.due or date.min) if debt.is_old else date.max
-    return sum(one.amount for one in later if one.day <= end and debt.is_named_in(one.summary)) >= debt.amount
+    return sum(one.amount for one in later if one.day <= end and debt.is_paid_by(books, one)) >= debt.amount
 
 
 def _rents(books: Books, debt: _Debt, since: date) -> Iterator[LedgerEntry]:
@@ -376,27 +414,35 @@ def _rents(books: Books, debt: _Debt, since: date) -> Iterator[LedgerEntry]:
             yield one
 
 
-def _is_paid_since(books: Books, debt: _Debt, spent: dict[LedgerEntry, Decimal]) -> bool:
-    """Return whether the ledger has the money after the table's end, not as another year's nor ``spent``."""
-    end, rest, shares = debt.row.resource.period.end, debt.amount, {}
+def _arrears(books: Books, debt: _Debt) -> Iterator[LedgerEntry]:
+    """Yield what the ledger has for a debt after the table's end, and not as another year's."""
+    end = debt.row.resource.period.end
     years = {end.year, (debt.due or end).year, *years_in(debt.name, end)}
-    for one in books.incomes:
-        if (
-            one.day > end
-            and (_ARREARS.search(one.summary) or f"{end.year}年" in plain(one.summary))
-            and debt.is_named_in(one.summary)
-            and not is_other_nature(RENT, one, debt.name)
-            and not (
-                _is_contract(debt.row)
-                and _YEAR.search(one.summary)
-                and years.isdisjoint(years_in(one.summary, one.day))
-            )
-        ):
-            share = min(rest, one.amount - spent.get(one, ZERO))
+    return (
+        one
+        for one in books.incomes
+        if one.day > end
+        and (_ARREARS.search(one.summary) or f"{end.year}年" in plain(one.summary))
+        and debt.is_paid_by(books, one)
+        and not is_other_nature(RENT, one, debt.name)
+        and not (
+            _is_contract(debt.row)
+            and _YEAR.search(one.summary)
+            and years.isdisjoint(years_in(one.summary, one.day))
+        )
+    )
+
+
+def _paid_since(books: Books, debt: _Debt, spent: dict[LedgerEntry, Decimal]) -> list[LedgerEntry]:
+    """Return the arrears that pay all of a debt with what is not ``spent`` of them, and spend that."""
+    rest, shares = debt.amount, {}
+    for one in _arrears(books, debt):
+        if share := min(rest, one.amount - spent.get(one, ZERO)):
             shares[one], rest = spent.get(one, ZERO) + share, rest - share
-    if not rest:
-        spent.update(shares)
-    return not rest
+    if rest:
+        return []
+    spent.update(shares)
+    return list(shares)
 
 
 def _uncounted(books: Books, debt: _Debt) -> list[LedgerEntry]:
@@ -407,7 +453,7 @@ def _uncounted(books: Books, debt: _Debt) -> list[LedgerEntry]:
         one
         for one in _rents(books, debt, period.start)
         if one not in counted
-        and debt.is_named_in(one.summary)
+        and debt.is_paid_by(books, one)
         and (
             period.end.year in (years_in(one.summary, one.day) or {one.day.year})
             if is_running

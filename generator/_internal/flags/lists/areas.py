@@ -20,7 +20,7 @@ from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
-_NO_FIELD = lazy_regex("水面|建设用地|[鱼堰水池]塘$|水库$")
+_NO_FIELD = lazy_regex("水面|建设用地|(?:[鱼堰水池山]塘|水库)(?!.*[田地土园林山坡])")
 _FEWEST = 5
 _NEAR = Decimal("0.05")
 
@@ -113,7 +113,7 @@ class GrowingArea(RedFlag):
                 continue
             message = _(
                 "名单第 {line} 行这一户的面积，从 {year} 年的 {first} 亩增加到 {area} 亩，多了 "
-                "{percent}% 以上（程序的默认值），别的户没有相应减少。往年的行是按组和姓名对上的。"
+                "{percent}% 以上（程序的默认值），别的户合起来没有相应减少。往年的行是按组和姓名对上的。"
             ).format(
                 line=entry.row.line,
                 year=run[-1].resource.period.start.year,
@@ -288,5 +288,6 @@ def _rents(books: Books, entry: ListEntry, area: Decimal) -> bool:
         if party_of(lease.row.text("承包方")).endswith(name)
         and not _NO_FIELD.search(lease.row.text("标的"))
         and (lease.row.day("到期日") or start) >= start
+        and (lease.row.text("状态") != "已终止" or lease.row.resource.period.end >= start)
     )
     return sum(own, ZERO) * 5 >= area * 4

@@ -111,6 +111,9 @@ def _repeats(lists: _Lists) -> Iterator[tuple[ListEntry, ListEntry]]:
             first = seen.setdefault(entry.household, entry)
             if first is entry and is_by_area and entry.quantity % _HALF:
                 first = seen.setdefault((entry.household[1], entry.quantity), entry)
+            if first is not entry and _is_explained(first, entry):
+                # What is paid beside the first row may itself stand twice.
+                first = seen.setdefault((entry.household, entry.row.text("类别"), resource.path), entry)
             if first is not entry and not _is_explained(first, entry):
                 yield first, entry
 

@@ -379,7 +379,7 @@ class CashAboveLimit(RedFlag):
     question = N_("这些现金还在保险柜里吗？")
     rule = N_(
         "一个主体账上的现金超过 {cash_limit} 元，{days} 个工作日内没有发出去或存回银行。"
-        "只看账户写着「现金」的行的结余；金额是最多时的结余。"
+        "只看账户写着「现金」的行的结余；金额是最多时的结余。那几天的账不在这里的，列为没有比对。"
     )
     why = N_("账上的现金多而不动，柜里放的可能是白条，钱已经被人拿去用了。")
     innocent = N_("取了现金准备发放，发放的日子推迟了。")
@@ -389,7 +389,7 @@ class CashAboveLimit(RedFlag):
     cash_limit: Decimal = Decimal(5000)
     days: int = 3
 
-    def find(self, books: Books) -> Iterator[Flag]:
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each stretch of days above the limit, on the row with which it begins."""
         for balances in _cash_balances(books).values():
             at = 0
@@ -403,6 +403,10 @@ class CashAboveLimit(RedFlag):
                 if (balances[at][0] if at < len(balances) else books.as_of) <= allowed:
                     continue
                 _day, peak, highest = max(stretch, key=itemgetter(1))
+                if not books.covers(start, allowed):
+                    reason = _("账上的现金超过限额，此后几天的账不在这里，不知道有没有发出去或存回银行。")
+                    yield from self.unproved(books, reason, [(first, peak)])
+                    continue
                 message = _("从 {day} 起账上的现金超过 {line} 元（{whose}），最多时 {amount} 元。").format(
                     day=start,
                     line=money(self.cash_limit),

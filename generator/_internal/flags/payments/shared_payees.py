@@ -15,6 +15,7 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.flags.flagged_rows import flagged_row
 from generator._internal.flags.payments.likeness import NEIGHBOURS
 from generator._internal.flags.red_flag import CountyRedFlag
+from generator._internal.flags.works.projects import projects_of
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, FlaggedRow, short_digest
 from generator._internal.system.lazy_regex import lazy_regex
@@ -52,6 +53,7 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
     innocent = N_("附近只有这一家能做；乡镇统一比选过，村里没有写。")
     look_at = N_("各村是怎么找到这一家的，有没有问过别家的价，它和乡镇、村里的人有没有关系。")
     needs = ("projects",)
+    also_reads = ("tenders",)
 
     villages: int = 3
     tender: Decimal = Decimal(100_000)
@@ -59,12 +61,11 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
 
     def facts(self, books: Books) -> Iterator[UntenderedWork]:
         """Yield each work that was given without a tender, as the latest table has it."""
-        latest = {(row.text("项目号"), row.text("项目")): row for row in books.rows("projects")}
-        tendered = {row.text("项目号") for row in books.rows("tenders")}
         days = {row.day("开标日") for row in books.rows("tenders")}
-        for (key, _name), row in latest.items():
+        for project in books.once(projects_of):
+            row = project.row
             price, builder = row.number("合同价"), party_of(row.text("施工单位"))
-            is_tendered = key in tendered or (row.day("开标日") and (not days or row.day("开标日") in days))
+            is_tendered = project.tenders or (row.day("开标日") and (not days or row.day("开标日") in days))
             if price and not is_tendered and not _NO_BUILDER.search(builder):
                 day = row.day("开工日") or row.resource.period.end
                 yield UntenderedWork(books.village.township, builder, day, price, flagged_row(row))

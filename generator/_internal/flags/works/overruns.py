@@ -49,10 +49,9 @@ class SettlementAboveContract(RedFlag):
             agreed = row.number("合同价") or sum(
                 (tender.number("合同价") or tender.number("中选价") or ZERO for tender in tenders), ZERO
             )
-            since = row.day("开标日") or row.day("开工日")
             if not (final and agreed) or final <= agreed:
                 continue
-            if (allowed := allowed_price(books, row, agreed, final, since)) >= final:
+            if (allowed := allowed_price(books, row, agreed, final, project.opened)) >= final:
                 continue
             message = (
                 _("「{name}」结算价 {final} 元，比合同价 {agreed} 元多 {more} 元，")
@@ -60,6 +59,8 @@ class SettlementAboveContract(RedFlag):
                 else _("「{name}」已付 {final} 元，比合同价 {agreed} 元多 {more} 元，")
             ).format(name=project.name, final=money(final), agreed=money(agreed), more=money(final - agreed))
             message += _approved_part(allowed - agreed)
+            if not all(tender.number("合同价") for tender in tenders):
+                message += _("没有写合同价的，用的是中选价。")
             yield self.flag(
                 [row, *tenders],
                 final - agreed,
@@ -78,7 +79,7 @@ class ContractAboveOffer(RedFlag):
     question = N_("签合同时为什么加了价？是哪次会议同意的？")
     rule = N_(
         "工程表或招标记录里的合同价高于中选价。分几个标段招标的，中选价加在一起算。"
-        "会议同意了变更却没有写钱数的，列为没有比对。名称相同的几次招标只算最后一次。"
+        "会议同意了变更却没有写钱数的，列为没有比对。和工程表比时，名称相同的几次招标只算最后一次。"
         "没有写合同价或中选价的不查。金额是比中选价多出的全部，含会议同意的那一部分。"
     )
     why = N_("先报低价中选，签合同时再加上去，别家就白比了。")

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from datetime import date
 
 from generator._internal.checks.books.newest_rows import newest_rows
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import are_apart, party_of, share_named, subject_of
+from generator._internal.checks.books.wording import are_alike, are_apart, party_of, share_named, subject_of
 from generator._internal.messages import _
 
 _NO_BUILDER = ("待定", "待比选", "待招标", "未定", "无", "暂无", "自建", "村集体", "村委会")
@@ -16,7 +17,7 @@ _NO_BUILDER = ("待定", "待比选", "待招标", "未定", "无", "暂无", "�
 
 @dataclass(slots=True, eq=False)
 class Project:
-    """A project's newest row and its tenders, oldest first; ``is_likely`` if only its name joins one."""
+    """A project's newest row and its tenders, oldest first; ``is_likely`` if only name or day joins one."""
 
     row: Row
     tenders: list[Row] = field(default_factory=list)
@@ -34,9 +35,15 @@ class Project:
         return "" if party_of(builder) in ("", *_NO_BUILDER) else builder
 
     @property
+    def opened(self) -> date | None:
+        """Return the day on which its offers were opened, or else the work began."""
+        days = (row.day("开标日") for row in (self.row, *self.tenders))
+        return next(filter(None, days), self.row.day("开工日"))
+
+    @property
     def link_note(self) -> str:
         """Return the sentence that says so if the link to a tender is only likely."""
-        return _("招标记录是按项目名称对上的，可能不是同一项工程。") if self.is_likely else ""
+        return _("招标记录是按项目名称或开标日对上的，可能不是同一项工程。") if self.is_likely else ""
 
 
 def projects_of(books: Books) -> Sequence[Project]:
@@ -48,6 +55,7 @@ def projects_of(books: Books) -> Sequence[Project]:
             if project.row.text(column):
                 known.setdefault((column, project.row.text(column)), []).append(project)
         known.setdefault(("项目", subject_of(project.name)), []).append(project)
+    by_day_alone: list[tuple[Project, Row]] = []
     for tender in books.rows("tenders"):
         name, day = tender.text("项目"), tender.resource.period.end
         key = tender.text("项目号") or next((key for _word, key in books.citations(name)), "")
@@ -66,8 +74,15 @@ def projects_of(books: Books) -> Sequence[Project]:
             ]
         if found:
             project = max(reversed(found), key=lambda one: share_named(one.name, name))
-            project.tenders.append(tender)
-            project.is_likely |= not declared
+            if declared and ("项目号", key) not in known and not are_alike(project.name, name):
+                by_day_alone.append((project, tender))
+            else:
+                project.tenders.append(tender)
+                project.is_likely |= not declared
+    # Offers for several things may be opened on one day.
+    for project, tender in [one for one in by_day_alone if not one[0].tenders]:
+        project.tenders.append(tender)
+        project.is_likely = True
     return projects
 
 

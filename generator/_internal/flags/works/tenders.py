@@ -128,7 +128,7 @@ class BuilderNotWinner(RedFlag):
     rule = N_(
         "工程表里的施工单位，不是这项工程任何一次招标的中选单位。空格和「有限公司」之类不算不同；"
         "字号相同的劳务、装饰、建材公司是另一家。施工单位写着自建、村集体或待定的，只凭字面就不查。"
-        "招标记录按项目号、开标日或名称对到工程上；对不上的，和没有写施工单位的，不查。"
+        "招标记录按项目号、开标日或名称对到工程上；对不上的列为没有比对（竞价除外），没有写施工单位的不查。"
     )
     why = N_("借别人的资质中标，或者中标以后转手，真正做的人没有经过比选。")
     innocent = N_(
@@ -141,6 +141,10 @@ class BuilderNotWinner(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each project whose builder won none of its tenders."""
+        joined = {tender for project in books.once(projects_of) for tender in project.tenders}
+        loose = (one for one in books.rows("tenders") if one not in joined and one.text("方式") != "竞价")
+        reason = _("有的招标记录对不到工程表里的哪一项，施工单位、开工日和价款没有和它比对。")
+        yield from self.unproved(books, reason, [(one, one.number("中选价")) for one in loose])
         for project in books.once(projects_of):
             row, tenders = project.row, project.tenders
             if not tenders or not project.builder:
