@@ -180,7 +180,7 @@ CASES = {
     "one word in common": (
         SplitSpending,
         paid("05-04,三组蓄水池清淤用工和水泵租用,维修养护,2940", PUMP, PUMP),
-        [],
+        ["finance/2026-05:4 5720.00"],
     ),
     "instalments of one invoice": (SplitSpending, instalments("a", "a"), []),
     "instalments with an invoice each": (SplitSpending, instalments("a", "b"), ["finance/2026-05:3 8000.00"]),

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import pytest
 
+from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.lists.areas import CollectiveFieldArea, GrowingArea, LargeArea
 from generator._internal.flags.lists.listed_twice import ListedTwice
 from generator._internal.flags.lists.short_rates import RateBelowStandard, Standard
 from generator._internal.flags.lists.votes import VotesOutOfSight
-from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.model.flag import NotCompared
 from tests.support.counties import ROOT
 from tests.support.flags.books import books_of, raised
 from tests.support.flags.registers import subsidies, table
@@ -45,22 +46,22 @@ def years(*areas):
         (farmland("一组,向某子,36.39"), FIELD, "collective-field-area"),
         (farmland("一组,向某子,36.40"), FIELD | RENTED, ""),
         (years(4, 5, 6), {}, "growing-area"),
-        (years(4, 40), {}, "growing-area"),
+        (years(4, 40), {}, "large-area growing-area"),
         (years(4, 5), {}, ""),
         (years(6, 4, 5), {}, ""),
         (years(4, 40), RENTED, ""),
         (years(40) | farmland("一组,向某子,4", "一组,向某丑,36", stem="2025Q1--farmland"), {}, ""),
     ],
 )
-def test_an_area_that_the_records_do_not_explain_gives_one_flag_without_a_name(
+def test_an_area_that_the_records_do_not_explain_is_asked_about_without_a_name(
     tmp_path, lists, public, expected
 ):
     books = books_of(tmp_path, public, private=lists)
-    found = (one for kind in (LargeArea, GrowingArea, CollectiveFieldArea) for one in kind().find(books))
-    flags = [one for one in found if isinstance(one, Flag)]
-    assert [(flag.name, flag.rows[0].stem, flag.rows[0].line) for flag in flags] == (
-        [(expected, "2026Q1--farmland", 2)] if expected else []
-    )
+    names = {kind.name for kind in (LargeArea, GrowingArea, CollectiveFieldArea)}
+    flags = [one for one in village_flags(books).flags if one.name in names]
+    assert [(flag.name, flag.rows[0].stem, flag.rows[0].line) for flag in flags] == [
+        (name, "2026Q1--farmland", 2) for name in expected.split()
+    ]
     assert "向某" not in repr(flags)
 
 

@@ -91,7 +91,7 @@ PLANTED = {
     ),
     "works paid off the books": (WORKS, [], "project-payment-not-booked projects/2026:2 50000.00"),
     "works paid twice": (
-        WORKS,
+        WORKS | meeting("2026-03-28", "硬化三组道路", "同意硬化三组道路（项目 2026-02），预算 100000 元。"),
         [PAID, PAID.replace("07-16", "09-01")],
         "project-overpaid finance/2026-09:3 50000.00",
     ),

@@ -19,6 +19,7 @@ from generator._internal.flags.income.undecided import (
     MeetingOnOtherMatter,
     NoMeetingNamed,
 )
+from generator._internal.flags.lists.areas import CollectiveFieldArea, LargeArea
 from generator._internal.flags.officers.taken_money import OfficerDebtor
 from generator._internal.flags.payments.amounts import RoundSum, SplitSpending
 from generator._internal.flags.payments.held_money import OpenAdvance
@@ -169,24 +170,24 @@ def _attempt(name: str, look: Callable[[], Iterable[_Found]], failures: list[str
 
 
 def _joined(found: Sequence[Flag | NotCompared]) -> list[Flag | NotCompared]:
-    """Return ``found`` with one flag for payments that a lesser red flag asks about too."""
+    """Return ``found`` with one flag where it covers another, whose figures and question it takes on."""
     undecided = (NoMeetingNamed.name, MeetingNotOnRecord.name, MeetingOnOtherMatter.name)
     flags = {at: one for at, one in enumerate(found) if isinstance(one, Flag)}
     kept = dict(enumerate(found))
     for lesser, greater in (
-        (NoReceipt.name, undecided),
-        (RoundSum.name, (SplitSpending.name,)),
-        (PaidTwice.name, (ProjectOverpaid.name,)),
-        (PaidAgain.name, (ProjectOverpaid.name,)),
-        (OpenAdvance.name, (OfficerDebtor.name,)),
+        (NoReceipt, undecided),
+        (RoundSum, (SplitSpending.name,)),
+        (PaidTwice, (ProjectOverpaid.name,)),
+        (PaidAgain, (ProjectOverpaid.name,)),
+        (OpenAdvance, (OfficerDebtor.name,)),
+        (LargeArea, (CollectiveFieldArea.name,)),
     ):
         asked = {row: at for at, flag in flags.items() if flag.name in greater for row in flag.rows}
         for at, flag in list(flags.items()):
-            main = asked.get(flag.rows[0]) if flag.name == lesser else None
-            if main is None or (flag.amount or 0) > (flags[main].amount or 0):
-                continue
-            if all(asked.get(row) == main for row in flag.rows):
-                kept[main] = flags[main] = replace(flags[main], message=flags[main].message + flag.message)
+            main = asked.get(flag.rows[0]) if flag.name == lesser.name else None
+            if main is not None and (one := flags[main]).covers(flag):
+                message = one.message + flag.message + _(lesser.question)
+                kept[main] = flags[main] = replace(one, message=message, joined=(*one.joined, flag.name))
                 del kept[at]
     return list(kept.values())
 

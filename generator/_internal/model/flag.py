@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -46,6 +46,7 @@ class Flag:
     One that ``is_likely`` rests on a link that no key declares, on a sum read from words, or on records with
     gaps; the ``caveat``, which is part of its message, names those gaps.
     An amount that ``is_estimate`` moves with other rows than its own. ``stand_in`` ranks a flag without one.
+    ``joined`` names the red flags whose questions it puts too.
     """
 
     name: str
@@ -62,6 +63,11 @@ class Flag:
     variant: str = ""
     reference: str = ""
     caveat: str = ""
+    joined: tuple[str, ...] = ()
+
+    def covers(self, other: Flag) -> bool:
+        """Return whether it has all rows of ``other`` and as much money, and so may stand for it."""
+        return (self.amount or 0) >= (other.amount or 0) and set(self.rows).issuperset(other.rows)
 
     @property
     def subject_id(self) -> str:
@@ -93,7 +99,18 @@ class Flag:
             + row.beside
             for row in self.rows
         )
-        return short_digest(amount, *sorted(filter(None, rows)))
+        return short_digest(amount, *sorted(filter(None, rows)), *self.joined)
+
+
+def without_covered(flags: Iterable[Flag]) -> Iterator[Flag]:
+    """Yield ``flags`` in their order, less each that another covers; of equal ones the first stays."""
+    found, kept, by_row = list(flags), list[int](), dict[FlaggedRow, list[Flag]]()
+    for at, flag in sorted(enumerate(found), key=lambda one: (-(one[1].amount or 0), -len(one[1].rows))):
+        if not any(other.covers(flag) for other in by_row.get(flag.rows[0], ())):
+            kept.append(at)
+            for row in flag.rows:
+                by_row.setdefault(row, []).append(flag)
+    return (found[at] for at in sorted(kept))
 
 
 class NotCompared(NamedTuple):

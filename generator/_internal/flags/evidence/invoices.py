@@ -232,11 +232,13 @@ class InvoiceShort(RedFlag):
     least: Decimal = Decimal(1)
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
-        """Yield a flag for each such payment; those that share an invoice are ``InvoiceOverused``'s."""
-        for one, *others in books.once(_groups):
+        """Yield a flag for each such payment; ``InvoiceOverused`` has those that share known invoices."""
+        groups = books.once(_groups)
+        own = (g for g in groups if len(g) == 1 or lowest_readings(one.limits for one in g) is None)
+        for one, others in ((one, len(group) > 1) for group in own for one in group):
             entry, most = one.entry, lowest_readings([one.limits])
             covered = None if most is None else sum(most.values(), Decimal(0))
-            if others or (covered is not None and entry.amount - covered < self.least):
+            if others if covered is None else entry.amount - covered < self.least:
                 continue
             if covered is None or not all(_NO_BILL.search(receipt.caption) for receipt in one.unread):
                 reason = _("{day} 付的 {paid} 元附着读不出金额的票据，没有比对")

@@ -117,7 +117,7 @@ class ProjectOverpaid(RedFlag):
             if stated.kind is not kinds.WORKS or not link.total:
                 continue
             before = _paid_before(books, link)
-            if found := self.exceeded(books, link):
+            if found := self._exceeded(books, link):
                 flag = _over(self, link, translate_term(found[0]), found[1], before)
                 if before and (sums := sums_in(remark := "；".join(row.text("备注") for row in link.rows))):
                     said = _("备注原话：「{words}」").format(words=quoted(books, remark, link.rows))
@@ -134,17 +134,16 @@ class ProjectOverpaid(RedFlag):
                     books, reason, [(row, None if at else link.total) for at, row in enumerate(link.rows)]
                 )
 
-    def exceeded(self, books: Books, link: Link) -> tuple[str, Decimal] | None:
-        """Return the column of a project's row that its payments exceed, and its sum."""
-        if link.stated.kind is not kinds.WORKS:
-            return None
+    def _exceeded(self, books: Books, link: Link) -> tuple[str, Decimal] | None:
+        """Return the column of a project's row that its payments exceed most, and its sum."""
         before = _paid_before(books, link)
         is_outdated = link.is_outdated and link.booked + before <= link.stated.amount
         prices = [_price(row) for row in link.rows]
-        for column, limits in (
+        columns = (
             ("已付", [row.number("已付") for row in link.rows]),
             (prices[0][0], [price for _column, price in prices]),
-        ):
+        )
+        for column, limits in sorted(columns, key=lambda one: sum(filter(None, one[1]))):
             limit = sum(filter(None, limits), kinds.ZERO)
             if None in limits or link.total + before - limit < self.least:
                 continue
@@ -252,7 +251,7 @@ class PayAboveTable(RedFlag):
     rule = N_(
         "一期里账上的干部报酬和误工补贴（记在别的类别的也算），比报酬表的合计多 {least} 元以上。"
         "前一期或后一期少发的，先抵掉。写着职务的通讯、交通、值班费也算。写着补发、前一期又没法比的，"
-        "列为没有比对。已经过完的一期没有可用的报酬表的，那一期发的钱也列为没有比对。"
+        "列为没有比对。一期没有可用的报酬表的，不论过完没有，那一期发的钱也列为没有比对。"
         "备注里连同职务写着报酬、补贴的也算，同一句里有不、含、另、审批、经手这类字的除外。"
         "职务和名目写在摘要的哪里都算；只是经手、代发、去慰问的干部，和报销出差、培训的交通费，不算。"
         "记在别的类别、只写姓名不写职务的，除了误工都查不出来。"
@@ -277,6 +276,10 @@ class PayAboveTable(RedFlag):
         running = Period.holding(books.as_of, next((period.kind for period in tables), "quarter"))
         rest = [(e.row, e.amount) for e in paid if e not in compared and e.day < running.start]
         yield from self.unproved(books, _("有的报酬和补贴，那一期没有可用的报酬表，没有比对。"), rest)
+        rest = [(e.row, e.amount) for e in paid if e not in compared and e.day >= running.start]
+        yield from self.unproved(
+            books, _("有的报酬和补贴，那一期还没有过完，还没有报酬表可比，没有比对。"), rest
+        )
         over = {period: _sum(entries[period]) - _stated(tables[period]) for period in tables}
         whole = {period for period in tables if books.covers(period.start, period.end)}
         for period, rows in tables.items():

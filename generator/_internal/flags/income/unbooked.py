@@ -119,6 +119,10 @@ class Unbooked(RedFlag):
     def _flag(self, books: Books, group: Sequence[Link]) -> Flag:
         link, stated = group[0], group[0].stated
         message, may_be_later = _shortfall(link), not link.is_comparable(books)
+        if again := [row for one in group[1:] for row in one.rows]:
+            message += _("{rows}少的也是这个数，当作了同一笔；如果不是同一笔，合计 {amount} 元。").format(
+                rows=title_of_rows(again), amount=money(link.missing * len(group))
+            )
         if may_be_later:
             message += _("账只到 {day}，少的钱也可能是这以后才收的。").format(day=books.last_day)
         if kinds.PAID_ELSEWHERE.search(_OF_HOUSEHOLDS.sub("", kinds.note_of(stated.row))):

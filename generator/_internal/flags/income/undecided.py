@@ -2,7 +2,7 @@
 
 A *decision* is what the minutes show for one payment. A *reading* is a passage of the minutes that let a
 payment pass, kept so that a person can read it again. A *link* joins a sum that a table states with the
-ledger's entries for it, and its *surplus* is what was paid beyond that sum (see ``checks.books.links``).
+ledger's entries for it (see ``checks.books.links``).
 """
 
 from __future__ import annotations
@@ -23,8 +23,7 @@ from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import subject_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import quoted
-from generator._internal.flags.income.linked import all_links, joint_links
-from generator._internal.flags.income.overpaid import ProjectOverpaid
+from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.payments.likeness import PAY
 from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag
 from generator._internal.flags.works.overruns import CHANGE, allowed_price
@@ -76,8 +75,6 @@ class _Undecided(RedFlag):
                 )
             if decision.state is DecisionState.UNKNOWN:
                 unknown.append(entry)
-        if self.state is DecisionState.OTHER_MATTER:
-            books.once(readings_of).extend(decisions.overpaid)
         is_set = "large_expense" in books.config.settings.thresholds
         line = _("大额的线是县里定的 {line} 元。") if is_set else _("大额的线是程序的默认值 {line} 元。")
         for payments in groups.values():
@@ -130,8 +127,6 @@ class _Decisions:
     def __init__(self, books: Books) -> None:
         self._books = books
         self.readings: dict[LedgerEntry, list[Reading]] = {}
-        # Another red flag asks about these payments, but who reads the minutes must see them too.
-        self.overpaid: list[Reading] = []
         self._found: dict[Decimal, list[tuple[LedgerEntry, Decision]]] = {}
 
     def above(self, line: Decimal) -> list[tuple[LedgerEntry, Decision]]:
@@ -168,12 +163,7 @@ class _Decisions:
         ]
         links = books.once(all_links) if asked else ()
         sum_of = {entry: link.stated for link in reversed(links) for entry in link.entries}
-        overpaid = {
-            e
-            for link in (books.once(joint_links) if asked else ())
-            if link.surplus and ProjectOverpaid().exceeded(books, link)
-            for e in link.surplus
-        }
+        totals = {entry: link.total for link in reversed(links) for entry in link.entries}
         series: dict[str, dict[tuple[int, int], Decimal]] = {}
         # A running cost may be just under the line in its other months.
         for entry in (*(one for one in books.payments if line < 2 * one.amount), *asked):
@@ -213,11 +203,7 @@ class _Decisions:
                 # The project's row may name the meeting, and the meeting the project in other words.
                 named = stated.row.text("决议") if decision.state is DecisionState.NONE_NAMED else cited
                 decision = decision_of(books, named, stated.name, entry.amount, entry.day, row=entry.row)
-            if entry in overpaid and decision.meeting is not None:
-                self.overpaid += take_readings(books)
-                continue
-            if stated and _is_changed(books, stated.row, entry, decision):
-                # The red flags on prices hold a change against what was allowed.
+            if stated and _is_changed(books, stated.row, totals[entry], decision):
                 decision = decision._replace(state=DecisionState.DECIDED, limit=None, passed="")
             self.readings[entry] = [
                 one._replace(row=entry.row, amount=entry.amount) for one in take_readings(books)
@@ -242,15 +228,14 @@ def _shares(books: Books) -> Decimal:
     return sum((max(own.values()) for own in tables.values()), kinds.ZERO)
 
 
-def _is_changed(books: Books, row: Row, entry: LedgerEntry, decision: Decision) -> bool:
-    """Return whether a meeting changed the decided matter; above the first sum, by enough for the payment."""
-    if decision.state is DecisionState.DECIDED:
-        return bool(resolved_on(books, row, entry.amount, CHANGE))
+def _is_changed(books: Books, row: Row, total: Decimal, decision: Decision) -> bool:
+    """Return whether a meeting changed the decided matter; above the first sum, by enough for ``total``."""
+    if decision.state is DecisionState.DECIDED and (not decision.limit or CHANGE.search(decision.passed)):
+        return bool(resolved_on(books, row, total, CHANGE))
     if not decision.limit or decision.day is None:
         return False
-    return (
-        allowed_price(books, row, decision.limit, entry.amount, decision.day + timedelta(1)) >= entry.amount
-    )
+    allowed = allowed_price(books, row, decision.limit, total, decision.day + timedelta(1))
+    return allowed > decision.limit and allowed * OVERRUN >= total
 
 
 class NoMeetingNamed(_Undecided):

@@ -150,7 +150,7 @@ class LowRent(CountyRedFlag[Rents]):
         "一个村的一类合同里最便宜的和数量最大的各四份逐份提出，其余偏低的列为没有比对。种类先看资源表，"
         "再看名称；认不出种类、本村也没有叫法相同的，和本村计量单位相同的全部合同比，"
         "不算低的也列为没有比对。最新的合同表那一年以前到期、「状态」写着已终止的，"
-        "没有写数量、计量单位或租金的，和归「一包几十年」那一条管的合同，不查。问的是合同定的价，"
+        "没有写数量、计量单位或租金的，和一包几十年、账上另有分成的合同，不查。问的是合同定的价，"
         "所以一份合同只问一次，金额是一年少收的钱。按平方米写的土地、水面和大棚，折成亩再比。"
     )
     why = N_("低价租给熟人，差价就是集体少收的钱，账上却看不出错。")
@@ -199,7 +199,6 @@ class LowRent(CountyRedFlag[Rents]):
                 (price, quantity, lease)
                 for price, quantity, lease in sorted(priced, key=lambda one: (one[0], -one[1]))
                 if self._undercut(price, prices, [price], self.in_village) is None
-                and not LongCheapLease().applies_to(lease)
             ]
             others = sorted(unflagged[_DRAFTED:], key=lambda one: -one[1])
             chosen = unflagged[:_DRAFTED] + others[:_DRAFTED]
@@ -251,8 +250,8 @@ class LowRent(CountyRedFlag[Rents]):
         return usual if price * 100 < usual * self.percent else None
 
     def _drafts(self, books: Books, lease: Lease) -> Iterator[Flag | NotCompared]:
-        """Yield a draft, or the note on a meeting that let the thing; nothing if another flag asks."""
-        if not LongCheapLease().applies_to(lease):
+        """Yield a draft, or the note on a meeting that let the thing; nothing for a noted share."""
+        if not (LongCheapLease().applies_to(lease) and _is_shared(books, lease)):
             state, readings = _decision(books, lease), take_readings(books)
             if state in (DecisionState.DECIDED, DecisionState.LIKELY):
                 yield from self.on_minutes(books, readings)

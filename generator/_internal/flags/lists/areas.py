@@ -174,14 +174,12 @@ class LargeArea(RedFlag):
     times_high: Decimal = Decimal("1.8")
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
-        """Yield a flag for each such household that no other flag on areas asks about."""
+        """Yield a flag for each such household."""
         for year in books.once(_newest_years):
             line = max(year.usual * self.times, year.high * self.times_high)
             large = [entry for entry in year.entries.values() if entry.quantity > line]
             if not large or len(year.entries) < _FEWEST:
                 continue
-            asked = {entry for _year, entry, _field in books.once(_collective_fields)}
-            asked |= {run[0] for _year, run in GrowingArea().runs(books)}
             steps, remarks = _Steps(year), [one for one in year.entries.values() if one.remark]
             for entry in large:
                 more, history = entry.quantity - line, year.history(entry.household)
@@ -190,7 +188,7 @@ class LargeArea(RedFlag):
                 )
                 grown = entry.quantity - history[-1].quantity
                 is_moved = grown >= more and steps.is_transfer(entry.household, len(history) - 1, grown)
-                if entry in asked or is_moved or _rents(books, entry, more):
+                if is_moved or _rents(books, entry, more):
                     continue
                 if is_named or entry.is_firm:
                     reason = _("一户的面积比别人大得多；只有名称或别户的备注说它种了别人的地，无法核对。")

@@ -26,10 +26,10 @@ from generator._internal.flags.payments.likeness import (
     total_of,
 )
 from generator._internal.flags.payments.receipts import has_period_receipts
-from generator._internal.flags.payments.repeats import is_repeat
+from generator._internal.flags.payments.repeats import is_in_series
 from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag, title_of_rows
 from generator._internal.messages import N_, _
-from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.model.flag import Flag, NotCompared, without_covered
 from generator._internal.system.lazy_regex import lazy_regex
 
 # The shares of the line from which a payment counts, and from which it is just under it.
@@ -61,7 +61,7 @@ class SplitSpending(RedFlag):
         "cunwu export 写出的 split_spending.sql 用县里的限额（没有定的用 {lower_line} 元），只按类别粗查。"
         "只凭字面就不查的：摘要写着工资、租金、利息、水电、保洁、清运、分期或还贷的，"
         "和各笔写着不同月份、季度、节日的。"
-        "两笔相差不超过 1 元、像是重复报销的，由重复报销的规则去问，核对时也要看是不是拆开付的。"
+        "两笔相差不超过 1 元、像是重复报销的，两条规则都问。"
         "名称只差空格、括号、开头的地名或结尾的「店」「经营部」「公司」的，算同一个收款方；"
         "字号只差一个字的，当作不知道收款方。"
     )
@@ -77,22 +77,19 @@ class SplitSpending(RedFlag):
     days: int = 45
 
     def find(self, books: Books) -> Iterator[Flag]:
-        """Yield a flag for each such set of payments."""
-        taken: set[LedgerEntry] = set()
+        """Yield a flag for each such set of payments, unless it is part of a set under the other line."""
         is_set = "large_expense" in books.config.settings.thresholds
-        for line in (self.large_expense,) if is_set else (self.lower_line, self.large_expense):
-            yield from type(self)(**vars(self) | {"large_expense": line})._under_line(books, taken)
+        yield from without_covered(
+            flag
+            for line in ((self.large_expense,) if is_set else (self.lower_line, self.large_expense))
+            for flag in type(self)(**vars(self) | {"large_expense": line})._under_line(books)
+        )
 
-    def _under_line(self, books: Books, taken: set[LedgerEntry]) -> Iterator[Flag]:
+    def _under_line(self, books: Books) -> Iterator[Flag]:
         line, least = self.large_expense, self.large_expense * _COUNTS
         groups: list[list[LedgerEntry]] = []
         for entry in books.payments:
-            if (
-                least <= entry.amount <= line
-                and entry not in taken
-                and entry.category not in PAY
-                and not is_running_cost(entry)
-            ):
+            if least <= entry.amount <= line and entry.category not in PAY and not is_running_cost(entry):
                 near = (g for g in reversed(groups[-NEIGHBOURS:]) if (entry.day - g[0].day).days <= self.days)
                 group = next((g for g in near if self._joins(books, g, entry)), None)
                 if group is None:
@@ -101,7 +98,6 @@ class SplitSpending(RedFlag):
                     group.append(entry)
         for group in groups:
             if len(group) > 1 and (total := total_of(group)) > line and self._is_split(books, group, total):
-                taken.update(group)
                 is_known = all(same_payee(books, group[0], entry) for entry in group[1:])
                 message = _(
                     "{first} 至 {last} 的 {count} 笔支出每笔都不超过 {line} 元（{whose}），"
@@ -153,8 +149,7 @@ class SplitSpending(RedFlag):
         if len(group) == 2:
             is_close = min(first.amount, last.amount) >= self.large_expense * _JUST_UNDER
             is_apart = (last.day - first.day).days > _SOON or marked_apart(first.summary, last.summary)
-            is_copy = (first.day, first.booked, first.summary) == (last.day, last.booked, last.summary)
-            if (is_apart and not is_close) or is_copy or is_repeat(books, first, last):
+            if (is_apart and not is_close) or is_in_series(books, first, last):
                 return False
         return not any(is_on_a_project(books, e, total) or is_decided(books, e, group) for e in (first, last))
 

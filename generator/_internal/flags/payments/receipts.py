@@ -20,7 +20,7 @@ from generator._internal.flags.evidence.invoices import is_counted
 from generator._internal.flags.payments.likeness import NEIGHBOURS, PAY, marked_apart, marks_of, total_of
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.messages import N_, _
-from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_digest
+from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_digest, without_covered
 from generator._internal.model.receipt import ROLE, Receipt
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.system.lazy_regex import lazy_regex
@@ -85,7 +85,9 @@ class ReceiptTwice(CountyRedFlag[TableReceipts]):
 
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield a flag for each receipt that one village has used twice; the last payment comes first."""
-        asked: set[tuple[tuple[str, int], ...]] = set()
+        return without_covered(self._by_receipt(books))
+
+    def _by_receipt(self, books: Books) -> Iterator[Flag]:
         for digest, uses in books.once(_uses).items():
             if len(uses) == 1 or (uses[0].entry and is_counted(books, digest)):
                 continue
@@ -94,9 +96,7 @@ class ReceiptTwice(CountyRedFlag[TableReceipts]):
                 for at, use in enumerate(uses)
                 if not all(_is_one_matter(books, other, use) for other in uses[max(at - NEIGHBOURS, 0) : at])
             ]
-            places = tuple((use.row.resource.path, use.row.index) for use in uses)
-            if odd and places not in asked:
-                asked.add(places)
+            if odd:
                 rows = [odd[-1].row, *(use.row for use in uses if use is not odd[-1])]
                 amount = sum((use.amount for use in odd if use.amount), Decimal(0))
                 message = _("同一张票据附在 {count} 行上，看不出是同一笔款分次付的。").format(count=len(uses))

@@ -214,9 +214,17 @@ def _may_be_one(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
     return not shared and same_payee(books, first, second) is not False
 
 
-def is_repeat(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
-    """Return whether ``second`` seems to pay what ``first`` has paid, in other words or on another day."""
-    return _resembles(books, first, second, -1) and not _is_next_part(first, second)
+def is_in_series(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
+    """Return whether two like payments belong to a regular series of that amount."""
+    if not _resembles(books, first, second, -1) or _is_next_part(first, second):
+        return False
+    places = books.once(_places)
+    (equal, before), (other, at) = (places.get(one, ([], 0)) for one in (first, second))
+    return equal is other and bool(equal) and _is_regular(equal, before, at)
+
+
+def _places(books: Books) -> dict[LedgerEntry, tuple[list[LedgerEntry], int]]:
+    return {entry: (equal, at) for equal in books.once(equal_payments) for at, entry in enumerate(equal)}
 
 
 def _is_next_part(first: LedgerEntry, second: LedgerEntry) -> bool:

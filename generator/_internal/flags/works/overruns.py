@@ -89,17 +89,17 @@ class ContractAboveOffer(RedFlag):
     also_reads = ("projects", "meeting")
 
     def find(self, books: Books) -> Iterator[Flag]:
-        """Yield a flag for each project, or else tender, whose price rose."""
-        done: set[Row] = set()
+        """Yield a flag for each project whose price rose, and each tender by which it rose more."""
+        asked: dict[Row, Decimal] = {}
         for project in books.once(projects_of):
             lots, agreed = _lots(project.tenders), project.row.number("合同价") or ZERO
             offered = sum((lot.number("中选价") or ZERO for lot in lots), ZERO)
             if agreed > offered > 0:
-                done.update(lots)
+                asked |= dict.fromkeys(lots, agreed - offered)
                 yield from self._ask(books, [project.row, *lots], offered, agreed, project.link_note)
         for tender in books.rows("tenders"):
             offered, agreed = tender.number("中选价") or ZERO, tender.number("合同价") or ZERO
-            if agreed > offered > 0 and tender not in done:
+            if offered > 0 and agreed - offered > asked.get(tender, ZERO):
                 yield from self._ask(books, [tender], offered, agreed, "")
 
     def _ask(

@@ -1,0 +1,141 @@
+"""Flags on the same rows: a small question never stands in the way of a larger one."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from decimal import Decimal
+from random import Random
+
+import pytest
+
+from generator._internal.flags.find_flags import village_flags
+from generator._internal.flags.income.overpaid import PayAboveTable
+from generator._internal.flags.income.unbooked import FundNotBooked
+from tests.support.flags.books import books_of, ledger
+from tests.support.flags.money_tables import fund, pay, project
+from tests.support.flags.officers import roster
+from tests.support.flags.registers import meeting, subsidies, table, tender
+
+DECIDED = meeting("2026-05-10", "三组道路硬化", "同意三组道路硬化，预算 80000 元。")
+OTHERS = tuple(f"二组,田某{name},4" for name in "甲乙丙丁戊己")
+
+
+def paid(*entries):
+    return ledger(*(f"2026-07-{entry}" for entry in entries), start="2026-06", end="2026-07")
+
+
+def works(*amounts):
+    what = "付三组道路硬化工程款（项目 2026-02）,工程建设"
+    return paid(*(f"1{at},{what},,{one},2026-05-10 村民代表会议" for at, one in enumerate(amounts)))
+
+
+def above_the_meeting(large, slip):
+    total = 39_000 + large + 41_000
+    return DECIDED | works(39_000, large, 41_000) | {"projects/2026.csv": project(total - slip, total)}
+
+
+def above_a_changed_sum(large, slip):
+    change = meeting("2026-06-25", "三组道路硬化", f"同意三组道路硬化追加 {slip} 元。")
+    return above_the_meeting(large, 0) | (change if slip else {})
+
+
+def above_the_price(large, slip):
+    total = 50_000 + large
+    return works(50_000, large) | {"projects/2026.csv": project(total - slip, 50_000)}
+
+
+def above_the_offer(large, slip):
+    road = {"projects/2026.csv": project(0, 126_000 + slip, 开标日="2026-06-03")}
+    return road | tender(合同价=126_000 + large)
+
+
+def split(large, slip):
+    amounts = [4_500, 7_000 + large // 20, *([2_000 + slip] if slip else [])]
+    return paid(*(f"1{at},购文化广场健身器材,其他支出,,{one}" for at, one in enumerate(amounts)))
+
+
+def split_and_alike(large, slip):
+    each = 6_001 + large // 20
+    return paid(
+        f"10,购文化广场健身器材,其他支出,,{each}", f"12,购文化广场健身器材,其他支出,,{each + 2 * (not slip)}"
+    )
+
+
+def large_area(large, slip):
+    area = large // 1000
+    before = subsidies("2025Q1--farmland", f"一组,向某子,{area * 6 // 10 if slip else area}", *OTHERS)
+    return before | subsidies("2026Q1--farmland", f"一组,向某子,{area}", *OTHERS)
+
+
+def low_rent(large, slip):
+    cheap = {"标的": "五组鱼塘", "年租金": 800, "到期日": "2056-05-31" if slip else "2031-05-31"}
+    usual = ({"标的": f"{group}组鱼塘", "年租金": large} for group in "一二")
+    cells = {"承包方": "某农户", "计量单位": "亩", "数量": 20, "开始日": "2026-06-01"}
+    return DECIDED | table("contracts/2026", cheap, *usual, **cells)
+
+
+def flags_of(root, files):
+    lists = {name: text for name, text in files.items() if name.startswith("subsidy")}
+    public = {name: text for name, text in files.items() if name not in lists}
+    found = village_flags(books_of(root, public, private=lists))
+    assert not found.failures
+    return found.flags
+
+
+@pytest.mark.parametrize(
+    ("name", "planted"),
+    [
+        ("meeting-on-other-matter", above_the_meeting),
+        ("meeting-on-other-matter", above_a_changed_sum),
+        ("project-overpaid", above_the_price),
+        ("contract-above-offer", above_the_offer),
+        ("split-spending", split),
+        ("split-spending", split_and_alike),
+        ("large-area", large_area),
+        ("low-rent", low_rent),
+    ],
+)
+def test_a_small_slip_never_lowers_the_largest_amount_that_is_asked(tmp_path, name, planted):
+    random = Random(planted.__name__)
+    for turn in range(3):
+        large, slip = random.randrange(20_000, 39_000), random.randrange(100, 900)
+        alone, beside = (
+            max(
+                (
+                    f.amount
+                    for f in flags_of(tmp_path / f"{turn}-{one}", planted(large, one))
+                    if f.name == name
+                ),
+                default=Decimal(0),
+            )
+            for one in (0, slip)
+        )
+        # Two payments are made alike by 2 元.
+        assert beside + 2 * (planted is split_and_alike) >= alone > slip, (large, slip)
+
+
+def test_all_payments_under_a_meeting_are_counted_beside_a_flag_on_one_of_them(tmp_path):
+    first, second = flags_of(tmp_path, above_the_meeting(36_660, 660))[:2]
+    assert "3 笔共付了 116,660.00 元" in first.message
+    assert (second.name, second.amount) == ("project-overpaid", 660)
+
+
+def test_a_question_that_joins_a_flag_is_put_and_opens_it_again(tmp_path):
+    field = table("resources/2026", {"名称": "机动地", "种类": "耕地", "面积": 36})
+    [flag] = flags_of(tmp_path, large_area(36_000, 0) | field | roster())[-1:]
+    assert flag.name == "collective-field-area" and "这一户真的种了这么多地吗？" in flag.message
+    assert flag.digest != replace(flag, joined=()).digest
+
+
+def test_equal_sums_of_two_tables_are_both_named_in_their_one_flag(tmp_path):
+    row = {"经费项目": "办公经费", "来源": "财政", "上期结转": 0, "计划拨付": 0, "使用": 0}
+    running = table("operating_funds/2026Q2", row | {"实际到账": 9000, "结余": 9000})
+    books = books_of(tmp_path, ledger() | running | {"special_funds/2026Q2.csv": fund(9000)})
+    [flag] = FundNotBooked().find(books)
+    assert "合计 18,000.00 元" in flag.message
+
+
+def test_pay_of_an_unfinished_quarter_is_listed_as_not_compared(tmp_path):
+    files = ledger("2026-10-20,村干部绩效奖,干部报酬,,9300") | {"cadre_pay/2026Q3.csv": pay(1)}
+    [note] = PayAboveTable().find(books_of(tmp_path, files))
+    assert note.amount == 9300 and "还没有过完" in note.reason and "第 3 行" in note.reason
