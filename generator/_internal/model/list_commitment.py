@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from hashlib import sha256
+from itertools import groupby
 from json.encoder import encode_basestring
 
 from generator._internal.model.merkle import leaf_of, root_over
@@ -38,7 +39,7 @@ class ListCommitment:
     def binds(self, table: Table, salt: str) -> bool:
         """Return whether this commits to ``table`` under ``salt``, in the current format or that of 0.1."""
         expected = commitment_of(table, salt)
-        return self in (expected, replace(expected, standard={}, groups={}))
+        return self == expected or self == replace(expected, standard={}, groups={})
 
 
 def commitment_of(table: Table, salt: str) -> ListCommitment:
@@ -64,8 +65,9 @@ def standard_of(table: Table) -> dict[str, Decimal]:
     standard, measure = table.schema.name_of("standard"), table.schema.name_of("measure")
     if standard is None or measure is None:
         return {}
-    rates = set(zip(table.column(measure), table.column(standard), strict=True))
-    return dict(rates) if len(rates) == 1 and not any(None in pair for pair in rates) else {}
+    units, rates = table.column(measure), table.column(standard)
+    is_shared = all(own and own[0] is not None and own.count(own[0]) == len(own) for own in (units, rates))
+    return {units[0]: rates[0]} if is_shared else {}
 
 
 def group_totals_of(table: Table) -> dict[str, Decimal]:
@@ -78,13 +80,11 @@ def group_totals_of(table: Table) -> dict[str, Decimal]:
         return {}
     totals: dict[str, Decimal] = {}
     households: dict[str, set[str]] = {}
-    for name, head, value in zip(
-        table.column(group), table.column(person), table.amounts(money), strict=True
-    ):
-        if name not in totals:
-            totals[name], households[name] = ZERO, set()
-        totals[name] += value
-        households[name].add(head)
+    heads, amounts, end = table.column(person), table.amounts(money), 0
+    for name, run in groupby(table.column(group)):
+        start, end = end, end + len(list(run))
+        totals[name] = sum(amounts[start:end], totals.get(name, ZERO))
+        households.setdefault(name, set()).update(heads[start:end])
     is_safe = None not in totals and all(len(heads) >= _FEWEST_HOUSEHOLDS for heads in households.values())
     return totals if is_safe else {}
 
@@ -115,6 +115,6 @@ def _json_rows(rows: Sequence[Sequence[str]]) -> list[bytes]:
     all_text = "".join(joined)
     # Among printable characters, JSON escapes only the backslash and the quote.
     quotes = 2 * sum(map(len, rows)) - 2 * len(rows)
-    if all_text.isprintable() and "\\" not in all_text and all_text.count('"') == quotes:
-        return [f'["{text}"]'.encode() for text in joined]
+    if rows and all_text.isprintable() and "\\" not in all_text and all_text.count('"') == quotes:
+        return ('["' + '"]\n["'.join(joined) + '"]').encode().split(b"\n")
     return [f"[{','.join(map(encode_basestring, row))}]".encode() for row in rows]

@@ -43,6 +43,7 @@ from generator._internal.site.village.period.question_replies import Reply, repl
 from generator._internal.site.village.thing_finder import ThingId, Things
 
 _KEY_DIGITS = 12
+_UNKNOWN: Any = object()
 _Result = TypeVar("_Result")
 _Facts = TypeVarTuple("_Facts")
 
@@ -109,12 +110,13 @@ class VillageData:
 
         A resource among the ``facts`` is known by its path. A copy made by ``replace`` begins anew.
         """
-        names = [fact.path if isinstance(fact, Resource) else fact for fact in facts]
         language = current_language()
-        key = (compute, language and language.code, *names)
-        if key not in self._computed:
-            self._computed[key] = compute(self, *facts)
-        result: _Result = self._computed[key]
+        key: tuple[object, ...] = (compute, language and language.code)
+        for fact in facts:
+            key += (fact.path if isinstance(fact, Resource) else fact,)
+        result: _Result = self._computed.get(key, _UNKNOWN)
+        if result is _UNKNOWN:
+            result = self._computed[key] = compute(self, *facts)
         return result
 
     @property
@@ -125,7 +127,7 @@ class VillageData:
     @property
     def url(self) -> str:
         """Return the address of the village's home."""
-        return f"{self.village.slug}/"
+        return f"{self.checked_village.package.village.slug}/"
 
     def item_url(self, item: str) -> str:
         """Return the address of an item's page."""

@@ -67,6 +67,8 @@ def entry_rows(item: DisclosureItem, table: Table) -> Sequence[int]:
     """Return the rows that may be added up: neither the item's total rows nor those that begin with 其中."""
     label, word = declared_total(item)
     labels = table.texts.get(label or table.schema.name_of("lead") or "", ())
+    if not word and OF_WHICH not in "".join(labels):
+        return range(len(table))
     skipped = {row for row, text in enumerate(labels) if text.startswith(OF_WHICH) or (word and text == word)}
     return [row for row in range(len(table)) if row not in skipped] if skipped else range(len(table))
 

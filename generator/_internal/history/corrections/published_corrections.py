@@ -219,11 +219,9 @@ def _current_files(
             continue
         below = f"{resource.village.folder}/{resource.item.name}/{resource.stem}{COMMITMENT_SUFFIX}"
         path = f"{display_path}/{below}"
-        commitment_path = content / below
         # Only a published list commitment needs to be compared.
-        found = (
-            commitment_path.read_bytes() if record_of(path) in logged and commitment_path.is_file() else None
-        )
+        is_compared = record_of(path) in logged and (content / below).is_file()
+        found = (content / below).read_bytes() if is_compared else None
         digest = hashlib.sha256(found).hexdigest() if found is not None else ""
         yield _CurrentFile(resource, path, digest, found)
 

@@ -89,7 +89,7 @@ class DeclaredAnswer:
         self._is_part = is_part(resource) and not files
         self._rows: dict[tuple[str, str, bool, bool], dict[Any, Rows]] = {}
         self._row_keys: Sequence[str] = ()
-        self._source = source_of(village_data, resource)
+        self._source = village_data.once(source_of, resource)
         self._tables = files or [resource]
         others = other_files(village_data, resource) if self._is_part else ()
         self._left_out = (*others, *remarks_on(village_data, self._tables))
@@ -105,7 +105,7 @@ class DeclaredAnswer:
         self._counted: dict[tuple[int, int], RowNote | None] = {}
         self._notes: dict[int, dict[int, RowNote]] = {}
         self._average = averaged_column(resource)
-        self._names = Counter[str]()
+        self._names: Counter[str] | None = None
         self._alike: dict[str, list[str]] | None = None
 
     def can_add_files(self) -> bool:
@@ -212,7 +212,7 @@ class DeclaredAnswer:
 
     def _count(self, rows: Rows) -> None:
         """Remember the rows of which something is said, for the sake of their notes."""
-        for table, index in rows.rows:
+        for table, index in rows.rows if any(self._notes.values()) else ():
             self._counted[id(table), index] = self._notes[id(table)].get(index)
 
     def _note(self, rows: Rows) -> str:
@@ -234,9 +234,9 @@ class DeclaredAnswer:
         """Yield how many other numbered rows have the name by which this one is asked for."""
         lead, rule = rows.schema.name_of("lead"), self._rule
         if lead and len(rows.rows) == 1 and rule.each in rows.schema.primary_key:
-            if not self._names:
+            if self._names is None:
                 groups = self._groups(self._resource, rule.sentences[0].rows).values()
-                self._names.update(name for own in groups for name in own.cells(lead) if name)
+                self._names = Counter(name for own in groups for name in own.cells(lead) if name)
             if (count := self._names[rows.cells(lead)[0]] - 1) > 0:
                 yield _("表里另有同名的 {count} 条，没有算在里面。").format(count=count)
 

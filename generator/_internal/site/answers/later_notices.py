@@ -152,13 +152,12 @@ def _moves_record(notice: _Notice, resource: Resource) -> bool:
     if years and max(years) < resource.period.start.year and resource.item.entitlement is not None:
         return False
     return any(
-        -_AHEAD <= notice.posted - due <= _GRACE
-        and ((due.month, due.day) in notice.days or any(word in notice.text for word in _words(words)))
+        (due.month, due.day) in notice.days or any(word in notice.text for word in _words(words))
         for reminder in resource.item.reminders
+        for due in (() if reminder.part else resource.table.values.get(reminder.column, ()))
+        if isinstance(due, date) and -_AHEAD <= notice.posted - due <= _GRACE
         for words in [" ".join(piece[0] for piece in pieces_of(reminder.text))]
         if not (notice.subjects and _matters(words) and not notice.matters & _matters(words))
-        for due in (() if reminder.part else resource.table.values.get(reminder.column, ()))
-        if isinstance(due, date)
     )
 
 

@@ -260,7 +260,7 @@ def _period_wording(village_data: VillageData, resources: Sequence[Resource]) ->
         wording = _("{period}（记到 {day}）") if last else _("{period}（还没有过完）")
         span = wording.format(period=span, day=day(last))
     remarks = tuple(remarks_on(village_data, resources))
-    source, url = source_of(village_data, resource), village_data.item_url(resource.item.name)
+    source, url = village_data.once(source_of, resource), village_data.item_url(resource.item.name)
     if len(resources) == 1:
         span, url = part_span(span, resource), village_data.resource_url(resource)
         remarks = (*other_files(village_data, resource), *remarks)

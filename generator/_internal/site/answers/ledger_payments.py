@@ -67,6 +67,8 @@ class Payment(NamedTuple):
     @property
     def caution(self) -> str:
         """Return the words that stand beside a questioned or rebooked payment, else ""."""
+        if not self.is_questioned and not self.is_rebooked:
+            return ""
         rebooked = _("可能是冲销后重记的，钱不一定是这天付的") if self.is_rebooked else ""
         return _("，").join(filter(None, (rebooked, self._doubt())))
 

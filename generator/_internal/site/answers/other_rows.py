@@ -25,7 +25,9 @@ def is_of_each_row(rule: AnswerRule, sentence: Sentence, rows: Rows) -> bool:
     """Return whether a sentence is said of every row: by its rule, or lest the latest pass for the only."""
     if sentence.rows.number == EACH_ROW:
         return True
-    fields = [field for field in rows.schema.fields if field.name in _latest_of(sentence)]
+    if not (latest := _latest_of(sentence)):
+        return False
+    fields = [field for field in rows.schema.fields if field.name in latest]
     told = {name for one in rule.sentences if one.rows.part == sentence.rows.part for name in _latest_of(one)}
     return any(field.type != "date" for field in fields) and rows.schema.name_of("date") not in told
 

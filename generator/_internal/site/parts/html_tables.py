@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from decimal import Decimal
 from functools import cache
 from itertools import repeat
 from operator import is_
@@ -228,8 +229,13 @@ def places_of(field: Field) -> int | None:
     if field.type == "integer":
         return 0
     if field.step is not None:
-        return max(0, -int(field.step.as_tuple().exponent))
+        return _places_in(str(field.step))
     return None
+
+
+@cache
+def _places_in(step: str) -> int:
+    return max(0, -int(Decimal(step).as_tuple().exponent))
 
 
 def format_column(field: Field, values: Sequence[Any], texts: Sequence[str] = ()) -> list[str]:

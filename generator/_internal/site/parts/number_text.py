@@ -24,7 +24,8 @@ def amount(value: Decimal | int, decimals: int = 2) -> str:
 
 def exact_amount(value: Decimal) -> str:
     """Return a number with two decimals, or with all that it has: 12.00 but 0.5283."""
-    return amount(value, max(2, len(f"{value:f}".partition(".")[2].rstrip("0"))))
+    whole, _point, decimals = f"{value:,f}".partition(".")
+    return f"{whole}.{decimals.rstrip('0').ljust(2, '0')}"
 
 
 def in_unit(figure: str, unit: str) -> str:

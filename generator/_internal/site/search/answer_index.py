@@ -65,7 +65,7 @@ def _displayed(village_data: VillageData) -> Iterator[tuple[tuple[str, date], da
     for resource in village_data.checked_village.package.resources:
         obligation = village_data.obligations.get(resource.path) if resource.item.is_private else None
         if obligation is not None and obligation.display is not None and obligation.display.is_running:
-            yield (source_of(village_data, resource), resource.period.start), obligation.display.end
+            yield (village_data.once(source_of, resource), resource.period.start), obligation.display.end
 
 
 def _has_searchable_rows(item: DisclosureItem) -> bool:

@@ -228,7 +228,7 @@ def posted_on(village_data: VillageData, resource: Resource) -> str:
 
 def compact(value: object) -> bytes:
     """Return ``value`` as JSON without blanks."""
-    return json.dumps(value, ensure_ascii=False, separators=(",", ":")).encode("utf-8")
+    return json.dumps(value, ensure_ascii=False, check_circular=False, separators=(",", ":")).encode("utf-8")
 
 
 def _page_entries(village_data: VillageData, pages: Sequence[Page]) -> Iterator[_Entry]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import os
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from types import CodeType
 from typing import Any
@@ -13,6 +13,9 @@ from typing import Any
 from jinja2 import BytecodeCache, Environment, nodes
 from jinja2.bccache import Bucket
 from jinja2.compiler import CodeGenerator, Frame
+from jinja2.runtime import Macro
+from jinja2.utils import missing
+from markupsafe import Markup
 
 from generator._internal.messages import _
 from generator._internal.messages.translate import current_language
@@ -20,7 +23,7 @@ from generator._internal.site.templating.escaping import escape_html
 from generator._internal.system.cache_file import read_cache, write_cache
 
 # Increase when the generated code changes, to invalidate cached templates.
-_CODE_VERSION = "6"
+_CODE_VERSION = "7"
 _CALL = re.compile(r"""\b_\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')""")
 _PLACEHOLDER = re.compile(r"%(?:(%)|\(([A-Za-z_]+)\)s)")
 _PACKAGE_TEMPLATES = str(Path(__file__).parents[1])
@@ -38,13 +41,16 @@ class TranslatingCodeGenerator(CodeGenerator):
     """Replaces ``{{ _("…") }}`` by its translation.
 
     Output is escaped by the faster ``escape_html``. The package's village templates use plain Python
-    attribute access and calls. A county's templates keep Jinja's lookup, which reports undefined names.
+    attribute access, calls and macros. A county's templates keep Jinja's lookup, which reports undefined
+    names.
     """
 
     def visit_Template(self, node: nodes.Template, frame: Frame | None = None) -> None:
         """Write the code of a template."""
         self.writeline(f"from {escape_html.__module__} import {escape_html.__name__}")
         super().visit_Template(node, frame)
+        if self._is_view_template:
+            self.writeline(f"from {__name__} import {plain_macro.__name__} as Macro")
 
     def visit_Output(self, node: nodes.Output, frame: Frame) -> None:
         """Write the code of an output, with its translations inlined."""
@@ -94,6 +100,19 @@ class TranslatingCodeGenerator(CodeGenerator):
             self.write("escape_html(")
         else:
             super()._output_child_pre(node, frame, finalize)
+
+
+def plain_macro(environment: Environment, body: Any, *traits: Any) -> Callable[..., str]:
+    """Return a macro that leaves positional arguments to Python; the parameters are those of ``Macro``."""
+    macro, (_name, arguments, *specials, is_escaped) = Macro(environment, body, *traits), traits
+    if any(specials) or not is_escaped:
+        return macro
+    body.__defaults__ = (missing,) * len(arguments)
+
+    def call(*values: object, **named: object) -> str:
+        return macro(*values, **named) if named else str.__new__(Markup, body(*values))
+
+    return call
 
 
 class HashedBytecodeCache(BytecodeCache):

@@ -80,18 +80,13 @@ def _catch_all_remarks(
     village_data: VillageData, resources: Sequence[Resource], entity: str | None, *, is_income: bool
 ) -> Iterator[str]:
     """Yield the sum and the largest entry of the catch-all category, if it is a large part of its side."""
-    entries = [
-        entry
-        for resource in resources
-        for entry in village_data.once(entries_in, resource)
-        if entry.is_income == is_income and entity in (None, entry.entity)
-    ]
-    own = sorted(
-        (one for one in entries if one.category == CATCH_ALL[is_income]), key=lambda one: -one.amount
-    )
-    large = max(_LARGE_SUM, _LARGE_SHARE * sum(one.amount for one in entries))
+    sides = [village_data.once(_side_of, resource, is_income) for resource in resources]
+    own = [one for _sums, entries in sides for one in entries if entity in (None, one.entity)]
+    total = sum(value for sums, _entries in sides for name, value in sums.items() if entity in (None, name))
+    large = max(_LARGE_SUM, _LARGE_SHARE * total)
     if (amount := sum((one.amount for one in own), ZERO)) < large:
         return
+    own.sort(key=lambda one: -one.amount)
     yield _("有 {amount}记作「{category}」，最大一笔是{entry}。").format(
         amount=number(amount, YUAN).text, category=translate_term(own[0].category), entry=_quoted(own[0])
     )
@@ -100,6 +95,17 @@ def _catch_all_remarks(
     unexplained = next((one for one in own if place_of(one) not in kinds), own[0])
     if unexplained is not own[0] and unexplained.amount >= large / 2:
         yield _("其中还有{entry}。").format(entry=_quoted(unexplained))
+
+
+def _side_of(
+    village_data: VillageData, resource: Resource, is_income: bool
+) -> tuple[dict[str, Decimal], list[LedgerEntry]]:
+    """Return each entity's sum of one side, and the side's entries in the catch-all category."""
+    entries = [one for one in village_data.once(entries_in, resource) if one.is_income == is_income]
+    sums: dict[str, Decimal] = {}
+    for entry in entries:
+        sums[entry.entity] = sums.get(entry.entity, ZERO) + entry.amount
+    return sums, [one for one in entries if one.category == CATCH_ALL[is_income]]
 
 
 def _quoted(entry: LedgerEntry) -> str:
@@ -211,6 +217,8 @@ def _entries(village_data: VillageData, resource: Resource) -> list[_Entry]:
         return []
     notes, kinds = village_data.once(row_notes, resource, ""), money_of(village_data, item.name).kinds
     concerned = village_data.once(_concerned, item.name)
+    if not concerned and not notes:
+        return []
     others = dict(zip(SIDES, (categories_of(item, "expense"), categories_of(item, "income")), strict=True))
     return [
         _Entry(

@@ -57,6 +57,10 @@ def year_url(village_data: VillageData, year: int | None = None) -> str:
 
 def ledger_years(village_data: VillageData) -> tuple[LedgerYear, ...]:
     """Return the years in which the village has a ledger or statements, the newest first."""
+    return village_data.once(_ledger_years)
+
+
+def _ledger_years(village_data: VillageData) -> tuple[LedgerYear, ...]:
     by_year: dict[int, list[Resource]] = {}
     ledger = _ledger_item(village_data)
     for name in (STATEMENTS, ledger) if _has_address(village_data) else ():
@@ -139,7 +143,8 @@ def _category_amounts(
     check = item.check(PeriodBalance)
     if check is None or not check.kind or table is None:
         sums = summary.income_by if is_income else summary.expense_by
-        yield from ((category, value) for (_entity, category), value in sums.items())
+        for (_entity, category), value in sums.items():
+            yield category, value
         return
     kinds, labels, amounts = table.column(check.kind), table.column(check.label), table.amounts(check.amount)
     for row in entry_rows(item, table):

@@ -98,9 +98,10 @@ def money_of(village_data: VillageData, item_name: str) -> PassingMoney:
 def _money_of(village_data: VillageData, item_name: str) -> PassingMoney:
     entries = [entry for one in village_data.items[item_name] for entry in village_data.once(entries_in, one)]
     kinds = {place_of(entry): kind for entry in entries if (kind := _kind_of(entry.summary))}
-    kinds |= dict(_counterparts(entries, kinds))
-    # What was lent or deposited and comes back is told as that.
-    entries = [one for one in entries if kinds.get(place_of(one), _LAND) in (_LAND, _COLLECTED)]
+    if kinds:
+        kinds |= dict(_counterparts(entries, kinds))
+        # What was lent or deposited and comes back is told as that.
+        entries = [one for one in entries if kinds.get(place_of(one), _LAND) in (_LAND, _COLLECTED)]
     refunds = list(_refunds(entries))
     return PassingMoney({one.place: _RETURNED for one in refunds if one.is_opposite} | kinds, refunds)
 
@@ -122,15 +123,15 @@ def entries_in(village_data: VillageData, resource: Resource) -> list[LedgerEntr
     moves, factor = check.transfer_rows(table), money_factor(unit_of(resource)) or 1
     return [
         LedgerEntry(
-            row=Row(resource, table, row),
-            day=days[row] or resource.period.end,
-            amount=factor * amount,
-            is_income=is_income,
-            entity=entities[row] or "",
-            account="",
-            category=categories[row] or "",
-            summary=labels[row] or "",
-            remark="",
+            Row(resource, table, row),
+            days[row] or resource.period.end,
+            factor * amount,
+            is_income,
+            entities[row] or "",
+            "",
+            categories[row] or "",
+            labels[row] or "",
+            "",
         )
         for is_income, amounts in ((True, incomes), (False, expenses))
         for row, amount in enumerate(amounts)
@@ -167,7 +168,8 @@ def _are_alike(first: str, second: str) -> bool:
 
 def _refunds(entries: Sequence[LedgerEntry]) -> Iterator[Refund]:
     """Yield the refunds that netting ties to entries, and the others with those that they may concern."""
-    undoing = [one for one in entries if one.amount < 0 or _MAYBE_BACK.search(one.summary)]
+    worded = set(filter(_MAYBE_BACK.search, {one.summary for one in entries}))
+    undoing = [one for one in entries if one.amount < ZERO or one.summary in worded]
     if not undoing:
         return
     tied: dict[Place, dict[Place, Decimal]] = {}

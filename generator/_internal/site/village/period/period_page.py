@@ -80,7 +80,7 @@ class Equation:
     total: tuple[str, str]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class DocumentBlock:
     """One list of a document: a heading and its rows, or numbered articles.
 
@@ -103,7 +103,7 @@ class HeldBackNotice:
     findings: tuple[tuple[str, str, str], ...]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class SourceReference:
     """Where the figures come from: path, commit, the day of the commit, and the SHA-256 of the download."""
 
@@ -113,7 +113,8 @@ class SourceReference:
     sha256: str
 
 
-@dataclass(frozen=True, slots=True)
+# Not frozen, like its parts: one is made for each page, and a frozen one takes four times as long.
+@dataclass(slots=True)
 class PeriodView:
     """One resource's page; ``remark`` warns a reader of a text that is no longer in force.
 
@@ -315,7 +316,7 @@ def _neighbours(village_data: VillageData, resource: Resource) -> tuple[Resource
     """Return what was disclosed before ``resource`` and after it."""
     resources, item = village_data.items[resource.item.name], resource.item
     siblings = [r for r in resources if r.slug == resource.slug]
-    if item.period_kind is not None and not item.schemes:
+    if item.period_kind is not None and not item.schemes and len(siblings) < len(resources):
         # No period is skipped because its files have other names.
         siblings = list({r.period: r for r in (*resources, *siblings)}.values())
     position = next(index for index, sibling in enumerate(siblings) if sibling is resource)

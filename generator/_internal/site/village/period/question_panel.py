@@ -16,7 +16,7 @@ from generator._internal.site.parts.number_text import dialled_digits
 from generator._internal.site.village_data import VillageData
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class AskingView:
     """The panel that tells readers how to ask a question about a page.
 
