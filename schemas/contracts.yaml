@@ -51,7 +51,7 @@ disclosure:
         - {where: {关系: [村干部]}, say: "{标的:list}的承包方是{关系}，见合同 {合同号:list}。"}
         - {where: {关系: [村干部近亲属]}, say: "{标的:list}的承包方是{关系}，见合同 {合同号:list}。"}
         - {say: "本年应收 {本年应收:sum}，已收 {已收:sum}。"}
-        - {having: 欠收, say: "没有交齐的是{标的:list}，一共还欠 {欠收:sum}。"}
+        - {having: 欠收, say: "还没有收齐的是{标的:list}，一共还有 {欠收:sum}没有收到。"}
       remark: 这里只算本年的；以前年度的旧欠，看「债权债务」和「应收款」。
       heading: "{year} 年已收"
       figure: "已收:sum"
@@ -63,7 +63,8 @@ disclosure:
         label: "{标的}"
         also:
           - {where: {关系: [村干部, 村干部近亲属]}, say: "{关系}"}
-          - {having: 欠收, say: "还欠 {欠收}"}
+          - {having: 欠收, say: "还有 {欠收}没有收到"}
+          - {having: 欠收, say: "约定 {约定付款日}付"}
         qualifiers: [{where: {状态: [已到期, 已终止]}, say: "{状态}"}]
     contract:
       question: "{标的}包给谁了，多少钱，交了没有？"
@@ -76,8 +77,8 @@ disclosure:
         - {say: "一年 {年租金}。"}
         - {say: "合同总额 {合同总额}。"}
         - {say: "本年应收 {本年应收}，已收 {已收}。"}
-        - {having: 欠收, say: "还欠 {欠收}。"}
-        - {say: "到期日是 {到期日}。"}
+        - {having: 欠收, say: "还有 {欠收}没有收到。"}
+        - {say: "合同的到期日是 {到期日}。"}
         - {where: {状态: [已到期, 已终止]}, say: "合同{状态}。"}
       remark: 这里只算本年的；以前年度的旧欠，看「债权债务」和「应收款」。
       heading: 年租金
@@ -88,12 +89,12 @@ disclosure:
       asked: [谁没交承包费, 谁欠承包费, 谁欠租金, 谁的承包费没交, 哪个承包费没交, 哪些租金没收上来, 有没有拖欠租金的]
       having: 欠收
       time: record
-      say: "没有交齐的是{标的:list}，一共还欠 {欠收:sum}。"
+      say: "还没有收齐的是{标的:list}，一共还有 {欠收:sum}没有收到。"
       none: 本年应收的承包费和租金没有欠的。
       remark: 这里只算本年的；以前年度的旧欠，看「债权债务」和「应收款」。
-      heading: "{year} 年欠收"
+      heading: "{year} 年还没有收到"
       figure: "欠收:sum"
-      lines: {title: 谁欠的, by: 合同号, figure: 欠收, note: "{承包方}", label: "{标的}", qualifiers: [{where: {状态: [已到期, 已终止]}, say: "{状态}"}]}
+      lines: {title: 该向谁收, by: 合同号, figure: 欠收, note: "{承包方}", label: "{标的}", qualifiers: [{where: {状态: [已到期, 已终止]}, say: "{状态}"}]}
     relatives:
       question: 有没有包给干部或者干部亲属的？
       asked: [干部亲戚包了什么, 有没有干部自己承包, 承包的人和干部有没有关系]

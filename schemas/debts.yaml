@@ -56,7 +56,7 @@ disclosure:
       none: 表里没有别人欠我们的钱。
       heading: 别人欠我们
       figure: "期末余额:sum"
-      lines: {title: 谁欠的, by: 对方, figure: "期末余额:sum", note: "{事由:list}"}
+      lines: {title: 该向谁收, by: 对方, figure: "期末余额:sum", note: "{事由:list}"}
     loans:
       question: 借款还有多少没有还？
       asked: [村里有多少贷款, 贷款还有多少钱, 贷款还有多少钱没还, 贷款还欠多少钱, 贷款还完没有]
@@ -89,7 +89,6 @@ disclosure:
       where: {种类: [借款, 应付款, 其他债务]}
       say: "{主体:list}欠{对方} {期末余额:sum}，是{事由:list}。"
       also:
-        - {where: {种类: [借款, 应付款, 其他债务]}, having: 期末余额, rows: one, say: "约定 {约定日}还。"}
         - {where: {种类: [借款, 应付款, 其他债务]}, having: 期末余额, rows: several, say: "表里写的还款日是 {约定日:list}。"}
       remark: 这里只算「债权债务」表里记的；工程的合同款付了多少，看「工程项目」。
       heading: "{主体:list}欠{对方}"

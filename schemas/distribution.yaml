@@ -68,7 +68,7 @@ disclosure:
         - {having: 成员分配, say: "从 {发放起}起发放。"}
       heading: "{主体}每份分红"
       figure: 每份分配
-      lines: {title: 各组分到, by: 组, figure: "金额:sum", note: "{份额:sum}", part: 各组分配, also: [{say: "每份 {每份}"}]}
+      lines: {title: 各组分到, by: 组, figure: "金额:sum", note: "{份额:sum}", part: 各组分配, qualifiers: [{say: "每份 {每份}"}]}
     payout:
       question: 分红怎么发，方案里是怎么说明的？
       asked: [分红去哪领, 分红在哪里领, 分红怎么领, 分红发现金吗]

@@ -30,7 +30,7 @@ disclosure:
       none: 表里没有未收回的应收款。
       heading: 还没有收回
       figure: "尚欠:sum"
-      lines: {title: 谁欠的, by: 对方, figure: "尚欠:sum", note: "{事由:list}"}
+      lines: {title: 该向谁收, by: 对方, figure: "尚欠:sum", note: "{事由:list}"}
   laws:
     sums: {rules: [{is: 尚欠, of: [应收], less: [已收]}]}
     ageing: {rules: [{due: 约定日, open: 尚欠}]}

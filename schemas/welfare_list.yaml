@@ -36,6 +36,7 @@ disclosure:
       say: "这份名单上，低保有 {count}。"
       also:
         - {where: {类别: [低保]}, say: "保障 {保障人数:sum}。"}
+        - {where: {类别: [低保], 金额: ["0"]}, say: "其中 {count}这次的金额是 0。"}
         - {where: {类别: [低保]}, say: "金额合计 {金额:sum}，不一定是一个月的。"}
         - {where: {类别: [低保]}, this_year: 起始年月, say: "其中 {year} 年新纳入 {count}。", none: "其中没有 {year} 年新纳入的。"}
         - {where: {类别: [特困供养]}, say: "另有特困供养 {count}。"}
@@ -51,6 +52,7 @@ disclosure:
       say: "这份名单上，特困供养有 {count}。"
       also:
         - {where: {类别: [特困供养]}, say: "保障 {保障人数:sum}。"}
+        - {where: {类别: [特困供养], 金额: ["0"]}, say: "其中 {count}这次的金额是 0。"}
         - {where: {类别: [特困供养]}, say: "金额合计 {金额:sum}，不一定是一个月的。"}
         - {where: {类别: [特困供养]}, this_year: 起始年月, say: "其中 {year} 年新纳入 {count}。", none: "其中没有 {year} 年新纳入的。"}
         - {where: {类别: [低保]}, say: "另有低保 {count}。"}
@@ -63,6 +65,8 @@ disclosure:
       counts: 户
       where: {类别: [临时救助]}
       say: "这份名单上，临时救助 {count}，合计 {金额:sum}。"
+      also:
+        - {where: {类别: [临时救助], 金额: ["0"]}, say: "其中 {count}这次的金额是 0。"}
       heading: 临时救助合计
       figure: "金额:sum"
   laws:

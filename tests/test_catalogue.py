@@ -50,6 +50,7 @@ _DATA_MODULES = {
     "site/year/passing_money.py",
     "site/answers/later_notices.py",
     "site/answers/fewer_rows.py",
+    "site/answers/remainders.py",
     "site/answers/repeats.py",
     "site/answers/ledger_payments.py",
     "site/answers/other_records.py",

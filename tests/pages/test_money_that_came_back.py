@@ -102,6 +102,15 @@ AWKWARD = """\
 拨村委会经费 -25000 村内互拨
 收合作社转来经费 +25000 村内互拨
 收合作社转来分红 +2600
+收征地工作经费 +8000
+付征地丈量误工补助 -3200
+付拆迁工程款 -3210
+收高速工程征地补偿款 +90000 征地补偿
+付贷款评估费 -3220
+付贷款保险费 -3230
+借款用于发工资 +3240 借款或还款
+付医保收缴劳务费 -3250
+付入股公证费 -3260
 付路灯电费 -800
 供电所退电费 +80 退回的钱
 付树苗款 -5000
@@ -126,6 +135,12 @@ def test_awkward_rows_are_told_from_what_was_earned_and_used_up(county: SmallCou
         text: kind for text, _amount, kind in rows
     }
     assert "代收代付 80,000 元" in of_year(county)["year_largest"].in_short
+
+
+def test_a_category_of_work_overrules_the_words_for_compensation(county: SmallCounty):
+    write(county, {"2026-01": ["付征地补助,误工补贴,,3200"]})
+
+    assert "征地补偿" not in of_year(county)["year"].in_short
 
 
 def test_invested_money_is_told_beside_the_balance_until_it_is_back(county: SmallCounty):
@@ -162,7 +177,7 @@ def test_cash_a_quarter_and_the_day_of_one_debt_of_two_have_answers(county: Smal
 
     parts = {name: one.value for name, one in said.items() if name.startswith("part_of_year")}
     assert parts == {"part_of_year/2026Q1": 600, "part_of_year/2026Q2": 1500, "part_of_year/2026H1": 2100}
-    assert said["account_balance/银行"].value == 897_200 and "account_balance/现金" not in said
+    assert said["account_balance/银行"].value == 897_200 and said["account_balance/现金"].value is None
     assert "还款日是 2026 年 12 月 31 日" in answers(county, "debts")["creditor/大发建材"].sentence
 
 

@@ -29,7 +29,7 @@ def test_a_sum_quotes_a_few_notes_counts_more_and_skips_a_meeting_s_name(county:
 
 def test_debts_between_the_village_s_own_bodies_are_told_on_both_sides(county: SmallCounty):
     own = ("村集体经济组织", "股份经济合作社", f"{county.book().village.name}村民委员会")
-    others = ("集体经济组织成员", "别处村经济合作社", "一组农户", "茶叶专业合作社")
+    others = ("集体经济组织成员", "别处村经济合作社", "一组农户", "一组")
     rows = [f"Z{n},村委会,应付款,{name},垫款,10,0,0,10,," for n, name in enumerate((*own, *others))]
     put(county, "debts/2026Q3", *rows, "Z9,村集体,应收款,村委,垫款,5,0,0,5,,")
 

@@ -20,7 +20,7 @@ def test_the_average_of_unequal_groups_is_called_an_average(county: SmallCounty)
     dividend = answers(county, "distribution")["dividend"]
 
     assert "每份分 50 元（平均数，各组不一样）" in dividend.sentence and "平均数" in dividend.heading
-    assert "每份 51 元" in next(line.note for line in dividend.lines if line.label == "一组")
+    assert "一组（每份 51 元）" in [line.label for line in dividend.lines]
     assert "发分红，每份50元（平均数，各组不一样）" in text_of(county.site(), "")
 
 

@@ -8,6 +8,7 @@ import pytest
 
 from generator._internal.site.answers.plain_answers import closed_answer
 from generator._internal.site.answers.village_answers import item_answers, village_answers
+from generator._internal.site.entitlement.calculator import current_standards
 from generator._internal.site.search.answer_index import answers_file
 from generator._internal.site.village.home_page import week_lines
 from generator._internal.site.village.thing_page import thing_view
@@ -76,6 +77,7 @@ def test_a_deadline_stands_below_the_later_notice_that_may_have_moved_it(county:
     assert [(line.note, line.title) for line in week_lines(county.book()) if line.day] == [
         ("12 月 20 日截止", "医保缴费延期通知"),
         ("10 月 25 日截止", "医保缴费通知（后来另有通知，日子可能变了）"),
+        ("10 月 12 日的通知", "停水通知"),
     ]
     assert "另有通知「医保缴费延期通知」" in text_of(county.site(), "notice/2026-10-05/")
 
@@ -83,17 +85,15 @@ def test_a_deadline_stands_below_the_later_notice_that_may_have_moved_it(county:
 @pytest.mark.parametrize(
     ("text", "marked"),
     [
-        ("10月29号那天不用来了。", ["关于召开村民大会的通知"]),
-        ("原定10月29日的会推迟。", ["关于召开村民大会的通知"]),
-        ("下周的事因故取消。", ["关于召开村民大会的通知", "医保缴费"]),
-        ("因大雪封路，原定下周三的村民代表会不开了。", ["关于召开村民大会的通知"]),
-        ("因大雪封路，下周的事取消。", ["关于召开村民大会的通知", "医保缴费"]),
-        ("会议等各项活动一律推迟。", ["关于召开村民大会的通知", "医保缴费"]),
-        ("老年人体检提前到10月29日。", []),
-        ("10月28日停水，请提前备水。", []),
+        ("10月29号那天不用来了。", []),
+        ("大会不搞了，年后再说。", ["关于召开村民大会的通知"]),
+        ("线路检修计划取消，不停电了。", []),
+        ("水费缴费推迟。", []),
     ],
 )
-def test_a_later_notice_of_any_title_marks_the_days_that_it_may_move(county: SmallCounty, text, marked):
+def test_any_later_notice_is_shown_and_one_on_the_same_subject_marks_the_day(
+    county: SmallCounty, text, marked
+):
     notice = "标题: {}\n日期: '2026-10-{}'\n发布: 村民委员会\n正文: {}\n{}\n".format
     county.put(
         "notice/2026-10-05.yaml", notice("关于召开村民大会的通知", "05", "请到。", "截止日: '2026-10-29'")
@@ -105,9 +105,10 @@ def test_a_later_notice_of_any_title_marks_the_days_that_it_may_move(county: Sma
 
     assert [line.title.partition("（")[0] for line in lines if "日子可能变了" in line.title] == marked
     assert [line.note for line in lines] == ["10 月 29 日", "10 月 30 日截止"]
+    assert "告知" in [line.title for line in week_lines(county.book())]
 
 
-def test_every_later_notice_is_named_a_cancellation_first_and_an_outage_has_its_start(county: SmallCounty):
+def test_every_later_notice_is_linked_and_an_outage_has_its_start(county: SmallCounty):
     notice = "标题: {}\n日期: '2026-10-{}'\n发布: 村民委员会\n正文: {}\n{}\n".format
     for cells in (
         ("召开村民代表会议", "05", "请到。", "截止日: '2026-10-29'"),
@@ -117,7 +118,10 @@ def test_every_later_notice_is_named_a_cancellation_first_and_an_outage_has_its_
     ):
         county.put(f"notice/2026-10-{cells[1]}.yaml", notice(*cells))
 
-    assert "10月12日「紧急通知」、2026年10月14日「告知」。" in text_of(county.site(), "notice/2026-10-05/")
+    text = text_of(county.site(), "notice/2026-10-05/")
+
+    assert "10月12日另有通知「紧急通知」，日子可能变了。这以后还有2份别的通知" in text
+    assert "告知" in text.partition("这以后的通知")[2]
     assert "停水通知（10 月 27 日起）" in [line.title for line in week_lines(county.book())]
 
 
@@ -190,6 +194,39 @@ def test_blank_arrears_follow_from_what_was_due_and_paid_but_not_from_a_blank(co
     arrears = answers(county, "contracts")["arrears"]
 
     assert arrears.value == 500 and "有 1 行没有写「欠收」" in arrears.in_short
+
+
+def test_rent_that_is_not_due_is_told_from_overdue_rent_with_its_day(county: SmallCounty):
+    rows = (
+        ("冷库", "300,0,300,2027-03-31,,,"),
+        ("果园", "80,50,30,2026-06-30,,,"),
+        ("门面", "9,9,0,,,,还欠去年的8元"),
+    )
+    put(county, "contracts/2026", *(f"{name},村集体,{name},农户{',' * 11}{rest}" for name, rest in rows))
+
+    found = answers(county, "contracts")
+
+    for name in ("all", "arrears"):
+        told = "其中 30 元过了约定的日子（2026 年 6 月 30 日）；300 元到 2027 年 3 月 31 日才该付"
+        assert told in found[name].sentence and "还欠" not in found[name].sentence
+    assert "这些钱到 2027 年 3 月 31 日才该付" in found["contract/冷库"].sentence
+    assert [line.label for line in found["arrears"].lines] == ["冷库（2027 年 3 月 31 日才该付）", "果园"]
+    assert "还欠去年的8元" in found["arrears"].in_short
+
+
+def test_a_group_s_dividend_stays_when_only_the_village_has_a_newer_one(county: SmallCounty):
+    paid = PLAN.replace("2026-10-25", "2026-04-25")
+    county.put("distribution/2025--erzu.yaml", paid.replace("主体: 村集体", "主体: 组级集体"))
+    county.put("distribution/2025.yaml", paid)
+    county.put("distribution/2026.yaml", PLAN.replace("2026-", "2027-"))
+
+    assert [one.stem for one in current_standards(county.book())] == ["2026", "2025--erzu"]
+
+
+def test_a_ledger_without_cash_says_so(county: SmallCounty):
+    county.put("finance/2026-01.csv", LEDGER + "001,2026-01-01,,期初,村集体,银行,期初,,,900,\n")
+
+    assert "没有单列现金" in answers(county, "finance")["account_balance/现金"].sentence
 
 
 def test_a_label_says_for_how_many_persons_its_pay_is(county: SmallCounty):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from functools import reduce
 from typing import Any
 
@@ -48,7 +49,13 @@ from generator._internal.site.answers.other_rows import (
     other_kinds,
     run_out,
 )
-from generator._internal.site.answers.remainders import with_remainders
+from generator._internal.site.answers.remainders import (
+    UNPAID,
+    due_columns,
+    due_phrases,
+    due_sentence,
+    with_remainders,
+)
 from generator._internal.site.answers.repeats import (
     is_general,
     like_labels,
@@ -105,6 +112,7 @@ class DeclaredAnswer:
         self._counted: dict[tuple[int, int], RowNote | None] = {}
         self._notes: dict[int, dict[int, RowNote]] = {}
         self._average = averaged_column(resource)
+        self._due = due_columns(resource.item.schema)
         self._names: Counter[str] | None = None
         self._alike: dict[str, list[str]] | None = None
 
@@ -139,13 +147,14 @@ class DeclaredAnswer:
         sentence = self._said(first, rows, is_first=True) if rows.rows or not rule.each else None
         if sentence is None:
             return None
+        sentence = self._with_due_days(sentence, first, rows)
         for further in rule.sentences[1:]:
             own = self._chosen(resource, further.rows)
             if (text := self._said(further, own)) is not None:
                 if 0 < len(own.rows) < len(rows.rows) and (columns := unsaid_conditions(first.rows, further)):
                     count = self._figure(own, further.rows, COUNT, "") or number(len(own.rows), _(ROW))
                     text = with_conditions(text, further.rows, columns, count.text)
-                sentence = join_sentences(sentence, text)
+                sentence = join_sentences(sentence, self._with_due_days(text, further, own))
         figure = self._main_figure(rows) if rule.figure and rows.rows else None
         heading = self._filled(translate_term(rule.heading), rows, first.rows) if figure else None
         if heading and rule.figure == f"{{{self._average}}}":
@@ -160,6 +169,7 @@ class DeclaredAnswer:
             if not self._sounds_general(text, rows)
         )
         is_over_year = first.rows.is_over_year
+        self._count_unpaid(first.rows)
         if note := self._note(rows):
             self._remarks.append(note)
         self._remarks += (*self._like_rows(), *self._namesakes(rows)) if rule.each else ()
@@ -198,6 +208,23 @@ class DeclaredAnswer:
             shares=self._shares,
             note=note,
         )
+
+    def _with_due_days(self, text: str, sentence: Sentence, rows: Rows) -> str:
+        """Return ``text``; if it tells of money that is still to be paid, with when that is due."""
+        due = self._due
+        if due is None or sentence.rows.part:
+            return text
+        if not any(name == due.amount and form in ("", "sum") for _w, name, form in pieces_of(sentence.say)):
+            return text
+        days = due_sentence(self._village, rows, due, self._resource.period.end)
+        return join_sentences(text, days) if days else text
+
+    def _count_unpaid(self, choice: RowChoice) -> None:
+        """Remember the rows that are left out as settled, although their notes speak of unpaid money."""
+        if self._due is not None and choice.having == self._due.amount:
+            for table, index in self._chosen(self._resource, replace(choice, having="")).rows:
+                if (note := self._notes[id(table)].get(index)) and UNPAID.search(note.text):
+                    self._counted[id(table), index] = note
 
     def _sounds_general(self, wording: str, rows: Rows) -> bool:
         """Return whether the cells in a way of asking for one value make it a question about more."""
@@ -464,8 +491,11 @@ class DeclaredAnswer:
         for own, figure in shown:
             notes = [*self._phrases(rule.notes, own), self._own_note(own)]
             label = self._filled(translate_term(rule.label), own, rule.rows) or _("没有写")
+            qualifiers = self._phrases(rule.qualifiers, own)
+            if self._due is not None and name == self._due.amount and not rule.is_outgoing:
+                qualifiers += due_phrases(self._village, own, self._due, self._resource.period.end)
             yield AnswerLine(
-                label=_qualified(label, self._phrases(rule.qualifiers, own)),
+                label=_qualified(label, qualifiers),
                 figure=figure.text if figure else "",
                 value=figure.value if figure else None,
                 note=_("，").join(filter(None, notes)),

@@ -9,7 +9,7 @@ from functools import cached_property
 
 from generator._internal.checks.arithmetic.balances import RunningBalance, flows_of
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.messages import N_, _, ngettext, translate_term
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
@@ -51,6 +51,7 @@ from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.entry_remarks import SIDES, entry_remarks, moved_remarks, payment_remarks
 
 _LARGEST, _MOST_LINES = 5, 12
+_CASH = N_("现金")
 # The answers that add up entries, with the sides that their sentences tell of.
 _SUMS: dict[str, Sequence[str]] = {
     **dict.fromkeys(("month", "year", "part_of_year", "income", "entity_income"), SIDES),
@@ -347,6 +348,12 @@ def account_balances(village_data: VillageData, resources: Sequence[Resource]) -
         question = _("{account}还有多少钱？").format(account=name)
         text = _("{account}结余 {amount}。").format(account=name, amount=_yuan(value))
         yield _with_shares(wording.answer(f"account_balance/{account}", question, text, name, value), shares)
+    if closing and not any(_CASH in account for account in closing):
+        question = _("{account}还有多少钱？").format(account=_(_CASH))
+        text = _("公开的账里没有单列现金。账上结余 {amount}。").format(
+            amount=_yuan(wording.books.total("closing"))
+        )
+        yield wording.answer(f"account_balance/{_CASH}", question, text, "", None)
 
 
 def parts_of_year(village_data: VillageData, item: str, year: int) -> Iterator[Answer]:

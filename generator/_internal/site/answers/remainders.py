@@ -1,13 +1,79 @@
-"""Fills in what is still owed or left, where its cell is blank and follows from the others in its row."""
+"""What is still to be paid or left: fills in a blank cell from its row, and says when the money is due."""
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
+from datetime import date
+from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.row_arithmetic import Sums
+from generator._internal.messages import _
+from generator._internal.model.item import TableSchema
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
+from generator._internal.site.answers.figures import Rows, figure_of
+from generator._internal.site.parts.number_text import day
 from generator._internal.site.village_data import VillageData
+
+_DUE = ("约定付款日", "约定日")
+# In the note of a row without a remainder, these words may take that back.
+UNPAID = re.compile("欠|[未没]有?[交缴付收还]")
+
+
+class DueColumns(NamedTuple):
+    """The column of the money that is still to be paid, and that of its agreed day."""
+
+    amount: str
+    day: str
+
+
+def due_columns(schema: TableSchema) -> DueColumns | None:
+    """Return the two columns, if a table has both."""
+    due = next((one.name for one in schema.fields if one.name in _DUE and one.type == "date"), None)
+    amount = due and (schema.name_of("balance") or schema.name_of("closing"))
+    return DueColumns(amount, due) if amount and due else None
+
+
+def due_sentence(village_data: VillageData, rows: Rows, columns: DueColumns, end: date) -> str:
+    """Return what is overdue in a table that ends on ``end``, and what is not; "" if no row has a day.
+
+    Of money that is not due it gives the day, so that a page stays true when that has passed.
+    """
+    parts, (late, early) = [], _by_day(village_data, rows, columns, end)
+    for own, wording in (
+        (late, _("{amount}过了约定的日子")),
+        (early, _("{amount}到 {day}才该付，在那以前不算拖欠")),
+    ):
+        if own.rows and (figure := figure_of(own, columns.amount, "sum")):
+            amount = _("这些钱") if len(own.rows) == len(rows.rows) else figure.text
+            days = set(own.cells(columns.day))
+            parts.append(wording.format(amount=amount, day=_first_of(days)))
+            if own is late and len(days) == 1:
+                parts[-1] = _("{text}（{qualifiers}）").format(text=parts[-1], qualifiers=_first_of(days))
+    is_whole = len(rows.rows) in (len(late.rows), len(early.rows))
+    return (
+        (_("{text}。") if is_whole else _("其中 {text}。")).format(text=_("；").join(parts)) if parts else ""
+    )
+
+
+def due_phrases(village_data: VillageData, rows: Rows, columns: DueColumns, end: date) -> list[str]:
+    """Return what must stand beside the name of one who has yet to pay, if any of it is not due."""
+    early = _by_day(village_data, rows, columns, end)[1]
+    wording = _("{day}才该付") if len(early.rows) == len(rows.rows) else _("有的到 {day}才该付")
+    return [wording.format(day=_first_of(set(early.cells(columns.day))))] if early.rows else []
+
+
+def _by_day(village_data: VillageData, rows: Rows, columns: DueColumns, end: date) -> tuple[Rows, Rows]:
+    late, early = list[tuple[Table, int]](), list[tuple[Table, int]]()
+    for row, amount, due in zip(rows.rows, *map(rows.cells, columns), strict=True):
+        if due is not None and amount is not None and amount > 0:
+            (late if due < end and village_data.is_past(due) else early).append(row)
+    return Rows(rows.schema, late), Rows(rows.schema, early)
+
+
+def _first_of(days: set[date]) -> str:
+    return day(min(days)) if len(days) == 1 else _("{day}或更晚").format(day=day(min(days)))
 
 
 def with_remainders(village_data: VillageData, resource: Resource) -> Table:

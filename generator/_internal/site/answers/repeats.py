@@ -21,6 +21,8 @@ _BODY = re.compile(
     r"|(?:集体)?(?:股份)?(?:经济(?:合作|联合)社|经联社)|股份合作社"
     r"|(?:第?[\d一二三四五六七八九十]+(?:村民)?小?组|村民小组)(?:集体)?)$"
 )
+# A group owns its money apart from the village.
+_GROUP = re.compile(r"组(?:集体)?\s*(?:[(（].*)?$")
 # What a question may say of the whole village, or of all things of a kind.
 _GENERAL = re.compile(
     r"[本全我咱]?(?:村[里上]?|社区|大队)|我们|公家|别人|人家|外[面头边]|其[他它余]|村民|农户|群众|个人"
@@ -95,7 +97,8 @@ def own_debts_remark(rows: Rows, wording: str, said: str, village: str) -> str:
         return ""
     stocks = (rows.schema.name_of("closing"), rows.schema.name_of("balance"))
     name = next((name for _words, name, form in pieces_of(wording) if form == "sum" and name in stocks), None)
-    parties = zip(rows.rows, rows.cells(_PARTY), strict=True)
+    cells = zip(rows.rows, rows.cells(_PARTY), strict=True)
+    parties = [(row, party) for row, party in cells if not _GROUP.search(party or "")]
     own = Rows(rows.schema, [row for row, party in parties if name and _is_own(party or "", village)])
     if not name or not own.rows:
         return ""

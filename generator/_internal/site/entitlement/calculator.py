@@ -8,6 +8,7 @@ from functools import cache
 from typing import NamedTuple
 
 from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.site import File
 from generator._internal.site.answers.later_notices import later_notices
@@ -67,7 +68,7 @@ def _calculated(view: CalculatorView) -> CalculatorView | None:
 def current_standards(village_data: VillageData) -> list[Resource]:
     """Return each item's resources of the newest year that has begun, or else of the first to come.
 
-    An earlier dividend follows while it may still be unpaid.
+    An earlier dividend follows while it may still be unpaid, or is the last of a group that has no newer one.
     """
     year, current = village_data.now("year").start.year, []
     for resources in village_data.items.values():
@@ -75,8 +76,31 @@ def current_standards(village_data: VillageData) -> list[Resource]:
             begun = [resource.period for resource in resources if resource.period.start.year <= year]
             period = max(begun, default=resources[0].period)
             current += [resource for resource in resources if resource.period == period]
-            current += [one for one in resources if one.period < period and _may_be_unpaid(village_data, one)]
+            payers = {_payer(one) for one in resources if one.period == period}
+            current += [
+                one
+                for one in resources
+                if one.period < period
+                and (_may_be_unpaid(village_data, one) or _is_last_of_its_payer(one, period, payers))
+            ]
     return current
+
+
+def _payer(plan: Resource) -> tuple[object, ...]:
+    """Return whose plan it is: its entity and, if it is for a single group, that group."""
+    rule, table = plan.item.entitlement, plan.table
+    part = plan.parts.get(rule.groups.part) if rule and rule.groups else None
+    groups = part.values.get(rule.groups.name, ()) if rule and rule.groups and part is not None else ()
+    return (
+        *table.values.get(table.schema.name_of("entity") or "", ()),
+        *(groups if len(groups) == 1 else ()),
+    )
+
+
+def _is_last_of_its_payer(plan: Resource, newest: Period, payers: set[tuple[object, ...]]) -> bool:
+    rule = plan.item.entitlement
+    is_recent = plan.period.following == newest and not plan.is_held_back
+    return rule is not None and rule.per_share and is_recent and _payer(plan) not in payers
 
 
 def _may_be_unpaid(village_data: VillageData, plan: Resource) -> bool:

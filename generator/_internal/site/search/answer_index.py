@@ -95,16 +95,7 @@ def _entry(village_data: VillageData, answer: Answer, until: date | None) -> dic
         "url": url,
         "heading": answer.heading,
         "title": answer.lines_title,
-        "lines": [
-            (
-                line.label,
-                line.figure,
-                line.note,
-                line.url.removeprefix(home),
-                _bar(line, longest),
-            )
-            for line in answer.lines
-        ],
+        "lines": [_cells(line, home, longest) for line in answer.lines],
         "out": answer.is_outgoing,
         "remarks": answer.remarks,
         "private": has_private_lines(answer),
@@ -131,6 +122,10 @@ def _time_of(item: DisclosureItem, answer: Answer) -> tuple[bool, bool]:
     return is_flow, is_flow and item.period_kind == "year"
 
 
-def _bar(line: AnswerLine, longest: Decimal | None) -> str:
-    """Return the length of a line's bar in per cent, "" if it has none."""
-    return "" if line.value is None or not longest else str(bar_percent(line.value, longest))
+def _cells(line: AnswerLine, home: str, longest: Decimal | None) -> list[str | int]:
+    """Return a line with the length of its bar in per cent, without the empty cells at its end."""
+    bar = bar_percent(line.value, longest) if line.value is not None and longest else 0
+    cells: list[str | int] = [line.label, line.figure, line.note, line.url.removeprefix(home), bar]
+    while cells and not cells[-1]:
+        cells.pop()
+    return cells

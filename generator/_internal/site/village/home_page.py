@@ -24,11 +24,13 @@ from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 from generator._internal.site.answers.group_rates import as_average, averaged_column
 from generator._internal.site.answers.later_notices import (
+    NOTICE,
     deadline_of,
     is_meeting,
     is_outage,
     later_notices,
     notice_title,
+    notices_since,
     outage_start,
 )
 from generator._internal.site.answers.ledger_answers import entity_sentence
@@ -427,17 +429,34 @@ def week_lines(village_data: VillageData) -> tuple[ListLink, ...]:
 
 
 def _days(village_data: VillageData) -> tuple[HomeDay, ...]:
-    """Return the coming dates; before a deadline stand the later notices that may have changed it."""
+    """Return the coming dates; later notices on a date's subject stand before it, other new ones after."""
     days: dict[tuple[date | None, str], HomeDay] = {}
     reminders = sorted(_reminders(village_data), key=lambda pair: (pair[1].line.day, pair[1].line.title))
-    for resource, reminder in reminders:
-        for entry in (*_later_days(village_data, resource, reminder), reminder):
+    leading = [(one, (*_later_days(village_data, one, reminder), reminder)) for one, reminder in reminders]
+    listed = {entry.line.url for _resource, entries in leading for entry in entries}
+    for resource, entries in leading:
+        news = [
+            one for one in _new_notices(village_data, resource, entries[-1]) if one.line.url not in listed
+        ]
+        for entry in (*entries, *news):
             key = (entry.line.day, entry.line.title)
-            if days.setdefault(key, entry).line.url != entry.line.url:
-                # The lists of one day share a line, which leads to them all.
-                url = village_data.item_url(resource.item.name)
-                days[key] = entry._replace(line=replace(entry.line, url=url))
+            line = days.setdefault(key, entry).line
+            # The lists of one day share a line, which leads to them all.
+            if line.url != entry.line.url:
+                item = resource.item.name if entry is entries[-1] else NOTICE
+                line = replace(line, url=village_data.item_url(item))
+            last = max(filter(None, (line.last, entry.line.last)), default=None)
+            days[key] = entry._replace(line=replace(line, last=last))
     return tuple(days.values())
+
+
+def _new_notices(village_data: VillageData, resource: Resource, reminder: HomeDay) -> Iterator[HomeDay]:
+    """Yield the notices of the last days that follow ``resource``, whatever they say."""
+    for notice in notices_since(village_data, resource):
+        posted = notice.period.start
+        if village_data.has_come(posted) and not village_data.is_past(posted + _NOTICE_BEFORE):
+            when, url = _("{day}的通知").format(day=month_day(posted)), village_data.resource_url(notice)
+            yield HomeDay(ListLink(notice_title(notice), when, None, url, posted, reminder.line.last), when)
 
 
 def _later_days(village_data: VillageData, resource: Resource, reminder: HomeDay) -> Iterator[HomeDay]:

@@ -61,6 +61,9 @@ def group_message(data: VillageData, resource: Resource, address: str) -> GroupM
     lines_title, lines = _lines(resource, answer, bill)
     sentences, source = view.sentences[:1], answer.source if answer else ""
     remarks = list(filter(None, (view.remark, *(answer.remarks if answer else ()))))
+    if answer is not None and view.rounds:
+        sentences = (answer.in_short, *(text for one in view.rounds if one.charts for text in one.says))
+        remarks = list(filter(None, [view.remark]))
     balance = " ".join(bill.equation[-1]).lstrip("＝= ") if bill else ""
     days = [(one.note, one.title) for one in week_lines(data) if one.last and not names_somebody(one.title)]
     is_demo, rest = data.config.settings.is_demo, len(lines) - _MOST_LINES

@@ -65,7 +65,7 @@ self.cunwuCards = function (words, say, make) {
     offers.forEach(function (offer) {
       var row = make("a", "row", make("li", "", rows)), text = make("span", "t", row, offer.asked[0]);
       var hasTwin = offers.some(function (other) { return other !== offer && other.asked[0] === offer.asked[0]; });
-      make("small", "", text, hasTwin ? offer.sentence : offer.figure ? offer.figure[2] : offer.span);
+      make("small", "", text, hasTwin ? [offer.sentence].concat(offer.remarks || []).join(" ") : offer.figure ? offer.figure[2] : offer.span);
       icon("right", row).href = "../" + offer.url;
       row.addEventListener("click", function (event) {
         var card = box.parentNode.insertBefore(cardOf(offer), box);

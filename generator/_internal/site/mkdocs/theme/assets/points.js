@@ -101,7 +101,7 @@
     if (card) {
       var big = card.querySelector(".big"), below = all(".big + .sub > span", card).map(words), own = linesOf(card, true);
       var sides = all(".fat .head", card), source = card.querySelector(".src a, .btns a");
-      points.sentences = all("[data-sentence]", card).map(words);
+      points.sentences = all("[data-sentence]", card).concat(all("[data-result]", article)).map(words);
       points.told = points.sentences.concat(balanceOf(card));
       points.remarks = once(points.remarks.concat(all(".note", card).map(words)));
       points.source = wordsIn(card, ".src");
