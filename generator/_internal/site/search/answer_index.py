@@ -26,8 +26,8 @@ from generator._internal.site.year.payment_pages import GUESTS
 _GUIDE = "guide/"
 # An entry's keys, in the order that packs best.
 _KEYS = (
-    *("end", "start", "flow", "standard", "year", "until", "money", "span", "source", "url", "asked"),
-    *("title", "private", "out", "lines", "timed", "heading", "figure", "sentence", "remarks"),
+    *("end", "start", "flow", "standard", "year", "until", "money", "span", "url", "asked", "timed"),
+    *("title", "private", "out", "lines", "heading", "figure", "sentence", "remarks", "source"),
 )
 
 
@@ -103,7 +103,7 @@ def _entry(village_data: VillageData, answer: Answer, until: date | None) -> dic
     if answer.value is not None:
         figures = (rounded_amount(answer.value, answer.unit).strip(), exact_figure(answer.value, answer.unit))
         entry["figure"] = (*figures, answer.span)
-    return {key: entry[key] for key in _KEYS if entry.get(key)}
+    return {key: 1 if entry[key] is True else entry[key] for key in _KEYS if entry.get(key)}
 
 
 def _time_of(item: DisclosureItem, answer: Answer) -> tuple[bool, bool]:
