@@ -24,6 +24,7 @@ from generator._internal.flags.works.tenders import BuilderNotWinner
 from generator._internal.model.flag import Flag
 from tests.support.flags import money_tables
 from tests.support.flags.books import books_of, ledger
+from tests.support.flags.officers import roster
 from tests.support.flags.registers import meeting, subsidies, table, tender
 
 ROAD = {"项目": "三组道路硬化", "预算": 132000, "合同价": 126000, "施工单位": "川水建筑队"}
@@ -195,6 +196,13 @@ def test_a_flag_of_the_county_says_which_of_its_village_s_records_are_held_back(
     found = county_flags([village_flags(one, only_facts=True) for one in villages], villages[0].config)
     assert [(one.village, one.is_likely) for one in found.flags] == [("a", False), ("b", False), ("c", True)]
     assert "「招标比选」有的暂不公开" in found.flags[2].message
+
+
+def test_a_flag_of_the_county_names_no_officer_in_its_rows(tmp_path):
+    works = table("projects/2026", ROAD | {"备注": "甲青松联系"}) | roster()
+    villages = [books_of(tmp_path / slug, works, slug=slug) for slug in "abc"]
+    found = county_flags([village_flags(one, only_facts=True) for one in villages], villages[0].config)
+    assert {dict(row.cells)["备注"] for flag in found.flags for row in flag.rows} == {"某某联系"}
 
 
 def test_a_county_without_an_item_s_schema_reads_the_item_s_usual_title(tmp_path):

@@ -153,14 +153,15 @@ def without_names_of(rows: Iterable[Row], message: str) -> str:
 
 def without_officers(flag: Flag, books: Books) -> Flag:
     """Return ``flag`` without the names of the village's officers in the cells of its rows."""
+    return replace(flag, rows=tuple(row_without_officers(row, books) for row in flag.rows))
+
+
+def row_without_officers(row: FlaggedRow, books: Books) -> FlaggedRow:
+    """Return ``row`` without the names of the village's officers in its cells."""
     names = books.once(_officers_names)
     if names is None:
-        return flag
-    rows = (
-        row._replace(cells=tuple((column, names.sub("某某", text)) for column, text in row.cells))
-        for row in flag.rows
-    )
-    return replace(flag, rows=tuple(rows))
+        return row
+    return row._replace(cells=tuple((column, names.sub("某某", text)) for column, text in row.cells))
 
 
 def quoted(books: Books, text: str, rows: Sequence[Row]) -> str:

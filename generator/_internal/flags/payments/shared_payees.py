@@ -12,7 +12,7 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import party_of
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.flags.flagged_rows import flagged_row
+from generator._internal.flags.flagged_rows import flagged_row, row_without_officers
 from generator._internal.flags.payments.likeness import NEIGHBOURS
 from generator._internal.flags.red_flag import CountyRedFlag
 from generator._internal.flags.works.projects import projects_of
@@ -68,7 +68,8 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
             is_tendered = project.tenders or (row.day("开标日") and (not days or row.day("开标日") in days))
             if price and not is_tendered and not _NO_BUILDER.search(builder):
                 day = row.day("开工日") or row.resource.period.end
-                yield UntenderedWork(books.village.township, builder, day, price, flagged_row(row))
+                shown = row_without_officers(flagged_row(row), books)
+                yield UntenderedWork(books.village.township, builder, day, price, shown)
 
     def compare(self, facts: Sequence[UntenderedWork], config: CountyConfig) -> Iterator[Flag]:
         """Yield a flag in each village that gave works to such a builder."""
