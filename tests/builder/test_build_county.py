@@ -17,6 +17,7 @@ from generator._internal.build import village_builder
 from generator._internal.model.finding import SetupError
 from tests.support.build.light import LIGHT, build
 from tests.support.sample import copy_sample, tree
+from tests.support.soak import with_soak
 
 LEDGER = "content/baiyun/shiqiao/finance/2026-03.csv"
 
@@ -148,7 +149,10 @@ def test_a_village_that_is_gone_takes_its_pages_along(county):
     assert "竹园村" not in (county / "site/index.html").read_text(encoding="utf-8")
 
 
-@pytest.mark.parametrize("day", [date(2026, 10, 28), date(2026, 11, 1), date(2026, 11, 16), date(2026, 9, 1)])
+DAYS = [date(2026, 11, 16), date(2026, 9, 1), date(2026, 10, 28), date(2026, 11, 1)]
+
+
+@pytest.mark.parametrize("day", with_soak(DAYS, *DAYS[2:]))
 def test_a_build_on_another_day_says_what_a_clean_build_of_that_day_says(county, tmp_path, day):
     build(county, as_of=day)
     clean = copy_sample(tmp_path / "clean", *LIGHT)

@@ -120,7 +120,7 @@ def languages(page: Parsed) -> set[tuple[str, str]]:
     return {(tag, attributes["lang"]) for tag, attributes in page.tags if "lang" in attributes}
 
 
-@pytest.mark.parametrize("size", [PHONE, DESK], ids=["phone", "desk"])
+@pytest.mark.parametrize("size", [PHONE, pytest.param(DESK, marks=pytest.mark.soak)], ids=["phone", "desk"])
 def test_no_page_is_pushed_sideways_and_axe_finds_nothing(manual: Path, browser, size):
     with served(manual) as address:
         context = browser.new_context(viewport=size)
