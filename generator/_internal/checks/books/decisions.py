@@ -127,6 +127,16 @@ def decision_of(
     return decision
 
 
+def meetings_naming(books: Books, names: Callable[[str], bool]) -> list[Meeting]:
+    """Return the meetings so far whose whole text ``names`` a matter, whatever they made of it."""
+    return [one for one in books.once(meetings_of) if one.days[0] <= books.as_of and names(one.text)]
+
+
+def is_in_time(meeting: Meeting, day: date) -> bool:
+    """Return whether a meeting is near enough to ``day`` to have decided or ratified what was done then."""
+    return _is_within(meeting.days, [(day - _VALID_FOR, day + _RATIFIED_WITHIN)])
+
+
 def lacks_minutes(books: Books, start: date, end: date) -> bool:
     """Return whether a record of a meeting from ``start`` to ``end`` is held back."""
     unread = (one.period for item, *_columns in _RECORDS for one in books.unusable(item))
@@ -151,7 +161,7 @@ def _decision(
         own = meeting.on(lambda one: _is_on(about, one) or not keys.isdisjoint(books.citations(one)))
         if act is not None and not act.search("。".join(own)):
             continue
-        limit, stating = _limit(meeting, about)
+        limit, stating = limit_of(meeting, about)
         passed = stating if limit and act is None else "。".join(own)
         found = Decision(DecisionState.DECIDED, meeting.row, meeting.days[0], limit, passed)
         if amount is not None and limit is not None and amount > limit * OVERRUN:
@@ -290,7 +300,7 @@ def _has_decided(
     return DecisionState.LIKELY if is_named and is_like else None
 
 
-def _limit(meeting: Meeting, about: str) -> tuple[Decimal | None, str]:
+def limit_of(meeting: Meeting, about: str) -> tuple[Decimal | None, str]:
     """Return the most that the meeting allowed for the matter, None for a rate or no sum, and its words."""
     stating = (one for one in meeting.sentences if "元" in in_figures(one) and _is_on(about, one))
     own = "。".join(_less_other_matters(one, about) for one in stating)

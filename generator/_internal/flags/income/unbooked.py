@@ -6,6 +6,7 @@ import re
 from bisect import bisect_left
 from collections.abc import Callable, Iterator, Sequence
 from decimal import Decimal
+from functools import cache
 from operator import attrgetter
 from typing import ClassVar
 
@@ -18,7 +19,7 @@ from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.resolutions import excused
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books, months_between
-from generator._internal.checks.books.wording import names_matter, party_of, plain
+from generator._internal.checks.books.wording import names_matter, party_of, plain, share_named
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import (
     all_links,
@@ -253,8 +254,30 @@ def _set_aside(books: Books, link: Link) -> list[LedgerEntry]:
             or stated.key in books.citations(entry.summary + entry.remark)
         )
         and not most_towards(stated, entry)
+        and _fit(books, stated, entry) >= books.once(_best_fits)(stated.item, entry)
     )
     return sorted(found, key=lambda entry: -entry.booked)
+
+
+def _fit(books: Books, stated: kinds.StatedSum, entry: LedgerEntry) -> tuple[bool, bool, bool]:
+    """Return whether an entry names a sum's key, its party, and all of its matter; the first counts most."""
+    party, text = party_of(stated.party), entry.summary + entry.remark
+    return (
+        stated.key in books.citations(text),
+        len(party) > 1 and party in plain(text + parties_of(books, entry).payee),
+        names_matter(entry.summary, stated.name) and share_named(stated.name, entry.summary) == 1,
+    )
+
+
+def _best_fits(books: Books) -> Callable[[str, LedgerEntry], tuple[bool, ...]]:
+    """Return what tells how well an entry fits the row of an item that it fits best."""
+
+    @cache
+    def best(item: str, entry: LedgerEntry) -> tuple[bool, ...]:
+        sums = [link.stated for link in books.once(all_links) if link.stated.item == item]
+        return max((_fit(books, one, entry) for one in sums[:_MOST_READ]), default=())
+
+    return best
 
 
 def _repeats(link: Link, group: Sequence[Link]) -> bool:

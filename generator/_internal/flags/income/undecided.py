@@ -24,6 +24,7 @@ from generator._internal.checks.books.wording import subject_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import quoted
 from generator._internal.flags.income.linked import all_links
+from generator._internal.flags.income.uncounted_meetings import undecided
 from generator._internal.flags.payments.likeness import PAY
 from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag
 from generator._internal.flags.works.overruns import CHANGE, allowed_price
@@ -85,7 +86,7 @@ class _Undecided(RedFlag):
                 else _("{day} 起 {count} 笔共付了 {amount} 元，")
             )
             message = paid.format(day=first.day, count=len(payments), amount=money(total)) + self.said(
-                decision
+                books, first, decision
             )
             # The payment with which the meeting's sum is passed comes first.
             sums = accumulate(entry.amount for entry, _d in payments)
@@ -109,12 +110,17 @@ class _Undecided(RedFlag):
                 books, reason.format(count=len(unknown)), [(e.row, e.amount) for e in unknown]
             )
 
-    def said(self, decision: Decision) -> str:
+    def said(self, books: Books, entry: LedgerEntry, decision: Decision) -> str:
         """Return what the records show of the decision."""
+        aside = (
+            "" if decision.meeting else undecided(books, entry.row, entry.summary, entry.amount, entry.day)
+        )
+        if decision.state is DecisionState.NONE_NAMED and aside:
+            return _("没有写明哪次会议决定。") + aside
         if decision.state is DecisionState.NONE_NAMED:
             return _("没有写明哪次会议决定，会议记录里也没有找到这件事。")
         if decision.state is DecisionState.NOT_ON_RECORD:
-            return _("写到的会议在会议记录里没有找到。")
+            return _("写到的会议在会议记录里没有找到。") + aside
         if decision.limit is None:
             return _("写到的 {day} 的会议，记录里没有读到通过了这件事。").format(day=decision.day)
         said = _("比程序从 {day} 的会议记录里读到的 {limit} 元多。")

@@ -17,6 +17,7 @@ from generator._internal.checks.books.written_sums import sums_in
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.flags.flagged_rows import without_officers
+from generator._internal.flags.income.uncounted_meetings import undecided
 from generator._internal.flags.land.leases import ENDLESS, Lease, leases_of, ranked_by_area, years_in
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag, title_of_rows
 from generator._internal.messages import N_, _
@@ -117,7 +118,11 @@ class LongCheapLease(RedFlag):
                 reason = _("「{name}」期限长、租金低，当时的会议记录不在这里，无法核对")
                 yield self.not_compared(books, reason.format(name=lease.name), round(lease.rent, 2))
                 continue
-            message += _("当时的会议记录不在这里，无法核对。") if is_unknown else _("没有找到决定它的会议。")
+            if is_unknown:
+                message += _("当时的会议记录不在这里，无法核对。")
+            else:
+                aside = undecided(books, lease.row, _about(books, lease), None, lease.day)
+                message += aside or _("没有找到决定它的会议。")
             flag = self.flag([lease.row], None, message, is_likely=is_unknown)
             yield ranked_by_area(flag, lease.area)
 
@@ -344,12 +349,15 @@ def _by_unit(books: Books) -> dict[str, list[Decimal]]:
     return {unit: sorted(prices) for unit, prices in found.items()}
 
 
+def _about(books: Books, lease: Lease) -> str:
+    return f"{lease.name}（{books.cited_as.get('contracts', '')} {lease.row.text('合同号')}）"
+
+
 def _decision(books: Books, lease: Lease) -> DecisionState:
     """Return whether a meeting decided to let the thing on these terms; LIKELY if it names no rent."""
     row, rent = lease.row, lease.rent or ZERO
-    about = f"{lease.name}（{books.cited_as.get('contracts', '')} {row.text('合同号')}）"
     cited = row.text("决议") or row.text("备注")
-    decision = decision_of(books, cited, about, None, lease.day, _LETTING, row=row)
+    decision = decision_of(books, cited, _about(books, lease), None, lease.day, _LETTING, row=row)
     if decision.state not in (DecisionState.DECIDED, DecisionState.LIKELY):
         return decision.state
     years, readings = years_in(decision.passed), books.once(readings_of)

@@ -24,7 +24,7 @@ from generator._internal.checks.books.wording import (
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.figures import money
 from generator._internal.flags.land.leases import Lease, leases_of, ranked_by_area
-from generator._internal.flags.red_flag import RedFlag
+from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.period import read_stem
@@ -102,14 +102,31 @@ class LetWithoutContract(RedFlag):
                 and (one.row.text("状态") != "已终止" or one.row.resource.period.end >= start)
             ]
             _cover(things, leases)
-            yield from (flag for thing in things if not thing.is_covered for flag in self._ask(thing))
+            running = set(leases)
+            yield from (
+                flag for thing in things if not thing.is_covered for flag in self._ask(books, thing, running)
+            )
             reason = _("有的发包的资产资源没有同名的合同，只是按面积或坐落配上了一份，不能肯定。")
             guessed = [(thing.row, None) for thing in things if thing.is_guessed and thing.is_covered]
             yield from self.unproved(books, reason, guessed)
 
-    def _ask(self, thing: _Thing) -> Iterator[Flag]:
+    def _ask(self, books: Books, thing: _Thing, running: set[Lease]) -> Iterator[Flag]:
         area, missing = thing.area or ZERO, (thing.area or ZERO) - thing.covered
-        if not thing.leases:
+        index = books.once(_by_name_and_key)
+        same = dict.fromkeys(
+            one
+            for token in (subject_of(thing.name), *_cited(thing))
+            for one in index.get(token, [])[:_MOST_COMPARED]
+            if one not in thing.leases and not are_apart(thing.name, one.name)
+        )
+        aside = ""
+        if ended := [one.row for one in same if one not in running]:
+            aside += _("{rows}像是它的合同，但已经到期或终止，没有算。").format(rows=title_of_rows(ended))
+        if taken := [one.row for one in same if one in running and plain(one.name) == plain(thing.name)]:
+            aside += _("{rows}和它同名，但已经算给了别的行，或者面积是 0。").format(rows=title_of_rows(taken))
+        if aside and not thing.leases:
+            message = _("「{name}」登记为已经发包或出租。")
+        elif not thing.leases:
             message = (
                 _("「{name}」发包了 {area} 亩，合同表里没有找到它的合同。")
                 if area
@@ -130,10 +147,19 @@ class LetWithoutContract(RedFlag):
                 covered=money(round(thing.covered, 2)),
                 percent=self.percent,
             )
+            + aside
             + _("合同是按名称和面积找的，也可能用了别的名字。"),
             is_likely=True,
         )
         yield ranked_by_area(flag, missing)
+
+
+def _by_name_and_key(books: Books) -> dict[str, list[Lease]]:
+    index: dict[str, list[Lease]] = {}
+    for lease in books.once(leases_of):
+        for token in {subject_of(lease.name), lease.row.text("合同号")} - {""}:
+            index.setdefault(token, []).append(lease)
+    return index
 
 
 def _let_land(rows: Sequence[Row]) -> Iterator[_Thing]:

@@ -22,6 +22,7 @@ from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import lasting_name
 from generator._internal.flags.income.linked import all_links
+from generator._internal.flags.income.uncounted_meetings import uncounted
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.messages import N_, _
@@ -31,9 +32,8 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _RENT = lazy_regex(r"租|承包|发包|流转|[占使]用费")
 _ANY_RENT = lazy_regex(r"承包[费金款户人方]?|租[金赁]费?|[旧拖尚]?欠款?")
-_DEFERRED = lazy_regex(
-    r"(?<![不得准许再])(?:缓[交缴收到至]|延期|延[到至]|推迟|展期|宽限|分期[交缴还付]|减免|免[交收])"
-)
+_DELAY = lazy_regex("缓[交缴收到至]|延期|延[到至]|推迟|展期|宽限|分期[交缴还付]|减免|免[交收]")
+_DEFERRED = lazy_regex(f"(?<![不得准许再])(?:{_DELAY.pattern})")
 _ASKED = lazy_regex("申请|请求|要求|提出")
 _AGREED = lazy_regex("同意|批准|准予|允许|通过")
 _UNTIL = lazy_regex("[缓延迟][交缴期]?[到至]([^,;。]+)")
@@ -182,9 +182,11 @@ class UnpaidRent(RedFlag):
         )
         if allowed:
             message += _("会议记录里读到缓交或减免的只有 {amount} 元。").format(amount=money(allowed))
+        aside = "" if allowed else self._uncounted_meetings(books, debt)
+        message += aside
         if is_unread:
             message += _("有的会议记录暂不公开，不知道那里有没有同意缓交。")
-        elif not allowed:
+        elif not (allowed or aside):
             message += _("没有找到同意缓交的会议。")
         if not all(one.is_stated for one in own):
             message += _("表里没有填付款日，这个日子是从备注、年份或到期日推出来的。")
@@ -200,7 +202,15 @@ class UnpaidRent(RedFlag):
                 amount=money(sum((one.amount for one in paid), ZERO))
             )
         elif is_inferred and not (is_joint or rivals):
-            message += _("制表以后的账上，也没有找到这笔钱。")
+            shown = reporting_day(debt.row.resource, books.as_of)
+            later = [one.row for one in books.incomes if one.day > shown and debt.is_cited_in(one.summary)]
+            message += (
+                _("制表以后的账上，{rows}写着这份合同或欠款人，但看不出交清了这一笔。").format(
+                    rows=title_of_rows(later)
+                )
+                if later
+                else _("制表以后的账上，也没有找到这笔钱。")
+            )
         # A contract's row owes its own year's rent; a receivable is one debt in every table.
         year = f"/{debt.row.resource.period.text}" if _is_contract(debt.row) else ""
         return self.flag(
@@ -212,6 +222,32 @@ class UnpaidRent(RedFlag):
             is_likely=is_inferred or is_unread or is_old or is_joint or bool(rivals),
             is_dated=True,
         )
+
+    def _uncounted_meetings(self, books: Books, debt: _Debt) -> str:
+        """Return the meetings that speak of deferring a debt, each with why it does not count."""
+
+        def names(text: str) -> bool:
+            if not _DELAY.search(text):
+                return False
+            is_named = debt.is_named_in(text) and not books.once(_citing)(text)
+            return bool(is_named or debt.is_cited_in(text) or _EVERYBODY.search(text))
+
+        def why(meeting: Meeting) -> str:
+            if (until := _until(meeting, "。".join(meeting.sentences))) < books.as_of:
+                return _("只缓到 {day}，已经过了").format(day=until)
+            if (books.as_of - meeting.days[0]).days > self.days:
+                return _("会后已经过了 {days} 天（程序的默认值）").format(days=self.days)
+            if (debt.row.day("签订日") or date.min) > max(meeting.days):
+                return _("合同是会后才签的")
+            return _("没有读到同意缓交这一笔")
+
+        return uncounted(books, debt.row, names, why)
+
+
+def _until(meeting: Meeting, words: str) -> date:
+    """Return the last day to which a meeting's ``words`` defer; the last of all if they name none."""
+    spans = days_named(",".join(_UNTIL.findall(plain(words))), meeting.days[0] + timedelta(240))
+    return max((end for _start, end in spans), default=date.max)
 
 
 def _total(debts: Iterable[_Debt]) -> Decimal:
@@ -257,8 +293,7 @@ def _deferred(books: Books, debts: Sequence[_Debt], meeting: Meeting) -> dict[_D
     if not (passed := "。".join(sentence for sentence, own in clauses.items() if own)):
         return {}
     text = "。".join([meeting.sentences[0], passed])
-    until = days_named(",".join(_UNTIL.findall(plain(passed))), meeting.days[0] + timedelta(240))
-    if not _ANY_RENT.search(text) or max((end for _start, end in until), default=date.max) < books.as_of:
+    if not _ANY_RENT.search(text) or _until(meeting, passed) < books.as_of:
         return {}
     for sentence, words in clauses.items():
         if words and not sums_in(words) and not _REST.search(words):

@@ -13,6 +13,7 @@ from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike, pairs_of, plain, share_named
 from generator._internal.checks.figures import money
+from generator._internal.flags.income.uncounted_meetings import undecided
 from generator._internal.flags.payments.likeness import (
     NEIGHBOURS,
     PAY,
@@ -195,8 +196,15 @@ class RoundSum(RedFlag):
                     amount,
                 )
             elif state not in (DecisionState.DECIDED, DecisionState.LIKELY):
-                message = _("{day} 付了整整 {amount} 元，记录里找不到票据、决议、工程项目或单价。")
-                yield self.flag([entry.row], amount, message.format(day=entry.day, amount=money(amount)))
+                aside = undecided(books, entry.row, entry.summary, amount, entry.day)
+                message = (
+                    _("{day} 付了整整 {amount} 元，记录里找不到票据、工程项目或单价。")
+                    if aside
+                    else _("{day} 付了整整 {amount} 元，记录里找不到票据、决议、工程项目或单价。")
+                )
+                yield self.flag(
+                    [entry.row], amount, message.format(day=entry.day, amount=money(amount)) + aside
+                )
 
 
 def _returned_deposits(books: Books) -> set[LedgerEntry]:

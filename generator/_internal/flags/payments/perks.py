@@ -175,9 +175,13 @@ class FestivalPayouts(RedFlag):
                 ):
                     summary = plain(paid[0].summary)
                     word = _FESTIVAL_MONEY.search(summary) or _FESTIVAL.search(summary)
-                    message = _(
-                        "{day} 起付了 {count} 笔，每笔约 {each} 元，共 {amount} 元，"
-                        "{sign}，看不出是按出工发的。"
+                    message = (
+                        _("{day} 付了 {amount} 元，{sign}，看不出是按出工发的。")
+                        if len(paid) == 1
+                        else _(
+                            "{day} 起付了 {count} 笔，每笔约 {each} 元，共 {amount} 元，"
+                            "{sign}，看不出是按出工发的。"
+                        )
                     ).format(
                         sign=_("摘要里有「{word}」").format(word=word[0])
                         if word

@@ -93,7 +93,7 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
                 ):
                     continue
                 message = _(
-                    "{year} 年同一家施工单位在 {count} 个村承接了 {amount} 元的工程，都没有找到比选记录；"
+                    "{year} 年同一家施工单位在 {count} 个村承接了 {amount} 元的工程，都没有对得上的比选记录；"
                     "同类相比，占{area}的 {percent}%。"
                 ).format(
                     year=year,

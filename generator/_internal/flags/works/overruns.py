@@ -6,12 +6,14 @@ from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
 
+from generator._internal.checks.books.decisions import Meeting
 from generator._internal.checks.books.resolutions import resolved_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import plain
+from generator._internal.checks.books.wording import names_matter, plain
 from generator._internal.checks.books.written_sums import sums_in
 from generator._internal.checks.figures import money
+from generator._internal.flags.income.uncounted_meetings import uncounted
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.flags.works.projects import projects_of
 from generator._internal.messages import N_, _
@@ -58,7 +60,7 @@ class SettlementAboveContract(RedFlag):
                 if column == "结算价"
                 else _("「{name}」已付 {final} 元，比合同价 {agreed} 元多 {more} 元，")
             ).format(name=project.name, final=money(final), agreed=money(agreed), more=money(final - agreed))
-            message += _approved_part(allowed - agreed)
+            message += _approved_part(books, row, allowed - agreed, project.opened)
             if not all(tender.number("合同价") for tender in tenders):
                 message += _("没有写合同价的，用的是中选价。")
             yield self.flag(
@@ -116,7 +118,7 @@ class ContractAboveOffer(RedFlag):
             yield self.flag(
                 rows,
                 agreed - offered,
-                message + _approved_part(allowed - offered) + link_note,
+                message + _approved_part(books, rows[0], allowed - offered, tender.day("开标日")) + link_note,
                 day=tender.day("合同签订日") or tender.day("开标日"),
                 subject=f"tenders/{tender.resource.stem}",
                 is_likely=bool(link_note),
@@ -137,7 +139,17 @@ def allowed_price(books: Books, row: Row, before: Decimal, after: Decimal, since
     return max([before + sum((one for one in sums if one < before), ZERO), *sums])
 
 
-def _approved_part(amount: Decimal) -> str:
+def _approved_part(books: Books, row: Row, amount: Decimal, since: date | None) -> str:
+    def names(text: str) -> bool:
+        return bool(CHANGE.search(text)) and names_matter(text, row.text("项目"))
+
+    def why(meeting: Meeting) -> str:
+        return (
+            _("会是在开标或开工以前开的")
+            if since and meeting.days[0] < since
+            else _("没有读到同意这项工程加价")
+        )
+
     if not amount:
-        return _("没有找到同意的会议。")
+        return uncounted(books, row, names, why) or _("没有找到同意的会议。")
     return _("会议记录里读到同意增加的只有 {amount} 元。").format(amount=money(amount))

@@ -88,7 +88,7 @@ class SplitWorks(RedFlag):
                 message = _(
                     "「{name}」等 {count} 项工程由同一单位施工，时间相近，"
                     "名称里有相同的组别或字眼（是不是同一地点，不能肯定），"
-                    "都没有找到招标记录。"
+                    "都没有对得上的招标记录。"
                     "最大的一项 {largest} 元，合计 {total} 元，超过招标线 {line} 元（{whose}）。"
                 ).format(
                     name=job[0].name,
@@ -101,7 +101,7 @@ class SplitWorks(RedFlag):
                 if len({plain(project.builder) for project in job}) > 1:
                     message += _("施工单位的写法不全一样，可能是同一家，不能肯定。")
                 if any(project.row.day("开标日") for project in job):
-                    message += _("表里写了开标日，但没有找到招标记录。")
+                    message += _("表里写了开标日，但没有那一天的招标记录对得上。")
                 rows = [project.row for project in job]
                 yield self.flag(rows, total, message, day=_start(job[-1]), is_likely=True)
 
