@@ -9,15 +9,21 @@ import pytest
 
 from generator._internal.checks.books.village_books import Books
 from generator._internal.flags.find_flags import county_flags, village_flags
-from generator._internal.flags.income.overpaid import DebtDiffers, DividendDiffers
-from generator._internal.flags.income.unbooked import ProjectPaymentNotBooked
-from generator._internal.flags.income.undecided import MeetingOnOtherMatter, NoMeetingNamed
+from generator._internal.flags.income.overpaid import DebtDiffers, DividendDiffers, PayAboveTable
+from generator._internal.flags.income.unbooked import IncomeNotBooked, ProjectPaymentNotBooked
+from generator._internal.flags.income.undecided import (
+    MeetingNotOnRecord,
+    MeetingOnOtherMatter,
+    NoMeetingNamed,
+)
 from generator._internal.flags.land.cheap_leases import LongCheapLease
 from generator._internal.flags.land.missing_contracts import LetWithoutContract
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.lists.areas import LargeArea
 from generator._internal.flags.lists.listed_twice import ListedTwice
+from generator._internal.flags.officers.head_count import MoreOfficersPaid
 from generator._internal.flags.payments.held_money import CashAboveLimit
+from generator._internal.flags.payments.perks import FestivalPayouts
 from generator._internal.flags.payments.shared_payees import SharedPayee
 from generator._internal.flags.works.overruns import ContractAboveOffer, SettlementAboveContract
 from generator._internal.flags.works.tenders import BuilderNotWinner
@@ -57,8 +63,75 @@ def unpaid_dividend(kind, matter):
     return booked() | {"distribution/2025.yaml": money_tables.dividend(9000)} | debts(kind, matter, 9000)
 
 
+def owed(stem, *debts):
+    rows = ({"应收": due, "已收": paid, "尚欠": due - paid} for due, paid in debts)
+    return table(f"receivables/{stem}", *rows, 对方="向某子", 事由="鱼塘承包费")
+
+
+def collected(*entries):
+    lines = (f"{day},收向某子鱼塘承包费欠款,发包收入,{amount}," for day, amount in entries)
+    return ledger(*lines, start="2025-01")
+
+
 # The red flag, the files, and each result: a flag or a note, its amount, and words of it.
 CASES = {
+    "back pay to the same officers": (
+        MoreOfficersPaid,
+        roster()
+        | booked(
+            "03-15,发 3 月村干部报酬（2 人）,干部报酬,,3000",
+            "03-27,补发 3 月村干部报酬（2 人）,干部报酬,,200",
+        ),
+        [("flag", 200, "分别写着 2、2 人")],
+    ),
+    "namesakes with half a mu": (
+        ListedTwice,
+        subsidies("2026Q1--farmland", "一组,罗某甲,6.5", "三组,罗某甲,6.5"),
+        [("note", 715, "整亩或半亩")],
+    ),
+    "any gift by head to officers": (
+        FestivalPayouts,
+        booked("06-15,端午节发村干部咸鸭蛋（5 人）,其他支出,,2250"),
+        [("flag", 2250, "端午")],
+    ),
+    "a share each before a holiday": (
+        FestivalPayouts,
+        booked("06-15,村干部粽子券 5 份,福利慰问,,2250"),
+        [("flag", 2250, "节假日前")],
+    ),
+    "what officers bring to others, or learn": (
+        FestivalPayouts,
+        booked(
+            "06-15,端午节村干部给老人送粽子（30 人）,福利慰问,,900",
+            "06-16,节前村干部安全培训（5 人）,会议学习,,500",
+        ),
+        [],
+    ),
+    "a procedure and no meeting": (
+        MeetingNotOnRecord,
+        meeting("2026-01-05", "环境卫生", "同意每月打扫。")
+        | booked("05-06,购挖掘机,其他支出,,60000,已按四议两公开程序"),
+        [("flag", 60000, "没有写是哪一天的会")],
+    ),
+    "two like debts in one table": (
+        IncomeNotBooked,
+        owed("2026", (5000, 1000), (8000, 3000)) | collected(("2026-03-05", 1000), ("2026-04-05", 3000)),
+        [],
+    ),
+    "two like debts in two years": (
+        IncomeNotBooked,
+        owed("2025", (5000, 1000), (8000, 3000))
+        | owed("2026", (5000, 1000), (8000, 3500))
+        | collected(("2025-03-05", 1000), ("2025-04-05", 3000), ("2026-06-05", 500)),
+        [],
+    ),
+    "one of two like debts is not booked": (
+        IncomeNotBooked,
+        owed("2025", (5000, 1000), (8000, 3000))
+        | owed("2026", (8000, 3500), (5000, 1000))
+        | collected(("2025-03-05", 1000), ("2025-04-05", 3000)),
+        [("flag", 500, "第 2 行")],
+    ),
     "a term beside its first day": (
         LongCheapLease,
         table("contracts/2026", HILL | {"期限": "自2024年1月1日起30年"}),
@@ -183,6 +256,18 @@ def test_a_rule_does_what_its_page_says(tmp_path, case):
     ]
     assert [one[:2] for one in found] == [one[:2] for one in expected]
     assert all(words in said for (*_a, said), (*_b, words) in zip(found, expected, strict=True)), found
+
+
+def test_pay_above_the_table_leads_with_the_payments_that_can_explain_it(tmp_path):
+    listed = {"岗位": "其他村干部", "人数": 1, "标准": 1240, "计算单位": "月", "数量": 1, "发放金额": 1240}
+    files = table("cadre_pay/2026Q2", listed) | booked(
+        "04-03,清理落石用工,误工补贴,,240",
+        "04-15,发村干部报酬,干部报酬,,1000",
+        "05-06,发村干部误工补贴,误工补贴,,4300",
+        "06-06,发村干部报酬,干部报酬,,4800",
+    )
+    [flag] = PayAboveTable().find(books_of(tmp_path, files))
+    assert [row.stem for row in flag.rows[:2]] == ["2026-06", "2026-05"]
 
 
 def test_a_work_whose_tender_is_found_by_its_name_was_not_given_without_one(tmp_path):

@@ -71,7 +71,7 @@ class Decision(NamedTuple):
 
     With OTHER_MATTER it is the meeting that was named, and ``text`` all that it says. ``limit`` is the sum
     that it allowed for the matter, if any, and ``passed`` are its sentences with that sum, or else all on
-    the matter.
+    the matter. One that ``is_undated`` is NOT_ON_RECORD, and was cited without a day.
     """
 
     state: DecisionState
@@ -80,6 +80,7 @@ class Decision(NamedTuple):
     limit: Decimal | None = None
     passed: str = ""
     text: str = ""
+    is_undated: bool = False
 
 
 class Meeting(NamedTuple):
@@ -184,7 +185,7 @@ def _decision(
     is_recent = timedelta(0) <= books.as_of - latest < _ENTERED_WITHIN
     if is_recent or latest < books.once(_recorded_since):
         return Decision(DecisionState.UNKNOWN)
-    return Decision(DecisionState.NOT_ON_RECORD)
+    return Decision(DecisionState.NOT_ON_RECORD, is_undated=not spans)
 
 
 def meetings_of(books: Books) -> Sequence[Meeting]:

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
+from itertools import groupby
 
 from generator._internal.checks.books.decisions import Meeting, clauses_of, days_named
 from generator._internal.checks.books.resolutions import said_on
@@ -126,13 +127,33 @@ def _rents(books: Books) -> Iterator[StatedSum]:
         yield stated
 
 
+def _with_earlier(rows: Sequence[Row]) -> Iterator[tuple[Row, Row | None]]:
+    """Yield each receivable with its last row in an earlier table; more cells tell like debts apart."""
+    last: list[Row] = []
+    for _period, run in groupby(rows, key=lambda row: row.resource.period):
+        own, paired = list(run), dict[Row, Row]()
+        for columns in (("合同号", "应收", "编号"), ("合同号", "应收"), ("编号",), ()):
+            waiting: dict[object, list[Row]] = {}
+            for row in last:
+                waiting.setdefault(_debt(row, columns), []).append(row)
+            for row in own if last else ():
+                if row not in paired and (same := waiting.get(_debt(row, columns))):
+                    paired[row] = same.pop()
+            last = [row for same in waiting.values() for row in same]
+        yield from ((row, paired.get(row)) for row in own)
+        last += own
+
+
+def _debt(row: Row, columns: Sequence[str]) -> object:
+    cells = (row.number(column) if column == "应收" else row.text(column) for column in columns)
+    return party_of(row.text("对方")), row.role("lead"), *cells
+
+
 def _receivables(books: Books) -> Iterator[StatedSum]:
     """Yield what was collected since the table before; 已收 counts from the debt's beginning."""
-    before: dict[tuple[str, str], Row] = {}
-    for row in books.rows("receivables"):
+    for row, earlier in _with_earlier(books.rows("receivables")):
         stated = _of_period(books, row, "已收", RECEIVABLE, "对方")
-        debt = party_of(stated.party), stated.name
-        if (earlier := before.get(debt)) is not None and earlier.resource.period < row.resource.period:
+        if earlier is not None:
             stated.amount -= earlier.number("已收") or ZERO
             stated.start = earlier.resource.period.end + _DAY
         else:
@@ -140,7 +161,7 @@ def _receivables(books: Books) -> Iterator[StatedSum]:
             stated.start = date(
                 min(stated.start.year, (row.day("约定日") or stated.start).year, *years), 1, 1
             )
-        before[debt], stated.needed = row, (stated.start, stated.needed[1])
+        stated.needed = stated.start, stated.needed[1]
         if row.text("合同号") and "contracts" in books.cited_as:
             stated.key = books.cited_as["contracts"], row.text("合同号")
         yield stated

@@ -255,6 +255,7 @@ class PayAboveTable(RedFlag):
         "备注里连同职务写着报酬、补贴的也算，同一句里有不、含、另、审批、经手这类字的除外。"
         "职务和名目写在摘要的哪里都算；只是经手、代发、去慰问的干部，和报销出差、培训的交通费，不算。"
         "记在别的类别、只写姓名不写职务的，除了误工都查不出来。"
+        "记在别的类别的误工餐、奖状、奖品、奖补，不算报酬。只比合计，不比每个人。"
     )
     why = N_("报酬表按标准填，账上另外再发，只看一张表看不出来。")
     innocent = N_("确实出了工，表里漏填了；补发或提前发了别的季度的。")
@@ -302,12 +303,13 @@ class PayAboveTable(RedFlag):
         listed = {row.number("发放金额") for row in rows}
         posts = {row.role("lead") for row in rows}
 
-        def oddness(entry: LedgerEntry) -> tuple[bool, bool, bool, Decimal, date]:
+        def oddness(entry: LedgerEntry) -> tuple[bool, bool, bool, bool, Decimal, date]:
             is_regular = entry.amount in listed or times[entry.amount] == 3
             is_listed = any(
                 are_alike(post, entry.summary) and share_named(post, entry.summary) > 0.3 for post in posts
             )
-            return abs(entry.amount - excess) < 1, not is_regular, not is_listed, entry.amount, entry.day
+            is_all, is_much = abs(entry.amount - excess) < 1, entry.amount * 10 >= excess
+            return is_all, not is_regular, is_much, not is_listed, entry.amount, entry.day
 
         table = rows[0].resource
         message = _("账上这一期的报酬和补贴共 {booked} 元，「{table}」合计 {stated} 元；")

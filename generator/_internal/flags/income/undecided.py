@@ -119,6 +119,8 @@ class _Undecided(RedFlag):
             return _("没有写明哪次会议决定。") + aside
         if decision.state is DecisionState.NONE_NAMED:
             return _("没有写明哪次会议决定，会议记录里也没有找到这件事。")
+        if decision.is_undated:
+            return _("写着开过会或走过程序，但没有写是哪一天的会；会议记录里也没有找到这件事。")
         if decision.state is DecisionState.NOT_ON_RECORD:
             return _("写到的会议在会议记录里没有找到。") + aside
         if decision.limit is None:

@@ -36,6 +36,8 @@ class ListedTwice(RedFlag):
         "两行的「类别」不同的不算。"
         "两份名单里数量相同、钱数不同的，当作补发差额；过半的户又出现在后一期名单里的，当作下一批，"
         "都不算。"
+        "半亩不算零头：组不同、姓名相同、面积又是同样的整亩或半亩的，列为没有比对。"
+        "姓名空着或已经删除的行不比。"
     )
     why = N_("同一户写两次，就领两份。用亲属的名字再领一份的，这里看不出来。")
     innocent = N_(
@@ -55,7 +57,11 @@ class ListedTwice(RedFlag):
             yield self.not_compared(books, _("没有可用的补贴名单和救助名单"))
         households: dict[tuple[object, ...], list[tuple[ListEntry, ListEntry]]] = {}
         remarked: list[tuple[Row, Decimal]] = []
+        rounded: list[tuple[Row, Decimal]] = []
         for first, again in _repeats(lists):
+            if first.household != again.household and not again.quantity % _HALF:
+                rounded.append((again.row, again.amount))
+                continue
             if first.amount != again.amount and _ANOTHER.search(first.remark + again.remark):
                 remarked.append((again.row, again.amount))
                 continue
@@ -64,6 +70,8 @@ class ListedTwice(RedFlag):
         yield from self.unproved(
             books, _("名单上有同名的两行，只有备注说是另一户或另一块地，无法核对。"), remarked
         )
+        reason = _("不同的组有同名、同面积的两行；面积是整亩或半亩，容易碰巧相同，看不出是不是同一户。")
+        yield from self.unproved(books, reason, rounded)
         by_list: dict[str, list[list[tuple[ListEntry, ListEntry]]]] = {}
         for pairs in households.values():
             by_list.setdefault(pairs[-1][1].resource.path, []).append(pairs)
@@ -109,7 +117,7 @@ def _repeats(lists: _Lists) -> Iterator[tuple[ListEntry, ListEntry]]:
             seen.clear()
         for entry in entries:
             first = seen.setdefault(entry.household, entry)
-            if first is entry and is_by_area and entry.quantity % _HALF:
+            if first is entry and is_by_area and entry.quantity:
                 first = seen.setdefault((entry.household[1], entry.quantity), entry)
             if first is not entry and _is_explained(first, entry):
                 # What is paid beside the first row may itself stand twice.

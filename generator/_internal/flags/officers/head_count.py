@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from datetime import date, timedelta
 from decimal import Decimal
 from functools import lru_cache
+from typing import NamedTuple
 
 from generator._internal.checks.books.officers import ELECTION, ROSTER, SUPERVISION, Officer, officers_of
 from generator._internal.checks.books.rows import Row
@@ -36,6 +37,19 @@ _HANDOVER = timedelta(14)
 _Groups = tuple[int, ...]
 
 
+class _Share(NamedTuple):
+    """What one row pays: ``heads`` persons, for so many ``months`` together."""
+
+    row: Row
+    heads: int
+    months: Decimal
+    amount: Decimal
+
+
+def _rate(share: _Share) -> Decimal:
+    return share.amount / (share.months or 1)
+
+
 @dataclass(slots=True)
 class _Paid:
     """The officers of some ``groups`` whom ``rows`` pay for a period; ``months`` count for all of them.
@@ -46,16 +60,28 @@ class _Paid:
     period: Period
     groups: _Groups
     is_monthly: bool = True
-    rows: list[Row] = field(default_factory=list)
+    shares: list[_Share] = field(default_factory=list)
     count: int = 0
     months: Decimal = Decimal(0)
     amount: Decimal = Decimal(0)
 
+    def cheapest(self, months: Decimal) -> Decimal:
+        """Return the least that so many of its ``months`` were paid."""
+        total = Decimal(0)
+        for share in sorted(self.shares, key=_rate):
+            taken = min(months, share.months)
+            total, months = total + taken * _rate(share), months - taken
+        return round(total, 2)
+
     def add(self, row: Row, count: int, months: Decimal, amount: Decimal) -> None:
-        self.rows.append(row)
+        self.shares.append(_Share(row, count, count * months, amount))
         self.count += count
         self.months += count * months
         self.amount += amount
+
+    @property
+    def rows(self) -> list[Row]:
+        return [share.row for share in self.shares]
 
     @property
     def span(self) -> int:
@@ -80,6 +106,9 @@ class MoreOfficersPaid(RedFlag):
         "和账上没有写人数的，数不了。"
         "名册公布以后换届的，村委会按当选的人数；补选主任的，原主任不再算；"
         "补选别的职务的，看不出谁离任，新旧都算。一期里人数有变的，按同时在任最多的一天算。"
+        "账上写着同一个月、同一种报酬的几行（补差额的除外），和报酬表里同一期的几行，人数加起来比；"
+        "其中可能有同一批人，所以只说各行写了几人，金额按每人钱数最少的算。"
+        "报酬表列着的按月聘用人员，账上可以多出这么多人。"
     )
     why = N_("不在岗的人照领报酬，账上的数仍然是平的。")
     innocent = N_("和干部一起发的聘用人员；新旧交接；名册没有更新。")
@@ -119,7 +148,7 @@ class MoreOfficersPaid(RedFlag):
                 like = (p for p in payrolls if p.groups == paid.groups and p.period.end < first)
                 allowed = max(allowed, min(p.count for p in like if p.is_monthly == paid.is_monthly))
             if (excess := paid.months - allowed * paid.span - begun) > 0:
-                one = (paid, serving, round(paid.amount * excess / paid.months, 2))
+                one = (paid, serving, paid.cheapest(excess))
                 found.setdefault((paid.groups, paid.period.end.year), []).append(one)
         reason = _("有的干部报酬不按月算，人数和别的行加起来多于名册，看不出是不是同一批人。")
         yield from self.unproved(books, reason, unsure)
@@ -129,8 +158,8 @@ class MoreOfficersPaid(RedFlag):
             lists = {officer.row.resource.path for officer in serving}
             elections = (row for row in books.rows(ELECTION) if row.resource.path in lists)
             others = dict.fromkeys(one.period.title for one, *_rest in excesses if one.period != paid.period)
-            also = _("{periods}也多发了。").format(periods=_("、").join(others)) if others else ""
-            also += _("多发的部分：{sums}").format(sums=sums) if len(excesses) > 1 else ""
+            also = _("{periods}写的人数合起来也多。").format(periods=_("、").join(others)) if others else ""
+            also += _("超出的部分：{sums}").format(sums=sums) if len(excesses) > 1 else ""
             yield self.flag(
                 [
                     *(row for other, *_rest in excesses for row in other.rows),
@@ -171,9 +200,25 @@ def _said_of(books: Books, paid: _Paid, serving: Sequence[Officer]) -> str:
     bodies = {body for group in paid.groups for body in _GROUPS[group]}
     listed = (o for o in officers_of(books) if o.row.resource.path in lists and o.body in bodies)
     is_roster = len(lists) == 1 and serving[0].row.resource.item.name == ROSTER
+    is_roster = is_roster and _count(listed) == _count(serving)
+    if len(paid.shares) > 1:
+        message = _("{period}有 {rows} 行给干部发报酬，分别写着 {counts} 人；")
+        message += (
+            _("名册上这一类是 {named} 位。")
+            if is_roster
+            else _("按任职和选举的记录推算，这一类同时在任的至多 {named} 位。")
+        )
+        message += _(
+            "这几行里可能有同一批人（补发、分次发），看不出实际有几位。"
+            "金额是各行合起来超出的那部分，按每人钱数最少的算。"
+        )
+        counts = _("、").join(str(share.heads) for share in paid.shares)
+        return message.format(
+            period=paid.period.title, rows=len(paid.shares), counts=counts, named=_count(serving)
+        )
     message = (
         _("{period}给 {paid} 位干部发了报酬，名册上这一类是 {named} 位。金额是按人头平均估的。")
-        if is_roster and _count(listed) == _count(serving)
+        if is_roster
         else _(
             "{period}给 {paid} 位干部发了报酬；按任职和选举的记录推算，这一类同时在任的至多 {named} 位。"
             "金额是按人头平均估的。"
@@ -238,6 +283,9 @@ def _by_ledger(books: Books) -> list[_Paid]:
         )
         count = sum(map(_number, counts)) if len(counts) == len(groups) else _number(counts[0])
         paid.add(entry.row, count, Decimal(1), entry.amount)
+    for paid in found.values():
+        # The row that pays least a head is the one whose money is asked about.
+        paid.shares.sort(key=_rate)
     return list(found.values())
 
 

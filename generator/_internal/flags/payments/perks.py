@@ -68,6 +68,11 @@ _OTHERS = lazy_regex(
 _WORK_OR_WAGE = lazy_regex(r"工资|报酬|\d(?:个工|工日|天|人次)")
 _FESTIVAL = lazy_regex("[过春]节|节[日前]|过年|年[终底关]|元旦|端午|中秋|国庆|五一")
 _PER_HEAD = lazy_regex(r"每人|各\d|[\d两三四五六七八九][人名]")
+_SHARES = lazy_regex(rf"人均|每位|{_COUNT}[人名位]")
+# What is paid for officers by head and is no gift, or only passes through their hands.
+_NO_GIFT = lazy_regex(
+    "培训|学习|会议|开会|差旅|出差|[车路]费|保险|社保|体检|[借支]款|预支|暂借|经[手办]|代[发领]|看望|走访|住院|丧"
+)
 
 
 class Hospitality(RedFlag):
@@ -135,6 +140,10 @@ class FestivalPayouts(RedFlag):
         "报酬表里列着或开会定过的，不算；过节费、购物卡总是算。"
         "发给谁、工数只看摘要的字面，不另行核对；写着工资、报酬的，和没有写给干部的慰问，一般也不算。"
         "各在不同月份的几笔不算。和报酬表里的一行只是钱数相同的，列为没有比对。"
+        "摘要写着干部、写了人数或每人多少，又写着节日或记在福利慰问的，不论发的是什么都算；"
+        "其中写着培训、开会、出差、保险、体检、借款、经手、看望的不算，吃喝由别的规则去问。"
+        "写明给保洁员、志愿者、军属、病残人员、群众的，和给老人的一样。"
+        "写着某月、某季度，又没有写节日的一笔不算。报酬表只看付款前 200 天到后 100 天内期满的。"
     )
     why = N_("真的出工，各人的天数多半不一样；节前人人一样的钱，常常是换了名目的过节费。")
     innocent = N_("节日真的排了值班；别的季度出的工，到节前才发。")
@@ -152,7 +161,11 @@ class FestivalPayouts(RedFlag):
         unknown = set()
         named = {one for equal in books.once(equal_payments) for one in _to_officers(books, equal)}
         for entry in [
-            one for one in books.payments if one in named or _is_allowance(one.summary, one.category)
+            one
+            for one in books.payments
+            if one in named
+            or _is_allowance(one.summary, one.category)
+            or _is_gift(one.summary, one.remark, one.category)
         ]:
             at = bisect_left(holidays, entry.day)
             is_near = at < len(holidays) and (holidays[at] - entry.day).days <= self.days
@@ -222,6 +235,20 @@ def _is_allowance(summary: str, category: str) -> bool:
     return not is_for_others and bool(_FESTIVAL_MONEY.search(words) or not _WORK_OR_WAGE.search(words))
 
 
+@lru_cache(maxsize=8_192)
+def _is_gift(summary: str, remark: str, category: str) -> bool:
+    """Return whether officers get something by head, for a festival or as welfare, whatever it is called."""
+    if not POST.search(summary):
+        return False
+    words, both, is_welfare = plain(summary), plain(f"{summary}/{remark}"), category == "福利慰问"
+    is_by_head = (
+        _PER_HEAD.search(both) or _SHARES.search(both) or (is_welfare and "份" in both.replace("月份", ""))
+    )
+    return bool(is_by_head and (is_welfare or _FESTIVAL.search(both))) and not any(
+        other.search(words) for other in (_NO_GIFT, _OTHERS, _WORK_OR_WAGE, _HOSPITALITY)
+    )
+
+
 def _to_officers(books: Books, equal: Sequence[LedgerEntry]) -> list[LedgerEntry]:
     """Return those of some equal sums that go to officers within a week, by post or name, and buy nothing."""
     close = {one for a, b in pairwise(equal) if (b.day - a.day).days <= 7 for one in (a, b)}
@@ -257,7 +284,8 @@ def _payouts(entries: Sequence[LedgerEntry], named: set[LedgerEntry]) -> Iterato
             is_festive,
             is_per_head and not is_periodic and (to_officer or "慰问" not in words),
         )
-        if entry not in taken and (_FESTIVAL_MONEY.search(words) or sum(map(bool, signs)) >= 2):
+        is_gift = not is_periodic and _is_gift(entry.summary, entry.remark, entry.category)
+        if entry not in taken and (is_gift or _FESTIVAL_MONEY.search(words) or sum(map(bool, signs)) >= 2):
             yield [entry]
 
 
