@@ -41,7 +41,7 @@ disclosure:
       counts: 个
       say: "名册列了 {count}职务。"
       also:
-        - {say: "任职的共 {总人数}，名册上的小组长也算在里面。"}
+        - {part: 名单, say: "按姓名算，任职的共 {姓名:persons}，名册上的小组长也算在里面。"}
         - {say: "任期：{任期}。"}
       lines: {title: 谁任什么职, by: 姓名, note: "{职务:list}"}
     post:

@@ -26,6 +26,7 @@ SPEAKERS = {
     "qingshi/finance/feed.xml",
     "qingshi/search/0.json",
     "qingshi/search/1.json",
+    "qingshi/search/2.json",
     "qingshi/search/answers.json",
     "qingshi/search/titles.json",
     "qingshi/shown.json",

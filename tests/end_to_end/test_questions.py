@@ -57,12 +57,13 @@ def replies(page: Page, questions: list[str]) -> dict[str, dict[str, Any]]:
     return dict(zip(questions, page.evaluate(REPLIES, questions), strict=True))
 
 
-def ledger_sum(sample: Path, months: str, column: str) -> str:
+def ledger_sum(sample: Path, months: str, column: str, word: str = "") -> str:
     """Return a sum of the sample's ledgers without transfers, as a sentence prints it."""
     total = Decimal(0)
     for path in (sample / "content/qingxi/qingshi/finance").glob(f"{months}.csv"):
         rows = csv.DictReader(path.read_text(encoding="utf-8").splitlines())
-        total += sum(Decimal(row[column] or 0) for row in rows if row["类别"] != "内部转账")
+        own = (row for row in rows if row["类别"] != "内部转账" and word in row["摘要"])
+        total += sum(Decimal(row[column] or 0) for row in own)
     return f"{total:,.2f}".removesuffix(".00")
 
 
@@ -105,10 +106,57 @@ def test_a_doubtful_question_is_offered_what_can_be_answered_and_a_tap_shows_tha
 
 
 def test_a_part_of_a_question_that_no_card_answers_is_named(village: Page):
-    ask(village, "宅基地怎么批，今年批了谁？")
+    ask(village, "宅基地怎么批，去年批了谁？")
 
-    assert village.get_by_text("「今年批了谁」这一问，上面没有算").is_visible()
-    assert "这一批宅基地批了几户？" in village.locator("[data-offers] a").first.inner_text()
+    assert village.get_by_text("「去年批了谁」这一问，上面没有算").is_visible()
+
+
+def test_the_year_s_homesteads_are_counted_and_their_list_is_one_tap_away(village: Page, address: str):
+    ask(village, "宅基地怎么批，今年批了谁？")
+    card = village.locator("[data-answer]").last
+
+    assert "名单有 2 份，共 6 条" in card.inner_text() and "丙" not in card.inner_text()
+    link = card.get_by_role("link", name="看原表")
+    assert link.evaluate("link => link.href") == address + "qingshi/homesteads/2026-10-12/"
+
+
+@pytest.mark.parametrize("site", ["qingshi/", ""])
+def test_a_search_leads_to_the_villages_that_were_late_or_corrected(village: Page, address: str, site: str):
+    with village.context.new_page() as page:
+        page.goto(f"{address}{site}search/")
+        ask(page, "哪个村没按时，哪些数改过？")
+        page.locator("[data-search-hits] a[href*='households/qingxi']").click()
+
+        assert "竹园村" in page.locator("#late").inner_text()
+        assert page.locator("#late + section a[href$='qingshi/corrections/']").is_visible()
+
+
+def test_a_total_by_words_is_that_of_all_rows_that_have_them(village: Page, sample: Path):
+    wanted = {
+        "今年茶叶一共卖了多少钱": ledger_sum(sample, "2026-*", "收入", "茶鲜叶"),
+        "光伏收了多少钱": ledger_sum(sample, "2026-*", "收入", "光伏"),
+        "去年光伏收了多少钱": ledger_sum(sample, "2025-*", "收入", "光伏"),
+        "路灯电费一年多少": ledger_sum(sample, "2026-*", "支出", "路灯电费"),
+        "上半年电费花了多少": ledger_sum(sample, "2026-0[1-6]", "支出", "电费"),
+        "保洁员工资": ledger_sum(sample, "2026-*", "支出", "保洁员"),
+    }
+    found = replies(village, [*wanted, "备用金花了多少"])
+
+    assert [key for key, total in wanted.items() if f"笔、{total} 元" not in found[key]["sentence"]] == []
+    assert found["备用金花了多少"]["cards"] == []
+    ask(village, "修路花了多少")
+    offer = village.locator("[data-offers] a", has_text="「道路硬化」").inner_text()
+    assert ledger_sum(sample, "2026-*", "支出", "道路硬化") in offer
+
+
+def test_no_total_is_told_while_a_part_of_the_index_is_missing(village: Page, address: str):
+    with village.context.new_page() as page:
+        page.route("**/qingshi/search/1.json", lambda route: route.abort())
+        page.goto(address + "qingshi/search/")
+        page.get_by_role("searchbox").fill("光伏收了多少钱")
+        page.get_by_text("没有读全").wait_for()
+
+        assert page.locator("[data-answer]").count() == 0
 
 
 def test_a_village_without_a_roster_names_its_head_from_the_election(village: Page, address: str):
@@ -152,6 +200,9 @@ def test_a_computed_answer_has_the_figure_of_the_time_and_the_side_asked_for(vil
         "今年份红": "50",
         "fenhong": "50",
         "支书一个月拿多少钱": "2,400",
+        "几户吃低保，一个月多少，新加了几户？": "每户每月 410 元至 1,160 元",
+        "wubaohu yige yue duoshao qian": "每户每月 1,001 元。",
+        "村干部有哪些人": "13 个职务。按姓名算，任职的共 11 人",
     }
     found = replies(village, list(wanted))
 
@@ -182,10 +233,13 @@ def test_a_question_about_one_row_shows_that_row_first(village: Page, question: 
     assert village.get_by_role("heading", name="记录里找到这些").is_visible()
 
 
-def test_a_question_without_an_answer_is_told_so_and_whom_to_ask(village: Page):
-    hits = ask(village, "村长的车多少钱")
+@pytest.mark.parametrize(
+    "question", ["村长的车多少钱", "医保一年交多少钱", "今年十二月的支出有多少", "村小教师每月发多少"]
+)
+def test_a_question_without_an_answer_is_told_so_and_whom_to_ask(village: Page, question: str):
+    hits = ask(village, question)
 
-    assert village.get_by_role("status").inner_text() == "这个问题没有算好的答案，下面的记录里可能写着。"
+    assert village.get_by_role("status").inner_text().endswith("下面的记录里可能写着，也可能没有。")
     assert village.get_by_role("link", name="打 000-10010001").is_visible()
     assert hits.count() > 0
 

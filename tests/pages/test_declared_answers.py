@@ -100,6 +100,10 @@ def worked_out(rows: list[dict[str, str]], fields: list[dict], name: str, operat
         return None
     if operation == "brief":
         return [" ".join(values[0].split())] if len(values[0]) <= 80 else []
+    if operation == "range":
+        return sorted({min(values), max(values)})
+    if operation == "persons":
+        return [Decimal(len(set(values)))]
     if operation == "list":
         return list(dict.fromkeys(values))[:6]
     if reduce := {"sum": sum, "closing": sum, "largest": max, "smallest": min}.get(operation):

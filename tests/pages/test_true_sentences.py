@@ -46,6 +46,13 @@ def test_two_rows_of_one_post_are_not_one_person(county: SmallCounty):
     )
 
 
+def test_an_official_appraised_in_two_posts_is_not_two_persons(county: SmallCounty):
+    rows = (f"{post},甲氏青松,2025-12-20,40,38,30,8,0,0,优秀,," for post in ("书记", "主任"))
+    put(county, "appraisal/2025", *rows)
+
+    assert "评议了 2 条（有同名的）" in answers(county, "appraisal")["summary"].sentence
+
+
 def test_a_household_in_two_rows_is_not_two_households(county: SmallCounty):
     head = "编号,组,户主,类别,保障人数,数量,单位,标准,金额,起始年月\n"
     rows = "001,一组,赵某甲,临时救助,1,1,次,1000,1000,\n002,一组,赵某甲,临时救助,1,1,次,500,500,\n"

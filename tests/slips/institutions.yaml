@@ -176,7 +176,7 @@
   column: 参加投票
 - row: "16"
   file: content/qingxi/qingshi/roster/2026.yaml
-  old: '总人数: "13"'
+  old: '总人数: "11"'
   new: '总人数: "31"'
   code: counts
   line: "3"

@@ -447,7 +447,7 @@ class DeclaredAnswer:
         if name == COUNT:
             return self._rule.counts in COUNTED_UNITS
         field = rows.schema.field_named(name)
-        return operation == "sum" and (field.unit in COUNTED_UNITS or field.role == "standard")
+        return operation in ("sum", "range") and (field.unit in COUNTED_UNITS or field.role == "standard")
 
     def _change(self, rows: Rows, choice: RowChoice, name: str) -> Figure | None:
         before = previous(self._village, self._resource)

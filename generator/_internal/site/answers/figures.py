@@ -24,7 +24,7 @@ from generator._internal.site.parts.number_text import YUAN, day, exact_amount, 
 _MOST_LISTED = 6
 _MONTHS = 12
 _BRIEF_LETTERS = 80
-_MONTH = N_("月")
+_MONTH, _PERSON = N_("月"), N_("人")
 
 
 @dataclass(slots=True)
@@ -126,6 +126,15 @@ def figure_of(rows: Rows, name: str, operation: str) -> Figure | None:
         return _listed(rows, field, filled, blank)
     if blank or not filled:
         return None
+    if operation == "persons":
+        return number(len({"".join(cell.split()) for cell in filled}), _(_PERSON))
+    if operation == "range":
+        if field.role == "standard" and _may_be_per_head(rows):
+            return None
+        least, most = _cell(rows, field, min(filled)), _cell(rows, field, max(filled))
+        if least is None or most is None or least == most:
+            return most
+        return Figure(_("{least}至 {most}").format(least=least.text, most=most.text))
     if operation == "largest" or (operation == "latest" and field.type == "date"):
         filled = [max(filled)]
     elif operation == "smallest":
@@ -144,6 +153,17 @@ def figure_of(rows: Rows, name: str, operation: str) -> Figure | None:
         # Two rows of 1 人 are not 1 人: of numbers, only a rate holds for its rows together.
         return None
     return _cell(rows, field, filled[0]) if len(set(filled)) == 1 else None
+
+
+def _may_be_per_head(rows: Rows) -> bool:
+    """Return whether the rows' rate could be a person's: 3 persons for 3 months are then written as 9."""
+    persons = next((field.name for field in rows.schema.fields if field.unit == _PERSON), None)
+    quantity = rows.schema.name_of("quantity")
+    if persons is None or quantity is None:
+        return False
+    pairs = list(zip(rows.cells(persons), rows.cells(quantity), strict=True))
+    is_disproved = any(heads and count and count % heads for heads, count in pairs)
+    return not is_disproved and any(heads != 1 for heads, _count in pairs)
 
 
 def _mixed_money(rows: Rows, cells: Sequence[Any]) -> list[Decimal]:

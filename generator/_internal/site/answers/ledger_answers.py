@@ -358,7 +358,7 @@ def account_balances(village_data: VillageData, resources: Sequence[Resource]) -
 
 def parts_of_year(village_data: VillageData, item: str, year: int) -> Iterator[Answer]:
     """Yield income and expense of each quarter and half year that is over and wholly published."""
-    counted, held = _year_of(village_data, item, year)
+    counted, held = ledgers_of_year(village_data, item, year)
     stated = {one.period for one in village_data.items.get(STATEMENTS, ()) if not one.is_held_back}
     periods = [Period.holding(date(year, month, 1), "quarter") for month in (1, 4, 7, 10)]
     for period in (*periods, *(Period.holding(date(year, month, 1), "half") for month in (1, 7))):
@@ -391,7 +391,7 @@ def year_remarks(
 
 def answers_of_year(village_data: VillageData, item: str, year: int) -> Iterator[Answer]:
     """Yield the answers about the months of a year that are published, its income and expense first."""
-    counted, held = _year_of(village_data, item, year)
+    counted, held = ledgers_of_year(village_data, item, year)
     if not counted:
         return
     books, age = _Books(village_data, counted), village_data.now("year").start.year - year
@@ -427,7 +427,7 @@ def entity_sentence(year: int, account: EntityTotals, summaries: Sequence[Ledger
     )
 
 
-def _year_of(village_data: VillageData, item: str, year: int) -> tuple[list[Resource], list[Resource]]:
+def ledgers_of_year(village_data: VillageData, item: str, year: int) -> tuple[list[Resource], list[Resource]]:
     """Return a year's published ledgers, and those that are held back."""
     resources = [
         resource for resource in village_data.items.get(item, ()) if resource.period.end.year == year
@@ -439,7 +439,7 @@ def _year_of(village_data: VillageData, item: str, year: int) -> tuple[list[Reso
 def _against_last_year(books: _Books, item: str, *, is_whole: bool) -> tuple[str, str]:
     """Return the comparison with the same months of the year before, or a remark on why there is none."""
     year = books.resources[-1].period.end.year - 1
-    counted, held = _year_of(books.village, item, year)
+    counted, held = ledgers_of_year(books.village, item, year)
     months = months_of(resource.period for resource in books.resources)
     same = [resource for resource in counted if months_of([resource.period]) <= months]
     has_all = months_of(one.period for one in same) == months and not months & months_of(

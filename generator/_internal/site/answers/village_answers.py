@@ -313,6 +313,12 @@ def _earlier_ledgers(village_data: VillageData, item_name: str) -> Iterator[Answ
     for resource in list({one.period: one for one in ledgers}.values())[1:_MONTHS]:
         if lead := next(_of_files(village_data, resource), None) or lead_answer(village_data, resource):
             yield _dated(lead, resource.period.text)
+        balance = balance_answer(
+            village_data, [one for one in ledgers if one.period == resource.period][::-1]
+        )
+        question = _("{period}末账上有多少钱？").format(period=resource.period.title)
+        balance = balance._replace(asked=(question, *balance.asked[1:]), heading=_("当时账上有"))
+        yield _dated(balance, resource.period.text)
     years = list(dict.fromkeys(resource.period.end.year for resource in ledgers))
     for age, year in enumerate(years[1:], 1):
         for answer in _of_year(village_data, item_name, year):

@@ -24,6 +24,7 @@ SEARCH_SCRIPTS = (
     "assets/question.js",
     "assets/ranking.js",
     "assets/cards.js",
+    "assets/totals.js",
 )
 # Loaded by the first script on a tap of 听 or 发到群里. It names them, so no page has to.
 _FIRST_SCRIPT = "assets/cunwu.js"

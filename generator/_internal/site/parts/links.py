@@ -33,6 +33,10 @@ class MenuEntry:
     icon: str = "paper"
 
 
+# The part of a township's page that says which villages were late, and which made corrections.
+PUNCTUALITY = "late"
+
+
 def township_figures_url(folder: str) -> str:
     """Return the address of the portal's page on the villages of the township in ``folder``."""
     return f"households/{folder}/"

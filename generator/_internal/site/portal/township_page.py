@@ -15,18 +15,20 @@ from generator._internal.model.period import Period
 from generator._internal.model.site import Page
 from generator._internal.model.table import ZERO
 from generator._internal.model.village import Township
-from generator._internal.reports.village_summaries import NewestBooks, VillageSummary
+from generator._internal.reports.village_summaries import LateRecord, NewestBooks, VillageSummary
 from generator._internal.site.answers.caveats import remarks_on
 from generator._internal.site.answers.left_out_accounts import left_out_accounts
 from generator._internal.site.cached_parts import LazyPage, made_of
 from generator._internal.site.ledger_summary import by_period, covered_until
-from generator._internal.site.parts.links import township_figures_url
+from generator._internal.site.parts.links import PUNCTUALITY, ListLink, township_figures_url
 from generator._internal.site.parts.number_text import day, rounded_amount
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.home_page import main_ledger_item
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.entry_remarks import moved_remarks
 from generator._internal.site.year.ledger_charts import in_yuan, is_in_money
+
+_MOST_LATE = 3
 
 
 class VillageCard(NamedTuple):
@@ -74,9 +76,36 @@ def township_pages(
 ) -> Iterator[LazyPage]:
     """Yield the page with the figures of a township's ``villages``."""
     url, title = township_figures_url(township.folder), _("{township}各村的账").format(township=township.name)
-    cards = [_card(village) for village in villages]
-    content = renderer.content("township.html.j2", url, title=title, cards=cards)
+    cards, late, corrected = [], [], []
+    for village in villages:
+        cards.append(_card(village))
+        if village.details.late:
+            late.append(_late_line(village))
+        if village.details.corrected:
+            corrected.append(ListLink(village.name, _("更正记录"), None, f"{village.slug}/corrections/"))
+    content = renderer.content(
+        "township.html.j2", url, title=title, cards=cards, anchor=PUNCTUALITY, late=late, corrected=corrected
+    )
     return made_of([Page(url, title, title, content, section=f"{township.folder}/")])
+
+
+def _late_line(village: VillageSummary) -> ListLink:
+    """Return what a village's own pages mark as overdue or late, overdue and newest first, with no count."""
+    records = sorted(village.details.late, key=lambda one: (not one.posted, one.due), reverse=True)
+    note = _("；").join(map(_late_text, records[:_MOST_LATE]))
+    note = _("{names}等").format(names=note) if len(records) > _MOST_LATE else note
+    return ListLink(village.name, note, None, f"{village.slug}/{'' if records[0].posted else 'calendar/'}")
+
+
+def _late_text(record: LateRecord) -> str:
+    wording = (
+        _("{item}最晚应在 {due}公开，迟了 {days} 天")
+        if record.posted
+        else _("{item}最晚应在 {due}公开，还没有公开")
+    )
+    return wording.format(
+        item=translate_term(record.item), due=day(date.fromisoformat(record.due)), days=record.days
+    )
 
 
 def _card(village: VillageSummary) -> VillageCard:

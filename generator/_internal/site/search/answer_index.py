@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
 
+from generator._internal.messages import _
 from generator._internal.model.answer_rule import LEDGER_ANSWERS, TIMES
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.site import ANSWERS, File
@@ -17,24 +18,37 @@ from generator._internal.site.answers.time_spans import source_of
 from generator._internal.site.answers.village_answers import village_answers
 from generator._internal.site.parts.charts import bar_percent
 from generator._internal.site.parts.number_text import YUAN, exact_figure, rounded_amount
+from generator._internal.site.search.ledger_cells import ledger_cells
 from generator._internal.site.search.search_text import names_officials
-from generator._internal.site.search.village_search import compact, search_url
-from generator._internal.site.search.word_answers import word_answers
+from generator._internal.site.search.village_search import compact, search_url, township_path
+from generator._internal.site.search.word_answers import ASKED_OF_HOUSEHOLDS, word_answers
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.payment_pages import GUESTS
 
 _GUIDE = "guide/"
 # An entry's keys, in the order that packs best.
 _KEYS = (
-    *("end", "start", "flow", "standard", "year", "until", "money", "span", "url", "asked", "timed"),
-    *("title", "private", "out", "lines", "heading", "figure", "sentence", "remarks", "source"),
+    *("end", "start", "flow", "stock", "standard", "year", "until", "money", "span", "url", "asked", "timed"),
+    *("title", "private", "out", "lines", "heading", "figure", "sentence", "remarks", "source", "books"),
 )
 
 
 def answers_file(village_data: VillageData) -> File:
     """Return the file in the current language, without empty values and with addresses below the home."""
     entries = [_entry(village_data, answer, until) for answer, until in _searchable(village_data)]
-    return File(f"{search_url(village_data.url)}{ANSWERS}", compact(entries))
+    return File(f"{search_url(village_data.url)}{ANSWERS}", compact([*entries, *_households(village_data)]))
+
+
+def _households(village_data: VillageData) -> Iterator[dict[str, object]]:
+    """Yield the entry on the number of households, which is in no item but in village.yaml."""
+    village = village_data.village
+    if village.households and not village.is_closed_on(village_data.checked_village.as_of):
+        sentence = _("{village}登记的户数是 {count} 户，没有写是哪一天数的。")
+        yield {
+            "url": township_path(village_data) or "./",
+            "asked": (_("全村一共有多少户？"), *ASKED_OF_HOUSEHOLDS),
+            "sentence": sentence.format(village=village.name, count=f"{village.households:,}"),
+        }
 
 
 def _searchable(village_data: VillageData) -> Iterator[tuple[Answer, date | None]]:
@@ -85,7 +99,8 @@ def _entry(village_data: VillageData, answer: Answer, until: date | None) -> dic
         "end": answer.end.isoformat(),
         "flow": is_flow,
         "year": is_year and answer.end.year,
-        "timed": answer.name.startswith("part_of_year/"),
+        "stock": _is_stock(item, answer),
+        "timed": answer.name.startswith(("part_of_year/", "balance@")),
         "until": until and until.isoformat(),
         "money": answer.unit == YUAN,
         "standard": item.entitlement is not None,
@@ -100,6 +115,8 @@ def _entry(village_data: VillageData, answer: Answer, until: date | None) -> dic
         "remarks": answer.remarks,
         "private": has_private_lines(answer),
     }
+    if item.is_ledger and answer.name in ("year", f"year@{village_data.now('year').start.year - 1}"):
+        entry["books"] = ledger_cells(village_data, answer)
     if answer.value is not None:
         figures = (rounded_amount(answer.value, answer.unit).strip(), exact_figure(answer.value, answer.unit))
         entry["figure"] = (*figures, answer.span)
@@ -120,6 +137,14 @@ def _time_of(item: DisclosureItem, answer: Answer) -> tuple[bool, bool]:
         return True, True
     is_flow = rule.time == TIMES[0]
     return is_flow, is_flow and item.period_kind == "year"
+
+
+def _is_stock(item: DisclosureItem, answer: Answer) -> bool:
+    """Return whether an answer tells how things stood at the end of its time."""
+    name = answer.name.partition("@")[0].partition("/")[0]
+    if item.is_ledger and name in LEDGER_ANSWERS:
+        return name.endswith("balance")
+    return any(rule.name == name and rule.time == TIMES[1] for rule in item.answers)
 
 
 def _cells(line: AnswerLine, home: str, longest: Decimal | None) -> list[str | int]:

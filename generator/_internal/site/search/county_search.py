@@ -13,7 +13,7 @@ from generator._internal.model.site import File, Page
 from generator._internal.model.village import Township
 from generator._internal.reports.village_summaries import VillageSummary
 from generator._internal.site.cached_parts import CachedPageGroup, Remember, by_township, without_cache
-from generator._internal.site.parts.links import ListLink
+from generator._internal.site.parts.links import PUNCTUALITY, ListLink, township_figures_url
 from generator._internal.site.parts.pagination import is_paged, township_titles
 from generator._internal.site.parts.pinyin import order_of, spelling
 from generator._internal.site.renderer import Renderer
@@ -52,7 +52,7 @@ def county_search_page(
         url,
         label=description,
         how=_("村名可以打汉字，也可以打拼音或者拼音首字母，例如 qsc；也可以打要找的事，例如 道路硬化。"),
-        words=search_words() | (_paged_messages() if names else {}),
+        words=search_words() | _punctuality_messages() | (_paged_messages() if names else {}),
         meant=config.everyday_words,
         townships=[
             (township.folder, titles[township.folder])
@@ -65,6 +65,15 @@ def county_search_page(
         doors=(ListLink(_("没有网络时怎么看"), "", None, "offline/"),),
     )
     return Page(url, _("搜索"), description, content, section=url)
+
+
+def _punctuality_messages() -> dict[str, str]:
+    """Return the words that lead to the townships' pages on late and corrected records, and their link."""
+    return {
+        "lateWords": _("按时、逾期、迟公开、迟交、迟了、没公开、更正、改过"),
+        "late": _("哪个村没有按时公开，哪个村改过数？"),
+        "lateUrl": f"../{township_figures_url('{folder}')}#{PUNCTUALITY}",
+    }
 
 
 def _paged_messages() -> dict[str, str]:

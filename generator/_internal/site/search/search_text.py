@@ -96,6 +96,11 @@ def searchable_rows(table: Table) -> list[str]:
     return lines
 
 
+def cell_roles(table: Table) -> list[str]:
+    """Return the roles of the cells in each of a table's ``searchable_rows``."""
+    return [field.role for field in _columns(table.schema) if field.name in table.texts]
+
+
 def one_line(text: str) -> str:
     """Return ``text`` without line ends, its cells still apart."""
     return CELL.join(" ".join(cell.split()) for cell in text.split(CELL))

@@ -14,7 +14,7 @@ from generator._internal.model.spoken_references import row_keys
 from generator._internal.site.answers.later_notices import lapse_of, later_notices
 from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.guides.whom_to_ask import whom_to_ask_url
-from generator._internal.site.parts.links import ListLink
+from generator._internal.site.parts.links import PUNCTUALITY, ListLink, township_figures_url
 from generator._internal.site.parts.pinyin import letter_of, order_of
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.search.search_text import (
@@ -28,7 +28,7 @@ from generator._internal.site.village.home_page import resource_title
 from generator._internal.site.village_data import VillageData
 
 # Bytes of one file before it is compressed: with the answers and the shared words, below 100 kB on the wire.
-LIMIT = 128_000
+LIMIT = 104_000
 TITLES = "titles.json"
 _ENTRY_OVERHEAD = 100  # bytes that a page's entry takes beside its lines
 _BATCH_LINES = 400  # lines that are kept together
@@ -59,7 +59,7 @@ def search_page(village_data: VillageData, renderer: Renderer) -> Page:
         url,
         label=description,
         how=_("平时怎么问就怎么写，拼音也行。问的话只在您的手机里查。"),
-        words=search_words() | _answer_words(),
+        words=search_words() | _answer_words() | _total_words(),
         contact=(translate_term(contact.title), contact.phone, translate_term(contact.hours))
         if contact
         else None,
@@ -82,9 +82,36 @@ def _answer_words() -> dict[str, str]:
         "also": _("还找到这些"),
         "recorded": _("记录里找到这些"),
         "nearest": _("最接近的记录"),
-        "uncomputed": _("这个问题没有算好的答案，下面的记录里可能写着。"),
+        "uncomputed": _("这个问题没有算好的答案。下面的记录里可能写着，也可能没有。"),
+        "unsure": _("这些记录写着您问的词，不一定有答案；没有的，可以问下面的人。"),
         "unanswered": _("公开的记录里没有找到这个问题的答案。"),
         "whom": _("可以问问他们"),
+    }
+
+
+def _total_words() -> dict[str, str]:
+    """Return the messages with which the script tells a total of ledger rows."""
+    return {
+        "totalAsked": _("账里写着{words}的{side}有多少？"),
+        "total": _(
+            "{span}的账里，摘要里有{words}的{side}共 {count} 笔、{amount}；摘要里没有这样写的不在内。"
+        ),
+        "totalShort": _("{span}，{count} 笔，共 {amount}"),
+        "otherSide": _("摘要里这样写的{side}另有 {count} 笔、{amount}，没有相抵。"),
+        "negative": _("其中 {count} 笔是负数（冲销或退回），已经减去。"),
+        "refunded": _(
+            "其中 {count} 笔后来可能有冲销或退回；记在另一栏、别的月份，或者摘要不这样写的，没有减去。"
+        ),
+        "shares": _("{total}里，{parts}。"),
+        "rest": _("其余 {count} 项"),
+        "month": _("{year} 年 {first} 月"),
+        "months": _("{year} 年 {first} 至 {last} 月"),
+        "yuan": _("{amount} 元"),
+        "quoted": _("「{word}」"),
+        "and": _("、"),
+        "comma": _("，"),
+        "income": _("收入"),
+        "spending": _("支出"),
     }
 
 
@@ -141,6 +168,19 @@ def _offices(village_data: VillageData) -> list[str]:
     return [url for url in above if url and url != village_data.url]
 
 
+def township_path(village_data: VillageData) -> str:
+    """Return the way from a village's home to its township's page on all villages; "" if there is none."""
+    village = village_data.village
+    is_listed = village.township and village.kind in ("village", "community")
+    return f"../{township_figures_url(village.township)}" if is_listed else ""
+
+
+def _punctuality(village_data: VillageData) -> Iterator[tuple[str, str, str]]:
+    """Yield address, title and note of what the township's page says of late and corrected records."""
+    if path := township_path(village_data):
+        yield f"{path}#{PUNCTUALITY}", _("哪个村没有按时公开，哪个村改过数？"), _("本乡镇各村，不排名次")
+
+
 def _row_numbers(village_data: VillageData) -> Iterator[tuple[str, list[int]]]:
     """Yield the numbers by which a table's rows are called, where they do not simply count from 1."""
     for resource in searchable(village_data):
@@ -182,9 +222,8 @@ def translated_file(village_data: VillageData, digests: Mapping[str, str], pages
     return _titles(
         village_data,
         titled
-        + [
-            [_relative_url(village_data, url), title, "", "", note] for url, (title, note) in captions.items()
-        ],
+        + [[_relative_url(village_data, url), title, "", "", note] for url, (title, note) in captions.items()]
+        + [[path, title, "", "", note] for path, title, note in _punctuality(village_data)],
     )
 
 
@@ -243,6 +282,7 @@ def _page_entries(village_data: VillageData, pages: Sequence[Page]) -> Iterator[
                 else list(_item_lines(village_data, items.get(url, "")))
             )
             yield _relative_url(village_data, url), page.title, page.description, _plain_groups(lines)
+    yield from ((*caption, []) for caption in _punctuality(village_data))
     for url, resource in resources.items():
         if url in page_by_url:
             groups = (
@@ -259,11 +299,11 @@ def _page_entries(village_data: VillageData, pages: Sequence[Page]) -> Iterator[
 
 
 def _item_lines(village_data: VillageData, name: str) -> Iterator[str]:
-    """Yield the question that an item answers, and the titles of its lists of persons."""
+    """Yield the question that an item answers, and the subjects of its lists of persons, without days."""
     if name:
         yield translate_term(village_data.latest_item(name).question)
         yield from dict.fromkeys(
-            resource.title for resource in village_data.items[name] if resource.item.is_private
+            resource.subject for resource in village_data.items[name] if resource.item.is_private
         )
 
 

@@ -1,4 +1,4 @@
-"""Answers two questions by a search for words: fines in the village's rules, hospitality in its ledger."""
+"""What only search answers: fines in the village's rules, hospitality in its ledger, a year's homesteads."""
 
 from __future__ import annotations
 
@@ -7,9 +7,10 @@ from functools import reduce
 
 from generator._internal.messages import _
 from generator._internal.site.answers.answer import Answer
-from generator._internal.site.answers.time_spans import begun, source_of
+from generator._internal.site.answers.event_answers import EVENTS
+from generator._internal.site.answers.time_spans import begun, events_of_year, source_of
 from generator._internal.site.answers.village_answers import year_answers
-from generator._internal.site.parts.number_text import join_sentences
+from generator._internal.site.parts.number_text import join_sentences, month_day
 from generator._internal.site.village.period.article_jumps import articles_of, is_rule_book
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.ledger_year import ledger_years, left_out
@@ -19,12 +20,55 @@ _ASKED_OF_GUESTS = ("招待费多少钱", "招待费花了多少钱")
 _RULES, _FINE, _LITTER = "village_rules", "罚", "垃圾"
 _ASKED = ("违反村规罚多少钱", "村规罚款多少钱", "违反村规要罚款吗")
 _ASKED_OF_LITTER = ("乱倒垃圾罚多少钱", "乱扔垃圾罚多少钱", "乱倒垃圾要罚款吗")
+_HOMESTEADS = "homesteads"
+_ASKED_OF_HOMESTEADS = (
+    *("宅基地批了谁", "宅基地批给了谁", "宅基地批了多少", "宅基地一共批了几户", "一共批了几户宅基地"),
+    *("批了多少宅基地", "谁批了宅基地", "谁家批了宅基地", "哪几家批了宅基地"),
+)
+ASKED_OF_HOUSEHOLDS = ("一共有多少户", "一共有多少户人家", "一共有多少户人", "一共有多少户村民", "户数是多少")
 
 
 def word_answers(village_data: VillageData) -> Iterator[Answer]:
     """Yield the answers that only search offers."""
     yield from _fines(village_data)
     yield from _hospitality(village_data)
+    yield from _homesteads(village_data)
+
+
+def _homesteads(village_data: VillageData) -> Iterator[Answer]:
+    """Yield how many rows the year's lists have, and the way to the newest, while that may be shown."""
+    lists = [one for one in village_data.items.get(_HOMESTEADS, ()) if one.path in village_data.tables]
+    if not lists:
+        return
+    newest, year = lists[-1], lists[-1].period.end.year
+    events, tables, closed = events_of_year(village_data, newest), village_data.tables, village_data.closed
+    shown = [one for one in events if not one.is_held_back and village_data.has_come(one.period.start)]
+    count = sum(len(tables[one.path]) if one.path in tables else closed[one.path].rows for one in shown)
+    sentence = _(
+        "{year} 年的宅基地审批名单有 {lists} 份，共 {count} 条。"
+        "{day}的一份有 {rows} 条，正在公示；批给了谁，看原表。"
+    )
+    held = _("{title}待更正，没有算在里面。")
+    yield Answer(
+        item=_HOMESTEADS,
+        name=EVENTS,
+        asked=(
+            _("{year} 年宅基地批了几户，批给了谁？").format(year=year),
+            *(f"{year}年{words}" for words in _ASKED_OF_HOMESTEADS),
+        ),
+        sentence=sentence.format(
+            year=year, lists=len(shown), count=count, day=month_day(newest.period.end), rows=len(newest.table)
+        ),
+        span=_("{year} 年").format(year=year),
+        start=newest.period.start,
+        end=newest.period.end,
+        source=source_of(village_data, newest),
+        url=village_data.resource_url(newest),
+        remarks=(
+            _("按名单的日子算，不是按批准的日子；同一户可能不止一条。"),
+            *(held.format(title=one.title) for one in events if one.is_held_back),
+        ),
+    )
 
 
 def _hospitality(village_data: VillageData) -> Iterator[Answer]:

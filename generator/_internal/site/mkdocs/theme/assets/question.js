@@ -157,7 +157,10 @@ self.cunwuQuestion = function (tables, ownName) {
       return { words: [String(age - age % 10)], weight: 0.5 };
     });
     take("(\\d+\\.\\d+)([万千])", function (all, figure, unit) { return amount(figure * (unit === "万" ? 10000 : 1000)); });
-    take("\\d+[万千](?:\\d+[千百]?)*|" + NUMERAL + "{2,}", function (all) { return /^[^百千万].*[十百千万]|^.[十百千万]|^十/.test(all) && amount(numberOf(all)); });
+    take("\\d+[万千](?:\\d+[千百]?)*|" + NUMERAL + "{2,}", function (all, at) {
+      var isDay = text.charAt(at - 1) === "月" && numberOf(all) <= 30; // 八月十五, 腊月二十三
+      return !isDay && /^[^百千万].*[十百千万]|^.[十百千万]|^十/.test(all) && amount(numberOf(all));
+    });
     take("\\d+(?:\\.\\d+)?", function (all) { return /^0\d/.test(all) || all.length > 12 ? { words: [all] } : amount(Number(all)); });
     return text;
   }
@@ -302,8 +305,10 @@ self.cunwuQuestion = function (tables, ownName) {
     if (ownName) text = text.split(ownName).join("村里");
     text = text.replace(/([\u4e00-\u9fff])[不没]\1/g, "$1").replace(/(?:没有|没得|[没不])(?=[啊呀呢哦嘛]?(?:$|[,?。]))/g, ""); // 发了没 asks, and denies nothing
     text = text.replace(/[比跟和同与](?:去年|上一?年)(?:相?比较?)?/g, "同比").replace(/[比跟和同与](?:往年|上个?月)/g, "环比").replace(/年(?:全年|一整年|一年)/g, "年");
+    text = text.replace(/([\d一二三四五六七八九十个上本这去今前半](?:月份?|年|季度))的?[月年]?[底末]/g, function (all, time) { return (found.isEnd = true) && time; });
     if (/[年月季天周期]|礼拜|[以从]前|过去/.test(text)) text = takeTime(text, today, found);
     text = text.replace(/[\s,.?!;:、。…~"'“”‘’「」《》()]/g, function (mark, at) { return mark === "." && /\d/.test(text.charAt(at + 1)) ? mark : ""; });
+    found.text = text;
     while (text) {
       var numbered = NUMBERED.exec(text), word = numbered ? numbered[0] : synonymAt(text, corpus), synonym = synonyms.get(word);
       word = word || /^(?:[\d.]+|[^])/.exec(text)[0];

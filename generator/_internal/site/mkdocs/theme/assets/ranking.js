@@ -1,12 +1,13 @@
 // Ranks a village's pages and rows for a question, and picks the computed answers that were asked for. Touches no page.
-self.cunwuRanking = function (tables, ownName, fold) {
+self.cunwuRanking = function (tables, ownName, fold, totals) {
   "use strict";
   // What a match is worth, by where it stands and by how the word was reached.
   var LINE = 1, TITLE = 1.1, SUBJECT = 1.15, ELSEWHERE = 0.3, BOTH = 0.25, SYNONYM = 0.9, RELATED = 0.55, PAIR = 0.7;
   var KINDS = { "": 1, "?": 0.3, "+": 0.12 }, GENERAL = 0.6, LOOSE = 0.25, AGAIN = 0.62, FLOOR = 0.22, MET = 0.58;
   // The ledger is what most questions are about; its sums and plans repeat its words.
   var FOLDERS = { finance: 1.06, finance_summary: 0.82, finance_plan: 0.85, topics: 0.6 };
-  var reader = self.cunwuQuestion(tables, ownName), wordings = [], bySense = new Map();
+  var ASKS_AMOUNT = /(?:多少|好多|几多|几个|几块)钱|(?:[花交拿发收卖赔补领给]|报销)了?(?:多少|好多|几多)(?![\u3400-\u9fff])/;
+  var reader = self.cunwuQuestion(tables, ownName), wordings = [], bySense = new Map(), years = [];
   // A unit is the subjects of a folder, the title of a page, or a line. `text` has them all, one after another.
   var units = [], starts = [], text = "", sound = "", pages = new Map(), folders = new Map(), found = new Map(), titles = [];
 
@@ -35,7 +36,7 @@ self.cunwuRanking = function (tables, ownName, fold) {
       return units.push(facts) - 1;
     }
     part.pages.forEach(function (entry) {
-      var path = entry[0], name = path.split("/")[0] || ".", page = pages.get(base + path);
+      var path = entry[0], name = path.replace("../", "").split("/")[0] || ".", page = pages.get(base + path);
       if (office && /^(\.|topics|calendar|corrections|year|entitlement|whom-to-ask)$/.test(name)) return;
       if (!folders.has(base + name)) {
         var fresh = { latest: "", weight: (FOLDERS[name] || (tables.subjects[name] ? 1 : 0.85)) * (office ? 0.92 : 1), name: name };
@@ -45,7 +46,7 @@ self.cunwuRanking = function (tables, ownName, fold) {
       var folder = folders.get(base + name);
       if (!page) {
         var own = told && told[path] || [entry[1], entry[2]], title = name === "." ? "" : own[0] === entry[1] ? own[0] : own[0] + "|" + entry[1];
-        page = { url: base + path, path: path, title: own[0], note: own[1], office: office, folder: folder, period: periodOf(path), isTop: path.split("/").length <= 2 };
+        page = { url: base + path, path: path, title: own[0], note: own[1], office: office, folder: folder, period: periodOf(path), rows: [], isTop: path.split("/").length <= 2 };
         page.unit = unit(title, { folder: folder, page: page });
         pages.set(page.url, page);
         if (page.isTop) titles.push(entry[1]);
@@ -55,6 +56,7 @@ self.cunwuRanking = function (tables, ownName, fold) {
       entry[3].forEach(function (group) {
         group[2].forEach(function (line, n) {
           var place = group[1] + n + 1;
+          if (group[0] === "r") page.rows[place - 1] = line;
           unit(line, { folder: folder, page: page, line: line, kind: group[0], place: place, number: numbers && group[0] === "r" ? numbers[place - 1] : group[0] === "a" ? 0 : place });
         });
       });
@@ -170,7 +172,20 @@ self.cunwuRanking = function (tables, ownName, fold) {
     return recent * (!age ? 0.9 : time.months === 12 ? 0.8 : 0.65);
   }
 
-  function rank(question) {
+  // A page of a year says nothing of one of its months, unless the line has a day in that.
+  function isTimely(unit, question) {
+    var time = question.time, period = unit.page.period;
+    if (!time || !period) return !time && !question.isVague;
+    return period.start <= time.end && period.end >= time.start && (period.months <= Math.max(time.months, 1) || time.months > 1 && Boolean(unit.line) || (unit.line || "").indexOf(time.start.slice(0, 7)) >= 0);
+  }
+
+  // What a line must have beside the subject to answer `text`: an amount for 多少钱, a rate for 一个月.
+  function needsOf(text) {
+    if (!ASKS_AMOUNT.test(text)) return [];
+    return [/\d ?万?元/].concat(/一个月|每个?月/.test(text) ? /每月|月标准|元\s*月|月工资/ : []);
+  }
+
+  function rank(question, needs) {
     var terms = question.terms, subjects = terms.filter(function (term) { return !term.kind; }), hits = [];
     if (question.time && !subjects.length) { // 上个月 alone means its ledger
       subjects = [reader.termOf("收支")];
@@ -209,8 +224,8 @@ self.cunwuRanking = function (tables, ownName, fold) {
       });
       if (!isFirm) return;
       if (!weights.has(page)) weights.set(page, page.folder.weight * timeWeight(page, question.time));
-      var isTimely = !question.isVague && !question.time || Boolean(page.period && question.time) && page.period.start <= question.time.end && page.period.end >= question.time.start;
-      hits.push({ unit: unit, score: score * weights.get(page) * (isLine ? 1 : page.isTop === !question.time ? 1.16 : 1.04), isWhole: missed <= spare && isTimely });
+      var isWhole = missed <= spare && isTimely(unit, question) && needs.every(function (need) { return need.test(unit.line || page.note); });
+      hits.push({ unit: unit, score: score * weights.get(page) * (isLine ? 1 : page.isTop === !question.time ? 1.16 : 1.04), isWhole: isWhole });
     });
     return spread(hits).map(function (hit) {
       var unit = hit.unit, page = unit.page, line = unit.line === page.note ? undefined : unit.line;
@@ -278,6 +293,7 @@ self.cunwuRanking = function (tables, ownName, fold) {
       if (sense) bySense.set(sense, (bySense.get(sense) || []).concat([wording]));
     }
     list.forEach(function (answer) {
+      if (answer.books) years.push(answer);
       answer.asked.map(fold).forEach(function (way) {
         new Set([way, way.replace(/\(.*?\)/g, "")]).forEach(function (text) {
           var reading = reader.readExactly(text, today), words = reading.words, at = words.indexOf("兼");
@@ -293,6 +309,7 @@ self.cunwuRanking = function (tables, ownName, fold) {
   function covers(wording, question, today) {
     var answer = wording.answer, time = question.time;
     if (answer.until < today || question.isVague || question.isUnsure) return false;
+    if (question.isEnd) return Boolean(answer.stock && time) && answer.end === time.end && time.end < today;
     if (!time) return !answer.timed; // a quarter is told only to whoever asks for it
     var year = time.months === 12 && Number(time.start.slice(0, 4)), isNamed = Boolean(wording.time) && wording.time.start === time.start && wording.time.end === time.end;
     // Last year's dividend that is paid this year is 今年分红, and 去年分红 may mean the one before it.
@@ -375,11 +392,16 @@ self.cunwuRanking = function (tables, ownName, fold) {
 
   // 哪天发 after 分红多少: one way of asking of the same answer has these words, and otherwise only those said before.
   // 去哪领 may mean another answer about the same standard. Returns the answers that the question follows up.
-  function followedUp(question, before, cards) {
+  // 今年批了谁 after 宅基地怎么批 may mean a list of the same item.
+  function followedUp(question, before, cards, today) {
     var keys = question.words.concat(question.free), isSaid = has(keys.concat(before));
-    return question.time || question.isVague ? [] : answersOf(wordings.filter(function (wording) {
+    return question.isVague ? [] : answersOf(wordings.filter(function (wording) {
       var own = wording.words.concat(wording.free), answer = wording.answer;
-      var isBeside = answer.standard && keys.length && !wording.words.every(has(keys)) && cards.some(function (card) { return card.url === answer.url; });
+      var isListed = answer.until && covers(wording, question, today);
+      if (question.time && !isListed) return false;
+      var isBeside = (answer.standard || isListed) && keys.length && !wording.words.every(has(keys)) && cards.some(function (card) {
+        return isListed ? card.url.split("/")[0] === answer.url.split("/")[0] : card.url === answer.url;
+      });
       return (isBeside || has(cards)(answer)) && keys.every(has(own)) && own.every(isSaid) && explainsSpare(wording, question);
     }));
   }
@@ -401,7 +423,7 @@ self.cunwuRanking = function (tables, ownName, fold) {
     if (text.length > LONGEST_QUESTION) return reply;
     if (parts.length > 1 && fitting(asked(text, today), today).cards.length) parts = [text];
     parts.forEach(function (part, n) {
-      var question = asked(part, today), followed = n && isClear ? followedUp(question, before, shown) : [];
+      var question = asked(part, today), followed = n && isClear ? followedUp(question, before, shown, today) : [];
       if (followed.some(has(shown))) return;
       if (!question.time && time) Object.assign(question, { time: time.time, isRelative: time.isRelative, isUnsure: time.isUnsure });
       // A later part stands alone only with a subject of its own: 修路花了多少，还剩多少 asks for no balance.
@@ -425,8 +447,14 @@ self.cunwuRanking = function (tables, ownName, fold) {
   }
 
   function ask(words, today) {
-    var folded = fold(words);
-    return Object.assign(answersTo(folded, today), { hits: rank(reader.read(folded, today, corpus)) });
+    var folded = fold(words), reply = answersTo(folded, today);
+    if (totals && !reply.cards.length && !reply.isAlike && reply.open.length === 1) {
+      var added = totals(reader.readExactly(folded, today, /[a-z]/.test(folded) && NO_CORPUS), years, function (path) { return pages.get("../" + path); }, function (subject) {
+        return reader.read(subject, today, corpus).terms;
+      }, today);
+      Object.assign(reply, { cards: added.cards, offers: added.offers.concat(reply.offers), open: added.cards.length ? [] : reply.open });
+    }
+    return Object.assign(reply, { hits: rank(reader.read(folded, today, corpus), needsOf(folded)) });
   }
 
   return { add: add, addAnswers: addAnswers, ask: ask, marksIn: marksIn, knows: reader.knows };

@@ -103,6 +103,14 @@
     return -1;
   }
 
+  // Which village was late or made corrections is told by each township's page.
+  function punctuality(query) {
+    var isAsked = where && words.lateWords.split(/[、,]/).some(function (word) { return query.whole[0].indexOf(fold(word)) >= 0; });
+    return Array.from(isAsked ? where.options : []).filter(function (option) { return option.value && (!where.value || option.selected); }).map(function (option) {
+      return { url: say(words.lateUrl, { folder: option.value }), title: option.text + words.colon + words.late, marks: [] };
+    });
+  }
+
   function find(isApart) {
     if (!isCounty) return reply();
     var query = asked(isApart), names = [], titles = [];
@@ -121,7 +129,7 @@
       var found = answers(query, page.folded);
       if (found.length || page.other && answers(query, page.other).length) titles.push({ url: page.url, title: page.title, marks: found });
     });
-    hits = names.concat(titles);
+    hits = names.concat(isApart ? [] : punctuality(query), titles);
     if (!hits.length && !isApart && /^[\u4e00-\u9fff]{4,}$/.test(query.whole[0])) return find(true);
     tell(query);
     show();
@@ -158,6 +166,7 @@
     if (found.offers.length) above.push(drawing.offersOf(found.offers, onOfferedCard));
     above.forEach(function (element) { drawn.push(count.parentNode.insertBefore(element, count)); });
     if (hits.length) drawn.push(list.parentNode.insertBefore(make("h2", "", null, cards.length ? words.also : isAnswered ? words.recorded : words.nearest), list));
+    if (isOver && isAnswered && hits.length && !cards.length) drawn.push(list.parentNode.insertBefore(make("p", "sub", null, words.unsure), list));
     if (whom) {
       whom.hidden = !isOver && !(text && failed);
       whom.firstElementChild.textContent = isUnanswered ? words.whom : whomTitle;
@@ -285,10 +294,10 @@
   function loadVillage() {
     var own = get("0.json"), offices = own.then(function (part) { return Promise.all((part.offices || []).map(loadOffice)); });
     var isSimplified = !/Hant/.test(document.documentElement.lang);
-    var scripts = [loadScript(script.dataset.question), loadScript(script.dataset.ranking), loadScript(script.dataset.cards), isSimplified || loadTraditional()];
+    var scripts = [loadScript(script.dataset.question), loadScript(script.dataset.ranking), loadScript(script.dataset.cards), script.dataset.totals && loadScript(script.dataset.totals), isSimplified || loadTraditional()];
     return Promise.all([get("../../search/words.json"), own, loadTold(""), offices, get("answers.json", "").catch(unlessAbsent), own.then(loadStandards)].concat(scripts)).then(function (got) {
       drawing = cunwuCards(words, say, make);
-      ranking = cunwuRanking(got[0], got[1].name, plain);
+      ranking = cunwuRanking(got[0], got[1].name, plain, self.cunwuTotals && cunwuTotals(got[0], words, say));
       ranking.add(got[1], "../", "", got[2]);
       got[3].filter(Boolean).forEach(function (office) { ranking.add.apply(null, office); });
       ranking.addAnswers((got[4] || []).concat(got[5]), cunwuToday());

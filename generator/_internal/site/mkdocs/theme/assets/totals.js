@@ -1,0 +1,156 @@
+// Adds up the ledger's rows whose summary has the words of a question, and says no more than that. Touches no page.
+self.cunwuTotals = function (tables, words, say) {
+  "use strict";
+  var INCOME = 0, SPENDING = 1, MOST_LINES = 12, MOST_OFFERS = 3, LONGEST = 12;
+  var SIDES = { 收入: INCOME, 卖: INCOME, 赚: INCOME, 支出: SPENDING, 付: SPENDING, 交: null, 发: null };
+  // Without a verb only a kind of payment asks for a total: 复印多少钱 asks for a price.
+  var PAYMENT = /(?:费|工资|工钱|报酬|利息|补贴|补助|收益)$/, synonyms = new Map();
+
+  tables.synonyms.forEach(function (line) {
+    var all = line.split(" "), kind = /^[-^*?]$/.test(all[0]) ? all.shift() : "";
+    all.forEach(function (word) { synonyms.set(word, { kind: kind, key: all[0], size: word.length }); });
+  });
+
+  function wordAt(text, isEnd) {
+    for (var size = Math.min(text.length, 6); size > 0; size--) {
+      var word = synonyms.get(isEnd ? text.slice(-size) : text.slice(0, size));
+      if (word) return word;
+    }
+    return { key: isEnd ? text.slice(-1) : text[0], size: 1 };
+  }
+
+  // What is left between the fillers, the verb and 多少钱 is the subject, as it is written.
+  function subjectOf(text) {
+    var verb = "", isAsked = false, word;
+    function isIdle() { return word.kind === "-" || /^(一共|每年)$/.test(word.key); }
+    for (; text; text = text.slice(0, -word.size)) {
+      word = wordAt(text, true);
+      if (word.key === "多少") isAsked = true;
+      else if (!verb && SIDES.hasOwnProperty(word.key)) verb = word.key;
+      else if (!isIdle() && (verb || !/^(有|钱)$/.test(word.key))) break;
+    }
+    for (; text; text = text.slice(word.size)) {
+      word = wordAt(text, false);
+      if (!isIdle() && !(word.kind === "^" && word.size > 1) && !(word.key === "买" && verb === "支出")) break;
+    }
+    text = text.replace(/的/g, "");
+    var isTotal = verb ? isAsked || /^(收入|支出)$/.test(verb) : PAYMENT.test(text);
+    return isTotal && text.length <= LONGEST && /^[\u3400-\u9fff]{2,}$/.test(text) && { text: text, side: verb ? SIDES[verb] : null };
+  }
+
+  // A year's entries; none unless they give the sums of its books, as they do once the whole index is there.
+  function entriesOf(books, pageAt) {
+    var entries = [], sums = [0, 0];
+    books.pages.forEach(function (own) {
+      var page = pageAt(own[0]);
+      (page ? page.rows : []).forEach(function (line, n) {
+        var cells = line.split("\t");
+        if (own[2].indexOf(n) < 0) [INCOME, SPENDING].forEach(function (side) {
+          var amount = / (-?[\d,.]+) 元$/.exec(cells[2 + side]), fen = amount ? Math.round(100 * amount[1].replace(/,/g, "")) : 0;
+          sums[side] += fen;
+          if (fen) entries.push({ day: cells[0], label: cells[1], entity: cells[own[1]] || "", others: cells.slice(4), side: side, fen: fen, period: page.period, url: own[0] + "#r" + (n + 1), isRefunded: own[3].indexOf(n) >= 0 });
+        });
+      });
+    });
+    return String(sums) === String(books.fen) ? entries : [];
+  }
+
+  // The newest year, the year asked for, or months that are over and all published.
+  function spanOf(time, years, pageAt, today) {
+    var year = years.filter(function (one) { return !time || one.year === Number(time.start.slice(0, 4)); })[0];
+    if (!year || time && time.months < 12 && (!time.months || time.end >= today)) return null;
+    var entries = year.entries || entriesOf(year.books, pageAt), months = {};
+    if (!entries.length) return null;
+    year.entries = entries;
+    if (!time || time.months === 12) return { year: year, entries: entries, title: year.span || year.figure[2] };
+    function isWithin(period) { return period.start >= time.start && period.end <= time.end; }
+    year.books.pages.forEach(function (own) {
+      var page = pageAt(own[0]);
+      if (page && isWithin(page.period)) months[page.period.start] = page.period.months;
+    });
+    if (Object.keys(months).reduce(function (sum, start) { return sum + months[start]; }, 0) !== time.months) return null;
+    var title = say(time.months > 1 ? words.months : words.month, { year: year.year, first: Number(time.start.slice(5, 7)), last: Number(time.end.slice(5, 7)) });
+    return { year: year, entries: entries.filter(function (entry) { return isWithin(entry.period); }), title: title };
+  }
+
+  function having(entries, pieces) {
+    return entries.filter(function (entry) { return pieces.every(function (piece) { return entry.label.indexOf(piece) >= 0; }); });
+  }
+
+  function on(entries, side) {
+    return entries.filter(function (entry) { return side === null || entry.side === side; });
+  }
+
+  // The subject whole, or in two halves (保洁员 9 月工资), or its two characters around a third (茶鲜叶).
+  function piecesOf(text, entries) {
+    var ways = [[text]], counts = {};
+    for (var at = 2; at <= text.length - 2; at++) ways.push([text.slice(0, at), text.slice(at)]);
+    if (text.length === 2 && !having(entries, [text]).length) entries.forEach(function (entry) {
+      var found = new RegExp(text[0] + "[\u3400-\u9fff]" + text[1]).exec(entry.label);
+      if (found && !counts[found[0]]) counts[found[0]] = ways.push([found[0]]);
+    });
+    return ways.reduce(function (best, way) { return having(entries, way).length > having(entries, best).length ? way : best; });
+  }
+
+  // For each word of the subject itself or one that bears on it, as far as some row has them all.
+  function nearPieces(terms, entries) {
+    if (!terms.length) return [[]];
+    var concept = terms[0].concept || { words: [], related: [] }, found = [];
+    new Set([terms[0].text].concat(concept.words, concept.related)).forEach(function (word) {
+      var own = word.length > 1 ? having(entries, [word]) : [];
+      if (own.length) nearPieces(terms.slice(1), own).forEach(function (rest) { found.push([word].concat(rest)); });
+    });
+    return found;
+  }
+
+  function yuan(entries) {
+    var fen = entries.reduce(function (sum, entry) { return sum + entry.fen; }, 0);
+    return say(words.yuan, { amount: (fen / 100).toFixed(2).replace(/\B(?=(\d{3})+\.)/g, ",").replace(/\.00$/, "") });
+  }
+
+  function answerOf(pieces, asked, span) {
+    var all = having(span.entries, pieces), side = asked !== null ? asked : Number(2 * on(all, SPENDING).length >= all.length), own = on(all, side), others = on(all, 1 - side);
+    var quoted = pieces.map(function (piece) { return say(words.quoted, { word: piece }); }).join(words.and);
+    function facts(entries) { return { span: span.title, words: quoted, side: entries[0].side ? words.spending : words.income, count: entries.length, amount: yuan(entries) }; }
+    function remark(wording, entries) { return entries.length ? [say(wording, facts(entries))] : []; }
+    function isNegative(entry) { return entry.fen < 0; }
+    var entities = Array.from(new Set(own.map(function (entry) { return entry.entity; }))).map(function (entity) {
+      return entity + " " + yuan(own.filter(function (entry) { return entry.entity === entity; }));
+    });
+    var lines = own.slice(0, MOST_LINES).map(function (entry) { return [entry.label, yuan([entry]), entry.day + " " + entry.entity, entry.url]; });
+    if (own.length > MOST_LINES) lines.push([say(words.rest, { count: own.length - MOST_LINES }), yuan(own.slice(MOST_LINES))]);
+    return {
+      asked: [say(words.totalAsked, facts(own))], sentence: say(words.total, facts(own)), span: say(words.totalShort, facts(own)),
+      source: span.year.source, url: own[0].period === own[own.length - 1].period ? own[0].url : own[0].url.split("/")[0] + "/", lines: lines, out: side, "private": 1,
+      remarks: [].concat(
+        remark(words.otherSide, others), remark(words.negative, own.filter(isNegative)),
+        remark(words.refunded, own.filter(function (entry) { return entry.isRefunded; })),
+        entities.length > 1 ? say(words.shares, { total: yuan(own), parts: entities.join(words.comma) }) : [], span.year.books.remarks
+      )
+    };
+  }
+
+  // A group, an entity or a category (工程, 村委会) has rows whose summary does not name it.
+  function isWider(subject, terms, entries) {
+    return terms.length === 1 && (terms[0].isPlace || (terms[0].concept || {}).isGeneral) || entries.some(function (entry) {
+      return entry.label.indexOf(subject) < 0 && entry.others.some(function (cell) { return cell.indexOf(subject) === 0; });
+    });
+  }
+
+  // `cards` has the total for the question's own words; one that may be a part, or is for near words, is only among the `offers`.
+  return function (question, years, pageAt, termsOf, today) {
+    var subject = !question.isVague && !question.isUnsure && !question.isEnd && subjectOf(question.text), reply = { cards: [], offers: [] };
+    var span = subject && spanOf(question.time, years, pageAt, today);
+    if (!span) return reply;
+    var entries = on(span.entries, subject.side), pieces = piecesOf(subject.text, entries), told = new Set(having(entries, pieces)), terms = termsOf(subject.text);
+    var newest = spanOf(null, years, pageAt, today) || span;
+    if (told.size) (isWider(subject.text, terms, entries.concat(on(newest.entries, subject.side))) ? reply.offers : reply.cards).push(answerOf(pieces, subject.side, span));
+    (terms.length === 1 || terms.length && !told.size ? nearPieces(terms, entries) : []).forEach(function (near) {
+      var own = having(entries, near);
+      if (reply.offers.length === MOST_OFFERS || own.every(function (entry) { return told.has(entry); })) return;
+      own.forEach(function (entry) { told.add(entry); });
+      reply.offers.push(answerOf(near, subject.side, span));
+    });
+    return reply;
+  };
+};
