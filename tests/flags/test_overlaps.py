@@ -54,6 +54,13 @@ def split(large, slip):
     return paid(*(f"1{at},购文化广场健身器材,其他支出,,{one}" for at, one in enumerate(amounts)))
 
 
+def split_after_an_earlier_one(large, slip):
+    rows = [("05-02", 4_000 + slip)] * bool(slip) + [("06-14", 8_000 + large // 20), ("06-18", 9_760)]
+    return ledger(
+        *(f"2026-{day},购路面修补材料,维修养护,,{one}" for day, one in rows), start="2026-05", end="2026-07"
+    )
+
+
 def split_and_alike(large, slip):
     each = 6_001 + large // 20
     return paid(
@@ -90,6 +97,7 @@ def flags_of(root, files):
         ("project-overpaid", above_the_price),
         ("contract-above-offer", above_the_offer),
         ("split-spending", split),
+        ("split-spending", split_after_an_earlier_one),
         ("split-spending", split_and_alike),
         ("large-area", large_area),
         ("low-rent", low_rent),

@@ -9,6 +9,7 @@ from decimal import Decimal
 from enum import Enum, auto
 from typing import NamedTuple
 
+from generator._internal.checks.books.negation import accomplished
 from generator._internal.checks.books.readings import Reading, readings_of
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
@@ -24,7 +25,7 @@ from generator._internal.checks.books.wording import (
 from generator._internal.checks.books.written_sums import UNREAD, in_figures, sums_in
 from generator._internal.system.lazy_regex import lazy_regex
 
-_MEETING = lazy_regex(r"会议|大会|代表会|议事会|[民员组委事长]会(?!计)|会上|开会|决议|表决|四议")
+_MEETING = accomplished(r"会议|大会|代表会|议事会|[民员组委事长]会(?!计)|会上|开会|决议|表决|四议")
 _DAY = lazy_regex(
     r"(?<![\d.])(?:((?:19|20)\d\d)(?:[-./年](\d\d?)(?:[-./月](\d\d?))?|(\d\d)(\d\d))|(\d\d?)月(?:(\d\d?)[日号])?)(?!\d)"
 )

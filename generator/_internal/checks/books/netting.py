@@ -8,6 +8,7 @@ from decimal import Decimal
 from functools import lru_cache
 from operator import itemgetter
 
+from generator._internal.checks.books.negation import accomplished, affirmed
 from generator._internal.checks.books.rows import LedgerEntry, Reversal
 from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.wording import (
@@ -20,14 +21,14 @@ from generator._internal.checks.books.wording import (
 )
 from generator._internal.system.lazy_regex import lazy_regex
 
-DEPOSIT = lazy_regex("押金|保证金")
-_CORRECTS = lazy_regex("冲[销减回正账]|红[字冲]|更正")
+DEPOSIT = affirmed("押金|保证金")
+_CORRECTS = accomplished("冲[销减回正账]|红[字冲]|更正")
 _MISTAKE = lazy_regex("冲(?![洗毁刷])|红字|更正|调[整账减]|作废|[错误多重][记账]|记[错重]|重复")
-REFUND = lazy_regex("退[回还款票货]|^退(?![耕休役伍职任林])|[收追]回.*(?:[多错误][付发]|重复)")
+REFUND = accomplished("退[回还款票货]|^退(?![耕休役伍职任林])|[收追]回.*(?:[多错误][付发]|重复)")
 # An advance is accounted for, or what is left of a grant goes back: the first entry stays true.
-_SETTLES = lazy_regex("报[销账]|[结剩]余|余款")
+_SETTLES = accomplished("报[销账]|[结剩]余|余款")
 _LENT = lazy_regex("[借贷垫]|预[支领]|暂[付支领]|先[支领]|备用金|周转|[预先][付拨].*(?:经费|差旅|考察)")
-_RETURNED = lazy_regex("[还退]|收回")
+_RETURNED = accomplished("[还退]|收回")
 _NO_SUBJECT = lazy_regex(
     r"(?:凭证|记)-?\d+号?|红[字冲]|冲[销减回正账]?|退[回还票货]?|[收追]回|更正|作废|[多错误][记付收发账交缴]|记[账错重]|重复|支付"
 )

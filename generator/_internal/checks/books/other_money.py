@@ -7,6 +7,7 @@ from datetime import date
 from decimal import Decimal
 
 from generator._internal.checks.books import stated_sums as kinds
+from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.stated_sums import ZERO, Kind, StatedSum
 from generator._internal.checks.books.wording import WHEN, plain
@@ -34,10 +35,10 @@ _OTHER = {
     kinds.WORKS: lazy_regex(f"{_BESIDE_PRICE.pattern}|{_FEE}"),
     kinds.PAYABLE: _BESIDE_PRICE,
 }
-_SET_OFF = lazy_regex("抵|转[为作]|扣")
+_SET_OFF = affirmed("抵|转[为作]|扣")
 _CLAUSE = lazy_regex(f"[及和与含、,;+]|{_SET_OFF.pattern}")
 _INCLUDED = lazy_regex(rf"(?:含|其中){WHEN}[^,;)\d]{{0,4}}(?:{_BESIDE})(\d+(?:\.\d+)?)元")
-_PRINCIPAL = lazy_regex("本[金息]|还本")
+_PRINCIPAL = affirmed("本[金息]|还本")
 _YEARS = lazy_regex(r"(20\d\d)(?:年?[-—~至到、](20\d\d))?[年度](?!\d+月|签|合同|发包|起)")
 _RELATIVE = {
     -1: lazy_regex("去年|上一?年|[旧陈]欠|往年|以前年度|历年"),

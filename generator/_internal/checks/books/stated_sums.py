@@ -10,6 +10,7 @@ from decimal import Decimal
 from itertools import groupby
 
 from generator._internal.checks.books.decisions import Meeting, clauses_of, days_named
+from generator._internal.checks.books.negation import accomplished, affirmed
 from generator._internal.checks.books.resolutions import said_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
@@ -20,13 +21,14 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 ZERO = Decimal(0)
 _DAY, _MONTH, _YEAR = timedelta(1), timedelta(31), timedelta(365)
-PAID_ELSEWHERE = lazy_regex(
-    r"直接?(?:[支拨]?付|拨|转|发|打)|代[管付]|专户|报账制|[不未没]有?(?:进|入|经过?|走)[^，,；;。]*账"
+PAID_ELSEWHERE = accomplished(
+    r"直接?(?:[支拨]?付|拨|转|发|打)|(?<!出纳|会计|个人)代[管付]|专户|报账制"
+    r"|[不未没]有?(?:[进入](?!账)|经过?|走)[^，,；;。]*账"
 )
-_BOOKED_EARLIER = lazy_regex(
+_BOOKED_EARLIER = accomplished(
     rf"预[收交缴付]|一次性?[交付缴收]|提前|期初|[上去]年{WHEN}[^，；]{{0,6}}[收交缴入]"
 )
-_OUTSIDE_MONEY = lazy_regex(r"补助|奖补|财政|上级|专项|衔接|[县镇乡市省局]|捐")
+_OUTSIDE_MONEY = affirmed(r"补助|奖补|财政|上级|专项|衔接|[县镇乡市省局]|捐")
 _NOTES = ("备注", "说明", "用在哪里", "用途", "完成情况", "催收情况")
 
 

@@ -56,7 +56,9 @@ def places_of(text: str) -> frozenset[tuple[str, str]]:
     """Return the groups and house numbers that ``text`` names, each as its kind and its number."""
     return frozenset(
         ("号" if kind == "号" else "组", _NUMERALS.get(number, number))
-        for number, kind in _PLACE.findall(plain(text))
+        for run, kind in _PLACE.findall(plain(text))
+        # 一二组 is two groups, 十二组 one.
+        for number in ((run,) if run.isdigit() or "十" in run or kind == "号" else run)
     )
 
 

@@ -12,6 +12,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from generator._internal.checks.books.named_party import is_other_seller, is_unlike_seller
+from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.parties import is_ours, parties_of
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -29,7 +30,7 @@ from generator._internal.records.invoice_file import Invoices, village_invoices
 from generator._internal.system.lazy_regex import lazy_regex
 
 _NO_BILL = lazy_regex("合同|协议|纪要|决议|通知|方案|验收|照片|回单|清单|审批|申请")
-_ON_BEHALF = lazy_regex("代[付缴交购垫]|垫[付支]")
+_ON_BEHALF = affirmed("代[付缴交购垫]|垫[付支]")
 _PAID_BACK_WITHIN, _MOST_ROWS = 180, 20
 _GENUINE = N_("发票原件，并在税务机关的发票查验平台上查这个号码。")
 

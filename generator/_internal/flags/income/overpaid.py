@@ -12,6 +12,7 @@ from functools import lru_cache
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.links import Link
+from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike, plain, share_named
@@ -45,10 +46,10 @@ _NOT_PAID = lazy_regex(
     rf"(?:{POST.pattern})(?:办公[室楼]|会议室|活动室|\w{{0,3}}(?:经[手办]|审批|批准|签字|代[发领]|垫付|看望|慰问(?![金费品补])))"
     rf"|(?:经[手办]|审批|批准|代领)人?:\w*|(?:经[手办]|审批|批准|代领)人\w*"
 )
-_JOURNEY = lazy_regex("出差|差旅|赴|培训|参加|开会|考察|办事")
+_JOURNEY = affirmed("出差|差旅|赴|培训|参加|开会|考察|办事")
 _ONLY_MENTIONED = lazy_regex("[不无未另含]|审批|批准|经手|经办|签字|验收|代[发领]")
 _FREE_OF_INTEREST = lazy_regex("(?:[无免低]|不计)息|贴息(?=[借贷])")
-_ARREARS = lazy_regex("补发|上季度|[上去]年")
+_ARREARS = affirmed("补发|上季度|[上去]年")
 
 
 def _over(red_flag: RedFlag, link: Link, column: str, limit: Decimal, before: Decimal = kinds.ZERO) -> Flag:

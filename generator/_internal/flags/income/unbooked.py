@@ -12,6 +12,7 @@ from typing import ClassVar
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.links import Link
+from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.netting import DEPOSIT, REFUND
 from generator._internal.checks.books.newest_rows import current_rows
 from generator._internal.checks.books.other_money import most_towards, other_nature
@@ -35,7 +36,7 @@ from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
 
 _OF_HOUSEHOLDS = lazy_regex("[^，；。]*[到农各]户[^，；。]*")
-_WRITTEN_OFF = lazy_regex("核销|减免|免除|免收|抵[扣顶销]|冲抵")
+_WRITTEN_OFF = affirmed("核销|减免|免除|免收|抵[扣顶销]|冲抵")
 _GIVEN_BACK = lazy_regex(f"{REFUND.pattern}|退[给付]|返[还回给]")
 _MOST_ENTRIES, _MOST_READ = 12, 1000
 # The columns that say when the money moved or was due.

@@ -16,6 +16,7 @@ from typing import ClassVar
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.decisions import OVERRUN, Decision, DecisionState, decision_of
+from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.readings import Reading, readings_of, take_readings
 from generator._internal.checks.books.resolutions import resolved_on
 from generator._internal.checks.books.rows import LedgerEntry, Row
@@ -32,13 +33,13 @@ from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
 
-_WAGES = lazy_regex("工资|报酬|补贴|误工|用工|个工|绩效|津贴")
-_RUNNING = lazy_regex("工资|[电水]费|保洁|清运|社保|保险|月份?")
-_UTILITY = lazy_regex("[电水气]费|水电|[用供][水电]|电量")
-_HANDED_ON = lazy_regex(
+_WAGES = affirmed("工资|报酬|补贴|误工|用工|个工|绩效|津贴")
+_RUNNING = affirmed("工资|[电水]费|保洁|清运|社保|保险|月份?")
+_UTILITY = affirmed("[电水气]费|水电|[用供][水电]|电量")
+_HANDED_ON = affirmed(
     "代[发缴]|补偿[费款]|安置补助|[退缴]税|税款|退(?![耕休役伍])[^，,；;。]*(?:押金|保证金)"
 )
-_TO_HOUSEHOLDS = lazy_regex("兑[付现]|分配|发|[农到各]户|村民")
+_TO_HOUSEHOLDS = affirmed("兑[付现]|分配|发|[农到各]户|村民")
 _CITES = lazy_regex("[经按据].*会|会.*(?:决|通过|同意)")
 # A payment of one subject in this many months is a running cost.
 _MONTHS = 3

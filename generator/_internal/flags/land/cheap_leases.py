@@ -10,6 +10,7 @@ from statistics import median
 from typing import NamedTuple
 
 from generator._internal.checks.books.decisions import DecisionState, clauses_of, decision_of
+from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.readings import readings_of, take_readings
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter, plain, subject_of
@@ -25,9 +26,9 @@ from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
-_SHARING = lazy_regex(r"分红|分成")
+_SHARING = affirmed(r"分红|分成")
 _LETTING = lazy_regex("[发承]包|包给|租|流转")
-_FREE = lazy_regex("无偿|免[租收交]|不收|分[红成]|分.成")
+_FREE = affirmed("无偿|免[租收交]|不收|分[红成]|分.成")
 # The first that fits is a thing's kind; those of land are spelt as in the register of resources.
 _KINDS = tuple(
     (kind, lazy_regex(words))

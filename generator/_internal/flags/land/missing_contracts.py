@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 from math import log
 
+from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.newest_rows import current_rows
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
@@ -32,7 +33,7 @@ from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
 _LET = lazy_regex(r"(?<![未不待可拟])(?:发包|出租|承包|租赁|流转|外包)")
-_NOT_BY_CONTRACT = lazy_regex(r"家庭承包|到户|部分")
+_NOT_BY_CONTRACT = affirmed(r"家庭承包|到户|部分")
 # How many contracts that share one token are compared with a thing, so that time stays linear.
 _MOST_COMPARED = 40
 _MACHINE = lazy_regex(r"[机车泵]$|\d[台辆]")

@@ -10,6 +10,7 @@ from decimal import Decimal
 from functools import cache, partial
 
 from generator._internal.checks.books.decisions import Meeting, clauses_of, days_named, lacks_minutes
+from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.newest_rows import current_rows, lasting_key
 from generator._internal.checks.books.other_money import is_other_nature, years_in
 from generator._internal.checks.books.resolutions import excused, said_on
@@ -33,9 +34,9 @@ from generator._internal.system.lazy_regex import lazy_regex
 _RENT = lazy_regex(r"租|承包|发包|流转|[占使]用费")
 _ANY_RENT = lazy_regex(r"承包[费金款户人方]?|租[金赁]费?|[旧拖尚]?欠款?")
 _DELAY = lazy_regex("缓[交缴收到至]|延期|延[到至]|推迟|展期|宽限|分期[交缴还付]|减免|免[交收]")
-_DEFERRED = lazy_regex(f"(?<![不得准许再])(?:{_DELAY.pattern})")
+_DEFERRED = affirmed(_DELAY.pattern)
 _ASKED = lazy_regex("申请|请求|要求|提出")
-_AGREED = lazy_regex("同意|批准|准予|允许|通过")
+_AGREED = affirmed("同意|批准|准予|允许|通过")
 _UNTIL = lazy_regex("[缓延迟][交缴期]?[到至]([^,;。]+)")
 _EVERYBODY = lazy_regex(r"(?:各|所有|全部|全体)(?:承[包租]|租|欠|旧欠)")
 _ARREARS = lazy_regex(r"欠|补[交缴收]|[上去往]年")

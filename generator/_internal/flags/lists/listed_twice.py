@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from itertools import groupby
 
+from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
@@ -15,9 +16,8 @@ from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
-from generator._internal.system.lazy_regex import lazy_regex
 
-_ANOTHER = lazy_regex(r"同名|重名|另一|地块|[二两]块|[两二]处|配偶|老伴|补[发差]")
+_ANOTHER = affirmed(r"同名|重名|另一|地块|[二两]块|[两二]处|配偶|老伴|补[发差]")
 _HALF = Decimal("0.5")
 _Lists = Sequence[tuple[Resource, list[ListEntry]]]
 

@@ -10,6 +10,7 @@ from decimal import Decimal
 from functools import lru_cache
 from typing import NamedTuple
 
+from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.officers import ELECTION, ROSTER, SUPERVISION, Officer, officers_of
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books, months_between
@@ -24,11 +25,11 @@ from generator._internal.system.lazy_regex import lazy_regex
 _LEADERS = lazy_regex("(?:[村居]民)?小?组?组长|组干部")
 _SUPERVISORS = lazy_regex("监督委员会(?:副?主任|成员|委员)?|监委会?(?:副?主任|成员|委员)?")
 _COMMITTEES = lazy_regex("干部|两委|书记|主任|委员|支委")
-_FORMER = lazy_regex("离任|原(?:任|村干部|两委)|退休|卸任|离职|老干部|驻村|第一书记|挂职|选举|误工|保险")
-_HIRED = lazy_regex("聘|后备|文书|会计|报账员|专干|网格员|妇联|妇女|团支|民兵")
+_FORMER = affirmed("离任|原(?:任|村干部|两委)|退休|卸任|离职|老干部|驻村|第一书记|挂职|选举|误工|保险")
+_HIRED = affirmed("聘|后备|文书|会计|报账员|专干|网格员|妇联|妇女|团支|民兵")
 _PAY = lazy_regex("报酬|工资|补贴|绩效")
 _BONUS = lazy_regex("绩效|奖|通讯|交通|考核")
-_ARREARS = lazy_regex("差额|调[增整标资]|提标")
+_ARREARS = affirmed("差额|调[增整标资]|提标")
 _COUNT = lazy_regex(r"(?<![\d.每])(\d{1,3}|[一二两三四五六七八九十]{1,3})[人名位](?!均)")
 _MONTH = lazy_regex(r"(?<![\d至到~-])(\d\d?)月(?![至到~-])")
 _GROUPS = (("党组织", "村民委员会", "居民委员会"), ("村民小组", "居民小组"), (SUPERVISION,))

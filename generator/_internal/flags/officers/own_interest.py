@@ -9,6 +9,7 @@ from functools import partial
 from typing import NamedTuple
 
 from generator._internal.checks.books.decisions import Meeting
+from generator._internal.checks.books.negation import accomplished, affirmed
 from generator._internal.checks.books.officers import OFFICER_ITEMS, officers_of
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.resolutions import said_on
@@ -24,13 +25,13 @@ from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
 
 _WORKS = lazy_regex("工程|施工|承[揽建]|劳务|维修|修[建缮路渠]|硬化|清淤|材料|砂石|运[费输]|机械|挖机")
-_PASSED_ON = lazy_regex("报销|垫[付支]|代[发领付购]")
-_EXPENSE = lazy_regex(
+_PASSED_ON = accomplished("报销|垫[付支]|代[发领付购]")
+_EXPENSE = affirmed(
     "[购买订缴]|差旅|出差|[电水话网车路]费|交通|住宿|打印|复印|快递|退|还|利息|分红|补[贴助偿]|工资|奖"
 )
-_BEFORE_OFFICE = lazy_regex("(?:任职|上任|当选|就任)[以之]?前")
+_BEFORE_OFFICE = affirmed("(?:任职|上任|当选|就任)[以之]?前")
 _WELFARE = lazy_regex("低保|特困|救助")
-_OFFICER_DECLARED = lazy_regex("(?:干部|组长|委员|主任|书记).*(?<![应当须要需])(?:申报|备案|回避)")
+_OFFICER_DECLARED = accomplished("(?:干部|组长|委员|主任|书记).*(?<!要)(?P<word>申报|备案|回避)")
 _YEAR = timedelta(366)
 
 

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from datetime import timedelta
 from decimal import Decimal
 from itertools import pairwise
 
@@ -88,17 +90,17 @@ class SplitSpending(RedFlag):
 
     def _under_line(self, books: Books) -> Iterator[Flag]:
         line, least = self.large_expense, self.large_expense * _COUNTS
-        groups: list[list[LedgerEntry]] = []
+        chains: list[list[LedgerEntry]] = []
         for entry in books.payments:
             if least <= entry.amount <= line and entry.category not in PAY and not is_running_cost(entry):
-                near = (g for g in reversed(groups[-NEIGHBOURS:]) if (entry.day - g[0].day).days <= self.days)
-                group = next((g for g in near if self._joins(books, g, entry)), None)
-                if group is None:
-                    groups.append([entry])
-                else:
-                    group.append(entry)
-        for group in groups:
-            if len(group) > 1 and (total := total_of(group)) > line and self._is_split(books, group, total):
+                latest = range(len(chains))[: -NEIGHBOURS - 1 : -1]
+                near = (at for at in latest if (entry.day - chains[at][-1].day).days <= self.days)
+                at = next((at for at in near if self._joins(books, chains[at], entry)), None)
+                chains.append([] if at is None else chains.pop(at))
+                chains[-1].append(entry)
+        for chain in sorted(chains, key=lambda one: one[0].day):
+            for group in self._splits(books, chain):
+                total = total_of(group)
                 is_known = all(same_payee(books, group[0], entry) for entry in group[1:])
                 message = _(
                     "{first} 至 {last} 的 {count} 笔支出每笔都不超过 {line} 元（{whose}），"
@@ -114,6 +116,20 @@ class SplitSpending(RedFlag):
                 doubt = spelling_note(books, group) if is_known else _("按摘要看可能是同一件事，不能肯定。")
                 message += doubt or _("收款方是同一个。")
                 yield self.flag([entry.row for entry in group], total, message, is_likely=bool(doubt))
+
+    def _splits(self, books: Books, chain: Sequence[LedgerEntry]) -> list[Sequence[LedgerEntry]]:
+        """Return the stretches of ``chain`` that are split within ``days``; those that overlap are one."""
+        spans: list[tuple[int, int]] = []
+        tried: Counter[int] = Counter()
+        for start, first in enumerate(chain[:-1]):
+            end = bisect_right(chain, first.day + timedelta(self.days), key=lambda one: one.day)
+            tried[end] += 1
+            if end - start < 2 or tried[end] > NEIGHBOURS or (spans and end <= spans[-1][1]):
+                continue
+            window = chain[start:end]
+            if (total := total_of(window)) > self.large_expense and self._is_split(books, window, total):
+                spans.append((spans.pop()[0] if spans and start < spans[-1][1] else start, end))
+        return [chain[start:end] for start, end in spans]
 
     def _joins(self, books: Books, group: Sequence[LedgerEntry], entry: LedgerEntry) -> bool:
         """Return whether ``entry`` follows the group's last payment, or else the last with a known payee."""

@@ -12,6 +12,7 @@ from operator import itemgetter
 from typing import NamedTuple
 
 from generator._internal.checks.books.decisions import DecisionState, decision_of
+from generator._internal.checks.books.negation import accomplished
 from generator._internal.checks.books.netting import REFUND
 from generator._internal.checks.books.other_money import is_other_nature
 from generator._internal.checks.books.parties import parties_of
@@ -36,9 +37,11 @@ _PREPAID = lazy_regex("预[付拨]|(?<![优首率])先[付拨]")
 _LATER = lazy_regex(
     "(?:[,;(]|先行?[支付拨领])[^,;]*?(?:后|待|再|回来|届时|下月|[年月]底|约定|据实|凭票|多退)[^;]*"
 )
-_RETURN = lazy_regex("还|偿|[退收交缴转]回|退|冲|核销|结[算清]|报[销账]|抵扣|扣回")
-_NO_ADVANCE = lazy_regex(f"利息|付息|周转[箱筐房]|{_RETURN.pattern}")
-_IN_FULL = lazy_regex("[余尾]款|[结剩多]余|结[清算]|核销|报[销账]")
+# What a payment says of its own return, which only another entry can show.
+_CAME_BACK = lazy_regex(r"(?:已|[\d一二两三四五六十半]+个?[月日天号年][内前后])[^,;()]*")
+_RETURN = lazy_regex("还(?![没未不欠要需有])|偿|[退收交缴转]回|退|冲|核销|结[算清]|报[销账]|抵扣|扣回")
+_NO_ADVANCE = accomplished(f"利息|付息|周转[箱筐房]|{_RETURN.pattern}")
+_IN_FULL = accomplished("[余尾]款|[结剩多]余|结[清算]|核销|报[销账]")
 _LENDING = lazy_regex(
     "预[支借领付拨]|[暂出挪]?借[支给出用予]?|暂[付支领]|周转金?|备用金|[归偿退]?还|[退收交缴转]?回|[退冲]|核销|结[算清余]|报[销账]|剩余"
 )
@@ -117,7 +120,7 @@ class OpenAdvance(RedFlag):
         "没有票据的，列为没有比对：只退回一部分就写着结清的，和再没有下文的预付货款。"
         "冲销了的还款、利息和别的借款人还的钱，不算还。看不出还的是哪一笔的，几笔合在一起算，都列出。"
         "收款人不是同一个、写的人或事又不完全一样的还款（王某和李某也是两个人），先按金额减去，并列为没有比对。"
-        "摘要里同时写着利息、归还、退回、已经报销或结算的，只凭字面就不当作预支。"
+        "摘要写明这一笔是付利息、还款、报销或结算的，只凭字面就不当作预支；写着未还、月底归还或已还的，照样查。"
         "账上没有还、债权债务表里却没有余额的，也列为没有比对。"
         "一笔还款只和此前最近的 48 笔预支比；预付货款的下文只在此后的 240 笔支出以内找；"
         "看不到收款人时，另有可能没有结清的，只在最后 240 笔预支里找。"
@@ -347,7 +350,10 @@ def _prepayments(books: Books) -> Iterator[LedgerEntry]:
 
 @lru_cache(maxsize=8_192)
 def _is_advance(summary: str) -> bool:
-    return bool(ADVANCE.search(plain(summary))) and not _NO_ADVANCE.search(_LATER.sub("", plain(summary)))
+    text = _LATER.sub("", plain(summary))
+    if lent := ADVANCE.search(text):
+        text = text[: lent.end()] + _CAME_BACK.sub("", text[lent.end() :])
+    return bool(ADVANCE.search(plain(summary))) and not _NO_ADVANCE.search(text)
 
 
 def _is_listed(entry: LedgerEntry, debt: Row) -> bool:

@@ -9,6 +9,7 @@ from itertools import combinations
 from operator import attrgetter
 
 from generator._internal.checks.books.decisions import DecisionState, decision_of
+from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.other_money import is_other_nature
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.readings import readings_of
@@ -40,7 +41,7 @@ POST = lazy_regex(
 )
 _BOUGHT = lazy_regex("[购买](?!电|服务)|设备|工程|安装")
 _DIGITS = str.maketrans("一二三四五六七八九", "123456789")
-_RUNNING = lazy_regex(
+_RUNNING = affirmed(
     r"工资|报酬|[月房]租|水电$|[租息]金|利息|[电水话网]费|宽带|保洁|清运|分期|月供|贷款|还贷|[还偿].*借款"
 )
 

@@ -10,6 +10,7 @@ from decimal import Decimal
 from functools import lru_cache
 from itertools import pairwise
 
+from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.officers import officers_named
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
@@ -45,11 +46,11 @@ _MEAL += "|饭菜|[酒炒]菜|[用管请午晚]饭|[客桌]饭|[中加订供]餐
 _MEAL += "|(?:检查|验收|考察|督[查导]|领导|来[客人])[^,;/]*生活费"
 _TAB = "挂[账帐]|签单|赊[账帐]"
 # What else a village buys on account.
-_GOODS = lazy_regex(
+_GOODS = affirmed(
     "五金|建材|材料|水泥|砂石|农资|肥|农药|文具|用品|[打复]印|广告|油|[电水]费|修|配件|工程|工资|往来|历史|核销"
 )
 _HOSPITALITY = lazy_regex(f"(?P<treat>{_TREAT})|(?P<guests>{_GUESTS})|{_MEAL}|(?P<tab>{_TAB})")
-_MEALS_ARE_DUE = lazy_regex(
+_MEALS_ARE_DUE = affirmed(
     "[防抗][汛洪旱火疫]|汛期|抢[险修]|救[灾火援]|[扑灭]火|扑救|火灾|巡堤|转移群众|老[人年]|助餐|敬老|幼儿|学生"
 )
 _VISITORS = lazy_regex("领导|上级|来[客宾人]|客[人商]|检查|迎检|[督视考]察|督[查导]|调研|验收|陪")
@@ -61,16 +62,16 @@ _FESTIVAL_MONEY = lazy_regex(
     "过[节年][费钱]|节日?[费礼]|节日(?:补[贴助]|津贴|福利)|(?:购物|超市|提货)[卡券]|红包|辛苦费"
 )
 _ALLOWANCE = lazy_regex(f"补[贴助]|津贴|奖|福利|慰问|[值加]班|值守|误工|劳务|{_FESTIVAL_MONEY.pattern}")
-_SPENT = lazy_regex("[购买订]|培训|差旅|报销|保险|体检|[借支]款|预支|暂借")
-_OTHERS = lazy_regex(
+_SPENT = affirmed("[购买订]|培训|差旅|报销|保险|体检|[借支]款|预支|暂借")
+_OTHERS = affirmed(
     "老[人年党兵干]|[高敬][龄老]|困|[低五]保|学|军|残|病|儿童|保洁|志愿|群众|农户|居民|村民(?!小组|委)"
 )
-_WORK_OR_WAGE = lazy_regex(r"工资|报酬|\d(?:个工|工日|天|人次)")
+_WORK_OR_WAGE = affirmed(r"工资|报酬|\d(?:个工|工日|天|人次)")
 _FESTIVAL = lazy_regex("[过春]节|节[日前]|过年|年[终底关]|元旦|端午|中秋|国庆|五一")
 _PER_HEAD = lazy_regex(r"每人|各\d|[\d两三四五六七八九][人名]")
 _SHARES = lazy_regex(rf"人均|每位|{_COUNT}[人名位]")
 # What is paid for officers by head and is no gift, or only passes through their hands.
-_NO_GIFT = lazy_regex(
+_NO_GIFT = affirmed(
     "培训|学习|会议|开会|差旅|出差|[车路]费|保险|社保|体检|[借支]款|预支|暂借|经[手办]|代[发领]|看望|走访|住院|丧"
 )
 

@@ -10,6 +10,7 @@ from decimal import Decimal
 from itertools import groupby
 from typing import NamedTuple
 
+from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike
@@ -26,10 +27,10 @@ from generator._internal.model.spoken_references import row_keys
 from generator._internal.system.lazy_regex import lazy_regex
 
 # A paper that stands behind many payments, and one that acknowledges a single one.
-_STANDING = lazy_regex("合同|协议|纪要|决议|通知|文件|方案")
+_STANDING = affirmed("合同|协议|纪要|决议|通知|文件|方案")
 _ACKNOWLEDGES = lazy_regex("收据|收条|领条|回单")
-_NEEDS_NONE = lazy_regex("工资|报酬|保洁[员费]|利息|手续费|分红|补偿|[还偿].*[借贷]|预支|暂借|借支")
-_HAS_NO_INVOICE = lazy_regex("农户|村民(?!代表|会|小组|委)|老乡|自产|[用零小]工|人工|工钱|慰问|奖励|救助")
+_NEEDS_NONE = affirmed("工资|报酬|保洁[员费]|利息|手续费|分红|补偿|[还偿].*[借贷]|预支|暂借|借支")
+_HAS_NO_INVOICE = affirmed("农户|村民(?!代表|会|小组|委)|老乡|自产|[用零小]工|人工|工钱|慰问|奖励|救助")
 # The days within which a ledger's last receipts may still be scanned: several, or a single one.
 _SCANNED_WITHIN, _ONE_SCANNED_WITHIN = 60, 14
 

@@ -7,6 +7,7 @@ from datetime import date
 from decimal import Decimal
 
 from generator._internal.checks.books.decisions import Meeting
+from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.resolutions import resolved_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
@@ -19,9 +20,8 @@ from generator._internal.flags.works.projects import projects_of
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag
 from generator._internal.model.table import ZERO
-from generator._internal.system.lazy_regex import lazy_regex
 
-CHANGE = lazy_regex(r"变更|追加|增加|新增|增项|增建|加[做修建长宽]|签证|超出|调增|结算价|调整(?:为|到|合同)")
+CHANGE = affirmed(r"变更|追加|增加|新增|增项|增建|加[做修建长宽]|签证|超出|调增|结算价|调整(?:为|到|合同)")
 
 
 class SettlementAboveContract(RedFlag):

@@ -8,6 +8,7 @@ from datetime import date
 from decimal import Decimal
 from math import ceil
 
+from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.sameness import party_groups
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import (
@@ -26,7 +27,7 @@ from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
-_GRANT = lazy_regex(r"补助|奖补|专项|资金|拨款|财政|捐")
+_GRANT = affirmed(r"补助|奖补|专项|资金|拨款|财政|捐")
 _OWN = lazy_regex(r"集体|自筹|自有|村级|本村")
 _ANY_GRANT = lazy_regex(r"补助|奖补|拨款|财政|上级|中央|[省市县乡镇]级?|[局里]")
 _ANY_WORK = lazy_regex(r"新建|改建|扩建|修建|维修|修缮|改造|整治|提升|安装|加固|硬化")

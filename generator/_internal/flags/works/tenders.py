@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import timedelta
 
+from generator._internal.checks.books.negation import accomplished, affirmed
 from generator._internal.checks.books.resolutions import resolved_on
 from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.village_books import Books
@@ -16,13 +17,13 @@ from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
-_NO_RIVAL = lazy_regex(r"[只仅]有?\s*[一1]\s*家|流标|单一来源|不足\s*[三3]\s*家")
+_NO_RIVAL = affirmed(r"[只仅]有?\s*[一1]\s*家|流标|单一来源|不足\s*[三3]\s*家")
 _AGAIN = lazy_regex(r"(?:重新|另行|再次)(?:组织|公开)?(?:比选|招标|询价|采购|竞价)[^，,。仍]*(?:。|$)")
-_REPAIR = lazy_regex(r"抢险|抢修|排险|水毁|灾后|应急(?:修|处|加固)")
-_URGENT = lazy_regex(rf"{_REPAIR.pattern}|紧急|先行?(?:[开动施]工)")
-_WITHDRAWN = lazy_regex(r"放弃|弃标|退出|递补|解除合同|取消[^，,；;。]*资格")
-_RENAMED = lazy_regex(r"更名|改名|名称变更|变更名称|原名")
-_REPLACED = lazy_regex(rf"{_WITHDRAWN.pattern}|{_RENAMED.pattern}|改由|[更改]换施工")
+_REPAIR = affirmed(r"抢险|抢修|排险|水毁|灾后|应急(?:修|处|加固)")
+_URGENT = affirmed(rf"{_REPAIR.pattern}|紧急|先行?(?:[开动施]工)")
+_WITHDRAWN = affirmed(r"放弃|弃标|退出|递补|解除合同|取消[^，,；;。]*资格")
+_RENAMED = accomplished(r"更名|改名|名称变更|变更名称|原名")
+_REPLACED = affirmed(rf"{_WITHDRAWN.pattern}|{_RENAMED.pattern}|改由|[更改]换施工")
 _OWN_TRADE = lazy_regex("劳务|装饰|建材")
 _TOWN = lazy_regex(r"^(?:.{2,3}?[省市县区镇乡])+")
 
