@@ -10,11 +10,12 @@ from pathlib import Path
 import pytest
 
 from generator._internal.flags.evidence import invoices as rules
+from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.payments.receipts import ReceiptTwice
 from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.records.invoice_file import invoice_content
 from tests.support.counties import written
-from tests.support.flags.books import books_of, ledger, raised
+from tests.support.flags.books import books_of, ledger
 from tests.support.invoices import NUMBER, OTHER
 
 RULES = (
@@ -93,10 +94,12 @@ def books(root: Path, *entries: str, slug: str = "xi"):
 def test_a_trace_raises_one_flag_and_an_innocent_payment_none(
     tmp_path: Path, entries: list[str], expected: list[str]
 ):
-    village = books(tmp_path, *entries)
+    flags = village_flags(books(tmp_path, *entries)).flags
 
     found = [
-        f"{rule.name.removeprefix('invoice-')} {flag}" for rule in RULES for flag in raised(rule(), village)
+        f"{f.name.removeprefix('invoice-')} finance/{f.rows[0].stem}:{f.rows[0].line} {f.amount:.2f}"
+        for f in flags
+        if f.name in {rule.name for rule in RULES}
     ]
 
     assert found == expected

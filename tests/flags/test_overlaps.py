@@ -10,7 +10,7 @@ import pytest
 
 from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.income.overpaid import PayAboveTable
-from generator._internal.flags.income.unbooked import FundNotBooked
+from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.money_tables import fund, pay, project
 from tests.support.flags.officers import roster
@@ -147,3 +147,25 @@ def test_pay_of_an_unfinished_quarter_is_listed_as_not_compared(tmp_path):
     files = ledger("2026-10-20,村干部绩效奖,干部报酬,,9300") | {"cadre_pay/2026Q3.csv": pay(1)}
     [note] = PayAboveTable().find(books_of(tmp_path, files))
     assert note.amount == 9300 and "还没有过完" in note.reason and "第 3 行" in note.reason
+
+
+@pytest.mark.parametrize(
+    ("day", "words", "name"), [("10", "屋顶维修费", "paid-twice"), ("28", "房顶检修款", "paid-again")]
+)
+def test_a_shared_receipt_leaves_the_question_of_a_double_payment(tmp_path, day, words, name):
+    rest = f"维修养护,,4360,,收据 sha256:{'a' * 64}"
+    flags = flags_of(tmp_path, paid(f"10,付村部屋顶维修费,{rest}", f"{day},付村部{words},{rest}"))
+    [flag] = (one for one in flags if one.name != "split-spending")
+    assert (flag.name, flag.joined) == ("receipt-twice", (name,)) and "4,360.00" in flag.message
+
+
+def test_a_large_round_sum_is_asked_about_with_its_missing_meeting(tmp_path):
+    [flag] = flags_of(tmp_path, DECIDED | paid("10,购办公家具,其他支出,,30000"))
+    assert flag.joined == ("round-sum",) and "这个整数是怎么算出来的？" in flag.message
+
+
+def test_a_due_day_does_not_date_rent_that_was_not_booked(tmp_path):
+    row = {"标的": "五组鱼塘", "年租金": 12000, "已收": 12000, "约定付款日": "2026-06-30"}
+    row |= {"承包方": "某农户"}
+    [flag] = IncomeNotBooked().find(books_of(tmp_path, ledger() | table("contracts/2026", row)))
+    assert not flag.is_dated and flag.day.month > 6

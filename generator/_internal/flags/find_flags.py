@@ -11,6 +11,8 @@ from typing import TypeVar
 
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.config.county_config import CountyConfig, mask_digits
+from generator._internal.flags.corrections.changed_records import CORRECTION_FLAGS
+from generator._internal.flags.evidence.invoices import InvoiceOverused, InvoiceShort
 from generator._internal.flags.flag_ids import with_ids
 from generator._internal.flags.flagged_rows import forget_tables, without_leaks, without_officers
 from generator._internal.flags.income.overpaid import ProjectOverpaid
@@ -20,10 +22,12 @@ from generator._internal.flags.income.undecided import (
     NoMeetingNamed,
 )
 from generator._internal.flags.lists.areas import CollectiveFieldArea, LargeArea
+from generator._internal.flags.officers.own_interest import OfficerBuilder
 from generator._internal.flags.officers.taken_money import OfficerDebtor
 from generator._internal.flags.payments.amounts import RoundSum, SplitSpending
 from generator._internal.flags.payments.held_money import OpenAdvance
-from generator._internal.flags.payments.receipts import NoReceipt
+from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
+from generator._internal.flags.payments.receipts import NoReceipt, ReceiptTwice
 from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
 from generator._internal.flags.private_facts import with_private_facts
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
@@ -37,9 +41,25 @@ from generator._internal.flags.unseen_records import (
     with_unseen,
 )
 from generator._internal.messages import _, translate_term
-from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.model.flag import Flag, FlaggedRow, NotCompared
 
 _Found = TypeVar("_Found")
+_UNDECIDED = (NoMeetingNamed, MeetingNotOnRecord, MeetingOnOtherMatter)
+_PAID_TOO_MUCH = (ProjectOverpaid, InvoiceOverused, ReceiptTwice)
+# Each red flag with those that may put its question too. No rule keeps silent for another's sake.
+_JOINS: tuple[tuple[type[RedFlag], tuple[type[RedFlag], ...]], ...] = (
+    (NoReceipt, _UNDECIDED),
+    (RoundSum, (SplitSpending, *_UNDECIDED)),
+    (PaidTwice, _PAID_TOO_MUCH),
+    (PaidAgain, _PAID_TOO_MUCH),
+    (ReceiptTwice, (InvoiceOverused,)),
+    (InvoiceShort, (InvoiceOverused,)),
+    (FestivalPayouts, (Hospitality,)),
+    (OpenAdvance, (OfficerDebtor,)),
+    (OfficerBuilder, (OfficerDebtor,)),
+    (LargeArea, (CollectiveFieldArea,)),
+    *((kind, kind.yields_to) for kind in CORRECTION_FLAGS),
+)
 # What the items that red flags need are called, for a county that has no schema for one.
 _TITLES = {
     "cadre_pay": "干部报酬与误工补贴",
@@ -171,24 +191,31 @@ def _attempt(name: str, look: Callable[[], Iterable[_Found]], failures: list[str
 
 def _joined(found: Sequence[Flag | NotCompared]) -> list[Flag | NotCompared]:
     """Return ``found`` with one flag where it covers another, whose figures and question it takes on."""
-    undecided = (NoMeetingNamed.name, MeetingNotOnRecord.name, MeetingOnOtherMatter.name)
-    flags = {at: one for at, one in enumerate(found) if isinstance(one, Flag)}
-    kept = dict(enumerate(found))
-    for lesser, greater in (
-        (NoReceipt, undecided),
-        (RoundSum, (SplitSpending.name,)),
-        (PaidTwice, (ProjectOverpaid.name,)),
-        (PaidAgain, (ProjectOverpaid.name,)),
-        (OpenAdvance, (OfficerDebtor.name,)),
-        (LargeArea, (CollectiveFieldArea.name,)),
-    ):
-        asked = {row: at for at, flag in flags.items() if flag.name in greater for row in flag.rows}
-        for at, flag in list(flags.items()):
-            main = asked.get(flag.rows[0]) if flag.name == lesser.name else None
-            if main is not None and (one := flags[main]).covers(flag):
-                message = one.message + flag.message + _(lesser.question)
-                kept[main] = flags[main] = replace(one, message=message, joined=(*one.joined, flag.name))
-                del kept[at]
+    kept, by_name = dict(enumerate(found)), dict[str, dict[int, Flag]]()
+    for at, one in enumerate(found):
+        if isinstance(one, Flag):
+            by_name.setdefault(one.name, {})[at] = one
+    for lesser, greater in _JOINS:
+        if not (own := by_name.get(lesser.name)):
+            continue
+        asked: dict[FlaggedRow, list[tuple[str, int]]] = {}
+        for kind in greater:
+            for at, flag in by_name.get(kind.name, {}).items():
+                for row in flag.rows:
+                    asked.setdefault(row, []).append((kind.name, at))
+        # Several corrections may touch the same rows; the marks of one state the same figures.
+        is_mark = lesser in CORRECTION_FLAGS
+        for at, flag in list(own.items()):
+            for name, main in asked.get(flag.rows[0], ()):
+                one = by_name[name][main]
+                if one.covers(flag) and (not is_mark or one.subject == flag.subject):
+                    kept[main] = by_name[name][main] = replace(
+                        one,
+                        message=one.message + ("" if is_mark else flag.message) + _(lesser.question),
+                        joined=(*one.joined, flag.name, *flag.joined),
+                    )
+                    del kept[at], own[at]
+                    break
     return list(kept.values())
 
 

@@ -153,9 +153,13 @@ class FlagReport:
             yield without_unseen("\n  ".join(_lines(flag))) + "\n\n"
         yield from (f"{note}\n" for note in self.notes())
         counts = "，".join(f"{_(title)} {states[s]}" for s, title in STATE_TITLES.items() if states[s])
-        summary = _("看了 {villages} 个村和单位，列出疑点 {count} 个").format(
-            villages=len(self.found.villages), count=states.total()
-        )
+        villages = sum(one.kind in ("village", "community") for one in self.found.villages.values())
+        offices = len(self.found.villages) - villages
+        summary = (
+            _("看了 {villages} 个村和社区、{offices} 个乡镇或县级单位，列出疑点 {count} 个")
+            if offices
+            else _("看了 {villages} 个村和社区，列出疑点 {count} 个")
+        ).format(villages=villages, offices=offices, count=states.total())
         yield f"{summary}{counts and '：'}{counts}\n"
         yield _("疑点是要问的问题，不是结论。回扣一类的事在记录里不留痕迹，列不出疑点也不能当作证明。") + "\n"
 

@@ -31,6 +31,8 @@ LARGE_EXPENSE = Decimal(10_000)
 _MOST_NAMED = 8
 # A rule whose text has one of these looks for words.
 _ON_WORDS = ("摘要", "字面", "写着", "写明")
+# These say when something should happen, not that it did.
+_DUE_DAYS = ("约定付款日", "约定日", "到期日")
 _Fact = TypeVar("_Fact")
 
 
@@ -144,25 +146,29 @@ class RedFlag(ABC):
         subject: str = "",
         is_likely: bool = False,
         known_by: Row | None = None,
-        is_dated: bool = False,
+        is_dated: bool | None = None,
     ) -> Flag:
         """Return a flag on ``rows``. Unless given, the day is the first row's, the subject the earliest's.
 
         Where a row is of a list, no words are kept of any row. Its subject is then that row's, or that of the
-        earlier row that the matter is ``known_by``. A day that no row states counts as the one up to which
-        the records reach, unless it ``is_dated``. What was taken off a row of the ledger is said and cited.
+        earlier row that the matter is ``known_by``. Unless ``is_dated`` says, a day that no row states as
+        past counts as the one up to which the records reach.
+        What was taken off a row of the ledger is said and cited.
         """
         first, listed = rows[0], next((row for row in rows if row.resource.item.is_private), None)
         naming = known_by or listed or _earliest(rows)
-        day = day or first.day(first.table.schema.name_of("date")) or first.resource.period.end
-        is_dated = is_dated or any(row.day(column) == day for row in rows for column in row.table.values)
+        if is_dated is None:
+            column = first.table.schema.name_of("date")
+            day = day or (None if column in _DUE_DAYS else first.day(column))
+            stated = (row.day(name) for row in rows for name in row.table.values if name not in _DUE_DAYS)
+            is_dated = day is not None and day in stated
         if any(row.reversals for row in rows):
             rows, message = _with_reversals(rows), message + _said_of_reversals(rows)
         return Flag(
             self.name,
             first.resource.village.slug,
             subject if subject and listed is None else lasting_name(naming),
-            day,
+            day or first.resource.period.end,
             amount,
             without_names_of(rows, message),
             tuple(flagged_row(row, hides_words=listed is not None) for row in rows),

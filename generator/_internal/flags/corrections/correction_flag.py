@@ -27,7 +27,7 @@ class CorrectionFlag(RedFlag):
     """A mark that a correction may have; the audit site's page of corrections knows it by ``key``.
 
     That page lists every mark. A flag is raised only where money may have moved: without a reason, or by at
-    least ``least`` 元. It is left to the rules that this one ``yields_to``.
+    least ``least`` 元. Its question joins that of a rule which this one ``yields_to``.
     """
 
     key: ClassVar[str]
@@ -41,7 +41,9 @@ class CorrectionFlag(RedFlag):
     @property
     def stated_rule(self) -> str:
         """Return the rule, and which changes it leaves alone."""
-        rest = _("一次改动只按最重的一条提出。逐行登记的表只是添了新行、记了后来的进展的，不算改动。")
+        rest = _(
+            "一次改动并成一个疑点，列在最重的一条下，各条的问题都写在里面。逐行登记的表只是添了新行、记了后来的进展的，不算改动。"
+        )
         return super().stated_rule + rest
 
     @abstractmethod
@@ -60,13 +62,13 @@ class CorrectionFlag(RedFlag):
         return bool(amount) or may_hide_money(correction)
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
-        """Yield a flag for each correction that no weightier rule raises."""
+        """Yield a flag for each correction that has this mark and is worth a question."""
         if not isinstance(books, CorrectedBooks) or not books.corrections.has_history:
             yield self.not_compared(books, _("记录没有版本历史（不在 git 仓库里），公开以后的改动没有比对"))
         elif books.corrections.is_shallow:
             yield self.not_compared(books, _("这份克隆只有最近一段历史，更早的改动没有比对"))
         for case in books.cases if isinstance(books, CorrectedBooks) else ():
-            if self.raises(case) and not any(other().raises(case) for other in self.yields_to):
+            if self.raises(case):
                 yield self._flag_on(case, books)
 
     def _flag_on(self, case: CorrectionCase, books: Books) -> Flag:

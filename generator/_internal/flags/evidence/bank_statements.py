@@ -259,4 +259,5 @@ class BankBalanceDiffers(_BankFlag):
                     abs(result.difference),
                     message,
                     rows,
+                    is_dated=False,
                 )

@@ -67,7 +67,7 @@ def read_invoices(books: Books) -> Invoices:
 
 
 def is_counted(books: Books, digest: str) -> bool:
-    """Return whether a receipt is invoices of known amounts, so that ``InvoiceOverused`` judges its uses."""
+    """Return whether a receipt is invoices of known amounts."""
     return {invoice.most is not None for invoice in books.once(read_invoices).get(digest, ())} == {True}
 
 
@@ -87,9 +87,13 @@ def _invoiced(books: Books) -> list[_Invoiced]:
     return [one for one in books.once(_with_receipts) if one.invoices]
 
 
-def _groups(books: Books) -> list[list[_Invoiced]]:
-    payments = books.once(_invoiced)
-    return [[payments[index] for index in group] for group in sharing([one.limits for one in payments])]
+def paid_in_parts(books: Books) -> dict[LedgerEntry, int]:
+    """Return the payments that share invoices large enough for them all, each with the number of its set."""
+    uses = books.once(_invoiced)
+    amounts, limits = [one.entry.amount for one in uses], [one.limits for one in uses]
+    above = {index for indexes, _covered in overpaid(amounts, limits) for index in indexes}
+    groups = (group for group in sharing(limits) if len(group) > 1)
+    return {uses[one].entry: at for at, group in enumerate(groups) for one in group if one not in above}
 
 
 def _most_shared(limits: Iterable[Limits]) -> str:
@@ -233,13 +237,11 @@ class InvoiceShort(RedFlag):
     least: Decimal = Decimal(1)
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
-        """Yield a flag for each such payment; ``InvoiceOverused`` has those that share known invoices."""
-        groups = books.once(_groups)
-        own = (g for g in groups if len(g) == 1 or lowest_readings(one.limits for one in g) is None)
-        for one, others in ((one, len(group) > 1) for group in own for one in group):
+        """Yield a flag for each such payment."""
+        for one in books.once(_invoiced):
             entry, most = one.entry, lowest_readings([one.limits])
             covered = None if most is None else sum(most.values(), Decimal(0))
-            if others if covered is None else entry.amount - covered < self.least:
+            if covered is not None and entry.amount - covered < self.least:
                 continue
             if covered is None or not all(_NO_BILL.search(receipt.caption) for receipt in one.unread):
                 reason = _("{day} 付的 {paid} 元附着读不出金额的票据，没有比对")

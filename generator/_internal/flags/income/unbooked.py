@@ -21,6 +21,7 @@ from generator._internal.checks.books.resolutions import excused
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books, months_between
 from generator._internal.checks.books.wording import names_matter, party_of, plain, share_named
+from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import (
     all_links,
@@ -39,8 +40,8 @@ _OF_HOUSEHOLDS = lazy_regex("[^，；。]*[到农各]户[^，；。]*")
 _WRITTEN_OFF = affirmed("核销|减免|免除|免收|抵[扣顶销]|冲抵")
 _GIVEN_BACK = lazy_regex(f"{REFUND.pattern}|退[给付]|返[还回给]")
 _MOST_ENTRIES, _MOST_READ = 12, 1000
-# The columns that say when the money moved or was due.
-_DAYS = ("收到日", "接收日", "约定付款日", "验收日", "完工日", "发放起", "通过日期")
+# The columns that say when the money moved.
+_DAYS = ("收到日", "接收日")
 
 
 class Unbooked(RedFlag):
@@ -149,6 +150,7 @@ class Unbooked(RedFlag):
         beside = (entry for own in (*aside.values(), rivals) for entry in own[:_MOST_ENTRIES])
         entries = dict.fromkeys((*link.entries, *beside))
         lacks_keys = bool(link.likely or rivals) or not link.has_keys
+        moved = next(filter(None, map(stated.row.day, _DAYS)), None)
         return self.flag(
             [
                 *(row for one in group for row in one.rows),
@@ -157,7 +159,8 @@ class Unbooked(RedFlag):
             ],
             link.missing,
             message + likely_note(lacks_keys),
-            day=next(filter(None, map(stated.row.day, _DAYS)), stated.needed[1]),
+            day=moved or min(reporting_day(stated.row.resource, books.as_of), books.last_day),
+            is_dated=moved is not None,
             subject=subject_of_row(stated),
             is_likely=lacks_keys or link.is_likely or may_be_later,
         )

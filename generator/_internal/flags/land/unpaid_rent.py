@@ -218,10 +218,10 @@ class UnpaidRent(RedFlag):
             [*(one.row for same in matters for one in same), *others, *(one.row for one in (*paid, *rivals))],
             _total(own) - allowed,
             message,
-            day=debt.due,
+            day=debt.due if debt.is_stated else reporting_day(debt.row.resource, books.as_of),
             subject=lasting_name(debt.row) + year,
             is_likely=is_inferred or is_unread or is_old or is_joint or bool(rivals),
-            is_dated=True,
+            is_dated=debt.is_stated,
         )
 
     def _uncounted_meetings(self, books: Books, debt: _Debt) -> str:

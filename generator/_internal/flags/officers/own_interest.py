@@ -65,7 +65,8 @@ class OfficerBuilder(RedFlag):
         "其中没有票据的列为没有比对。"
         "会议记录写明这件事交给这位干部的，不算；只说干部不得承揽、应当回避的，仍然要问。"
         "摘要写明只是经手、审批、验收的人，只凭字面就不算；上任一年以前的也不算。"
-        "同一项工程后来的付款，跟着这项工程算；预支、暂借由别的规则去问。"
+        "同一项工程后来的付款，跟着这项工程算；预支、暂借只算用于工程的，和垫付一样看。"
+        "已经作为村干部的预支或欠款提出的，并在那一条里问。"
         "工程的钱数依次取结算价、合同价、中选价、已付、预算。几种表里都有的，分别写出，金额取最大的一项。"
         "记在别的类别的误工费，不到 {passed_on} 元、又不像工程款的，也不算。"
         "不像工程款的办公费、水电费、差旅、退款、利息、分红、补偿、工资，和买东西一样；"
@@ -122,14 +123,16 @@ class OfficerBuilder(RedFlag):
             mention = mention_in(books, payee, entry.day, is_party=True) if payee else None
             if is_works and (mention is None or mention.officer is None):
                 mention = mention_in(books, entry.summary, entry.day)
-            if mention is None or mention.officer is None or ADVANCE.search(entry.summary.removeprefix("垫")):
+            if mention is None or mention.officer is None:
+                continue
+            if (is_advance := ADVANCE.search(entry.summary.removeprefix("垫"))) and not is_works:
                 continue
             is_firm = mention.person in party_of(payee) != mention.person
             if "误工" in entry.summary and not (is_works or is_firm) and entry.amount < self.passed_on:
                 continue
             is_spent = entry.category in ("办公费", "会议学习", "水电费") or _EXPENSE.search(entry.summary)
             is_expense = (is_spent and not is_works) or _PASSED_ON.search(entry.summary + entry.remark)
-            if is_firm or not is_expense or entry.amount >= self.passed_on:
+            if is_firm or not (is_expense or is_advance) or entry.amount >= self.passed_on:
                 key = next((key for _word, key in books.citations(entry.summary + entry.remark)), "")
                 yield _Job(mention, entry.row, entry.day, entry.amount, entry.summary, key)
             elif entry.amount >= self.least and not entry.row.receipts:

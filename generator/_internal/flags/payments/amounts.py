@@ -180,9 +180,8 @@ class RoundSum(RedFlag):
     question = N_("这个整数是怎么算出来的？")
     rule = N_(
         "一笔不少于 {least} 元、正好是整千元的支出，没有票据，没有会议决定，不在工程项目表和债权债务表里，"
-        "也没有写出数量乘单价。报酬、退还账上收过的押金不算；"
-        "超过 {large_expense} 元的，由大额支出的规则去问。"
-        "已经作为拆开付的支出提出的，并在那一条里问。"
+        "也没有写出数量乘单价。报酬、退还账上收过的押金不算。"
+        "已经作为拆开付的支出、没有会议决定的大额支出提出的，并在那一条里问。"
         "cunwu export 写出的 round_sums.sql 列出全部这样的整数，不看有没有依据。"
         "只凭字面就不查的：摘要写着工资、租金、利息、水电、保洁、清运、分期或还贷的，"
         "和摘要、备注里有两个数相乘正好是金额的。整月的票据附在一起的，算有票据。"
@@ -195,13 +194,12 @@ class RoundSum(RedFlag):
     also_reads = ("projects", "debts", "meeting")
 
     least: Decimal = Decimal(5000)
-    large_expense: Decimal = LARGE_EXPENSE
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such payment."""
         for entry in books.payments:
             amount = entry.amount
-            if not self.least <= amount <= self.large_expense or amount % 1000 or _has_basis(books, entry):
+            if amount < self.least or amount % 1000 or _has_basis(books, entry):
                 continue
             state = decision_of(books, entry.remark, entry.summary, amount, entry.day, row=entry.row).state
             if books.has_only_ledger or state is DecisionState.UNKNOWN:

@@ -142,7 +142,7 @@ class FestivalPayouts(RedFlag):
         "发给谁、工数只看摘要的字面，不另行核对；写着工资、报酬的，和没有写给干部的慰问，一般也不算。"
         "各在不同月份的几笔不算。和报酬表里的一行只是钱数相同的，列为没有比对。"
         "摘要写着干部、写了人数或每人多少，又写着节日或记在福利慰问的，不论发的是什么都算；"
-        "其中写着培训、开会、出差、保险、体检、借款、经手、看望的不算，吃喝由别的规则去问。"
+        "其中写着培训、开会、出差、保险、体检、借款、经手、看望的不算；已经作为吃喝提出的，并在那一条里问。"
         "写明给保洁员、志愿者、军属、病残人员、群众的，和给老人的一样。"
         "写着某月、某季度，又没有写节日的一笔不算。报酬表只看付款前 200 天到后 100 天内期满的。"
     )
@@ -246,7 +246,7 @@ def _is_gift(summary: str, remark: str, category: str) -> bool:
         _PER_HEAD.search(both) or _SHARES.search(both) or (is_welfare and "份" in both.replace("月份", ""))
     )
     return bool(is_by_head and (is_welfare or _FESTIVAL.search(both))) and not any(
-        other.search(words) for other in (_NO_GIFT, _OTHERS, _WORK_OR_WAGE, _HOSPITALITY)
+        other.search(words) for other in (_NO_GIFT, _OTHERS, _WORK_OR_WAGE)
     )
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from itertools import groupby
@@ -17,7 +17,7 @@ from generator._internal.checks.books.wording import are_alike
 from generator._internal.checks.figures import money
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.flags.evidence.invoices import is_counted
+from generator._internal.flags.evidence.invoices import is_counted, paid_in_parts
 from generator._internal.flags.payments.likeness import NEIGHBOURS, PAY, marked_apart, marks_of, total_of
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.messages import N_, _
@@ -72,7 +72,8 @@ class ReceiptTwice(CountyRedFlag[TableReceipts]):
         "同一个票据文件附在两行上，不论哪个月、哪张表、哪个村。不算的：一张发票分几次付，各笔写明期次；"
         "同一张记账凭证拆成的几行；按期付款所附的合同；"
         "工程项目和它自己的付款。重新拍的照片是另一个文件，认不出来。"
-        "读出了金额的电子发票，另按发票号码比。"
+        "读出了金额的电子发票，够付这几笔的不算；村和村之间按发票号码比。"
+        "已经作为多报的发票提出的，并在那一条里问。"
         "期次只看摘要和备注的字面，不另行核对；两笔金额不同的，有一笔的摘要写了就算。是不是合同，"
         "只看票据的说明。同一天发的几笔金额不同的报酬，也不算。"
         "金额不含头一次用的那一笔；几个村共用的，是本村的那一笔。"
@@ -90,9 +91,11 @@ class ReceiptTwice(CountyRedFlag[TableReceipts]):
         return without_covered(self._by_receipt(books))
 
     def _by_receipt(self, books: Books) -> Iterator[Flag]:
-        for digest, uses in books.once(_uses).items():
-            if len(uses) == 1 or (uses[0].entry and is_counted(books, digest)):
+        for digest, named in books.once(_uses).items():
+            if len(named) == 1:
                 continue
+            parts = books.once(paid_in_parts) if is_counted(books, digest) else {}
+            uses = [use for use in named if use.entry not in parts]
             odd = [
                 use
                 for at, use in enumerate(uses)
@@ -140,7 +143,8 @@ class ReceiptTwice(CountyRedFlag[TableReceipts]):
             message = _("同一张票据在 {count} 个村（单位）的记录里都附着。").format(count=len(uses))
             for row, when, amount in uses if len(uses) > 1 and digest in uncounted else ():
                 others = (other for other, _day, _amount in uses[:NEIGHBOURS] if other is not row)
-                yield Flag(self.name, row.village, digest, when, amount or None, message, (row, *others))
+                flag = Flag(self.name, row.village, digest, when, amount or None, message, (row, *others))
+                yield replace(flag, is_dated=row.item == LEDGER)
 
 
 def _uses(books: Books) -> dict[str, list[_Use]]:

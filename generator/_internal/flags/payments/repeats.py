@@ -13,6 +13,7 @@ from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike, are_apart, plain
 from generator._internal.checks.figures import money
+from generator._internal.flags.evidence.invoices import paid_in_parts
 from generator._internal.flags.payments.likeness import (
     NEIGHBOURS,
     PAY,
@@ -54,10 +55,10 @@ class PaidTwice(RedFlag):
         "同一天有两笔以上支出，摘要相同，金额相差不超过 1 元，不论记在哪个主体、账户和类别。"
         "已经冲销的、收款方不同的、月月都这样成对发的，不算；只有备注写着不同月份或期次的，列为没有比对。"
         "后来退回不到一半的，仍按原来的金额比。收款方只差「店」「经营部」这类字的，算同一家。"
-        "附着同一张票据的，由票据的规则去问。金额不含第一笔。"
+        "同一张发票够付这几笔的，不算。金额不含第一笔。"
         "名称只差空格、括号、开头的地名或结尾的「店」「经营部」「公司」的，算同一个收款方；"
         "字号只差一个字的，当作不知道收款方。"
-        "已经作为多付的工程款提出的，并在那一条里问。"
+        "已经作为多付的工程款、重复使用的票据或发票提出的，并在那一条里问。"
     )
     why = N_("把一张单据再报一次，是最省事的多领办法。")
     innocent = N_("同一天付给两个人同样的钱；一笔款分两次转出；记重了，还没有冲销。")
@@ -116,7 +117,8 @@ class PaidAgain(RedFlag):
         "上面说不算的（比如组别不同），金额再零散也不算。后来退回不到一半的，仍按原来的金额比。"
         "金额不含第一笔。"
         "月份要带「月」字才认得。收款方是不是同一个，和同一天重复报销的规则一样看。"
-        "已经作为多付的工程款提出的，并在那一条里问。"
+        "同一张发票够付这几笔的，不算。"
+        "已经作为多付的工程款、重复使用的票据或发票提出的，并在那一条里问。"
     )
     why = N_("隔几周换个说法再报一次，逐月看账的人不容易发现；两件不同的事，金额很少正好一样。")
     innocent = N_("分期付款；按月发的工资；同样的东西又买了一次。")
@@ -209,9 +211,10 @@ def _by_payee(books: Books, entries: Sequence[LedgerEntry]) -> list[list[LedgerE
 
 
 def _may_be_one(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
-    """Return False for two payees, and for one receipt, which another red flag asks about."""
-    shared = {one.sha256 for one in first.row.receipts} & {one.sha256 for one in second.row.receipts}
-    return not shared and same_payee(books, first, second) is not False
+    """Return False for two payees, and for the parts of an invoice that is large enough for both."""
+    parts = books.once(paid_in_parts)
+    are_parts = first in parts and parts[first] == parts.get(second)
+    return not are_parts and same_payee(books, first, second) is not False
 
 
 def is_in_series(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:

@@ -67,7 +67,7 @@ class SettlementAboveContract(RedFlag):
                 [row, *tenders],
                 final - agreed,
                 message + (project.link_note if tenders else ""),
-                day=row.day("验收日") or row.day("完工日") or row.day("开工日"),
+                is_dated=False,
                 is_likely=bool(tenders) and project.is_likely,
             )
 
@@ -119,7 +119,8 @@ class ContractAboveOffer(RedFlag):
                 rows,
                 agreed - offered,
                 message + _approved_part(books, rows[0], allowed - offered, tender.day("开标日")) + link_note,
-                day=tender.day("合同签订日") or tender.day("开标日"),
+                day=tender.day("合同签订日"),
+                is_dated=bool(tender.day("合同签订日")),
                 subject=f"tenders/{tender.resource.stem}",
                 is_likely=bool(link_note),
             )

@@ -104,7 +104,8 @@ class SplitWorks(RedFlag):
                 if any(project.row.day("开标日") for project in job):
                     message += _("表里写了开标日，但没有那一天的招标记录对得上。")
                 rows = [project.row for project in job]
-                yield self.flag(rows, total, message, day=_start(job[-1]), is_likely=True)
+                day = job[-1].row.day("开工日")
+                yield self.flag(rows, total, message, day=day, is_likely=True, is_dated=bool(day))
 
     def _line(self, job: Sequence[Project], county_line: Decimal | None) -> Decimal | None:
         """Return the tender line that the projects pass together, if they do."""

@@ -162,7 +162,8 @@ class BuilderNotWinner(RedFlag):
                     [row, tenders[-1]],
                     row.number("合同价") or tenders[-1].number("中选价"),
                     message.format(name=project.name, day=day) + project.link_note,
-                    day=row.day("开工日") or day,
+                    day=row.day("开工日"),
+                    is_dated=bool(row.day("开工日")),
                     is_likely=project.is_likely,
                 )
 
