@@ -184,6 +184,30 @@ def test_negative_entries_and_a_new_book_are_named_where_they_change_a_figure(co
     assert answers(county, "finance")["entity_balance/村集体"].value == 48_000
 
 
+@pytest.mark.parametrize(
+    ("other", "said"),
+    [
+        ("村集体,银行", "不算中途并入或没有再列的账，比2026年6月30日少1,000元"),
+        ("村委会,现金", "中途有账并入或没有再列，前后不好比"),
+    ],
+)
+def test_a_book_that_is_no_longer_listed_has_no_part_in_the_balance_s_change(
+    county: SmallCounty, other, said
+):
+    kept = LEDGER + "001,2026-{0}-01,,上月结转,村委会,银行,上月结转,,,10000,\n"
+    both = kept + f"002,2026-{{0}}-01,,上月结转,{other},上月结转,,,20000,\n"
+    county.put("finance/2026-07.csv", both.format("07"))
+    county.put(
+        "finance/2026-08.csv",
+        both.format("08") + f"003,2026-08-05,,收承包费,{other},发包收入,50000,,70000,\n",
+    )
+    county.put(
+        "finance/2026-09.csv", kept.format("09") + "002,2026-09-05,,付电费,村委会,银行,水电费,,1000,9000,\n"
+    )
+
+    assert said in text_of(county.site(), "")
+
+
 def test_cumulative_payments_and_this_year_s_rents_say_what_they_are(books, sites):
     projects, contracts = (item_answers(books["qingshi"], item) for item in ("projects", "contracts"))
 

@@ -155,11 +155,9 @@ def balance_line(summaries: Sequence[LedgerSummary], as_of: date) -> BalanceLine
     paths = [" ".join(f"{x},{y}" for x, y in run) for run in runs]
     since = day(known[0].resource.period.start - timedelta(days=1))
     until = day(covered_until(known[-1].resource, as_of)) or known[-1].resource.period.title
-    joined = sum((_joined(before, after) for before, after in pairwise(known)), ZERO)
-    finding = _change(closing - opening - joined, since)
     return BalanceLine(
         title=_("每月底账上的钱") if periods[-1][0].kind == "month" else _("每期末账上的钱"),
-        finding=_("不算中途并入或没有再列的账，{change}").format(change=finding) if joined else finding,
+        finding=_comparison(known, since),
         line="".join(f"M{path}" for path in paths),
         area="".join(f"M{path}V{zero}H{run[0][0]}z" for path, run in zip(paths, runs, strict=True)),
         dots="".join(f"M{x},{y}h.01" for run in runs for x, y in run),
@@ -170,16 +168,30 @@ def balance_line(summaries: Sequence[LedgerSummary], as_of: date) -> BalanceLine
     )
 
 
-def _joined(before: LedgerSummary, after: LedgerSummary) -> Decimal:
-    """Return what books that came or went between two ledgers add to the balance."""
-    if before.resource.period.following == after.resource.period:
-        return in_yuan(after).opening - in_yuan(before).closing
-    # Across a gap money has moved too: only whole entities are known to have come or gone.
-    both = {one.entity for one in before.accounts} & {one.entity for one in after.accounts}
-    gone, come = (
-        in_yuan(own, [one for one in own.accounts if one.entity not in both]) for own in (before, after)
-    )
-    return come.opening - gone.closing
+def _comparison(ledgers: Sequence[LedgerSummary], since: str) -> str:
+    """Return how the balance has changed; where books came or went, that of the entities in every ledger."""
+    entities = [{one.entity for one in ledger.accounts} for ledger in ledgers]
+    everyone, steady = set[str]().union(*entities), entities[0].intersection(*entities)
+    for compared in (everyone, steady):
+        if compared and not sum(_joined(before, after, compared) for before, after in pairwise(ledgers)):
+            difference = _totals_of(ledgers[-1], compared).closing - _totals_of(ledgers[0], compared).opening
+            wording = "{change}" if compared is everyone else _("不算中途并入或没有再列的账，{change}")
+            return wording.format(change=_change(difference, since))
+    return _("中途有账并入或没有再列，前后不好比")
+
+
+def _joined(before: LedgerSummary, after: LedgerSummary, entities: set[str]) -> Decimal:
+    """Return what books of ``entities`` that came or went between two ledgers add to the balance."""
+    if before.resource.period.following != after.resource.period:
+        # Across a gap money has moved too: only whole entities are known to have come or gone.
+        entities = entities - (
+            {one.entity for one in before.accounts} & {one.entity for one in after.accounts}
+        )
+    return _totals_of(after, entities).opening - _totals_of(before, entities).closing
+
+
+def _totals_of(ledger: LedgerSummary, entities: set[str]) -> EntityTotals:
+    return in_yuan(ledger, [one for one in ledger.accounts if one.entity in entities])
 
 
 def _change(difference: Decimal, since: str) -> str:
