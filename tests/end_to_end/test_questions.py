@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import csv
 import gzip
+import re
 from collections.abc import Iterator
 from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
 import pytest
-from playwright.sync_api import Browser, Page
+from playwright.sync_api import Browser, Page, Route
 
 from tests.support.browser.browsing import hosted
 from tests.support.browser.searching import DONE, ask
@@ -147,6 +148,38 @@ def test_a_total_by_words_is_that_of_all_rows_that_have_them(village: Page, samp
     ask(village, "修路花了多少")
     offer = village.locator("[data-offers] a", has_text="「道路硬化」").inner_text()
     assert ledger_sum(sample, "2026-*", "支出", "道路硬化") in offer
+
+
+def test_a_total_names_the_years_and_the_months_that_it_leaves_out(village: Page, sample: Path):
+    def card(question: str) -> str:
+        ask(village, question)
+        return village.locator("[data-answer]").inner_text()
+
+    last_year = ledger_sum(sample, "2025-*", "收入", "光伏")
+
+    assert re.search(f"2025 年.*的账不在内.*笔、{last_year} 元", card("光伏收了多少钱"))
+    assert "的账不在内" not in card("今年光伏收了多少钱")
+    assert "没有表" in card("去年电费花了多少")
+    assert "没有表" not in card("去年11月电费花了多少")
+
+
+def test_a_total_takes_no_row_in_which_its_numeral_is_part_of_a_longer_number(
+    village: Page, address: str, sample: Path
+):
+    def renamed(route: Route) -> None:
+        route.fulfill(body=route.fetch().text().replace("一组便道水毁", "十一组便道水毁"))
+
+    with village.context.new_page() as page:
+        page.route(re.compile(r"qingshi/search/\d+\.json"), renamed)
+        page.goto(address + "qingshi/search/")
+        ask(page, "一组一共花了多少")
+        offer = page.locator("[data-offers] a", has_text="「一组」").inner_text()
+    whole, other = (
+        Decimal(ledger_sum(sample, "2026-*", "支出", word).replace(",", ""))
+        for word in ("一组", "一组便道水毁")
+    )
+
+    assert other and f"共 {whole - other:,} 元" in offer
 
 
 def test_no_total_is_told_while_a_part_of_the_index_is_missing(village: Page, address: str):

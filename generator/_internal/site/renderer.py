@@ -88,6 +88,7 @@ class Renderer:
         self._environment.install_gettext_callables(  # type: ignore[attr-defined]
             _, lambda singular, _plural, count: ngettext(singular, count), newstyle=True
         )
+        self._environment.policies["json.dumps_kwargs"] = {"sort_keys": True, "ensure_ascii": False}
         self._environment.filters["day"] = day
         self._environment.filters["month"] = month_of
         self._environment.filters["said"] = translate_term

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from generator._internal.messages import _
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.ledger_answers import ledgers_of_year, year_remarks
+from generator._internal.site.answers.time_spans import year_gaps
 from generator._internal.site.search.search_text import cell_roles
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.passing_money import entries_in, money_of
@@ -18,6 +20,7 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
 
     Each of ``pages`` has its address, the cell of its entity, the rows that are no income or spending, and
     those that may have been given back. The page adds nothing up unless all its rows give ``fen``.
+    ``gaps`` is the remark on months without a ledger, ``others`` are the other years that have one.
     """
     counted, held = ledgers_of_year(village_data, year.item, year.end.year)
     refunded = {place for refund in money_of(village_data, year.item).refunds for place in refund.shares}
@@ -39,5 +42,40 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
                 sorted(row for path, row in refunded if path == resource.path),
             )
         )
-    remarks = year_remarks(village_data, counted, held)
-    return {"pages": pages, "fen": [int(_FEN * one) for one in sums], "remarks": remarks}
+    years = {resource.period.end.year for resource in village_data.items[year.item]}
+    return {
+        "pages": pages,
+        "fen": [int(_FEN * one) for one in sums],
+        "remarks": year_remarks(village_data, counted, held),
+        "gaps": list(year_gaps(counted, held))[len(held) :],
+        "others": sorted(years - {year.end.year}),
+        "words": _total_words(),
+    }
+
+
+def _total_words() -> dict[str, str]:
+    """Return the messages with which the script tells a total of ledger rows."""
+    return {
+        "totalAsked": _("账里写着{words}的{side}有多少？"),
+        "total": _(
+            "{span}的账里，摘要里有{words}的{side}共 {count} 笔、{amount}；摘要里没有这样写的不在内。"
+        ),
+        "totalShort": _("{span}，{count} 笔，共 {amount}"),
+        "otherSide": _("摘要里这样写的{side}另有 {count} 笔、{amount}，没有相抵。"),
+        "negative": _("其中 {count} 笔是负数（冲销或退回），已经减去。"),
+        "refunded": _(
+            "其中 {count} 笔后来可能有冲销或退回；记在另一栏、别的月份，或者摘要不这样写的，没有减去。"
+        ),
+        "otherYear": _("{span}的账不在内，那里这样写的{side}另有 {count} 笔、{amount}。"),
+        "otherYears": _("{years} 年的账不在内。"),
+        "shares": _("{total}里，{parts}。"),
+        "rest": _("其余 {count} 项"),
+        "month": _("{year} 年 {first} 月"),
+        "months": _("{year} 年 {first} 至 {last} 月"),
+        "yuan": _("{amount} 元"),
+        "quoted": _("「{word}」"),
+        "and": _("、"),
+        "comma": _("，"),
+        "income": _("收入"),
+        "spending": _("支出"),
+    }

@@ -59,7 +59,7 @@ def search_page(village_data: VillageData, renderer: Renderer) -> Page:
         url,
         label=description,
         how=_("平时怎么问就怎么写，拼音也行。问的话只在您的手机里查。"),
-        words=search_words() | _answer_words() | _total_words(),
+        words=search_words() | _answer_words(),
         contact=(translate_term(contact.title), contact.phone, translate_term(contact.hours))
         if contact
         else None,
@@ -86,32 +86,6 @@ def _answer_words() -> dict[str, str]:
         "unsure": _("这些记录写着您问的词，不一定有答案；没有的，可以问下面的人。"),
         "unanswered": _("公开的记录里没有找到这个问题的答案。"),
         "whom": _("可以问问他们"),
-    }
-
-
-def _total_words() -> dict[str, str]:
-    """Return the messages with which the script tells a total of ledger rows."""
-    return {
-        "totalAsked": _("账里写着{words}的{side}有多少？"),
-        "total": _(
-            "{span}的账里，摘要里有{words}的{side}共 {count} 笔、{amount}；摘要里没有这样写的不在内。"
-        ),
-        "totalShort": _("{span}，{count} 笔，共 {amount}"),
-        "otherSide": _("摘要里这样写的{side}另有 {count} 笔、{amount}，没有相抵。"),
-        "negative": _("其中 {count} 笔是负数（冲销或退回），已经减去。"),
-        "refunded": _(
-            "其中 {count} 笔后来可能有冲销或退回；记在另一栏、别的月份，或者摘要不这样写的，没有减去。"
-        ),
-        "shares": _("{total}里，{parts}。"),
-        "rest": _("其余 {count} 项"),
-        "month": _("{year} 年 {first} 月"),
-        "months": _("{year} 年 {first} 至 {last} 月"),
-        "yuan": _("{amount} 元"),
-        "quoted": _("「{word}」"),
-        "and": _("、"),
-        "comma": _("，"),
-        "income": _("收入"),
-        "spending": _("支出"),
     }
 
 

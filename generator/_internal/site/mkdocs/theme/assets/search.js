@@ -8,9 +8,11 @@
   var more = document.querySelector("[data-search-more]"), words = JSON.parse(form.dataset.words);
   var isCounty = form.dataset.search === "county", simple = new Map(), foldedMarks = new Map(), isTraditional = null;
   var pages = [], villages = [], shards = [], loading = null, rest = 0, failed = false, hits = [], shown = 0;
-  var FEW = 5, ranking = null, drawing = null, drawn = [], fetched = [], traditional = null; // of a village
+  // Of a village.
+  var FEW = 5, ranking = null, drawing = null, drawn = [], fetched = [], traditional = null;
   var whom = document.querySelector("[data-search-whom]"), whomTitle = whom && whom.firstElementChild.textContent;
-  var readings = null, common = "", townships = [], letters = {}; // of a county whose names stand in files by letter
+  // Of a county whose names stand in files by letter.
+  var readings = null, common = "", townships = [], letters = {};
 
   function say(text, facts) {
     return text.replace(/\{(\w+)\}/g, function (_, name) { return facts[name]; });
@@ -196,7 +198,8 @@
     var places = marks.length ? placesOf(text) : [], at = 0;
     marks.slice().sort(function (one, other) { return one[0] - other[0]; }).forEach(function (mark) {
       var start = places[mark[0]], last = places[mark[0] + mark[1] - 1];
-      var end = last + String.fromCodePoint(text.codePointAt(last)).length; // not on to the next cell
+      // Not on to the next cell.
+      var end = last + String.fromCodePoint(text.codePointAt(last)).length;
       if (start < at) return;
       element.append(text.slice(at, start));
       element.appendChild(document.createElement("mark")).textContent = text.slice(start, end);
@@ -277,7 +280,8 @@
   function loadOffice(office) {
     return Promise.all([get("../../" + office + "search/0.json"), loadTold("../../" + office + "search/")]).then(function (got) {
       return [got[0], "../../" + office, got[0].name, got[1]];
-    }, function (error) { failed = failed || !error.isAbsent; }); // the village's own records still answer
+    // The village's own records still answer.
+    }, function (error) { failed = failed || !error.isAbsent; });
   }
 
   // Of the county's answers a village has those about its standards.
@@ -297,14 +301,15 @@
     var scripts = [loadScript(script.dataset.question), loadScript(script.dataset.ranking), loadScript(script.dataset.cards), script.dataset.totals && loadScript(script.dataset.totals), isSimplified || loadTraditional()];
     return Promise.all([get("../../search/words.json"), own, loadTold(""), offices, get("answers.json", "").catch(unlessAbsent), own.then(loadStandards)].concat(scripts)).then(function (got) {
       drawing = cunwuCards(words, say, make);
-      ranking = cunwuRanking(got[0], got[1].name, plain, self.cunwuTotals && cunwuTotals(got[0], words, say));
+      ranking = cunwuRanking(got[0], got[1].name, plain, self.cunwuTotals && cunwuTotals(got[0], say));
       ranking.add(got[1], "../", "", got[2]);
       got[3].filter(Boolean).forEach(function (office) { ranking.add.apply(null, office); });
       ranking.addAnswers((got[4] || []).concat(got[5]), cunwuToday());
       rest = got[1].more;
       reply();
       return loadRest(1);
-    }).then(loadTraditional); // so that it is at hand without network
+    // So that it is at hand without network.
+    }).then(loadTraditional);
   }
 
   function villageOf(slug, name, spelling, where) {
@@ -316,7 +321,8 @@
     if (query.latin) return query.latin.charAt(0);
     var folded = Array.from(query.whole[0] || ""), telling = folded.filter(function (mark) { return common.indexOf(mark) < 0; })[0];
     if (!telling) return folded.length > 1 ? "other" : "";
-    if (!readings[telling]) return "none"; // no name has it
+    // No name has it.
+    if (!readings[telling]) return "none";
     return /^[a-z]/.test(readings[telling]) ? readings[telling].charAt(0) : "other";
   }
 
@@ -332,7 +338,8 @@
         failed = false;
         find();
       }).catch(function () {
-        letters[letter] = null; // the next key tries again
+        // The next key tries again.
+        letters[letter] = null;
         failed = true;
         tell(asked());
       });
@@ -353,7 +360,8 @@
       return form.dataset.index ? get("villages.json", "").then(function (own) { shards = own.shards; }) : undefined;
     }).then(function () {
       var weight = shards.reduce(function (sum, shard) { return sum + shard[2]; }, 0);
-      if (weight <= 100) return loadShards(shards); // a big county's titles only township by township, or when asked for
+      // A big county's titles only township by township, or when asked for.
+      if (weight <= 100) return loadShards(shards);
       if (weight > MUCH) { // no phone is to load this
         where.parentNode.appendChild(document.createElement("small")).textContent = words.choose;
         return undefined;
@@ -403,7 +411,8 @@
       Array.from(table[0]).forEach(function (mark, n) { simple.set(mark, marks[n]); });
       foldedMarks.clear();
       isTraditional = new RegExp("[" + table[0] + "]", "g");
-    }).catch(function () { traditional = false; }); // without the table simplified characters are still found
+    // Without the table simplified characters are still found.
+    }).catch(function () { traditional = false; });
     return traditional;
   }
 
@@ -411,7 +420,8 @@
     if (loading) return;
     failed = false;
     loading = (isCounty ? loadTraditional().then(loadVillages) : loadVillage()).catch(function () {
-      loading = null; // the next key tries again
+      // The next key tries again.
+      loading = null;
       rest = 0;
       failed = true;
       pages = [];
@@ -428,7 +438,8 @@
   input.addEventListener("focus", load);
   function typed(event) {
     load();
-    if (event.isComposing && !isCounty) return; // half a syllable is no question
+    // Half a syllable is no question.
+    if (event.isComposing && !isCounty) return;
     find();
     remember();
   }
@@ -442,7 +453,8 @@
     event.preventDefault();
     load();
     find();
-    input.blur(); // lets the phone's keyboard go
+    // Lets the phone's keyboard go.
+    input.blur();
   });
   more.firstElementChild.addEventListener("click", function () {
     var first = shown;

@@ -1,10 +1,12 @@
 // Adds up the ledger's rows whose summary has the words of a question, and says no more than that. Touches no page.
-self.cunwuTotals = function (tables, words, say) {
+self.cunwuTotals = function (tables, say) {
   "use strict";
   var INCOME = 0, SPENDING = 1, MOST_LINES = 12, MOST_OFFERS = 3, LONGEST = 12;
   var SIDES = { 收入: INCOME, 卖: INCOME, 赚: INCOME, 支出: SPENDING, 付: SPENDING, 交: null, 发: null };
   // Without a verb only a kind of payment asks for a total: 复印多少钱 asks for a price.
-  var PAYMENT = /(?:费|工资|工钱|报酬|利息|补贴|补助|收益)$/, synonyms = new Map();
+  var PAYMENT = /(?:费|工资|工钱|报酬|利息|补贴|补助|收益)$/, synonyms = new Map(), words;
+  // A cut, marked by a line's end, that runs through a number.
+  var IN_NUMBER = /\d\.?\n\d|\d\n\.\d|[一二两三四五六七八九十百千万零〇]\n[十百千万零〇]|[十百千万零〇]\n[一二两三四五六七八九]/;
 
   tables.synonyms.forEach(function (line) {
     var all = line.split(" "), kind = /^[-^*?]$/.test(all[0]) ? all.shift() : "";
@@ -55,14 +57,20 @@ self.cunwuTotals = function (tables, words, say) {
     return String(sums) === String(books.fen) ? entries : [];
   }
 
+  function wholeYear(year, pageAt) {
+    if (!year.entries || !year.entries.length) year.entries = entriesOf(year.books, pageAt);
+    return { year: year, entries: year.entries, title: year.span || year.figure[2], remarks: year.books.remarks };
+  }
+
   // The newest year, the year asked for, or months that are over and all published.
   function spanOf(time, years, pageAt, today) {
     var year = years.filter(function (one) { return !time || one.year === Number(time.start.slice(0, 4)); })[0];
     if (!year || time && time.months < 12 && (!time.months || time.end >= today)) return null;
-    var entries = year.entries || entriesOf(year.books, pageAt), months = {};
+    var whole = wholeYear(year, pageAt), entries = whole.entries, months = {};
     if (!entries.length) return null;
-    year.entries = entries;
-    if (!time || time.months === 12) return { year: year, entries: entries, title: year.span || year.figure[2] };
+    words = year.books.words;
+    if (!time) whole.others = years.filter(function (one) { return one !== year; }).map(function (one) { return wholeYear(one, pageAt); });
+    if (!time || time.months === 12) return whole;
     function isWithin(period) { return period.start >= time.start && period.end <= time.end; }
     year.books.pages.forEach(function (own) {
       var page = pageAt(own[0]);
@@ -70,11 +78,20 @@ self.cunwuTotals = function (tables, words, say) {
     });
     if (Object.keys(months).reduce(function (sum, start) { return sum + months[start]; }, 0) !== time.months) return null;
     var title = say(time.months > 1 ? words.months : words.month, { year: year.year, first: Number(time.start.slice(5, 7)), last: Number(time.end.slice(5, 7)) });
-    return { year: year, entries: entries.filter(function (entry) { return isWithin(entry.period); }), title: title };
+    var remarks = whole.remarks.filter(function (remark) { return year.books.gaps.indexOf(remark) < 0; });
+    return { year: year, entries: entries.filter(function (entry) { return isWithin(entry.period); }), title: title, remarks: remarks };
+  }
+
+  // 一组 does not stand in 十一组, nor 3 号 in 13 号.
+  function standsIn(label, piece) {
+    function isCut(at) { return IN_NUMBER.test(label.slice(0, at) + "\n" + label.slice(at)); }
+    var at = label.indexOf(piece);
+    while (at >= 0 && (isCut(at) || isCut(at + piece.length))) at = label.indexOf(piece, at + 1);
+    return at >= 0;
   }
 
   function having(entries, pieces) {
-    return entries.filter(function (entry) { return pieces.every(function (piece) { return entry.label.indexOf(piece) >= 0; }); });
+    return entries.filter(function (entry) { return pieces.every(function (piece) { return standsIn(entry.label, piece); }); });
   }
 
   function on(entries, side) {
@@ -113,6 +130,17 @@ self.cunwuTotals = function (tables, words, say) {
     var quoted = pieces.map(function (piece) { return say(words.quoted, { word: piece }); }).join(words.and);
     function facts(entries) { return { span: span.title, words: quoted, side: entries[0].side ? words.spending : words.income, count: entries.length, amount: yuan(entries) }; }
     function remark(wording, entries) { return entries.length ? [say(wording, facts(entries))] : []; }
+    // A question without a year may mean them all.
+    function otherYears() {
+      var untold = span.year.books.others, told = [];
+      span.others.forEach(function (other) {
+        var found = on(having(other.entries, pieces), side);
+        if (!found.length) return;
+        told.push(say(words.otherYear, Object.assign(facts(found), { span: other.title })));
+        untold = untold.filter(function (year) { return year !== other.year.year; });
+      });
+      return told.concat(untold.length ? say(words.otherYears, { years: untold.join(words.and) }) : []);
+    }
     function isNegative(entry) { return entry.fen < 0; }
     var entities = Array.from(new Set(own.map(function (entry) { return entry.entity; }))).map(function (entity) {
       return entity + " " + yuan(own.filter(function (entry) { return entry.entity === entity; }));
@@ -123,9 +151,9 @@ self.cunwuTotals = function (tables, words, say) {
       asked: [say(words.totalAsked, facts(own))], sentence: say(words.total, facts(own)), span: say(words.totalShort, facts(own)),
       source: span.year.source, url: own[0].period === own[own.length - 1].period ? own[0].url : own[0].url.split("/")[0] + "/", lines: lines, out: side, "private": 1,
       remarks: [].concat(
-        remark(words.otherSide, others), remark(words.negative, own.filter(isNegative)),
+        span.others ? otherYears() : [], remark(words.otherSide, others), remark(words.negative, own.filter(isNegative)),
         remark(words.refunded, own.filter(function (entry) { return entry.isRefunded; })),
-        entities.length > 1 ? say(words.shares, { total: yuan(own), parts: entities.join(words.comma) }) : [], span.year.books.remarks
+        entities.length > 1 ? say(words.shares, { total: yuan(own), parts: entities.join(words.comma) }) : [], span.remarks
       )
     };
   }
@@ -133,7 +161,7 @@ self.cunwuTotals = function (tables, words, say) {
   // A group, an entity or a category (工程, 村委会) has rows whose summary does not name it.
   function isWider(subject, terms, entries) {
     return terms.length === 1 && (terms[0].isPlace || (terms[0].concept || {}).isGeneral) || entries.some(function (entry) {
-      return entry.label.indexOf(subject) < 0 && entry.others.some(function (cell) { return cell.indexOf(subject) === 0; });
+      return !standsIn(entry.label, subject) && entry.others.some(function (cell) { return cell.indexOf(subject) === 0; });
     });
   }
 
