@@ -12,6 +12,7 @@ from tests.support.flags.books import books_of, ledger
 
 OPEN = ("预支 尚未报销", "预支（未报账）", "借款（未还）", "借款未归还", "暂借 月底归还", "借支（免利息）")
 OPEN += ("预支还没报销", "借款（已还）", "借款 三个月内归还", "预支未报销结算", "借款拟归还")
+OPEN += ("外出学习备用款", "外出学习费（回来报账）")
 
 
 @pytest.mark.parametrize("words", [*OPEN, "借款利息", "报销预支差旅费"])

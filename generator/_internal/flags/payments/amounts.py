@@ -100,14 +100,12 @@ class SplitSpending(RedFlag):
                 chains[-1].append(entry)
         for chain in sorted(chains, key=lambda one: one[0].day):
             for group in self._splits(books, chain):
-                total = total_of(group)
+                total, first, last = total_of(group), group[0].day, group[-1].day
                 is_known = all(same_payee(books, group[0], entry) for entry in group[1:])
                 message = _(
-                    "{first} 至 {last} 的 {count} 笔支出每笔都不超过 {line} 元（{whose}），"
-                    "加起来 {amount} 元。"
+                    "{days} 的 {count} 笔支出每笔都不超过 {line} 元（{whose}），加起来 {amount} 元。"
                 ).format(
-                    first=group[0].day,
-                    last=group[-1].day,
+                    days=first if first == last else _("{first} 至 {last}").format(first=first, last=last),
                     count=len(group),
                     line=money(line),
                     whose=self.whose("large_expense", books.config),

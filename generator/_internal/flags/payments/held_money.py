@@ -28,7 +28,7 @@ from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
 
 ADVANCE = lazy_regex(
-    "预[支借领]|[暂出挪]借|借[支款给出用予]|暂[付支领]|^垫[付支]|代垫|周转|备用金"
+    "预[支借领]|[暂出挪]借|借[支款给出用予]|暂[付支领]|^垫[付支]|代垫|周转|备用[金款]|回来再?报[销账]"
     "|(?<![优首率])先(?:[支领](?![付持援出导])|行?[支付拨].*(?:结算|报[销账]|多退))"
     "|(?:预[付拨]|先[付拨])[^,;]*(?:经费|考察|学习|差旅|活动|招商)"
 )
@@ -43,7 +43,7 @@ _RETURN = lazy_regex("还(?![没未不欠要需有])|偿|[退收交缴转]回|�
 _NO_ADVANCE = accomplished(f"利息|付息|周转[箱筐房]|{_RETURN.pattern}")
 _IN_FULL = accomplished("[余尾]款|[结剩多]余|结[清算]|核销|报[销账]")
 _LENDING = lazy_regex(
-    "预[支借领付拨]|[暂出挪]?借[支给出用予]?|暂[付支领]|周转金?|备用金|[归偿退]?还|[退收交缴转]?回|[退冲]|核销|结[算清余]|报[销账]|剩余"
+    "预[支借领付拨]|[暂出挪]?借[支给出用予]?|暂[付支领]|周转金?|备用[金款]|[归偿退]?还|[退收交缴转]?回|[退冲]|核销|结[算清余]|报[销账]|剩余"
 )
 _FIRM = lazy_regex("(?:[场厂店队]|公司|合作社)$")
 # How many of the latest advances a return is compared with.
