@@ -120,4 +120,5 @@ def test_the_reason_for_a_visit_counts_all_that_is_not_closed_in_the_village():
     worklist = large_worklist()
     question = worklist.questions[2]
     first, *_others = next_visits(worklist, [question.village], [question] * 12)
-    assert first.reason.startswith("共 12 件事没有了结，其中有一件涉及 29,700 元的事，还没问。")
+    title = worklist.rules[question.flag.name].title
+    assert first.reason.startswith(f"共 12 件事没有了结。先看「{title}」（涉及 29,700 元），还没问。")

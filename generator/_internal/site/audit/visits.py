@@ -66,12 +66,7 @@ def next_visits(
 
 
 def _unanswered(worklist: Worklist, question: Question, unclosed: int) -> Visit:
-    amount = question.flag.amount
-    matter = _("有一件涉及 {amount} 元的事").format(amount=plain_amount(amount)) if amount else _("有一件事")
-    if unclosed > 1 and question.state is FlagState.UNKNOWN:
-        matter = _("共列出 {count} 件事，其中{matter}").format(count=unclosed, matter=matter)
-    elif unclosed > 1:
-        matter = _("共 {count} 件事没有了结，其中{matter}").format(count=unclosed, matter=matter)
+    matter = _matter(worklist, question, unclosed)
     days = question.status.age(worklist.as_of)
     if question.state is FlagState.OPEN:
         reason = _("{matter}，还没问。").format(matter=matter)
@@ -86,6 +81,18 @@ def _unanswered(worklist: Worklist, question: Question, unclosed: int) -> Visit:
     return Visit(
         question.village, reason + question.flag.caveat, _(worklist.rules[question.flag.name].look_at)
     )
+
+
+def _matter(worklist: Worklist, question: Question, unclosed: int) -> str:
+    """Return the matter to begin with; among several it is named, as others may share its state."""
+    amount = plain_amount(question.flag.amount) if question.flag.amount else ""
+    if unclosed == 1:
+        return _("有一件涉及 {amount} 元的事").format(amount=amount) if amount else _("有一件事")
+    is_unknown = question.state is FlagState.UNKNOWN
+    total = _("共列出 {count} 件事。") if is_unknown else _("共 {count} 件事没有了结。")
+    first = _("先看「{title}」（涉及 {amount} 元）") if amount else _("先看「{title}」")
+    title = _(worklist.rules[question.flag.name].title)
+    return total.format(count=unclosed) + first.format(title=title, amount=amount)
 
 
 def _answered(worklist: Worklist, question: Question) -> Visit:
