@@ -142,6 +142,15 @@ def test_a_rate_is_not_said_to_be_paid_unless_the_months_prove_it(county: SmallC
     assert "金额合计 1,730 元" in said and "每月" not in said
 
 
+def test_a_repaid_debt_names_what_is_still_owed_under_a_like_name(county: SmallCounty):
+    repaid = "Z1,村集体,应付款,宏达建筑队,道路工程款,30000,0,30000,0,,"
+    put(county, "debts/2026Q3", repaid, "Z2,村集体,应付款,宏达建筑队（质保金）,质保金,5000,0,0,5000,,")
+
+    said = {one.name: one.in_short for one in village_answers(county.book())}
+
+    assert "另有名称相近的「宏达建筑队（质保金）」5,000 元，没有算在里面。" in said["repaid/宏达建筑队"]
+
+
 def test_a_post_s_pay_names_the_rows_of_a_like_name_and_yearly_pay_is_still_found(county: SmallCounty):
     monthly = ("B1,村委会,支书,1,3000,月,3,9000,,", "B2,村委会,副支书,1,2000,月,3,6000,,")
     put(county, "cadre_pay/2025Q4", *monthly, "B3,村委会,组长,5,2400,年,1,12000,,")

@@ -275,7 +275,7 @@ class DeclaredAnswer:
             for one in rule.sentences
             for _w, name, form in pieces_of(one.say)
             if form == "sum"
-        ]
+        ] or list(_unsettled(rule.sentences[0].rows))
         if not summed or not isinstance(self._key, str) or rule.each in resource.item.schema.primary_key:
             return
         choice, name = next((one for one in reversed(summed) if self._can_say(one[0])), summed[0])
@@ -634,3 +634,11 @@ def entities_remark(total: str, parts: Sequence[tuple[str, str]]) -> str:
     """Return what each accounting entity has of a sum; ``parts`` are its name and its figure."""
     shares = (f"{translate_term(entity)} {figure}" for entity, figure in parts)
     return _("{total}里，{parts}。").format(total=total, parts=_("，").join(shares))
+
+
+def _unsettled(choice: RowChoice) -> Iterator[tuple[RowChoice, str]]:
+    """Yield, for a choice of rows with nothing left in a column, the choice of those with something."""
+    for name, words in choice.where.items():
+        if words == ("0",):
+            others = {column: own for column, own in choice.where.items() if column != name}
+            yield replace(choice, where=others, having=name, number=""), name
