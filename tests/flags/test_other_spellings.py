@@ -155,3 +155,11 @@ def test_a_project_paid_again_is_one_flag(tmp_path):
     flags = village_flags(books_of(tmp_path, table("projects/2026", row) | ledger(*entries))).flags
     assert "paid-again" not in [flag.name for flag in flags]
     assert [flag.name for flag in flags if "已经付过" in flag.message] == ["project-overpaid"]
+
+
+@pytest.mark.parametrize(
+    ("other", "expected"),
+    [("大江工程队", Sameness.LIKELY), ("大江建筑队", Sameness.LIKELY), ("大江五金店", Sameness.OTHER)],
+)
+def test_words_for_the_building_trade_stand_for_one_another(other: str, expected: Sameness):
+    assert sameness("大江施工队", other) is expected

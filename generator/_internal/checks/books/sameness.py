@@ -18,6 +18,7 @@ _SHOP = lazy_regex(
 _KIND = lazy_regex(
     "[县镇乡村]?(?:建[筑设材]|工程|施工|安装|劳务|市政|水利|装饰|五金|农资|百货|文具|广告|队)+"
 )
+_BUILDING = lazy_regex("(?:建[筑设]|工程|施工)+")
 _NUMBER = lazy_regex(r"[\d一二三四五六七八九十]")
 # How many names with the same letters one is compared with, so that time stays linear.
 _REACH = 12
@@ -79,7 +80,7 @@ def _bare(name: str) -> str:
 
 
 def _fit(first: str, second: str) -> bool:
-    """Return whether two names differ only in that one has a town, or more of its trade."""
+    """Return whether two names differ only in that one has a town, or other words for its trade."""
     short, long = sorted((first, second), key=len)
     if short == long or (len(short) >= 4 and long.endswith(short)):
         return True
@@ -88,7 +89,8 @@ def _fit(first: str, second: str) -> bool:
         return True
     (town, own, trade), (other_town, other, other_trade) = firm_of(first), firm_of(second)
     less, more = sorted((trade.removesuffix("队"), other_trade.removesuffix("队")), key=len)
-    return own == other and less in more and (town in other_town or other_town in town)
+    is_one_trade = less in more or bool(_BUILDING.fullmatch(less) and _BUILDING.fullmatch(more))
+    return own == other and is_one_trade and (town in other_town or other_town in town)
 
 
 def _are_near(first: str, second: str) -> bool:
