@@ -43,6 +43,13 @@ def test_parts_are_one_job_if_builder_place_time_and_grant_agree(tmp_path, other
     assert raised(SplitWorks(), books_of(tmp_path, files)) == [f"projects/2026:2 {total}.00"] * bool(total)
 
 
+def test_a_large_work_without_a_tender_is_listed_where_the_county_has_set_no_line(tmp_path):
+    large = table("projects/2026", PART | {"预算": 260000})
+    [note] = SplitWorks().find(books_of(tmp_path / "a", large))
+    assert note.amount == 260000 and "县里没有定招标线" in note.reason
+    assert not list(SplitWorks().find(books_of(tmp_path / "b", road() | tender())))
+
+
 def test_parts_on_both_sides_of_new_year_are_one_job_and_a_repeated_row_is_none(tmp_path):
     first = PART | {"开工日": "2025-12-10"}
     files = table("projects/2025", first) | table("projects/2026", first)

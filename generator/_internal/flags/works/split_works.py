@@ -43,6 +43,7 @@ class SplitWorks(RedFlag):
     rule = N_(
         "同一施工单位在同一地点做的几项工程，前后相隔不超过 {days} 天，都没有招标，每项不超过招标线，"
         "合起来超过。招标线用县里定的；县里没有定，用 {tender} 元或它的整数倍。地点从项目名称里看。"
+        "单独一项超过招标线又没有开标日的，由 cunwu check 提醒；县里没有定线时，列为没有比对。"
         "只写了开标日、没有招标记录的，不算招过标；村里一份可用的招标记录也没有的，列为没有比对。"
         "施工单位写着自建、村集体或待定的，只凭字面就不查。价款依次看合同价、结算价、预算；"
         "没有写价款或施工单位的不查。没有写开工日的，同一年就算相近。"
@@ -64,6 +65,8 @@ class SplitWorks(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each set of projects that looks like one job."""
         county_line = books.config.settings.thresholds.get("tender")
+        if county_line is None:
+            yield from self._large_untendered(books)
         builders: dict[str, list[Project]] = {}
         firms = party_groups(project.builder for project in books.once(projects_of))
         for project in books.once(projects_of):
@@ -106,6 +109,13 @@ class SplitWorks(RedFlag):
                 rows = [project.row for project in job]
                 day = job[-1].row.day("开工日")
                 yield self.flag(rows, total, message, day=day, is_likely=True, is_dated=bool(day))
+
+    def _large_untendered(self, books: Books) -> Iterator[NotCompared]:
+        """Yield a note on the projects that pass the default line alone, which no check then sees."""
+        large = [one for one in books.once(projects_of) if _price(one) > self.tender and not one.tenders]
+        reason = _("超过 {line} 元的工程没有对得上的招标记录；县里没有定招标线，不知道该不该招标。")
+        rows = [(one.row, _price(one)) for one in large]
+        yield from self.unproved(books, reason.format(line=money(self.tender)), rows)
 
     def _line(self, job: Sequence[Project], county_line: Decimal | None) -> Decimal | None:
         """Return the tender line that the projects pass together, if they do."""
