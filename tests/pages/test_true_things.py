@@ -196,6 +196,16 @@ def test_blank_arrears_follow_from_what_was_due_and_paid_but_not_from_a_blank(co
     assert arrears.value == 500 and "有 1 行没有写「欠收」" in arrears.in_short
 
 
+def test_a_lease_s_answer_says_when_it_begins(county: SmallCounty):
+    put(
+        county,
+        "contracts/2026",
+        "1,村集体,仓库,戊物流,无,,2026-09-20,2027-01-01,2031-12-31,,,,9000,,0,0,0,,,,",
+    )
+
+    assert "从 2027 年 1 月 1 日起。到期日是 2031" in answers(county, "contracts")["contract/1"].sentence
+
+
 def test_rent_that_is_not_due_is_told_from_overdue_rent_with_its_day(county: SmallCounty):
     rows = (
         ("冷库", "300,0,300,2027-03-31,,,"),
