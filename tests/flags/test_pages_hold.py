@@ -9,7 +9,12 @@ import pytest
 
 from generator._internal.checks.books.village_books import Books
 from generator._internal.flags.find_flags import county_flags, village_flags
-from generator._internal.flags.income.overpaid import DebtDiffers, DividendDiffers, PayAboveTable
+from generator._internal.flags.income.overpaid import (
+    DebtDiffers,
+    DividendDiffers,
+    PayAboveTable,
+    ProjectOverpaid,
+)
 from generator._internal.flags.income.unbooked import IncomeNotBooked, ProjectPaymentNotBooked
 from generator._internal.flags.income.undecided import (
     MeetingNotOnRecord,
@@ -281,6 +286,12 @@ def test_a_flag_of_the_county_says_which_of_its_village_s_records_are_held_back(
     found = county_flags([village_flags(one, only_facts=True) for one in villages], villages[0].config)
     assert [(one.village, one.is_likely) for one in found.flags] == [("a", False), ("b", False), ("c", True)]
     assert "「招标比选」有的暂不公开" in found.flags[2].message
+
+
+def test_a_payment_for_works_that_fits_no_project_is_listed(tmp_path):
+    entries = ("2026-06-10,付三组道路硬化款,工程建设,,126000", "2026-09-14,付尾款,工程建设,,9300")
+    files = table("projects/2026", ROAD | {"已付": 126000}) | ledger(*entries)
+    assert [one.amount for one in ProjectOverpaid().find(books_of(tmp_path, files))] == [9300]
 
 
 def test_a_flag_of_the_county_names_no_officer_in_its_rows(tmp_path):

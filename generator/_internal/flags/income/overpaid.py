@@ -101,7 +101,7 @@ class ProjectOverpaid(RedFlag):
         "账的头一个月以前付的，按工程表的备注或往年的表加上；看不出付过多少的，列为没有比对。"
         "写着设计费、监理费、押金、利息的，有项目号也不算工程款。没有项目号而写着维修、养护、误工的，"
         "一般也不算。几项工程记成一笔、又没有写各是多少的，合在一起比。"
-        "已付、合同价、结算价都没有写的，列为没有比对。"
+        "已付、合同价、结算价都没有写的，和记作工程建设却对不上哪一项的付款，列为没有比对。"
     )
     why = N_("同一项工程换个说法再付一次，每一笔单看都有手续。")
     innocent = N_("经过批准的变更；工程表还没有更新；别的开支也写了这个项目号。")
@@ -113,6 +113,7 @@ class ProjectOverpaid(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each project that was paid too much."""
+        yield from self._of_no_project(books)
         for link in books.once(joint_links):
             stated = link.stated
             if stated.kind is not kinds.WORKS or not link.total:
@@ -134,6 +135,17 @@ class ProjectOverpaid(RedFlag):
                 yield from self.unproved(
                     books, reason, [(row, None if at else link.total) for at, row in enumerate(link.rows)]
                 )
+
+    def _of_no_project(self, books: Books) -> Iterator[NotCompared]:
+        """Yield a note on the payments for works that no table's row accounts for."""
+        linked = {entry for link in books.once(all_links) for entry in link.all_entries}
+        loose = [
+            (entry.row, entry.amount)
+            for entry in books.payments
+            if entry.category in kinds.WORKS.categories and entry.amount > self.least and entry not in linked
+        ]
+        reason = _("记作工程建设的付款，看不出是工程表里哪一项的，没有算进去。")
+        yield from self.unproved(books, reason, loose)
 
     def _exceeded(self, books: Books, link: Link) -> tuple[str, Decimal] | None:
         """Return the column of a project's row that its payments exceed most, and its sum."""
