@@ -54,7 +54,7 @@ self.cunwuTotals = function (tables, say) {
         });
       });
     });
-    return String(sums) === String(books.fen) ? entries : [];
+    return sums.join(" ") === books.fen.join(" ").replace(/,/g, "") ? entries : [];
   }
 
   function wholeYear(year, pageAt) {
