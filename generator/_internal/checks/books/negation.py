@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from typing import Any, cast
 
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -21,14 +20,14 @@ _STILL_OPEN = lazy_regex(r"(?:手续)?[尚暂仍还]?(?:未|没有?|待)(?:[办�
 _REACH = 16
 
 
-class _Affirmed:
-    def __init__(self, pattern: str, before: tuple[re.Pattern[str], ...]) -> None:
-        self._words, self._before = lazy_regex(pattern), before
+class Affirmed:
+    """Words that count only where nothing ``before`` them takes them back; ``pattern`` has just the words."""
 
-    def __getattr__(self, name: str) -> Any:
-        return getattr(self._words, name)
+    def __init__(self, pattern: str, before: tuple[re.Pattern[str], ...]) -> None:
+        self.pattern, self._words, self._before = pattern, lazy_regex(pattern), before
 
     def search(self, text: str) -> re.Match[str] | None:
+        """Return the first of the words in ``text`` that counts."""
         denied_to = None
         for match in self._words.finditer(text):
             at = match.start("word" if "word" in match.re.groupindex else 0)
@@ -42,14 +41,14 @@ class _Affirmed:
         return None
 
 
-def affirmed(pattern: str) -> re.Pattern[str]:
-    """Return a pattern whose ``search`` skips what is denied: 未报销, 免利息. Its other methods do not.
+def affirmed(pattern: str) -> Affirmed:
+    """Return words that do not count where they are denied: 未报销, 免利息.
 
-    If it has a group ``word``, that is what must not be denied.
+    If ``pattern`` has a group ``word``, that is what must not be denied.
     """
-    return cast("re.Pattern[str]", _Affirmed(pattern, (_DENIED,)))
+    return Affirmed(pattern, (_DENIED,))
 
 
-def accomplished(pattern: str) -> re.Pattern[str]:
-    """Return a pattern like ``affirmed`` for a deed, which also skips what is promised: 月底归还."""
-    return cast("re.Pattern[str]", _Affirmed(pattern, (_DENIED, _PROMISED)))
+def accomplished(pattern: str) -> Affirmed:
+    """Return words for a deed, which count neither where denied nor where only promised: 月底归还."""
+    return Affirmed(pattern, (_DENIED, _PROMISED))

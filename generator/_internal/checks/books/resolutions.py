@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable
 from datetime import date
 from decimal import Decimal
 
 from generator._internal.checks.books.decisions import Meeting, meetings_of
+from generator._internal.checks.books.negation import Affirmed
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_apart, names_matter
@@ -27,7 +27,7 @@ def said_on(
 
 
 def resolved_on(
-    books: Books, row: Row, amount: Decimal | None, words: re.Pattern[str], since: date | None = None
+    books: Books, row: Row, amount: Decimal | None, words: Affirmed, since: date | None = None
 ) -> list[str]:
     """Return each meeting's sentences with ``words`` on the thing of ``row``, by its key or its name."""
     word = books.cited_as.get(row.resource.item.name, "")

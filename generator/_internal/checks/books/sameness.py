@@ -8,17 +8,23 @@ from enum import IntEnum
 from functools import lru_cache
 
 from generator._internal.checks.books.named_party import is_firm, is_same
-from generator._internal.checks.books.wording import are_apart, firm_of, party_of, plain, short_name
+from generator._internal.checks.books.wording import (
+    BUILDING,
+    TRADE,
+    are_apart,
+    firm_of,
+    party_of,
+    plain,
+    short_name,
+)
 from generator._internal.system.lazy_regex import lazy_regex
 
 _SHOP = lazy_regex(
     "(?<=..)(?:商[店行场]|门[市店]部?|(?:经营|经销|销售|批发|服务)[部处点店]|专[卖营]店|超市|[店厂])$"
 )
 # A kind of firm, which fits many and so joins none.
-_KIND = lazy_regex(
-    "[县镇乡村]?(?:建[筑设材]|工程|施工|安装|劳务|市政|水利|装饰|五金|农资|百货|文具|广告|队)+"
-)
-_BUILDING = lazy_regex("(?:建[筑设]|工程|施工)+")
+_KIND = lazy_regex(f"[县镇乡村]?(?:{TRADE}|五金|农资|百货|文具|广告)+")
+_BUILDING = lazy_regex(f"(?:{BUILDING})+")
 _NUMBER = lazy_regex(r"[\d一二三四五六七八九十]")
 # How many names with the same letters one is compared with, so that time stays linear.
 _REACH = 12

@@ -10,7 +10,7 @@ from decimal import Decimal
 from itertools import groupby
 
 from generator._internal.checks.books.decisions import Meeting, clauses_of, days_named
-from generator._internal.checks.books.negation import accomplished, affirmed
+from generator._internal.checks.books.negation import Affirmed, accomplished, affirmed
 from generator._internal.checks.books.resolutions import said_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
@@ -316,7 +316,7 @@ def predates(stated: StatedSum, day: date, text: str) -> bool:
     return day < since and not _BOOKED_EARLIER.search(f"{text}；{note_of(stated.row)}")
 
 
-def said_of(books: Books, stated: StatedSum, amount: Decimal, words: re.Pattern[str]) -> list[str]:
+def said_of(books: Books, stated: StatedSum, amount: Decimal, words: Affirmed) -> list[str]:
     """Return each meeting's sentences with ``words`` about the row's matter, of which ``amount`` is asked."""
 
     def names(text: str) -> bool:

@@ -28,8 +28,10 @@ _GENERAL = lazy_regex(
 )
 _LEGAL_FORM = lazy_regex(r"(?:股份|有限|责任|集团|公司|专业|合作社|个体工商户|同志|先生|女士|师傅|老板)+$")
 _KEYS = lazy_regex("[A-Za-z0-9-]++(?: *[、，,和及] *[A-Za-z0-9-]++)+")
-_TRADE = "建筑|建设|工程|施工|安装|劳务|市政|水利|装饰|建材|队"
-_FIRM = lazy_regex(rf"((?:.{{2,}}(?:[省县区镇乡]|市(?![政场])))?)(.{{2,}}?)((?:{_TRADE})*)")
+# The trades in builders' names; those of BUILDING all mean the same.
+BUILDING = "建筑|建设|工程|施工"
+TRADE = f"{BUILDING}|安装|劳务|市政|水利|装饰|建材|队"
+_FIRM = lazy_regex(rf"((?:.{{2,}}(?:[省县区镇乡]|市(?![政场])))?)(.{{2,}}?)((?:{TRADE})*)")
 
 
 @lru_cache(maxsize=8_192)
