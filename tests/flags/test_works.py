@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from generator._internal.flags.payments.shared_payees import SharedPayee
 from generator._internal.flags.works.overruns import ContractAboveOffer, SettlementAboveContract
 from generator._internal.flags.works.split_works import SplitWorks
 from generator._internal.flags.works.tenders import BuilderNotWinner, SoleValidOffer, StartBeforeTender
@@ -148,3 +149,12 @@ def test_a_settlement_above_the_contract_needs_a_meeting_that_allowed_as_much(tm
 )
 def test_a_contract_above_the_winning_offer_gives_one_flag(tmp_path, files, expected):
     assert raised(ContractAboveOffer(), books_of(tmp_path, files)) == expected
+
+
+@pytest.mark.parametrize(
+    ("builder", "count"), [("无为县顺发建筑队", 1), ("村集体", 0), ("暂无", 0), ("待确定", 0)]
+)
+def test_a_builder_is_the_same_thing_within_a_village_and_between_villages(tmp_path, builder, count):
+    part = PART | {"施工单位": builder, "合同价": 60000}
+    books = books_of(tmp_path, table("projects/2026", part, part | {"项目": "五组机耕道西段"}))
+    assert (len(raised(SplitWorks(), books)), len(list(SharedPayee().facts(books)))) == (count, 2 * count)

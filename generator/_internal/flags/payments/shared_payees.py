@@ -7,7 +7,6 @@ from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
-from generator._internal.checks.books.sameness import party_groups
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import party_of
 from generator._internal.checks.figures import money
@@ -15,12 +14,13 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.flags.flagged_rows import flagged_row, row_without_officers
 from generator._internal.flags.payments.likeness import NEIGHBOURS
 from generator._internal.flags.red_flag import CountyRedFlag
-from generator._internal.flags.works.projects import projects_of
+from generator._internal.flags.works.projects import firms_of, projects_of, spelling_note
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, FlaggedRow, short_digest
 from generator._internal.system.lazy_regex import lazy_regex
 
-_NO_BUILDER = lazy_regex("^$|^[待无]|未定|本[村组]|自[建行]|村民|投工")
+# In each village these are other people.
+_OWN_PEOPLE = lazy_regex("本[村组]|自[建行]|村民|投工")
 
 
 class UntenderedWork(NamedTuple):
@@ -45,7 +45,7 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
         "并且占全乡镇或全县这类工程的 {percent}% 以上。"
         "村里有招标记录、却没有那一天的，写了开标日也算。"
         "cunwu export 写出的 shared_payees.sql 列出全部承接了不止一项的单位。"
-        "施工单位写着本村、自建、村民投工或待定的，只凭字面就不算。"
+        "施工单位写着本村、村集体、自建、村民投工或待定的，只凭字面就不算。"
         "没有写合同价或施工单位的，比不了。金额是其中本村的合同价；比例舍去小数。"
         "单位名称只差开头的地名或公司、队这类字的，算同一家。"
     )
@@ -64,9 +64,9 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
         days = {row.day("开标日") for row in books.rows("tenders")}
         for project in books.once(projects_of):
             row = project.row
-            price, builder = row.number("合同价"), party_of(row.text("施工单位"))
+            price, builder = row.number("合同价"), party_of(project.builder)
             is_tendered = project.tenders or (row.day("开标日") and (not days or row.day("开标日") in days))
-            if price and not is_tendered and not _NO_BUILDER.search(builder):
+            if price and builder and not is_tendered and not _OWN_PEOPLE.search(builder):
                 day = row.day("开工日") or row.resource.period.end
                 shown = row_without_officers(flagged_row(row), books)
                 yield UntenderedWork(books.village.township, builder, day, price, shown)
@@ -74,7 +74,7 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
     def compare(self, facts: Sequence[UntenderedWork], config: CountyConfig) -> Iterator[Flag]:
         """Yield a flag in each village that gave works to such a builder."""
         areas: dict[tuple[int, str | None], dict[str, list[UntenderedWork]]] = {}
-        firms = party_groups(work.builder for work in sorted(facts, key=lambda work: work.day))
+        firms = firms_of(work.builder for work in sorted(facts, key=lambda work: work.day))
         for is_county in (True, False):
             for work in facts:
                 area = areas.setdefault((work.day.year, None if is_county else work.township), {})
@@ -102,8 +102,7 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
                     area=_("全县") if township is None else _("全乡镇"),
                     percent=int(total * 100 / whole),
                 )
-                if is_likely := len({work.builder for work in works}) > 1:
-                    message += _("施工单位的写法不全一样，可能是同一家，不能肯定。")
+                doubt = spelling_note(work.builder for work in works)
                 largest = sorted(works, key=lambda work: -work.price)[:NEIGHBOURS]
                 subject = f"{year}/{short_digest(builder)}"
                 for village, own in by_village.items():
@@ -118,9 +117,9 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
                             subject,
                             day,
                             _price(own),
-                            message,
+                            message + doubt,
                             rows,
-                            is_likely,
+                            bool(doubt),
                             is_dated=is_dated,
                         )
 

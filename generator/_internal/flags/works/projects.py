@@ -1,18 +1,20 @@
-"""Joins each project with its tenders."""
+"""Joins each project with its tenders and its builder."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 
 from generator._internal.checks.books.newest_rows import newest_rows
 from generator._internal.checks.books.rows import Row
+from generator._internal.checks.books.sameness import party_groups
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, are_apart, party_of, share_named, subject_of
 from generator._internal.messages import _
+from generator._internal.system.lazy_regex import lazy_regex
 
-_NO_BUILDER = ("待定", "待比选", "待招标", "未定", "无", "暂无", "自建", "村集体", "村委会")
+_NO_BUILDER = lazy_regex("|待.{0,4}|.*未确?定|暂?无(?:施工单位)?|自建|村集体|村委会")
 
 
 @dataclass(slots=True, eq=False)
@@ -32,7 +34,7 @@ class Project:
     def builder(self) -> str:
         """Return who builds it, "" if nobody is named yet."""
         builder = self.row.text("施工单位")
-        return "" if party_of(builder) in ("", *_NO_BUILDER) else builder
+        return "" if _NO_BUILDER.fullmatch(party_of(builder)) else builder
 
     @property
     def opened(self) -> date | None:
@@ -84,6 +86,19 @@ def projects_of(books: Books) -> Sequence[Project]:
         project.tenders.append(tender)
         project.is_likely = True
     return projects
+
+
+def firms_of(builders: Iterable[str]) -> dict[str, str]:
+    """Return for each spelling of a builder the firm that it means, as that was first written."""
+    parties = {builder: party_of(builder) for builder in builders}
+    firms = party_groups(parties.values())
+    return {builder: firms[party] for builder, party in parties.items()}
+
+
+def spelling_note(builders: Iterable[str]) -> str:
+    """Return the sentence that says so if one firm's names differ in more than their legal form."""
+    is_varied = len(set(map(party_of, builders))) > 1
+    return _("施工单位的写法不全一样，可能是同一家，不能肯定。") if is_varied else ""
 
 
 def offers_of(books: Books) -> dict[str, list[Row]]:

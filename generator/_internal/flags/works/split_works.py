@@ -9,7 +9,6 @@ from decimal import Decimal
 from math import ceil
 
 from generator._internal.checks.books.negation import affirmed
-from generator._internal.checks.books.sameness import party_groups
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import (
     are_alike,
@@ -21,7 +20,7 @@ from generator._internal.checks.books.wording import (
 )
 from generator._internal.checks.figures import money
 from generator._internal.flags.red_flag import RedFlag
-from generator._internal.flags.works.projects import Project, projects_of
+from generator._internal.flags.works.projects import Project, firms_of, projects_of, spelling_note
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
@@ -68,7 +67,7 @@ class SplitWorks(RedFlag):
         if county_line is None:
             yield from self._large_untendered(books)
         builders: dict[str, list[Project]] = {}
-        firms = party_groups(project.builder for project in books.once(projects_of))
+        firms = firms_of(project.builder for project in books.once(projects_of))
         for project in books.once(projects_of):
             is_small = _price(project) and (county_line is None or _price(project) <= county_line)
             if is_small and project.builder and not project.tenders:
@@ -102,8 +101,7 @@ class SplitWorks(RedFlag):
                     line=money(line),
                     whose=_("程序的默认值") if county_line is None else _("县里定的"),
                 )
-                if len({plain(project.builder) for project in job}) > 1:
-                    message += _("施工单位的写法不全一样，可能是同一家，不能肯定。")
+                message += spelling_note(project.builder for project in job)
                 if any(project.row.day("开标日") for project in job):
                     message += _("表里写了开标日，但没有那一天的招标记录对得上。")
                 rows = [project.row for project in job]
