@@ -5,9 +5,11 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.flags.payments.shared_payees import SharedPayee
+from generator._internal.flags.works.better_offers import BetterOfferLost
 from generator._internal.flags.works.overruns import ContractAboveOffer, SettlementAboveContract
 from generator._internal.flags.works.split_works import SplitWorks
 from generator._internal.flags.works.tenders import BuilderNotWinner, SoleValidOffer, StartBeforeTender
+from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, raised
 from tests.support.flags.registers import meeting, table, tender
 
@@ -158,3 +160,37 @@ def test_a_builder_is_the_same_thing_within_a_village_and_between_villages(tmp_p
     part = PART | {"施工单位": builder, "合同价": 60000}
     books = books_of(tmp_path, table("projects/2026", part, part | {"项目": "五组机耕道西段"}))
     assert (len(raised(SplitWorks(), books)), len(list(SharedPayee().facts(books)))) == (count, 2 * count)
+
+
+CHEAPER = "河口施工队,120000,合格"
+BIDS = ("丁大河,9000,合格", "金水旺,9500,合格", "曹四喜,8200,合格")
+
+
+@pytest.mark.parametrize(
+    ("files", "asked", "listed"),
+    [
+        (tender(WINNER, CHEAPER, "石工队,123000,合格"), [6000], []),
+        (tender(WINNER, CHEAPER, 评选办法="高于最高限价的无效，集体研究决定"), [6000], []),
+        (tender(WINNER + ",合格报价中最低", CHEAPER + ",报价较高"), [6000], []),
+        (tender(WINNER, CHEAPER + ",无", 说明="公示期内没有人提出意见"), [6000], []),
+        (tender(WINNER, CHEAPER + ",自愿放弃", "石工队,123000,合格"), [3000], [6000]),
+        (tender(WINNER, CHEAPER, 方式="竞价", 评选办法="当场报价"), [6000], []),
+        (tender(*BIDS, 方式="竞价", 控制价=8000, 评选办法="当场报价"), [500], []),
+        (tender(*BIDS, 控制价=8000, 评选办法="不低于最低价，价高者得"), [500], []),
+        (tender(WINNER, CHEAPER, 评选办法="综合评分，得分最高者中选"), [], [6000]),
+        (tender(WINNER, CHEAPER, 评选办法="价低者得，报价相同的抽签"), [6000], []),
+        (tender(WINNER, CHEAPER + ",报价低于成本"), [], [6000]),
+        (tender(WINNER + ",工期最短", CHEAPER), [], [6000]),
+        (tender(WINNER, CHEAPER, 说明="河口施工队没有来签合同"), [], [6000]),
+        (tender(WINNER, "河口施工队,120000,不合格"), [], [6000]),
+        (tender(WINNER, "河口施工队,120000,不合格,没有资质"), [], []),
+        (tender(WINNER, "河口施工队,126000,合格", "石工队,0,合格"), [], []),
+        (tender(*BIDS[1:], 方式="竞价", 控制价=8000, 评选办法="价高者得"), [], []),
+    ],
+)
+def test_a_better_offer_that_lost_is_asked_about_or_listed_if_words_explain_it(
+    tmp_path, files, asked, listed
+):
+    found = list(BetterOfferLost().find(books_of(tmp_path, files)))
+    assert [one.amount for one in found if isinstance(one, Flag)] == asked
+    assert [one.amount for one in found if not isinstance(one, Flag)] == listed

@@ -35,18 +35,20 @@ def document(name: str, cells: Cells) -> dict[str, str]:
     return {f"{name}.yaml": "\n".join(lines) + "\n"}
 
 
-def meeting(day: str, topic: str, resolution: str) -> dict[str, str]:
-    """Return a meeting that passed ``resolution``."""
-    vote = {"会议": "村民代表会议", "日期": day, "应到": 42, "实到": 39, "同意": 36, "反对": 2, "弃权": 1}
+def meeting(day: str, topic: str, resolution: str, yes: int = 36) -> dict[str, str]:
+    """Return a meeting at which ``yes`` of 39 voted for ``resolution``."""
+    vote = {"会议": "村民代表会议", "日期": day, "应到": 42, "实到": 39, "同意": yes}
+    vote |= {"反对": 38 - yes, "弃权": 1}
     head = {"议题": topic, "类别": "其他", "会议日": day, "公布日": day, "主持": "主任", "决议": resolution}
     return document(f"meeting/{day}", {**head, "表决": [vote]})
 
 
 def tender(*offers: str, day: str = "2026-06-03", **cells: object) -> dict[str, str]:
-    """Return a tender for 三组道路硬化. An offer is 单位,报价,是否合格; the first wins."""
+    """Return a tender for 三组道路硬化. An offer is 单位,报价,是否合格 and perhaps 原因; the first wins."""
     rows = [
         dict(
-            zip(("单位", "报价", "是否合格"), offer.split(","), strict=True), 结果="未中选" if at else "中选"
+            zip(("单位", "报价", "是否合格", "原因"), offer.split(","), strict=False),
+            结果="未中选" if at else "中选",
         )
         for at, offer in enumerate(offers or ("川水建筑队,126000,合格", "河口施工队,129000,合格"))
     ]

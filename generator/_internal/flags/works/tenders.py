@@ -21,9 +21,9 @@ _NO_RIVAL = affirmed(r"[只仅]有?\s*[一1]\s*家|流标|单一来源|不足\s*
 _AGAIN = lazy_regex(r"(?:重新|另行|再次)(?:组织|公开)?(?:比选|招标|询价|采购|竞价)[^，,。仍]*(?:。|$)")
 _REPAIR = affirmed(r"抢险|抢修|排险|水毁|灾后|应急(?:修|处|加固)")
 _URGENT = affirmed(rf"{_REPAIR.pattern}|紧急|先行?(?:[开动施]工)")
-_WITHDRAWN = affirmed(r"放弃|弃标|退出|递补|解除合同|取消[^，,；;。]*资格")
+WITHDRAWN = affirmed(r"放弃|弃标|退出|递补|解除合同|取消[^，,；;。]*资格")
 _RENAMED = accomplished(r"更名|改名|名称变更|变更名称|原名")
-_REPLACED = affirmed(rf"{_WITHDRAWN.pattern}|{_RENAMED.pattern}|改由|[更改]换施工")
+_REPLACED = affirmed(rf"{WITHDRAWN.pattern}|{_RENAMED.pattern}|改由|[更改]换施工")
 _OWN_TRADE = lazy_regex("劳务|装饰|建材")
 _TOWN = lazy_regex(r"^(?:.{2,3}?[省市县区镇乡])+")
 
@@ -184,7 +184,7 @@ def _is_change_explained(books: Books, project: Project) -> bool | None:
     if resolved_on(books, project.row, project.row.number("合同价"), _REPLACED, tender.day("开标日")):
         return True
     said = recorded + project.row.text("备注") + project.builder.replace("（原", "原名")
-    if _WITHDRAWN.search(said) and any(
+    if WITHDRAWN.search(said) and any(
         offer.text("是否合格") == "合格" and same_party(builder, offer.text("单位")) for offer in offers
     ):
         return None
