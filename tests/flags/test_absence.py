@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.flags.income.unbooked import IncomeNotBooked
-from generator._internal.flags.income.undecided import NoMeetingNamed
+from generator._internal.flags.income.undecided import MeetingOnOtherMatter, NoMeetingNamed
 from generator._internal.flags.land.cheap_leases import LongCheapLease
 from generator._internal.flags.land.missing_contracts import LetWithoutContract
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
@@ -25,14 +25,19 @@ DEARER = table(
 ENDED = table("contracts/2026", LET | {"开始日": "2020-01-01", "到期日": "2024-12-31"}) | table(
     "resources/2026", {"名称": "四组果园", "面积": 20, "发包": 20}
 )
+VOTES = "实到 39 人，同意 19 人，反对 19 人，弃权 1 人，同意的没有超过实到的一半"
 
 
 def said(words, day="2026-06-20"):
     return meeting(day, "村务", words)
 
 
-def paid(amount):
-    return ledger(f"2026-07-16,购健身器材,其他支出,,{amount}", start="2026-07", end="2026-07")
+def defeated(words):
+    return meeting("2026-06-20", "村务", words, yes=19)
+
+
+def paid(amount, cited=""):
+    return ledger(f"2026-07-16,购健身器材,其他支出,,{amount},{cited}", start="2026-07", end="2026-07")
 
 
 def deposit(payer):
@@ -55,6 +60,16 @@ CASES = [
     (SettlementAboveContract, DEARER | said("同意三组道路硬化追加 20000 元。"), "开工以前", "没有找到"),
     (NoMeetingNamed, paid(27400) | said("同意购买健身器材 12000 元。"), "只有 12,000.00 元", "没有找到"),
     (RoundSum, paid(6000) | said("不同意购买健身器材。"), "没有读到通过", "决议"),
+    (RoundSum, paid(6000) | said("不同意购买健身器材。"), "同意 36 人", "一半"),
+    (NoMeetingNamed, paid(27400) | defeated("同意购买健身器材。"), VOTES, "没有找到"),
+    (
+        MeetingOnOtherMatter,
+        paid(27400, "6月20日会议") | defeated("同意购买健身器材。"),
+        VOTES,
+        "没有找到",
+    ),
+    (UnpaidRent, OWED | defeated("同意四组果园承包费缓交至年底。"), VOTES, "没有找到"),
+    (NoMeetingNamed, paid(27400) | said("同意购买健身器材。", "2024-01-20"), "早了 730 天以上", "没有找到"),
     (LetWithoutContract, ENDED, "已经到期或终止", "没有找到"),
     (IncomeNotBooked, deposit("金水旺"), "少 6,100.00 元", "保证金"),
     (IncomeNotBooked, deposit("曹四喜"), "写着「保证金」", "金水旺"),

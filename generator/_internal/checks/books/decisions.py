@@ -49,7 +49,7 @@ _RECORDS = (
     ("council", "通过", "日期", ("项目",), "预算"),
     ("distribution", "", "通过日期", ("名称", "说明"), ""),
 )
-_VALID_FOR, _RATIFIED_WITHIN, _ENTERED_WITHIN = timedelta(730), timedelta(120), timedelta(15)
+VALID_FOR, RATIFIED_WITHIN, _ENTERED_WITHIN = timedelta(730), timedelta(120), timedelta(15)
 OVERRUN = Decimal("1.1")
 
 
@@ -70,9 +70,9 @@ class DecisionState(Enum):
 class Decision(NamedTuple):
     """Whether a matter was decided, and by which ``meeting`` on which ``day``.
 
-    With OTHER_MATTER it is the meeting that was named, and ``text`` all that it says. ``limit`` is the sum
-    that it allowed for the matter, if any, and ``passed`` are its sentences with that sum, or else all on
-    the matter. One that ``is_undated`` is NOT_ON_RECORD, and was cited without a day.
+    With OTHER_MATTER it is the meeting that was named, ``text`` all that it says, and ``vote`` its last vote.
+    ``limit`` is the sum that it allowed for the matter, if any, and ``passed`` are its sentences with that
+    sum, or else all on the matter. One that ``is_undated`` is NOT_ON_RECORD, and was cited without a day.
     """
 
     state: DecisionState
@@ -82,10 +82,14 @@ class Decision(NamedTuple):
     passed: str = ""
     text: str = ""
     is_undated: bool = False
+    vote: Row | None = None
 
 
 class Meeting(NamedTuple):
-    """A meeting on record, with each sentence that it passed, their ``pairs``, and its whole ``text``."""
+    """A meeting on record, with each sentence that it passed, their ``pairs``, and its whole ``text``.
+
+    ``vote`` is the row of its last vote, or else its own.
+    """
 
     row: Row
     days: tuple[date, ...]
@@ -93,6 +97,7 @@ class Meeting(NamedTuple):
     keys: frozenset[tuple[str, str]]
     text: str
     pairs: frozenset[str]
+    vote: Row
 
     def read_for(self, books: Books, row: Row, amount: Decimal | None, sums: Sequence[Decimal]) -> None:
         """Keep that these minutes were taken to speak of ``row``."""
@@ -136,7 +141,7 @@ def meetings_naming(books: Books, names: Callable[[str], bool]) -> list[Meeting]
 
 def is_in_time(meeting: Meeting, day: date) -> bool:
     """Return whether a meeting is near enough to ``day`` to have decided or ratified what was done then."""
-    return _is_within(meeting.days, [(day - _VALID_FOR, day + _RATIFIED_WITHIN)])
+    return _is_within(meeting.days, [(day - VALID_FOR, day + RATIFIED_WITHIN)])
 
 
 def lacks_minutes(books: Books, start: date, end: date) -> bool:
@@ -153,7 +158,7 @@ def _decision(
     spans = (
         list(days_named(_SHORT_DAY.sub(r"\1月\2日", books.without_citations(cited)), day)) if is_named else []
     )
-    asked = spans or [(day - _VALID_FOR, day + _RATIFIED_WITHIN)]
+    asked = spans or [(day - VALID_FOR, day + RATIFIED_WITHIN)]
     held, pairs = [m for m in meetings if _is_within(m.days, asked)], pairs_of(matter_of(about))
     keys, exceeded, likely = frozenset(books.citations(about)), None, None
     for meeting in reversed([one for one in held if keys & one.keys or not pairs.isdisjoint(one.pairs)]):
@@ -181,7 +186,10 @@ def _decision(
     if exceeded is not None:
         return exceeded
     if spans and held:
-        return Decision(DecisionState.OTHER_MATTER, held[0].row, held[0].days[0], text=held[0].text)
+        named = held[0]
+        return Decision(
+            DecisionState.OTHER_MATTER, named.row, named.days[0], text=named.text, vote=named.vote
+        )
     latest = max(end for _start, end in spans) if spans else day
     is_recent = timedelta(0) <= books.as_of - latest < _ENTERED_WITHIN
     if is_recent or latest < books.once(_recorded_since):
@@ -209,7 +217,8 @@ def meetings_of(books: Books) -> Sequence[Meeting]:
                 texts.append("成员分红 股东分红 收益分配")
             passed = _passed(texts)
             is_refused = _REFUSAL.match(row.text(columns[-1])) and not any(map(_APPROVAL.match, passed))
-            if _has_failed(own[-1] if own else row) or is_refused:
+            last = own[-1] if own else row
+            if has_failed(last) or is_refused:
                 passed = []
             days = [one for one in (row.day(day), *(vote.day("日期") for vote in own)) if one]
             keys = frozenset(books.citations("。".join(passed)))
@@ -217,7 +226,7 @@ def meetings_of(books: Books) -> Sequence[Meeting]:
                 tuple(days or [row.resource.period.end]),
                 frozenset[str]().union(*map(pairs_of, passed)),
             )
-            found.append(Meeting(row, held, tuple(passed), keys, whole, pairs))
+            found.append(Meeting(row, held, tuple(passed), keys, whole, pairs, last))
     return sorted(found, key=lambda meeting: meeting.days[0])
 
 
@@ -250,7 +259,8 @@ def _is_within(days: Sequence[date], spans: Sequence[tuple[date, date]]) -> bool
     return False
 
 
-def _has_failed(vote: Row) -> bool:
+def has_failed(vote: Row) -> bool:
+    """Return whether no more than half of those present were in favour."""
     yes, present = vote.number("同意" if vote.text("同意") else "赞成"), vote.number("实到")
     return yes is not None and present is not None and 2 * yes <= present
 
@@ -274,7 +284,7 @@ def days_named(text: str, near: date) -> Iterator[tuple[date, date]]:
                 start = date(year, month, day or 1)
             except ValueError:
                 continue
-            if match[1] or near + _RATIFIED_WITHIN - timedelta(365) <= start <= near + _RATIFIED_WITHIN:
+            if match[1] or near + RATIFIED_WITHIN - timedelta(365) <= start <= near + RATIFIED_WITHIN:
                 yield start, start if day else (start + timedelta(31)).replace(day=1) - timedelta(1)
 
 

@@ -6,16 +6,26 @@ from collections.abc import Callable
 from datetime import date
 from decimal import Decimal
 
-from generator._internal.checks.books.decisions import OVERRUN, Meeting, is_in_time, limit_of, meetings_naming
+from generator._internal.checks.books.decisions import (
+    OVERRUN,
+    RATIFIED_WITHIN,
+    VALID_FOR,
+    Meeting,
+    has_failed,
+    is_in_time,
+    limit_of,
+    meetings_naming,
+)
 from generator._internal.checks.books.readings import readings_of
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import quoted
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_term
 
 _MOST_QUOTED = 2
+_COUNTS = ("实到", "同意", "赞成", "反对", "弃权")
 
 
 def uncounted(books: Books, row: Row, names: Callable[[str], bool], why: Callable[[Meeting], str]) -> str:
@@ -24,8 +34,9 @@ def uncounted(books: Books, row: Row, names: Callable[[str], bool], why: Callabl
     for meeting in meetings_naming(books, names)[-_MOST_QUOTED:]:
         is_passed = names("。".join(meeting.sentences))
         said += _("{day} 的会议像是提到了这件事，没有算：{why}。").format(
-            day=meeting.days[0], why=why(meeting) if is_passed else _("没有读到通过，看表决的票数和原话")
+            day=meeting.days[0], why=why(meeting) if is_passed else _("没有读到通过")
         )
+        said += "" if is_passed else _votes(meeting.vote)
         # Minutes in which sums were read are quoted with those.
         if not any(
             one.sums and one.row is row and one.meeting is meeting.row for one in books.once(readings_of)
@@ -33,6 +44,22 @@ def uncounted(books: Books, row: Row, names: Callable[[str], bool], why: Callabl
             words = quoted(books, meeting.text, [row, meeting.row])
             said += _("{day} 的会议原话：「{words}」").format(day=meeting.days[0], words=words)
     return said
+
+
+def lost_vote(vote: Row | None) -> str:
+    """Return the figures of ``vote`` if they defeated the motion."""
+    return _votes(vote) if vote and has_failed(vote) else ""
+
+
+def _votes(vote: Row) -> str:
+    counts = _("，").join(
+        _("{column} {count} 人").format(column=translate_term(column), count=vote.number(column))
+        for column in _COUNTS
+        if vote.number(column) is not None
+    )
+    if has_failed(vote):
+        return _("表决时{counts}，同意的没有超过实到的一半。").format(counts=counts)
+    return counts and _("表决时{counts}。").format(counts=counts)
 
 
 def undecided(books: Books, row: Row, about: str, amount: Decimal | None, day: date) -> str:
@@ -47,7 +74,9 @@ def undecided(books: Books, row: Row, about: str, amount: Decimal | None, day: d
 
     def why(meeting: Meeting) -> str:
         if not is_in_time(meeting, day):
-            return _("早了两年以上，或者晚了四个月以上")
+            return _("早了 {before} 天以上，或者晚了 {after} 天以上").format(
+                before=VALID_FOR.days, after=RATIFIED_WITHIN.days
+            )
         limit = limit_of(meeting, about)[0]
         if amount and limit and amount > limit * OVERRUN:
             return _("读到同意的只有 {amount} 元").format(amount=money(limit))

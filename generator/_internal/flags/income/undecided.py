@@ -25,7 +25,7 @@ from generator._internal.checks.books.wording import subject_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import quoted
 from generator._internal.flags.income.linked import all_links
-from generator._internal.flags.income.uncounted_meetings import undecided
+from generator._internal.flags.income.uncounted_meetings import lost_vote, undecided
 from generator._internal.flags.payments.likeness import PAY
 from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag
 from generator._internal.flags.works.overruns import CHANGE, allowed_price
@@ -125,7 +125,8 @@ class _Undecided(RedFlag):
         if decision.state is DecisionState.NOT_ON_RECORD:
             return _("写到的会议在会议记录里没有找到。") + aside
         if decision.limit is None:
-            return _("写到的 {day} 的会议，记录里没有读到通过了这件事。").format(day=decision.day)
+            said = _("写到的 {day} 的会议，记录里没有读到通过了这件事。").format(day=decision.day)
+            return said + lost_vote(decision.vote)
         said = _("比程序从 {day} 的会议记录里读到的 {limit} 元多。")
         return said.format(day=decision.day, limit=money(decision.limit))
 
