@@ -39,7 +39,8 @@ def addresses(said: Path) -> tuple[str, str]:
 @pytest.mark.slow
 def test_the_demonstration_lets_every_role_in_beside_its_site_and_is_made_once(tmp_path: Path):
     home, said = tmp_path / "demo", tmp_path / "said"
-    with running(started(home), said):
+    command = started(home)
+    with running(command, said):
         site, desk = addresses(said)
 
         assert "yanshi-kouling" in Visitor(desk).get("/sign-in").text
@@ -48,16 +49,30 @@ def test_the_demonstration_lets_every_role_in_beside_its_site_and_is_made_once(t
         assert "青石村" in Visitor(site).get("/qingshi/").text
         assert list((home / "server/county-desk/clones/county-private/content").rglob("*.csv"))
 
-    with running(started(home), said, env=os.environ | {"TZ": "UTC"}):
+    with running(command, said, env=os.environ | {"TZ": "UTC"}):
         site_again, desk = addresses(said)
 
         assert site_again == site
-        assert "正在建立" not in said.read_text("utf-8")
+        assert "正在" not in said.read_text("utf-8")
+        assert "演示已经在运行" in cunwu(*started(home)[1:]).stderr
         assert "· 报账员</a>" in Visitor(desk).post("/sign-in", login="clerk", password="yanshi-kouling").text
         clerk = Visitor(desk)
         clerk.post("/sign-in", demo="clerk")
         signed_in = re.findall(r"\d{4}-\d\d-\d\d \d\d:\d\d", clerk.get("/account").text)[0]
         assert abs(datetime.fromisoformat(f"{signed_in}+08:00") - datetime.now(UTC)) < timedelta(minutes=10)
+
+
+@pytest.mark.soak
+def test_the_demonstration_s_site_moves_with_the_desk_s_port(tmp_path: Path):
+    home, said = tmp_path / "demo", tmp_path / "said"
+    with running(started(home), said):
+        before, _desk = addresses(said)
+
+    with running(started(home), said):
+        site, _desk = addresses(said)
+        page = Visitor(site).get("/qingshi/").text
+
+    assert site != before and f"{site}/" in page and f"{before}/" not in page
 
 
 def test_the_demonstration_leaves_a_real_desk_s_folder_alone(tmp_path: Path):

@@ -20,13 +20,15 @@ from generator._internal.commands.clerk.server_link import link_to_server, servi
 from generator._internal.commands.common_options import china_now
 from generator._internal.config.engine_version import engine_version
 from generator._internal.config.people import EVERYWHERE
-from generator._internal.config.settings import load_settings
+from generator._internal.config.settings import Settings, load_settings
 from generator._internal.desk.accounts.account import AccountRole, AccountState
+from generator._internal.desk.hosting.desk_clones import has_clones
 from generator._internal.desk.web.access_control import AccessControl, free_port
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.county.county_desk import CountyDesk
 from generator._internal.desk.web.county.supervisor_keys import new_key
-from generator._internal.git.init_repository import init_repository
+from generator._internal.git.init_repository import commit_new_files, init_repository
+from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.run_program import run_program
@@ -40,6 +42,7 @@ from generator._internal.scaffold.create_repository import (
 )
 from generator._internal.scaffold.engine_lock import requirement_for
 from generator._internal.scaffold.template_files import shipped_folder
+from generator._internal.system.file_lock import LockTimeoutError, file_lock
 
 PASSWORD = "yanshi-kouling"  # noqa: S105 (the sign-in page shows it)
 _PLACES = {
@@ -51,6 +54,7 @@ _PLACES = {
 }
 # Marks a folder as the demonstration's; it is empty until all is made.
 _MARKER, _COMPLETE = "cunwu-demonstration", b"complete\n"
+_LOCK = "running.lock"
 _SETTINGS, _SAMPLE_LISTS = "site_config/county.yaml", "content_private/"
 
 
@@ -62,20 +66,26 @@ def serve_demonstration(folder: Path, port: int, *, opens_browser: bool) -> None
     if not marker.is_file() and folder.exists() and any(folder.iterdir()):
         raise SetupError(_("{folder} 里有别的东西。请给一个空文件夹").format(folder=folder))
     port = free_port(port, ["127.0.0.1"])
-    address = f"http://127.0.0.1:{port}"
     if not marker.is_file() or marker.read_bytes() != _COMPLETE:
         click.echo(_("正在建立演示县，并发布它的网站；只有第一次要等……"))
         if marker.is_file():
             shutil.rmtree(folder)
         write_repository_files(folder, {_MARKER: b""})
-        _make_county(folder, free_port(port % 65535 + 1, ["127.0.0.1"]))
-        _run("install-server", paths.repository, target, "--no-night", "--desk", address, "--desk-port", port)
+        _make_county(folder, _site_url(port))
+        _install(paths, target, port)
         _run("sync", paths.repository, "--root", folder / "county")
         marker.write_bytes(_COMPLETE)
-    root = link_to_server(paths, paths.home, port)
-    settings = load_settings(root)
-    if not settings.is_demo:
-        raise SetupError(_("{folder} 里不是演示县，不能不凭口令打开").format(folder=root))
+    try:
+        with file_lock(folder / _LOCK, click.echo, seconds=0):
+            _move(folder / "county", paths, target, port)
+            _serve(paths, target, port, opens_browser=opens_browser)
+    except LockTimeoutError:
+        raise SetupError(_("{folder} 里的演示已经在运行").format(folder=folder)) from None
+
+
+def _serve(paths: DeskPaths, target: Path, port: int, *, opens_browser: bool) -> None:
+    root, address = link_to_server(paths, paths.home, port), _address(port)
+    settings = _require_demonstration(root)
     with serving(urlsplit(settings.site_url).port or 0, partial(_SitePage, directory=str(target / CURRENT))):
         _make_accounts(root, paths.home, address)
         click.echo(_("公开的网站在 {address}").format(address=settings.site_url))
@@ -94,17 +104,63 @@ class _SitePage(SimpleHTTPRequestHandler):
         """Log nothing."""
 
 
-def _make_county(folder: Path, site_port: int) -> None:
+def _address(port: int) -> str:
+    return f"http://127.0.0.1:{port}"
+
+
+def _site_url(desk_port: int) -> str:
+    return _address(free_port(desk_port % 65535 + 1, ["127.0.0.1"])) + "/"
+
+
+def _with_setting(settings: bytes, key: str, value: str) -> bytes:
+    return re.sub(f"^{key}: .*", f"{key}: {value}", settings.decode(), flags=re.MULTILINE).encode()
+
+
+def _install(paths: DeskPaths, target: Path, port: int) -> None:
+    _run(
+        "install-server",
+        paths.repository,
+        target,
+        "--no-night",
+        "--desk",
+        _address(port),
+        "--desk-port",
+        port,
+    )
+
+
+def _move(county: Path, paths: DeskPaths, target: Path, port: int) -> None:
+    """Publish the site beside a desk that has another port than before: its pages state their address."""
+    if git_output(paths.repository, "config", "cunwu.deskport") == str(port):
+        return
+    _require_demonstration(county)
+    click.echo(_("端口换了，正在重新发布演示县的网站……"))
+    settings = county / _SETTINGS
+    settings.write_bytes(_with_setting(settings.read_bytes(), "site_url", _site_url(port)))
+    if git_output(county, "status", "--porcelain", _SETTINGS):
+        commit_new_files(county, [settings], _("更换演示网站的端口"))
+    _run("sync", paths.repository, "--root", county)
+    if has_clones(clone := paths.clone_in(paths.home)):
+        _run("sync", "--root", clone)
+    # This keeps the port, so a move that broke off is made again.
+    _install(paths, target, port)
+
+
+def _require_demonstration(root: Path) -> Settings:
+    settings = load_settings(root)
+    if not settings.is_demo:
+        raise SetupError(_("{folder} 里不是演示县，不能不凭口令打开").format(folder=root))
+    return settings
+
+
+def _make_county(folder: Path, site_url: str) -> None:
     """Make the sample county as a real one is: with its lists in a repository of their own."""
     version = engine_version()
     files = county_files(None, EngineVersion(version, requirement_for("", version), ()), "")
     names = [name for name in files if name.startswith(_SAMPLE_LISTS)]
     lists = {f"content/{name.removeprefix(_SAMPLE_LISTS)}": files.pop(name) for name in names}
-    text = files[_SETTINGS].decode()
-    changed = {"site_url": f"http://127.0.0.1:{site_port}/", "private_content": "../county-private/content"}
-    for key, value in changed.items():
-        text = re.sub(f"^{key}: .*", f"{key}: {value}", text, flags=re.MULTILINE)
-    files[_SETTINGS] = text.encode()
+    for key, value in (("site_url", site_url), ("private_content", "../county-private/content")):
+        files[_SETTINGS] = _with_setting(files[_SETTINGS], key, value)
     # The made-up receipts travel as real ones do.
     shutil.copytree(shipped_folder() / "site_config/demo_receipts", folder / "county/receipts")
     write_repository_files(folder / "county-private", lists)
