@@ -156,6 +156,15 @@ def test_a_flag_is_asked_answered_and_closed_in_a_private_file(root: Path):
     assert cunwu("check", cwd=root).stdout == before
 
 
+def test_a_flag_that_opened_again_says_that_it_was_answered_before(root: Path):
+    correct(root, PAPER)
+    written(root, LOG, f"编号,步骤,日期,内容,校验值\n{listed(root)[0]['id']},答复,2026-10-17,记重了,old\n")
+
+    text = said(root)
+
+    assert "答复过，重新打开（编号" in text and "：重新打开 1" in text and "还没有问" not in text
+
+
 def test_an_answer_to_a_flag_that_is_gone_is_kept_with_a_sentence(root: Path):
     answer = ("--answer", "abcdefghjk", "--text", "已经改正")
 

@@ -122,3 +122,17 @@ def test_the_reason_for_a_visit_counts_all_that_is_not_closed_in_the_village():
     first, *_others = next_visits(worklist, [question.village], [question] * 12)
     title = worklist.rules[question.flag.name].title
     assert first.reason.startswith(f"共 12 件事没有了结。先看「{title}」（涉及 29,700 元），还没问。")
+
+
+def test_a_flag_that_opened_again_is_nowhere_called_unasked():
+    worklist = large_worklist()
+    closed = worklist.questions[0]
+    status = FlagLog(
+        {closed.flag.id: tuple(replace(one, digest="old") for one in closed.status.steps)}
+    ).status(closed.flag)
+    pages = pages_of(replace(worklist, questions=[closed._replace(status=status)]))
+
+    text = Parsed(pages.listing(Selection()).content).text
+
+    assert text.count("了结过，重新打开") == 2 and "还没问。" not in text
+    assert "还没问或重新打开" in text

@@ -116,6 +116,19 @@ class FlagStatus(NamedTuple):
         return (today - self.asked_on).days
 
     @property
+    def reopening(self) -> str:
+        """Return what its state is called if it is open although it was answered or closed; else ""."""
+        if self.state is not FlagState.OPEN or not self.old_steps:
+            return ""
+        is_closed = self.old_steps[-1].kind is StepKind.CLOSE
+        return _("了结过，重新打开") if is_closed else _("答复过，重新打开")
+
+    @property
+    def title(self) -> str:
+        """Return its state in words."""
+        return self.reopening or _(STATE_TITLES[self.state])
+
+    @property
     def all_steps(self) -> list[Step]:
         """Return the steps, old ones too, in their order."""
         return sorted((*self.steps, *self.old_steps), key=lambda step: step.turn)

@@ -13,7 +13,7 @@ from typing import TypedDict
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import mask_digits
 from generator._internal.flags.find_flags import red_flags_of
-from generator._internal.flags.flag_log import STATE_TITLES, FlagState, Step
+from generator._internal.flags.flag_log import STATE_TITLES, FlagState, FlagStatus, Step
 from generator._internal.flags.read_flags import CountyFlags
 from generator._internal.formats.cells.damaged_text import spreadsheet_text, without_unseen
 from generator._internal.formats.csv_text import format_csv
@@ -89,12 +89,15 @@ class FlagReport:
 
     def dicts(self) -> Iterator[FlagDict]:
         """Yield the flags as plain values, most money first."""
+        return (flag for flag, _status in self._listed())
+
+    def _listed(self) -> Iterator[tuple[FlagDict, FlagStatus]]:
         red_flags, names = red_flags_of(self.found.config), self._names()
         for flag, status in self.found.flags():
             if not self._is_wanted(flag) or (self.hides_closed and status.state is FlagState.CLOSED):
                 continue
             red_flag = red_flags[flag.name]
-            yield FlagDict(
+            values = FlagDict(
                 flag=flag.name,
                 village=flag.village,
                 file=flag.rows[0].file,
@@ -127,6 +130,7 @@ class FlagReport:
                 ],
                 steps=[_step_dict(step, is_old=step in status.old_steps) for step in status.all_steps],
             )
+            yield values, status
 
     def json(self) -> Iterator[str]:
         """Yield the parts of one list."""
@@ -147,12 +151,12 @@ class FlagReport:
 
     def text(self) -> Iterator[str]:
         """Yield a paragraph for each flag, the notes, and the count."""
-        states: Counter[str] = Counter()
-        for flag in self.dicts():
-            states[flag["state"]] += 1
-            yield without_unseen("\n  ".join(_lines(flag))) + "\n\n"
+        states = Counter({_(title): 0 for title in STATE_TITLES.values()})
+        for flag, status in self._listed():
+            states[_("重新打开") if status.reopening else status.title] += 1
+            yield without_unseen("\n  ".join(_lines(flag, status.title))) + "\n\n"
         yield from (f"{note}\n" for note in self.notes())
-        counts = "，".join(f"{_(title)} {states[s]}" for s, title in STATE_TITLES.items() if states[s])
+        counts = "，".join(f"{title} {count}" for title, count in states.items() if count)
         villages = sum(one.kind in ("village", "community") for one in self.found.villages.values())
         offices = len(self.found.villages) - villages
         summary = (
@@ -267,8 +271,7 @@ def _place(row: RowDict) -> str:
     return f"{row['file']}:{row['line']}" if row["line"] else row["file"]
 
 
-def _lines(flag: FlagDict) -> Iterator[str]:
-    state = _(STATE_TITLES[FlagState(flag["state"])])
+def _lines(flag: FlagDict, state: str) -> Iterator[str]:
     if flag["age"] is not None:
         state = _("{state}，问了 {days} 天").format(state=state, days=flag["age"])
     amount = _("{amount} 元").format(amount=money(Decimal(flag["amount"]))) if flag["amount"] else ""

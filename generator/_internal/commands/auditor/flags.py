@@ -24,7 +24,6 @@ from generator._internal.commands.common_options import (
 )
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.flags.flag_log import (
-    STATE_TITLES,
     FlagLogError,
     Step,
     StepKind,
@@ -157,7 +156,7 @@ def _note(found: CountyFlags, step: Step) -> None:
     log = read_flag_log(village, found.config, found.as_of)
     click.echo(_("已记在 {file}").format(file=found.config.display_path(path)))
     if flag:
-        click.echo(f"{flag.message}\n{_(STATE_TITLES[log.status(flag).state])}")
+        click.echo(f"{flag.message}\n{log.status(flag).title}")
     else:
         is_unsure = bool(found.unseen(village.slug).left_out)
         click.echo(

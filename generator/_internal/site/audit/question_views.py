@@ -75,7 +75,7 @@ class QuestionViews:
             innocent=_(rule.innocent),
             rows=links,
             state=status.state.value,
-            state_title=_(STATE_LABELS[status.state]),
+            state_title=status.reopening or _(STATE_LABELS[status.state]),
             age=self._age(question),
             is_overdue=status.state is FlagState.ASKED
             and (status.age(self._worklist.as_of) or 0) > _ANSWER_DAYS,

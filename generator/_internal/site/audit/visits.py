@@ -68,7 +68,9 @@ def next_visits(
 def _unanswered(worklist: Worklist, question: Question, unclosed: int) -> Visit:
     matter = _matter(worklist, question, unclosed)
     days = question.status.age(worklist.as_of)
-    if question.state is FlagState.OPEN:
+    if question.status.reopening:
+        reason = _("{matter}，{state}。").format(matter=matter, state=question.status.reopening)
+    elif question.state is FlagState.OPEN:
         reason = _("{matter}，还没问。").format(matter=matter)
     elif question.state is FlagState.UNKNOWN:
         reason = _("{matter}，看不到问过、了结过没有。").format(matter=matter)

@@ -103,6 +103,8 @@ class WorklistPages:
         counts = Counter[str](question.state for question in everything)
         counts[""] = len(everything) - counts[FlagState.CLOSED]
         titles = {"": _("没了结的"), **{state.value: _(label) for state, label in STATE_LABELS.items()}}
+        if any(question.status.reopening for question in everything):
+            titles[FlagState.OPEN] = _("还没问或重新打开")
         unknown = counts[FlagState.UNKNOWN]
         if not unknown and selection.state != FlagState.UNKNOWN:
             del titles[FlagState.UNKNOWN]

@@ -42,7 +42,7 @@ class DeskAddresses(Addresses):
     def button(self, question: Question) -> Link | None:
         """Return the next step."""
         titles = {
-            FlagState.OPEN: _("去问村里"),
+            FlagState.OPEN: _("再问村里") if question.status.reopening else _("去问村里"),
             FlagState.ASKED: _("催或记答复"),
             FlagState.ANSWERED: _("了结或追问") if self._may_close else _("追问"),
         }

@@ -186,7 +186,7 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
         note,
         action=f"{to.village(village.slug)}/{flag}",
         is_hidden=is_hidden,
-        is_asked=question is not None and question.state is not FlagState.OPEN,
+        is_asked=question is not None and bool(question.status.all_steps),
     )
 
 
