@@ -105,6 +105,8 @@ class SummaryDetails(NamedTuple):
     news: Sequence[CorrectionNews] = ()
     per_household: Sequence[HouseholdFigure] = ()
     books: Sequence[NewestBooks] = ()
+    # The number of records with a binding due date whose posting is not in the register.
+    undated: int = 0
 
 
 _LISTS = {

@@ -53,8 +53,12 @@ def write_portal(
     ``worklist`` is the content with which the audit site opens.
     """
     unbuilt = (f"{village.slug} {village.leftovers}" for village in villages if village.leftovers)
+    failed = [village for village in county.villages if village.slug in context.unbuilt]
     summaries = digest_of(
-        context.setup, repr(county.townships), *(village.summary for village in villages), *unbuilt
+        context.setup,
+        repr((county.townships, [(one.slug, one.name) for one in failed])),
+        *(village.summary for village in villages),
+        *unbuilt,
     )
     roots, day = digest_of("".join(village.root for village in villages)), context.as_of.isoformat()
     # Downloads hold the records themselves.
@@ -91,7 +95,7 @@ def write_portal(
         for village in villages
     ]
     aggregates = AggregateCache(cache, partial(digest_of_villages, context.setup))
-    renderer = PortalRenderer(config, county.townships, unpacked, context, aggregates.remember)
+    renderer = PortalRenderer(config, county.townships, unpacked, context, aggregates.remember, failed)
     results = []
     for name in stale:
         groups, downloads = renderer.portal() if name == PORTAL else (renderer.board(worklist), {})

@@ -14,7 +14,7 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import use_language
 from generator._internal.messages.languages import Language
 from generator._internal.model.site import File, Page, Site, page_path
-from generator._internal.model.village import Township
+from generator._internal.model.village import Township, Village
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.reports.village_summaries import VillageSummary, digest_of_villages
 from generator._internal.site.audit.audit_site import audit_plan
@@ -39,10 +39,11 @@ class PortalRenderer:
         summaries: Sequence[VillageSummary],
         context: PortalContext,
         remember: Remember,
+        unbuilt: Sequence[Village],
     ) -> None:
         root = config.root
         self._config, self._townships, self._summaries = config, townships, summaries
-        self._context, self._remember = context, remember
+        self._context, self._remember, self._unbuilt = context, remember, unbuilt
         self._page_renderer = PageRenderer(root, config.settings, context.cache, context.setup)
         self._renderer = Renderer(root / "site_config" / "theme", context.cache)
 
@@ -58,6 +59,7 @@ class PortalRenderer:
             downloads,
             reading_pages(),
             self._remember,
+            self._unbuilt,
         )
         groups = [
             self._group(page_group, site, language)

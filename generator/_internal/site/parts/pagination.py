@@ -10,7 +10,7 @@ from generator._internal.reports.village_summaries import VillageSummary
 
 # A longer list is too long to scroll through on a phone.
 MAX_VILLAGES_ON_ONE_PAGE = 100
-_VILLAGES = ("village", "community")
+VILLAGE_KINDS = ("village", "community")
 _COUNTY_DIGITS = 6
 
 T = TypeVar("T")
@@ -18,7 +18,7 @@ T = TypeVar("T")
 
 def villages_of(summaries: Sequence[VillageSummary]) -> list[VillageSummary]:
     """Return the summaries of villages and communities, without offices."""
-    return [summary for summary in summaries if summary.kind in _VILLAGES]
+    return [summary for summary in summaries if summary.kind in VILLAGE_KINDS]
 
 
 def is_paged(summaries: Sequence[VillageSummary]) -> bool:

@@ -17,7 +17,7 @@ from generator._internal.messages import _, translate_term
 from generator._internal.messages.languages import SOURCE, Language
 from generator._internal.messages.translate import current_language
 from generator._internal.model.site import File, NavEntry, Page, Site
-from generator._internal.model.village import Township
+from generator._internal.model.village import Township, Village
 from generator._internal.reports.village_summaries import VillageSummary
 from generator._internal.site.cached_parts import (
     CachedPageGroup,
@@ -48,7 +48,7 @@ from generator._internal.site.localised_sites import (
     with_language_prefix,
 )
 from generator._internal.site.parts.links import ListLink, MenuEntry
-from generator._internal.site.parts.pagination import is_paged, township_titles, villages_of
+from generator._internal.site.parts.pagination import VILLAGE_KINDS, is_paged, township_titles, villages_of
 from generator._internal.site.parts.pinyin import letter_of, order_of, typed
 from generator._internal.site.parts.qr_code import qr_svg
 from generator._internal.site.portal.desk_tutorial_page import how_page, how_pictures
@@ -107,6 +107,7 @@ def portal_plan(
     readings: Mapping[str, Page],
     remember: Remember = without_cache,
     main: TitlesOf | None = None,
+    unbuilt: Sequence[Village] = (),
 ) -> tuple[Site, tuple[CachedPageGroup, ...]]:
     """Return the portal without pages and with empty feeds, and the page groups that render its content.
 
@@ -114,7 +115,7 @@ def portal_plan(
     titles (``titles_file``). ``main`` is given outside the main language and returns the main language's
     list; the plan then has only the files with translated text. ``downloads`` are the county-wide files, if
     any. ``readings`` hold the villagers' chapter of the manual by language, and are looked up only when a
-    page needs them.
+    page needs them. ``unbuilt`` are the villages that failed or were withheld in this build.
     """
     nav = _nav(townships, summaries)
     grouped = by_township(villages_of(summaries))
@@ -122,6 +123,12 @@ def portal_plan(
         remember(f"households {folder}", villages, households_digest) for folder, villages in grouped.items()
     ]
     is_compared = any(compared)
+    stale = {
+        folder: {
+            one.slug: one.name for one in unbuilt if one.township == folder and one.kind in VILLAGE_KINDS
+        }
+        for folder in grouped
+    }
     entries = partial(_home_entries, config, summaries, readings, downloads, is_compared=is_compared)
     page_groups = [
         CachedPageGroup("pages", nav, partial(_static_pages, config, renderer, readings)),
@@ -134,8 +141,8 @@ def portal_plan(
         *(
             CachedPageGroup(
                 f"township {township.folder}",
-                (nav, township),
-                partial(township_pages, township, grouped[township.folder], renderer),
+                (nav, township, stale[township.folder]),
+                partial(township_pages, township, grouped[township.folder], renderer, stale[township.folder]),
                 grouped[township.folder],
             )
             for township in townships
@@ -169,6 +176,7 @@ def portal_plans(
     downloads: Downloads,
     readings: Mapping[str, Page],
     remember: Remember,
+    unbuilt: Sequence[Village],
 ) -> tuple[tuple[Language | None, Site, tuple[CachedPageGroup, ...]], ...]:
     """Return the portal's plan in each language of the county, the main one with the files first.
 
@@ -183,7 +191,16 @@ def portal_plans(
         main = titles("") if prefix else None
         localised = renderer.below(prefix) if prefix else renderer
         site, planned = portal_plan(
-            config, townships, summaries, localised, titles(prefix), downloads, readings, remembered, main
+            config,
+            townships,
+            summaries,
+            localised,
+            titles(prefix),
+            downloads,
+            readings,
+            remembered,
+            main,
+            unbuilt,
         )
         page_groups.append(
             tuple(_prefixed_group(page_group, prefix) for page_group in planned) if prefix else planned

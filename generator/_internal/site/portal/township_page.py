@@ -5,11 +5,12 @@ It is a page of the portal, made from summaries, so that a change in a village r
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
+from generator._internal.checks.calendar.obligations import ObligationStatus
 from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.period import Period
 from generator._internal.model.site import Page
@@ -29,6 +30,7 @@ from generator._internal.site.year.entry_remarks import moved_remarks
 from generator._internal.site.year.ledger_charts import in_yuan, is_in_money
 
 _MOST_LATE = 3
+_REGISTERED = (ObligationStatus.ON_TIME, ObligationStatus.POSTED, ObligationStatus.NIL, ObligationStatus.HELD)
 
 
 class VillageCard(NamedTuple):
@@ -72,21 +74,49 @@ def total_of(books: Sequence[NewestBooks], figure: str) -> Decimal:
 
 
 def township_pages(
-    township: Township, villages: Sequence[VillageSummary], renderer: Renderer
+    township: Township, villages: Sequence[VillageSummary], renderer: Renderer, unbuilt: Mapping[str, str]
 ) -> Iterator[LazyPage]:
-    """Yield the page with the figures of a township's ``villages``."""
+    """Yield the page with the figures of a township's ``villages``.
+
+    ``unbuilt`` names by slug those that could not be built now: their summary is an earlier one, or missing.
+    """
     url, title = township_figures_url(township.folder), _("{township}各村的账").format(township=township.name)
     cards, late, corrected = [], [], []
+    doubts = {slug: (name, _("网页这次没有更新，不知道现在的情况")) for slug, name in unbuilt.items()}
     for village in villages:
-        cards.append(_card(village))
+        card = _card(village)
+        if village.slug in unbuilt:
+            card = card._replace(lines=(*card.lines, doubts[village.slug][1]))
+        elif doubt := _doubt(village):
+            doubts[village.slug] = village.name, doubt
+        cards.append(card)
         if village.details.late:
             late.append(_late_line(village))
         if village.details.corrected:
             corrected.append(ListLink(village.name, _("更正记录"), None, f"{village.slug}/corrections/"))
     content = renderer.content(
-        "township.html.j2", url, title=title, cards=cards, anchor=PUNCTUALITY, late=late, corrected=corrected
+        "township.html.j2",
+        url,
+        title=title,
+        cards=cards,
+        anchor=PUNCTUALITY,
+        late=late,
+        corrected=corrected,
+        doubts=list(doubts.values()),
+        has_others=any(village.slug not in doubts for village in villages),
     )
     return made_of([Page(url, title, title, content, section=f"{township.folder}/")])
+
+
+def _doubt(village: VillageSummary) -> str:
+    """Return why a village may be late although nothing of it is marked so; else ""."""
+    details = village.details
+    if details.undated:
+        return ngettext("有 {count} 份没有登记张贴的日子，看不出是否按时", details.undated).format(
+            count=details.undated
+        )
+    is_known = village.is_closed or details.late or any(details.counts.get(state) for state in _REGISTERED)
+    return "" if is_known else _("还没有登记过张贴")
 
 
 def _late_line(village: VillageSummary) -> ListLink:
