@@ -19,6 +19,7 @@ disclosure:
   cadence: yearly
   applies_to: [township]
   basis: {}
+  in_force: {from: 施行日, to: 截止日}
   answers:
     summary:
       asked: [代办事项有哪些, 代办有没有经费]

@@ -20,6 +20,7 @@ disclosure:
   cadence: yearly
   applies_to: [village, community]
   basis: {village: [VC18-30, VC25-35], community: [RC25-34]}
+  in_force: {to: 届满日}
   answers:
     summary:
       asked: [院落谁在牵头, 有哪些自治小组]

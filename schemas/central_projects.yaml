@@ -23,6 +23,7 @@ disclosure:
   cadence: yearly
   applies_to: [county]
   basis: {}
+  in_force: {from: 开始日}
   answers:
     summary:
       asked: [中央财政项目有哪些, 中央拨了多少钱]

@@ -21,6 +21,7 @@ disclosure:
   cadence: standing
   applies_to: [village]
   basis: {village: [VC18-30, VC25-35]}
+  in_force: {to: 有效期止}
   answers:
     summary:
       asked: [集体经济组织登记了没有, 集体有多少成员, 一共多少股]

@@ -24,6 +24,7 @@ disclosure:
   cadence: yearly
   applies_to: [community, township, county]
   basis: {community: [RC25-34]}
+  in_force: {from: 周期起}
   answers:
     summary:
       asked: [社区营造花了多少钱, 社区营造办了什么]

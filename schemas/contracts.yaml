@@ -41,6 +41,7 @@ disclosure:
     done: 已收
     of: 本年应收
     steps: {决议: 开会决定, 签订日: 签合同, 开始日: 开始, 到期日: 到期}
+  in_force: {from: 开始日, to: 到期日, ended: {状态: [已到期, 已终止]}}
   answers:
     all:
       asked: [村里有哪些合同, 承包费一共多少钱, 承包费一年收多少钱, 承包费收了多少钱, "{year}年承包费收了多少钱", 租金收齐没有, 集体的东西都包给谁了]
@@ -64,7 +65,6 @@ disclosure:
         also:
           - {where: {关系: [村干部, 村干部近亲属]}, say: "{关系}"}
           - {having: 欠收, say: "还有 {欠收}没有收到"}
-        qualifiers: [{where: {状态: [已到期, 已终止]}, say: "{状态}"}]
     contract:
       question: "{标的}包给谁了，多少钱，交了没有？"
       asked: ["{标的}包给谁了", "{标的}是谁承包的", "谁承包了{标的}", "{标的}多少钱", "{标的}租金多少钱", "{标的}一年多少钱", "{标的}一年租金多少钱", "{标的}承包费交了没有", "{标的}什么时候到期"]
@@ -82,7 +82,6 @@ disclosure:
         - {where: {状态: [已到期, 已终止]}, say: "合同{状态}。"}
       remark: 这里只算本年的；以前年度的旧欠，看「债权债务」和「应收款」。
       heading: 年租金
-      ended: [{where: {状态: [已到期, 已终止]}, say: "{状态}"}]
       figure: 年租金
     arrears:
       question: 谁的承包费还没有交齐？
@@ -94,7 +93,7 @@ disclosure:
       remark: 这里只算本年的；以前年度的旧欠，看「债权债务」和「应收款」。
       heading: "{year} 年还没有收到"
       figure: "欠收:sum"
-      lines: {title: 该向谁收, by: 合同号, figure: 欠收, note: "{承包方}", label: "{标的}", qualifiers: [{where: {状态: [已到期, 已终止]}, say: "{状态}"}]}
+      lines: {title: 该向谁收, by: 合同号, figure: 欠收, note: "{承包方}", label: "{标的}"}
     relatives:
       question: 有没有包给干部或者干部亲属的？
       asked: [干部亲戚包了什么, 有没有干部自己承包, 承包的人和干部有没有关系]
@@ -106,7 +105,7 @@ disclosure:
         - {where: {关系: [村干部]}, say: "{标的:list}的承包方是{关系}，见合同 {合同号:list}。"}
         - {where: {关系: [村干部近亲属]}, say: "{标的:list}的承包方是{关系}，见合同 {合同号:list}。"}
       none: 没有一份合同写明承包方是村干部或者近亲属。
-      lines: {title: 包给谁，一年多少钱, by: 合同号, figure: 年租金, note: "{承包方}", label: "{标的}", qualifiers: [{where: {状态: [已到期, 已终止]}, say: "{状态}"}]}
+      lines: {title: 包给谁，一年多少钱, by: 合同号, figure: 年租金, note: "{承包方}", label: "{标的}"}
   laws:
     product: {of: [数量, 单价], is: 年租金}
     sums: {rules: [{is: 欠收, of: [本年应收], less: [已收]}]}

@@ -19,6 +19,7 @@ disclosure:
   cadence: yearly
   applies_to: [county]
   basis: {}
+  in_force: {from: 施行日}
   answers:
     summary:
       asked: [给企业减免了多少收费, 涉企收费降了多少]

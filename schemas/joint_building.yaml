@@ -19,6 +19,7 @@ disclosure:
   cadence: yearly
   applies_to: [community]
   basis: {community: [RC25-34]}
+  in_force: {ended: {状态: [已退回]}}
   answers:
     summary:
       asked: [共建单位办了什么, 认领的事办成没有]

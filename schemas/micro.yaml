@@ -42,6 +42,7 @@ disclosure:
   applies_to: [village, community]
   basis: {village: [VC18-30, VC25-35], community: [RC25-34]}
   document: true
+  in_force: {part: 微项目, ended: {结果: [已取消]}}
   answers:
     summary:
       asked: [微项目办了哪些事, 微项目花了多少钱]

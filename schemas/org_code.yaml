@@ -19,6 +19,7 @@ disclosure:
   cadence: standing
   applies_to: [village, community]
   basis: {village: [VC18-30, VC25-13, VC25-35], community: [RC25-34]}
+  in_force: {to: 有效期止, ended: {状态: [已换发]}}
   answers:
     summary:
       question: 统一社会信用代码是多少？

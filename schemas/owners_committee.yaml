@@ -21,6 +21,7 @@ disclosure:
   cadence: yearly
   applies_to: [community]
   basis: {community: [RC25-34]}
+  in_force: {to: 届满日}
   answers:
     summary:
       asked: [小区有没有业委会, 哪些小区成立了业委会]

@@ -25,6 +25,7 @@ disclosure:
   cadence: yearly
   applies_to: [township, county]
   basis: {}
+  in_force: {from: 开始日}
   answers:
     summary:
       asked: [政府购买了哪些服务, 购买服务花了多少钱]

@@ -34,6 +34,7 @@ disclosure:
   cadence: standing
   applies_to: [village, community]
   basis: {village: [VC18-30, VC25-18, VC25-35], community: [RC25-17, RC25-34]}
+  in_force: {part: 名单, from: 任职日, to: 届满日}
   answers:
     all:
       asked: [村干部有哪些人, 村干部名单, 两委班子都有谁, 现在谁当干部, 村干部都有谁, 有几个干部, 干部有几人]

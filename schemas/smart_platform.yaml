@@ -21,6 +21,7 @@ disclosure:
   cadence: yearly
   applies_to: [township, county]
   basis: {}
+  in_force: {to: 到期日}
   answers:
     summary:
       asked: [智慧平台花了多少钱]

@@ -24,6 +24,7 @@ disclosure:
   cadence: yearly
   applies_to: [county]
   basis: {}
+  in_force: {ended: {状态: [终止]}}
   answers:
     summary:
       asked: [社工项目花了多少钱, 社工项目付了多少]

@@ -35,6 +35,7 @@ disclosure:
   cadence: yearly
   applies_to: [village, community]
   basis: {village: [VC18-32, VC18-30, VC25-37, VC25-35], community: [RC25-36, RC25-34]}
+  in_force: {from: 任期起, to: 任期止}
   answers:
     summary:
       asked: [监委会有几个人, 谁在监督村里的账]

@@ -18,6 +18,7 @@ disclosure:
   cadence: yearly
   applies_to: [village, community]
   basis: {village: [VC18-30, VC25-35], community: [RC25-34]}
+  in_force: {from: 任职日}
   answers:
     summary:
       asked: [有哪些监督员, 监督员提了多少意见]

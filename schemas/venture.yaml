@@ -30,6 +30,7 @@ disclosure:
   cadence: event
   applies_to: [community, township, county]
   basis: {community: [RC25-34]}
+  in_force: {part: 项目, ended: {进度: [已终止]}}
   answers:
     summary:
       asked: [公益创投给了谁, 公益创投有多少钱]

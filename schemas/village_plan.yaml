@@ -39,6 +39,7 @@ disclosure:
   cadence: event
   applies_to: [village, community]
   basis: {village: [VC18-24, VC18-30, VC25-28, VC25-35], community: [RC25-29, RC25-34]}
+  in_force: {from: 起, to: 止}
   answers:
     summary:
       asked: [村里以后打算做什么, 发展规划, 这几年有什么计划]

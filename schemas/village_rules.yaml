@@ -42,6 +42,7 @@ disclosure:
   cadence: standing
   applies_to: [village, community]
   basis: {village: [VC18-27, VC25-31], community: [RC25-34]}
+  in_force: {from: 施行日期}
   answers:
     summary:
       asked: [村规民约是哪天通过的, 村规民约有几条]

@@ -2,20 +2,26 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date
 
 import pytest
 import yaml
 
 from generator._internal.config.county_config import load_config
+from generator._internal.model.village import Township
 from generator._internal.site.answers.village_answers import item_answers, resource_answers, village_answers
 from generator._internal.site.entitlement.calculator import calculator_of, current_standards
+from generator._internal.site.portal.township_page import township_pages
+from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.category_rows import category_rows
 from generator._internal.site.village.thing_links import item_things
 from generator._internal.site.village_data import VillageData
-from tests.support.pages.answers import PLAN, PROJECTS
+from tests.support.pages.answers import PLAN, PROJECTS, answers, put
 from tests.support.pages.drawing import LEDGER, SmallCounty, open_village, page_at
 from tests.support.pages.parsing import Parsed
+from tests.support.pages.summaries import packed
+from tests.support.sample import ROOT
 
 NOT_YET = "现在还没有到"
 project = "{},村集体,{},600,,,,某队,600,,100,,,,施工中,\n".format
@@ -87,3 +93,131 @@ def test_reminders_and_calculators_name_the_plan_or_its_only_group(county: Small
 
     for card, group in zip(cards, ("三组", "五组"), strict=True):
         assert card.title.endswith(group + end) and f"每份 50 元（{group}{end}" in home
+
+
+def lease(key: str, name: str, days: str, money: str = "900,900,0", state: str = "执行中") -> str:
+    return f"{key},村集体,{name},某户,无,,,{days},,,,900,,{money},,{state},,"
+
+
+def meeting(county: SmallCounty, when: str, subject: str, decision: str) -> None:
+    vote = {
+        "会议": "村民代表会议",
+        "日期": when,
+        "应到": "40",
+        "实到": "38",
+        "同意": "38",
+        "反对": "0",
+        "弃权": "0",
+    }
+    head = {"议题": subject, "类别": "其他", "会议日": when, "公布日": when, "主持": "主任", "决议": decision}
+    county.put(f"meeting/{when}.yaml", yaml.safe_dump({**head, "表决": [vote]}, allow_unicode=True))
+
+
+def test_a_list_says_which_of_its_leases_do_not_hold_today(county: SmallCounty):
+    put(
+        county,
+        "contracts/2026",
+        lease("1", "仓库", "2027-01-01,2031-12-31"),
+        lease("2", "果园", "2027-01-01,2031-12-31", state="已终止"),
+        lease("3", "门面", "2020-01-01,2026-03-31", state=""),
+        lease("4", "鱼塘", "2026-01-01,2028-12-31"),
+    )
+    labels = ["仓库（2027 年 1 月 1 日才开始）", "果园（已终止）", "门面（到期日已过）", "鱼塘"]
+
+    said = answers(county, "contracts")
+    notes = {one.title: one.note for one in item_things(county.book(), "contracts")}
+
+    assert [line.label for line in said["all"].lines] == labels
+    assert f"{labels[0]}、{labels[1]}也算在里面。" in said["all"].in_short
+    assert said["contract/1"].heading == "年租金（2027 年 1 月 1 日才开始）"
+    assert next(name for name in said if "/" in name) == "contract/4"
+    assert notes["仓库"].startswith("2027 年 1 月 1 日才开始") and "到期日已过" in notes["门面"]
+
+
+def test_a_lease_holds_from_its_first_day_and_its_pages_await_that_day(county: SmallCounty):
+    put(county, "contracts/2026", lease("1", "仓库", "2026-12-01,2031-12-31"))
+    before, then = county.book(date(2026, 11, 30)), county.book(date(2026, 12, 1))
+
+    assert NOT_YET in item_answers(before, "contracts")[0].in_short and date(2026, 12, 1) in before.awaited
+    assert "才开始" not in repr(item_answers(then, "contracts"))
+
+
+@pytest.mark.parametrize(
+    ("year", "name"), [(2026, "二组鱼塘"), (2025, "二组鱼塘"), (2026, "二组鱼塘（原合同）")]
+)
+def test_a_lease_s_answer_names_the_arrears_of_the_one_before(county: SmallCounty, year: int, name: str):
+    old = lease("2021-01", name, "2021-01-01,2025-12-31", "900,200,", "已到期")
+    new = [lease("2026-01", "二组鱼塘", "2026-01-01,2030-12-31"), lease("9", "果园", ",")]
+    put(county, "contracts/2026", *new, *[old][: year == 2026])
+    put(county, "contracts/2025", old)
+
+    said = answers(county, "contracts")
+
+    owed = f"{year}年的表里，「{name}」（合同 2021-01）还有 700 元没有结清"
+    assert owed in said["contract/2026-01"].in_short
+    assert "700" in said["arrears"].in_short and "700" not in said["contract/9"].in_short
+
+
+@pytest.mark.parametrize(
+    ("subject", "decision", "is_named"),
+    [
+        ("路灯不装了", "三组路灯暂缓。", True),
+        ("年中事项", "撤销 3 月 2 日会议的决定。", True),
+        ("三组安装路灯", "同意 20 盏。", True),
+        ("年中事项", "项目 2026-07 的预算定为 9000 元。", True),
+        ("保洁员工资", "调整为每月 900 元。", False),
+        ("五组安装路灯", "预算调整为 9000 元。", False),
+        ("五组路灯电费", "同意从村集体列支。", False),
+    ],
+)
+def test_a_decision_names_the_later_meeting_that_may_have_changed_it(
+    county: SmallCounty, subject: str, decision: str, is_named: bool
+):
+    meeting(county, "2026-03-02", "三组安装路灯", "同意装 30 盏（项目 2026-07）。")
+    meeting(county, "2026-06-09", subject, decision)
+    book = county.book()
+
+    first, second = (resource_answers(book, one)[0].in_short for one in book.items["meeting"])
+
+    assert (f"2026 年 6 月 9 日「{subject}」" in first) == is_named
+    assert "可能变了" not in second
+
+
+def test_a_term_of_office_that_has_run_out_is_said_to_have(county: SmallCounty):
+    path = min((ROOT / "content/qingxi/qingshi/roster").glob("*.yaml"))
+    county.put(f"roster/{path.name}", path.read_text("utf-8"))
+
+    said = item_answers(county.book(date(2040, 1, 1)), "roster")
+
+    assert all("届满日已经过了" in one.in_short for one in said if one.name in ("all", "post/主任"))
+    assert said[0].name == "all"
+
+
+def test_a_notice_s_own_date_is_no_day_to_remember(county: SmallCounty):
+    notice = "标题: {}\n日期: '{}'\n发布: 村委会\n正文: 请知悉。\n"
+    county.put("notice/2026-10-01.yaml", notice.format("医保缴费", "2026-10-01") + "截止日: '2026-10-20'\n")
+    county.put("notice/2026-10-12.yaml", notice.format("森林防火", "2026-10-12"))
+
+    home = county.site(date(2026, 10, 15)).pages[0].content
+
+    assert re.findall('data-when="(.*?)"', home) == ["10 月 20 日截止", "另有通知"]
+
+
+@pytest.mark.parametrize(
+    ("fields", "unbuilt", "doubt"),
+    [
+        ({"counts": {"on-time": 3}}, {"b": "乙村"}, "这次没有更新"),
+        (None, {"b": "乙村"}, "这次没有更新"),
+        ({"counts": {"due": 3}}, {}, "还没有登记过张贴"),
+        ({"counts": {"on-time": 3}, "undated": 2}, {}, "有 2 份没有登记张贴的日子"),
+    ],
+)
+def test_a_township_vouches_for_no_village_of_which_it_does_not_know(fields, unbuilt, doubt: str):
+    villages = [packed(slug="a", name="甲村", counts={"on-time": 3})]
+    villages += [packed(slug="b", name="乙村", **fields)] if fields else []
+    renderer = Renderer(ROOT / "site_config" / "theme")
+
+    [(_url, make)] = township_pages(Township("yunxi", "云溪镇", ""), villages, renderer, unbuilt)
+    text = Parsed(make().content).text.partition("没有按时公开的")[2]
+
+    assert "乙村" in text and doubt in text and "其余的村没有逾期或迟公开的。" in text

@@ -40,6 +40,18 @@ class RowChoice:
     number: str = ""
 
 
+class InForce(NamedTuple):
+    """When a row of the table, or of the list ``part``, holds: from the day in ``first`` to that in ``last``.
+
+    It does not with one of the words of ``ended`` in one of its columns.
+    """
+
+    part: str
+    first: str
+    last: str
+    ended: Mapping[str, tuple[str, ...]]
+
+
 class Sentence(NamedTuple):
     """A sentence with placeholders, and what is said instead (``none``) if provably no row is chosen."""
 

@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any, ClassVar, NamedTuple, Protocol, Self, TypeVar
 
-from generator._internal.model.answer_rule import AnswerRule
+from generator._internal.model.answer_rule import AnswerRule, InForce
 from generator._internal.model.receipt import ROLE
 
 LAYOUTS = (
@@ -235,6 +235,7 @@ class DisclosureItem:
     answers: tuple[AnswerRule, ...] = ()
     entitlement: EntitlementRule | None = None
     guides: tuple[Guide, ...] = ()
+    in_force: InForce | None = None
     _parsed: dict[type, tuple[Any, ...]] = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __reduce__(self) -> tuple[type, tuple[object, ...]]:

@@ -16,6 +16,7 @@ from generator._internal.model.answer_rule import (
     TITLE,
     YEAR,
     AnswerRule,
+    InForce,
     LinesRule,
     RowChoice,
     Sentence,
@@ -48,6 +49,25 @@ _LEDGER_PLACEHOLDERS = ("when", "category", "entity", "account")
 def load_answers(disclosure: Section, item: DisclosureItem) -> tuple[AnswerRule, ...]:
     """Return the answers that ``item`` declares, in their order; raises SetupError naming file and key."""
     return tuple(_rule(name, section, item) for name, section in disclosure.section("answers").entries())
+
+
+def load_in_force(disclosure: Section, item: DisclosureItem) -> InForce | None:
+    """Return when a row of ``item`` holds, if it says so; raises SetupError naming file and key."""
+    if "in_force" not in disclosure:
+        return None
+    if item.is_private:
+        disclosure.fail(_("列个人的项目（private: true）不写这一条"), "in_force")
+    section = disclosure.section("in_force")
+    schema = _schema(item, rows := _part(section, item))
+    days = {key: section.text(key, "") for key in ("from", "to")}
+    for key, name in days.items():
+        if name and _column(section, key, schema, name).type != "date":
+            section.fail(_("没有「{key}」这一列日期").format(key=name), key)
+        if name:
+            _printable(section, key, item, schema.field_named(name))
+    ended = _words(section.section("ended"), item, schema)
+    section.close()
+    return InForce(rows.part, days["from"], days["to"], ended)
 
 
 def _rule(name: str, section: Section, item: DisclosureItem) -> AnswerRule:
@@ -132,11 +152,15 @@ def _lines(section: Section, item: DisclosureItem, inherited: RowChoice, each: s
     return lines
 
 
-def _choice(section: Section, item: DisclosureItem, part: str = "") -> RowChoice:
+def _part(section: Section, item: DisclosureItem, part: str = "") -> RowChoice:
     rows = RowChoice(section.text("part", part))
     if rows.part and rows.part not in item.parts:
         section.fail(_("没有「{key}」这一列").format(key=rows.part), "part")
-    schema, written = _schema(item, rows), section.section("where")
+    return rows
+
+
+def _words(written: Section, item: DisclosureItem, schema: TableSchema) -> dict[str, tuple[str, ...]]:
+    """Return for each column the words that choose a row."""
     where = {name: written.texts(name) for name in written.names()}
     for name, words in where.items():
         column = _column(written, name, schema, name)
@@ -144,6 +168,12 @@ def _choice(section: Section, item: DisclosureItem, part: str = "") -> RowChoice
         for word in words or ("",):
             if not _can_hold(column, word):
                 written.fail(_("「{column}」这一列没有「{word}」").format(column=name, word=word), name)
+    return where
+
+
+def _choice(section: Section, item: DisclosureItem, part: str = "") -> RowChoice:
+    schema = _schema(item, rows := _part(section, item, part))
+    where = _words(section.section("where"), item, schema)
     having, this_year = section.text("having", ""), section.text("this_year", "")
     if having and not _column(section, "having", schema, having).is_numeric:
         section.fail(_("没有「{key}」这一列数字").format(key=having), "having")

@@ -11,7 +11,7 @@ from itertools import pairwise
 from pathlib import Path
 from typing import Any
 
-from generator._internal.config.catalogue.answer_rules import load_answers
+from generator._internal.config.catalogue.answer_rules import load_answers, load_in_force
 from generator._internal.config.catalogue.entitlements import load_entitlement
 from generator._internal.config.catalogue.forbidden_columns import (
     NAMES_AFTER,
@@ -200,7 +200,7 @@ def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]
     )
     if item.valid_from and item.valid_to and item.valid_from > item.valid_to:
         disclosure.fail(_("早于 valid_from"), "valid_to")
-    item = replace(item, answers=load_answers(disclosure, item))
+    item = replace(item, answers=load_answers(disclosure, item), in_force=load_in_force(disclosure, item))
     names.close()
     disclosure.close()
     section.close()

@@ -39,15 +39,17 @@ from generator._internal.site.answers.caveats import (
 from generator._internal.site.answers.fewer_rows import unsaid_conditions, with_conditions
 from generator._internal.site.answers.figures import Figure, Rows, change, figure_of, number
 from generator._internal.site.answers.group_rates import as_average, averaged_column
+from generator._internal.site.answers.in_force import shared_standing, standing_remarks
+from generator._internal.site.answers.later_meetings import meeting_remarks
 from generator._internal.site.answers.later_notices import deadline_remarks, lapse_of
 from generator._internal.site.answers.named_persons import lists_persons
+from generator._internal.site.answers.other_arrears import other_arrears
 from generator._internal.site.answers.other_records import other_records, record_name, some_of
 from generator._internal.site.answers.other_rows import (
     earlier_others,
     is_of_each_row,
     of_one_row,
     other_kinds,
-    run_out,
 )
 from generator._internal.site.answers.remainders import (
     UNPAID,
@@ -128,7 +130,7 @@ class DeclaredAnswer:
         if not self._can_say(self._rule.sentences[0].rows):
             return
         groups = self._groups(self._resource, self._rule.sentences[0].rows)
-        for key in sorted(groups, key=lambda key: bool(self._phrases(self._rule.ended, groups[key]))):
+        for key in sorted(groups, key=lambda key: bool(self._ended(groups[key]))):
             if key is not None and (answer := self._answer(key)) is not None:
                 yield answer
 
@@ -176,13 +178,15 @@ class DeclaredAnswer:
         self._remarks += earlier_others(first, rows) if not is_of_each_row(rule, first, rows) else ()
         if not rows.rows and (table := self._groups(resource, first.rows).get(key)):
             self._remarks += other_kinds(first.rows, table, resource.period.end.year)
-        self._remarks += run_out(self._village, resource, rows)
+        self._remarks += standing_remarks(self._village, resource, first, rows, sentence)
+        self._remarks += other_arrears(self._village, resource, rule, rows)
+        self._remarks += meeting_remarks(self._village, resource)
         self._remarks += other_events(self._village, resource)
         self._remarks += other_records(self._village, resource, rule)
         self._remarks += deadline_remarks(self._village, resource)
         if rule.remark:
             self._remarks.append(translate_term(rule.remark))
-        item_url, ended = self._village.item_url(resource.item.name), self._phrases(rule.ended, rows)
+        item_url, ended = self._village.item_url(resource.item.name), self._ended(rows)
         ways = (question or translate_term(resource.item.question), *filter(None, asked))
         start = (self._standing(first.rows)[0] if is_over_year else resource).period.start
         return Answer(
@@ -208,6 +212,12 @@ class DeclaredAnswer:
             shares=self._shares,
             note=note,
         )
+
+    def _ended(self, rows: Rows) -> list[str]:
+        """Return the words which say that the rows of an answer do not hold today."""
+        rule, part = self._rule, self._rule.sentences[0].rows.part
+        standing = shared_standing(self._village, self._resource, part, rows) if rule.each else ()
+        return list(dict.fromkeys((*self._phrases(rule.ended, rows), *standing)))
 
     def _with_due_days(self, text: str, sentence: Sentence, rows: Rows) -> str:
         """Return ``text``; if it tells of money that is still to be paid, with when that is due."""
@@ -491,7 +501,9 @@ class DeclaredAnswer:
         for own, figure in shown:
             notes = [*self._phrases(rule.notes, own), self._own_note(own)]
             label = self._filled(translate_term(rule.label), own, rule.rows) or _("没有写")
-            qualifiers = self._phrases(rule.qualifiers, own)
+            standing = shared_standing(self._village, self._resource, rule.rows.part, own)
+            # A county's own copy of a schema may declare the same words.
+            qualifiers = list(dict.fromkeys((*self._phrases(rule.qualifiers, own), *standing)))
             if self._due is not None and name == self._due.amount and not rule.is_outgoing:
                 qualifiers += due_phrases(self._village, own, self._due, self._resource.period.end)
             yield AnswerLine(

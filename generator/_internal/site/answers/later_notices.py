@@ -62,14 +62,16 @@ def is_meeting(resource: Resource) -> bool:
     """Return whether a notice calls people together, so that its day is no deadline."""
     if resource.item.name != NOTICE:
         return False
-    return bool(_MEETING.search(notice_title(resource))) and not _APPLYING.search(_text(resource))
+    return bool(_MEETING.search(notice_title(resource))) and not _APPLYING.search(document_text(resource))
 
 
 def is_outage(resource: Resource) -> bool:
     """Return whether a notice says that something stops for a while, so that its day is when that ends."""
     is_notice = resource.item.name == NOTICE
     return (
-        is_notice and bool(_OUTAGE.search(notice_title(resource))) and not _APPLYING.search(_text(resource))
+        is_notice
+        and bool(_OUTAGE.search(notice_title(resource)))
+        and not _APPLYING.search(document_text(resource))
     )
 
 
@@ -77,7 +79,9 @@ def outage_start(village_data: VillageData, resource: Resource) -> date | None:
     """Return the day from which something stops, if a notice names one such day before its last."""
     last = deadline_of(village_data, resource) if is_outage(resource) else None
     starts = (
-        {(int(month), int(number)) for month, number in _FROM_DAY.findall(_text(resource))} if last else ()
+        {(int(month), int(number)) for month, number in _FROM_DAY.findall(document_text(resource))}
+        if last
+        else ()
     )
     if last is None or len(starts) != 1:
         return None
@@ -97,10 +101,10 @@ def later_notices(village_data: VillageData, resource: Resource) -> list[Resourc
         return [one.resource for one in notices if _concerns_record(one, resource)]
     deadline, posted = deadline_of(village_data, resource), resource.period.start
     # A notice ends with the day on which it was written.
-    days = {(int(month), int(number)) for month, number in _DAY.findall(_text(resource))}
+    days = days_in(document_text(resource))
     if deadline is None and not days - {(posted.month, posted.day)}:
         return []
-    words = _words(notice_title(resource).replace(village_data.village.name, " "))
+    words = subject_words(notice_title(resource).replace(village_data.village.name, " "))
     return [
         one.resource
         for one in notices
@@ -142,7 +146,7 @@ def _concerns_record(notice: _Notice, resource: Resource) -> bool:
         return False
     return any(
         -_AHEAD <= notice.posted - due <= (timedelta(days=-1) if reminder.kind == "on" else _GRACE)
-        and any(word in notice.text for piece in pieces_of(reminder.text) for word in _words(piece[0]))
+        and any(word in notice.text for piece in pieces_of(reminder.text) for word in subject_words(piece[0]))
         for reminder in resource.item.reminders
         for due in (() if reminder.part else resource.table.values.get(reminder.column, ()))
         if isinstance(due, date)
@@ -165,11 +169,17 @@ def deadline_remarks(village_data: VillageData, resource: Resource) -> Iterator[
 
 
 def notice_title(resource: Resource) -> str:
-    """Return the title that a public notice gives itself."""
+    """Return the title that a public document gives itself."""
     return "".join(resource.table.texts.get(resource.item.schema.name_of("lead") or "", ()))
 
 
-def _text(resource: Resource) -> str:
+def days_in(text: str) -> set[tuple[int, int]]:
+    """Return the days that a text names, each as month and day."""
+    return {(int(month), int(number)) for month, number in _DAY.findall(text)}
+
+
+def document_text(resource: Resource) -> str:
+    """Return the title and the body of a public document."""
     body = resource.table.texts.get(resource.item.schema.name_of("text") or "", ())
     return " ".join((notice_title(resource), *body))
 
@@ -178,10 +188,12 @@ def _notices(village_data: VillageData) -> list[_Notice]:
     """Return the public notices, the newest first."""
     resources = reversed(village_data.items.get(NOTICE, ()))
     return [
-        _Notice(one, one.period.start, _text(one)) for one in resources if one.path in village_data.tables
+        _Notice(one, one.period.start, document_text(one))
+        for one in resources
+        if one.path in village_data.tables
     ]
 
 
-def _words(title: str) -> set[str]:
+def subject_words(title: str) -> set[str]:
     """Return the pairs of characters in a title, without those that any notice may have."""
     return {piece[at : at + 2] for piece in _COMMON.split(title) for at in range(len(piece) - 1)}

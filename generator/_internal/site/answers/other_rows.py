@@ -6,15 +6,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
 
-from generator._internal.checks.calendar.dates import Ageing
 from generator._internal.messages import _, translate_term
 from generator._internal.model.answer_rule import EACH_ROW, AnswerRule, RowChoice, Sentence, pieces_of
-from generator._internal.model.resource import Resource
 from generator._internal.site.answers.figures import Rows, figure_of
 from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.answers.other_records import some_of
 from generator._internal.site.parts.number_text import day
-from generator._internal.site.village_data import VillageData
 
 
 def _latest_of(sentence: Sentence) -> set[str | None]:
@@ -65,15 +62,3 @@ def other_kinds(choice: RowChoice, rows: Rows, year: int) -> Iterator[str]:
             yield _("表里另有{column}是「{words}」的 {count} 条。").format(
                 column=translate_term(name), words=kinds.text, count=len(others.rows)
             )
-
-
-def run_out(village_data: VillageData, resource: Resource, rows: Rows) -> Iterator[str]:
-    """Yield a remark on the contracts and the like that their table calls open, and whose day has passed."""
-    for rule in resource.item.rules(Ageing) if resource.item.things is not None else ():
-        if rule.where and not (rule.open or rule.done or rule.part) and rows.schema == resource.table.schema:
-            days = rows.chosen(RowChoice(where=rule.where), resource.period.end.year).cells(rule.due)
-            if count := sum(village_data.is_past(due) for due in days if due):
-                wording = _("有 {count} 行的{column}已经过了，表里没有写后来怎样。")
-                if len(rows.rows) == 1:
-                    wording = _("{column}已经过了，表里没有写后来怎样。")
-                yield wording.format(count=count, column=translate_term(rule.due))

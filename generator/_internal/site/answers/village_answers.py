@@ -21,6 +21,7 @@ from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.declared_answers import DeclaredAnswer
 from generator._internal.site.answers.event_answers import events_answer
+from generator._internal.site.answers.in_force import not_yet_remark
 from generator._internal.site.answers.ledger_answers import (
     account_balances,
     answers_of_year,
@@ -40,7 +41,6 @@ from generator._internal.site.answers.plain_answers import (
 )
 from generator._internal.site.answers.time_spans import begun, events_of, files_of, is_part
 from generator._internal.site.guides.guide_answers import guide_answers
-from generator._internal.site.parts.number_text import day
 from generator._internal.site.village.thing_finder import Thing
 from generator._internal.site.village_data import VillageData
 
@@ -116,7 +116,7 @@ def _not_yet(village_data: VillageData, answer: Answer) -> Answer:
     """Return ``answer``, with a remark if its time has not come."""
     if village_data.has_come(answer.start):
         return answer
-    remark = _("这里说的是 {day}起的事，现在还没有到。").format(day=day(answer.start))
+    remark = not_yet_remark(answer.start)
     return answer if remark in answer.remarks else answer._replace(remarks=(remark, *answer.remarks))
 
 

@@ -455,22 +455,25 @@ def _new_notices(village_data: VillageData, resource: Resource, reminder: HomeDa
     for notice in notices_since(village_data, resource):
         posted = notice.period.start
         if village_data.has_come(posted) and not village_data.is_past(posted + _NOTICE_BEFORE):
-            when, url = _("{day}的通知").format(day=month_day(posted)), village_data.resource_url(notice)
-            yield HomeDay(ListLink(notice_title(notice), when, None, url, posted, reminder.line.last), when)
+            yield _without_day(village_data, notice, notice_title(notice), reminder)
+
+
+def _without_day(village_data: VillageData, notice: Resource, title: str, reminder: HomeDay) -> HomeDay:
+    """Return a notice that stands beside a reminder. Its own date is no day to remember or to pass on."""
+    posted, url = notice.period.start, village_data.resource_url(notice)
+    line = ListLink(title, _("另有通知"), None, url, posted, reminder.line.last)
+    return HomeDay(line, _("{day}的通知").format(day=month_day(posted)))
 
 
 def _later_days(village_data: VillageData, resource: Resource, reminder: HomeDay) -> Iterator[HomeDay]:
     for later in later_notices(village_data, resource):
         due, last = deadline_of(village_data, later), reminder.line.last
-        when = (
-            _when("until", month_day(due), later)
-            if due
-            else _("{day}的通知").format(day=month_day(later.period.start))
-        )
         title = _with_caution(village_data, later, notice_title(later))
-        url = village_data.resource_url(later)
-        last = max(due, last) if due and last else last
-        yield HomeDay(ListLink(title, when, None, url, due or later.period.start, last), when)
+        if due is None:
+            yield _without_day(village_data, later, title, reminder)
+        else:
+            when, url = _when("until", month_day(due), later), village_data.resource_url(later)
+            yield HomeDay(ListLink(title, when, None, url, due, last and max(due, last)), when)
 
 
 def _with_caution(village_data: VillageData, resource: Resource, text: str) -> str:

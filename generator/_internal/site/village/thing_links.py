@@ -12,6 +12,7 @@ from markupsafe import escape
 from generator._internal.messages import _, translate_term
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
+from generator._internal.site.answers.in_force import standing_of
 from generator._internal.site.answers.time_spans import begun
 from generator._internal.site.parts.html_tables import format_cell
 from generator._internal.site.parts.links import ListLink
@@ -108,7 +109,11 @@ def _is_finished(thing: Thing) -> bool:
 
 def thing_line(village_data: VillageData, thing: Thing) -> ListLink:
     """Return a link to a thing, with its name, its status, and the amounts paid and agreed."""
-    note = _("，").join((*states_of(thing)[:1], *_progress_text(thing)))
+    entry, states = thing.newest, states_of(thing)[:1]
+    rule = entry.resource.item.in_force
+    if rule and not rule.part and (standing := standing_of(village_data, rule, entry.table, entry.index)):
+        states = (standing.words,)
+    note = _("，").join((*states, *_progress_text(thing)))
     return ListLink(thing.title, note, None, village_data.thing_url(thing.id))
 
 

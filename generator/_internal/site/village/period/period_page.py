@@ -23,6 +23,7 @@ from generator._internal.model.site import Page
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import Table
 from generator._internal.site.answers.answer import Answer
+from generator._internal.site.answers.later_meetings import later_meetings
 from generator._internal.site.answers.later_notices import later_notices, other_notices
 from generator._internal.site.answers.page_answers import card_of
 from generator._internal.site.answers.time_spans import begun
@@ -168,6 +169,7 @@ class PeriodView:
     reconciled: str = ""
     reconciled_note: str = ""
     later_notices: tuple[ListLink, ...] = ()
+    later_meetings: tuple[ListLink, ...] = ()
 
     @property
     def further_sentences(self) -> tuple[str, ...]:
@@ -258,15 +260,22 @@ def period_view(
         corrected=period_corrections(village_data, resource.path),
         groups=list_groups(table, keys) if table is not None and is_rows else None,
         things=things_named(village_data, resource),
-        later_notices=tuple(
-            ListLink(resource_title(one), day(one.period.start), None, village_data.resource_url(one))
-            for one in (*later_notices(village_data, resource), *other_notices(village_data, resource))
+        later_notices=_dated_links(
+            village_data, (*later_notices(village_data, resource), *other_notices(village_data, resource))
         ),
+        later_meetings=_dated_links(village_data, later_meetings(village_data, resource)),
         bill=bill,
         reconciled=_reconciled(village_data, resource),
         reconciled_note=_reconciled_note(village_data, resource),
         calculator=period_calculator(village_data, resource),
         guides=item_guides(village_data, resource.item.name) if after is None else (),
+    )
+
+
+def _dated_links(village_data: VillageData, documents: Sequence[Resource]) -> tuple[ListLink, ...]:
+    return tuple(
+        ListLink(resource_title(one), day(one.period.start), None, village_data.resource_url(one))
+        for one in documents
     )
 
 

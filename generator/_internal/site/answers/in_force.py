@@ -1,0 +1,114 @@
+"""Says which rows do not hold today: those that have not begun, have run out, or were ended."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date
+from typing import NamedTuple
+
+from generator._internal.messages import _, translate_term
+from generator._internal.model.answer_rule import InForce, Sentence, pieces_of
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import Table
+from generator._internal.site.answers.figures import Rows
+from generator._internal.site.answers.named_persons import lists_persons
+from generator._internal.site.parts.number_text import day
+from generator._internal.site.village_data import VillageData
+
+_MOST_NAMED = 4
+
+
+class Standing(NamedTuple):
+    """Why a row does not hold today, in ``words`` for a bracket; ``begins`` is a first day still to come."""
+
+    words: str
+    begins: date | None = None
+    has_run_out: bool = False
+
+
+def standing_of(village_data: VillageData, rule: InForce, table: Table, index: int) -> Standing | None:
+    """Return why a row does not hold today; None if nothing in it says so."""
+    for name, states in rule.ended.items():
+        if (state := table.values[name][index]) in states:
+            return Standing(translate_term(state))
+    first, last = (table.values[name][index] if name else None for name in (rule.first, rule.last))
+    if first is not None and not village_data.has_come(first):
+        return Standing(_("{day}才开始").format(day=day(first)), begins=first)
+    if last is not None and village_data.is_past(last):
+        return Standing(_("{column}已过").format(column=_last_day(rule)), has_run_out=True)
+    return None
+
+
+def shared_standing(village_data: VillageData, resource: Resource, part: str, rows: Rows) -> list[str]:
+    """Return the words for the bracket behind a name, if they are true of all its ``rows``."""
+    rule = resource.item.in_force
+    if rule is None or rule.part != part:
+        return []
+    standings = {standing_of(village_data, rule, *row) for row in rows.rows}
+    return [one.words for one in standings if one and len(standings) == 1]
+
+
+def standing_remarks(
+    village_data: VillageData, resource: Resource, first: Sentence, rows: Rows, said: str
+) -> Iterator[str]:
+    """Yield remarks on the rows that the answer ``said`` counts, although they do not hold today."""
+    rule = resource.item.in_force
+    if rule is None:
+        return
+    is_own = rule.part == first.rows.part
+    counted = _spoken_of(first, rows).rows if is_own else _whole(resource, rule.part, first)
+    found = [(row, one) for row in counted if (one := standing_of(village_data, rule, *row))]
+    is_single = is_own and len(counted) == 1
+    if count := sum(one.has_run_out for _row, one in found):
+        wording = (
+            _("{column}已经过了，表里没有写后来怎样。")
+            if is_single
+            else _("有 {count} 行的{column}已经过了，表里没有写后来怎样。")
+        )
+        yield wording.format(count=count, column=_last_day(rule))
+    others = [(row, one) for row, one in found if not one.has_run_out]
+    if others and not is_single:
+        yield _also_counted(others)
+    elif others and (begins := others[0][1].begins):
+        yield not_yet_remark(begins)
+    elif others and others[0][1].words not in said:
+        yield _("表里写着「{words}」。").format(words=others[0][1].words)
+
+
+def not_yet_remark(first: date) -> str:
+    """Return the remark on what begins on a day that has not come."""
+    return _("这里说的是 {day}起的事，现在还没有到。").format(day=day(first))
+
+
+def _last_day(rule: InForce) -> str:
+    """Return what the last day is called; a heading such as 任期止 is no word of a sentence."""
+    return translate_term(rule.last) if rule.last.endswith("日") else _("期限")
+
+
+def _spoken_of(sentence: Sentence, rows: Rows) -> Rows:
+    """Return ``rows``; only the latest, if the sentence tells of no other."""
+    dated = rows.schema.name_of("date")
+    if not dated or not any(form == "latest" for _words, _name, form in pieces_of(sentence.say)):
+        return rows
+    by_day = rows.grouped(dated)
+    return by_day.get(max(filter(None, by_day), default=None), rows)
+
+
+def _whole(resource: Resource, part: str, first: Sentence) -> list[tuple[Table, int]]:
+    """Return the rows of the list that a document's head sums up."""
+    table = resource.parts.get(part) if not first.rows.part else None
+    return [(table, index) for index in range(len(table))] if table is not None else []
+
+
+def _also_counted(found: list[tuple[tuple[Table, int], Standing]]) -> str:
+    schema = found[0][0][0].schema
+    lead = schema.name_of("lead")
+    if lead is None or lists_persons(schema) or len(found) > _MOST_NAMED:
+        return _("有 {count} 行还没有开始或已经结束，也算在里面。").format(count=len(found))
+    names = (
+        _("{text}（{qualifiers}）").format(
+            text=table.values[lead][index] or _("没有写"), qualifiers=one.words
+        )
+        for (table, index), one in found
+    )
+    return _("{records}也算在里面。").format(records=_("、").join(names))

@@ -1,0 +1,74 @@
+"""Finds what is still owed under another contract on the same thing, or one that a table has dropped."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from generator._internal.messages import _, translate_term
+from generator._internal.model.answer_rule import AnswerRule, pieces_of
+from generator._internal.model.resource import Resource
+from generator._internal.site.answers.figures import Rows, number
+from generator._internal.site.answers.remainders import due_columns, with_remainders
+from generator._internal.site.answers.repeats import like_labels
+from generator._internal.site.village_data import VillageData
+
+_MOST_NAMED = 3
+
+
+class _Owed(NamedTuple):
+    """A thing whose last row leaves money open; ``is_dropped`` if that row is in an earlier table."""
+
+    key: str
+    name: str
+    is_dropped: bool
+    remark: str
+
+
+def other_arrears(
+    village_data: VillageData, resource: Resource, rule: AnswerRule, rows: Rows
+) -> Iterator[str]:
+    """Yield remarks on the open money that an answer about what is paid leaves out."""
+    due, things = due_columns(resource.item.schema), resource.item.things
+    if due is None or things is None or not (owed := village_data.once(_owed, resource, due.amount)):
+        return
+    if not any(name == due.amount for one in rule.sentences for _w, name, _form in pieces_of(one.say)):
+        return
+    if rule.each == things.key:
+        key, name = (
+            rows.cells(column)[0] for column in (things.key, rows.schema.name_of("lead") or things.key)
+        )
+        names = {name, *like_labels({name, *(one.name for one in owed)}).get(name, ())}
+        others = [one for one in owed if one.name in names and (one.is_dropped or one.key != key)]
+    else:
+        others = [one for one in owed if one.is_dropped and not rule.each]
+    yield from (one.remark for one in others[:_MOST_NAMED])
+    if rest := others[_MOST_NAMED:]:
+        yield _("这样没有结清的还有 {count} 条。").format(count=len(rest))
+
+
+def _owed(village_data: VillageData, resource: Resource, column: str) -> list[_Owed]:
+    owed = []
+    for thing in village_data.things.by_id.values():
+        own = thing.own if thing.id[0] == resource.item.name else ()
+        last = next((one for one in reversed(own) if one.resource.period <= resource.period), None)
+        if last is None or column not in last.table.values:
+            continue
+        amount = village_data.once(with_remainders, last.resource).values[column][last.index]
+        if amount is not None and amount > 0:
+            name = last.text("lead") or thing.key
+            is_dropped = last.resource.period != resource.period
+            wording = (
+                _("{period}的表里，「{name}」（{cited} {key}）还有 {amount}没有结清；这一期没有这个编号。")
+                if is_dropped
+                else _("{period}的表里，「{name}」（{cited} {key}）还有 {amount}没有结清，没有算在里面。")
+            )
+            remark = wording.format(
+                period=last.resource.period.title,
+                name=name,
+                cited=translate_term(thing.rule.cited or thing.rule.key),
+                key=thing.key,
+                amount=number(amount, last.table.schema.field_named(column).unit).text,
+            )
+            owed.append(_Owed(thing.key, name, is_dropped, remark))
+    return owed
