@@ -49,6 +49,8 @@ _DATA_MODULES = {
     "site/year/ledger_words.py",
     "site/year/passing_money.py",
     "site/answers/later_notices.py",
+    "site/answers/later_meetings.py",
+    "site/answers/in_force.py",
     "site/answers/fewer_rows.py",
     "site/answers/remainders.py",
     "site/answers/repeats.py",
