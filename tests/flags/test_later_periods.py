@@ -9,7 +9,7 @@ import pytest
 
 from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.flag_log import read_flag_log
-from generator._internal.flags.income.overpaid import PayAboveTable
+from generator._internal.flags.income.pay import PayAboveTable
 from generator._internal.flags.income.unbooked import IncomeNotBooked, ProjectPaymentNotBooked
 from generator._internal.flags.land.missing_contracts import LetWithoutContract
 from generator._internal.flags.land.unpaid_rent import UnpaidRent

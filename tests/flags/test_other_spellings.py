@@ -6,7 +6,8 @@ import pytest
 
 from generator._internal.checks.books.sameness import Sameness, party_groups, sameness
 from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.income.overpaid import PayAboveTable, ProjectOverpaid
+from generator._internal.flags.income.overpaid import ProjectOverpaid
+from generator._internal.flags.income.pay import PayAboveTable
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerTenant
 from generator._internal.flags.payments.amounts import SplitSpending

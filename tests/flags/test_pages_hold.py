@@ -12,9 +12,9 @@ from generator._internal.flags.find_flags import county_flags, village_flags
 from generator._internal.flags.income.overpaid import (
     DebtDiffers,
     DividendDiffers,
-    PayAboveTable,
     ProjectOverpaid,
 )
+from generator._internal.flags.income.pay import PayAboveTable
 from generator._internal.flags.income.unbooked import IncomeNotBooked, ProjectPaymentNotBooked
 from generator._internal.flags.income.undecided import (
     MeetingNotOnRecord,
@@ -196,7 +196,11 @@ CASES = {
         booked("04-05,收到无息借款,其他收入,20000,") | debts("应付款", "货款", 500),
         [("flag", 20000, "像是借款")],
     ),
-    "a dividend that is owed": (DividendDiffers, unpaid_dividend("应付款", "2025年度分红"), []),
+    "a dividend that is owed": (
+        DividendDiffers,
+        unpaid_dividend("应付款", "2025年度分红"),
+        [("note", 9000, "列为应付")],
+    ),
     "a dividend that is owed to the village": (
         DividendDiffers,
         unpaid_dividend("应收款", "入股分红"),

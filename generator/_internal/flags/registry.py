@@ -5,7 +5,7 @@ from __future__ import annotations
 from generator._internal.flags.corrections.changed_records import CORRECTION_FLAGS
 from generator._internal.flags.evidence import invoices
 from generator._internal.flags.evidence.bank_statements import BankBalanceDiffers, OnlyAtBank, OnlyInLedger
-from generator._internal.flags.income import overpaid, unbooked, undecided
+from generator._internal.flags.income import overpaid, pay, unbooked, undecided
 from generator._internal.flags.land.cheap_leases import LongCheapLease, LowRent
 from generator._internal.flags.land.missing_contracts import LetWithoutContract
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
@@ -46,7 +46,7 @@ RED_FLAGS: tuple[type[RedFlag], ...] = (
     undecided.NoMeetingNamed,
     undecided.MeetingNotOnRecord,
     undecided.MeetingOnOtherMatter,
-    overpaid.PayAboveTable,
+    pay.PayAboveTable,
     overpaid.ProjectOverpaid,
     overpaid.DividendDiffers,
     overpaid.DebtDiffers,

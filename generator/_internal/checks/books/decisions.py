@@ -7,9 +7,11 @@ from collections.abc import Callable, Iterator, Sequence
 from datetime import date, timedelta
 from decimal import Decimal
 from enum import Enum, auto
+from functools import partial
 from typing import NamedTuple
 
 from generator._internal.checks.books.negation import accomplished
+from generator._internal.checks.books.own_sums import parts_on
 from generator._internal.checks.books.readings import Reading, readings_of
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
@@ -30,10 +32,7 @@ _DAY = lazy_regex(
     r"(?<![\d.])(?:((?:19|20)\d\d)(?:[-./年](\d\d?)(?:[-./月](\d\d?))?|(\d\d)(\d\d))|(\d\d?)月(?:(\d\d?)[日号])?)(?!\d)"
 )
 _SHORT_DAY = lazy_regex(r"(?<![\d.\-/])(\d\d?)[./](\d\d?)(?=\s?[^\W\d万元亩]{0,5}会)")
-_CLAUSE = lazy_regex(r"[。；;]|(?<!\d)[，,]|[，,](?!\d)")
-_SEVERALLY = lazy_regex(r"分别|各(?=[为是约]?[\d.]+元)")
 _AND = lazy_regex("[和与及、]")
-_NEXT_MATTER = lazy_regex("^(?:同意|[另并再]|购|采购|买|安装|[新修]建|维修)")
 _TOTAL = lazy_regex("不超过|以内|预算|总投资|总[价额]|合计|共|元结算|结算[价为]")
 _EACH = lazy_regex(r"每(\w)[^,\d]*(\d+(?:\.\d+)?)元")
 _REFUSAL = lazy_regex(r"不同意(?!的|\d)|否决|[未没不]有?通过|暂不|不予|暂缓(?![交缴收])|再议|搁置")
@@ -314,8 +313,7 @@ def _has_decided(
 
 def limit_of(meeting: Meeting, about: str) -> tuple[Decimal | None, str]:
     """Return the most that the meeting allowed for the matter, None for a rate or no sum, and its words."""
-    stating = (one for one in meeting.sentences if "元" in in_figures(one) and _is_on(about, one))
-    own = "。".join(_less_other_matters(one, about) for one in stating)
+    own = _less_other_matters(meeting, about)
     if UNREAD in in_figures(own):
         return None, ""
     sums = sums_in(own, with_rates=False)
@@ -327,24 +325,21 @@ def limit_of(meeting: Meeting, about: str) -> tuple[Decimal | None, str]:
     return max(sums) if _TOTAL.search(own) else sum(sums, Decimal(0)), own
 
 
-def _less_other_matters(sentence: str, about: str) -> str:
-    """Return the part of a sentence that is on ``about``, if it gives several matters a sum each."""
-    head, *tail = _SEVERALLY.split(in_figures(sentence), maxsplit=1)
-    if tail and (sums := sums_in(tail[0], with_rates=False)):
-        # 挡墙和水塔，预算分别为 A 和 B.
-        names = _AND.split(next(filter(_AND.search, reversed(clauses_of(head))), ""))
-        sums *= len(names) if len(sums) == 1 and "分别" not in sentence else 1
-        own = [f"{name}{one}元" for name, one in zip(names, sums, strict=False) if _is_on(about, name)]
-        return "，".join(own) if own and len(names) == len(sums) else UNREAD
-    if UNREAD in head:
-        return UNREAD
-    matters: list[str] = []
-    for clause in clauses_of(sentence):
-        if matters and not (_NEXT_MATTER.search(clause) and sums_in(matters[-1])):
-            matters[-1] += "，" + clause
-        else:
-            matters.append(clause)
-    return "，".join(one for one in matters if _is_on(about, one) and sums_in(one)) or sentence
+def _less_other_matters(meeting: Meeting, about: str) -> str:
+    """Return the words with each sum for ``about``, once; the topic's only if there are no others."""
+    stating = [
+        parts_on(one, partial(_is_on, about)) if "元" in in_figures(one) and _is_on(about, one) else []
+        for one in meeting.sentences
+    ]
+    parts = [part for own in stating for part in own]
+    shared = {part: pairs_of(part) & pairs_of(matter_of(about)) for part in parts}
+    # 消防器材 is like 健身器材, but is not meant where that has a sum of its own.
+    others = {part for part in parts if shared[part] and any(shared[part] < one for one in shared.values())}
+    said = ["，".join(part for part in own if part not in others) for own in stating]
+    is_topic = bool(said) and meeting.text.startswith(f"{meeting.sentences[0]} / ")
+    if is_topic and any(sums_in(one, with_rates=False) for one in said[1:]):
+        del said[0]
+    return "。".join({tuple(sums_in(one)) or one: one for one in reversed(said) if one}.values())
 
 
 def _product(sentence: str) -> Decimal | None:
@@ -354,8 +349,3 @@ def _product(sentence: str) -> Decimal | None:
         return None
     counts = re.findall(rf"(?<![\d.,])(\d+(?:\.\d+)?){each[1]}", text) if each[1] not in "年月日" else []
     return Decimal(counts[0]) * Decimal(each[2]) if len(counts) == 1 else None
-
-
-def clauses_of(text: str) -> list[str]:
-    """Return the clauses of ``text``; a comma within a figure ends none."""
-    return [clause.strip() for clause in _CLAUSE.split(text)]

@@ -21,6 +21,7 @@ from itertools import islice
 from operator import attrgetter
 
 from generator._internal.checks.books import stated_sums as kinds
+from generator._internal.checks.books.named_months import months_named
 from generator._internal.checks.books.other_money import FEES, is_mixed, most_towards, other_part
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.sameness import same_party
@@ -354,6 +355,7 @@ class _Linker:
         return any(one and abs(total - one) < 1 for one in (stated.amount, whole)) and all(
             _is_filed_as(stated.kind, entry)
             and (_has_name(stated, entry) or self._names_own_party(stated, entry))
+            and not _is_of_another_period(stated, entry)
             and largest.get(entry, stated).amount <= stated.amount
             for entry in likely
         )
@@ -674,6 +676,14 @@ def _is_filed_as(kind: kinds.Kind, entry: LedgerEntry) -> bool:
     is_taken = kind.categories or entry.category in (*kinds.RENT.categories, *kinds.GIFT.categories)
     is_free = entry.category.startswith("其他") or not is_taken
     return entry.category in kind.categories or (is_free and kind.words.search(entry.summary) is not None)
+
+
+def _is_of_another_period(stated: StatedSum, entry: LedgerEntry) -> bool:
+    """Return whether an entry is booked outside the row's time, and names only months outside it too."""
+    if stated.start <= entry.day <= stated.end or not (months := months_named(entry.summary, entry.day)):
+        return False
+    period = stated.row.resource.period
+    return not any(min(stated.start, period.start) <= month <= stated.end for month in months)
 
 
 def _has_name(stated: StatedSum, entry: LedgerEntry) -> bool:

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from generator._internal.checks.books.links import Link, links_of, together
 from generator._internal.checks.books.rows import Row
-from generator._internal.checks.books.stated_sums import READERS, bypasses_ledger, is_said_to_bypass
+from generator._internal.checks.books.stated_sums import READERS, bypasses_ledger, said_to_bypass
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.messages import translate_term
@@ -49,7 +49,7 @@ def _differs(books: Books, link: Link) -> bool:
         return False
     if link.missing:
         return link.is_comparable(books) and not any(
-            bypasses_ledger(books, one) or is_said_to_bypass(books, one, link.missing) for one in link.sums
+            bypasses_ledger(books, one) or said_to_bypass(books, one, link.missing) for one in link.sums
         )
     return not link.is_outdated
 

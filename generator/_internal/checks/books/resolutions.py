@@ -2,54 +2,111 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Sequence
 from datetime import date
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator._internal.checks.books.decisions import Meeting, meetings_of
 from generator._internal.checks.books.negation import Affirmed
+from generator._internal.checks.books.own_sums import parts_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_apart, names_matter
 from generator._internal.checks.books.written_sums import sums_in
+from generator._internal.system.lazy_regex import lazy_regex
+
+_ONCE_MORE = lazy_regex("[再又]|第[二三]次")
 
 
-def said_on(
+class Passage(NamedTuple):
+    """What the minutes ``meeting`` of ``day`` say of one thing."""
+
+    meeting: Row
+    day: date
+    words: str
+
+
+def passages_on(
     books: Books, row: Row, amount: Decimal | None, pick: Callable[[Meeting], str], since: date | None = None
-) -> list[str]:
+) -> list[Passage]:
     """Return what ``pick`` finds for ``row`` in each meeting from ``since`` on, and keep the readings."""
     found = []
     for meeting in books.once(meetings_of):
         if (since or date.min) <= meeting.days[0] <= books.as_of and (words := pick(meeting)):
             meeting.read_for(books, row, amount, sums_in(words, with_rates=False))
-            found.append(words)
+            found.append(Passage(meeting.row, meeting.days[0], words))
     return found
+
+
+def said_on(
+    books: Books, row: Row, amount: Decimal | None, pick: Callable[[Meeting], str], since: date | None = None
+) -> list[str]:
+    """Return the words of ``passages_on``."""
+    return [one.words for one in passages_on(books, row, amount, pick, since)]
 
 
 def resolved_on(
     books: Books, row: Row, amount: Decimal | None, words: Affirmed, since: date | None = None
-) -> list[str]:
+) -> list[Passage]:
     """Return each meeting's sentences with ``words`` on the thing of ``row``, by its key or its name."""
     word = books.cited_as.get(row.resource.item.name, "")
     key, name = (word, row.text(next(iter(row.table.schema.primary_key), None))), row.role("lead")
+
+    def names(text: str) -> bool:
+        return key in books.citations(text) or names_matter(text, name)
 
     def pick(meeting: Meeting) -> str:
         if not any(map(words.search, meeting.sentences)):
             return ""
         if word in dict(meeting.keys):
             is_only = meeting.keys == {key}
-            own = meeting.on(lambda one: key in books.citations(one) or names_matter(one, name))
-            own = meeting.sentences if is_only else own if key in meeting.keys else ()
+            own = meeting.sentences if is_only else meeting.on(names) if key in meeting.keys else ()
         elif are_apart(name, "，".join(meeting.sentences)):
             return ""
         else:
-            own = meeting.on(lambda one: names_matter(one, name))
-        return "。".join(filter(words.search, own))
+            own = meeting.on(names)
+        return own_words(row, filter(words.search, own), names)
 
-    return said_on(books, row, amount, pick, since)
+    return passages_on(books, row, amount, pick, since)
+
+
+def own_words(row: Row, sentences: Iterable[str], names: Callable[[str], bool]) -> str:
+    """Return ``sentences`` less those on other rows of the table, and less the sums of other matters."""
+    leads = row.table.values.get(row.table.schema.name_of("lead") or "", ())
+    own = (
+        one
+        for one in sentences
+        if names(one) or not any(names_matter(one, lead) for lead in leads if isinstance(lead, str))
+    )
+    return "。".join(
+        "，".join(parts_on(one, names)) if len(sums_in(one)) > 1 or "各" in one else one for one in own
+    )
 
 
 def excused(said: list[str], amount: Decimal) -> Decimal:
     """Return how much of ``amount`` the meetings' words cover: no more than the sums that they state."""
     stated = (sum(set(sums_in(words, with_rates=False)), Decimal(0)) or amount for words in said)
     return min(amount, sum(stated, Decimal(0)))
+
+
+def granted(passages: Iterable[Passage], below: Decimal | None = None) -> dict[Passage, Decimal]:
+    """Return the sum that each passage grants. One that a second meeting only repeats counts once."""
+    found: dict[Passage, Decimal] = {}
+    for one in passages:
+        sums = {amount for amount in sums_in(one.words, with_rates=False) if below is None or amount < below}
+        if sums and (sum(sums) not in found.values() or _ONCE_MORE.search(one.words)):
+            found[one] = sum(sums, Decimal(0))
+    return found
+
+
+def covered(passages: Sequence[Passage], amount: Decimal, spent: dict[Passage, Decimal]) -> Decimal:
+    """Return how much of ``amount`` is covered by what is not yet ``spent`` of ``passages``, and spend it.
+
+    Words that name no sum cover any.
+    """
+    sums, rest = granted(passages), amount
+    for one, whole in sums.items():
+        share = min(rest, whole - spent.get(one, 0))
+        spent[one], rest = spent.get(one, 0) + share, rest - share
+    return amount if passages and not sums else amount - rest

@@ -9,9 +9,10 @@ from datetime import date, timedelta
 from decimal import Decimal
 from itertools import groupby
 
-from generator._internal.checks.books.decisions import Meeting, clauses_of, days_named
+from generator._internal.checks.books.decisions import Meeting, days_named
 from generator._internal.checks.books.negation import Affirmed, accomplished, affirmed
-from generator._internal.checks.books.resolutions import said_on
+from generator._internal.checks.books.own_sums import clauses_of
+from generator._internal.checks.books.resolutions import Passage, own_words, passages_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import WHEN, are_alike, party_of, share_named
@@ -316,7 +317,7 @@ def predates(stated: StatedSum, day: date, text: str) -> bool:
     return day < since and not _BOOKED_EARLIER.search(f"{text}；{note_of(stated.row)}")
 
 
-def said_of(books: Books, stated: StatedSum, amount: Decimal, words: Affirmed) -> list[str]:
+def said_of(books: Books, stated: StatedSum, amount: Decimal, words: Affirmed) -> list[Passage]:
     """Return each meeting's sentences with ``words`` about the row's matter, of which ``amount`` is asked."""
 
     def names(text: str) -> bool:
@@ -325,9 +326,9 @@ def said_of(books: Books, stated: StatedSum, amount: Decimal, words: Affirmed) -
 
     def pick(meeting: Meeting) -> str:
         own = meeting.on(names) if any(map(words.search, meeting.sentences)) else ()
-        return "。".join(filter(words.search, own))
+        return own_words(stated.row, filter(words.search, own), names) if own else ""
 
-    return said_on(books, stated.row, amount, pick, stated.start - _YEAR)
+    return passages_on(books, stated.row, amount, pick, stated.start - _YEAR)
 
 
 def paid_before_ledger(books: Books, stated: StatedSum) -> Decimal:
@@ -350,9 +351,9 @@ def paid_before_ledger(books: Books, stated: StatedSum) -> Decimal:
     return max([sum(said, ZERO), *listed])
 
 
-def is_said_to_bypass(books: Books, stated: StatedSum, amount: Decimal) -> bool:
-    """Return whether minutes say that another body held or paid the money."""
-    return stated.kind in _MAY_BYPASS and bool(said_of(books, stated, amount, PAID_ELSEWHERE))
+def said_to_bypass(books: Books, stated: StatedSum, amount: Decimal) -> list[Passage]:
+    """Return where minutes say that another body held or paid the money."""
+    return said_of(books, stated, amount, PAID_ELSEWHERE) if stated.kind in _MAY_BYPASS else []
 
 
 def bypasses_ledger(books: Books, stated: StatedSum) -> bool:

@@ -4,18 +4,14 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import replace
-from datetime import date, timedelta
 from decimal import Decimal
-from functools import lru_cache
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.links import Link
-from generator._internal.checks.books.negation import affirmed
-from generator._internal.checks.books.rows import LedgerEntry, Row
+from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import LEDGER, Books
-from generator._internal.checks.books.wording import are_alike, plain, share_named
 from generator._internal.checks.books.written_sums import sums_in
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import quoted
@@ -28,28 +24,14 @@ from generator._internal.flags.income.linked import (
     subject_of_row,
 )
 from generator._internal.flags.income.unbooked import Unbooked
-from generator._internal.flags.payments.likeness import PAY, POST
 from generator._internal.flags.red_flag import RedFlag, said_as_read, title_of_rows
-from generator._internal.flags.works.overruns import allowed_price
+from generator._internal.flags.works.rises import allowed_price
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.flag import Flag, NotCompared
-from generator._internal.model.period import Period
 from generator._internal.system.lazy_regex import lazy_regex
 
 _BORROWING = lazy_regex("贷款|借入|向[^，,；;]+借|收到?(?!回)[^还，,；;]*借款|还[^，,；;]*借款")
-_LOST_TIME = lazy_regex("误工(?!餐)")
-_PAY = lazy_regex(
-    "报酬|工资|补[贴助]|津贴|奖(?![状品杯牌补])|绩效|[车油话]补|(?:通[讯信]|交通|话|手机|值[班守]|加班|辛苦)等?费"
-)
-# The holder of a post who only passes the money on, and a room that is named after a post.
-_NOT_PAID = lazy_regex(
-    rf"(?:{POST.pattern})(?:办公[室楼]|会议室|活动室|\w{{0,3}}(?:经[手办]|审批|批准|签字|代[发领]|垫付|看望|慰问(?![金费品补])))"
-    rf"|(?:经[手办]|审批|批准|代领)人?:\w*|(?:经[手办]|审批|批准|代领)人\w*"
-)
-_JOURNEY = affirmed("出差|差旅|赴|培训|参加|开会|考察|办事")
-_ONLY_MENTIONED = lazy_regex("[不无未另含]|审批|批准|经手|经办|签字|验收|代[发领]")
 _FREE_OF_INTEREST = lazy_regex("(?:[无免低]|不计)息|贴息(?=[借贷])")
-_ARREARS = affirmed("补发|上季度|[上去]年")
 
 
 def _over(red_flag: RedFlag, link: Link, column: str, limit: Decimal, before: Decimal = kinds.ZERO) -> Flag:
@@ -206,7 +188,7 @@ class DividendDiffers(_Differs):
     question = N_("分红实际发了多少，发给了谁？")
     rule = N_(
         "账上的分红比分配方案多 {least} 元以上；或者开始发放两个月以后（没有写发放日的，通过半年以后）"
-        "还少这么多，债权债务表里也没有列为应付。"
+        "还少这么多，债权债务表里也没有列为应付。列为应付的，列为没有比对。"
     )
     why = N_("多发的没有经过成员同意，少发的可能被截留了。")
     innocent = N_("补发往年的分红；有的成员还没有领；由乡镇代发。")
@@ -227,7 +209,7 @@ class DebtDiffers(_Differs):
         "债权债务表里借款的增减和账上相差、应付款的减少比账上付的多 {least} 元以上；"
         "或者账上有借入、归还的借款，"
         "当期的表里没有。摘要写着利息、本息、暂借、预支或备用金的，只凭字面就不当作表里漏列的借款。"
-        "账上的借款所在的一期没有可用的表的，不查。会议核销、减免了的不提出。"
+        "账上的借款所在的一期没有可用的表的，不查。会议核销、减免了的不提出，会议定的钱数只抵一次。"
     )
     why = N_("借来的钱不进账，债却由集体背；没有借过的钱，也可以用还款的名义付出去。")
     innocent = N_("贷款直接付给了供货方；借新还旧；利息和本金记成了一笔；债务被减免。")
@@ -252,116 +234,3 @@ class DebtDiffers(_Differs):
                     day=entry.day, amount=money(entry.amount), table=tables[0].title
                 )
                 yield self.flag([entry.row], entry.amount, message + likely_note(True), is_likely=True)
-
-
-class PayAboveTable(RedFlag):
-    """The ledger paid officers and helpers more than the pay table discloses."""
-
-    name = "pay-above-table"
-    kind = N_("违规津补贴")
-    title = N_("账上发的报酬和补贴，比报酬表里的多")
-    question = N_("多出来的报酬或补贴发给了谁，依据是什么？")
-    rule = N_(
-        "一期里账上的干部报酬和误工补贴（记在别的类别的也算），比报酬表的合计多 {least} 元以上。"
-        "前一期或后一期少发的，先抵掉。写着职务的通讯、交通、值班费也算。写着补发、前一期又没法比的，"
-        "列为没有比对。一期没有可用的报酬表的，不论过完没有，那一期发的钱也列为没有比对。"
-        "备注里连同职务写着报酬、补贴的也算，同一句里有不、含、另、审批、经手这类字的除外。"
-        "职务和名目写在摘要的哪里都算；只是经手、代发、去慰问的干部，和报销出差、培训的交通费，不算。"
-        "记在别的类别、只写姓名不写职务的，除了误工都查不出来。"
-        "记在别的类别的误工餐、奖状、奖品、奖补，不算报酬。只比合计，不比每个人。"
-    )
-    why = N_("报酬表按标准填，账上另外再发，只看一张表看不出来。")
-    innocent = N_("确实出了工，表里漏填了；补发或提前发了别的季度的。")
-    look_at = N_("出工记录、签领表和发放的依据。")
-    needs = (LEDGER, "cadre_pay")
-
-    least: Decimal = Decimal(100)
-
-    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
-        """Yield a flag for each period in which more was paid."""
-        tables: dict[Period, list[Row]] = {}
-        for row in books.rows("cadre_pay"):
-            tables.setdefault(row.resource.period, []).append(row)
-        for resource in books.unusable("cadre_pay"):
-            tables.pop(resource.period, None)
-        paid = [e for e in books.payments if e.category in PAY or _is_pay(e.summary) or _notes_pay(e.remark)]
-        entries = {period: [e for e in paid if period.start <= e.day <= period.end] for period in tables}
-        compared = {entry for own in entries.values() for entry in own}
-        running = Period.holding(books.as_of, next((period.kind for period in tables), "quarter"))
-        rest = [(e.row, e.amount) for e in paid if e not in compared and e.day < running.start]
-        yield from self.unproved(books, _("有的报酬和补贴，那一期没有可用的报酬表，没有比对。"), rest)
-        rest = [(e.row, e.amount) for e in paid if e not in compared and e.day >= running.start]
-        yield from self.unproved(
-            books, _("有的报酬和补贴，那一期还没有过完，还没有报酬表可比，没有比对。"), rest
-        )
-        over = {period: _sum(entries[period]) - _stated(tables[period]) for period in tables}
-        whole = {period for period in tables if books.covers(period.start, period.end)}
-        for period, rows in tables.items():
-            before = Period.holding(period.start - timedelta(1), period.kind)
-            if before not in whole:
-                late = [e for e in entries[period] if _ARREARS.search(e.summary)]
-                if over[period] >= self.least:
-                    reason = _("有的报酬写着是补发以前的，那一期的报酬表或账不在这里，没有比对。")
-                    yield from self.unproved(books, reason, [(e.row, e.amount) for e in late])
-                over[period] -= _sum(late)
-            for other in (before, period.following):
-                if other in whole and over[other] < 0 < over[period]:
-                    moved = min(over[period], -over[other])
-                    over[period], over[other] = over[period] - moved, over[other] + moved
-            if over[period] > 0 and over[period] >= self.least:
-                yield self._flag(rows, entries[period], over[period])
-
-    def _flag(self, rows: Sequence[Row], entries: Sequence[LedgerEntry], excess: Decimal) -> Flag:
-        times = Counter(entry.amount for entry in entries)
-        listed = {row.number("发放金额") for row in rows}
-        posts = {row.role("lead") for row in rows}
-
-        def oddness(entry: LedgerEntry) -> tuple[bool, bool, bool, bool, Decimal, date]:
-            is_regular = entry.amount in listed or times[entry.amount] == 3
-            is_listed = any(
-                are_alike(post, entry.summary) and share_named(post, entry.summary) > 0.3 for post in posts
-            )
-            is_all, is_much = abs(entry.amount - excess) < 1, entry.amount * 10 >= excess
-            return is_all, not is_regular, is_much, not is_listed, entry.amount, entry.day
-
-        table = rows[0].resource
-        message = _("账上这一期的报酬和补贴共 {booked} 元，「{table}」合计 {stated} 元；")
-        is_net = excess != _sum(entries) - _stated(rows)
-        message += _("抵掉别的期间的，还多 {excess} 元。") if is_net else _("多 {excess} 元。")
-        return self.flag(
-            [
-                *(entry.row for entry in sorted(entries, key=oddness, reverse=True)),
-                *rows,
-            ],
-            excess,
-            message.format(
-                booked=money(_sum(entries)),
-                table=table.title,
-                stated=money(_stated(rows)),
-                excess=money(excess),
-            ),
-            subject=f"cadre_pay/{table.period.text}",
-        )
-
-
-@lru_cache(maxsize=8_192)
-def _is_pay(text: str) -> bool:
-    """Return whether ``text`` has lost time, or a post and a word for pay, wherever they stand."""
-    words = plain(text)
-    if _JOURNEY.search(words) and not words.startswith(("发", "补发")):
-        words = words.replace("交通费", "")
-    return bool(_LOST_TIME.search(words) or (_PAY.search(words) and POST.search(_NOT_PAID.sub(",", words))))
-
-
-def _notes_pay(remark: str) -> bool:
-    """Return whether a clause of the remark calls the payment an officer's pay."""
-    clauses = re.split("[，,；;。]", remark) if POST.search(remark) else ()
-    return any(POST.search(one) and _is_pay(one) and not _ONLY_MENTIONED.search(one) for one in clauses)
-
-
-def _sum(entries: Sequence[LedgerEntry]) -> Decimal:
-    return sum((entry.amount for entry in entries), kinds.ZERO)
-
-
-def _stated(rows: Sequence[Row]) -> Decimal:
-    return sum((row.number("发放金额") or kinds.ZERO for row in rows), kinds.ZERO)

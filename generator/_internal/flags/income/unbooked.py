@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_left
+from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from decimal import Decimal
 from functools import cache
@@ -17,7 +18,7 @@ from generator._internal.checks.books.netting import DEPOSIT, REFUND
 from generator._internal.checks.books.newest_rows import current_rows
 from generator._internal.checks.books.other_money import most_towards, other_nature
 from generator._internal.checks.books.parties import parties_of
-from generator._internal.checks.books.resolutions import excused
+from generator._internal.checks.books.resolutions import Passage, covered
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books, months_between
 from generator._internal.checks.books.wording import names_matter, party_of, plain, share_named
@@ -64,6 +65,8 @@ class Unbooked(RedFlag):
         unknown: dict[str, list[Link]] = {}
         weak: dict[str, list[Link]] = {}
         owed: list[Link] = []
+        # Two tables may show the same money, so each has the meetings' sums to itself.
+        spent: defaultdict[str, dict[Passage, Decimal]] = defaultdict(dict)
         for link in books.once(joint_links):
             stated = link.stated
             if stated.kind not in self.sums:
@@ -73,23 +76,25 @@ class Unbooked(RedFlag):
                     weak.setdefault(_why_weak(link), []).append(link)
             elif not (link.is_comparable(books) or link.has_stopped(books)):
                 unknown.setdefault(_why_unknown(books, link), []).append(link)
-            elif any(kinds.is_said_to_bypass(books, one, link.missing) for one in link.sums):
+            elif self._is_excused(books, link, spent[stated.item]):
                 continue
             elif any(kinds.bypasses_ledger(books, one) for one in link.sums):
                 reason = _("{row}的钱，按记录由别的单位代管或直接支付，没有和村里的账比对。")
                 yield self.not_compared(books, reason.format(row=title_of_rows(link.rows)), link.missing)
-            elif not self._is_settled(books, link):
+            elif stated.kind is kinds.DIVIDEND and self._is_owed(books, link):
+                owed.append(link)
+            else:
                 groups = matters.setdefault((link.missing, stated.is_income, stated.end.year), [])
                 same = next((group for group in groups[:_MOST_ENTRIES] if _repeats(link, group)), None)
                 if same is None:
                     groups.append([link])
                 else:
                     same.append(link)
-            elif stated.kind is kinds.DIVIDEND:
-                owed.append(link)
         if len(owed) > 1 and sum(one.missing for one in owed) - _dividends_owed(books, None) >= self.least:
             reason = _("几年的分红账上都少了，表里列为应付的不够合计，看不出是哪一年的。")
             unknown[reason] = owed
+        elif owed:
+            unknown[_("分红账上少的钱，债权债务表里列为应付，当作了还没有发。")] = owed
         yield from (self._flag(books, group) for groups in matters.values() for group in groups)
         yield from self._refunds(books)
         for reason, links in unknown.items():
@@ -109,15 +114,16 @@ class Unbooked(RedFlag):
         reason = _("账上有像是退款的钱，提到了表里的事或对方；看不出退的是哪一笔，没有从中减去。")
         yield from self.unproved(books, reason, rows)
 
-    def _is_settled(self, books: Books, link: Link) -> bool:
-        """Return whether a meeting wrote the debt off, or the dividend is on record as still owed."""
-        if link.stated.kind is kinds.DIVIDEND:
-            return (
-                link.missing - _dividends_owed(books, link.stated.row.resource.period.end.year) < self.least
-            )
-        is_debt = link.stated.item in ("debts", "receivables")
-        said = kinds.said_of(books, link.stated, link.missing, _WRITTEN_OFF) if is_debt else []
-        return bool(said) and link.missing - excused(said, link.missing) < self.least
+    def _is_excused(self, books: Books, link: Link, spent: dict[Passage, Decimal]) -> bool:
+        """Return whether meetings wrote off, or say that others paid, as much as is missing."""
+        said = [one for stated in link.sums for one in kinds.said_to_bypass(books, stated, link.missing)]
+        if link.stated.item in ("debts", "receivables"):
+            said += kinds.said_of(books, link.stated, link.missing, _WRITTEN_OFF)
+        return bool(said) and link.missing - covered(said, link.missing, spent) < self.least
+
+    def _is_owed(self, books: Books, link: Link) -> bool:
+        """Return whether the dividend is on record as still owed."""
+        return link.missing - _dividends_owed(books, link.stated.row.resource.period.end.year) < self.least
 
     def _flag(self, books: Books, group: Sequence[Link]) -> Flag:
         link, stated = group[0], group[0].stated

@@ -28,7 +28,7 @@ from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.uncounted_meetings import lost_vote, undecided
 from generator._internal.flags.payments.likeness import PAY
 from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag
-from generator._internal.flags.works.overruns import CHANGE, allowed_price
+from generator._internal.flags.works.rises import CHANGE, allowed_price
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex

@@ -9,8 +9,9 @@ from decimal import Decimal
 from statistics import median
 from typing import NamedTuple
 
-from generator._internal.checks.books.decisions import DecisionState, clauses_of, decision_of
+from generator._internal.checks.books.decisions import DecisionState, decision_of
 from generator._internal.checks.books.negation import affirmed
+from generator._internal.checks.books.own_sums import clauses_of
 from generator._internal.checks.books.readings import readings_of, take_readings
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter, plain, subject_of

@@ -9,10 +9,11 @@ from datetime import date, timedelta
 from decimal import Decimal
 from functools import cache, partial
 
-from generator._internal.checks.books.decisions import Meeting, clauses_of, days_named, lacks_minutes
+from generator._internal.checks.books.decisions import Meeting, days_named, lacks_minutes
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.newest_rows import current_rows, lasting_key
 from generator._internal.checks.books.other_money import is_other_nature, years_in
+from generator._internal.checks.books.own_sums import clauses_of, parts_on
 from generator._internal.checks.books.resolutions import excused, said_on
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.stated_sums import RENT
@@ -101,6 +102,7 @@ class UnpaidRent(RedFlag):
         "其余的照样问；一个钱数管着几笔欠款，或者没有写是谁的，几笔合在一起算。会后才签的合同不算在内。"
         "「欠收」空着的，按「本年应收」减「已收」算；算不出来、又写了本年应收或付款日的，列为没有比对。"
         "账上写着别的合同号、或者别的欠款人的钱，不算交了这一笔。"
+        "已经算作以后一年「已收」的钱，不再算作补交。"
     )
     why = N_("该收的不收，等于白给人用；也可能已经收了，没有入账。")
     innocent = N_(
@@ -134,14 +136,18 @@ class UnpaidRent(RedFlag):
                 key = debt.row.text("合同号")
                 matters.setdefault((key, debt.amount, debt.due.year) if key else debt, []).append(debt)
         spent: dict[LedgerEntry, Decimal] = {}
-        payers: dict[LedgerEntry, list[_Debt]] = {}
+        payers: dict[LedgerEntry, list[Row]] = {}
         deferred, since = cache(partial(_deferred, books, debts)), books.as_of - timedelta(self.days)
         asked: dict[_Debt, list[_Debt]] = {}
         under: dict[str, dict[_Debt, None]] = {}
         for same in matters.values():
-            if entries := _paid_since(books, debt := same[0], spent):
+            for entry, row, share in _taken_by_later_years(books, debt := same[0]):
+                if row not in payers.setdefault(entry, []):
+                    payers[entry].append(row)
+                    spent[entry] = min(entry.amount, spent.get(entry, ZERO) + share)
+            if entries := _paid_since(books, debt, spent):
                 for entry in entries:
-                    payers.setdefault(entry, []).append(debt)
+                    payers.setdefault(entry, []).append(debt.row)
                 continue
             said = said_on(books, debt.row, debt.amount, partial(_words_on, deferred, same), since)
             if all(sums_in(words, with_rates=False) for words in said):
@@ -160,13 +166,13 @@ class UnpaidRent(RedFlag):
         books: Books,
         matters: Sequence[Sequence[_Debt]],
         allowed: Decimal,
-        rivals: dict[LedgerEntry, list[_Debt]],
+        rivals: dict[LedgerEntry, list[Row]],
         *,
         is_unread: bool,
     ) -> Flag:
         """Return the flag on the ``matters``, of which meetings ``allowed`` so much in all to wait.
 
-        ``rivals`` are the entries that fit them too, each with the debts that it was taken for.
+        ``rivals`` are the entries that fit them too, each with the rows that it was taken for.
         """
         own = [same[0] for same in matters]
         debt, is_joint = own[0], len(own) > 1
@@ -194,7 +200,7 @@ class UnpaidRent(RedFlag):
         if is_old := any(one.is_old for one in own):
             message += _("以后的表里没有找到这笔欠款，也可能后来已经交了。")
         is_inferred = not all(_is_shown_overdue(books, one) for one in own)
-        if others := list(dict.fromkeys(one.row for debts in rivals.values() for one in debts)):
+        if others := list(dict.fromkeys(row for rows in rivals.values() for row in rows)):
             message += _("{entries}补交的钱看不出是哪一笔的，算给了{rows}；欠着的也可能是那里的。").format(
                 entries=title_of_rows([entry.row for entry in rivals]), rows=title_of_rows(others)
             )
@@ -302,6 +308,9 @@ def _deferred(books: Books, debts: Sequence[_Debt], meeting: Meeting) -> dict[_D
             owed = (one for one in clauses_of(sentence) if _ANY_RENT.search(one) and not _REST.search(one))
             clauses[sentence] = "，".join([*filter(sums_in, owed), words])
     named = {sentence: {debt for debt in debts if debt.is_named_in(sentence)} for sentence in clauses}
+    for sentence, own in named.items():
+        if len(own) == 1 and len(sums_in(clauses[sentence])) > 1:
+            clauses[sentence] = "，".join(parts_on(clauses[sentence], next(iter(own)).is_named_in))
     meant = [debt for debt in debts if _EVERYBODY.search(passed) or debt.is_named_in(text)]
     if not meant and sums_in("。".join(clauses.values()), with_rates=False):
         meant = [debt for debt in debts if not are_apart(debt.name, text)]
@@ -467,6 +476,26 @@ def _arrears(books: Books, debt: _Debt) -> Iterator[LedgerEntry]:
             and years.isdisjoint(years_in(one.summary, one.day))
         )
     )
+
+
+def _taken_by_later_years(books: Books, debt: _Debt) -> Iterator[tuple[LedgerEntry, Row, Decimal]]:
+    """Yield the arrears that a later year's 已收 needs, each with that row and its share."""
+    arrears = list(_arrears(books, debt))
+    for link in books.once(all_links) if arrears else ():
+        stated = link.stated
+        if stated.kind is RENT and stated.start > debt.row.resource.period.end:
+            taken = [one for one in arrears if one in link.entries]
+            if not (taken and link.is_comparable(books)):
+                continue
+            rents = (one for one in _rents(books, debt, stated.start) if debt.is_paid_by(books, one))
+            others = {*link.all_entries, *(one for one in rents if one.day <= stated.end)}.difference(taken)
+            # What exceeds the year's own rent may be this very debt.
+            own = min(link.booked, stated.row.number("年租金") or link.booked)
+            need = own - sum(one.amount for one in others)
+            for one in taken:
+                if (share := min(need, one.amount)) > 0:
+                    need -= share
+                    yield one, stated.row, share
 
 
 def _paid_since(books: Books, debt: _Debt, spent: dict[LedgerEntry, Decimal]) -> list[LedgerEntry]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -28,6 +29,7 @@ from generator._internal.flags.payments.likeness import (
     spelling_note,
     total_of,
 )
+from generator._internal.flags.payments.same_month import repeats_of
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -115,6 +117,8 @@ class PaidAgain(RedFlag):
         "只有期次（第二期、尾款）或备注不同的，列为没有比对。月份、组别、职务只看摘要的字面；"
         "摘要写着工资、租金、利息、水电、保洁、清运、分期或还贷的，不在同一个月就算按月一笔。"
         "上面说不算的（比如组别不同），金额再零散也不算。后来退回不到一半的，仍按原来的金额比。"
+        "这类开支和报酬写明是同一个月的、每月的钱数又相同，不论隔多久都算；"
+        "钱数不同的，和别的月份也付这么多笔的，列为没有比对。"
         "金额不含第一笔。"
         "月份要带「月」字才认得。收款方是不是同一个，和同一天重复报销的规则一样看。"
         "同一张发票够付这几笔的，不算。"
@@ -135,6 +139,7 @@ class PaidAgain(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each payment that others repeat; the last of them comes first."""
         parts: dict[Row, Decimal] = {}
+        asked: set[LedgerEntry] = set()
         for equal in books.once(equal_payments):
             if equal[0].amount < self.least:
                 continue
@@ -157,6 +162,7 @@ class PaidAgain(RedFlag):
                         chains[at].append(later)
                         break
             for chain in (one[::-1] for one in chains.values()):
+                asked.update(chain[:-1])
                 message = _(
                     "{day} 付了 {amount} 元，"
                     "{earlier} 已经付过 {before} 元。按摘要和金额看可能是同一件事，不能肯定。"
@@ -172,6 +178,29 @@ class PaidAgain(RedFlag):
             "有的支出和前一笔金额相同、摘要相近，只是写着不同的期次，或者备注写着不同的月份，无法核对。"
         )
         yield from self.unproved(books, reason, list(parts.items()))
+        yield from self._of_same_month(books, asked, parts)
+
+    def _of_same_month(
+        self, books: Books, asked: set[LedgerEntry], parts: dict[Row, Decimal]
+    ) -> Iterator[Flag | NotCompared]:
+        """Yield what is paid again for a named month, unless it is ``asked`` about or among the ``parts``."""
+
+        def may_be_one(first: LedgerEntry, second: LedgerEntry) -> bool:
+            return not _differ_in(_POST, first, second) and _may_be_one(books, first, second)
+
+        unsure: list[tuple[Row, Decimal]] = []
+        for later, earlier, amount, is_surplus in repeats_of(books, may_be_one):
+            if later in asked or later.row in parts or amount < self.least:
+                continue
+            if is_surplus and "part" not in marked_apart(earlier.summary, later.summary):
+                message = _("{day} 付的钱里有 {amount} 元，摘要写的月份 {earlier} 已经付过。").format(
+                    day=later.day, amount=money(amount), earlier=earlier.day
+                )
+                yield self.flag([later.row, earlier.row], amount, message, is_likely=True)
+            else:
+                unsure.append((later.row, amount))
+        reason = _("有的支出写的月份以前付过，可能是补差、分次付或者付给另一个人，无法核对。")
+        yield from self.unproved(books, reason, unsure)
 
 
 def _said_of_all(entries: Sequence[LedgerEntry]) -> str:
@@ -234,6 +263,12 @@ def _is_next_part(first: LedgerEntry, second: LedgerEntry) -> bool:
     return bool(marked_apart(first.summary, second.summary) or marked_apart(first.remark, second.remark))
 
 
+def _differ_in(words: re.Pattern[str], first: LedgerEntry, second: LedgerEntry) -> bool:
+    """Return whether both summaries have some of ``words``, and none in common."""
+    ours, theirs = set(words.findall(first.summary)), set(words.findall(second.summary))
+    return bool(ours and theirs) and ours.isdisjoint(theirs)
+
+
 def _resembles(books: Books, first: LedgerEntry, second: LedgerEntry, odd_days: int) -> bool:
     """Return whether only words for an instalment, or remarks, could tell two payments apart.
 
@@ -245,11 +280,7 @@ def _resembles(books: Books, first: LedgerEntry, second: LedgerEntry, odd_days: 
         return False
     if first.day == second.day and plain(ours) == plain(theirs):
         return False
-    posts, other_posts = set(_POST.findall(ours)), set(_POST.findall(theirs))
-    if posts and other_posts and posts.isdisjoint(other_posts):
-        return False
-    shares, other_shares = set(_SHARE_OF_JOB.findall(ours)), set(_SHARE_OF_JOB.findall(theirs))
-    if amount % 100 == 0 and shares and other_shares and shares.isdisjoint(other_shares):
+    if _differ_in(_POST, first, second) or (amount % 100 == 0 and _differ_in(_SHARE_OF_JOB, first, second)):
         return False
     is_by_rate = first.category in _BY_RATE and second.category in _BY_RATE
     if is_by_rate and amount <= _MOST_PER_CASE and (amount % 100 == 0 or overlap(ours, theirs) < 0.7):

@@ -63,7 +63,7 @@ class SoleValidOffer(RedFlag):
             count = len(offers) or int(tender.number("报价家数") or 0)
             since = tender.resource.period.start - timedelta(90)
             if (len(valid) if offers else count) > 1 or any(
-                not _AGAIN.search(said) for said in resolved_on(books, tender, price, _NO_RIVAL, since)
+                not _AGAIN.search(said.words) for said in resolved_on(books, tender, price, _NO_RIVAL, since)
             ):
                 continue
             message = (

@@ -1,0 +1,66 @@
+"""Reads which months a payment says it is for: 3月, 第二季度, 4至6月, 上半年, 去年."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from datetime import date, timedelta
+from functools import lru_cache
+
+from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.wording import plain
+from generator._internal.system.lazy_regex import lazy_regex
+
+_YEAR = r"(20\d\d|[去上今本])年度?"
+_NUMBER = r"(?<!\d)\d\d?|十[一二]?|[一二三四五六七八九]"
+_UNTIL = "-—~至到"
+# A number has its own unit, or that of the last in its list.
+_SPAN = lazy_regex(
+    rf"(?P<until>(?<=[月份度\d一二三四五六七八九十])[{_UNTIL}])?(?:{_YEAR})?第?(?P<number>{_NUMBER}|[上下本])"
+    rf"(?=(?:[{_UNTIL}、,和及]第?(?:{_NUMBER}))*(?P<unit>月|季度|半年)|(?<=上)个(?P<month>月))"
+)
+_WHOLE_YEAR = lazy_regex(_YEAR)
+_LENGTHS = {"月": 1, "季度": 3, "半年": 6}
+_SPELT = {word: at for at, word in enumerate([*"一二三四五六七八九十", "十一", "十二"], 1)}
+
+
+def months_paid_for(entry: LedgerEntry) -> tuple[date, ...]:
+    """Return the months that the summary names, or else the remark; a meeting's day is none of them."""
+    remark = "，".join(one for one in re.split("[，,；;。]", entry.remark) if "会" not in one)
+    return months_named(entry.summary, entry.day) or months_named(remark, entry.day)
+
+
+@lru_cache(maxsize=8_192)
+def months_named(text: str, day: date) -> tuple[date, ...]:
+    """Return the first day of each month that ``text``, written on ``day``, names."""
+    text = plain(text)
+    months = set(_months(text, day))
+    if not months and (whole := _WHOLE_YEAR.search(text)):
+        months = {12 * _year(whole[1], day) + month for month in range(12)}
+    return tuple(date(month // 12, month % 12 + 1, 1) for month in sorted(months))
+
+
+def _months(text: str, day: date) -> Iterator[int]:
+    """Yield months, counted from the year 0. One without a year is the last that has (nearly) begun."""
+    ahead = day + timedelta(0 if "补发" in text else 183 if re.search("预[发付支]|提前", text) else 15)
+    now, latest = (12 * one.year + one.month - 1 for one in (day, ahead))
+    year, before = None, None
+    for match in _SPAN.finditer(text):
+        word, length = match["number"], _LENGTHS[match["unit"] or match["month"]]
+        year = _year(match[2], day) if match[2] else year
+        if word in "上下本" and length < _LENGTHS["半年"]:
+            start = now - now % length + length * ("上本下".index(word) - 1)
+        else:
+            number = int(word) if word.isdigit() else _SPELT.get(word, 1 + (word == "下"))
+            if not 0 <= (month := (number - 1) * length) < 12:
+                continue
+            start = 12 * year + month if year else latest - (latest - month) % 12
+        if match["until"] and before is not None:
+            yield from range(before, before + (start - before) % 12 + length)
+        else:
+            yield from range(start, start + length)
+        before = start
+
+
+def _year(word: str, day: date) -> int:
+    return int(word) if word.isdigit() else day.year - (word in "去上")
