@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 
 from generator._internal.checks.books.decisions import decision_of
-from generator._internal.checks.books.named_months import months_named
+from generator._internal.checks.books.phrases.named_months import months_named
 from generator._internal.flags.income.overpaid import DebtDiffers, ProjectOverpaid
 from generator._internal.flags.income.pay import PayAboveTable
 from generator._internal.flags.income.unbooked import FundNotBooked, ProjectPaymentNotBooked

@@ -7,7 +7,7 @@ from decimal import Decimal
 
 import pytest
 
-from generator._internal.checks.books.written_sums import sums_in
+from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.flag_log import FlagLog, FlagState, Step, StepKind
 from generator._internal.flags.income.undecided import MeetingOnOtherMatter

@@ -11,7 +11,8 @@ from functools import partial
 from typing import NamedTuple
 
 from generator._internal.checks.books.negation import accomplished
-from generator._internal.checks.books.own_sums import parts_on
+from generator._internal.checks.books.phrases.own_sums import parts_on
+from generator._internal.checks.books.phrases.written_sums import UNREAD, in_figures, sums_in
 from generator._internal.checks.books.readings import Reading, readings_of
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
@@ -24,7 +25,6 @@ from generator._internal.checks.books.wording import (
     share_named,
     subject_of,
 )
-from generator._internal.checks.books.written_sums import UNREAD, in_figures, sums_in
 from generator._internal.system.lazy_regex import lazy_regex
 
 _MEETING = accomplished(r"会议|大会|代表会|议事会|[民员组委事长]会(?!计)|会上|开会|决议|表决|四议")

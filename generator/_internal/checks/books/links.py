@@ -21,8 +21,9 @@ from itertools import islice
 from operator import attrgetter
 
 from generator._internal.checks.books import stated_sums as kinds
-from generator._internal.checks.books.named_months import months_named
 from generator._internal.checks.books.other_money import FEES, is_mixed, most_towards, other_part
+from generator._internal.checks.books.phrases.named_months import months_named
+from generator._internal.checks.books.phrases.written_sums import parts_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.stated_sums import READERS, ZERO, StatedSum
@@ -38,7 +39,6 @@ from generator._internal.checks.books.wording import (
     share_named,
     subject_of,
 )
-from generator._internal.checks.books.written_sums import parts_in
 from generator._internal.system.lazy_regex import lazy_regex
 
 # These tables show money again that another may show too, so each has the whole ledger to itself.

@@ -8,10 +8,10 @@ from decimal import Decimal
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.negation import affirmed
+from generator._internal.checks.books.phrases.written_sums import parts_in
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.stated_sums import ZERO, Kind, StatedSum
 from generator._internal.checks.books.wording import WHEN, plain
-from generator._internal.checks.books.written_sums import parts_in
 from generator._internal.system.lazy_regex import lazy_regex
 
 _BESIDE = "押金|保证金|利息|付息|违约金|滞纳金|罚[款金息]"

@@ -9,11 +9,11 @@ from typing import NamedTuple
 
 from generator._internal.checks.books.decisions import Meeting, meetings_of
 from generator._internal.checks.books.negation import Affirmed
-from generator._internal.checks.books.own_sums import parts_on
+from generator._internal.checks.books.phrases.own_sums import parts_on
+from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_apart, names_matter
-from generator._internal.checks.books.written_sums import sums_in
 from generator._internal.system.lazy_regex import lazy_regex
 
 _ONCE_MORE = lazy_regex("[再又]|第[二三]次")

@@ -11,12 +11,12 @@ from itertools import groupby
 
 from generator._internal.checks.books.decisions import Meeting, days_named
 from generator._internal.checks.books.negation import Affirmed, accomplished, affirmed
-from generator._internal.checks.books.own_sums import clauses_of
+from generator._internal.checks.books.phrases.own_sums import clauses_of
+from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.resolutions import Passage, own_words, passages_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import WHEN, are_alike, party_of, share_named
-from generator._internal.checks.books.written_sums import sums_in
 from generator._internal.model.resource import Resource
 from generator._internal.system.lazy_regex import lazy_regex
 

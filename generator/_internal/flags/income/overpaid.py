@@ -10,9 +10,9 @@ from decimal import Decimal
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.links import Link
+from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import LEDGER, Books
-from generator._internal.checks.books.written_sums import sums_in
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import quoted
 from generator._internal.flags.income.linked import (

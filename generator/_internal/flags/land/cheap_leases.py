@@ -11,11 +11,11 @@ from typing import NamedTuple
 
 from generator._internal.checks.books.decisions import DecisionState, decision_of
 from generator._internal.checks.books.negation import affirmed
-from generator._internal.checks.books.own_sums import clauses_of
+from generator._internal.checks.books.phrases.own_sums import clauses_of
+from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.readings import readings_of, take_readings
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter, plain, subject_of
-from generator._internal.checks.books.written_sums import sums_in
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.flags.flagged_rows import without_officers

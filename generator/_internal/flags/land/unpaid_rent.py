@@ -13,13 +13,13 @@ from generator._internal.checks.books.decisions import Meeting, days_named, lack
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.newest_rows import current_rows, lasting_key
 from generator._internal.checks.books.other_money import is_other_nature, years_in
-from generator._internal.checks.books.own_sums import clauses_of, parts_on
+from generator._internal.checks.books.phrases.own_sums import clauses_of, parts_on
+from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.resolutions import excused, said_on
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.stated_sums import RENT
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import WHEN, are_alike, are_apart, party_of, plain
-from generator._internal.checks.books.written_sums import sums_in
 from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import lasting_name

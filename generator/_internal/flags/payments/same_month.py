@@ -8,7 +8,7 @@ from decimal import Decimal
 from statistics import median_high
 from typing import NamedTuple
 
-from generator._internal.checks.books.named_months import months_named
+from generator._internal.checks.books.phrases.named_months import months_named
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_apart

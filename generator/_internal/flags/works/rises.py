@@ -8,12 +8,12 @@ from datetime import date
 from decimal import Decimal
 
 from generator._internal.checks.books.negation import affirmed
+from generator._internal.checks.books.phrases.written_sums import in_figures, sums_in
 from generator._internal.checks.books.readings import Reading, readings_of, take_readings
 from generator._internal.checks.books.resolutions import Passage, granted, resolved_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import plain
-from generator._internal.checks.books.written_sums import in_figures, sums_in
 from generator._internal.flags.works.projects import Project, projects_of
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex

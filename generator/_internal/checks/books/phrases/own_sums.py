@@ -6,8 +6,8 @@ import re
 from collections.abc import Callable
 from decimal import Decimal
 
+from generator._internal.checks.books.phrases.written_sums import UNREAD, in_figures, sums_in
 from generator._internal.checks.books.wording import subject_of
-from generator._internal.checks.books.written_sums import UNREAD, in_figures, sums_in
 from generator._internal.system.lazy_regex import lazy_regex
 
 _CLAUSE = lazy_regex(r"[。；;]|(?<!\d)[，,]|[，,](?!\d)")

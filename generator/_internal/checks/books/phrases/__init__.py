@@ -1,0 +1,1 @@
+"""Reads sums and months out of what clerks wrote."""
