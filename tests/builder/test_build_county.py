@@ -180,6 +180,7 @@ def test_a_village_that_cannot_be_drawn_keeps_its_former_pages_and_the_others_ar
 
     assert [(failure.slug, failure.name) for failure in report.failures] == [("shiqiao", "石桥村")]
     assert "broken on purpose" in report.failures[0].reason
+    assert "这次没有更新" in (county / "site/households/baiyun/index.html").read_text(encoding="utf-8")
     assert tree(county / "site/shiqiao") == before
     assert "补充说明" in (county / "site/zhuyuan/finance/2026-03/index.html").read_text(encoding="utf-8")
 

@@ -8,7 +8,6 @@ from dataclasses import replace
 from functools import reduce
 from typing import Any
 
-from generator._internal.checks.arithmetic.stray_totals import declared_total, entry_rows
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.answer_rule import (
     COUNT,
@@ -24,9 +23,10 @@ from generator._internal.model.answer_rule import (
 from generator._internal.model.list_commitment import COUNTED_UNITS
 from generator._internal.model.resource import Resource
 from generator._internal.model.spoken_references import row_keys
-from generator._internal.model.table import ZERO, Table
+from generator._internal.model.table import ZERO
 from generator._internal.privacy.detectors.person_names import is_person_heading
 from generator._internal.site.answers.answer import Answer, AnswerLine
+from generator._internal.site.answers.answer_rows import ALL, AnswerRows, has_doubtful_total
 from generator._internal.site.answers.caveats import (
     RowNote,
     can_compare,
@@ -34,7 +34,6 @@ from generator._internal.site.answers.caveats import (
     notes_remark,
     quoted_note,
     remarks_on,
-    row_notes,
 )
 from generator._internal.site.answers.fewer_rows import unsaid_conditions, with_conditions
 from generator._internal.site.answers.figures import Figure, Rows, change, figure_of, number
@@ -56,7 +55,6 @@ from generator._internal.site.answers.remainders import (
     due_columns,
     due_phrases,
     due_sentence,
-    with_remainders,
 )
 from generator._internal.site.answers.repeats import (
     is_general,
@@ -67,12 +65,10 @@ from generator._internal.site.answers.repeats import (
 )
 from generator._internal.site.answers.time_spans import (
     events_of,
-    files_of,
     is_part,
     other_events,
     other_files,
     previous,
-    series_of,
     source_of,
     year_gaps,
     year_span,
@@ -83,9 +79,6 @@ from generator._internal.site.village_data import VillageData
 
 ROW = N_("条")
 _MOST_LINES, _MOST_TOLD = 12, 6
-# With one of these warnings a row may be the sum of others, and a sum would count it twice.
-_DOUBTFUL_TOTALS = ("total-suspected", "total-unlabelled")
-_ALL = object()
 
 
 class DeclaredAnswer:
@@ -96,23 +89,20 @@ class DeclaredAnswer:
     ) -> None:
         self._village, self._resource, self._rule, self._files = village_data, resource, rule, files
         self._is_part = is_part(resource) and not files
-        self._rows: dict[tuple[str, str, bool, bool], dict[Any, Rows]] = {}
         self._row_keys: Sequence[str] = ()
         self._source = village_data.once(source_of, resource)
         self._tables = files or [resource]
         others = other_files(village_data, resource) if self._is_part else ()
         self._left_out = (*others, *remarks_on(village_data, self._tables))
         self._span = self._period_span()
-        self._total_row = declared_total(resource.item)
-        self._years: dict[str, list[Resource]] = {}
-        self._has_doubtful_total = any(finding.code in _DOUBTFUL_TOTALS for finding in resource.findings)
+        self._rows = AnswerRows(village_data, resource, self._tables, rule.each)
+        self._has_doubtful_total = has_doubtful_total(resource)
         # Of the answer that is being computed: its value of ``each``, what it leaves out, and its last span.
-        self._key: Any = _ALL
+        self._key: Any = ALL
         self._remarks: list[str] = []
         self._is_about_year = False
         self._shares = ""
         self._counted: dict[tuple[int, int], RowNote | None] = {}
-        self._notes: dict[int, dict[int, RowNote]] = {}
         self._average = averaged_column(resource)
         self._due = due_columns(resource.item.schema)
         self._names: Counter[str] | None = None
@@ -121,7 +111,7 @@ class DeclaredAnswer:
     def can_add_files(self) -> bool:
         """Return whether the ``files`` are public tables of one form that do not repeat each other."""
         item = self._resource.item
-        if item.is_document or item.is_private or not all(map(self._is_comparable, self._files)):
+        if item.is_document or item.is_private or not all(map(self._rows.is_comparable, self._files)):
             return False
         return not restate_each_other(self._files)
 
@@ -129,7 +119,7 @@ class DeclaredAnswer:
         """Yield the rule's answer, or one for each value of its column; none that the rows do not prove."""
         if not self._can_say(self._rule.sentences[0].rows):
             return
-        groups = self._groups(self._resource, self._rule.sentences[0].rows)
+        groups = self._rows.groups(self._resource, self._rule.sentences[0].rows)
         for key in sorted(groups, key=lambda key: bool(self._ended(groups[key]))):
             if key is not None and (answer := self._answer(key)) is not None:
                 yield answer
@@ -139,7 +129,7 @@ class DeclaredAnswer:
         if not choice.is_over_year:
             return True
         is_event = self._resource.item.period_kind is None
-        return not (self._is_part or is_event or restate_each_other(self._year(self._resource)))
+        return not (self._is_part or is_event or restate_each_other(self._rows.year(self._resource)))
 
     def _answer(self, key: Any) -> Answer | None:
         rule, resource, first = self._rule, self._resource, self._rule.sentences[0]
@@ -176,7 +166,7 @@ class DeclaredAnswer:
             self._remarks.append(note)
         self._remarks += (*self._like_rows(), *self._namesakes(rows)) if rule.each else ()
         self._remarks += earlier_others(first, rows) if not is_of_each_row(rule, first, rows) else ()
-        if not rows.rows and (table := self._groups(resource, first.rows).get(key)):
+        if not rows.rows and (table := self._rows.groups(resource, first.rows).get(key)):
             self._remarks += other_kinds(first.rows, table, resource.period.end.year)
         self._remarks += standing_remarks(self._village, resource, first, rows, sentence)
         self._remarks += other_arrears(self._village, resource, rule, rows)
@@ -233,7 +223,7 @@ class DeclaredAnswer:
         """Remember the rows that are left out as settled, although their notes speak of unpaid money."""
         if self._due is not None and choice.having == self._due.amount:
             for table, index in self._chosen(self._resource, replace(choice, having="")).rows:
-                if (note := self._notes[id(table)].get(index)) and UNPAID.search(note.text):
+                if (note := self._rows.notes[id(table)].get(index)) and UNPAID.search(note.text):
                     self._counted[id(table), index] = note
 
     def _sounds_general(self, wording: str, rows: Rows) -> bool:
@@ -249,8 +239,8 @@ class DeclaredAnswer:
 
     def _count(self, rows: Rows) -> None:
         """Remember the rows of which something is said, for the sake of their notes."""
-        for table, index in rows.rows if any(self._notes.values()) else ():
-            self._counted[id(table), index] = self._notes[id(table)].get(index)
+        for table, index in rows.rows if any(self._rows.notes.values()) else ():
+            self._counted[id(table), index] = self._rows.notes[id(table)].get(index)
 
     def _note(self, rows: Rows) -> str:
         """Return the remark on the notes of all counted rows; ``rows`` are those of the first sentence."""
@@ -264,7 +254,7 @@ class DeclaredAnswer:
         if len(rows.rows) != 1 or self._resource.item.is_private or lists_persons(rows.schema):
             return ""
         table, index = rows.rows[0]
-        note = self._notes[id(table)].get(index)
+        note = self._rows.notes[id(table)].get(index)
         return quoted_note(note) if note else ""
 
     def _namesakes(self, rows: Rows) -> Iterator[str]:
@@ -272,7 +262,7 @@ class DeclaredAnswer:
         lead, rule = rows.schema.name_of("lead"), self._rule
         if lead and len(rows.rows) == 1 and rule.each in rows.schema.primary_key:
             if self._names is None:
-                groups = self._groups(self._resource, rule.sentences[0].rows).values()
+                groups = self._rows.groups(self._resource, rule.sentences[0].rows).values()
                 self._names = Counter(name for own in groups for name in own.cells(lead) if name)
             if (count := self._names[rows.cells(lead)[0]] - 1) > 0:
                 yield _("表里另有同名的 {count} 条，没有算在里面。").format(count=count)
@@ -280,16 +270,15 @@ class DeclaredAnswer:
     def _like_rows(self) -> Iterator[str]:
         """Yield what the rule's last sum is under other values of ``each`` that may mean the same."""
         rule, resource = self._rule, self._resource
-        summed = [
-            (one.rows, name)
-            for one in rule.sentences
-            for _w, name, form in pieces_of(one.say)
-            if form == "sum"
-        ] or list(_unsettled(rule.sentences[0].rows))
+        # An answer without a sum, as on a repaid debt, takes those of its question's other answers.
+        same = (
+            one for one in resource.item.answers if (one.question, one.each) == (rule.question, rule.each)
+        )
+        summed = _sums_of(rule) or [found for one in same for found in _sums_of(one)]
         if not summed or not isinstance(self._key, str) or rule.each in resource.item.schema.primary_key:
             return
         choice, name = next((one for one in reversed(summed) if self._can_say(one[0])), summed[0])
-        groups = self._groups(resource, choice)
+        groups = self._rows.groups(resource, choice)
         if self._alike is None:
             self._alike = like_labels(filter(None, groups))
         others = []
@@ -298,7 +287,7 @@ class DeclaredAnswer:
             if rows.rows and (figure := figure_of(rows, name or "", "sum")):
                 others.append(_("「{label}」{amount}").format(label=label, amount=figure.text))
         if others:
-            span = year_span(self._village, self._year(resource)) if choice.is_over_year else self._span
+            span = year_span(self._village, self._rows.year(resource)) if choice.is_over_year else self._span
             yield _("{span}，另有名称相近的{rows}，没有算在里面。").format(span=span, rows=some_of(others))
 
     def _scope(self) -> list[str]:
@@ -329,7 +318,7 @@ class DeclaredAnswer:
             doubt = reduce(join_sentences, self._blank_cells(rows, choice), _("从表里还说不准。"))
             return self._with_span(doubt, choice)
         wording = translate_term(sentence.say if rows.rows else "" if rows.unsure else sentence.none)
-        tables = self._year(self._resource) if choice.is_over_year else self._tables
+        tables = self._rows.year(self._resource) if choice.is_over_year else self._tables
         if wording and not rows.rows and not is_complete(self._village, tables):
             wording = _("从表里还说不准。") if is_first else ""
         fill = self._of_each_row if rows.rows and is_of_each_row(self._rule, sentence, rows) else self._filled
@@ -361,7 +350,7 @@ class DeclaredAnswer:
 
     def _blank_cells(self, rows: Rows, choice: RowChoice) -> Iterator[str]:
         """Yield which rows could not be chosen; only things, such as contracts, are named."""
-        table, lead = self._groups(self._resource, choice)[self._key], rows.schema.name_of("lead")
+        table, lead = self._rows.groups(self._resource, choice)[self._key], rows.schema.name_of("lead")
         for name, count in rows.unsure:
             pairs = zip(table.cells(lead or name), table.cells(name), strict=True)
             labels = [_("「{label}」").format(label=label) for label, cell in pairs if label and cell is None]
@@ -388,16 +377,18 @@ class DeclaredAnswer:
 
     def _standing(self, choice: RowChoice) -> list[Resource]:
         """Return the year's tables in which the value of ``each`` stands; others may call it otherwise."""
-        tables, each = self._year(self._resource), self._rule.each
-        return [one for one in tables if not each or self._key in self._table(one, choice.part).values[each]]
+        tables, each = self._rows.year(self._resource), self._rule.each
+        return [
+            one for one in tables if not each or self._key in self._rows.table(one, choice.part).values[each]
+        ]
 
     def _repeats_period(self, choice: RowChoice) -> bool:
         """Return whether a year's sum would be only this period's, although the year has others."""
-        own, year = self._standing(choice), self._year(self._resource)
+        own, year = self._standing(choice), self._rows.year(self._resource)
         return not own or own[0].period == self._resource.period != year[0].period
 
     def _year_remarks(self) -> Iterator[str]:
-        counted, all_tables = self._year(self._resource), self._same_year(self._resource)
+        counted, all_tables = self._rows.year(self._resource), self._rows.same_year(self._resource)
         yield from year_gaps(counted, [one for one in all_tables if one.is_held_back])
         paths = {one.path for one in counted}
         for one in all_tables:
@@ -463,7 +454,7 @@ class DeclaredAnswer:
         before = previous(self._village, self._resource)
         if choice.is_over_year or not can_compare(self._village, self._tables, before):
             return None
-        if not all(map(self._is_comparable, before)) or restate_each_other(before):
+        if not all(map(self._rows.is_comparable, before)) or restate_each_other(before):
             return None
         earlier, operation = self._chosen(before[-1], choice), "" if name == COUNT else "sum"
         if rows.unsure or earlier.unsure:
@@ -529,7 +520,7 @@ class DeclaredAnswer:
 
     def _may_name_persons(self, rule: LinesRule) -> bool:
         """Return whether the lines print free text other than what a row is about."""
-        schema = self._table(self._resource, rule.rows.part).schema
+        schema = self._rows.table(self._resource, rule.rows.part).schema
         texts = (rule.label, *(note.say for note in (*rule.notes, *rule.qualifiers)))
         names = {name for text in texts for _words, name, _operation in pieces_of(text)}
         return any(
@@ -548,66 +539,13 @@ class DeclaredAnswer:
             thing = (item.name, table.texts[column][index])
             found = self._village.things.in_year(thing, self._resource.period.end.year)
             return self._village.thing_url(found.id) if found else ""
-        if len(rows.rows) > 1 or table is not self._table(self._resource, ""):
+        if len(rows.rows) > 1 or table is not self._rows.table(self._resource, ""):
             return ""
         self._row_keys = self._row_keys or row_keys(table, table.schema)
         return f"{self._village.resource_url(self._resource)}#{row_anchor(self._row_keys[index])}"
 
     def _chosen(self, resource: Resource, choice: RowChoice) -> Rows:
-        rows = self._groups(resource, choice).get(self._key)
-        if rows is None:
-            return Rows(self._table(resource, choice.part).schema, ())
-        return rows.chosen(choice, resource.period.end.year)
-
-    def _groups(self, resource: Resource, choice: RowChoice) -> dict[Any, Rows]:
-        """Return the rows by their value of ``each``; total rows only for a choice that names them."""
-        label, total = self._total_row
-        has_totals = total in choice.where.get(label, ())
-        key = (resource.path, choice.part, choice.is_over_year, has_totals)
-        if key not in self._rows:
-            files = self._tables if resource is self._resource else files_of(self._village, resource)
-            resources = self._year(resource) if choice.is_over_year else files
-            tables = [self._table(one, choice.part) for one in resources]
-            for one, table in zip(resources, tables, strict=True):
-                self._notes[id(table)] = self._village.once(row_notes, one, choice.part) if len(table) else {}
-            entries = [
-                (table, index)
-                for table in tables
-                for index in (range(len(table)) if has_totals else entry_rows(resource.item, table))
-            ]
-            rows = Rows(tables[-1].schema, entries)
-            self._rows[key] = rows.grouped(self._rule.each) if self._rule.each else {_ALL: rows}
-        return self._rows[key]
-
-    def _table(self, resource: Resource, part: str) -> Table:
-        if not part:
-            return self._village.once(with_remainders, resource)
-        return resource.parts[part] if part in resource.parts else Table.empty(resource.item.parts[part])
-
-    def _same_year(self, resource: Resource) -> list[Resource]:
-        return [
-            other
-            for other in series_of(self._village, resource)
-            if other.period.end.year == resource.period.end.year and other.period <= resource.period
-        ]
-
-    def _year(self, resource: Resource) -> list[Resource]:
-        """Return the tables of the year up to ``resource`` that can be added to it."""
-        if resource.path not in self._years:
-            others = self._same_year(resource)
-            self._years[resource.path] = [
-                one for one in others if one is resource or self._is_comparable(one)
-            ]
-        return self._years[resource.path]
-
-    def _is_comparable(self, other: Resource) -> bool:
-        item = self._resource.item
-        has_same_columns = other.item is item or (other.item.schema, other.item.parts) == (
-            item.schema,
-            item.parts,
-        )
-        is_doubtful = any(finding.code in _DOUBTFUL_TOTALS for finding in other.findings)
-        return other.path in self._village.tables and has_same_columns and not is_doubtful
+        return self._rows.chosen(resource, choice, self._key)
 
     def _span_of(self, choice: RowChoice) -> str:
         tables = self._standing(choice) if choice.is_over_year else ()
@@ -648,9 +586,8 @@ def entities_remark(total: str, parts: Sequence[tuple[str, str]]) -> str:
     return _("{total}里，{parts}。").format(total=total, parts=_("，").join(shares))
 
 
-def _unsettled(choice: RowChoice) -> Iterator[tuple[RowChoice, str]]:
-    """Yield, for a choice of rows with nothing left in a column, the choice of those with something."""
-    for name, words in choice.where.items():
-        if words == ("0",):
-            others = {column: own for column, own in choice.where.items() if column != name}
-            yield replace(choice, where=others, having=name, number=""), name
+def _sums_of(rule: AnswerRule) -> list[tuple[RowChoice, str | None]]:
+    """Return the rows and the column of each sum in the sentences of ``rule``."""
+    return [
+        (one.rows, name) for one in rule.sentences for _w, name, form in pieces_of(one.say) if form == "sum"
+    ]
