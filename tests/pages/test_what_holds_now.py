@@ -17,7 +17,7 @@ from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.category_rows import category_rows
 from generator._internal.site.village.thing_links import item_things
 from generator._internal.site.village_data import VillageData
-from tests.support.pages.answers import PLAN, PROJECTS, answers, put
+from tests.support.pages.answers import PLAN, PROJECTS, answers, put, text_of
 from tests.support.pages.drawing import LEDGER, SmallCounty, open_village, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.pages.summaries import packed
@@ -221,3 +221,14 @@ def test_a_township_vouches_for_no_village_of_which_it_does_not_know(fields, unb
     text = Parsed(make().content).text.partition("没有按时公开的")[2]
 
     assert "乙村" in text and doubt in text and "其余的村没有逾期或迟公开的。" in text
+
+
+def test_a_coming_lease_s_page_and_a_revoked_decision_s_line_say_so(county: SmallCounty):
+    put(county, "contracts/2026", lease("1", "仓库", "2027-01-01,2031-12-31"))
+    meeting(county, "2026-03-02", "三组安装路灯", "同意装 30 盏。")
+    meeting(county, "2026-06-09", "路灯不装了", "撤销原决定。")
+
+    site = county.site()
+
+    assert text_of(site, "contracts/no-1/").startswith("仓库2027年1月1日才开始")
+    assert "三组安装路灯后来又开过会，决定可能变了" in text_of(site, "meeting/")

@@ -34,6 +34,11 @@ def later_meetings(village_data: VillageData, resource: Resource) -> list[Resour
     return village_data.once(_on_its_matter, resource)
 
 
+def meeting_notes(village_data: VillageData, resource: Resource) -> list[str]:
+    """Return the words that stand below a decision's title in a list, if there are ``later_meetings``."""
+    return [_("后来又开过会，决定可能变了")] if later_meetings(village_data, resource) else []
+
+
 def meeting_remarks(village_data: VillageData, resource: Resource) -> Iterator[str]:
     """Yield a remark that names the ``later_meetings``."""
     named = [

@@ -23,6 +23,7 @@ from generator._internal.model.site import Page
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 from generator._internal.site.answers.group_rates import as_average, averaged_column
+from generator._internal.site.answers.later_meetings import meeting_notes
 from generator._internal.site.answers.later_notices import (
     NOTICE,
     deadline_of,
@@ -338,9 +339,10 @@ def obligation_line(village_data: VillageData, obligation: Obligation) -> ListLi
     if obligation.resource is not None:
         title = resource_title(obligation.resource)
         times = sum(not entry.is_update for entry in village_data.corrections.of(obligation.resource.path))
+        notes = (*meeting_notes(village_data, obligation.resource), note_of(obligation, times))
         return ListLink(
             title,
-            note_of(obligation, times),
+            " · ".join(filter(None, notes)),
             badge_of(obligation),
             village_data.resource_url(obligation.resource),
         )

@@ -109,18 +109,17 @@ def _is_finished(thing: Thing) -> bool:
 
 def thing_line(village_data: VillageData, thing: Thing) -> ListLink:
     """Return a link to a thing, with its name, its status, and the amounts paid and agreed."""
-    entry, states = thing.newest, states_of(thing)[:1]
-    rule = entry.resource.item.in_force
-    if rule and not rule.part and (standing := standing_of(village_data, rule, entry.table, entry.index)):
-        states = (standing.words,)
-    note = _("，").join((*states, *_progress_text(thing)))
+    note = _("，").join((*states_of(village_data, thing)[:1], *_progress_text(thing)))
     return ListLink(thing.title, note, None, village_data.thing_url(thing.id))
 
 
-def states_of(thing: Thing) -> tuple[str, ...]:
-    """Return the cells that give a thing's current status."""
+def states_of(village_data: VillageData, thing: Thing) -> tuple[str, ...]:
+    """Return the cells that give a thing's current status; the first gives way to its own days."""
     entry, schema = thing.newest, thing.newest.table.schema
-    cells = (format_cell(schema.field_named(name), entry.cell(name)) for name in thing.rule.now)
+    cells = [format_cell(schema.field_named(name), entry.cell(name)) for name in thing.rule.now]
+    rule = entry.resource.item.in_force
+    if rule and not rule.part and (standing := standing_of(village_data, rule, entry.table, entry.index)):
+        cells[:1] = [standing.words]
     return tuple(cell for cell in cells if cell)
 
 
