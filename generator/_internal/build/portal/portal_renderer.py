@@ -39,7 +39,7 @@ class PortalRenderer:
         summaries: Sequence[VillageSummary],
         context: PortalContext,
         remember: Remember,
-        unbuilt: Sequence[Village],
+        unbuilt: Sequence[Village] = (),
     ) -> None:
         root = config.root
         self._config, self._townships, self._summaries = config, townships, summaries

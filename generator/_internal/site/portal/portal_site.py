@@ -176,7 +176,7 @@ def portal_plans(
     downloads: Downloads,
     readings: Mapping[str, Page],
     remember: Remember,
-    unbuilt: Sequence[Village],
+    unbuilt: Sequence[Village] = (),
 ) -> tuple[tuple[Language | None, Site, tuple[CachedPageGroup, ...]], ...]:
     """Return the portal's plan in each language of the county, the main one with the files first.
 

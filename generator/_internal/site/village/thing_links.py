@@ -109,17 +109,17 @@ def _is_finished(thing: Thing) -> bool:
 
 def thing_line(village_data: VillageData, thing: Thing) -> ListLink:
     """Return a link to a thing, with its name, its status, and the amounts paid and agreed."""
-    note = _("，").join((*states_of(village_data, thing)[:1], *_progress_text(thing)))
+    note = _("，").join((*states_of(thing, village_data)[:1], *_progress_text(thing)))
     return ListLink(thing.title, note, None, village_data.thing_url(thing.id))
 
 
-def states_of(village_data: VillageData, thing: Thing) -> tuple[str, ...]:
-    """Return the cells that give a thing's current status; the first gives way to its own days."""
+def states_of(thing: Thing, village_data: VillageData | None = None) -> tuple[str, ...]:
+    """Return the cells that give a thing's current status; in ``village_data``, its days may overrule the first."""
     entry, schema = thing.newest, thing.newest.table.schema
     cells = [format_cell(schema.field_named(name), entry.cell(name)) for name in thing.rule.now]
-    rule = entry.resource.item.in_force
-    if rule and not rule.part and (standing := standing_of(village_data, rule, entry.table, entry.index)):
-        cells[:1] = [standing.words]
+    if village_data and (rule := entry.resource.item.in_force) and not rule.part:
+        standing = standing_of(village_data, rule, entry.table, entry.index)
+        cells[:1] = [standing.words] if standing else cells[:1]
     return tuple(cell for cell in cells if cell)
 
 

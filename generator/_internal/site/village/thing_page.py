@@ -116,7 +116,7 @@ def thing_view(village_data: VillageData, thing: Thing) -> ThingView:
     ]
     return ThingView(
         title=thing.title,
-        state=_("，").join(states_of(village_data, thing)),
+        state=_("，").join(states_of(thing, village_data)),
         says=sentence,
         answer=thing_answer(village_data, thing),
         uncited=_uncited(thing),
