@@ -114,7 +114,7 @@ def thing_line(village_data: VillageData, thing: Thing) -> ListLink:
 
 
 def states_of(thing: Thing, village_data: VillageData | None = None) -> tuple[str, ...]:
-    """Return the cells that give a thing's current status; in ``village_data``, its days may overrule the first."""
+    """Return the cells of a thing's status; with ``village_data``, its days may overrule the first."""
     entry, schema = thing.newest, thing.newest.table.schema
     cells = [format_cell(schema.field_named(name), entry.cell(name)) for name in thing.rule.now]
     if village_data and (rule := entry.resource.item.in_force) and not rule.part:
