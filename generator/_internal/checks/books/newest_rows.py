@@ -1,35 +1,115 @@
-"""Reads the registers that repeat their rows each period, such as projects and contracts."""
+"""Reads the registers that repeat their rows each period, and says which rows are one thing."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import lru_cache
+from itertools import pairwise
 
 from generator._internal.checks.books.rows import Row
+from generator._internal.checks.books.sameness import Sameness, sameness
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import is_lasting, plain
+from generator._internal.checks.books.wording import in_figures, is_lasting, party_of, plain
 from generator._internal.model.flag import short_digest
+from generator._internal.system.lazy_regex import lazy_regex
+
+NO_PARTY = lazy_regex("|待.{0,4}|.*未确?定|暂?无(?:施工单位)?|自建|村集体|村委会")
+_NUMBER = lazy_regex(r"\d+|[一二三四五六七八九十]+")
+# A name means the same without these.
+_FILLERS = lazy_regex(r"工程|项目|合同|资金|\W")
+# These words make no two names alike.
+_COMMON_WORDS = lazy_regex(r"建设|改造|维修|安装|承包|租赁|出租|专项|补助|集体|\d+[组期年号]?")
 
 
 def lasting_key(row: Row) -> str:
     """Return what a row's thing is known by in each period. A mere running number may pass to another."""
-    key = row.text(next(iter(row.table.schema.primary_key), None))
+    key = key_of(row)
     name = "" if is_lasting(key) else short_digest(plain(row.role("lead")))
     return "/".join(part for part in (row.resource.item.name, row.role("entity"), key, name) if part)
 
 
 def newest_rows(books: Books, item: str) -> Sequence[Row]:
     """Return the newest row of each thing that the register has ever had."""
-    newest: dict[str, Row] = {}
+    newest: list[Row] = []
+    places: dict[tuple[str, str], list[int]] = {}
     for row in books.rows(item):
-        key = lasting_key(row)
+        own = places.setdefault((row.role("entity"), key_of(row)), [])
         # Two groups may each have a table of the period, with the same numbers.
-        if key in newest and newest[key].resource.period == row.resource.period:
-            key += row.resource.slug
-        newest[key] = row
-    return list(newest.values())
+        earlier = (at for at in own if newest[at].resource.period != row.resource.period)
+        at = next((at for at in earlier if is_same_thing(newest[at], row)), None)
+        if at is None:
+            own.append(len(newest))
+            newest.append(row)
+        else:
+            newest[at] = row
+    return newest
 
 
 def current_rows(books: Books, item: str) -> Sequence[Row]:
     """Return the rows of the register's last period; an older table does not stand in for one held back."""
     last = max((r.period.end for r in (*books.resources(item), *books.unusable(item))), default=None)
     return [row for row in books.rows(item) if row.resource.period.end == last]
+
+
+def is_same_thing(before: Row, after: Row) -> bool:
+    """Return whether a later row goes on with an earlier one; in doubt, it does not.
+
+    Their names must fit, and party, start and price must not contradict. A key with a year in it is
+    enough by itself, unless both the name and one of these speak against it.
+    """
+    party, start = _same_party(before, after), _same_start(before, after)
+    facts = party, start, _same_price(before, after)
+    needed = _proofs_needed(before.role("lead"), after.role("lead"))
+    if key_of(before) == key_of(after) and is_lasting(key_of(after)):
+        return needed is not None or False not in facts
+    if needed is None or before.role("entity") != after.role("entity"):
+        return False
+    # A rent may rise within its term.
+    if needed == 0 and party and start:
+        return True
+    return False not in facts and facts.count(True) >= needed
+
+
+def has_other_party(before: Row, after: Row) -> bool:
+    """Return whether two rows name different tenants or builders."""
+    return _same_party(before, after) is False
+
+
+def key_of(row: Row) -> str:
+    """Return the number that a row has in its table."""
+    return row.text(next(iter(row.table.schema.primary_key), None))
+
+
+def _same_party(*rows: Row) -> bool | None:
+    names = [row.text("承包方") or row.text("施工单位") for row in rows]
+    if any(NO_PARTY.fullmatch(party_of(name)) for name in names):
+        return None
+    found = sameness(*names)
+    return None if found == Sameness.NEAR else found > Sameness.NEAR
+
+
+def _same_start(*rows: Row) -> bool | None:
+    # Until work has begun, its first day is a plan.
+    days = [None if row.text("进度") == "未开工" else row.day("开始日") or row.day("开工日") for row in rows]
+    return days[0] == days[1] if all(days) else None
+
+
+def _same_price(*rows: Row) -> bool | None:
+    prices = [row.number("年租金") or row.number("合同价") for row in rows]
+    return prices[0] == prices[1] if all(prices) else None
+
+
+@lru_cache(maxsize=8_192)
+def _proofs_needed(*names: str) -> int | None:
+    """Return how many other cells must agree for two names to mean one thing; None if they cannot."""
+    bare = (_FILLERS.sub("", _NUMBER.sub(lambda run: in_figures(run[0]), plain(name))) for name in names)
+    short, long = sorted(bare, key=len)
+    if short == long:
+        return 0
+    ours, theirs = _NUMBER.findall(short), _NUMBER.findall(long)
+    if ours and theirs and ours != theirs:
+        return None
+    if short in long:
+        return 1 if ours == theirs else 2
+    short, long = sorted((_COMMON_WORDS.sub("", name) for name in (short, long)), key=len)
+    return 2 if short in long or any(left + right in long for left, right in pairwise(short)) else None

@@ -7,6 +7,7 @@ import unicodedata
 from functools import lru_cache
 from itertools import pairwise
 
+from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.system.lazy_regex import lazy_regex
 
 # Months, days and quarters, which may stand between any two words that belong together.
@@ -14,7 +15,6 @@ WHEN = r"(?:\d\d?(?!\d)|[一二三四五六七八九十第、至到~月日份季
 _YEAR = lazy_regex(r"(?:19|20)\d\d")
 _BRACKETS = lazy_regex(r"\([^()]*\)")
 _PLACE = lazy_regex(r"(\d+|[一二三四五六七八九十]+)(组|社|号)")
-_NUMERALS = {numeral: str(number) for number, numeral in enumerate("一二三四五六七八九十", 1)}
 # Places, figures, times, and the words for paying that any two entries may share.
 _NO_SUBJECT = lazy_regex(
     r"第?[一二三四五六七八九十两首\d.]+(?:组|社|号|期|次|批|笔|季度|年度?|月份?|日|公斤|平方米|个工|万?元|[个人户份只台套盏米吨亩])"
@@ -53,11 +53,17 @@ def pairs_of(text: str) -> frozenset[str]:
     return frozenset(subject if len(subject) == 1 else map("".join, pairwise(subject)))
 
 
+def in_figures(number: str) -> str:
+    """Return 十二 and 012 as 12; a run of numerals that is no number, such as 三四, stays as it is."""
+    value = None if number.isdigit() else read_sum(f"{number}元")
+    return (number.lstrip("0") or "0") if value is None else f"{value:.0f}"
+
+
 @lru_cache(maxsize=8_192)
 def places_of(text: str) -> frozenset[tuple[str, str]]:
     """Return the groups and house numbers that ``text`` names, each as its kind and its number."""
     return frozenset(
-        ("号" if kind == "号" else "组", _NUMERALS.get(number, number))
+        ("号" if kind == "号" else "组", in_figures(number))
         for run, kind in _PLACE.findall(plain(text))
         # 一二组 is two groups, 十二组 one.
         for number in ((run,) if run.isdigit() or "十" in run or kind == "号" else run)

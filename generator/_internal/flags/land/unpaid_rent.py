@@ -11,7 +11,12 @@ from functools import cache, partial
 
 from generator._internal.checks.books.decisions import Meeting, days_named, lacks_minutes
 from generator._internal.checks.books.negation import affirmed
-from generator._internal.checks.books.newest_rows import current_rows, lasting_key
+from generator._internal.checks.books.newest_rows import (
+    current_rows,
+    has_other_party,
+    is_same_thing,
+    lasting_key,
+)
 from generator._internal.checks.books.other_money import is_other_nature, years_in
 from generator._internal.checks.books.phrases.own_sums import clauses_of, parts_on
 from generator._internal.checks.books.phrases.written_sums import sums_in
@@ -394,6 +399,8 @@ def _carried(debt: _Debt, row: Row) -> Decimal:
     if end < period.end or (end == period.end and row.resource.item.name == debt.row.resource.item.name):
         return ZERO
     if _is_contract(row):
+        if has_other_party(debt.row, row) and not is_same_thing(debt.row, row):
+            return ZERO
         most = max(row.number("本年应收") or ZERO, row.number("已收") or ZERO)
         return most - (row.number("年租金") or debt.row.number("本年应收") or most)
     keys, day = {row.text("合同号"), debt.row.text("合同号")} - {""}, row.day("约定日")

@@ -10,12 +10,13 @@ from typing import NamedTuple
 
 from generator._internal.checks.books.decisions import Meeting
 from generator._internal.checks.books.negation import accomplished, affirmed
+from generator._internal.checks.books.newest_rows import newest_rows
 from generator._internal.checks.books.officers import OFFICER_ITEMS, officers_of
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.resolutions import said_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import are_apart, is_lasting, names_matter, party_of
+from generator._internal.checks.books.wording import are_apart, names_matter, party_of
 from generator._internal.flags.officers.mentions import Mention, is_voted, mention_in, sum_by_table
 from generator._internal.flags.payments.held_money import ADVANCE
 from generator._internal.flags.payments.likeness import PAY
@@ -139,14 +140,8 @@ class OfficerBuilder(RedFlag):
                 repaid.append((entry.row, entry.amount))
 
 
-def _latest(books: Books, item: str, key: str, name: str) -> list[Row]:
-    """Return each matter's latest row; a key without a year may be used again for another matter."""
-    rows = {(r.text(key), "" if is_lasting(r.text(key)) else r.text(name)): r for r in books.rows(item)}
-    return list(rows.values())
-
-
 def _awards(books: Books) -> Iterator[_Job]:
-    projects = _latest(books, "projects", "项目号", "项目")
+    projects = newest_rows(books, "projects")
     for row in (*projects, *books.rows("tenders")):
         day = row.day("开标日") or row.day("开工日") or min(row.resource.period.end, books.as_of)
         if mention := mention_in(books, row.text("施工单位") or row.text("中选单位"), day, is_party=True):
@@ -181,7 +176,7 @@ class OfficerTenant(RedFlag):
         """Yield a flag for each contract, on its latest row."""
         if reason := _why_unknown(books):
             yield self.not_compared(books, reason)
-        for row in _latest(books, "contracts", "合同号", "标的"):
+        for row in newest_rows(books, "contracts"):
             day = row.day("签订日") or row.day("开始日") or min(row.resource.period.end, books.as_of)
             is_declared = row.text("关系") not in ("", "无")
             mention = None if is_declared else mention_in(books, row.text("承包方"), day, is_party=True)

@@ -6,15 +6,12 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 
-from generator._internal.checks.books.newest_rows import newest_rows
+from generator._internal.checks.books.newest_rows import NO_PARTY, newest_rows
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.sameness import party_groups
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, are_apart, party_of, share_named, subject_of
 from generator._internal.messages import _
-from generator._internal.system.lazy_regex import lazy_regex
-
-_NO_BUILDER = lazy_regex("|待.{0,4}|.*未确?定|暂?无(?:施工单位)?|自建|村集体|村委会")
 
 
 @dataclass(slots=True, eq=False)
@@ -34,7 +31,7 @@ class Project:
     def builder(self) -> str:
         """Return who builds it, "" if nobody is named yet."""
         builder = self.row.text("施工单位")
-        return "" if _NO_BUILDER.fullmatch(party_of(builder)) else builder
+        return "" if NO_PARTY.fullmatch(party_of(builder)) else builder
 
     @property
     def opened(self) -> date | None:

@@ -58,11 +58,19 @@ def _owed(village_data: VillageData, resource: Resource, column: str) -> list[_O
         if amount is not None and amount > 0:
             name = last.text("lead") or thing.key
             is_dropped = last.resource.period != resource.period
-            wording = (
-                _("{period}的表里，「{name}」（{cited} {key}）还有 {amount}没有结清；这一期没有这个编号。")
-                if is_dropped
-                else _("{period}的表里，「{name}」（{cited} {key}）还有 {amount}没有结清，没有算在里面。")
-            )
+            if not is_dropped:
+                wording = _(
+                    "{period}的表里，「{name}」（{cited} {key}）还有 {amount}没有结清，没有算在里面。"
+                )
+            elif thing.key in resource.table.texts.get(thing.rule.key, ()):
+                wording = _(
+                    "{period}的表里，「{name}」（{cited} {key}）还有 {amount}没有结清；"
+                    "这一期这个编号下写的和它对不上。"
+                )
+            else:
+                wording = _(
+                    "{period}的表里，「{name}」（{cited} {key}）还有 {amount}没有结清；这一期没有这个编号。"
+                )
             remark = wording.format(
                 period=last.resource.period.title,
                 name=name,

@@ -115,10 +115,14 @@ def _dropped(village_data: VillageData, resource: Resource, *, is_cumulative: bo
             if thing.id[0] == item.name and (last := thing.last_before(period)):
                 gone.append(last.resource)
                 if village_data.things.left_open(thing, period):
+                    where = last.resource.period.title
+                    if village_data.things.has_namesake(thing):
+                        cited = translate_term(thing.rule.cited or thing.rule.key)
+                        where = _("{period}的{cited} {key}").format(period=where, cited=cited, key=thing.key)
                     left_open.append(
                         _("{name}（{period}：{state}）").format(
                             name=last.text("lead") or thing.key,
-                            period=last.resource.period.title,
+                            period=where,
                             state=translate_term(state_of(thing.rule, last)),
                         )
                     )

@@ -4,26 +4,24 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import date
 from functools import cached_property
 from itertools import pairwise
 from typing import Any, TypeAlias
 
-from generator._internal.checks.books.wording import citation_pattern, is_lasting
+from generator._internal.checks.books.newest_rows import is_same_thing
+from generator._internal.checks.books.rows import Row
+from generator._internal.checks.books.wording import are_apart, citation_pattern
 from generator._internal.checks.cross_table import CrossTotal, Reference
 from generator._internal.model.item import DisclosureItem, ThingRule
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.spoken_references import is_sayable, row_keys
 from generator._internal.model.table import Table
-from generator._internal.system.lazy_regex import lazy_regex
 
 # The permanent identity of a thing: its item, and its key within that item.
 ThingId: TypeAlias = tuple[str, str]
 _OPEN = ("未开工", "施工中", "停工", "执行中")
-# These words make no two names alike.
-_COMMON_WORDS = lazy_regex(
-    r"工程|项目|建设|改造|维修|安装|合同|承包|租赁|出租|资金|专项|补助|集体|[一二三四五六七八九十\d]+[组期年]|\W"
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,6 +36,10 @@ class Entry:
     def cell(self, name: str | None) -> Any:
         """Return the typed cell of the column ``name``; None where there is no such column."""
         return self.table.column(name)[self.index] if name and name in self.table.values else None
+
+    def goes_on_in(self, later: Entry) -> bool:
+        """Return whether a row of a later table is about the same thing."""
+        return is_same_thing(*(Row(one.resource, one.table, one.index) for one in (self, later)))
 
     def whole_column(self, rule: ThingRule) -> str:
         """Return the column of which ``rule.done`` is a share in this row."""
@@ -110,7 +112,8 @@ class Things:
         if len(things) < 2:
             return key
         begun = [one for one, rows in things.items() if rows[0].resource.period.end.year <= year]
-        named = [one for one, rows in things.items() if (name := rows[-1].text("lead")) and name in text]
+        names = {one: rows[-1].text("lead") for one, rows in things.items()}
+        named = [one for one, name in names.items() if name and name in text and not are_apart(name, text)]
         return named[0] if len(named) == 1 else begun[-1] if begun else next(iter(things))
 
     def in_year(self, key: ThingId, year: int) -> Thing | None:
@@ -135,19 +138,32 @@ class Things:
         }
 
     def left_open(self, thing: Thing, period: Period) -> Entry | None:
-        """Return a thing's last row before ``period``, if it is unfinished and no later row has its name."""
+        """Return a thing's last row before ``period``, if it is unfinished and no later row continues it."""
         entry = thing.last_before(period)
         if entry is None or not thing.rule.now or entry.cell(thing.rule.now[0]) not in _OPEN:
             return None
-        name, own = entry.text("lead"), entry.resource
-        is_renumbered = name and any(
-            name in table.values.get(table.schema.name_of("lead") or "", ())
-            for resource, table in self._public_tables
-            if resource.item.name == own.item.name
-            and own.period < resource.period
-            and resource.period.start <= period.end
+        own, term = entry.resource, entry.resource.item.in_force
+        # What has run out may be let again, to anybody.
+        has_run_out = term is not None and (entry.cell(term.last) or date.max) < period.start
+        is_continued = any(
+            has_run_out or entry.goes_on_in(later)
+            for later in self._by_name.get((own.item.name, entry.text("lead")), ())
+            if own.period < later.resource.period and later.resource.period.start <= period.end
         )
-        return None if is_renumbered else entry
+        return None if is_continued else entry
+
+    @cached_property
+    def _by_name(self) -> Mapping[tuple[str, str], Sequence[Entry]]:
+        rows: dict[tuple[str, str], list[Entry]] = {}
+        for entry in (entry for thing in self.by_id.values() for entry in thing.own):
+            if name := entry.text("lead"):
+                rows.setdefault((entry.resource.item.name, name), []).append(entry)
+        return rows
+
+    def has_namesake(self, thing: Thing) -> bool:
+        """Return whether another thing of its item has, or had, the same name."""
+        rows = self._by_name.get((thing.id[0], thing.title), ())
+        return len(rows) > sum(one.text("lead") == thing.title for one in thing.own)
 
     @property
     def held(self) -> Iterator[tuple[ThingId, Resource]]:
@@ -216,17 +232,11 @@ def _told_apart(key: ThingId, entries: Sequence[Entry]) -> dict[ThingId, list[En
     runs = [[entries[0]]]
     for before, entry in pairwise(entries):
         is_new_year = entry.resource.period.end.year != before.resource.period.end.year
-        if is_new_year and not is_lasting(key[1]) and not _are_alike(before.text("lead"), entry.text("lead")):
+        if is_new_year and not before.goes_on_in(entry):
             runs.append([])
         runs[-1].append(entry)
     earlier = {(key[0], f"{key[1]}@{run[0].resource.period.end.year}"): run for run in runs[:-1]}
     return {**earlier, key: runs[-1]}
-
-
-def _are_alike(first: str, second: str) -> bool:
-    """Return whether two names share two characters in a row, or one holds the other."""
-    short, long = sorted((_COMMON_WORDS.sub("", name) for name in (first, second)), key=len)
-    return short in long or any(left + right in long for left, right in pairwise(short))
 
 
 def _entries(resource: Resource, table: Table) -> Iterator[Entry]:

@@ -1,0 +1,78 @@
+"""Rows of two years with one number, which may or may not be one project or contract."""
+
+from __future__ import annotations
+
+import pytest
+
+from generator._internal.checks.books.wording import are_apart
+from generator._internal.site.answers.village_answers import item_answers
+from tests.support.pages.answers import PROJECTS, put
+from tests.support.pages.drawing import SmallCounty
+
+
+def lease(name="鱼塘", tenant="甲某", start="2024-01-01", rent="500", key="01", end="2028-12-31") -> str:
+    return f"{key},村集体,{name},{tenant},无,,,{start},{end},,,,{rent},,{rent},0,{rent},,执行中,,"
+
+
+def project(name: str, builder="", start="", state="停工") -> str:
+    return f"{PROJECTS}1,村集体,{name},900,,,,{builder},,,,{start},,,{state},\n"
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "count"),
+    [
+        (lease("二组鱼塘"), lease("十二组鱼塘"), 2),
+        (lease("1号门面"), lease("11号门面"), 2),
+        (lease("十二组鱼塘"), lease("12组鱼塘"), 1),
+        (lease(), lease(tenant="乙某"), 2),
+        (lease(), lease(start="2026-01-01"), 2),
+        (lease(), lease(rent="550"), 1),
+        (lease(start=""), lease(start="", rent="550"), 2),
+        (lease("东山林地"), lease("西山林地", rent="550"), 2),
+        (lease(), lease("村东鱼塘"), 1),
+        (lease(key="2024-01"), lease(key="2024-01", tenant="乙某"), 1),
+        (lease(key="2024-01"), lease("门面", key="2024-01", tenant="乙某"), 2),
+    ],
+)
+def test_a_contract_goes_on_only_where_nothing_contradicts(county: SmallCounty, before, after, count: int):
+    put(county, "contracts/2025", before)
+    put(county, "contracts/2026", after)
+
+    assert len(county.book().things.by_id) == count
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "is_missed"),
+    [
+        (project("一组道路硬化"), project("十一组道路硬化"), True),
+        (project("道路硬化", "甲公司"), project("道路硬化", "乙公司"), True),
+        (project("道路硬化"), project("道路硬化工程"), False),
+        (project("水塔", "待定", "2025-11-01", "未开工"), project("水塔", "乙公司", "2026-03-01"), False),
+    ],
+)
+def test_a_project_whose_number_another_has_taken_is_named(county: SmallCounty, before, after, is_missed):
+    county.put("projects/2025.csv", before)
+    county.put("projects/2026.csv", after)
+
+    assert ("这张表里没有的" in item_answers(county.book(), "projects")[0].in_short) == is_missed
+
+
+def test_a_former_tenant_s_contract_is_named_with_its_number_and_arrears(county: SmallCounty):
+    put(county, "contracts/2025", lease())
+    put(county, "contracts/2026", lease(tenant="乙某"))
+
+    said = " ".join(item_answers(county.book(), "contracts")[0].remarks)
+
+    assert "这张表里没有的：鱼塘（2025年的合同 01：执行中）" in said
+    assert "还有 500 元没有结清；这一期这个编号下写的和它对不上。" in said
+
+
+def test_a_lease_that_ran_out_and_was_let_again_is_not_missed(county: SmallCounty):
+    put(county, "contracts/2025", lease(end="2025-12-31"))
+    put(county, "contracts/2026", lease(start="2026-01-01"))
+
+    assert "这张表里没有的" not in " ".join(item_answers(county.book(), "contracts")[0].remarks)
+
+
+def test_a_group_s_number_is_the_same_in_words_and_in_figures():
+    assert not are_apart("十二组水渠", "12组水渠") and are_apart("二组水渠", "十二组水渠")
