@@ -16,6 +16,7 @@ from generator._internal.flags.evidence.invoices import InvoiceOverused, Invoice
 from generator._internal.flags.flag_ids import with_ids
 from generator._internal.flags.flagged_rows import forget_tables, without_leaks, without_officers
 from generator._internal.flags.income.overpaid import ProjectOverpaid
+from generator._internal.flags.income.unbooked import IncomeNotBooked
 from generator._internal.flags.income.undecided import (
     MeetingNotOnRecord,
     MeetingOnOtherMatter,
@@ -137,6 +138,8 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
                 found += (NotCompared(name, slug, reason) for reason in books.once(unused_parties))
         if len(failures) > broken:
             found.append(NotCompared(name, slug, _("程序出错，这一条没有比对")))
+    if not only_facts:
+        found += _attempt(PaidTwice.name, partial(_unsure_reversals, books), failures)
     found = [
         _completed(one, red_flags[one.name], books) if isinstance(one, Flag) else one
         for one in _joined(found)
@@ -149,6 +152,14 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
         facts={name: stated for name, stated in facts.items() if stated},
         left_out=left_out,
     )
+
+
+def _unsure_reversals(books: Books) -> Iterator[NotCompared]:
+    """Yield a note on reversals that fit no entry or several; one rule of each side says it for all."""
+    reason = _("有的冲销或退款看不出冲的是哪一笔，没有减去，或者只是暂从最像的一笔里减去，不能肯定。")
+    for is_income, kind in ((True, IncomeNotBooked), (False, PaidTwice)):
+        own = (one for one in books.netting.unsure if (one.is_income == (one.amount < 0)) == is_income)
+        yield from kind().unproved(books, reason, [(one.row, abs(one.amount)) for one in own])
 
 
 def county_flags(results: Iterable[VillageFlags], config: CountyConfig) -> VillageFlags:

@@ -164,6 +164,7 @@ class RedFlag(ABC):
             is_dated = day is not None and day in stated
         if any(row.reversals for row in rows):
             rows, message = _with_reversals(rows), message + _said_of_reversals(rows)
+            is_likely = is_likely or any(one.rival for row in rows for one in row.reversals)
         return Flag(
             self.name,
             first.resource.village.slug,

@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from generator._internal.checks.books.negation import accomplished
 from generator._internal.checks.books.phrases.own_sums import parts_on
+from generator._internal.checks.books.phrases.references import with_digits
 from generator._internal.checks.books.phrases.written_sums import UNREAD, in_figures, sums_in
 from generator._internal.checks.books.readings import Reading, readings_of
 from generator._internal.checks.books.rows import Row
@@ -153,7 +154,7 @@ def _decision(
     books: Books, cited: str, about: str, amount: Decimal | None, day: date, act: re.Pattern[str] | None
 ) -> Decision:
     meetings, text = books.once(meetings_of), plain(cited)
-    is_named = bool(_MEETING.search(text) or _DAY.fullmatch(text.removesuffix("日")))
+    is_named = bool(_MEETING.search(text) or _DAY.fullmatch(with_digits(text).removesuffix("日")))
     spans = (
         list(days_named(_SHORT_DAY.sub(r"\1月\2日", books.without_citations(cited)), day)) if is_named else []
     )
@@ -276,7 +277,7 @@ def _recorded_since(books: Books) -> date:
 
 def days_named(text: str, near: date) -> Iterator[tuple[date, date]]:
     """Yield each day or month that ``text`` names; without a year, it is meant as seen from ``near``."""
-    for match in _DAY.finditer(plain(re.sub(r"(?<=\d)\s+(?=\d)", ",", text))):
+    for match in _DAY.finditer(with_digits(text)):
         month, day = int(match[2] or match[4] or match[6]), int(match[3] or match[5] or match[7] or 0)
         for year in [int(match[1])] if match[1] else [near.year - 1, near.year, near.year + 1]:
             try:

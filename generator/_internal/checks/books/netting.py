@@ -7,8 +7,10 @@ from dataclasses import replace
 from decimal import Decimal
 from functools import lru_cache
 from operator import itemgetter
+from typing import NamedTuple
 
 from generator._internal.checks.books.negation import accomplished, affirmed
+from generator._internal.checks.books.phrases.references import Reference, reference_in, voucher_number
 from generator._internal.checks.books.rows import LedgerEntry, Reversal
 from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.wording import (
@@ -30,36 +32,60 @@ _SETTLES = accomplished("报[销账]|[结剩]余|余款")
 _LENT = lazy_regex("[借贷垫]|预[支领]|暂[付支领]|先[支领]|备用金|周转|[预先][付拨].*(?:经费|差旅|考察)")
 _RETURNED = accomplished("[还退]|收回")
 _NO_SUBJECT = lazy_regex(
-    r"(?:凭证|记)-?\d+号?|红[字冲]|冲[销减回正账]?|退[回还票货]?|[收追]回|更正|作废|[多错误][记付收发账交缴]|记[账错重]|重复|支付"
+    "红[字冲]|冲[销减回正账]?|退[回还票货]?|[收追]回|更正|作废|调[整账减]|[多错误][记付收发账交缴]|记[账错重]|重复|支付|金额|凭证"
 )
-_VOUCHER = lazy_regex(r"(?:凭证|记)\D{0,2}0*(\d+)(?![\d年月元])")
-_WHEN = lazy_regex(r"(\d{1,2})月(?:(\d{1,2})[日号])?|20\d\d-(\d\d)-(\d\d)")
+_REFUND_NOTE = lazy_regex("(?:此款)?[系属为]?退[回还]")
 # How many earlier entries a reversal may reach, and how many of those that resemble it are weighed.
 _REACH, _MOST_WEIGHED = 1000, 50
 
 _Keys = Callable[[str], Sequence[tuple[str, str]]]
 
 
-def net_entries(
-    entries: Sequence[LedgerEntry], keys: _Keys, payee: Callable[[LedgerEntry], str]
-) -> Sequence[LedgerEntry]:
+class Netting(NamedTuple):
+    """The net ``entries``, and the reversals of which it is ``unsure`` what they take back."""
+
+    entries: Sequence[LedgerEntry]
+    unsure: Sequence[LedgerEntry]
+
+
+def net_entries(entries: Sequence[LedgerEntry], keys: _Keys, payee: Callable[[LedgerEntry], str]) -> Netting:
     """Return ``entries``, each less what later ones took back; one that is cancelled stays with 0.
 
     A correction, negative or on the other side, goes into what it corrects. A refund on the other side is
     taken off too, and stays, since money moved. Any other negative entry is one of the other side.
     """
-    undoing = {entry for entry in entries if entry.amount < 0 or _says_undone(entry.summary)}
+    undoing = {entry: undo for entry in entries if (undo := _as_undoing(entry))}
     if not undoing:
-        return entries
+        return Netting(entries, ())
     found: list[LedgerEntry] = []
+    unsure = []
     # A reversal may stand before its entry of the same day.
     for entry in sorted(entries, key=lambda entry: (entry.day, entry in undoing, entry.amount < 0)):
-        is_taken = entry in undoing and _take_off(entry, _meant(entry, found[-_REACH:], keys, payee))
+        is_taken = False
+        if undo := undoing.get(entry):
+            is_taken, is_sure = _take_off(undo, _meant(undo, found[-_REACH:], keys, payee))
+            if not is_sure and (is_taken or _is_correction(undo)):
+                unsure.append(entry)
         if entry.amount > 0 and not (is_taken and _CORRECTS.search(entry.summary)):
             found.append(replace(entry))
         elif not is_taken and not _MISTAKE.search(entry.summary):
             found.append(replace(entry, amount=-entry.amount, is_income=not entry.is_income))
-    return found
+    return Netting(found, unsure)
+
+
+def _as_undoing(entry: LedgerEntry) -> LedgerEntry | None:
+    """Return ``entry`` if it takes something back; if only its remark says so, with that as its summary."""
+    if entry.amount < 0 or _says_undone(entry.summary):
+        return entry
+    if entry.remark and _REFUND_NOTE.match(entry.remark) and _says_undone(entry.remark):
+        return replace(entry, summary=entry.remark, remark=entry.summary)
+    return None
+
+
+def _is_correction(undo: LedgerEntry) -> bool:
+    """Return whether ``undo`` must have an earlier entry, and cannot be money that moved by itself."""
+    has_voucher = bool(reference_in(f"{undo.summary}/{undo.remark}", undo.day).vouchers)
+    return has_voucher or (undo.amount < 0 and bool(_MISTAKE.search(undo.summary)))
 
 
 @lru_cache(maxsize=8_192)
@@ -73,26 +99,30 @@ def _meant(
 ) -> list[tuple[float, LedgerEntry]]:
     """Return the entries that ``undo`` may take back, each with its likeness, the likeliest first."""
     text, amount = plain(f"{undo.summary}/{undo.remark}"), abs(undo.amount)
-    subject, cited = _NO_SUBJECT.sub("", plain(undo.summary)), set(keys(undo.summary + undo.remark))
-    words, vouchers, side = pairs_of(subject), _VOUCHER.findall(text), undo.is_income == (undo.amount < 0)
-    times = {(int(a or c), int(b or d or 0)) for a, b, c, d in _WHEN.findall(text)}
+    own, named = reference_in(undo.summary, undo.day), reference_in(f"{undo.summary}/{undo.remark}", undo.day)
+    subject, cited = _NO_SUBJECT.sub("", own.rest), set(keys(undo.summary + undo.remark))
+    words, side = pairs_of(subject), undo.is_income == (undo.amount < 0)
+    earlier = [one for one in earlier if one.is_income == side and one.amount]
+    vouched = _vouched(undo, named, words, earlier) if named.vouchers else []
+    # A refund's months may be those that it is for, and a remark's day that of a meeting.
+    is_bound = bool(own.times) and not REFUND.search(undo.summary)
     is_deposit, is_mistake = bool(DEPOSIT.search(subject)), bool(_MISTAKE.search(undo.summary))
     found: list[tuple[float, LedgerEntry]] = []
-    for one in reversed(earlier):
-        if one.is_income != side or not one.amount:
+    for one in reversed(vouched or earlier):
+        is_in_time = named.is_time_of(one.summary, one.day, undo.day)
+        if is_bound and not is_in_time:
             continue
         shared, theirs = words & pairs_of(one.summary), set(keys(one.summary + one.remark) if cited else ())
         is_whole, is_near = one.amount == amount, (one.entity, one.category) == (undo.entity, undo.category)
-        month = one.day.month
-        is_then = (month, one.day.day) in times
-        is_voucher = bool(vouchers) and (
-            any(number in vouchers for number in _VOUCHER.findall(one.row.role("voucher")))
-            and month in ({when for when, _day in times} or {undo.day.month})
-        )
+        is_then = any(time.day and time.holds(one.day, undo.day) for time in named.times)
         is_named = bool(shared) and share_named(subject, one.summary) >= (0.6 if undo.amount < 0 else 0.75)
         if shared and not is_named and REFUND.search(undo.summary):
             is_named = _is_refund_of(subject, one.summary, payee(undo), payee(one))
-        is_sure = is_named or is_voucher or (is_whole and bool(shared or is_then or cited & theirs))
+        is_told = is_whole and bool(shared or is_then or cited & theirs)
+        # Where the voucher that is named is not found, a likeness does not stand in for it.
+        if named.vouchers and not (vouched or is_told or (is_named and not one.row.role("voucher"))):
+            continue
+        is_sure = is_named or is_told or bool(vouched)
         is_likely = undo.amount < 0 and (
             (is_near and one.amount >= amount and bool(shared or is_then or cited & theirs))
             or (is_near and is_whole and (is_mistake or not words))
@@ -105,13 +135,12 @@ def _meant(
         ):
             continue
         ours, other = payee(undo), payee(one)
-        months = {int(a or c) for a, _b, c, _d in _WHEN.findall(plain(one.summary))} or {month}
         likeness = (
-            4 * (is_voucher + is_then)
+            4 * is_then
             + 2 * (same_party(ours, other) if ours and other else bool(other) and plain(other) in text)
-            + any((when, 0) in times for when in months)
+            + is_in_time * (1 + _names_same_month(named, one)) / 2
             + bool(cited & theirs)
-            + len(shared) / (len(words | pairs_of(one.summary)) or 1)
+            + (3 * len(shared) / (len(words) or 1) + (words == pairs_of(one.summary))) / 4
             + (3 * is_whole + (one.amount >= amount)) / 4
             + (is_near + (one.entity == undo.entity)) / 8
         )
@@ -119,6 +148,32 @@ def _meant(
         if len(found) >= _MOST_WEIGHED:
             break
     return sorted(found, key=itemgetter(0), reverse=True)
+
+
+def _names_same_month(named: Reference, entry: LedgerEntry) -> bool:
+    """Return whether ``entry`` is for a month that is ``named``, or says of none that it is for it."""
+    months = {time.month for time in reference_in(entry.summary, entry.day).times}
+    return not months or any(time.month in months for time in named.times)
+
+
+def _vouched(
+    undo: LedgerEntry, named: Reference, words: frozenset[str], earlier: Sequence[LedgerEntry]
+) -> list[LedgerEntry]:
+    """Return the entries of the vouchers that ``undo`` names; none if it is not clear of which month."""
+    if named.is_unread:
+        return []
+    found = [one for one in earlier if voucher_number(one.row.role("voucher")) in named.vouchers]
+    if named.times:
+        booked = [one for one in found if any(time.holds(one.day, undo.day) for time in named.times)]
+        said = [one for one in found if named.is_time_of(one.summary, one.day, undo.day)]
+        return [one for one in said if words & pairs_of(one.summary)] or booked or said
+    # Numbers start again each month, so the words, the amount or the category must bear a number out.
+    most = max((len(words & pairs_of(one.summary)) for one in found), default=0)
+    found = [one for one in found if len(words & pairs_of(one.summary)) == most]
+    if whole := [one for one in found if one.amount == abs(undo.amount)]:
+        return [one for one in whole if one.day >= undo.day.replace(day=1)] or whole
+    found = [one for one in found if most or (not words and one.category == undo.category)]
+    return found if len({one.day.replace(day=1) for one in found}) == 1 else []
 
 
 def _is_refund_of(subject: str, summary: str, ours: str, other: str) -> bool:
@@ -135,23 +190,25 @@ def _is_refund_of(subject: str, summary: str, ours: str, other: str) -> bool:
     return len(matter) >= 4 and matter in subject_of(subject)
 
 
-def _take_off(undo: LedgerEntry, meant: list[tuple[float, LedgerEntry]]) -> bool:
-    """Take ``undo`` off the likeliest entries; return False if it takes back none."""
+def _take_off(undo: LedgerEntry, meant: list[tuple[float, LedgerEntry]]) -> tuple[bool, bool]:
+    """Take ``undo`` off the likeliest entries; return whether it took any, and whether all of it surely."""
     rest = abs(undo.amount)
     if not meant or (undo.amount > 0 and sum(one.amount for _likeness, one in meant) < rest):
-        return False
+        return False, False
     first = meant[0][1].summary
     # Lent money that comes back was lent all the same.
     if _LENT.search(first) and not _RETURNED.search(first) and not _MISTAKE.search(undo.summary):
-        return False
-    last = meant[0]
+        return False, True
+    notes: list[tuple[LedgerEntry, Reversal]] = []
+    last, rival = meant[0], None
     for likeness, one in meant:
         if share := min(rest, one.amount):
-            note, last = Reversal(undo.row, undo.day, share), (likeness, one)
-            one.amount, rest = one.amount - share, rest - share
+            notes.append((one, Reversal(undo.row, undo.day, share)))
+            one.amount, rest, last = one.amount - share, rest - share, (likeness, one)
         elif likeness == last[0] and (one.day, one.summary) != (last[1].day, last[1].summary):
-            note = Reversal(undo.row, undo.day, Decimal(0), last[1].row)
-        else:
-            continue
-        one.row = replace(one.row, reversals=(*one.row.reversals, note))
-    return True
+            notes.append((one, Reversal(undo.row, undo.day, Decimal(0), last[1].row)))
+            rival = rival or one.row
+    for one, note in notes:
+        said = note._replace(rival=rival) if one is last[1] else note
+        one.row = replace(one.row, reversals=(*one.row.reversals, said))
+    return True, not rest and rival is None

@@ -9,16 +9,16 @@ from decimal import Decimal
 from itertools import pairwise, takewhile
 from typing import NamedTuple
 
+from generator._internal.checks.books.phrases.references import reference_in
 from generator._internal.system.lazy_regex import lazy_regex
 
 # How many earlier payments are compared with a negative entry.
 _MOST_CANDIDATES = 50
 # How far back one that names no payment may reach.
 _REACH = timedelta(days=366)
-_MONTH = lazy_regex(r"(\d{1,2}) ?月")
-# What a label has besides its subject: brackets, vouchers, days, and words for paying or taking back.
+# What a label has besides its subject, days and vouchers: brackets, and words for paying or taking back.
 _NO_SUBJECT = lazy_regex(
-    r"[（(][^）)]*[）)]|(?:凭证|记)-? ?\d+ ?号?|\d+ ?月份?(?: ?\d+ ?日)?|红[字冲]|冲[销减回正]|退[回还]|收回"
+    r"[（(][^）)]*[）)]|红[字冲]|冲[销减回正]|退[回还]|收回"
     r"|[多错误][记付]|重复|支付|^[冲付]|付(?=款)|款|[\W的]"
 )
 
@@ -59,7 +59,7 @@ def reversals_in(entries: Iterable[tuple[Decimal, str, str, str, date | None]]) 
             earlier = [
                 paid for paid in by_category.get((entity, category), [])[-_MOST_CANDIDATES:] if paid.left
             ]
-            if (named := _named(earlier, -amount, label)) is not None:
+            if (named := _named(earlier, -amount, label, day or date.max)) is not None:
                 named.left += amount
                 (found.questioned if named.left else found.cancelled).add(named.position)
                 continue
@@ -84,15 +84,20 @@ def _recent(payments: list[_Paid], day: date | None) -> list[_Paid]:
     )
 
 
-def _named(earlier: list[_Paid], amount: Decimal, label: str) -> _Paid | None:
+def _named(earlier: list[_Paid], amount: Decimal, label: str, day: date) -> _Paid | None:
     """Return the payment that a negative entry names beyond doubt."""
-    subject, months = _subject(label), _months(label)
+    subject, reference = _subject(label), reference_in(label, day)
+    if reference.is_unread:
+        return None
     named = [
         paid
         for paid in earlier
         if paid.left >= amount
         and subject in ("", _subject(paid.label))
-        and months <= (_months(paid.label) | {paid.day.month if paid.day else 0})
+        and all(
+            reference._replace(times=(time,)).is_time_of(paid.label, paid.day or date.min, day)
+            for time in reference.times
+        )
     ]
     whole = [paid for paid in named if paid.left == amount]
     if not subject:
@@ -103,11 +108,7 @@ def _named(earlier: list[_Paid], amount: Decimal, label: str) -> _Paid | None:
 
 
 def _subject(label: str) -> str:
-    return _NO_SUBJECT.sub("", label).removeprefix("付")
-
-
-def _months(label: str) -> set[int]:
-    return set(map(int, _MONTH.findall(label)))
+    return _NO_SUBJECT.sub("", reference_in(label, date.max).rest).removeprefix("付")
 
 
 def _pairs(label: str) -> set[tuple[str, str]]:

@@ -25,7 +25,7 @@ _FOLLOWS = {
 
 
 class Reversal(NamedTuple):
-    """The ledger's ``row`` took ``amount`` off an entry; or none, as it was taken off its like ``rival``."""
+    """The ledger's ``row`` took ``amount``, which may be 0, off an entry; it fits a ``rival`` as well."""
 
     row: Row
     day: date

@@ -11,7 +11,7 @@ from typing import TypeVar, cast
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.checks.books.fitted_parties import fitted_parties
-from generator._internal.checks.books.netting import net_entries
+from generator._internal.checks.books.netting import Netting, net_entries
 from generator._internal.checks.books.rows import LedgerEntry, Row, notes_of
 from generator._internal.checks.books.wording import citation_pattern, citations_in
 from generator._internal.checks.calendar.obligations import nil_lines
@@ -76,6 +76,11 @@ class Books:
     @cached_property
     def net_entries(self) -> Sequence[LedgerEntry]:
         """Return the entries by day, net of reversals and refunds; cancelled ones have the amount 0."""
+        return self.netting.entries
+
+    @cached_property
+    def netting(self) -> Netting:
+        """Return the net entries, and the reversals that do not show which entry they are for."""
         files = cache(lambda: {one.ledger: one.by_row for one in fitted_parties(self.package)})
 
         def payee(entry: LedgerEntry) -> str:

@@ -19,6 +19,7 @@ from generator._internal.checks.books.newest_rows import (
 )
 from generator._internal.checks.books.other_money import is_other_nature, years_in
 from generator._internal.checks.books.phrases.own_sums import clauses_of, parts_on
+from generator._internal.checks.books.phrases.references import with_digits
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.resolutions import excused, said_on
 from generator._internal.checks.books.rows import LedgerEntry, Row
@@ -31,7 +32,6 @@ from generator._internal.flags.flagged_rows import lasting_name
 from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.uncounted_meetings import uncounted
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
-from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
@@ -49,7 +49,6 @@ _ARREARS = lazy_regex(r"欠|补[交缴收]|[上去往]年")
 _REST = lazy_regex("[余剩已]")
 _YEAR = lazy_regex(r"20\d\d ?年")
 _TERMS = lazy_regex(r"^(?!.*[已催]).*[交付缴]")
-_SPELT = lazy_regex(r"[一二三四五六七八九十]+(?=[月日号])")
 _YEAR_OWED = lazy_regex(
     rf"(?:(20\d\d)年|[去上往]年|[旧陈](?=欠)){WHEN}[^,;。已]{{0,6}}"
     r"(?:欠|租|承包[费款金]|未[交付缴])(?![^,;。]*已)"
@@ -420,7 +419,7 @@ def _implied_day(books: Books, row: Row) -> date | None:
     year = period.end.year
     named = _YEAR_OWED.findall(f"{plain(row.text('事由'))},{remark}")
     owed_for = min(year, max((int(one or year - 1) for one in named), default=year))
-    remark = _SPELT.sub(lambda match: f"{read_sum(f'{match[0]}元') or 0:.0f}", remark)
+    remark = with_digits(remark)
     terms = ",".join(filter(_TERMS.search, re.split("[,;。]", re.sub("年[底末]", "年12月", remark))))
     # Seen from September, a month without a year is one of that year.
     if days := [end for _start, end in days_named(books.without_citations(terms), date(owed_for, 9, 2))]:

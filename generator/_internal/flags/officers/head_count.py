@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.officers import ELECTION, ROSTER, SUPERVISION, Officer, officers_of
+from generator._internal.checks.books.phrases.references import with_digits
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books, months_between
 from generator._internal.checks.books.wording import plain
@@ -274,7 +275,7 @@ def _by_ledger(books: Books) -> list[_Paid]:
         counts = _COUNT.findall(text) or _COUNT.findall(plain(entry.remark))[:1]
         if not counts or not (groups := _groups_in(text)):
             continue
-        months = [int(month) for month in _MONTH.findall(text) if 1 <= int(month) <= 12]
+        months = [int(month) for month in _MONTH.findall(with_digits(text)) if 1 <= int(month) <= 12]
         month = months[0] if len(months) == 1 else entry.day.month
         period = Period.holding(date(entry.day.year - (month > entry.day.month + 1), month, 1), "month")
         # Payments are added up only where they name the same month and the same kind of pay.

@@ -16,6 +16,7 @@ from generator._internal.checks.books.negation import accomplished
 from generator._internal.checks.books.netting import REFUND
 from generator._internal.checks.books.other_money import is_other_nature
 from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.phrases.references import reference_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.stated_sums import LOAN
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -27,10 +28,20 @@ from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
 
+# Any 借 is a loan, unless it is part of another word, or what is paid is the hire of a thing.
+_LENT = (
+    "(?<!租)借(?![调阅读道鉴助宿方入]|记卡|(?![支款给出予])[^,;]*(?:租金|使用费|场地|台班|补偿)"
+    "|用(?![^,;]*(?:经费|差旅|[资现]金))[^,;]*(?:费|工资|补[贴助]))[支款给出用予]?"
+)
 ADVANCE = lazy_regex(
-    "预[支借领]|[暂出挪]借|借[支款给出用予]|暂[付支领]|^垫[付支]|代垫|周转|备用[金款]|回来再?报[销账]"
+    f"[预暂出挪]借|{_LENT}|贷[给予]|预[支领]|暂[付支领]|^垫[付支]|代垫|周转|备用[金款]|回来再?报[销账]"
     "|(?<![优首率])先(?:[支领](?![付持援出导])|行?[支付拨].*(?:结算|报[销账]|多退))"
     "|(?:预[付拨]|先[付拨])[^,;]*(?:经费|考察|学习|差旅|活动|招商)"
+)
+# A remark tells of a loan where it says what the payment is, not where the money for it came from.
+_NOTED = lazy_regex(
+    "(?:^|[,;。])(?![^,;。]*(?:来源|[向从由]|支付|列支|本[金息]))"
+    "(?:(?:此款)?[系属为]?(?:个人|临时)?[续再又]?借|[^,;。]*(?:[暂续出]借|借[支给]|预支))"
 )
 _PREPAID = lazy_regex("预[付拨]|(?<![优首率])先[付拨]")
 # A settlement that is only promised.
@@ -43,7 +54,7 @@ _RETURN = lazy_regex("还(?![没未不欠要需有])|偿|[退收交缴转]回|�
 _NO_ADVANCE = accomplished(f"利息|付息|周转[箱筐房]|{_RETURN.pattern}")
 _IN_FULL = accomplished("[余尾]款|[结剩多]余|结[清算]|核销|报[销账]")
 _LENDING = lazy_regex(
-    "预[支借领付拨]|[暂出挪]?借[支给出用予]?|暂[付支领]|周转金?|备用[金款]|[归偿退]?还|[退收交缴转]?回|[退冲]|核销|结[算清余]|报[销账]|剩余"
+    "预[支借领付拨]|[暂出挪续再又转拆]?借[支给出用予]?|暂[付支领]|周转金?|备用[金款]|[归偿退]?还|[退收交缴转]?回|[退冲]|核销|结[算清余]|报[销账]|剩余"
 )
 _FIRM = lazy_regex("(?:[场厂店队]|公司|合作社)$")
 # How many of the latest advances a return is compared with.
@@ -114,7 +125,8 @@ class OpenAdvance(RedFlag):
     title = N_("预支、暂借的钱一直没有结清")
     question = N_("这笔钱现在在谁手里，什么时候还？")
     rule = N_(
-        "账上写着预支、暂借、借支、先付钱后结算，或者预付考察、活动等经费的支出，"
+        "摘要写着借钱（借某人、暂借、续借）、预支、先付钱后结算，或者预付考察、活动等经费的支出，"
+        "和备注写明是借出、预支的支出（借调、借用场地这类费用不算），"
         "过了 {days} 天还没有退回或报账；或者债权债务表里这样的一笔还有余额，"
         "而且过了约定日、没有约定日，或者已经挂了一整期。开会同意、又没有到约定日的，不算。"
         "没有票据的，列为没有比对：只退回一部分就写着结清的，和再没有下文的预付货款。"
@@ -249,7 +261,7 @@ def advances_of(books: Books) -> Sequence[Advance]:
     """Return the ledger's advances, with what later entries have left of each."""
     found: list[Advance] = []
     for entry in books.net_entries:
-        if not entry.is_income and _is_advance(entry.summary):
+        if not entry.is_income and _is_lent(entry):
             days = (one.day for one in entry.row.reversals if one.amount)
             found.append(Advance(entry, entry.amount, max(days, default=entry.day)))
         elif found and _RETURN.search(f"{plain(entry.summary)}/{entry.remark}"):
@@ -281,7 +293,8 @@ def _returned(books: Books, entry: LedgerEntry, advances: Sequence[Advance]) -> 
             continue
         signs = 2 * (one.left == entry.booked) + 2 * (party > 0 or are_alike(taken.summary, entry.summary))
         if signs + is_return >= 3 or (is_named and (len(unsettled) == 1 or not ours)):
-            is_dated = f"{taken.day.month}月{taken.day.day}日" in plain(words)
+            times = reference_in(words, entry.day).times
+            is_dated = any(time.day and time.holds(taken.day, entry.day) for time in times)
             payees = [party_of(parties_of(books, x).payee) for x in (taken, entry)]
             matter, other = (text.replace(payees[0], "").replace(payees[1], "") for text in (ours, theirs))
             is_ours = (is_same and (is_named or matter in other)) or (ours and ours == payees[0])
@@ -342,10 +355,18 @@ def _prepayments(books: Books) -> Iterator[LedgerEntry]:
     """Yield what was paid ahead for goods or works, and has neither a receipt nor a later payment."""
     payments = books.payments
     for at, entry in enumerate(payments):
-        if _PREPAID.search(entry.summary) and not (_is_advance(entry.summary) or entry.row.receipts):
+        if _PREPAID.search(entry.summary) and not (_is_lent(entry) or entry.row.receipts):
             later = payments[at + 1 : at + 20 * NEIGHBOURS]
             if not any(are_alike(entry.summary, one.summary) for one in later):
                 yield entry
+
+
+def _is_lent(entry: LedgerEntry) -> bool:
+    """Return whether a payment's summary makes it an advance, or its remark does and the summary lets it."""
+    if _is_advance(entry.summary):
+        return True
+    is_noted = bool(entry.remark) and _is_advance(entry.remark) and _NOTED.search(plain(entry.remark))
+    return bool(is_noted) and not _NO_ADVANCE.search(plain(entry.summary))
 
 
 @lru_cache(maxsize=8_192)

@@ -12,6 +12,7 @@ from generator._internal.checks.books.decisions import DecisionState, decision_o
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.other_money import is_other_nature
 from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.phrases.references import with_digits
 from generator._internal.checks.books.readings import readings_of
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.sameness import Sameness, party_groups, sameness
@@ -20,7 +21,6 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import (
     are_alike,
     are_apart,
-    plain,
     share_named,
     subject_of,
 )
@@ -50,7 +50,7 @@ _RUNNING = affirmed(
 def marks_of(text: str) -> dict[str, str]:
     """Return what tells ``text`` from others of its series, by kind: its month, festival, instalment."""
     marks: dict[str, str] = {}
-    for match in _MARK.finditer(plain(text)):
+    for match in _MARK.finditer(with_digits(text)):
         kind = match.lastgroup or ""
         marks[kind] = marks.get(kind, "") + match[kind].translate(_DIGITS).lstrip("0")
     return marks

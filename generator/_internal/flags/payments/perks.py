@@ -42,18 +42,23 @@ _TREAT = (
 _GUESTS = "(?<!访)(?<!游客)(?<!群众)[接招]待(?!室|站|中心|大厅|日|窗口|台|群众|游客|[上来信]访)"
 _MEAL = "(?<![误助])餐[费饮]|[用就聚桌便]餐|工作餐|[吃盒便]饭|饭[钱费]|伙食|[饭酒][店馆楼庄]|餐[馆厅]|农家乐"
 _MEAL += "|农庄消费|酒家|食府|[菜面茶]馆|[鱼渔]庄|私房菜|火锅|烧烤|排档|小吃|[快早午晚]餐|夜宵"
-_MEAL += "|饭菜|[酒炒]菜|[用管请午晚]饭|[客桌]饭|[中加订供]餐|餐[食票券标]|宵夜|食宿"
-_MEAL += "|(?:检查|验收|考察|督[查导]|领导|来[客人])[^,;/]*生活费"
+_MEAL += "|饭菜|[酒炒]菜|[用管请午晚]饭|[客桌]饭|[中加订供]餐|餐[食票券标]|宵夜|食宿|[用午晚]膳|膳[食费]"
 _TAB = "挂[账帐]|签单|赊[账帐]"
 # What else a village buys on account.
 _GOODS = affirmed(
     "五金|建材|材料|水泥|砂石|农资|肥|农药|文具|用品|[打复]印|广告|油|[电水]费|修|配件|工程|工资|往来|历史|核销"
 )
+_VISITORS = lazy_regex(
+    "领导|上级|来[客宾人村]|下[村乡]|[县镇乡]干部|客[人商]|检查|迎检|考核|[督视考]察|督[查导]|调研|验收|陪"
+)
+# Food and drink that are hospitality only where there are visitors.
+_PROVISIONS = lazy_regex(
+    "生活(?:费|开支)|[买购]土?[菜鸡鸭鱼肉](?![苗籽种饲药])|菜[款钱金]|食[材品]|水果|茶叶|饮料"
+)
 _HOSPITALITY = lazy_regex(f"(?P<treat>{_TREAT})|(?P<guests>{_GUESTS})|{_MEAL}|(?P<tab>{_TAB})")
 _MEALS_ARE_DUE = affirmed(
     "[防抗][汛洪旱火疫]|汛期|抢[险修]|救[灾火援]|[扑灭]火|扑救|火灾|巡堤|转移群众|老[人年]|助餐|敬老|幼儿|学生"
 )
-_VISITORS = lazy_regex("领导|上级|来[客宾人]|客[人商]|检查|迎检|[督视考]察|督[查导]|调研|验收|陪")
 _IS_A_BUILDING = lazy_regex(
     "(?:[店馆楼厅]|农家乐)(?:[^费款]{0,4}|(?:门[前口]|旁|附近|至)[^费款/]*)(?:路|维修|改造|建设|屋顶|装修)"
 )
@@ -87,6 +92,7 @@ class Hospitality(RedFlag):
         "一笔不少于 {least} 元的支出，摘要、备注或收款方里有接待、宴请、餐费、饭店、烟酒这一类词。"
         "抢险救灾的人和老人、学生吃的饭，不超过 {most} 元的，列为没有比对；"
         "写着接待、烟酒、宴请，或者有领导、检查这类来客的，总是算。误餐补助不算。"
+        "有这类来客时，生活费、买菜、水果、茶叶也算，慰问困难户、老人的除外。"
         "酒家、食府这类店名，和没有写买了什么的挂账、签单，也算；只写字号、看不出是饭馆的，查不出来。"
         "烟酒的牌子只认得常见的。"
         "只凭字面就不算的：接待信访、游客、群众，接待室的开支，和饭店名后面写着修路、维修、装修的。"
@@ -217,7 +223,12 @@ class FestivalPayouts(RedFlag):
 @lru_cache(maxsize=8_192)
 def _hospitality_in(*texts: str) -> tuple[str, tuple[re.Match[str], ...]]:
     words = plain("/".join(texts))
-    return words, tuple(_HOSPITALITY.finditer(words))
+    found = tuple(_HOSPITALITY.finditer(words))
+    if not found and _VISITORS.search(words):
+        # Visitors may bring something for those in need.
+        clauses = (one for one in re.split("[,;/]", words) if not (_OTHERS.search(one) and "慰问" in one))
+        found = tuple(_PROVISIONS.finditer(",".join(clauses)))
+    return words, found
 
 
 def _holiday_of(holidays: Sequence[date], at: int) -> date:

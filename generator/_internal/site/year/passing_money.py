@@ -207,7 +207,7 @@ def _refunds(entries: Sequence[LedgerEntry]) -> Iterator[Refund]:
     if not undoing:
         return
     tied: dict[Place, dict[Place, Decimal]] = {}
-    for entry in net_entries([replace(one) for one in entries], lambda _text: (), lambda _entry: ""):
+    for entry in net_entries([replace(one) for one in entries], lambda _text: (), lambda _entry: "").entries:
         for taken in entry.row.reversals:
             shares = tied.setdefault((taken.row.resource.path, taken.row.index), {})
             shares[place_of(entry)] = taken.amount or entry.booked
