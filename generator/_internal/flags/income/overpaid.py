@@ -15,6 +15,7 @@ from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import quoted
+from generator._internal.flags.income.debt_payments import paid_beyond_debts
 from generator._internal.flags.income.linked import (
     all_links,
     column_title,
@@ -209,6 +210,8 @@ class DebtDiffers(_Differs):
         "债权债务表里借款的增减和账上相差、应付款的减少比账上付的多 {least} 元以上；"
         "或者账上有借入、归还的借款，"
         "当期的表里没有。摘要写着利息、本息、暂借、预支或备用金的，只凭字面就不当作表里漏列的借款。"
+        "账上写着欠款、尾款、垫资、归还，又写着表里一笔债的事由或对方的付款，表里没有减去的，也要问；"
+        "最后一张表以后付的，只问超过它的期末余额的。"
         "账上的借款所在的一期没有可用的表的，不查。会议核销、减免了的不提出，会议定的钱数只抵一次。"
     )
     why = N_("借来的钱不进账，债却由集体背；没有借过的钱，也可以用还款的名义付出去。")
@@ -223,6 +226,14 @@ class DebtDiffers(_Differs):
         linked = {
             e for link in books.once(all_links) if link.stated.item == "debts" for e in link.all_entries
         }
+        for entry, row, excess in paid_beyond_debts(books):
+            if excess >= self.least:
+                linked.add(entry)
+                message = _("账上 {day} 付的 {amount} 元像是还{row}的债，其中 {excess} 元在表里没有着落。")
+                message = message.format(
+                    day=entry.day, amount=money(entry.amount), row=title_of_rows([row]), excess=money(excess)
+                )
+                yield self.flag([entry.row, row], excess, message + likely_note(True), is_likely=True)
         for entry in (*books.incomes, *books.payments):
             if ("借" not in entry.summary and "贷" not in entry.summary) or entry in linked:
                 continue

@@ -25,7 +25,8 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _LOST_TIME = lazy_regex("误工(?!餐)")
 _PAY = lazy_regex(
-    "报酬|工资|补[贴助]|津贴|奖(?![状品杯牌补])|绩效|[车油话]补|(?:通[讯信]|交通|话|手机|值[班守]|加班|辛苦)等?费"
+    "报酬|工资|补[贴助]|津贴|奖(?![状品杯牌补])|绩效|[车油话]补|包干"
+    "|(?:通[讯信]|交通|话|手机|值[班守]|加班|辛苦|[降高]温|取暖|烤火|油料?|过节)等?费"
 )
 # The holder of a post who only passes the money on, and a room that is named after a post.
 _NOT_PAID = lazy_regex(
@@ -48,7 +49,8 @@ class PayAboveTable(RedFlag):
         "一期里账上的干部报酬和误工补贴（记在别的类别的也算），比报酬表的合计多 {least} 元以上。"
         "写明是哪个月、哪个季度的，算在那一期，只有付款那一期少发的可以抵；没有写的，前一期或后一期少发的可以抵。"
         "少发的钱只抵一次，抵掉的和算到别的期间的列为没有比对。"
-        "写着职务的通讯、交通、值班费也算。写着补发或别的期间、那一期又没法比的，"
+        "写着职务的通讯、交通、值班、降温、取暖、油费和包干也算；写着职务的别的支出，出差、培训以外，列为没有比对。"
+        "写着补发或别的期间、那一期又没法比的，"
         "列为没有比对。一期没有可用的报酬表的，不论过完没有，那一期发的钱也列为没有比对。"
         "备注里连同职务写着报酬、补贴的也算，同一句里有不、含、另、审批、经手这类字的除外。"
         "职务和名目写在摘要的哪里都算；只是经手、代发、去慰问的干部，和报销出差、培训的交通费，不算。"
@@ -70,6 +72,7 @@ class PayAboveTable(RedFlag):
         for resource in books.unusable("cadre_pay"):
             tables.pop(resource.period, None)
         paid = [e for e in books.payments if e.category in PAY or _is_pay(e.summary) or _notes_pay(e.remark)]
+        yield from self._for_officers(books, set(paid))
         kind = next((period.kind for period in tables), "quarter")
         whole = {period for period in tables if books.covers(period.start, period.end)}
         places = {entry: _periods(entry, kind, whole) for entry in paid}
@@ -109,6 +112,16 @@ class PayAboveTable(RedFlag):
                 reason = reason.format(table=rows[0].resource.title, amount=money(netted))
                 where = _("见{rows}。").format(rows=title_of_rows([entry.row for entry in named]))
                 yield self.not_compared(books, reason + where, netted)
+
+    def _for_officers(self, books: Books, paid: set[LedgerEntry]) -> Iterator[NotCompared]:
+        """Yield a note on the payments that name a post and no word for pay."""
+        others = [
+            (entry.row, entry.amount)
+            for entry in books.payments
+            if entry.amount >= self.least and _is_for_officers(entry.summary) and entry not in paid
+        ]
+        reason = _("有的支出写着村干部的职务，看不出是不是发给个人的，没有算作报酬。")
+        yield from self.unproved(books, reason, others)
 
     def _flag(self, rows: Sequence[Row], entries: Sequence[LedgerEntry], excess: Decimal) -> Flag:
         table = rows[0].resource
@@ -175,6 +188,13 @@ def _is_pay(text: str) -> bool:
     if _JOURNEY.search(words) and not words.startswith(("发", "补发")):
         words = words.replace("交通费", "")
     return bool(_LOST_TIME.search(words) or (_PAY.search(words) and POST.search(_NOT_PAID.sub(",", words))))
+
+
+@lru_cache(maxsize=8_192)
+def _is_for_officers(text: str) -> bool:
+    return bool(
+        POST.search(text) and POST.search(_NOT_PAID.sub(",", plain(text))) and not _JOURNEY.search(text)
+    )
 
 
 def _notes_pay(remark: str) -> bool:
