@@ -56,6 +56,8 @@ class Answer(NamedTuple):
     shares: str = ""
     # The one of ``remarks`` that passes on the notes of its rows.
     note: str = ""
+    # The one of ``remarks`` that says why a year is not compared with the one before.
+    uncompared: str = ""
 
     @property
     def omissions(self) -> tuple[str, ...]:

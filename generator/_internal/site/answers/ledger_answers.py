@@ -404,7 +404,9 @@ def answers_of_year(village_data: VillageData, item: str, year: int) -> Iterator
     lead = wording.flows("year", title)
     compared, remark = _against_last_year(books, item, is_whole=not held and end == counted[-1].period.end)
     yield lead._replace(
-        sentence=_joined(lead.sentence, compared), remarks=(*lead.remarks, *filter(None, [remark]))
+        sentence=_joined(lead.sentence, compared),
+        remarks=(*lead.remarks, *filter(None, [remark])),
+        uncompared=remark,
     )
     yield from _sides(wording, title)
     yield from wording.largest("year_largest", title)
