@@ -93,6 +93,17 @@ disclosure:
       remark: 这里只算「债权债务」表里记的；工程的合同款付了多少，看「工程项目」。
       heading: "{主体:list}欠{对方}"
       figure: "期末余额:sum"
+    debtor:
+      question: "{对方}欠{主体:list}多少钱？"
+      asked: ["{对方}欠多少钱", "{对方}欠村里多少钱"]
+      each: 对方
+      having: 期末余额
+      time: end
+      where: {种类: [应收款, 其他债权]}
+      say: "{对方}欠{主体:list} {期末余额:sum}，是{事由:list}。"
+      remark: 这里只算「债权债务」表里记的；今年的承包费交了没有，看「承包租赁合同」。
+      heading: "{对方}欠{主体:list}"
+      figure: "期末余额:sum"
     repaid:
       question: "{主体:list}欠{对方}多少钱？"
       asked: ["欠{对方}多少钱", "{对方}的钱还完没有"]

@@ -63,7 +63,7 @@ disclosure:
     largest:
       asked: ["{when}最大的一笔支出是什么，多少钱", "{when}最大的支出是什么", "{when}哪笔钱花得最多"]
     year:
-      asked: ["{when}一共收多少钱花多少钱", "{when}收多少花多少，比去年呢", "{when}的收支怎么样", "{when}收支情况", "{when}的账", "{when}是赚了还是亏了", "{when}收支比上一年怎么样", "{when}一共赚了多少钱", "{when}盈利多少"]
+      asked: ["{when}一共收多少钱花多少钱", "{when}收多少花多少，比去年呢", "{when}的收支怎么样", "{when}收支情况", "{when}的账", "{when}是赚了还是亏了", "{when}收支比上一年怎么样", "{when}收入比上一年多还是少", "{when}支出比上一年多还是少", "{when}一共赚了多少钱", "{when}盈利多少"]
     income:
       asked: ["{when}一共收了多少钱", "{when}收入怎么样", 村里靠什么挣钱]
     spending:

@@ -31,6 +31,16 @@ disclosure:
       heading: 还没有收回
       figure: "尚欠:sum"
       lines: {title: 该向谁收, by: 对方, figure: "尚欠:sum", note: "{事由:list}"}
+    debtor:
+      question: "{对方}欠{主体:list}多少钱？"
+      asked: ["{对方}欠多少钱", "{对方}欠村里多少钱"]
+      each: 对方
+      having: 尚欠
+      time: record
+      say: "{对方}欠{主体:list} {尚欠:sum}，是{事由:list}。"
+      remark: 这里只算「应收款」表里记的；后来还了没有，看「债权债务」。
+      heading: "{对方}欠{主体:list}"
+      figure: "尚欠:sum"
   laws:
     sums: {rules: [{is: 尚欠, of: [应收], less: [已收]}]}
     ageing: {rules: [{due: 约定日, open: 尚欠}]}

@@ -42,6 +42,7 @@ _DATA_MODULES = {
     "site/answers/caveats.py",
     "site/search/search_text.py",
     "site/search/word_answers.py",
+    "site/search/township_answers.py",
     "site/templating/escaping.py",
     "importer/receipts/attach_receipts.py",
     "importer/write/register_entry.py",

@@ -117,6 +117,7 @@ def test_the_year_s_homesteads_are_counted_and_their_list_is_one_tap_away(villag
     card = village.locator("[data-answer]").last
 
     assert "名单有 2 份，共 6 条" in card.inner_text() and "丙" not in card.inner_text()
+    assert "6 月 18 日的名单不在公示期，不显示姓名" in card.inner_text()
     link = card.get_by_role("link", name="看原表")
     assert link.evaluate("link => link.href") == address + "qingshi/homesteads/2026-10-12/"
 
@@ -126,10 +127,45 @@ def test_a_search_leads_to_the_villages_that_were_late_or_corrected(village: Pag
     with village.context.new_page() as page:
         page.goto(f"{address}{site}search/")
         ask(page, "哪个村没按时，哪些数改过？")
-        page.locator("[data-search-hits] a[href*='households/qingxi']").click()
+        page.locator("article a[href*='households/qingxi/#late']").first.click()
 
         assert "竹园村" in page.locator("#late").inner_text()
         assert page.locator("#late + section a[href$='qingshi/corrections/']").is_visible()
+
+
+def test_the_township_s_late_and_corrected_records_are_told_without_a_tap(village: Page):
+    ask(village, "哪个村没按时，哪些数改过？")
+    late, corrected = village.locator("[data-answer]").all_inner_texts()
+
+    assert "竹园村" in late and "迟了 9 天" in late
+    assert "原写 380.00 元，更正为 308.00 元" in corrected and "竹园村" not in corrected
+
+
+@pytest.mark.parametrize("question", ["今年收多少花多少，比去年呢？", "今年收支怎么样？跟去年比呢？"])
+def test_a_question_about_last_year_is_told_first_why_nothing_is_compared(village: Page, question: str):
+    assert "不作比较。2025 年 10 至 12 月，收入" in replies(village, [question])[question]["sentence"]
+
+
+@pytest.mark.parametrize(
+    ("question", "offer"),
+    [("出一天工多少钱", "一个工多少钱"), ("用机农户欠多少钱", "用机农户七户欠村集体多少钱")],
+)
+def test_a_question_in_fewer_words_is_offered_its_answer(village: Page, question: str, offer: str):
+    ask(village, question)
+
+    assert offer in village.locator("[data-offers]").inner_text()
+
+
+def test_a_question_for_an_amount_finds_the_line_that_has_one_first(village: Page, address: str):
+    def with_fee(route: Route) -> None:
+        route.fulfill(body=route.fetch().text().replace("带上本人身份证件即可", "个人缴费每人 400 元"))
+
+    with village.context.new_page() as page:
+        page.route(re.compile(r"qingshi/search/\d+\.json"), with_fee)
+        page.goto(address + "qingshi/search/")
+
+        for question in ("医保交多少", "新农合一个人多少钱"):
+            assert "400 元" in ask(page, question).first.inner_text(), question
 
 
 def test_a_total_by_words_is_that_of_all_rows_that_have_them(village: Page, sample: Path):
@@ -316,9 +352,17 @@ def test_a_phone_four_times_slower_answers_within_a_tenth_of_a_second(village: P
 
 def test_the_index_that_a_first_answer_needs_is_below_100_kb_packed(sample: Path):
     files = ["search/words.json", "qingshi/search/answers.json", "county/search/answers.json"]
-    files += [f"{site}/search/0.json" for site in ("qingshi", "qingxi", "county")]
+    files += ["households/qingxi/search/answers.json", "qingshi/search/0.json"]
 
     assert sum(len(gzip.compress((sample / "site" / file).read_bytes(), 6)) for file in files) < 100_000
+
+
+def test_the_first_answer_does_not_wait_for_the_records_of_township_and_county(village: Page, address: str):
+    with village.context.new_page() as page:
+        page.route(re.compile(r"(qingxi|county)/search/0\.json"), lambda _route: None)
+        page.goto(address + "qingshi/search/#q=高龄津贴多少钱")
+
+        assert "每月最低 50 元" in page.locator("[data-sentence]").inner_text()
 
 
 def test_a_question_from_the_home_page_reaches_no_server_and_is_answered_again_offline(

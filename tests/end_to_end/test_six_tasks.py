@@ -187,6 +187,15 @@ def test_a_reader_finds_the_large_payments_and_what_may_be_hospitality(villager:
     assert "满 1 万元的支出有 4 笔" in text and "640" in text
 
 
+def test_a_reader_finds_what_last_year_s_books_have(villager: Villager):
+    villager.is_timed = False
+    villager.open_topic("村里这一年")
+    villager.tap(villager.page.get_by_role("link", name="和上一年比"))
+    text = villager.read(villager.page.locator("#before"))
+
+    assert "不能比" in text and "145,460.59" in text
+
+
 def test_whom_one_asks(villager: Villager):
     villager.tap(villager.page.get_by_role("link", name="有疑问，找谁"))
     call = villager.page.locator(".call").first

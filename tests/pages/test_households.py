@@ -230,4 +230,4 @@ def test_a_list_of_one_day_is_not_spread_over_all_households(books):
 
 def test_a_village_of_unknown_size_says_nothing_per_household(county: SmallCounty):
     assert household_lines(county.book()) == ()
-    assert "households/" not in page_at(draw(county.book()), "").content
+    assert "households/#" not in page_at(draw(county.book()), "").content

@@ -217,10 +217,11 @@ def test_a_township_vouches_for_no_village_of_which_it_does_not_know(fields, unb
     villages += [packed(slug="b", name="乙村", **fields)] if fields else []
     renderer = Renderer(ROOT / "site_config" / "theme")
 
-    [(_url, make)] = township_pages(Township("yunxi", "云溪镇", ""), villages, renderer, unbuilt)
+    [(_url, make), searched] = township_pages(Township("yunxi", "云溪镇", ""), villages, renderer, unbuilt)
     text = Parsed(make().content).text.partition("没有按时公开的")[2]
 
     assert "乙村" in text and doubt in text and "其余的村没有逾期或迟公开的。" in text
+    assert doubt in searched.content.decode() and "没有逾期" not in searched.content.decode()
 
 
 def test_a_coming_lease_s_page_and_a_revoked_decision_s_line_say_so(county: SmallCounty):

@@ -56,6 +56,8 @@ class CorrectionNews(NamedTuple):
     day: str
     commit: str
     text: str
+    # The end of ``text``: the reason, and what changed.
+    change: str = ""
 
 
 class HouseholdFigure(NamedTuple):

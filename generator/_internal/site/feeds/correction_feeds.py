@@ -48,6 +48,7 @@ def correction_news(village_data: VillageData) -> list[CorrectionNews]:
                 day=correction.since.isoformat(),
                 commit=correction.commit or _fallback_id(correction),
                 text=_("；").join(sentences),
+                change=_("；").join(sentences[1:]),
             )
         )
         if len(news) == NEWEST:

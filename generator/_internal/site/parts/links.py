@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date
 
+from generator._internal.model.village import Village
 from generator._internal.site.parts.status_badges import Badge
 
 
@@ -35,6 +36,12 @@ class MenuEntry:
 
 # The part of a township's page that says which villages were late, and which made corrections.
 PUNCTUALITY = "late"
+
+
+def punctuality_url(village: Village) -> str:
+    """Return where a village's township lists late and corrected records; "" for an office."""
+    is_listed = village.township and village.kind in ("village", "community")
+    return f"{township_figures_url(village.township)}#{PUNCTUALITY}" if is_listed else ""
 
 
 def township_figures_url(folder: str) -> str:

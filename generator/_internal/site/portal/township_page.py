@@ -13,7 +13,7 @@ from typing import NamedTuple
 from generator._internal.checks.calendar.obligations import ObligationStatus
 from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.period import Period
-from generator._internal.model.site import Page
+from generator._internal.model.site import File, Page
 from generator._internal.model.table import ZERO
 from generator._internal.model.village import Township
 from generator._internal.reports.village_summaries import LateRecord, NewestBooks, VillageSummary
@@ -24,12 +24,13 @@ from generator._internal.site.ledger_summary import by_period, covered_until
 from generator._internal.site.parts.links import PUNCTUALITY, ListLink, township_figures_url
 from generator._internal.site.parts.number_text import day, rounded_amount
 from generator._internal.site.renderer import Renderer
+from generator._internal.site.search.township_answers import township_answers_file
 from generator._internal.site.village.home_page import main_ledger_item
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.entry_remarks import moved_remarks
 from generator._internal.site.year.ledger_charts import in_yuan, is_in_money
 
-_MOST_LATE = 3
+_MOST_TOLD = 3
 _REGISTERED = (ObligationStatus.ON_TIME, ObligationStatus.POSTED, ObligationStatus.NIL, ObligationStatus.HELD)
 
 
@@ -75,8 +76,8 @@ def total_of(books: Sequence[NewestBooks], figure: str) -> Decimal:
 
 def township_pages(
     township: Township, villages: Sequence[VillageSummary], renderer: Renderer, unbuilt: Mapping[str, str]
-) -> Iterator[LazyPage]:
-    """Yield the page with the figures of a township's ``villages``.
+) -> Iterator[LazyPage | File]:
+    """Yield the page with the figures of a township's ``villages``, and what search tells of it.
 
     ``unbuilt`` names by slug those that could not be built now: their summary is an earlier one, or missing.
     """
@@ -93,7 +94,7 @@ def township_pages(
         if village.details.late:
             late.append(_late_line(village))
         if village.details.corrected:
-            corrected.append(ListLink(village.name, _("更正记录"), None, f"{village.slug}/corrections/"))
+            corrected.append(_corrected_line(village))
     content = renderer.content(
         "township.html.j2",
         url,
@@ -105,7 +106,18 @@ def township_pages(
         doubts=list(doubts.values()),
         has_others=any(village.slug not in doubts for village in villages),
     )
-    return made_of([Page(url, title, title, content, section=f"{township.folder}/")])
+    yield from made_of([Page(url, title, title, content, section=f"{township.folder}/")])
+    yield township_answers_file(township, late, corrected, doubts, unbuilt)
+
+
+def _corrected_line(village: VillageSummary) -> ListLink:
+    """Return a village's newest corrections as its feed has them, which leaves out lists of persons."""
+    newest = village.details.news[:_MOST_TOLD]
+    note = _("；").join(
+        _("{text}（{qualifiers}）").format(text=one.title, qualifiers=one.change) for one in newest
+    )
+    note = _("{names}等").format(names=note) if note and village.details.corrected > len(newest) else note
+    return ListLink(village.name, note or _("更正记录"), None, f"{village.slug}/corrections/")
 
 
 def _doubt(village: VillageSummary) -> str:
@@ -122,8 +134,8 @@ def _doubt(village: VillageSummary) -> str:
 def _late_line(village: VillageSummary) -> ListLink:
     """Return what a village's own pages mark as overdue or late, overdue and newest first, with no count."""
     records = sorted(village.details.late, key=lambda one: (not one.posted, one.due), reverse=True)
-    note = _("；").join(map(_late_text, records[:_MOST_LATE]))
-    note = _("{names}等").format(names=note) if len(records) > _MOST_LATE else note
+    note = _("；").join(map(_late_text, records[:_MOST_TOLD]))
+    note = _("{names}等").format(names=note) if len(records) > _MOST_TOLD else note
     return ListLink(village.name, note, None, f"{village.slug}/{'' if records[0].posted else 'calendar/'}")
 
 

@@ -29,7 +29,8 @@ _GUIDE = "guide/"
 # An entry's keys, in the order that packs best.
 _KEYS = (
     *("end", "start", "flow", "stock", "standard", "year", "until", "money", "span", "url", "asked", "timed"),
-    *("title", "private", "out", "lines", "heading", "figure", "sentence", "remarks", "source", "books"),
+    *("title", "private", "out", "lines", "heading", "figure", "sentence", "remarks", "uncompared", "source"),
+    "books",
 )
 
 
@@ -113,6 +114,7 @@ def _entry(village_data: VillageData, answer: Answer, until: date | None) -> dic
         "lines": [_cells(line, home, longest) for line in answer.lines],
         "out": answer.is_outgoing,
         "remarks": answer.remarks,
+        "uncompared": answer.uncompared,
         "private": has_private_lines(answer),
     }
     if item.is_ledger and answer.name in ("year", f"year@{village_data.now('year').start.year - 1}"):

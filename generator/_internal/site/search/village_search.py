@@ -15,7 +15,7 @@ from generator._internal.site.answers.later_meetings import meeting_notes
 from generator._internal.site.answers.later_notices import lapse_of, later_notices
 from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.guides.whom_to_ask import whom_to_ask_url
-from generator._internal.site.parts.links import PUNCTUALITY, ListLink, township_figures_url
+from generator._internal.site.parts.links import PUNCTUALITY, ListLink, punctuality_url
 from generator._internal.site.parts.pinyin import letter_of, order_of
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.search.search_text import (
@@ -131,6 +131,7 @@ def index_files(village_data: VillageData, pages: Sequence[Page]) -> Iterator[Fi
         index: dict[str, Any] = {"pages": entries, "more": len(chunks) - 1 - number}
         if not number:
             index |= {"name": village_data.village.name, "offices": _offices(village_data)}
+            index["township"] = township_path(village_data)
         if own := {entry[0]: numbers[entry[0]] for entry in entries if entry[0] in numbers}:
             index["numbers"] = own
         yield File(f"{folder}{number}.json", compact(index))
@@ -145,9 +146,8 @@ def _offices(village_data: VillageData) -> list[str]:
 
 def township_path(village_data: VillageData) -> str:
     """Return the way from a village's home to its township's page on all villages; "" if there is none."""
-    village = village_data.village
-    is_listed = village.township and village.kind in ("village", "community")
-    return f"../{township_figures_url(village.township)}" if is_listed else ""
+    url = punctuality_url(village_data.village).partition("#")[0]
+    return url and f"../{url}"
 
 
 def _punctuality(village_data: VillageData) -> Iterator[tuple[str, str, str]]:

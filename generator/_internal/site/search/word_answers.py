@@ -23,7 +23,7 @@ _ASKED_OF_LITTER = ("乱倒垃圾罚多少钱", "乱扔垃圾罚多少钱", "乱
 _HOMESTEADS = "homesteads"
 _ASKED_OF_HOMESTEADS = (
     *("宅基地批了谁", "宅基地批给了谁", "宅基地批了多少", "宅基地一共批了几户", "一共批了几户宅基地"),
-    *("批了多少宅基地", "谁批了宅基地", "谁家批了宅基地", "哪几家批了宅基地"),
+    *("批了多少宅基地", "谁批了宅基地", "谁家批了宅基地", "哪几家批了宅基地", "批了哪几家宅基地"),
 )
 ASKED_OF_HOUSEHOLDS = ("一共有多少户", "一共有多少户人家", "一共有多少户人", "一共有多少户村民", "户数是多少")
 
@@ -48,7 +48,8 @@ def _homesteads(village_data: VillageData) -> Iterator[Answer]:
         "{year} 年的宅基地审批名单有 {lists} 份，共 {count} 条。"
         "{day}的一份有 {rows} 条，正在公示；批给了谁，看原表。"
     )
-    held = _("{title}待更正，没有算在里面。")
+    held, hidden = _("{title}待更正，没有算在里面。"), _("{days}的名单不在公示期，不显示姓名。")
+    days = _("、").join(dict.fromkeys(month_day(one.period.end) for one in shown if one.path not in tables))
     yield Answer(
         item=_HOMESTEADS,
         name=EVENTS,
@@ -65,6 +66,7 @@ def _homesteads(village_data: VillageData) -> Iterator[Answer]:
         source=source_of(village_data, newest),
         url=village_data.resource_url(newest),
         remarks=(
+            *((hidden.format(days=days),) if days else ()),
             _("按名单的日子算，不是按批准的日子；同一户可能不止一条。"),
             *(held.format(title=one.title) for one in events if one.is_held_back),
         ),

@@ -41,7 +41,7 @@ from generator._internal.site.guides.whom_to_ask import ReplyNote, reply_note
 from generator._internal.site.households.comparison_url import comparison_url
 from generator._internal.site.ledger_summary import LedgerSummary, sum_periods
 from generator._internal.site.parts.html_tables import format_cell
-from generator._internal.site.parts.links import ListLink, MenuEntry, township_figures_url
+from generator._internal.site.parts.links import ListLink, MenuEntry, punctuality_url, township_figures_url
 from generator._internal.site.parts.number_text import amount, day, in_unit, month_day, size_text, weekday
 from generator._internal.site.parts.status_badges import badge_of, note_of
 from generator._internal.site.renderer import Renderer
@@ -124,6 +124,7 @@ class HomeView:
     shortcuts: tuple[MenuEntry, ...] = ()
     projects: tuple[ListLink, ...] = ()
     figures_url: str = ""
+    punctuality_url: str = ""
     comparison_url: str = ""
 
 
@@ -197,6 +198,7 @@ def home_view(
         shortcuts=tuple(_shortcuts(village_data, has_money=money is not None)),
         projects=item_things(village_data, "projects")[:_MAX_NAMED],
         figures_url=township_figures_url(village.township) if village.kind == "township" and villages else "",
+        punctuality_url=punctuality_url(village),
     )
 
 

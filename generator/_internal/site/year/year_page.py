@@ -63,10 +63,14 @@ class CategoryBars(NamedTuple):
 
 
 class LastYear(NamedTuple):
-    """The periods that both years have, compared; without ``rows``, ``findings`` say that none are."""
+    """The periods that both years have, compared.
+
+    Without ``rows``, ``findings`` say that none are, and ``links`` tell what last year's bill does have.
+    """
 
     findings: tuple[str, ...]
     rows: tuple[BillRow, ...] = ()
+    links: tuple[ListLink, ...] = ()
 
 
 class LargePayments(NamedTuple):
@@ -282,10 +286,14 @@ def _last_year(village_data: VillageData, year: LedgerYear, years: Sequence[Ledg
     before = next((other for other in years if other.year == year.year - 1), None)
     common = _whole_periods(village_data, year) & _whole_periods(village_data, before) if before else set()
     if before is None or not common:
-        return LastYear((_("{year} 年没有可以对照的同期的账，不能比。").format(year=year.year - 1),))
+        finding = _("{year} 年没有可以对照的同期的账，不能比。").format(year=year.year - 1)
+        return LastYear((finding,), links=_bill_line(village_data, before))
     sound = {one for one in common if can_compare(village_data, _files(year, {one}), _files(before, {one}))}
     if not sound:
-        return LastYear((not_compared(_files(year, common), _files(before, common)),))
+        return LastYear(
+            (not_compared(_files(year, common), _files(before, common)),),
+            links=_bill_line(village_data, before),
+        )
     both = [[s for s in own.summaries if _months(s.resource.period) in sound] for own in (year, before)]
     months = months_text(months_of(summary.resource.period for summary in both[0]))
     opening = _("只比两年都有账的 {months}。") if sound == common else _("只比两年的账都齐全的 {months}。")
@@ -303,6 +311,15 @@ def _last_year(village_data: VillageData, year: LedgerYear, years: Sequence[Ledg
             label = _("{year} 年{side}").format(year=number, side=side)
             rows.append(BillRow(label, in_unit(amount(value), YUAN), share_of(value, longest), own_tone))
     return LastYear(tuple(findings), tuple(rows))
+
+
+def _bill_line(village_data: VillageData, year: LedgerYear | None) -> tuple[ListLink, ...]:
+    """Return the link to a year's bill, with its sums and what they leave out; none without books."""
+    if year is None or not year.summaries:
+        return ()
+    lead = _lead(village_data, year, span_of(village_data, year), "")
+    note = lead._replace(remarks=tuple(left_out(village_data, year))).in_short
+    return (ListLink(_bill_title(year), note, None, year.url),)
 
 
 def _files(year: LedgerYear, periods: set[tuple[int, int]]) -> list[Resource]:

@@ -249,6 +249,8 @@ self.cunwuQuestion = function (tables, ownName) {
     if (ownName) text = text.split(ownName).join("村里");
     text = text.replace(/([\u4e00-\u9fff])[不没]\1/g, function (all, mark) { return concepts.has(all) ? all : mark; });
     text = text.replace(/(?:没有|没得|[没不])(?=[啊呀呢哦嘛]?(?:$|[^\u4e00-\u9fff\w]))/g, ""); // 发了没 asks, and denies nothing
+    // 出一天工 is 出工: a measure may stand inside a verb.
+    text = text.replace(/(.)(一(?:个月|[天年次回个]))(.)/g, function (all, verb, measure, object) { return concepts.has(verb + object) && !concepts.has(measure + object) ? measure + verb + object : all; });
     // Who owes whom is told by the order of the words.
     text = text.replace(/欠[了着]?(?:(?:咱们?|我们|俺们?)?(?:村里|村上|村集体|集体|大队|村(?![民干长支书委小医]))|咱们?|我们|俺们)/g, "欠村里");
     text = text.replace(/(别人|人家|外面|外头|谁|哪个|哪些人)((?:还|都|一共|总共)*)欠(?!村里)/g, "$1$2欠村里");

@@ -3,10 +3,10 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
   "use strict";
   // What a match is worth, by where it stands and by how the word was reached.
   var LINE = 1, TITLE = 1.1, SUBJECT = 1.15, ELSEWHERE = 0.3, BOTH = 0.25, SYNONYM = 0.9, RELATED = 0.55, PAIR = 0.7;
-  var KINDS = { "": 1, "?": 0.3, "+": 0.12 }, GENERAL = 0.6, LOOSE = 0.25, AGAIN = 0.62, FLOOR = 0.22, MET = 0.58;
+  var KINDS = { "": 1, "?": 0.3, "+": 0.12 }, GENERAL = 0.6, LOOSE = 0.25, AGAIN = 0.62, FLOOR = 0.22, MET = 0.58, HAS_FIGURE = 1.5;
   // The ledger is what most questions are about; its sums and plans repeat its words.
   var FOLDERS = { finance: 1.06, finance_summary: 0.82, finance_plan: 0.85, topics: 0.6 };
-  var ASKS_AMOUNT = /(?:多少|好多|几多|几个|几块)钱|(?:[花交拿发收卖赔补领给]|报销)了?(?:多少|好多|几多)(?![\u3400-\u9fff])/;
+  var ASKS_AMOUNT = /(?:多少|好多|几多|几个|几块)钱|(?:[花交缴拿发收卖赔补领给分欠]|报销)了?(?:多少|好多|几多)(?![\u3400-\u9fff])/;
   var reader = self.cunwuQuestion(tables, ownName), wordings = [], bySense = new Map(), years = [];
   // A unit is the subjects of a folder, the title of a page, or a line. `text` has them all, one after another.
   var units = [], starts = [], text = "", sound = "", pages = new Map(), folders = new Map(), found = new Map(), titles = [];
@@ -179,9 +179,11 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     return period.start <= time.end && period.end >= time.start && (period.months <= Math.max(time.months, 1) || time.months > 1 && Boolean(unit.line) || (unit.line || "").indexOf(time.start.slice(0, 7)) >= 0);
   }
 
-  // What a line must have beside the subject to answer `text`: an amount for 多少钱, a rate for 一个月.
+  // What a line must have beside the subject to answer `text`: an amount for 多少钱, a rate for 一个月,
+  // and for 交多少 an amount that somebody is to pay, which an office's funds are not.
   function needsOf(text) {
     if (!ASKS_AMOUNT.test(text)) return [];
+    if (/[交缴](?:多少|好多|几)|一个?人|每人/.test(text)) return [/(?:[交缴租筹]|每人|每户|人均|标准|应收)[^\t。；]{0,12}\d ?万?元|元[\/每]/].concat(/一个月|每个?月/.test(text) ? /月/ : []);
     return [/\d ?万?元/].concat(/一个月|每个?月/.test(text) ? /每月|月标准|元\s*月|月工资/ : []);
   }
 
@@ -212,9 +214,15 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     });
     // Of three subjects a row may lack one that the vocabulary knows, and still be what was asked for.
     var spare = subjects.length > 2 ? 1 : 0, weights = new Map(), isByNumber = terms.some(function (term) { return term.row || term.isAmount; });
+    function hasFigure(unit) {
+      return needs.every(function (need) { return need.test(unit.line || unit.page.note); });
+    }
     units.forEach(function (unit, n) {
       var page = unit.page, isLine = unit.line !== undefined;
-      if (!page || isLine && !touched[n] || !terms.some(function (term) { return isLine ? term.worth[n] && (term.isFirm || term.isSubject) : term.isFirm && (term.worth[n] || term.worth[page.folder.unit]); })) return;
+      if (!page) return;
+      // A notice names its subject in the title, and the amount in a sentence that does not repeat it.
+      var isBelowTitle = isLine && !unit.kind && needs.length > 0 && touched[page.unit] && !page.isTop && hasFigure(unit) && firm.every(function (term) { return !term.worth || term.worth[page.unit]; });
+      if (!isBelowTitle && (isLine && !touched[n] || !terms.some(function (term) { return isLine ? term.worth[n] && (term.isFirm || term.isSubject) : term.isFirm && (term.worth[n] || term.worth[page.folder.unit]); }))) return;
       var score = 0, isFirm = false, missed = 0, brevity = !isLine ? 0 : isByNumber ? 1 : 0.85 + 0.15 * 60 / (20 + Math.max(40, unit.size));
       terms.forEach(function (term) {
         var line = term.worth[n] * brevity * LINE, around = Math.max(term.worth[page.unit] * TITLE, term.worth[page.folder.unit] * SUBJECT);
@@ -224,7 +232,8 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
       });
       if (!isFirm) return;
       if (!weights.has(page)) weights.set(page, page.folder.weight * timeWeight(page, question.time));
-      var isWhole = missed <= spare && isTimely(unit, question) && needs.every(function (need) { return need.test(unit.line || page.note); });
+      var isWhole = missed <= spare && isTimely(unit, question) && hasFigure(unit);
+      if (needs.length && missed <= spare && hasFigure(unit)) score *= HAS_FIGURE;
       hits.push({ unit: unit, score: score * weights.get(page) * (isLine ? 1 : page.isTop === !question.time ? 1.16 : 1.04), isWhole: isWhole });
     });
     return spread(hits).map(function (hit) {
@@ -416,6 +425,13 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     return isOtherKind || isPartOfYear || isSaid("新加") || isSaid("支出") && !answer.out ? Object.assign({}, answer, { figure: null }) : answer;
   }
 
+  // Whoever asks 比去年 reads in the sentence, not in the last remark, why nothing is compared.
+  function withComparison(card) {
+    if (!card.uncompared) return card;
+    var remarks = card.remarks.filter(function (remark) { return remark !== card.uncompared; });
+    return Object.assign({}, card, { figure: null, sentence: card.sentence + (/。$/.test(card.sentence) ? "" : " ") + card.uncompared, remarks: remarks });
+  }
+
   // `cards` were asked for: every character is explained by one way of asking, and that has no word more.
   // `offers` may have been meant; `open` are the parts of the question that no card answers.
   function answersTo(text, today) {
@@ -442,6 +458,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
       before = before.concat(question.words, question.free);
       if (question.time) time = question;
     });
+    if (/同比/.test(reader.readExactly(text, today).text)) reply.cards = reply.cards.map(withComparison);
     reply.offers = reply.offers.filter(function (answer, n, all) { return !has(shown)(answer) && all.indexOf(answer) === n; }).slice(0, MOST_ALIKE);
     return reply;
   }

@@ -295,17 +295,27 @@
     }, function () { return []; });
   }
 
+  // What only the township's page knows: which villages were late, and which corrected a record.
+  function loadTownship(part) {
+    return !part.township ? [] : get("answers.json", "../" + part.township + "search/").catch(function () { return []; });
+  }
+
   function loadVillage() {
-    var own = get("0.json"), offices = own.then(function (part) { return Promise.all((part.offices || []).map(loadOffice)); });
+    var own = get("0.json");
     var isSimplified = !/Hant/.test(document.documentElement.lang);
     var scripts = [loadScript(script.dataset.question), loadScript(script.dataset.ranking), loadScript(script.dataset.cards), script.dataset.totals && loadScript(script.dataset.totals), isSimplified || loadTraditional()];
-    return Promise.all([get("../../search/words.json"), own, loadTold(""), offices, get("answers.json", "").catch(unlessAbsent), own.then(loadStandards)].concat(scripts)).then(function (got) {
+    return Promise.all([get("../../search/words.json"), own, loadTold(""), get("answers.json", "").catch(unlessAbsent), own.then(loadStandards), own.then(loadTownship)].concat(scripts)).then(function (got) {
       drawing = cunwuCards(words, say, make);
       ranking = cunwuRanking(got[0], got[1].name, plain, self.cunwuTotals && cunwuTotals(got[0], say));
       ranking.add(got[1], "../", "", got[2]);
-      got[3].filter(Boolean).forEach(function (office) { ranking.add.apply(null, office); });
-      ranking.addAnswers((got[4] || []).concat(got[5]), cunwuToday());
-      rest = got[1].more;
+      ranking.addAnswers((got[3] || []).concat(got[4], got[5]), cunwuToday());
+      // The first answer waits neither for the offices' records nor for older rows.
+      rest = got[1].more + 1;
+      reply();
+      return Promise.all((got[1].offices || []).map(loadOffice));
+    }).then(function (offices) {
+      offices.filter(Boolean).forEach(function (office) { ranking.add.apply(null, office); });
+      rest -= 1;
       reply();
       return loadRest(1);
     // So that it is at hand without network.
