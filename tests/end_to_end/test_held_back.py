@@ -41,6 +41,8 @@ SPEAKERS = {
     "qingshi/data/datapackage.zip",
     "qingshi/corrections/feed.xml",
     "corrections/feed.xml",
+    "households/qingxi/index.html",
+    "households/qingxi/search/answers.json",
 }
 
 
