@@ -6,7 +6,7 @@ import pytest
 
 from generator._internal.checks.books.wording import are_apart
 from generator._internal.site.answers.village_answers import item_answers
-from tests.support.pages.answers import PROJECTS, put
+from tests.support.pages.answers import PROJECTS, answers, put
 from tests.support.pages.drawing import SmallCounty
 
 
@@ -76,3 +76,22 @@ def test_a_lease_that_ran_out_and_was_let_again_is_not_missed(county: SmallCount
 
 def test_a_group_s_number_is_the_same_in_words_and_in_figures():
     assert not are_apart("十二组水渠", "12组水渠") and are_apart("二组水渠", "十二组水渠")
+
+
+def test_a_sentence_tells_which_of_several_namesakes_it_means(county: SmallCounty):
+    paid = lease("机动地", "乙某", key="07").replace(",0,500,", ",500,0,")
+    put(county, "contracts/2026", lease("机动地", key="06"), paid, lease(key="08"))
+
+    said = answers(county, "contracts")
+
+    assert "机动地（合同 06）、鱼塘还有 1,000 元没有收到" in said["all"].sentence
+    assert "这里说的是合同 07。" in said["contract/07"].in_short
+
+
+def test_another_group_s_post_is_not_called_a_like_one(county: SmallCounty):
+    posts = ("二组组长", "十二组组长", "二组组长绩效")
+    put(county, "cadre_pay/2026Q3", *(f"{post},村委会,{post},1,200,月,3,600,," for post in posts))
+
+    said = answers(county, "cadre_pay")["post/二组组长"].in_short
+
+    assert "绩效" in said and "十二组" not in said

@@ -294,3 +294,29 @@ def test_a_reversed_meal_is_one_payment_that_was_taken_back(county: SmallCounty)
     assert "有1笔，共300.00元；是不是招待，要看每一笔。其中1笔后来全部冲销了。" in text_of(
         county.site(), "year/2026/"
     )
+
+
+@pytest.mark.parametrize(
+    ("rate", "note", "told"),
+    [
+        (1800, "", "会计每人每月 1,800 元，照这个标准一年是 21,600 元。"),
+        (1800, "补发上半年", "会计每人每月 1,800 元。备注写着「补发」，不一定是平常的标准，不折算成一年。"),
+        (200, "", "会计每人每月 200 元。2026年第二季度是 1,800 元，标准不一样，不折算成一年。"),
+    ],
+)
+def test_only_a_usual_rate_is_made_into_a_year_s_pay(county: SmallCounty, rate: int, note: str, told: str):
+    put(county, "cadre_pay/2026Q2", "1,村委会,会计,1,1800,月,3,5400,,")
+    put(county, "cadre_pay/2026Q3", f"1,村委会,会计,1,{rate},月,3,{3 * rate},,{note}")
+
+    said = answers(county, "cadre_pay")["post/会计"]
+
+    assert told in said.sentence and ("补发" in said.heading) == bool(note)
+
+
+def test_a_day_that_has_passed_since_the_table_excuses_no_arrears(county: SmallCounty):
+    put(county, "contracts/2025", f"1,村集体,果园,农户{',' * 11}900,0,900,2025-12-31,,,")
+
+    said = answers(county, "contracts")["arrears"]
+
+    assert "这些钱约定 2025 年 12 月 31 日付，现在日子已经过了，这张表看不出后来付了没有。" in said.sentence
+    assert [line.label for line in said.lines] == ["果园"]

@@ -45,10 +45,14 @@ from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.answers.other_arrears import other_arrears
 from generator._internal.site.answers.other_records import other_records, record_name, some_of
 from generator._internal.site.answers.other_rows import (
+    BACK_PAY,
     earlier_others,
     is_of_each_row,
     of_one_row,
     other_kinds,
+    rate_doubts,
+    told_apart,
+    without_year,
 )
 from generator._internal.site.answers.remainders import (
     UNPAID,
@@ -65,6 +69,7 @@ from generator._internal.site.answers.repeats import (
 )
 from generator._internal.site.answers.time_spans import (
     events_of,
+    files_of,
     is_part,
     other_events,
     other_files,
@@ -101,7 +106,7 @@ class DeclaredAnswer:
         self._key: Any = ALL
         self._remarks: list[str] = []
         self._is_about_year = False
-        self._shares = ""
+        self._shares = self._back_pay = ""
         self._counted: dict[tuple[int, int], RowNote | None] = {}
         self._average = averaged_column(resource)
         self._due = due_columns(resource.item.schema)
@@ -134,7 +139,7 @@ class DeclaredAnswer:
     def _answer(self, key: Any) -> Answer | None:
         rule, resource, first = self._rule, self._resource, self._rule.sentences[0]
         self._key, self._remarks = key, list(self._left_out)
-        self._shares, self._counted = "", {}
+        self._shares, self._back_pay, self._counted = "", "", {}
         rows = self._chosen(resource, first.rows)
         sentence = self._said(first, rows, is_first=True) if rows.rows or not rule.each else None
         if sentence is None:
@@ -265,6 +270,9 @@ class DeclaredAnswer:
                 groups = self._rows.groups(self._resource, rule.sentences[0].rows).values()
                 self._names = Counter(name for own in groups for name in own.cells(lead) if name)
             if (count := self._names[rows.cells(lead)[0]] - 1) > 0:
+                if (things := self._resource.item.things) is not None:
+                    cited = translate_term(things.cited or things.key)
+                    yield _("这里说的是{cited} {key}。").format(cited=cited, key=rows.cells(things.key)[0])
                 yield _("表里另有同名的 {count} 条，没有算在里面。").format(count=count)
 
     def _like_rows(self) -> Iterator[str]:
@@ -291,7 +299,9 @@ class DeclaredAnswer:
             yield _("{span}，另有名称相近的{rows}，没有算在里面。").format(span=span, rows=some_of(others))
 
     def _scope(self) -> list[str]:
-        """Return the words that keep one event's main figure from passing for the whole."""
+        """Return the words that keep one event's or back payment's main figure from passing for the whole."""
+        if self._back_pay:
+            return [_("备注写着「{words}」").format(words=self._back_pay)]
         events, item = events_of(self._village, self._resource), self._resource.item
         if events and item.is_private:
             # Even the only list may add to one that was never published here.
@@ -322,9 +332,14 @@ class DeclaredAnswer:
         if wording and not rows.rows and not is_complete(self._village, tables):
             wording = _("从表里还说不准。") if is_first else ""
         fill = self._of_each_row if rows.rows and is_of_each_row(self._rule, sentence, rows) else self._filled
+        doubts = self._rate_doubts(wording, rows, choice) if ":yearly}" in wording else []
+        wording = without_year(wording) if doubts else wording
         text = fill(wording, rows, choice) if wording else None
         if text is None:
             return None
+        if doubts:
+            reason = _("{reasons}，不折算成一年。").format(reasons=_("；").join(doubts))
+            text = reason if ":yearly}" in wording else join_sentences(text, reason)
         self._count(rows)
         if own_debts := own_debts_remark(rows, wording, text, self._village.village.name):
             self._remarks.append(own_debts)
@@ -342,6 +357,21 @@ class DeclaredAnswer:
         if f"{{{SPAN}}}" in wording or (has_same_span and not is_first):
             return text
         return self._with_span(text, choice)
+
+    def _rate_doubts(self, wording: str, rows: Rows, choice: RowChoice) -> list[str]:
+        """Return why twelve times the rate of ``rows`` may not be a year's pay."""
+        resource = self._resource
+        column = next(name or "" for _words, name, form in pieces_of(wording) if form == "yearly")
+        notes = (self._rows.notes[id(table)].get(index) for table, index in rows.rows)
+        found = BACK_PAY.search(" ".join(note.text for note in notes if note))
+        self._back_pay = found[0] if found else ""
+        earlier = (
+            (one.period, self._chosen(one, replace(choice, number="")))
+            for one in (*previous(self._village, resource), *reversed(self._rows.year(resource)))
+            if one.period < resource.period
+            and all(map(self._rows.is_comparable, files_of(self._village, one)))
+        )
+        return rate_doubts(rows, column, self._back_pay, earlier)
 
     def _with_span(self, text: str, choice: RowChoice) -> str:
         is_record = self._rule.time == "record" and not choice.is_over_year
@@ -406,6 +436,10 @@ class DeclaredAnswer:
             figure = self._figure(rows, choice, name, operation)
             if figure is None:
                 return None
+            if operation == "list" and name == rows.schema.name_of("lead"):
+                things = self._resource.item.things
+                if things is not None and not choice.part and f"{{{things.key}" not in wording:
+                    figure.text = told_apart(rows, name, things) or figure.text
             parts.append(as_average(figure.text) if name == self._average else figure.text)
             if figure.blank:
                 parts.append(_("（另有 {count} 行没有写）").format(count=figure.blank))

@@ -123,7 +123,7 @@ def figure_of(rows: Rows, name: str, operation: str) -> Figure | None:
             return number(sum(in_yuan), YUAN, blank)
         return _cell(rows, field, sum(filled), 0 if is_side else blank) if filled or is_side else None
     if operation == "list":
-        return _listed(rows, field, filled, blank)
+        return listed(rows, field, filled, blank)
     if blank or not filled:
         return None
     if operation == "persons":
@@ -188,7 +188,8 @@ def _cell(rows: Rows, field: Field, value: Any, blank: int = 0) -> Figure | None
     return number(value, units.pop(), blank) if len(units) == 1 and None not in units else None
 
 
-def _listed(rows: Rows, field: Field, cells: list[Any], blank: int) -> Figure | None:
+def listed(rows: Rows, field: Field, cells: list[Any], blank: int) -> Figure | None:
+    """Return the first few different ``cells``; ``blank`` rows have none."""
     figures = [_cell(rows, field, cell) for cell in list(dict.fromkeys(cells))[: _MOST_LISTED + 1]]
     words = [figure.text for figure in figures if figure is not None]
     if not words:

@@ -2,16 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import re
+from collections import Counter
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from datetime import date
 
 from generator._internal.messages import _, translate_term
 from generator._internal.model.answer_rule import EACH_ROW, AnswerRule, RowChoice, Sentence, pieces_of
-from generator._internal.site.answers.figures import Rows, figure_of
+from generator._internal.model.item import ThingRule
+from generator._internal.model.period import Period
+from generator._internal.site.answers.figures import Rows, figure_of, listed
 from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.answers.other_records import some_of
 from generator._internal.site.parts.number_text import day
+
+BACK_PAY = re.compile("补发|补差|差额|追补")
+_YEARLY_CLAUSE = re.compile(r"[，,；;][^，,；;。]*\{[^{}]*:yearly\}[^，,；;。.]*")
 
 
 def _latest_of(sentence: Sentence) -> set[str | None]:
@@ -51,6 +58,37 @@ def earlier_others(sentence: Sentence, rows: Rows) -> Iterator[str]:
     wording = _("{text}（{qualifiers}）")
     if others := [wording.format(text=name, qualifiers=day(at)) for name, at in last.items() if at != newest]:
         yield _("表里另有{records}，没有算在里面。").format(records=some_of(others))
+
+
+def told_apart(rows: Rows, column: str, things: ThingRule) -> str | None:
+    """Return the names of things, each with its number if its table has another of that name."""
+    names = []
+    tables = {id(table): table for table, _index in rows.rows}
+    counts = Counter(name for table in tables.values() for name in table.texts[column])
+    for table, index in rows.rows:
+        name = table.texts[column][index]
+        if name and counts[name] > 1:
+            cited = f"{translate_term(things.cited or things.key)} {table.texts[things.key][index]}"
+            name = _("{text}（{qualifiers}）").format(text=name, qualifiers=cited)
+        names.append(name or None)
+    filled = [name for name in names if name]
+    figure = listed(rows, rows.schema.field_named(column), filled, len(names) - len(filled))
+    return figure.text if figure else None
+
+
+def without_year(wording: str) -> str:
+    """Return a sentence without the clause that makes a month's rate into a year's."""
+    return _YEARLY_CLAUSE.sub("", wording)
+
+
+def rate_doubts(rows: Rows, column: str, back_pay: str, earlier: Iterable[tuple[Period, Rows]]) -> list[str]:
+    """Return why a month's rate may not be the usual one; ``earlier`` is the same post, newest first."""
+    doubts = [_("备注写着「{words}」，不一定是平常的标准").format(words=back_pay)] if back_pay else []
+    rates = set(rows.cells(column))
+    for period, own in earlier:
+        if rates.isdisjoint(own.cells(column)) and (rate := figure_of(own, column, "list")):
+            return [*doubts, _("{period}是 {rate}，标准不一样").format(period=period.title, rate=rate.text)]
+    return doubts
 
 
 def other_kinds(choice: RowChoice, rows: Rows, year: int) -> Iterator[str]:

@@ -38,20 +38,22 @@ def due_columns(schema: TableSchema) -> DueColumns | None:
 def due_sentence(village_data: VillageData, rows: Rows, columns: DueColumns, end: date) -> str:
     """Return what is overdue in a table that ends on ``end``, and what is not; "" if no row has a day.
 
-    Of money that is not due it gives the day, so that a page stays true when that has passed.
+    A day that has passed only since ``end`` proves neither.
     """
-    parts, (late, early) = [], _by_day(village_data, rows, columns, end)
+    parts, (late, passed, early) = [], _by_day(village_data, rows, columns, end)
     for own, wording in (
         (late, _("{amount}过了约定的日子")),
+        (passed, _("{amount}约定 {day}付，现在日子已经过了，这张表看不出后来付了没有")),
         (early, _("{amount}到 {day}才该付，在那以前不算拖欠")),
     ):
         if own.rows and (figure := figure_of(own, columns.amount, "sum")):
             amount = _("这些钱") if len(own.rows) == len(rows.rows) else figure.text
             days = set(own.cells(columns.day))
-            parts.append(wording.format(amount=amount, day=_first_of(days)))
+            when = _("{day}或更早").format(day=day(max(days))) if own is passed and len(days) > 1 else ""
+            parts.append(wording.format(amount=amount, day=when or _first_of(days)))
             if own is late and len(days) == 1:
                 parts[-1] = _("{text}（{qualifiers}）").format(text=parts[-1], qualifiers=_first_of(days))
-    is_whole = len(rows.rows) in (len(late.rows), len(early.rows))
+    is_whole = len(rows.rows) in (len(late.rows), len(passed.rows), len(early.rows))
     return (
         (_("{text}。") if is_whole else _("其中 {text}。")).format(text=_("；").join(parts)) if parts else ""
     )
@@ -59,17 +61,17 @@ def due_sentence(village_data: VillageData, rows: Rows, columns: DueColumns, end
 
 def due_phrases(village_data: VillageData, rows: Rows, columns: DueColumns, end: date) -> list[str]:
     """Return what must stand beside the name of one who has yet to pay, if any of it is not due."""
-    early = _by_day(village_data, rows, columns, end)[1]
+    early = _by_day(village_data, rows, columns, end)[-1]
     wording = _("{day}才该付") if len(early.rows) == len(rows.rows) else _("有的到 {day}才该付")
     return [wording.format(day=_first_of(set(early.cells(columns.day))))] if early.rows else []
 
 
-def _by_day(village_data: VillageData, rows: Rows, columns: DueColumns, end: date) -> tuple[Rows, Rows]:
-    late, early = list[tuple[Table, int]](), list[tuple[Table, int]]()
+def _by_day(village_data: VillageData, rows: Rows, columns: DueColumns, end: date) -> tuple[Rows, ...]:
+    late, passed, early = (list[tuple[Table, int]]() for _kind in range(3))
     for row, amount, due in zip(rows.rows, *map(rows.cells, columns), strict=True):
         if due is not None and amount is not None and amount > 0:
-            (late if due < end and village_data.is_past(due) else early).append(row)
-    return Rows(rows.schema, late), Rows(rows.schema, early)
+            (early if not village_data.is_past(due) else late if due < end else passed).append(row)
+    return Rows(rows.schema, late), Rows(rows.schema, passed), Rows(rows.schema, early)
 
 
 def _first_of(days: set[date]) -> str:

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from generator._internal.checks.books.named_party import is_own_body
+from generator._internal.checks.books.wording import are_apart
 from generator._internal.messages import _
 from generator._internal.model.answer_rule import RowChoice, pieces_of
 from generator._internal.model.resource import Resource
@@ -44,6 +45,7 @@ def like_labels(labels: Iterable[str]) -> dict[str, list[str]]:
                 long != short
                 and (_DEPUTY in short) == (_DEPUTY in long)
                 and all(one in rest for one in core)
+                and not are_apart(short, long)
                 and long not in alike.get(short, ())
             ):
                 alike.setdefault(short, []).append(long)

@@ -67,6 +67,7 @@ def _total_words() -> dict[str, str]:
         "refunded": _(
             "其中 {count} 笔后来可能有冲销或退回；记在另一栏、别的月份，或者摘要不这样写的，没有减去。"
         ),
+        "refundedToo": _("别处如果还记着冲销或退回，没有减去。"),
         "otherYear": _("{span}的账不在内，那里这样写的{side}另有 {count} 笔、{amount}。"),
         "otherYears": _("{years} 年的账不在内。"),
         "shares": _("{total}里，{parts}。"),

@@ -152,7 +152,7 @@ self.cunwuTotals = function (tables, say) {
       source: span.year.source, url: own[0].period === own[own.length - 1].period ? own[0].url : own[0].url.split("/")[0] + "/", lines: lines, out: side, "private": 1,
       remarks: [].concat(
         span.others ? otherYears() : [], remark(words.otherSide, others), remark(words.negative, own.filter(isNegative)),
-        remark(words.refunded, own.filter(function (entry) { return entry.isRefunded; })),
+        remark(own.some(isNegative) ? words.refundedToo : words.refunded, own.filter(function (entry) { return entry.isRefunded; })),
         entities.length > 1 ? say(words.shares, { total: yuan(own), parts: entities.join(words.comma) }) : [], span.remarks
       )
     };
