@@ -320,3 +320,18 @@ def test_a_day_that_has_passed_since_the_table_excuses_no_arrears(county: SmallC
 
     assert "这些钱约定 2025 年 12 月 31 日付，现在日子已经过了，这张表看不出后来付了没有。" in said.sentence
     assert [line.label for line in said.lines] == ["果园"]
+
+
+def test_a_missing_entity_is_told_once_and_only_of_the_posts_that_it_paid(county: SmallCounty):
+    pay = "{0}{1},{0},{1},1,500,月,3,1500,,".format
+    usual = pay("村委会", "文书"), pay("村委会", "会计")
+    put(county, "cadre_pay/2026Q1", *usual, pay("村集体", "文书"))
+    put(county, "cadre_pay/2026Q2", *usual)
+    put(county, "cadre_pay/2026Q3", *usual)
+
+    said = answers(county, "cadre_pay")
+
+    assert "没有村集体的" not in said["post/会计"].in_short
+    for name in ("pay", "post/文书"):
+        assert said[name].in_short.count("没有村集体的") == 1
+        assert "「文书」。2026年第二季度也是这样。" in said[name].in_short

@@ -19,8 +19,9 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 from generator._internal.site.answers.left_out_accounts import not_carried_remarks
 from generator._internal.site.answers.named_persons import lists_persons, names_somebody
-from generator._internal.site.answers.repeats import restate_each_other
+from generator._internal.site.answers.repeats import like_labels, restate_each_other
 from generator._internal.site.answers.time_spans import files_by_period, files_of, months_of, months_text
+from generator._internal.site.parts.number_text import join_sentences
 from generator._internal.site.village_data import VillageData
 
 _TOTAL = N_("表里有一行像是合计，可能算重了。")
@@ -46,6 +47,8 @@ _BARE = (
 _BARE_NOTE = re.compile(rf"(?:(?:{_BARE})(?:[，,；;。（）()]+|$)|[（(])*")
 # A ledger's amount is what was paid, whatever the rate.
 _RATE = re.compile(r"(?:[\d.]+[人户亩份]，)?每(?:[人户亩份工天]|小时|公斤)[\d.]+元[，；]?|^[\d.]+个工$")
+# With one of these in its note, a row's rate may not be the usual one.
+BACK_PAY = re.compile("补发|补差|差额|追补")
 _MOST_QUOTED, _QUOTED_LETTERS = 2, 40
 
 
@@ -59,24 +62,46 @@ class RowNote(NamedTuple):
 
 
 class _Caveat(NamedTuple):
-    """A remark; ``period`` is None if it names its table itself."""
+    """A remark; ``period`` is None if it names its table itself. ``labels`` are all that it concerns."""
 
     period: Period | None
     text: str
     may_hide_rows: bool
+    labels: tuple[str, ...] = ()
 
 
 def remarks_on(
-    village_data: VillageData, resources: Sequence[Resource], *, is_year: bool = False
+    village_data: VillageData, resources: Sequence[Resource], *, is_year: bool = False, about: str = ""
 ) -> list[str]:
-    """Return the remarks on tables of one item; on a year's, each with its months."""
-    periods: dict[str, set[Period]] = {}
-    for period, text, _may_hide_rows in _caveats(village_data, resources):
-        periods.setdefault(text, set()).update([period] if period and is_year else [])
+    """Return the remarks on tables of one item, or on their rows called ``about``; a year's have months."""
     return [
-        _("{row}：{request}").format(row=_named(own), request=text) if own else text
-        for text, own in periods.items()
+        _("{row}：{request}").format(row=_named(own), request=text) if own and is_year else text
+        for text, own in _periods_by_remark(village_data, resources, about).items()
     ]
+
+
+def with_earlier(
+    village_data: VillageData, remarks: Sequence[str], earlier: Sequence[Resource], about: str
+) -> list[str]:
+    """Return ``remarks`` and those on a year's ``earlier`` tables; what holds for both is said once."""
+    said = list(remarks)
+    for text, own in _periods_by_remark(village_data, earlier, about).items():
+        both = join_sentences(text, _("{periods}也是这样。").format(periods=_named(own))) if own else ""
+        if both and text in said:
+            said[said.index(text)] = both
+        elif both not in said:
+            said.append(_("{row}：{request}").format(row=_named(own), request=text) if own else text)
+    return said
+
+
+def _periods_by_remark(
+    village_data: VillageData, resources: Sequence[Resource], about: str
+) -> dict[str, set[Period]]:
+    periods: dict[str, set[Period]] = {}
+    for period, text, _may_hide_rows, labels in _caveats(village_data, resources):
+        if not (about and labels) or about in labels or about in like_labels({about, *labels}):
+            periods.setdefault(text, set()).update([period] if period else [])
+    return periods
 
 
 def is_complete(village_data: VillageData, resources: Sequence[Resource]) -> bool:
@@ -130,8 +155,8 @@ def _of_table(village_data: VillageData, resource: Resource) -> list[_Caveat]:
         _Caveat(None, _("{title}待更正，没有算在里面。").format(title=one.title), True) for one in held
     ]
     if not held:
-        lacks = not_carried_remarks(village_data, files) or _lacking(village_data, files)
-        caveats += (_Caveat(period, text, True) for text in lacks)
+        lacks = [_Caveat(period, text, True) for text in not_carried_remarks(village_data, files)]
+        caveats += lacks or _lacking(village_data, files)
     if (
         len(files) > 1
         and resource.item.is_ledger
@@ -145,7 +170,7 @@ def _of_table(village_data: VillageData, resource: Resource) -> list[_Caveat]:
     return caveats
 
 
-def _lacking(village_data: VillageData, files: Sequence[Resource]) -> list[str]:
+def _lacking(village_data: VillageData, files: Sequence[Resource]) -> list[_Caveat]:
     """Return a remark on each entity that a recent period had and ``files`` lack, or else on their number."""
     item, period = files[0].item, files[0].period
     if item.period_kind is None or item.schemes or files[0].is_forgotten:
@@ -161,29 +186,32 @@ def _lacking(village_data: VillageData, files: Sequence[Resource]) -> list[str]:
             if len(own) > len(files) and not is_carried and not all(one.owner for one in own):
                 wording = _("{period}有 {count} 张表，这一期只有 {fewer} 张，可能不全。")
                 fewer = [wording.format(period=earlier.title, count=len(own), fewer=len(files))]
-    wording = _("这一期的表里没有{entity}的，{period}的表里有。")
-    return [
-        wording.format(entity=translate_term(entity), period=earlier.title)
-        + _rows_of(village_data, village_data.once(files_by_period, item.name)[earlier], entity)
-        for entity, earlier in last_seen.items()
-    ] or fewer
+    caveats = []
+    for entity, earlier in last_seen.items():
+        labels = _rows_of(village_data, village_data.once(files_by_period, item.name)[earlier], entity)
+        body = translate_term(entity)
+        text = _("这一期的表里没有{entity}的，{period}的表里有。").format(entity=body, period=earlier.title)
+        if labels:
+            named = _("、").join(_("「{label}」").format(label=label) for label in labels)
+            text += _("那一期{entity}的是{rows}。").format(entity=body, rows=named)
+        caveats.append(_Caveat(period, text, True, labels))
+    return caveats or [_Caveat(period, text, True) for text in fewer]
 
 
-def _rows_of(village_data: VillageData, files: Sequence[Resource], entity: str) -> str:
+def _rows_of(village_data: VillageData, files: Sequence[Resource], entity: str) -> tuple[str, ...]:
     """Return what an entity's few rows were about, so that a reader sees whether they concern her answer."""
     labels: dict[str, None] = {}
     for resource in files:
         table, item = village_data.tables.get(resource.path), resource.item
         if table is None or item.is_private or item.is_ledger or lists_persons(table.schema):
-            return ""
+            return ()
         leads, entities = (
             table.texts.get(table.schema.name_of(role) or "", ()) for role in ("lead", "entity")
         )
         labels |= {label: None for label, own in zip(leads, entities, strict=False) if own == entity}
     if not 0 < len(labels) <= _MOST_QUOTED or not all(labels) or any(map(names_somebody, labels)):
-        return ""
-    named = _("、").join(_("「{label}」").format(label=label) for label in labels)
-    return _("那一期{entity}的是{rows}。").format(entity=translate_term(entity), rows=named)
+        return ()
+    return tuple(labels)
 
 
 def row_notes(village_data: VillageData, resource: Resource, part: str = "") -> dict[int, RowNote]:

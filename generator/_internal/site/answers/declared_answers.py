@@ -28,12 +28,14 @@ from generator._internal.privacy.detectors.person_names import is_person_heading
 from generator._internal.site.answers.answer import Answer, AnswerLine
 from generator._internal.site.answers.answer_rows import ALL, AnswerRows, has_doubtful_total
 from generator._internal.site.answers.caveats import (
+    BACK_PAY,
     RowNote,
     can_compare,
     is_complete,
     notes_remark,
     quoted_note,
     remarks_on,
+    with_earlier,
 )
 from generator._internal.site.answers.fewer_rows import unsaid_conditions, with_conditions
 from generator._internal.site.answers.figures import Figure, Rows, change, figure_of, number
@@ -45,7 +47,6 @@ from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.answers.other_arrears import other_arrears
 from generator._internal.site.answers.other_records import other_records, record_name, some_of
 from generator._internal.site.answers.other_rows import (
-    BACK_PAY,
     earlier_others,
     is_of_each_row,
     of_one_row,
@@ -97,8 +98,8 @@ class DeclaredAnswer:
         self._row_keys: Sequence[str] = ()
         self._source = village_data.once(source_of, resource)
         self._tables = files or [resource]
-        others = other_files(village_data, resource) if self._is_part else ()
-        self._left_out = (*others, *remarks_on(village_data, self._tables))
+        self._other_files = tuple(other_files(village_data, resource)) if self._is_part else ()
+        self._is_by_name = rule.each == resource.item.schema.name_of("lead")
         self._span = self._period_span()
         self._rows = AnswerRows(village_data, resource, self._tables, rule.each)
         self._has_doubtful_total = has_doubtful_total(resource)
@@ -106,7 +107,7 @@ class DeclaredAnswer:
         self._key: Any = ALL
         self._remarks: list[str] = []
         self._is_about_year = False
-        self._shares = self._back_pay = ""
+        self._shares = self._back_pay = self._about = ""
         self._counted: dict[tuple[int, int], RowNote | None] = {}
         self._average = averaged_column(resource)
         self._due = due_columns(resource.item.schema)
@@ -138,7 +139,8 @@ class DeclaredAnswer:
 
     def _answer(self, key: Any) -> Answer | None:
         rule, resource, first = self._rule, self._resource, self._rule.sentences[0]
-        self._key, self._remarks = key, list(self._left_out)
+        self._key, self._about = key, str(key) if self._is_by_name else ""
+        self._remarks = [*self._other_files, *remarks_on(self._village, self._tables, about=self._about)]
         self._shares, self._back_pay, self._counted = "", "", {}
         rows = self._chosen(resource, first.rows)
         sentence = self._said(first, rows, is_first=True) if rows.rows or not rule.each else None
@@ -352,7 +354,9 @@ class DeclaredAnswer:
                     blank = _("{text}（另有 {count} 行没有写「{column}」）。")
                     text = blank.format(text=text.rstrip("。."), count=count, column=translate_term(name))
         if choice.is_over_year:
-            self._remarks += self._year_remarks()
+            earlier = [one for one in self._rows.year(self._resource) if one.period != self._resource.period]
+            remarks = [*self._remarks, *self._year_remarks()]
+            self._remarks = with_earlier(self._village, remarks, earlier, self._about)
         has_same_span, self._is_about_year = choice.is_over_year == self._is_about_year, choice.is_over_year
         if f"{{{SPAN}}}" in wording or (has_same_span and not is_first):
             return text
@@ -424,8 +428,6 @@ class DeclaredAnswer:
         for one in all_tables:
             if is_part(one) and not one.is_held_back and one.path not in paths:
                 yield _("{title}的数不能相加，没有算在里面。").format(title=one.title)
-        earlier = [one for one in counted if one.period != self._resource.period]
-        yield from remarks_on(self._village, earlier, is_year=True)
 
     def _filled(self, wording: str, rows: Rows, choice: RowChoice) -> str | None:
         parts, blanks = [], []

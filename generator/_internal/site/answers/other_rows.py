@@ -17,7 +17,6 @@ from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.answers.other_records import some_of
 from generator._internal.site.parts.number_text import day
 
-BACK_PAY = re.compile("补发|补差|差额|追补")
 _YEARLY_CLAUSE = re.compile(r"[，,；;][^，,；;。]*\{[^{}]*:yearly\}[^，,；;。.]*")
 
 
