@@ -97,6 +97,37 @@ _CASES: dict[str, tuple[RedFlag, Files, Files, list[str]]] = {
         parties("2026-03-05,,3000,,甲 青松,主任甲青松（代）"),
         _FIRST,
     ),
+    "once by surname and post": (
+        HandlerApproves(),
+        _PAPER,
+        parties("2026-03-05,,3000,,甲青松,甲主任"),
+        _FIRST,
+    ),
+    "once by his post alone": (HandlerApproves(), _PAPER, parties("2026-03-05,,3000,,甲青松,村主任"), _FIRST),
+    "the director approves another": (
+        HandlerApproves(),
+        _PAPER,
+        parties("2026-03-05,,3000,,甲小松,甲主任"),
+        [],
+    ),
+    "the builder is a surname and a post": (
+        OfficerBuilder(),
+        paid("2026-03-05,付甲主任修路款,维修养护,,3000"),
+        {},
+        _FIRST,
+    ),
+    "the builder has another surname": (
+        OfficerBuilder(),
+        paid("2026-03-05,付丁主任修路款,维修养护,,3000"),
+        {},
+        [],
+    ),
+    "a bonus is no works": (
+        OfficerBuilder(),
+        paid("2026-03-05,两委成员年终辛苦费,其他支出,,3000"),
+        parties("2026-03-05,,3000,甲青松等3人,,"),
+        [],
+    ),
     "a second approves": (HandlerApproves(), _PAPER, parties("2026-03-05,,3000,,甲青松,甲青松、乙山"), []),
     "the table pays three": (MoreOfficersPaid(), pay(("村干部", 3, 3)), {}, ["cadre_pay/2026Q2:2 3000.00"]),
     "the third has a row": (

@@ -61,6 +61,18 @@ def test_running_wages_are_not_taken_for_wages_that_are_owed(tmp_path):
     assert raised(DebtDiffers(), books) == []
 
 
+@pytest.mark.parametrize(
+    ("words", "is_flag"),
+    [("偿还历年欠款", True), ("还丁某借资", True), ("归还丁某垫资款", False), ("还丁老板欠款", False)],
+)
+def test_a_repayment_of_a_debt_that_no_table_has_is_asked_or_named(tmp_path, words, is_flag):
+    books = books_of(
+        tmp_path, {"debts/2026Q2.csv": owed("烘干机设备尾款", 8000, 0)} | paid(f"05-06,{words},900")
+    )
+    (found,) = (one for one in DebtDiffers().find(books) if one.amount == 900)
+    assert isinstance(found, Flag) == is_flag
+
+
 def with_pay(tmp_path, words):
     rows = ledger("2026-03-20,巡山用工,误工补贴,,2400", f"2026-02-10,{words},办公费,,2000")
     return books_of(tmp_path, {"cadre_pay/2026Q1.csv": pay(24)} | rows)

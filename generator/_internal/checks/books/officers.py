@@ -19,6 +19,7 @@ ROSTER, SUPERVISORS, ELECTION = "roster", "supervision_committee", "election"
 OFFICER_ITEMS = (ROSTER, SUPERVISORS, ELECTION)
 SUPERVISION = "监督委员会"
 _HEAD = ("主任", "村主任", "村委会主任", "居委会主任")
+_TITLE = lazy_regex("主任|书记|支书|会计|出纳|文书|组长|委员|理事长")
 _HAN = "\u3400-\u9fff"
 # A name of two characters is often a piece of another word, so it counts only between such neighbours.
 _BEFORE = lazy_regex(
@@ -53,7 +54,7 @@ def officers_of(books: Books) -> Sequence[Officer]:
 
 
 def officers_named(books: Books, text: str, day: date | None) -> list[Officer]:
-    """Return the posts held on ``day``, or ever, whose holder or a namesake ``text`` names."""
+    """Return the posts held on ``day``, or ever, whose holder or a namesake ``text`` names or titles."""
     spaced = text if text.isalpha() else unicodedata.normalize("NFKC", without_unseen(text))
     joined = "".join(spaced.split())
     names = [
@@ -61,8 +62,20 @@ def officers_named(books: Books, text: str, day: date | None) -> list[Officer]:
         for name in books.once(_names)
         if name in joined and (len(name) > 2 or _stands_alone(name, spaced) or _stands_alone(name, joined))
     ]
-    officers = (officer for officer in officers_of(books) if officer.name in names) if names else ()
+    officers = [officer for officer in officers_of(books) if officer.name in names] if names else []
+    if not officers and (titles := _TITLE.findall(joined)):
+        officers = [
+            officer
+            for title in dict.fromkeys(titles)
+            for officer in holders_of(books, title)
+            if _stands_alone(officer.name[0] + title, joined)
+        ]
     return [officer for officer in officers if day is None or officer.serves(day)]
+
+
+def holders_of(books: Books, title: str) -> list[Officer]:
+    """Return the posts whose holders are addressed by ``title``; a deputy is, too."""
+    return [officer for officer in officers_of(books) if title.replace("支书", "书记") in officer.post]
 
 
 def _names(books: Books) -> set[str]:

@@ -11,7 +11,7 @@ from decimal import Decimal
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.links import Link
 from generator._internal.checks.books.phrases.written_sums import sums_in
-from generator._internal.checks.books.rows import Row
+from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import quoted
@@ -31,7 +31,11 @@ from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
 
-_BORROWING = lazy_regex("贷款|借入|向[^，,；;]+借|收到?(?!回)[^还，,；;]*借款|还[^，,；;]*借款")
+_BORROWING = lazy_regex(
+    r"贷款|借入|向[^，,；;]+借|收到?(?!回)[^还，,；;]*借款|还[^，,；;]*(?:借[款资]|[历往]年\w*欠|[旧陈]欠)"
+)
+_OF_DEBTS = lazy_regex("[借贷欠垫]|本息")
+_REPAYING = lazy_regex("[还偿].*(?:[借贷欠垫]|本息)|欠款")
 _FREE_OF_INTEREST = lazy_regex("(?:[无免低]|不计)息|贴息(?=[借贷])")
 
 
@@ -212,6 +216,7 @@ class DebtDiffers(_Differs):
         "当期的表里没有。摘要写着利息、本息、暂借、预支或备用金的，只凭字面就不当作表里漏列的借款。"
         "账上写着欠款、尾款、垫资、归还，又写着表里一笔债的事由或对方的付款，表里没有减去的，也要问；"
         "最后一张表以后付的，只问超过它的期末余额的。"
+        "表里没有的欠款、垫款和本息，还了的列为没有比对。"
         "账上的借款所在的一期没有可用的表的，不查。会议核销、减免了的不提出，会议定的钱数只抵一次。"
     )
     why = N_("借来的钱不进账，债却由集体背；没有借过的钱，也可以用还款的名义付出去。")
@@ -234,8 +239,13 @@ class DebtDiffers(_Differs):
                     day=entry.day, amount=money(entry.amount), row=title_of_rows([row]), excess=money(excess)
                 )
                 yield self.flag([entry.row, row], excess, message + likely_note(True), is_likely=True)
+        yield from self._unlisted(books, linked)
+
+    def _unlisted(self, books: Books, linked: set[LedgerEntry]) -> Iterator[Flag | NotCompared]:
+        """Yield the loans and old debts that no row has, and name other repayments: they may be recent."""
+        repaid: list[tuple[Row, Decimal]] = []
         for entry in (*books.incomes, *books.payments):
-            if ("借" not in entry.summary and "贷" not in entry.summary) or entry in linked:
+            if not _OF_DEBTS.search(entry.summary) or entry in linked:
                 continue
             tables = [r for r in books.resources("debts") if r.period.start <= entry.day <= r.period.end]
             text = _FREE_OF_INTEREST.sub("", entry.summary)
@@ -245,3 +255,7 @@ class DebtDiffers(_Differs):
                     day=entry.day, amount=money(entry.amount), table=tables[0].title
                 )
                 yield self.flag([entry.row], entry.amount, message + likely_note(True), is_likely=True)
+            elif entry.amount >= self.least and _REPAYING.search(text) and not entry.is_income:
+                repaid.append((entry.row, entry.amount))
+        reason = _("有的支出像是还欠款或垫款，债权债务表里没有找到这笔债，也可能是当期欠、当期还的。")
+        yield from self.unproved(books, reason, repaid)

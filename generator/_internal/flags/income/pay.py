@@ -71,7 +71,7 @@ class PayAboveTable(RedFlag):
             tables.setdefault(row.resource.period, []).append(row)
         for resource in books.unusable("cadre_pay"):
             tables.pop(resource.period, None)
-        paid = [e for e in books.payments if e.category in PAY or _is_pay(e.summary) or _notes_pay(e.remark)]
+        paid = [e for e in books.payments if e.category in PAY or is_pay(e.summary) or _notes_pay(e.remark)]
         yield from self._for_officers(books, set(paid))
         kind = next((period.kind for period in tables), "quarter")
         whole = {period for period in tables if books.covers(period.start, period.end)}
@@ -182,7 +182,7 @@ def _oddest_first(rows: Sequence[Row], entries: Sequence[LedgerEntry], excess: D
 
 
 @lru_cache(maxsize=8_192)
-def _is_pay(text: str) -> bool:
+def is_pay(text: str) -> bool:
     """Return whether ``text`` has lost time, or a post and a word for pay, wherever they stand."""
     words = plain(text)
     if _JOURNEY.search(words) and not words.startswith(("发", "补发")):
@@ -200,7 +200,7 @@ def _is_for_officers(text: str) -> bool:
 def _notes_pay(remark: str) -> bool:
     """Return whether a clause of the remark calls the payment an officer's pay."""
     clauses = re.split("[，,；;。]", remark) if POST.search(remark) else ()
-    return any(POST.search(one) and _is_pay(one) and not _ONLY_MENTIONED.search(one) for one in clauses)
+    return any(POST.search(one) and is_pay(one) and not _ONLY_MENTIONED.search(one) for one in clauses)
 
 
 def _sum(entries: Sequence[LedgerEntry]) -> Decimal:

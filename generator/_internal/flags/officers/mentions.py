@@ -50,7 +50,9 @@ class Mention(NamedTuple):
         if self.officer is None:
             return _("{party}写的是村干部的职务。").format(party=party)
         body = _("监督委员会") if self.officer.body == SUPERVISION else translate_term(self.officer.body)
-        text = _("{party}里有和{body}的一位成员相同的姓名，也可能只是同名。").format(party=party, body=body)
+        text = _("{party}里有和{body}的一位成员相同的姓名或称呼，也可能只是同名。").format(
+            party=party, body=body
+        )
         early = _("这位成员本届从 {day} 起任职；上一届没有记录，不知道那时是否在任。")
         return text + (early.format(day=self.officer.start) if self.is_early else "")
 

@@ -17,6 +17,7 @@ from generator._internal.checks.books.resolutions import said_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_apart, names_matter, party_of
+from generator._internal.flags.income.pay import is_pay
 from generator._internal.flags.officers.mentions import Mention, is_voted, mention_in, sum_by_table
 from generator._internal.flags.payments.held_money import ADVANCE
 from generator._internal.flags.payments.likeness import PAY
@@ -121,6 +122,8 @@ class OfficerBuilder(RedFlag):
                 continue
             payee = parties_of(books, entry).payee
             is_works = entry.category in ("工程建设", "维修养护") or _WORKS.search(entry.summary)
+            if payee and not is_works and is_pay(entry.summary):
+                continue
             mention = mention_in(books, payee, entry.day, is_party=True) if payee else None
             if is_works and (mention is None or mention.officer is None):
                 mention = mention_in(books, entry.summary, entry.day)

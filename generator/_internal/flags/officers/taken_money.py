@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from decimal import Decimal
 
-from generator._internal.checks.books.officers import OFFICER_ITEMS
+from generator._internal.checks.books.officers import OFFICER_ITEMS, SUPERVISION, holders_of, officers_named
 from generator._internal.checks.books.parties import parties_of, party_files
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -117,12 +117,14 @@ class HandlerApproves(RedFlag):
     question = N_("这些支出除了经办的人，还有谁看过？")
     rule = N_(
         "一笔支出的审批人就是它的经办人，没有第二个人。同一个人一年里的合成一条；已经结清的预支不算。"
+        "「主任」「赵主任」按名册算作那一位干部；名册上没有或不止一位的，只比字面。"
         "经办人或审批人空着的那几笔，比不了。"
     )
     why = N_("自己经手、自己批准的钱，没有第二个人把关。")
     innocent = N_("同名的两个人；另有人在票据上签了字，表上没有写。")
     look_at = N_("票据上经办人、审批人和监督委员会的签字。")
     needs = (LEDGER,)
+    also_reads = OFFICER_ITEMS
     names_persons = True
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
@@ -137,17 +139,30 @@ class HandlerApproves(RedFlag):
         found: dict[tuple[int, str], list[LedgerEntry]] = {}
         for entry in books.payments:
             _payee, handler, approver = parties_of(books, entry)
-            approvers = _persons(approver) if handler else set()
-            is_alone = len(approvers) == 1 and approvers <= _persons(handler)
+            approvers = _persons(books, approver, entry.day) if handler else set()
+            is_alone = len(approvers) == 1 and approvers <= _persons(books, handler, entry.day)
             if is_alone and (entry.row.resource.path, entry.row.index) not in settled:
                 found.setdefault((entry.day.year, min(approvers)), []).append(entry)
         for (year, _person), entries in found.items():
             total, rows = total_of(entries), [e.row for e in sorted(entries, key=lambda e: -e.amount)]
-            message = _("{year} 年有 {count} 笔支出，共 {amount} 元，记下的经办人和审批人是同一个名字。")
+            message = _(
+                "{year} 年有 {count} 笔支出，共 {amount} 元，记下的经办人和审批人是同一个名字或称呼。"
+            )
             yield self.flag(rows, total, message.format(year=year, count=len(rows), amount=money(total)))
 
 
-def _persons(cell: str) -> set[str]:
-    """Return the names in a cell, without titles; a title alone stands for its holder."""
-    names = filter(None, map(party_of, _BETWEEN.split(cell)))
-    return {_TITLE.sub("", name) or name for name in names}
+def _persons(books: Books, cell: str, day: date) -> set[str]:
+    """Return the names in a cell, without titles."""
+    return {_person(books, name, day) for name in map(party_of, _BETWEEN.split(cell)) if name}
+
+
+def _person(books: Books, name: str, day: date) -> str:
+    """Return ``name`` without its title; 主任 and 赵主任 stand for the one officer who is called so."""
+    bare = _TITLE.sub("", name)
+    if len(bare) > 1:
+        return bare
+    posts = officers_named(books, name, day) if bare else holders_of(books, name.removeprefix("村"))
+    serving = [one for one in posts if one.serves(day)]
+    heads = [one for one in serving if "副" not in one.post and one.body != SUPERVISION]
+    holders = {one.name for one in heads or serving}
+    return holders.pop() if len(holders) == 1 else bare or name
