@@ -36,7 +36,8 @@ def paid_beyond_debts(books: Books) -> Iterator[tuple[LedgerEntry, Row, Decimal]
         if entry in takers:
             yield from _rest_of(entry, takers[entry])
             continue
-        rows = [row for own in debts.values() if (row := _row_at(own, entry)) and _names(books, entry, row)]
+        current = (_row_at(own, entry) for own in debts.values())
+        rows = [row for row in current if row and _names(books, entry, row)]
         excess = entry.amount
         # A debt that is still open in its last table may be paid afterwards.
         for row in (row for row in rows if row.resource.period.end < entry.day):

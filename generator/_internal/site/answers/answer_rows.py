@@ -9,9 +9,9 @@ from generator._internal.checks.arithmetic.stray_totals import declared_total, e
 from generator._internal.model.answer_rule import RowChoice
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
-from generator._internal.site.answers.caveats import RowNote, row_notes
 from generator._internal.site.answers.figures import Rows
 from generator._internal.site.answers.remainders import with_remainders
+from generator._internal.site.answers.remarks.caveats import RowNote, row_notes
 from generator._internal.site.answers.time_spans import files_of, series_of
 from generator._internal.site.village_data import VillageData
 

@@ -27,7 +27,15 @@ from generator._internal.model.table import ZERO
 from generator._internal.privacy.detectors.person_names import is_person_heading
 from generator._internal.site.answers.answer import Answer, AnswerLine
 from generator._internal.site.answers.answer_rows import ALL, AnswerRows, has_doubtful_total
-from generator._internal.site.answers.caveats import (
+from generator._internal.site.answers.figures import Figure, Rows, change, figure_of, number
+from generator._internal.site.answers.named_persons import lists_persons
+from generator._internal.site.answers.remainders import (
+    UNPAID,
+    due_columns,
+    due_phrases,
+    due_sentence,
+)
+from generator._internal.site.answers.remarks.caveats import (
     BACK_PAY,
     RowNote,
     can_compare,
@@ -37,16 +45,14 @@ from generator._internal.site.answers.caveats import (
     remarks_on,
     with_earlier,
 )
-from generator._internal.site.answers.fewer_rows import unsaid_conditions, with_conditions
-from generator._internal.site.answers.figures import Figure, Rows, change, figure_of, number
-from generator._internal.site.answers.group_rates import as_average, averaged_column
-from generator._internal.site.answers.in_force import shared_standing, standing_remarks
-from generator._internal.site.answers.later_meetings import meeting_remarks
-from generator._internal.site.answers.later_notices import deadline_remarks, lapse_of
-from generator._internal.site.answers.named_persons import lists_persons
-from generator._internal.site.answers.other_arrears import other_arrears
-from generator._internal.site.answers.other_records import other_records, record_name, some_of
-from generator._internal.site.answers.other_rows import (
+from generator._internal.site.answers.remarks.fewer_rows import unsaid_conditions, with_conditions
+from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
+from generator._internal.site.answers.remarks.in_force import shared_standing, standing_remarks
+from generator._internal.site.answers.remarks.later_meetings import meeting_remarks
+from generator._internal.site.answers.remarks.later_notices import deadline_remarks, lapse_of
+from generator._internal.site.answers.remarks.other_arrears import other_arrears
+from generator._internal.site.answers.remarks.other_records import other_records, record_name, some_of
+from generator._internal.site.answers.remarks.other_rows import (
     earlier_others,
     is_of_each_row,
     of_one_row,
@@ -55,13 +61,7 @@ from generator._internal.site.answers.other_rows import (
     told_apart,
     without_year,
 )
-from generator._internal.site.answers.remainders import (
-    UNPAID,
-    due_columns,
-    due_phrases,
-    due_sentence,
-)
-from generator._internal.site.answers.repeats import (
+from generator._internal.site.answers.remarks.repeats import (
     is_general,
     like_labels,
     own_debts_remark,

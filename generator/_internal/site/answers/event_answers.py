@@ -8,8 +8,8 @@ from datetime import date
 from generator._internal.messages import _
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer, AnswerLine
-from generator._internal.site.answers.caveats import remarks_on
 from generator._internal.site.answers.figures import Rows, figure_of, number
+from generator._internal.site.answers.remarks.caveats import remarks_on
 from generator._internal.site.parts.number_text import day, join_sentences, month_day
 from generator._internal.site.village_data import VillageData
 

@@ -14,14 +14,6 @@ from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer, AnswerLine
-from generator._internal.site.answers.caveats import (
-    can_compare,
-    entities_of,
-    is_complete,
-    notes_remark,
-    remarks_on,
-    row_notes,
-)
 from generator._internal.site.answers.declared_answers import entities_remark
 from generator._internal.site.answers.figures import change, number, unrounded
 from generator._internal.site.answers.ledger_payments import (
@@ -31,6 +23,14 @@ from generator._internal.site.answers.ledger_payments import (
     payments_of,
     questioned_sentence,
     standing,
+)
+from generator._internal.site.answers.remarks.caveats import (
+    can_compare,
+    entities_of,
+    is_complete,
+    notes_remark,
+    remarks_on,
+    row_notes,
 )
 from generator._internal.site.answers.time_spans import (
     STATEMENTS,

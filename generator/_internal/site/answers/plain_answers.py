@@ -12,7 +12,7 @@ from generator._internal.model.answer_rule import TITLE
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer
-from generator._internal.site.answers.caveats import remarks_on
+from generator._internal.site.answers.remarks.caveats import remarks_on
 from generator._internal.site.answers.time_spans import part_span, source_of
 from generator._internal.site.parts.number_text import amount, exact_amount, in_unit
 from generator._internal.site.public_table import Totals

@@ -21,7 +21,6 @@ from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.declared_answers import DeclaredAnswer
 from generator._internal.site.answers.event_answers import events_answer
-from generator._internal.site.answers.in_force import not_yet_remark
 from generator._internal.site.answers.ledger_answers import (
     account_balances,
     answers_of_year,
@@ -31,7 +30,6 @@ from generator._internal.site.answers.ledger_answers import (
     month_answer,
     parts_of_year,
 )
-from generator._internal.site.answers.other_records import is_overtaken, is_paid_yearly
 from generator._internal.site.answers.plain_answers import (
     CLOSED,
     ROWS,
@@ -39,6 +37,8 @@ from generator._internal.site.answers.plain_answers import (
     nil_answer,
     rows_answer,
 )
+from generator._internal.site.answers.remarks.in_force import not_yet_remark
+from generator._internal.site.answers.remarks.other_records import is_overtaken, is_paid_yearly
 from generator._internal.site.answers.time_spans import begun, events_of, files_of, is_part
 from generator._internal.site.guides.guide_answers import guide_answers
 from generator._internal.site.village.thing_finder import Thing

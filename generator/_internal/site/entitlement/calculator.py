@@ -11,7 +11,7 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.site import File
-from generator._internal.site.answers.later_notices import later_notices
+from generator._internal.site.answers.remarks.later_notices import later_notices
 from generator._internal.site.entitlement.standards import StandardsCard, standards_cards
 from generator._internal.site.mkdocs.theme_folder import PACKAGE_THEME, compact, with_digest
 from generator._internal.site.village_data import VillageData

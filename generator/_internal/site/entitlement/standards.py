@@ -11,8 +11,8 @@ from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.item import EntitlementRule
 from generator._internal.model.resource import Resource
-from generator._internal.site.answers.group_rates import group_average, group_rates
-from generator._internal.site.answers.later_notices import deadline_remarks
+from generator._internal.site.answers.remarks.group_rates import group_average, group_rates
+from generator._internal.site.answers.remarks.later_notices import deadline_remarks
 from generator._internal.site.answers.time_spans import document_name
 from generator._internal.site.parts.facts import facts_of
 from generator._internal.site.parts.links import ListLink

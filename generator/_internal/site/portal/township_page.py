@@ -17,8 +17,8 @@ from generator._internal.model.site import File, Page
 from generator._internal.model.table import ZERO
 from generator._internal.model.village import Township
 from generator._internal.reports.village_summaries import LateRecord, NewestBooks, VillageSummary
-from generator._internal.site.answers.caveats import remarks_on
-from generator._internal.site.answers.left_out_accounts import left_out_accounts
+from generator._internal.site.answers.remarks.caveats import remarks_on
+from generator._internal.site.answers.remarks.left_out_accounts import left_out_accounts
 from generator._internal.site.cached_parts import LazyPage, made_of
 from generator._internal.site.ledger_summary import by_period, covered_until
 from generator._internal.site.parts.links import PUNCTUALITY, ListLink, township_figures_url

@@ -11,9 +11,9 @@ from generator._internal.messages import _, translate_term
 from generator._internal.model.resource import Resource
 from generator._internal.model.site import File, NavEntry, Page
 from generator._internal.model.spoken_references import row_keys
-from generator._internal.site.answers.later_meetings import meeting_notes
-from generator._internal.site.answers.later_notices import lapse_of, later_notices
 from generator._internal.site.answers.named_persons import lists_persons
+from generator._internal.site.answers.remarks.later_meetings import meeting_notes
+from generator._internal.site.answers.remarks.later_notices import lapse_of, later_notices
 from generator._internal.site.guides.whom_to_ask import whom_to_ask_url
 from generator._internal.site.parts.links import PUNCTUALITY, ListLink, punctuality_url
 from generator._internal.site.parts.pinyin import letter_of, order_of

@@ -8,8 +8,8 @@ from typing import NamedTuple
 
 from generator._internal.messages import _
 from generator._internal.site.answers.answer import Answer
-from generator._internal.site.answers.caveats import partial_periods
 from generator._internal.site.answers.plain_answers import ROWS
+from generator._internal.site.answers.remarks.caveats import partial_periods
 from generator._internal.site.answers.time_spans import DEBTS
 from generator._internal.site.answers.village_answers import item_answers
 from generator._internal.site.parts.links import ListLink

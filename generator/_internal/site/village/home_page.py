@@ -22,9 +22,10 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.site import Page
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
-from generator._internal.site.answers.group_rates import as_average, averaged_column
-from generator._internal.site.answers.later_meetings import meeting_notes
-from generator._internal.site.answers.later_notices import (
+from generator._internal.site.answers.ledger_answers import entity_sentence
+from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
+from generator._internal.site.answers.remarks.later_meetings import meeting_notes
+from generator._internal.site.answers.remarks.later_notices import (
     NOTICE,
     deadline_of,
     is_meeting,
@@ -34,7 +35,6 @@ from generator._internal.site.answers.later_notices import (
     notices_since,
     outage_start,
 )
-from generator._internal.site.answers.ledger_answers import entity_sentence
 from generator._internal.site.answers.time_spans import document_name, months_of, months_text
 from generator._internal.site.downloads.data_zip import NAME as ZIP
 from generator._internal.site.guides.whom_to_ask import ReplyNote, reply_note

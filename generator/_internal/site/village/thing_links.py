@@ -12,7 +12,7 @@ from markupsafe import escape
 from generator._internal.messages import _, translate_term
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
-from generator._internal.site.answers.in_force import standing_of
+from generator._internal.site.answers.remarks.in_force import standing_of
 from generator._internal.site.answers.time_spans import begun
 from generator._internal.site.parts.html_tables import format_cell
 from generator._internal.site.parts.links import ListLink

@@ -13,9 +13,9 @@ from generator._internal.messages import _, translate_term
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
-from generator._internal.site.answers.caveats import RowNote, notes_remark, row_notes
 from generator._internal.site.answers.figures import number
 from generator._internal.site.answers.named_persons import names_somebody
+from generator._internal.site.answers.remarks.caveats import RowNote, notes_remark, row_notes
 from generator._internal.site.answers.time_spans import files_by_period
 from generator._internal.site.ledger_summary import category_label
 from generator._internal.site.parts.number_text import YUAN, month_day

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from generator._internal.site.answers.caveats import partial_periods
+from generator._internal.site.answers.remarks.caveats import partial_periods
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.bill_parts import EntityPart, entity_parts
 from generator._internal.site.year.ledger_charts import (

@@ -14,7 +14,6 @@ from markupsafe import Markup
 from generator._internal.messages import _, ngettext
 from generator._internal.model.site import Page
 from generator._internal.model.table import ZERO
-from generator._internal.site.answers.caveats import is_complete
 from generator._internal.site.answers.ledger_payments import (
     LARGE,
     Payment,
@@ -22,6 +21,7 @@ from generator._internal.site.answers.ledger_payments import (
     listed_payments,
     questioned_sentence,
 )
+from generator._internal.site.answers.remarks.caveats import is_complete
 from generator._internal.site.parts.number_text import join_sentences, month_day
 from generator._internal.site.parts.pagination import part_url
 from generator._internal.site.renderer import Renderer

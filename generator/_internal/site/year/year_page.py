@@ -13,8 +13,8 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.site import NavEntry, Page
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
-from generator._internal.site.answers.caveats import can_compare, is_complete, partial_periods
 from generator._internal.site.answers.ledger_answers import negative_remarks, not_compared
+from generator._internal.site.answers.remarks.caveats import can_compare, is_complete, partial_periods
 from generator._internal.site.answers.time_spans import DEBTS, begun, months_of, months_text
 from generator._internal.site.answers.village_answers import period_lead, year_answers
 from generator._internal.site.households.comparison_url import comparison_url

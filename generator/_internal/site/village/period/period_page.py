@@ -23,9 +23,9 @@ from generator._internal.model.site import Page
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import Table
 from generator._internal.site.answers.answer import Answer
-from generator._internal.site.answers.later_meetings import later_meetings
-from generator._internal.site.answers.later_notices import later_notices, other_notices
 from generator._internal.site.answers.page_answers import card_of
+from generator._internal.site.answers.remarks.later_meetings import later_meetings
+from generator._internal.site.answers.remarks.later_notices import later_notices, other_notices
 from generator._internal.site.answers.time_spans import begun
 from generator._internal.site.answers.village_answers import lead_answer
 from generator._internal.site.downloads.data_package import ResourceFiles, download_link

@@ -10,7 +10,7 @@ from generator._internal.model.answer_rule import AnswerRule, pieces_of
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.figures import Rows, number
 from generator._internal.site.answers.remainders import due_columns, with_remainders
-from generator._internal.site.answers.repeats import like_labels
+from generator._internal.site.answers.remarks.repeats import like_labels
 from generator._internal.site.village_data import VillageData
 
 _MOST_NAMED = 3

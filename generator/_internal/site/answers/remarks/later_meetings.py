@@ -7,9 +7,14 @@ from collections.abc import Iterator
 
 from generator._internal.messages import _
 from generator._internal.model.resource import Resource
-from generator._internal.site.answers.later_notices import days_in, document_text, notice_title, subject_words
 from generator._internal.site.answers.named_persons import names_somebody
-from generator._internal.site.answers.other_records import some_of
+from generator._internal.site.answers.remarks.later_notices import (
+    days_in,
+    document_text,
+    notice_title,
+    subject_words,
+)
+from generator._internal.site.answers.remarks.other_records import some_of
 from generator._internal.site.parts.number_text import day
 from generator._internal.site.village_data import VillageData
 

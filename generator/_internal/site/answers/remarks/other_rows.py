@@ -14,7 +14,7 @@ from generator._internal.model.item import ThingRule
 from generator._internal.model.period import Period
 from generator._internal.site.answers.figures import Rows, figure_of, listed
 from generator._internal.site.answers.named_persons import lists_persons
-from generator._internal.site.answers.other_records import some_of
+from generator._internal.site.answers.remarks.other_records import some_of
 from generator._internal.site.parts.number_text import day
 
 _YEARLY_CLAUSE = re.compile(r"[，,；;][^，,；;。]*\{[^{}]*:yearly\}[^，,；;。.]*")

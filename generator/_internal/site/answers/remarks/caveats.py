@@ -17,9 +17,9 @@ from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
-from generator._internal.site.answers.left_out_accounts import not_carried_remarks
 from generator._internal.site.answers.named_persons import lists_persons, names_somebody
-from generator._internal.site.answers.repeats import like_labels, restate_each_other
+from generator._internal.site.answers.remarks.left_out_accounts import not_carried_remarks
+from generator._internal.site.answers.remarks.repeats import like_labels, restate_each_other
 from generator._internal.site.answers.time_spans import files_by_period, files_of, months_of, months_text
 from generator._internal.site.parts.number_text import join_sentences
 from generator._internal.site.village_data import VillageData
