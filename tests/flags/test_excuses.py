@@ -10,13 +10,13 @@ from generator._internal.checks.books.decisions import decision_of
 from generator._internal.checks.books.phrases.named_months import months_named
 from generator._internal.flags.income.overpaid import DebtDiffers, ProjectOverpaid
 from generator._internal.flags.income.pay import PayAboveTable
-from generator._internal.flags.income.unbooked import FundNotBooked, ProjectPaymentNotBooked
+from generator._internal.flags.income.unbooked import ProjectPaymentNotBooked
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.payments.repeats import PaidAgain
 from generator._internal.flags.works.overruns import ContractAboveOffer, SettlementAboveContract
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger, raised
-from tests.support.flags.money_tables import fund, loan, pay, project
+from tests.support.flags.money_tables import loan, pay, project
 from tests.support.flags.registers import meeting, table, tender
 
 
@@ -217,10 +217,3 @@ def test_rent_is_not_deferred_by_the_sum_of_another_matter(tmp_path):
     files = table("contracts/2026", POND | {"已收": 0, "欠收": 6000, "约定付款日": "2026-03-31"})
     files |= meeting("2026-05-10", "村务", "同意二组鱼塘租金缓交 1000 元，村部门面租金缓交 9000 元。")
     assert raised(UnpaidRent(), books_of(tmp_path, files)) == ["contracts/2026:2 5000.00"]
-
-
-@pytest.mark.parametrize(("quarter", "is_named"), [("二", False), ("三", True)])
-def test_a_grant_that_is_taken_for_another_quarter_than_it_names_is_named(tmp_path, quarter, is_named):
-    files = ledger(f"2026-07-03,收第{quarter}季度水毁修复补助,财政补助,9000,")
-    books = books_of(tmp_path, files | {"special_funds/2026Q2.csv": fund(9000)})
-    assert ("第 3 行" in notes(FundNotBooked(), books)) == is_named

@@ -43,6 +43,7 @@ from generator._internal.flags.unseen_records import (
 )
 from generator._internal.messages import _, translate_term
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared
+from generator._internal.system.lazy_regex import lazy_regex
 
 _Found = TypeVar("_Found")
 _UNDECIDED = (NoMeetingNamed, MeetingNotOnRecord, MeetingOnOtherMatter)
@@ -61,6 +62,7 @@ _JOINS: tuple[tuple[type[RedFlag], tuple[type[RedFlag], ...]], ...] = (
     (LargeArea, (CollectiveFieldArea,)),
     *((kind, kind.yields_to) for kind in CORRECTION_FLAGS),
 )
+_SENTENCE = lazy_regex(r"(?:「[^」]*」|[^。])+?(?:。|\. |$)")
 # What the items that red flags need are called, for a county that has no schema for one.
 _TITLES = {
     "cadre_pay": "干部报酬与误工补贴",
@@ -222,12 +224,20 @@ def _joined(found: Sequence[Flag | NotCompared]) -> list[Flag | NotCompared]:
                 if one.covers(flag) and (not is_mark or one.subject == flag.subject):
                     kept[main] = by_name[name][main] = replace(
                         one,
-                        message=one.message + ("" if is_mark else flag.message) + _(lesser.question),
+                        message=one.message
+                        + ("" if is_mark else _unsaid(flag.message, one.message))
+                        + _(lesser.question),
                         joined=(*one.joined, flag.name, *flag.joined),
                     )
                     del kept[at], own[at]
                     break
     return list(kept.values())
+
+
+def _unsaid(message: str, said: str) -> str:
+    """Return ``message`` less the sentences that are ``said`` already; words in quotes stay whole."""
+    known = set(_SENTENCE.findall(said))
+    return _SENTENCE.sub(lambda sentence: "" if sentence[0] in known else sentence[0], message)
 
 
 def _finished(found: Sequence[Flag | NotCompared], failures: Sequence[str]) -> VillageFlags:

@@ -45,6 +45,7 @@ class RedFlag(ABC):
     run in a village without a usable table of each item that it ``needs``, nor, if it ``names_persons``,
     without the private content folder. It runs without the items that it ``also_reads``, and says so if
     one of them is held back. With ``looks_back``, a row is compared with at most so many earlier ones.
+    Only if it ``reads_parties`` do unused lines of payees make its flags uncertain.
     """
 
     name: ClassVar[str]
@@ -58,6 +59,7 @@ class RedFlag(ABC):
     needs: ClassVar[tuple[str, ...]]
     also_reads: ClassVar[tuple[str, ...]] = ()
     names_persons: ClassVar[bool] = False
+    reads_parties: ClassVar[bool] = True
     looks_back: ClassVar[int] = 0
 
     # No dataclass: making sixty of those would delay every build that has a changed row.

@@ -81,7 +81,7 @@ def unseen_by(red_flag: RedFlag, books: Books) -> Unseen | None:
     """Return what ``red_flag`` reads and is not there; None if all is."""
     items = dict.fromkeys((*red_flag.needs, *red_flag.also_reads))
     gaps, unused = tuple(books.gaps if LEDGER in items else ()), list[Period]()
-    if LEDGER in items and books.once(unused_parties):
+    if LEDGER in items and red_flag.reads_parties and books.once(unused_parties):
         files = books.once(party_files)
         unused += (r.period for r in books.resources(LEDGER) if r.path in files and files[r.path].unfit != [])
     held = (one for item in items if item != LEDGER for one in books.unusable(item) if one.is_held_back)

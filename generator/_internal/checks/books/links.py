@@ -14,7 +14,7 @@ import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date, timedelta
+from datetime import date
 from decimal import Decimal
 from functools import lru_cache
 from itertools import islice
@@ -22,7 +22,14 @@ from operator import attrgetter
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.other_money import FEES, is_mixed, most_towards, other_part
-from generator._internal.checks.books.phrases.named_months import months_named
+from generator._internal.checks.books.paid_periods import (
+    LATE,
+    Whose,
+    is_in_time,
+    most_meant,
+    whose_period,
+    years_paid_for,
+)
 from generator._internal.checks.books.phrases.written_sums import parts_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.sameness import same_party
@@ -61,8 +68,7 @@ _SIDE_COSTS = lazy_regex(f"{FEES}|误工|误餐|会议|验收费|维修|养护|�
 _BALANCE = lazy_regex("[尾余]款|进度款|结算款")
 _TOWN = lazy_regex(r"^\w{0,6}?[县镇乡村](?=\w{4})")
 _SEVERAL = lazy_regex("等|[户民]$")
-_YEARS = lazy_regex(r"(20\d\d)(?:年?[-—~至到](20\d\d))?(?:年|度)")
-_LATE, _DAY = timedelta(31), attrgetter("day")
+_DAY = attrgetter("day")
 # How many entries that share a word or an amount are compared with one row.
 _MOST_CANDIDATES = 40
 _PETTY = Decimal(500)
@@ -77,6 +83,7 @@ class Link:
     has to see whether those are the stated money. ``has_keys`` says that the ledger cites rows of this table.
     ``rivals`` are entries that went to another row and fit this one as well, each with that row's sum.
     Of a ``mixed`` entry an unknown part is other money; the part of a ``read`` one was read from its words.
+    The ``outside`` ones are booked before or after the row's time, and do not say that they are for it.
     The ``shared`` ones are other rows' too. A link for several rows has their links as ``joined``.
     """
 
@@ -90,6 +97,7 @@ class Link:
     rivals: dict[LedgerEntry, StatedSum] = field(default_factory=dict)
     mixed: set[LedgerEntry] = field(default_factory=set)
     read: set[LedgerEntry] = field(default_factory=set)
+    outside: set[LedgerEntry] = field(default_factory=set)
     shared: set[LedgerEntry] = field(default_factory=set)
     joined: Sequence[Link] = ()
 
@@ -106,7 +114,7 @@ class Link:
     @property
     def is_likely(self) -> bool:
         """Return whether its figures rest on more than keys and the ledger's amounts."""
-        return bool(self.likely or self.mixed or self.read)
+        return bool(self.likely or self.mixed or self.read or self.outside)
 
     @property
     def missing(self) -> Decimal:
@@ -197,6 +205,7 @@ def _joint(links: Sequence[Link]) -> Link:
         joint.likely |= link.likely
         joint.mixed |= link.mixed
         joint.read |= link.read
+        joint.outside |= link.outside
         joint.rivals |= {entry: one for entry, one in link.rivals.items() if one.row not in rows}
         for entry, left in link.surplus.items():
             # What one row leaves of a shared entry may be what another lacks.
@@ -328,9 +337,7 @@ class _Linker:
             cited = (
                 entry
                 for entry in self._declared(link)
-                if entry in self._parts
-                and self._is_in_time(link.stated, entry)
-                and self._most(link.stated, entry)
+                if entry in self._parts and is_in_time(link.stated, entry) and self._most(link.stated, entry)
             )
             for entry in dict.fromkeys((*link.entries, *link.surplus, *cited)):
                 if self._part(link, entry) is None:
@@ -343,11 +350,11 @@ class _Linker:
         """Return whether the likely entries have the sum's amount, its name or party, and its category.
 
         None may be a part of a larger grant of another table; ``largest`` has each entry's. A link that is
-        topped up, or has an entry of mixed nature, is never strong.
+        topped up, or has an entry of mixed nature or from outside its time, is never strong.
         """
         stated, likely = link.stated, [entry for entry in link.entries if entry in link.likely]
-        if link.mixed or len(likely) < len(link.entries):
-            return not (link.mixed or likely)
+        if link.mixed or link.outside or len(likely) < len(link.entries):
+            return not (link.mixed or link.outside or likely)
         if not likely:
             return True
         total = sum(entry.amount for entry in link.entries)
@@ -355,7 +362,6 @@ class _Linker:
         return any(one and abs(total - one) < 1 for one in (stated.amount, whole)) and all(
             _is_filed_as(stated.kind, entry)
             and (_has_name(stated, entry) or self._names_own_party(stated, entry))
-            and not _is_of_another_period(stated, entry)
             and largest.get(entry, stated).amount <= stated.amount
             for entry in likely
         )
@@ -399,7 +405,7 @@ class _Linker:
         for link in [link for link in self._links if link.booked != link.stated.amount]:
             for entry in offered(link):
                 left = self._left(link, entry)
-                if left and self._is_in_time(link.stated, entry) == in_time and fits(link, entry):
+                if left and is_in_time(link.stated, entry) == in_time and fits(link, entry):
                     share = min(link.missing, left, self._most(link.stated, entry))
                     if share > 0 and (link, entry) not in self._joined:
                         self._joined.add((link, entry))
@@ -415,12 +421,12 @@ class _Linker:
                 continue
             left = self._left(link, entry) - entry.amount + most_towards(link.stated, entry)
             is_ahead = link.stated.kind is kinds.RENT and (
-                len(self._years(entry)) > 1 or re.search("预[收交缴]|一次", entry.summary + entry.remark)
+                len(years_paid_for(entry)) > 1 or re.search("预[收交缴]|一次", entry.summary + entry.remark)
             )
             if (
                 left > 0
                 and not is_ahead
-                and self._is_in_time(link.stated, entry)
+                and is_in_time(link.stated, entry)
                 and self._most(link.stated, entry)
             ):
                 link.surplus[entry] = left
@@ -440,58 +446,15 @@ class _Linker:
         self._takers.setdefault(entry, stated)
         if stated.key not in cited:
             link.likely.add(entry)
+        if whose_period(stated, entry) is not Whose.OWN:
+            link.outside.add(entry)
         if part or other_part(stated, entry):
             link.read.add(entry)
         elif is_mixed(stated, entry) or len({word for word, _key in cited}) > 1:
             link.mixed.add(entry)
 
-    def _years(self, entry: LedgerEntry) -> range:
-        """Return the years that an entry says it is for."""
-        text = plain(entry.summary + "，" + entry.remark)
-        years = [int(year) for span in _YEARS.findall(text) for year in span if year]
-        if re.search("明年|下一?年", text) or (not years and entry.day.month > 10 and "预" in text):
-            years.append(entry.day.year + 1)
-        elif re.search("去年|上一?年", text):
-            years.append(entry.day.year - 1)
-        return range(min(years), max(years) + 1) if years else range(0)
-
-    def _is_in_time(self, stated: StatedSum, entry: LedgerEntry) -> bool:
-        if stated.kind in (kinds.RENT, kinds.DIVIDEND) and (years := self._years(entry)):
-            if stated.row.resource.period.start.year in years:
-                return True
-            if stated.kind is kinds.RENT or entry.day.year not in years:
-                return False
-        return stated.start <= entry.day <= stated.end
-
     def _most(self, stated: StatedSum, entry: LedgerEntry) -> Decimal:
-        """Return how much of an entry can be meant by the row, going by its day and its words."""
-        if not stated.start - stated.leeway <= entry.day <= stated.end + _LATE:
-            return ZERO
-        if (
-            stated.kind is kinds.RENT
-            and entry not in self._cited
-            and kinds.predates(stated, entry.day, entry.summary + entry.remark)
-            and stated.start.year not in self._years(entry)
-        ):
-            return ZERO
-        if (most := most_towards(stated, entry)) < entry.amount:
-            return most
-        if stated.kind is kinds.COMPENSATION and entry.amount != stated.amount:
-            # The households' part may pass through the ledger, and is not what the collective keeps.
-            passing = stated.row.resource.table.values.get("分配到户", ())
-            return ZERO if entry.amount in (*passing, sum(filter(None, passing))) else entry.amount
-        if stated.kind is not kinds.RENT:
-            return entry.amount
-        year, years = stated.start.year, self._years(entry)
-        if year in years or stated.start <= entry.day <= stated.end:
-            return entry.amount
-        begun = stated.row.day("开始日") or date.min
-        if not years and (entry.day >= stated.start - _LATE or begun >= stated.start):
-            return entry.amount
-        # What exceeds the rent of the years between was paid ahead.
-        between = year - max(entry.day.year, begun.year)
-        rent = stated.row.number("年租金") or stated.amount
-        return max(ZERO, entry.amount - rent * between) if between > 0 else ZERO
+        return most_meant(stated, entry, is_cited=entry in self._cited)
 
     def _declared(self, link: Link) -> Sequence[LedgerEntry]:
         return self._by_key.get(link.stated.key, ())
@@ -510,7 +473,7 @@ class _Linker:
             entries, mark = self._index[token], (_pool(link), token, stated.start)
             first = bisect_left(entries, stated.start - stated.leeway, key=_DAY)
             home = bisect_left(entries, stated.start, key=_DAY)
-            end = bisect_right(entries, stated.end + _LATE, key=_DAY)
+            end = bisect_right(entries, stated.end + LATE, key=_DAY)
             at = self._skipped.get(mark, home)
             while at < end and not self._left(link, entries[at]):
                 at += 1
@@ -651,7 +614,7 @@ class _Linker:
         is_cited = bool(re.search(r"\d", meeting)) and meeting in plain(entry.remark)
         is_price = not _is_side_cost(stated, entry)
         if self._is_unclaimed(stated, entry) and (
-            (is_builder and (is_cited or (_BALANCE.search(text) and is_price)))
+            (is_builder and (is_cited or (is_price and (is_at_place or _BALANCE.search(text)))))
             or (is_cited and is_works and is_price and (is_at_place or share > 0.3))
         ):
             return True
@@ -676,14 +639,6 @@ def _is_filed_as(kind: kinds.Kind, entry: LedgerEntry) -> bool:
     is_taken = kind.categories or entry.category in (*kinds.RENT.categories, *kinds.GIFT.categories)
     is_free = entry.category.startswith("其他") or not is_taken
     return entry.category in kind.categories or (is_free and kind.words.search(entry.summary) is not None)
-
-
-def _is_of_another_period(stated: StatedSum, entry: LedgerEntry) -> bool:
-    """Return whether an entry is booked outside the row's time, and names only months outside it too."""
-    if stated.start <= entry.day <= stated.end or not (months := months_named(entry.summary, entry.day)):
-        return False
-    period = stated.row.resource.period
-    return not any(min(stated.start, period.start) <= month <= stated.end for month in months)
 
 
 def _has_name(stated: StatedSum, entry: LedgerEntry) -> bool:

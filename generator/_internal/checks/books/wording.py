@@ -109,6 +109,11 @@ def party_of(name: str) -> str:
     return _LEGAL_FORM.sub("", bare) or bare
 
 
+def is_description(party: str) -> bool:
+    """Return whether a party is only described, as 二组养殖户 or 王某 is, and not named."""
+    return bool(re.search("^.?$|某|(?:户|[村居农]民|[个责包租]人|业主|老板|[营包]者)$", party_of(party)))
+
+
 @lru_cache(maxsize=8_192)
 def firm_of(name: str) -> tuple[str, str, str]:
     """Return a name's town, its own part and its trade: 试验县, 顺发 and 建筑工程."""

@@ -115,6 +115,7 @@ class InvoiceOverused(CountyRedFlag[LedgerInvoices]):
     innocent = N_("附错了文件；其中一笔另有发票，还没有附。")
     look_at = _GENUINE
     needs = (LEDGER,)
+    reads_parties = False
     names_persons = True
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
@@ -232,6 +233,7 @@ class InvoiceShort(RedFlag):
     innocent = N_("还有发票没有附；一部分是付给农户的，没有发票。")
     look_at = N_("记账凭证后面的全部单据，和收款方实际收到的数。")
     needs = (LEDGER,)
+    reads_parties = False
     names_persons = True
 
     least: Decimal = Decimal(1)
@@ -272,6 +274,7 @@ class InvoiceOtherBuyer(RedFlag):
     innocent = N_("替别的单位代付；电表、电话还登记在别人或并村、撤并乡镇以前的名下；开票时写错了名称。")
     look_at = N_("发票上的购买方，买的东西在哪里、谁在用。")
     needs = (LEDGER,)
+    reads_parties = False
     names_persons = True
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
@@ -363,6 +366,7 @@ class InvoiceLate(RedFlag):
     innocent = N_("先付款，完工或年底才开票；原来的发票开错了，重开过。")
     look_at = N_("付款时的合同、收据和验收单。")
     needs = (LEDGER,)
+    reads_parties = False
     names_persons = True
 
     invoice_days: int = 90
@@ -401,6 +405,7 @@ class InvoiceInDoubt(RedFlag):
     innocent = N_("票面的版式少见，程序读错了。")
     look_at = _GENUINE
     needs = (LEDGER,)
+    reads_parties = False
     names_persons = True
 
     def find(self, books: Books) -> Iterator[Flag]:

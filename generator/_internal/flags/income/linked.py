@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from generator._internal.checks.books.links import Link, links_of, together
 from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.stated_sums import READERS, StatedSum
 from generator._internal.checks.books.village_books import Books
 from generator._internal.flags.flagged_rows import lasting_name
@@ -23,12 +24,18 @@ def joint_links(books: Books) -> Sequence[Link]:
     return together(books.once(all_links))
 
 
+def linked_entries(books: Books) -> set[LedgerEntry]:
+    """Return the entries that some row accounts for; ask through ``books.once``."""
+    return {entry for link in books.once(all_links) for entry in link.all_entries}
+
+
 def sharing_note(link: Link) -> str:
-    """Return the sentences that say which entries hold more than one matter, and how they were counted."""
+    """Return the sentences that say which entries may hold other money, and how they were counted."""
     said = _("这几行的钱有记在同一笔账里的，看不出各是多少，上面的数是合在一起算的。") if link.joined else ""
     for entries, sentence in (
         (link.read, _("{rows}里不止一项钱，是按它自己写的分项算的，可能读错。")),
         (link.mixed, _("{rows}里还有别的钱，看不出各是多少，可能算多了。")),
+        (link.outside, _("{rows}记在这一期以外，看不出是哪一期的钱，可能算多了。")),
     ):
         if entries:
             said += sentence.format(rows=title_of_rows([e.row for e in link.all_entries if e in entries]))

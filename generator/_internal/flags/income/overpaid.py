@@ -21,9 +21,11 @@ from generator._internal.flags.income.linked import (
     column_title,
     joint_links,
     likely_note,
+    linked_entries,
     sharing_note,
     subject_of_row,
 )
+from generator._internal.flags.income.loose_money import loose_money
 from generator._internal.flags.income.unbooked import Unbooked
 from generator._internal.flags.red_flag import RedFlag, said_as_read, title_of_rows
 from generator._internal.flags.works.rises import allowed_price
@@ -84,11 +86,12 @@ class ProjectOverpaid(RedFlag):
     rule = N_(
         "账上一项工程的付款合计，比它的「已付」或「结算价」（还没有结算的看「合同价」）多 {least} 元以上。"
         "工程表公布以后才付的，只和价款比；会议同意了变更、钱数也够的，只和「已付」比。"
-        "付给同一施工单位的尾款，和写着同一次会议、施工单位或地点也相同的工程款，记在别的类别也算。"
+        "付给同一施工单位的尾款或写着同一个组的款，和写着同一次会议、施工单位或地点也相同的工程款，"
+        "记在别的类别也算。"
         "账的头一个月以前付的，按工程表的备注或往年的表加上；看不出付过多少的，列为没有比对。"
         "写着设计费、监理费、押金、利息的，有项目号也不算工程款。没有项目号而写着维修、养护、误工的，"
         "一般也不算。几项工程记成一笔、又没有写各是多少的，合在一起比。"
-        "已付、合同价、结算价都没有写的，和记作工程建设却对不上哪一项的付款，列为没有比对。"
+        "已付、合同价、结算价都没有写的，和记作工程建设或付给施工单位、却对不上哪一项的付款，列为没有比对。"
     )
     why = N_("同一项工程换个说法再付一次，每一笔单看都有手续。")
     innocent = N_("经过批准的变更；工程表还没有更新；别的开支也写了这个项目号。")
@@ -124,15 +127,16 @@ class ProjectOverpaid(RedFlag):
                 )
 
     def _of_no_project(self, books: Books) -> Iterator[NotCompared]:
-        """Yield a note on the payments for works that no table's row accounts for."""
-        linked = {entry for link in books.once(all_links) for entry in link.all_entries}
+        """Yield notes on the payments for works or to builders that no table's row accounts for."""
+        linked = books.once(linked_entries)
         loose = [
-            (entry.row, entry.amount)
+            entry
             for entry in books.payments
             if entry.category in kinds.WORKS.categories and entry.amount > self.least and entry not in linked
         ]
         reason = _("记作工程建设的付款，看不出是工程表里哪一项的，没有算进去。")
-        yield from self.unproved(books, reason, loose)
+        yield from self.unproved(books, reason, [(entry.row, entry.amount) for entry in loose])
+        yield from loose_money(self, books, (kinds.WORKS,), self.least, set(loose))
 
     def _exceeded(self, books: Books, link: Link) -> tuple[str, Decimal] | None:
         """Return the column of a project's row that its payments exceed most, and its sum."""

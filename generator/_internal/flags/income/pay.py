@@ -61,6 +61,7 @@ class PayAboveTable(RedFlag):
     innocent = N_("确实出了工，表里漏填了；补发或提前发了别的季度的。")
     look_at = N_("出工记录、签领表和发放的依据。")
     needs = (LEDGER, "cadre_pay")
+    reads_parties = False
 
     least: Decimal = Decimal(100)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from bisect import bisect_left
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from decimal import Decimal
 from functools import cache
 from operator import attrgetter
@@ -17,6 +17,7 @@ from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.netting import DEPOSIT, REFUND
 from generator._internal.checks.books.newest_rows import current_rows
 from generator._internal.checks.books.other_money import most_towards, other_nature
+from generator._internal.checks.books.paid_periods import LATE, Whose, whose_period
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.resolutions import Passage, covered
 from generator._internal.checks.books.rows import LedgerEntry, Row
@@ -29,9 +30,11 @@ from generator._internal.flags.income.linked import (
     column_title,
     joint_links,
     likely_note,
+    linked_entries,
     sharing_note,
     subject_of_row,
 )
+from generator._internal.flags.income.loose_money import loose_money
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -57,7 +60,12 @@ class Unbooked(RedFlag):
     def stated_rule(self) -> str:
         """Return the rule, and how far the ledger is searched."""
         reach = _("账上没有写编号的，字词或金额相同的各只看那一期里还没有对上的前 40 笔，和此前的 40 笔。")
-        return super().stated_rule + reach
+        outside = _(
+            "记在那一期以外的钱，写着别的年份、季度或月份的不算（欠款、借款、工程款和补偿费除外）；"
+            "看不出是哪一期的，算进去，并列为没有比对。"
+        )
+        loose = _("和表里的对方（拨款单位除外）另有往来、对不上哪一行的，也列为没有比对。")
+        return super().stated_rule + reach + outside + loose
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each missing sum, however many tables state it."""
@@ -97,6 +105,8 @@ class Unbooked(RedFlag):
             unknown[_("分红账上少的钱，债权债务表里列为应付，当作了还没有发。")] = owed
         yield from (self._flag(books, group) for groups in matters.values() for group in groups)
         yield from self._refunds(books)
+        short = (link for groups in matters.values() for group in groups for link in group)
+        yield from self._loose_money(books, short)
         for reason, links in unknown.items():
             yield from self.unproved(books, reason, _rows_of(links, attrgetter("missing")))
         for reason, links in weak.items():
@@ -113,6 +123,12 @@ class Unbooked(RedFlag):
         ]
         reason = _("账上有像是退款的钱，提到了表里的事或对方；看不出退的是哪一笔，没有从中减去。")
         yield from self.unproved(books, reason, rows)
+
+    def _loose_money(self, books: Books, short: Iterable[Link]) -> Iterator[NotCompared]:
+        """Yield a note on the parties' other money. That of builders is named with what was overpaid."""
+        named = {*books.once(_loose_refunds), *(entry for one in short for entry in _set_aside(books, one))}
+        sums = [kind for kind in self.sums if kind is not kinds.WORKS]
+        yield from loose_money(self, books, sums, self.least, named)
 
     def _is_excused(self, books: Books, link: Link, spent: dict[Passage, Decimal]) -> bool:
         """Return whether meetings wrote off, or say that others paid, as much as is missing."""
@@ -199,7 +215,7 @@ def _loose_refunds(books: Books) -> list[LedgerEntry]:
     if not found:
         return []
     taken = {(id(one.row.table), one.row.index) for e in books.net_entries for one in e.row.reversals}
-    linked = {entry for link in books.once(all_links) for entry in link.all_entries}
+    linked = books.once(linked_entries)
     return [e for e in found if e not in linked and (id(e.row.table), e.row.index) not in taken]
 
 
@@ -222,7 +238,9 @@ def _rows_of(links: Sequence[Link], amount: Callable[[Link], Decimal]) -> list[t
 def _why_weak(link: Link) -> str:
     taken = [entry.row for entry in link.entries if entry in link.likely]
     said = _("表里的钱没有按编号对上，是把{entries}当作了它，不能肯定是同一笔钱。") if taken else ""
-    return said.format(entries=title_of_rows(taken)) + (sharing_note(link) if link.mixed else "")
+    return said.format(entries=title_of_rows(taken)) + (
+        sharing_note(link) if link.mixed or link.outside else ""
+    )
 
 
 def _shortfall(link: Link) -> str:
@@ -249,11 +267,11 @@ def _why_unknown(books: Books, link: Link) -> str:
 
 
 def _set_aside(books: Books, link: Link) -> list[LedgerEntry]:
-    """Return the entries of a sum's time that speak of its matter, and do not count; largest first."""
+    """Return the entries in or just before a sum's time that name it and do not count; largest first."""
     if link.joined:
         return list(dict.fromkeys(entry for one in link.joined for entry in _set_aside(books, one)))
     stated, entries = link.stated, books.net_entries
-    first = bisect_left(entries, stated.start, key=attrgetter("day"))
+    first = bisect_left(entries, stated.start - LATE, key=attrgetter("day"))
     found = (
         entry
         for entry in entries[first : first + _MOST_READ]
@@ -263,7 +281,11 @@ def _set_aside(books: Books, link: Link) -> list[LedgerEntry]:
             names_matter(entry.summary, stated.name)
             or stated.key in books.citations(entry.summary + entry.remark)
         )
-        and not most_towards(stated, entry)
+        and (
+            whose_period(stated, entry) is Whose.OTHER and entry not in books.once(linked_entries)
+            if entry.day < stated.start
+            else not most_towards(stated, entry)
+        )
         and _fit(books, stated, entry) >= books.once(_best_fits)(stated.item, entry)
     )
     return sorted(found, key=lambda entry: -entry.booked)

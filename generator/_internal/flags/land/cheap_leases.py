@@ -76,6 +76,7 @@ class LongCheapLease(RedFlag):
     look_at = N_("看合同原件和当年的会议记录，到现场看地现在做什么用。")
     needs = ("contracts",)
     also_reads = ("meeting", "finance")
+    reads_parties = False
 
     years: int = 20
     per_mu: Decimal = Decimal(50)
@@ -167,6 +168,7 @@ class LowRent(CountyRedFlag[Rents]):
     look_at = N_("到现场和同类的比一比，问承租人实际交多少、有没有转租。")
     needs = ("contracts",)
     also_reads = ("meeting", "finance", "resources")
+    reads_parties = False
 
     percent: int = 50
     in_village: int = 2

@@ -77,6 +77,7 @@ class LetWithoutContract(RedFlag):
     look_at = N_("到现场问是谁在用，钱交给了谁，有没有收据。")
     needs = ()
     also_reads = ("resources", "assets", "contracts", "finance")
+    reads_parties = False
 
     percent: int = 20
     least: Decimal = Decimal(2)

@@ -14,9 +14,10 @@ from generator._internal.checks.books.newest_rows import newest_rows
 from generator._internal.checks.books.officers import OFFICER_ITEMS, officers_of
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.resolutions import said_on
-from generator._internal.checks.books.rows import Row
+from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import are_apart, names_matter, party_of
+from generator._internal.checks.books.wording import are_apart, is_description, names_matter, party_of
+from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.pay import is_pay
 from generator._internal.flags.officers.mentions import Mention, is_voted, mention_in, sum_by_table
 from generator._internal.flags.payments.held_money import ADVANCE
@@ -166,6 +167,7 @@ class OfficerTenant(RedFlag):
         "其中书记、主任（多是连任）和欠着租金的，备注没有写是任职以前签的，仍然要问。"
         "金额是年租金，没有写的用合同总额。"
         "「关系」写了别的，不论写的是什么都不问。一份合同只看最新的一行；会议只看签订前两年到后 120 天的。"
+        "交租金的人和村干部同名的：承包方没有写姓名（如「二组养殖户」）的也问，写着别人的列为没有比对。"
         "用亲属或不带姓名的字号承包的，查不出来。"
     )
     why = N_("自己把村里的东西租给自己，价钱、年限和催租都是自己说了算。")
@@ -179,11 +181,18 @@ class OfficerTenant(RedFlag):
         """Yield a flag for each contract, on its latest row."""
         if reason := _why_unknown(books):
             yield self.not_compared(books, reason)
+        payers, handed_in = _officers_paying(books), list[tuple[Row, Decimal | None]]()
         for row in newest_rows(books, "contracts"):
             day = row.day("签订日") or row.day("开始日") or min(row.resource.period.end, books.as_of)
             is_declared = row.text("关系") not in ("", "无")
             mention = None if is_declared else mention_in(books, row.text("承包方"), day, is_party=True)
             rent = row.number("年租金") or row.number("合同总额")
+            paid = [] if mention or is_declared else payers.get((row.text("合同号"), row.text("标的")), [])
+            if paid:
+                mention = mention_in(books, parties_of(books, paid[0]).payee, day, is_party=True)
+                if mention is None or not is_description(row.text("承包方")):
+                    handed_in += [(row, rent), *((entry.row, None) for entry in paid)]
+                    continue
             if mention is None or is_voted(books, mention, row.text("标的"), day, row, rent):
                 continue
             is_head = any(o.name == mention.person and o.post in ("书记", "主任") for o in officers_of(books))
@@ -192,8 +201,23 @@ class OfficerTenant(RedFlag):
                 reason = _("承包方和村干部同名，合同签在本届以前；上一届没有记录，不知道那时是否在任。")
                 yield from self.unproved(books, reason, [(row, rent)])
                 continue
-            message = mention.said_of(_("承包方")) + _("「关系」没有写明是村干部。")
-            yield self.flag([row], rent, message, day=day, is_likely=True)
+            message = mention.said_of(_("交租金的一方") if paid else _("承包方"))
+            message += _("「关系」没有写明是村干部。")
+            rows = [row, *(entry.row for entry in paid)]
+            yield self.flag(rows, rent, message, day=day, is_likely=True, known_by=row)
+        reason = _("有的租金是和村干部同名的人交的，看不出是代交，还是自己承包。")
+        yield from self.unproved(books, reason, handed_in)
+
+
+def _officers_paying(books: Books) -> dict[tuple[str, str], list[LedgerEntry]]:
+    """Return the rents whose payer is named like an officer, by the contract's number and matter."""
+    found: dict[tuple[str, str], list[LedgerEntry]] = {}
+    for link in books.once(all_links) if books.package.parties and officers_of(books) else ():
+        row = link.stated.row
+        for entry in link.all_entries if link.stated.item == "contracts" else ():
+            if mention_in(books, parties_of(books, entry).payee, entry.day, is_party=True):
+                found.setdefault((row.text("合同号"), row.text("标的")), []).append(entry)
+    return found
 
 
 class OfficerOnWelfare(RedFlag):

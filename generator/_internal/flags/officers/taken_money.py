@@ -39,6 +39,7 @@ class OfficerDebtor(RedFlag):
         "预支、暂借的摘要或领款人，或者欠村里钱的对方，和在任的村干部同名，合计不少于 {least} 元。"
         "{days} 天内结清的不算；还不到这么多天的，{large} 元以上才问。开会同意、写明是干部的，不算。"
         "写明只是经手、审批的人，只凭字面就不算。"
+        "还清后 7 天内又借给同一个人、钱数不少于一半的，当作同一笔，从头一次算起。"
         "此后的账不全的，也是这么大的才问。欠款只看最近一期的表，本期新欠、不久到约定日的小额欠款不算。"
         "预支算还没有还的部分，过期才还清的算全数。几种表里都有的，分别写出，金额取最大的一项。"
     )
@@ -70,16 +71,17 @@ class OfficerDebtor(RedFlag):
                 message += next(filter(None, (one.caveat for one in own)), "")
                 yield self.flag(list(dict.fromkeys(rows)), total, message, is_likely=True)
 
-    def _advances(self, books: Books) -> Iterator[_Debt]:
+    def _advances(self, books: Books) -> list[_Debt]:
         counted: dict[tuple[int, str], Decimal] = {}
+        found: dict[Row, _Debt] = {}
         for advance in books.once(advances_of):
-            entry, due = advance.entry, advance.entry.day + timedelta(self.days)
+            entry, due = advance.entry, advance.since + timedelta(self.days)
             # What came back may have been for a rival.
             joint = sum((one.left for one in advance.rivals), advance.left)
             left = min(entry.amount, joint)
             if not left and advance.last <= due:
                 continue
-            if entry.booked < self.large and (books.as_of < due or not books.covers(entry.day, due)):
+            if entry.booked < self.large and (books.as_of < due or not books.covers(advance.since, due)):
                 continue
             parties = parties_of(books, entry)
             text = f"{entry.summary}，{entry.remark}，{parties.payee or parties.handler}"
@@ -91,7 +93,10 @@ class OfficerDebtor(RedFlag):
                     amount = min(left, joint - counted.setdefault(key, Decimal(0)))
                     counted[key] += amount
                 if amount > 0:
-                    yield mention, entry.row, amount
+                    for earlier in advance.renews:
+                        found.pop(earlier.entry.row, None)
+                    found[entry.row] = mention, entry.row, amount
+        return list(found.values())
 
     def _debts(self, books: Books) -> Iterator[_Debt]:
         for item, column in (("debts", "期末余额"), ("receivables", "尚欠")):

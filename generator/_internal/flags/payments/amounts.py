@@ -190,6 +190,7 @@ class RoundSum(RedFlag):
     look_at = N_("协议、报价单或结算单，收款人是谁，东西或活在哪里。")
     needs = (LEDGER,)
     also_reads = ("projects", "debts", "meeting")
+    reads_parties = False
 
     least: Decimal = Decimal(5000)
 

@@ -59,6 +59,7 @@ _LENDING = lazy_regex(
 _FIRM = lazy_regex("(?:[场厂店队]|公司|合作社)$")
 # How many of the latest advances a return is compared with.
 _RECENT = 4 * NEIGHBOURS
+_RENEWED_WITHIN = timedelta(7)
 OWED_TO_US = ("应收款", "其他债权")
 
 
@@ -80,7 +81,7 @@ class Advance:
 
     ``unproved`` is what an entry without a receipt only says was spent, and ``doubtful`` what came back in
     other words. It is ``together`` in one list with those that a return fits as well, and then only the sum
-    of what is left of them is known.
+    of what is left of them is known. It ``renews`` those that its borrower repaid just before.
     """
 
     entry: LedgerEntry
@@ -90,9 +91,15 @@ class Advance:
     doubtful: Decimal = Decimal(0)
     returns: list[LedgerEntry] = field(default_factory=list)
     together: list[Advance] = field(default_factory=list)
+    renews: Sequence[Advance] = ()
 
     def __post_init__(self) -> None:
         self.together.append(self)
+
+    @property
+    def since(self) -> date:
+        """Return the day from which its borrower has had the money."""
+        return (self.renews[0] if self.renews else self).entry.day
 
     @property
     def rivals(self) -> list[Advance]:
@@ -101,18 +108,22 @@ class Advance:
 
     @property
     def further_rows(self) -> list[Row]:
-        """Return the rows of its rivals, and of what came back."""
+        """Return the rows of its rivals, of those that it renews, and of what came back."""
         return _rows_of([self, *self.rivals])[1:]
 
     @property
     def caveat(self) -> str:
-        """Return the sentence that what came back is not divided, if it has rivals."""
+        """Return the sentences that what came back is not divided, and that it was lent again."""
         said = _("退回的钱看不出还的是哪一笔，{rows}合在一起算，没有分到各笔。")
         rows = [one.entry.row for one in self.together[-_RECENT:]]
-        return said.format(rows=title_of_rows(rows)) if len(rows) > 1 else ""
+        again = _("{day} 借出的钱还了以后几天又借给同一个人，当作了同一笔，从那一天算起。")
+        return (said.format(rows=title_of_rows(rows)) if len(rows) > 1 else "") + (
+            again.format(day=self.since) if self.renews else ""
+        )
 
 
 def _rows_of(advances: Sequence[Advance]) -> list[Row]:
+    advances = [*advances, *(earlier for one in advances for earlier in one.renews)]
     entries = (*(one.entry for one in advances), *(back for one in advances for back in one.returns))
     return [entry.row for entry in dict.fromkeys(entries)]
 
@@ -133,6 +144,7 @@ class OpenAdvance(RedFlag):
         "冲销了的还款、利息和别的借款人还的钱，不算还。看不出还的是哪一笔的，几笔合在一起算，都列出。"
         "收款人不是同一个、写的人或事又不完全一样的还款（王某和李某也是两个人），先按金额减去，并列为没有比对。"
         "摘要写明这一笔是付利息、还款、报销或结算的，只凭字面就不当作预支；写着未还、月底归还或已还的，照样查。"
+        "还清后 7 天内又借给同一个人、钱数不少于一半的，当作同一笔，从头一次算起。"
         "账上没有还、债权债务表里却没有余额的，也列为没有比对。"
         "一笔还款只和此前最近的 48 笔预支比；预付货款的下文只在此后的 240 笔支出以内找；"
         "看不到收款人时，另有可能没有结清的，只在最后 240 笔预支里找。"
@@ -160,7 +172,7 @@ class OpenAdvance(RedFlag):
         undivided: list[tuple[Row, Decimal]] = []
         overdue: dict[int, dict[Advance, Row | None]] = {}
         for advance in advances:
-            entry, due = advance.entry, advance.entry.day + timedelta(self.days)
+            entry, due = advance.entry, advance.since + timedelta(self.days)
             key = next((key for key, row in debts.items() if _is_debtor(books, entry, row)), None) or next(
                 (key for key, row in debts.items() if key not in named and _is_listed(entry, row)), None
             )
@@ -174,7 +186,7 @@ class OpenAdvance(RedFlag):
             if debt and _is_in_order(books, debt, entry.remark):
                 written_off += [] if debt.number("期末余额") else [(entry.row, advance.left)]
                 continue
-            if not books.covers(entry.day, due):
+            if not books.covers(advance.since, due):
                 reason = _("{day} 预支或借出一笔，此后 {days} 天的账不全，不知道有没有结清。")
                 if debt and self._is_stale(books, debt):
                     yield self._of_debt(debt)
@@ -211,7 +223,7 @@ class OpenAdvance(RedFlag):
             else _("{day} 预支或借出 {amount} 元，")
         ) + _("过了 {days} 天（程序的默认值），还有 {left} 元在账上找不到退回或报账。")
         message = message.format(
-            day=min(one.entry.day for one in own),
+            day=min(one.since for one in own),
             count=len(own),
             amount=money(sum((one.entry.booked for one in own), Decimal(0))),
             days=self.days,
@@ -263,10 +275,24 @@ def advances_of(books: Books) -> Sequence[Advance]:
     for entry in books.net_entries:
         if not entry.is_income and _is_lent(entry):
             days = (one.day for one in entry.row.reversals if one.amount)
-            found.append(Advance(entry, entry.amount, max(days, default=entry.day)))
+            earlier = next((one for one in found[: -_RECENT - 1 : -1] if _renews(books, entry, one)), None)
+            renews = [*earlier.renews[:1], *earlier.renews[1:][-NEIGHBOURS:], earlier] if earlier else ()
+            found.append(Advance(entry, entry.amount, max(days, default=entry.day), renews=renews))
         elif found and _RETURN.search(f"{plain(entry.summary)}/{entry.remark}"):
             _settle(entry, _returned(books, entry, found[-_RECENT:]), found[-_RECENT:])
     return found
+
+
+def _renews(books: Books, entry: LedgerEntry, advance: Advance) -> bool:
+    """Return whether ``entry`` lends again what the same person has just paid back in money."""
+    taken = advance.entry
+    if advance.left or not timedelta(0) <= entry.day - advance.last <= _RENEWED_WITHIN:
+        return False
+    is_repaid = sum(one.amount for one in advance.returns if one.is_income) >= taken.amount
+    is_same = same_payee(books, taken, entry)
+    if is_same is None:
+        is_same = _own_words(taken.summary) == _own_words(entry.summary) != ""
+    return is_same and is_repaid and taken.day < advance.last and 2 * entry.booked >= taken.booked
 
 
 def _returned(books: Books, entry: LedgerEntry, advances: Sequence[Advance]) -> list[tuple[_Fit, Advance]]:
@@ -413,6 +439,7 @@ class CashAboveLimit(RedFlag):
     innocent = N_("取了现金准备发放，发放的日子推迟了。")
     look_at = N_("不打招呼，当面点一次现金，和账上的结余比。")
     needs = (LEDGER,)
+    reads_parties = False
 
     cash_limit: Decimal = Decimal(5000)
     days: int = 3

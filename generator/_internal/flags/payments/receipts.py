@@ -228,6 +228,7 @@ class NoReceipt(RedFlag):
     innocent = N_("农户开不出发票；票据还没有扫描。")
     look_at = N_("记账凭证后面贴的是什么：发票、收据还是白条，有没有收款人签字。")
     needs = (LEDGER,)
+    reads_parties = False
 
     least: Decimal = Decimal(200)
     large: Decimal = Decimal(5000)

@@ -11,7 +11,7 @@ from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.wording import plain
 from generator._internal.system.lazy_regex import lazy_regex
 
-_YEAR = r"(20\d\d|[去上今本])年度?"
+_YEAR = r"(20\d\d|[去上今本明下])年度?"
 _NUMBER = r"(?<!\d)\d\d?|十[一二]?|[一二三四五六七八九]"
 _UNTIL = "-—~至到"
 # A number has its own unit, or that of the last in its list.
@@ -26,8 +26,12 @@ _SPELT = {word: at for at, word in enumerate([*"一二三四五六七八九十",
 
 def months_paid_for(entry: LedgerEntry) -> tuple[date, ...]:
     """Return the months that the summary names, or else the remark; a meeting's day is none of them."""
-    remark = "，".join(one for one in re.split("[，,；;。]", entry.remark) if "会" not in one)
-    return months_named(entry.summary, entry.day) or months_named(remark, entry.day)
+    return months_named(entry.summary, entry.day) or months_named(without_meetings(entry.remark), entry.day)
+
+
+def without_meetings(remark: str) -> str:
+    """Return a remark less the clauses that name a meeting."""
+    return "，".join(one for one in re.split("[，,；;。]", remark) if "会" not in one)
 
 
 @lru_cache(maxsize=8_192)
@@ -42,7 +46,9 @@ def months_named(text: str, day: date) -> tuple[date, ...]:
 
 def _months(text: str, day: date) -> Iterator[int]:
     """Yield months, counted from the year 0. One without a year is the last that has (nearly) begun."""
-    ahead = day + timedelta(0 if "补发" in text else 183 if re.search("预[发付支]|提前", text) else 15)
+    ahead = day + timedelta(
+        0 if "补发" in text else 183 if re.search("预[发付支收交缴拨]|提前", text) else 15
+    )
     now, latest = (12 * one.year + one.month - 1 for one in (day, ahead))
     year, before = None, None
     for match in _SPAN.finditer(text):
@@ -63,4 +69,4 @@ def _months(text: str, day: date) -> Iterator[int]:
 
 
 def _year(word: str, day: date) -> int:
-    return int(word) if word.isdigit() else day.year - (word in "去上")
+    return int(word) if word.isdigit() else day.year - (word in "去上") + (word in "明下")

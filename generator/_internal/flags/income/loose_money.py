@@ -1,0 +1,63 @@
+"""Finds the money to or from the party of a table's row that no row accounts for."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterator, Sequence
+from decimal import Decimal
+
+from generator._internal.checks.books import stated_sums as kinds
+from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.sameness import party_groups
+from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.books.wording import firm_of, is_description, party_of, plain
+from generator._internal.flags.income.linked import all_links, linked_entries
+from generator._internal.flags.red_flag import RedFlag
+from generator._internal.messages import _
+from generator._internal.model.flag import NotCompared
+
+
+def loose_money(
+    red_flag: RedFlag, books: Books, sums: Sequence[kinds.Kind], least: Decimal, named: Container[LedgerEntry]
+) -> Iterator[NotCompared]:
+    """Yield a note on such money of the parties of ``sums``, less the entries that are ``named`` already."""
+    rows = [
+        (entry.row, entry.amount)
+        for entry, kind in books.once(_with_parties)
+        if kind in sums and entry.amount >= least and entry not in named
+    ]
+    reason = _("账上还有付给表里的对方、或者从对方收来的钱，对不上表里的哪一行，没有算进去。")
+    yield from red_flag.unproved(books, reason, rows)
+
+
+def _with_parties(books: Books) -> list[tuple[LedgerEntry, kinds.Kind]]:
+    """Return each entry that no row took and that names a row's party, with the kind of that row's money."""
+    links = books.once(all_links)
+    # A builder who is a creditor too counts as a builder. An office grants much that no table has to show.
+    parties = {
+        one.party: one.kind
+        for one in sorted((link.stated for link in links), key=lambda one: one.kind is kinds.WORKS)
+        if one.kind is not kinds.GRANT and not is_description(one.party)
+    }
+    if not parties:
+        return []
+    linked = books.once(linked_entries)
+    payees = {e: parties_of(books, e).payee for e in books.net_entries if e.amount and e not in linked}
+    heads = party_groups((*parties, *filter(None, payees.values())))
+    by_head = {heads[party]: kind for party, kind in parties.items()}
+    by_name = {name: kind for party, kind in parties.items() for name in _names(party)}
+    starts, lengths = {name[:2] for name in by_name}, sorted(set(map(len, by_name)), reverse=True)
+    found = []
+    for entry, payee in payees.items():
+        text = plain(f"{entry.summary},{entry.remark}")
+        places = (at for at in range(len(text)) if text[at : at + 2] in starts)
+        said = (by_name.get(text[at : at + length]) for at in places for length in lengths)
+        if kind := by_head.get(heads.get(payee, "")) or next(filter(None, said), None):
+            found.append((entry, kind))
+    return found
+
+
+def _names(party: str) -> list[str]:
+    """Return how a summary may write a party: in full, or as 顺发建筑 of 试验县顺发建筑工程公司."""
+    _town, own, trade = firm_of(party)
+    return [name for name in (party_of(party), own + trade[:2]) if len(name) > 1]
