@@ -132,6 +132,7 @@ class RedFlag(ABC):
             )
             read = _("程序从中读到的钱数：{sums} 元。") if first.sums else _("程序没有从中读到可比的钱数。")
             reason += read.format(sums=_("、").join(map(money, first.sums)))
+            reason += said_of_inferred([one.row for one in own if one.is_inferred])
             yield NotCompared(self.name, books.village.slug, reason, max(totals.values()) or None, True)
 
     @abstractmethod
@@ -204,6 +205,12 @@ def said_as_read(sums: Iterable[Decimal]) -> str:
     """Return what a flag says after quoting the words in which ``sums`` were read."""
     read = _("程序从中读到的钱数：{sums} 元。").format(sums=_("、").join(map(money, sums)))
     return read + _("可能读错，请以原话为准。")
+
+
+def said_of_inferred(rows: Sequence[Row]) -> str:
+    """Return why ``rows``, if any, are put under a meeting whose words do not lead to them."""
+    said = _("{rows}只是写了这次会议，或者和为这件事付的钱摘要相近，不能肯定是同一件事。")
+    return said.format(rows=title_of_rows(rows)) if rows else ""
 
 
 def _with_words(books: Books, flag: Flag, read: Mapping[tuple[str, str, int], Sequence[Reading]]) -> Flag:

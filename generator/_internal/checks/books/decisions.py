@@ -70,7 +70,8 @@ class DecisionState(Enum):
 class Decision(NamedTuple):
     """Whether a matter was decided, and by which ``meeting`` on which ``day``.
 
-    With OTHER_MATTER it is the meeting that was named, ``text`` all that it says, and ``vote`` its last vote.
+    With OTHER_MATTER it is the meeting that was named, ``text`` all that it says, ``vote`` its last vote,
+    and ``sums`` all that it allowed, or None if it passed nothing.
     ``limit`` is the sum that it allowed for the matter, if any, and ``passed`` are its sentences with that
     sum, or else all on the matter. One that ``is_undated`` is NOT_ON_RECORD, and was cited without a day.
     """
@@ -83,6 +84,7 @@ class Decision(NamedTuple):
     text: str = ""
     is_undated: bool = False
     vote: Row | None = None
+    sums: frozenset[Decimal] | None = None
 
 
 class Meeting(NamedTuple):
@@ -132,6 +134,13 @@ def decision_of(
         meeting = next(one for one in books.once(meetings_of) if one.row is decision.meeting)
         meeting.read_for(books, row, amount, [decision.limit] if decision.limit else [])
     return decision
+
+
+def inferred_reading(books: Books, decision: Decision, row: Row, amount: Decimal) -> Reading:
+    """Return the reading for a ``row`` that is put under ``decision`` by other signs than its words."""
+    meeting = next(one for one in books.once(meetings_of) if one.row is decision.meeting)
+    sums = (decision.limit,) if decision.limit else ()
+    return Reading(row, amount, meeting.row, meeting.days[0], meeting.text, sums, is_inferred=True)
 
 
 def meetings_naming(books: Books, names: Callable[[str], bool]) -> list[Meeting]:
@@ -187,8 +196,9 @@ def _decision(
         return exceeded
     if spans and held:
         named = held[0]
+        sums = frozenset(sums_in("。".join(named.sentences), with_rates=False)) if named.sentences else None
         return Decision(
-            DecisionState.OTHER_MATTER, named.row, named.days[0], text=named.text, vote=named.vote
+            DecisionState.OTHER_MATTER, named.row, named.days[0], text=named.text, vote=named.vote, sums=sums
         )
     latest = max(end for _start, end in spans) if spans else day
     is_recent = timedelta(0) <= books.as_of - latest < _ENTERED_WITHIN

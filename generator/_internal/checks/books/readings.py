@@ -14,6 +14,7 @@ class Reading(NamedTuple):
     """The minutes ``meeting`` of ``day`` were taken to speak of ``amount`` 元 in ``row``.
 
     ``text`` is all that they say, also what they refuse, and ``sums`` are those read from them for the row.
+    A row that ``is_inferred`` only cites them, or is like a payment of which they speak.
     """
 
     row: Row
@@ -22,6 +23,7 @@ class Reading(NamedTuple):
     day: date
     text: str
     sums: tuple[Decimal, ...]
+    is_inferred: bool = False
 
 
 def readings_of(_books: Books) -> list[Reading]:

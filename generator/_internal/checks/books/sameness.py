@@ -107,7 +107,9 @@ def _are_near(first: str, second: str) -> bool:
     if town not in other_town and other_town not in town:
         return ours == theirs and bool(re.search("[镇乡]$", town)) != bool(re.search("[镇乡]$", other_town))
     one, other = "".join(ours), "".join(theirs)
-    if len(one) != len(other) or len(one) < 4 or not (is_firm(first) or is_firm(second)):
+    # A name without a legal form is known as a firm's by the trade at its end: 顺发机械, 顺达机械.
+    are_firms = is_firm(first) or is_firm(second) or one[-2:] == other[-2:]
+    if len(one) != len(other) or len(one) < 4 or not are_firms:
         return False
     differing = [a + b for a, b in zip(one, other, strict=True) if a != b]
     return len(differing) == 1 and not _NUMBER.search(differing[0])

@@ -14,10 +14,11 @@ from generator._internal.system.lazy_regex import lazy_regex
 WHEN = r"(?:\d\d?(?!\d)|[一二三四五六七八九十第、至到~月日份季度上下半的 -])*"
 _YEAR = lazy_regex(r"(?:19|20)\d\d")
 _BRACKETS = lazy_regex(r"\([^()]*\)")
-_PLACE = lazy_regex(r"(\d+|[一二三四五六七八九十]+)(组|社|号)")
+_GROUP = "(?:[村居]民)?小?组|社"
+_PLACE = lazy_regex(rf"(\d+|[一二三四五六七八九十]+)({_GROUP}|号)")
 # Places, figures, times, and the words for paying that any two entries may share.
 _NO_SUBJECT = lazy_regex(
-    r"第?[一二三四五六七八九十两首\d.]+(?:组|社|号|期|次|批|笔|季度|年度?|月份?|日|公斤|平方米|个工|万?元|[个人户份只台套盏米吨亩])"
+    rf"第?[一二三四五六七八九十两首\d.]+(?:{_GROUP}|号|期|次|批|笔|季度|年度?|月份?|日|公斤|平方米|个工|万?元|[个人户份只台套盏米吨亩])"
     r"|[上下]半年|[全本今去明]年度?|^(?:支付|收到|收取|购买|购置|采购|发放|报销|[付收购发])|村?集体|村委会|村民|村级"
     r"|工程|项目|建设|施工|合同|资金|专项|经费|费用|同意|[付尾余]款|进度款|[款费的和及等]|[\W\d_]"
 )

@@ -15,7 +15,13 @@ from statistics import median
 from typing import ClassVar
 
 from generator._internal.checks.books import stated_sums as kinds
-from generator._internal.checks.books.decisions import OVERRUN, Decision, DecisionState, decision_of
+from generator._internal.checks.books.decisions import (
+    OVERRUN,
+    Decision,
+    DecisionState,
+    decision_of,
+    inferred_reading,
+)
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.readings import Reading, readings_of, take_readings
 from generator._internal.checks.books.resolutions import resolved_on
@@ -26,8 +32,10 @@ from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import quoted
 from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.uncounted_meetings import lost_vote, undecided
+from generator._internal.flags.income.under_meetings import AROUND, further_payments
 from generator._internal.flags.payments.likeness import PAY
-from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag
+from generator._internal.flags.payments.nearby import in_order, payments_around, said_of_left_out
+from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag, said_of_inferred
 from generator._internal.flags.works.rises import CHANGE, allowed_price
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -89,6 +97,10 @@ class _Undecided(RedFlag):
             message = paid.format(day=first.day, count=len(payments), amount=money(total)) + self.said(
                 books, first, decision
             )
+            if decision.limit:
+                entries = [entry for entry, _d in payments]
+                message += said_of_inferred([one.row for one in entries if one in decisions.inferred])
+                message += said_of_left_out(payments_around(books, entries, AROUND))
             # The payment with which the meeting's sum is passed comes first.
             sums = accumulate(entry.amount for entry, _d in payments)
             at = sum(one <= (decision.limit or 0) for one in sums)
@@ -137,13 +149,19 @@ class _Decisions:
     def __init__(self, books: Books) -> None:
         self._books = books
         self.readings: dict[LedgerEntry, list[Reading]] = {}
+        self.inferred: set[LedgerEntry] = set()
         self._found: dict[Decimal, list[tuple[LedgerEntry, Decision]]] = {}
 
     def above(self, line: Decimal) -> list[tuple[LedgerEntry, Decision]]:
         """Return the payments above ``line`` that need a decision of their own, each with it."""
         if line not in self._found:
-            found = list(self._look_up(line))
-            self._found[line] = list(self._held_to_limits(found, line))
+            found = dict(self._look_up(line))
+            for entry, decision in further_payments(self._books, found, line).items():
+                found[entry] = decision
+                self.readings[entry] = [inferred_reading(self._books, decision, entry.row, entry.amount)]
+                self.inferred.add(entry)
+            by_day = sorted(found.items(), key=lambda one: in_order(one[0]))
+            self._found[line] = list(self._held_to_limits(by_day, line))
         return self._found[line]
 
     def _held_to_limits(
@@ -152,13 +170,18 @@ class _Decisions:
         """Yield the large payments, and all that together exceed the sum that one meeting allowed."""
         totals: dict[object, Decimal] = {}
         for entry, decision in found:
-            key = decision.day, decision.passed
-            totals[key] = totals.get(key, kinds.ZERO) + entry.amount
+            for key in ((decision.day, decision.passed), decision.day):
+                totals[key] = totals.get(key, kinds.ZERO) + entry.amount
         for entry, decision in found:
             total = totals[decision.day, decision.passed]
             if decision.limit and total > max(line, decision.limit * OVERRUN):
                 yield entry, decision._replace(state=DecisionState.OTHER_MATTER)
-            elif entry.amount > line or (total > line and decision.meeting and decision.state in _PASSED):
+            elif entry.amount > line or (
+                totals[decision.day] > line and decision.meeting and decision.state in _PASSED
+            ):
+                yield entry, decision
+            elif entry in self.inferred and decision.state is DecisionState.DECIDED:
+                # Only a later meeting's words keep it out of an earlier one's sum, so a person reads them.
                 yield entry, decision
 
     def _look_up(self, line: Decimal) -> Iterator[tuple[LedgerEntry, Decision]]:
@@ -288,6 +311,8 @@ class MeetingOnOtherMatter(_Undecided):
     rule = N_(
         "一笔支出超过 {large_expense} 元，写到的会议有记录，但议题和决议里没有这件事，"
         "或者没有通过；或者按这次会议为这件事付的各笔，不论大小，加起来超过这条线，又比同意的数多一成以上。"
+        "不超过这条线的支出，写了这次会议的，不论摘要都算进去（会议定了几个钱数的，看收款方；看不出的只列出来）；"
+        "没有写会议的，会后付的、前后一年内摘要相同或者收款方相同而摘要相近的，也算，日常开支和后来另有会议提到的除外。"
         "只有「人员」「补贴」「设备」这类词相同的，不是同一件事；名称只有一部分相同、会议又没有定钱数的，列为没有比对。"
     )
     innocent = N_("会上议过，记录里没有写；同一件事，两处的叫法不同。")

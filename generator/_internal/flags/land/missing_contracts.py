@@ -48,7 +48,7 @@ class _Thing:
     area: Decimal | None
     leases: list[Lease] = field(default_factory=list)
     covered: Decimal = ZERO
-    is_guessed: bool = False
+    guessed: list[Lease] = field(default_factory=list)
 
     @property
     def is_covered(self) -> bool:
@@ -108,9 +108,14 @@ class LetWithoutContract(RedFlag):
             yield from (
                 flag for thing in things if not thing.is_covered for flag in self._ask(books, thing, running)
             )
-            reason = _("有的发包的资产资源没有同名的合同，只是按面积或坐落配上了一份，不能肯定。")
-            guessed = [(thing.row, None) for thing in things if thing.is_guessed and thing.is_covered]
-            yield from self.unproved(books, reason, guessed)
+            reason = _(
+                "有的发包的资产资源，全部或一部分只是按面积或坐落配上了名称不同的合同（{rows}），不能肯定。"
+            )
+            if guessed := [thing for thing in things if thing.guessed and thing.is_covered]:
+                rows = title_of_rows([lease.row for thing in guessed for lease in thing.guessed])
+                yield from self.unproved(
+                    books, reason.format(rows=rows), [(one.row, None) for one in guessed]
+                )
 
     def _ask(self, books: Books, thing: _Thing, running: set[Lease]) -> Iterator[Flag]:
         area, missing = thing.area or ZERO, (thing.area or ZERO) - thing.covered
@@ -203,7 +208,8 @@ def _cover(things: Sequence[_Thing], leases: Sequence[Lease]) -> None:
                 if area == 0 or lease in thing.leases or not (fits is None or fits(thing, lease)):
                     continue
                 thing.leases.append(lease)
-                thing.is_guessed |= fits is _is_under_another_name
+                if fits is _is_under_another_name:
+                    thing.guessed.append(lease)
                 if area is None or thing.area is None:
                     thing.covered = thing.area or ZERO
                     spent.add(lease)
@@ -270,6 +276,8 @@ def _is_alike(thing: _Thing, lease: Lease) -> bool:
 
 
 def _is_under_another_name(thing: _Thing, lease: Lease) -> bool:
+    if any(one.row.text("合同号") in _cited(thing) for one in thing.leases):
+        return False
     if thing.area and lease.area:
         return abs(thing.area - thing.covered - lease.area) * 50 <= lease.area
     is_built_on = thing.row.resource.item.name == "assets" or thing.row.text("种类") == "集体建设用地"

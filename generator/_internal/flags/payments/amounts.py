@@ -28,6 +28,12 @@ from generator._internal.flags.payments.likeness import (
     spelling_note,
     total_of,
 )
+from generator._internal.flags.payments.nearby import (
+    in_order,
+    payees_nearest,
+    payments_around,
+    said_of_left_out,
+)
 from generator._internal.flags.payments.receipts import has_period_receipts
 from generator._internal.flags.payments.repeats import is_in_series
 from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag, title_of_rows
@@ -37,7 +43,9 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 # The shares of the line from which a payment counts, and from which it is just under it.
 _COUNTS, _JUST_UNDER = Decimal("0.4"), Decimal("0.8")
-_SOON = 14
+_SOON, _AT_ONCE = 14, 3
+# From this many 元 a smaller payment to the same payee may be the rest of a price.
+_LEAST_REST = 1000
 # A word that is a smaller share of a summary is mentioned only in passing.
 _IN_PASSING = 0.25
 _FIGURE = lazy_regex(r"\d+(?:\.\d+)?")
@@ -64,6 +72,10 @@ class SplitSpending(RedFlag):
         "cunwu export 写出的 split_spending.sql 用县里的限额（没有定的用 {lower_line} 元），只按类别粗查。"
         "只凭字面就不查的：摘要写着工资、租金、利息、水电、保洁、清运、分期或还贷的，"
         "和各笔写着不同月份、季度、节日的。"
+        "不到四成、不少于 1000 元的一笔，和这样的一笔付给同一个收款方，"
+        "相隔不过 3 天（摘要相近的，14 天）的，也算。"
+        "提出以后，前后 14 天内同一收款方或同样摘要的小额支出都算进合计；"
+        "{days} 天内其余没有算的，另外写明。"
         "两笔相差不超过 1 元、像是重复报销的，两条规则都问。"
         "名称只差空格、括号、开头的地名或结尾的「店」「经营部」「公司」的，算同一个收款方；"
         "字号只差一个字的，当作不知道收款方。"
@@ -89,31 +101,68 @@ class SplitSpending(RedFlag):
         )
 
     def _under_line(self, books: Books) -> Iterator[Flag]:
-        line, least = self.large_expense, self.large_expense * _COUNTS
+        least = self.large_expense * _COUNTS
         chains: list[list[LedgerEntry]] = []
         for entry in books.payments:
-            if least <= entry.amount <= line and entry.category not in PAY and not is_running_cost(entry):
+            if least <= entry.amount and self._may_be_part(entry):
                 latest = range(len(chains))[: -NEIGHBOURS - 1 : -1]
                 near = (at for at in latest if (entry.day - chains[at][-1].day).days <= self.days)
                 at = next((at for at in near if self._joins(books, chains[at], entry)), None)
                 chains.append([] if at is None else chains.pop(at))
                 chains[-1].append(entry)
-        for chain in sorted(chains, key=lambda one: one[0].day):
-            for group in self._splits(books, chain):
-                total, first, last = total_of(group), group[0].day, group[-1].day
-                is_known = all(same_payee(books, group[0], entry) for entry in group[1:])
-                message = _(
-                    "{days} 的 {count} 笔支出每笔都不超过 {line} 元（{whose}），加起来 {amount} 元。"
-                ).format(
-                    days=first if first == last else _("{first} 至 {last}").format(first=first, last=last),
-                    count=len(group),
-                    line=money(line),
-                    whose=self.whose("large_expense", books.config),
-                    amount=money(total),
-                )
-                doubt = spelling_note(books, group) if is_known else _("按摘要看可能是同一件事，不能肯定。")
-                message += doubt or _("收款方是同一个。")
-                yield self.flag([entry.row for entry in group], total, message, is_likely=bool(doubt))
+        chains.sort(key=lambda one: one[0].day)
+        groups = [group for chain in chains for group in self._splits(books, chain)]
+        taken = {entry for group in groups for entry in group}
+        for entry in (one for chain in chains for one in chain if one not in taken):
+            if split := self._with_rest(books, entry, taken):
+                groups.append(split)
+                taken.update(split)
+        for group in sorted(groups, key=lambda one: one[0].day):
+            more = [
+                entry
+                for entry in payments_around(books, group, _SOON)
+                if entry not in taken
+                and self._may_be_part(entry)
+                and any(marked_apart(one.summary, entry.summary) <= {"part", "day"} for one in group)
+                and not is_on_a_project(books, entry, entry.amount)
+            ]
+            taken.update(more)
+            yield self._flag(books, sorted((*group, *more), key=in_order))
+
+    def _flag(self, books: Books, group: Sequence[LedgerEntry]) -> Flag:
+        total, first, last = total_of(group), group[0].day, group[-1].day
+        is_known = all(same_payee(books, group[0], entry) for entry in group[1:])
+        message = _("{days} 的 {count} 笔支出每笔都不超过 {line} 元（{whose}），加起来 {amount} 元。").format(
+            days=first if first == last else _("{first} 至 {last}").format(first=first, last=last),
+            count=len(group),
+            line=money(self.large_expense),
+            whose=self.whose("large_expense", books.config),
+            amount=money(total),
+        )
+        doubt = spelling_note(books, group) if is_known else _("按摘要看可能是同一件事，不能肯定。")
+        message += doubt or _("收款方是同一个。")
+        message += said_of_left_out(payments_around(books, group, self.days))
+        return self.flag([entry.row for entry in group], total, message, is_likely=bool(doubt))
+
+    def _may_be_part(self, entry: LedgerEntry) -> bool:
+        return entry.amount <= self.large_expense and entry.category not in PAY and not is_running_cost(entry)
+
+    def _with_rest(self, books: Books, entry: LedgerEntry, taken: set[LedgerEntry]) -> list[LedgerEntry]:
+        """Return ``entry`` and its payee's smaller payments of those days, if together they are a split."""
+        rest = [
+            one
+            for one in payees_nearest(books, entry)
+            if _LEAST_REST <= one.amount < self.large_expense * _COUNTS
+            and one not in taken
+            and abs((one.day - entry.day).days)
+            <= (_SOON if are_alike(one.summary, entry.summary) else _AT_ONCE)
+            and self._may_be_part(one)
+            and self._belongs(books, entry, one)
+        ]
+        group = sorted((entry, *rest), key=in_order)
+        total = total_of(group)
+        is_split = total > self.large_expense and self._is_split(books, group, total)
+        return group if is_split and not is_decided(books, entry, group) else []
 
     def _splits(self, books: Books, chain: Sequence[LedgerEntry]) -> list[Sequence[LedgerEntry]]:
         """Return the stretches of ``chain`` that are split within ``days``; those that overlap are one."""

@@ -87,13 +87,14 @@ def same_payee(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool | 
     if (found := sameness(ours, theirs)) >= Sameness.LIKELY:
         return True
     if len(set(ours) & set(theirs)) > 1 and not are_apart(ours, theirs):
-        groups = books.once(_payee_groups)
+        groups = books.once(payee_groups)
         if groups.get(ours, ours) == groups.get(theirs, theirs):
             return True
     return None if found is Sameness.NEAR else False
 
 
-def _payee_groups(books: Books) -> dict[str, str]:
+def payee_groups(books: Books) -> dict[str, str]:
+    """Return for each payee the first name of its party; ask through ``books.once``."""
     return party_groups(parties_of(books, entry).payee for entry in books.payments)
 
 
