@@ -113,7 +113,7 @@ class OfficerBuilder(RedFlag):
                 message = jobs[0].mention.said_of(_("施工或收款的一方")) + sums
                 message += _("已有的会议记录里，没有看到写明由干部承揽的决议。")
                 yield self.flag([job.row for job in jobs], total, message, day=jobs[0].day, is_likely=True)
-        reason = _("有的支出收款人和村干部同名，按摘要是报销或代买，没有附票据，无法核对。")
+        reason = _("有的支出收款人和村干部同名，按摘要不像工程款，没有附票据，无法核对。")
         yield from self.unproved(books, reason, repaid)
 
     def _payments(self, books: Books, repaid: list[tuple[Row, Decimal]]) -> Iterator[_Job]:

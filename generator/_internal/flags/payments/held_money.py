@@ -16,6 +16,7 @@ from generator._internal.checks.books.negation import accomplished
 from generator._internal.checks.books.netting import REFUND
 from generator._internal.checks.books.other_money import is_other_nature
 from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.phrases.named_months import months_named
 from generator._internal.checks.books.phrases.references import reference_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.stated_sums import LOAN
@@ -34,7 +35,8 @@ _LENT = (
     "|用(?![^,;]*(?:经费|差旅|[资现]金))[^,;]*(?:费|工资|补[贴助]))[支款给出用予]?"
 )
 ADVANCE = lazy_regex(
-    f"[预暂出挪]借|{_LENT}|贷[给予]|预[支领]|暂[付支领]|^垫[付支]|代垫|周转|备用[金款]|回来再?报[销账]"
+    f"[预暂出挪]借|{_LENT}|贷[给予]|预[支领]|暂[付支领]|周转|备用[金款]|回来再?报[销账]"
+    "|^垫[付支缴交资]|代垫|^[为替代帮给](?!村[里上委集]|集体)[^,;]{1,12}垫(?:[付支缴交资]|\\w+[费款])"
     "|(?<![优首率])先(?:[支领](?![付持援出导])|行?[支付拨].*(?:结算|报[销账]|多退))"
     "|(?:预[付拨]|先[付拨])[^,;]*(?:经费|考察|学习|差旅|活动|招商)"
 )
@@ -43,6 +45,8 @@ _NOTED = lazy_regex(
     "(?:^|[,;。])(?![^,;。]*(?:来源|[向从由]|支付|列支|本[金息]))"
     "(?:(?:此款)?[系属为]?(?:个人|临时)?[续再又]?借|[^,;。]*(?:[暂续出]借|借[支给]|预支))"
 )
+_AWAITED = lazy_regex(r"待\w{0,4}(?:归还|收回|扣回)")
+_FORMER_YEARS = lazy_regex("[往历]年|以前年度")
 _PREPAID = lazy_regex("预[付拨]|(?<![优首率])先[付拨]")
 # A settlement that is only promised.
 _LATER = lazy_regex(
@@ -141,6 +145,7 @@ class OpenAdvance(RedFlag):
         "过了 {days} 天还没有退回或报账；或者债权债务表里这样的一笔还有余额，"
         "而且过了约定日、没有约定日，或者已经挂了一整期。开会同意、又没有到约定日的，不算。"
         "没有票据的，列为没有比对：只退回一部分就写着结清的，和再没有下文的预付货款。"
+        "替人垫付的，和备注写着待归还、待收回的，也算借出；写明还的是更早的借款的，不算还这一笔。"
         "冲销了的还款、利息和别的借款人还的钱，不算还。看不出还的是哪一笔的，几笔合在一起算，都列出。"
         "收款人不是同一个、写的人或事又不完全一样的还款（王某和李某也是两个人），先按金额减去，并列为没有比对。"
         "摘要写明这一笔是付利息、还款、报销或结算的，只凭字面就不当作预支；写着未还、月底归还或已还的，照样查。"
@@ -315,7 +320,7 @@ def _returned(books: Books, entry: LedgerEntry, advances: Sequence[Advance]) -> 
         is_strange = party < 1 and min(len(ours), len(theirs)) > 1 and set(ours).isdisjoint(theirs)
         is_anothers = party < 0 and (is_strange or any(same_payee(books, x.entry, entry) for x in advances))
         is_firms = party < 1 and _FIRM.search(ours) and _FIRM.search(theirs) and not are_alike(ours, theirs)
-        if is_anothers or is_firms or is_other_nature(LOAN, entry, taken.summary):
+        if is_anothers or is_firms or is_other_nature(LOAN, entry, taken.summary) or _is_older(entry, taken):
             continue
         signs = 2 * (one.left == entry.booked) + 2 * (party > 0 or are_alike(taken.summary, entry.summary))
         if signs + is_return >= 3 or (is_named and (len(unsettled) == 1 or not ours)):
@@ -329,6 +334,15 @@ def _returned(books: Books, entry: LedgerEntry, advances: Sequence[Advance]) -> 
             )
             found.append((_Fit(party, is_dated, matter == other and not is_doubtful, is_doubtful), one))
     return sorted(found, key=lambda x: (x[0][:3], x[1].left == entry.booked, x[1].left > 0), reverse=True)
+
+
+def _is_older(entry: LedgerEntry, taken: LedgerEntry) -> bool:
+    """Return whether ``entry`` repays a loan of a time before ``taken``, which names no such time itself."""
+    if _FORMER_YEARS.search(entry.summary):
+        return taken.day.year == entry.day.year
+    months = set(months_named(entry.summary, entry.day))
+    is_before = bool(months) and max(months) < taken.day.replace(day=1)
+    return is_before and months.isdisjoint(months_named(taken.summary, taken.day))
 
 
 def _settle(entry: LedgerEntry, meant: Sequence[tuple[_Fit, Advance]], recent: Sequence[Advance]) -> None:
@@ -391,8 +405,14 @@ def _is_lent(entry: LedgerEntry) -> bool:
     """Return whether a payment's summary makes it an advance, or its remark does and the summary lets it."""
     if _is_advance(entry.summary):
         return True
-    is_noted = bool(entry.remark) and _is_advance(entry.remark) and _NOTED.search(plain(entry.remark))
-    return bool(is_noted) and not _NO_ADVANCE.search(plain(entry.summary))
+    is_noted = bool(entry.remark) and _is_noted(entry.remark)
+    return is_noted and not _NO_ADVANCE.search(plain(entry.summary))
+
+
+@lru_cache(maxsize=8_192)
+def _is_noted(remark: str) -> bool:
+    text = plain(remark)
+    return bool(_AWAITED.search(text) or (_is_advance(remark) and _NOTED.search(text)))
 
 
 @lru_cache(maxsize=8_192)
