@@ -408,3 +408,59 @@ def test_a_question_is_offered_no_money_of_another_subject_or_post(village: Page
     ask(village, question)
 
     assert "钱" not in "".join(village.locator("[data-offers], [data-answer]").all_inner_texts())
+
+
+@pytest.mark.parametrize(
+    ("question", "words"),
+    [
+        ("二组鱼塘清淤护坡", "完成时限 2028-04-30"),
+        ("8月9日提取备用金转入", "转入 1,000 元"),
+        ("我妈八十岁了能领多少钱", "80 至 89 周岁"),
+        ("85岁高龄津贴多少钱", "80 至 89 周岁"),
+        ("九十九岁能领多少钱", "90 至 99 周岁"),
+        ("101岁能领多少钱", "100 周岁及以上"),
+    ],
+)
+def test_the_first_hit_says_what_its_day_and_its_money_are_and_holds_the_age_asked_for(
+    village: Page, question: str, words: str
+):
+    assert words in ask(village, question).first.inner_text()
+
+
+def test_a_row_s_day_keeps_its_year_beside_a_record_of_another(village: Page, address: str):
+    rows = [["r", 0, ["2027-03-31\t榫卯", "2026-03-30\t榫卯"]]]
+    index = {"pages": [["council/2026/", "2026年 议事", "", rows]], "more": 0, "name": "青石村"}
+    with village.context.new_page() as page:
+        page.route("**/qingshi/search/0.json", lambda route: route.fulfill(json=index))
+        page.goto(address + "qingshi/search/")
+        days = [text.split()[-2] for text in ask(page, "榫卯").all_inner_texts()]
+
+    assert sorted(days) == ["2027-03-31", "3月30日"]
+
+
+def test_a_question_about_another_village_gets_the_way_there_and_no_figure_of_this_one(village: Page):
+    with village.context.new_page() as page:
+        page.goto(village.url)
+        ask(page, "青石村账上有多少钱")
+        assert page.locator("[data-elsewhere]").count() == 0
+
+        ask(page, "竹园村账上有多少钱")
+        assert "669,029" not in page.locator("article").inner_text()
+        page.get_by_role("link", name="到竹园村去问这一句").click()
+
+        assert "129,165.11" in page.locator("[data-sentence]").inner_text()
+
+
+@pytest.mark.parametrize(
+    ("question", "words"), [("村小学学费多少钱", "「村小」的"), ("卖茶叶卖了多少钱", "「鲜叶款」的")]
+)
+def test_an_offer_says_each_word_once(village: Page, question: str, words: str):
+    ask(village, question)
+
+    assert f"账里写着{words}" in village.locator("[data-offers]").inner_text()
+
+
+def test_a_man_s_second_post_is_no_namesake(village: Page):
+    ask(village, "书记是谁")
+
+    assert "同名" not in village.locator("[data-answer]").inner_text()

@@ -169,7 +169,7 @@ def test_nothing_is_loaded_before_the_field_is_used(fresh: Page, address: str, s
     assert {url.removeprefix(address) for url in asked if url.endswith(".json")} == {
         *(f"qingshi/search/{name}" for name in (*parts, "answers.json")),
         *("search/words.json", "qingxi/search/0.json", "county/search/0.json", "county/search/answers.json"),
-        "households/qingxi/search/answers.json",
+        *("households/qingxi/search/answers.json", "search/neighbours.json"),
     }
 
 

@@ -26,7 +26,9 @@ def test_all_villages_are_listed_with_their_spelling_and_townships_with_the_weig
     made = (file for part in search_parts(TOWNSHIPS, SUMMARIES, known.get) for file in part.make())
     files = {file.path: json.loads(file.content) for file in made if isinstance(file, File)}
 
-    assert set(files) == {"search/villages.json", "search/in-qingxi.json", "search/in-county.json"}
+    assert set(files) == {
+        f"search/{name}.json" for name in ("villages", "neighbours", "in-qingxi", "in-county")
+    }
     assert files["search/in-qingxi.json"] == [["qingshi", "青石村", [["0/", "停水通知"]]]]
     listed = files["search/villages.json"]
     assert ["qingshi", "青石村", "qing/jing shi/dan cun", "清溪镇"] in listed["villages"]

@@ -23,7 +23,7 @@ def test_a_sum_quotes_a_few_notes_counts_more_and_skips_a_meeting_s_name(county:
     found = answers(county, "cadre_pay")
 
     assert found["post/副书记"].note == "2026年第二季度「副书记」备注：暂未发放。"
-    assert found["pay"].note == "其中 3 行有备注，见 4 至 9 月的原表。"
+    assert found["pay"].note == "有 3 行的备注可能和这里说的有关，见 4 至 9 月的原表。"
     assert found["pay"].note in found["pay"].in_short
 
 
@@ -81,3 +81,13 @@ def test_a_value_that_is_the_village_or_a_general_word_takes_no_general_question
     assert "欠信用社多少钱" in found["creditor/信用社"].asked
     assert "借款还欠多少钱" not in found["creditor/信用社"].asked
     assert answers(county, "cadre_pay")["post/村干部"].asked == ("只算表里这样写的：村干部拿多少钱？",)
+
+
+def test_a_payment_of_another_year_than_its_ledger_is_told_with_its_year(county: SmallCounty):
+    county.put(
+        "finance/2026-09.csv",
+        LEDGER + "001,2025-12-01,,期初,村集体,银行,期初,,,900,\n"
+        "002,2025-12-30,记-1,买水泵,村集体,银行,其他支出,,400,500,\n",
+    )
+
+    assert "2025年12月30日「买水泵」" in text_of(county.site(), "finance/2026-09/")

@@ -267,7 +267,8 @@ class DeclaredAnswer:
     def _namesakes(self, rows: Rows) -> Iterator[str]:
         """Yield how many other numbered rows have the name by which this one is asked for."""
         lead, rule = rows.schema.name_of("lead"), self._rule
-        if lead and len(rows.rows) == 1 and rule.each in rows.schema.primary_key:
+        is_asked_by_name = any(f"{{{lead}}}" in wording for wording in (rule.question, *rule.asked))
+        if lead and is_asked_by_name and len(rows.rows) == 1 and rule.each in rows.schema.primary_key:
             if self._names is None:
                 groups = self._rows.groups(self._resource, rule.sentences[0].rows).values()
                 self._names = Counter(name for own in groups for name in own.cells(lead) if name)

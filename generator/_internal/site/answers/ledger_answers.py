@@ -46,7 +46,7 @@ from generator._internal.site.answers.time_spans import (
     year_span,
 )
 from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary
-from generator._internal.site.parts.number_text import YUAN, day, in_unit, join_sentences, month_day
+from generator._internal.site.parts.number_text import YUAN, day, in_unit, join_sentences
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.entry_remarks import SIDES, entry_remarks, moved_remarks, payment_remarks
 
@@ -138,7 +138,7 @@ class _Books:
     ) -> Iterator[AnswerLine]:
         """Yield a line for each payment, which leads to its row."""
         for payment in payments:
-            notes = [month_day(payment.day), translate_term(payment.entity)]
+            notes = [payment.day_text, translate_term(payment.entity)]
             if has_remarks:
                 notes += (payment.note, decision_on(self.village, payment))
             url = f"{self.village.url}{payment.url}"
@@ -231,9 +231,7 @@ class _Wording:
             if first.day
             else _("最大一笔支出是「{label}」{amount}。")
         )
-        text = wording.format(
-            day=month_day(first.day), label=self.books.label(first), amount=_yuan(first.amount)
-        )
+        text = wording.format(day=first.day_text, label=self.books.label(first), amount=_yuan(first.amount))
         return _joined(text, first.caution and _("{text}。").format(text=first.caution))
 
     def largest(self, name: str, title: str) -> Iterator[Answer]:

@@ -21,7 +21,7 @@ from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.figures import number
 from generator._internal.site.ledger_summary import LedgerSummary, category_label, unit_of
-from generator._internal.site.parts.number_text import YUAN
+from generator._internal.site.parts.number_text import YUAN, day_beside
 from generator._internal.site.village.period.question_replies import row_anchor
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.ledger_words import MEETING
@@ -63,6 +63,11 @@ class Payment(NamedTuple):
     def place(self) -> Place:
         """Return where the entry stands."""
         return self.resource.path, self.row
+
+    @property
+    def day_text(self) -> str:
+        """Return the day as it is printed beside its ledger, "" if there is none."""
+        return day_beside(self.day, self.resource.period.end.year) if self.day else ""
 
     @property
     def caution(self) -> str:

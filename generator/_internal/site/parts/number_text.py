@@ -110,6 +110,11 @@ def month_of(value: date) -> str:
 
 
 @cached_per_language(4_096)
+def day_beside(value: date, year: int) -> str:
+    """Return a date that stands beside a record of ``year``: with its own year only if that is another."""
+    return month_day(value) if value.year == year else day(value)
+
+
 def month_day(value: date | None) -> str:
     """Return a date without its year: 3 月 5 日."""
     if value is None:

@@ -9,7 +9,7 @@ from enum import StrEnum
 from generator._internal.checks.calendar.obligations import Obligation, ObligationStatus
 from generator._internal.diff.redaction import redact_text
 from generator._internal.messages import N_, _, ngettext
-from generator._internal.site.parts.number_text import day, month_day
+from generator._internal.site.parts.number_text import day, day_beside
 
 
 class Tone(StrEnum):
@@ -71,7 +71,7 @@ def badge_of(obligation: Obligation) -> Badge:
         return Badge(_("待更正"), Tone.HELD)
     if obligation.display is not None and obligation.display.is_running and not obligation.days_late:
         end = obligation.display.end
-        return Badge(_("公示至 {day}").format(day=month_day(end)), Tone.OK, end)
+        return Badge(_("公示至 {day}").format(day=day_beside(end, obligation.period.end.year)), Tone.OK, end)
     if obligation.display is not None and obligation.display.is_short:
         return Badge(
             ngettext("公示不足 {days} 天", obligation.display.least).format(days=obligation.display.least),

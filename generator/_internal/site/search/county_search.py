@@ -14,7 +14,7 @@ from generator._internal.model.village import Township
 from generator._internal.reports.village_summaries import VillageSummary
 from generator._internal.site.cached_parts import CachedPageGroup, Remember, by_township, without_cache
 from generator._internal.site.parts.links import PUNCTUALITY, ListLink, township_figures_url
-from generator._internal.site.parts.pagination import is_paged, township_titles
+from generator._internal.site.parts.pagination import is_paged, township_titles, villages_of
 from generator._internal.site.parts.pinyin import order_of, spelling
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.search.village_names import NamesPart, names_digest, names_files, names_index
@@ -23,6 +23,8 @@ from generator._internal.site.search.village_search import by_letter, compact, s
 # Takes a village's slug and returns its list of page titles (``titles_file``), or None.
 TitlesOf: TypeAlias = Callable[[str], Mapping[str, Any] | None]
 VILLAGES = "villages.json"
+# By these names a village's own search knows a question about another village.
+NEIGHBOURS = "neighbours.json"
 
 
 def county_search_page(
@@ -112,6 +114,7 @@ def search_parts(
         yield CachedPageGroup(VILLAGES, shards, lambda: (_villages_file({}, shards),))
         return
     names_key = (names_digest(summaries), townships)
+    yield CachedPageGroup(NEIGHBOURS, names_key, partial(_neighbours_file, summaries))
     if not is_paged(summaries):
         yield CachedPageGroup(
             VILLAGES, (names_key, shards), lambda: (_villages_file(_rows(townships, summaries), shards),)
@@ -121,6 +124,11 @@ def search_parts(
     yield CachedPageGroup(
         VILLAGES, (names_key, shards), lambda: (_villages_file(names_index(townships, summaries), shards),)
     )
+
+
+def _neighbours_file(summaries: Sequence[VillageSummary]) -> Iterator[File]:
+    names = [(summary.slug, summary.name) for summary in villages_of(summaries)]
+    yield File(f"{search_url('')}{NEIGHBOURS}", compact(names))
 
 
 def _rows(townships: Sequence[Township], summaries: Sequence[VillageSummary]) -> dict[str, Any]:

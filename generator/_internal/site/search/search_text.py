@@ -6,7 +6,9 @@ import re
 from collections.abc import Iterator, Sequence
 from datetime import date
 from html import unescape
+from itertools import compress
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.messages import _
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.resource import Resource
@@ -31,6 +33,9 @@ _UNINDEXED_ROLES = ("balance", "receipts")
 _CLOSING_ROLES, _CLOSING_HEADINGS = ("closing", "balance"), ("结存", "结余")
 _NOES = ("否", "不能")
 _ORDINAL = "[0-9]"
+# The heading of a row's own day. Any other date is a deadline, a start or the like, and needs its heading.
+_OWN_DAY = "日期"
+_TRANSFERS = {"income": "转入", "expense": "转出"}
 _COLUMNS: dict[int, tuple[TableSchema, tuple[Field, ...]]] = {}
 
 
@@ -72,7 +77,8 @@ def document_texts(resource: Resource) -> Iterator[Group]:
 def published_rows(resource: Resource, table: Table) -> Iterator[Group]:
     """Yield the rows of a resource's tables as they follow one another on its page."""
     if not resource.item.is_document:
-        yield ROW, 0, searchable_rows(table)
+        check = resource.item.check(RunningBalance)
+        yield ROW, 0, _row_lines(table, check.transfer_rows(table) if check else ())
         return
     first = 0
     for part_table in resource.parts.values():
@@ -86,10 +92,14 @@ def searchable_rows(table: Table) -> list[str]:
 
     A table that names persons yields no lines.
     """
+    return _row_lines(table, ())
+
+
+def _row_lines(table: Table, transfers: Sequence[bool]) -> list[str]:
     fields = [field for field in _columns(table.schema) if field.name in table.texts]
     if not fields:
         return []
-    columns = [_cells(field, table) for field in fields]
+    columns = [_cells(field, table, transfers) for field in fields]
     lines = list(map(CELL.join, zip(*columns, strict=True)))
     if "\n" in "".join(lines):
         lines = [one_line(line) for line in lines]
@@ -130,26 +140,31 @@ def _is_unindexed(field: Field, schema: TableSchema) -> bool:
     return is_ordinal or field.role in _UNINDEXED_ROLES or names_officials(field)
 
 
-def _cells(field: Field, table: Table) -> Sequence[str]:
+def _cells(field: Field, table: Table, transfers: Sequence[bool]) -> Sequence[str]:
     texts = table.texts[field.name]
     if not field.is_numeric:
-        return [_labelled(field, text) for text in texts] if _is_yes_or_no(field) else texts
+        return [_labelled(field, text) for text in texts] if _needs_heading(field) else texts
     unit = f" {field.unit}" if field.unit == YUAN else ""
     # A zero is nothing to look for, unless it is what is left.
     is_closing = field.role in _CLOSING_ROLES or field.name in _CLOSING_HEADINGS
-    return [
+    cells = [
         f"{field.name} {number}{unit}" if text.strip("0.") or (text and is_closing) else ""
         for number, text in zip(format_column(field, table.column(field.name), texts), texts, strict=True)
     ]
+    for row in compress(range(len(cells)), transfers if field.role in _TRANSFERS else ()):
+        cells[row] = cells[row].replace(field.name, _TRANSFERS[field.role], 1)
+    return cells
 
 
-def _is_yes_or_no(field: Field) -> bool:
+def _needs_heading(field: Field) -> bool:
+    if field.type == "date":
+        return field.name != _OWN_DAY
     return any(word in field.constraints.get("enum", ()) for word in _NOES)
 
 
 def _labelled(field: Field, text: str) -> str:
     """Return a cell with its heading if it says nothing without it."""
-    return f"{field.name} {text}" if text and _is_yes_or_no(field) else text
+    return f"{field.name} {text}" if text and _needs_heading(field) else text
 
 
 def _is_steps(schema: TableSchema) -> bool:

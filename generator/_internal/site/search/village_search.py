@@ -87,6 +87,8 @@ def _answer_words() -> dict[str, str]:
         "unsure": _("这些记录写着您问的词，不一定有答案；没有的，可以问下面的人。"),
         "unanswered": _("公开的记录里没有找到这个问题的答案。"),
         "whom": _("可以问问他们"),
+        "elsewhere": _("这里是{own}的记录，不是{other}的。"),
+        "askThere": _("到{other}去问这一句"),
     }
 
 

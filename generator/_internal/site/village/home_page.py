@@ -466,7 +466,7 @@ def _without_day(village_data: VillageData, notice: Resource, title: str, remind
     """Return a notice that stands beside a reminder. Its own date is no day to remember or to pass on."""
     posted, url = notice.period.start, village_data.resource_url(notice)
     line = ListLink(title, _("另有通知"), None, url, posted, reminder.line.last)
-    return HomeDay(line, _("{day}的通知").format(day=month_day(posted)))
+    return HomeDay(line, _("{day}的通知").format(day=_near_day(village_data, posted)))
 
 
 def _later_days(village_data: VillageData, resource: Resource, reminder: HomeDay) -> Iterator[HomeDay]:
@@ -476,13 +476,15 @@ def _later_days(village_data: VillageData, resource: Resource, reminder: HomeDay
         if due is None:
             yield _without_day(village_data, later, title, reminder)
         else:
-            when, url = _when("until", month_day(due), later), village_data.resource_url(later)
+            when, url = _when("until", _near_day(village_data, due), later), village_data.resource_url(later)
             yield HomeDay(ListLink(title, when, None, url, due, last and max(due, last)), when)
 
 
 def _with_caution(village_data: VillageData, resource: Resource, text: str) -> str:
     if start := outage_start(village_data, resource):
-        text = _("{name}（{unit}）").format(name=text, unit=_("{day}起").format(day=month_day(start)))
+        text = _("{name}（{unit}）").format(
+            name=text, unit=_("{day}起").format(day=_near_day(village_data, start))
+        )
     if later_notices(village_data, resource):
         return _("{title}（后来另有通知，日子可能变了）").format(title=text)
     return text
@@ -504,7 +506,9 @@ def _reminders(village_data: VillageData) -> Iterator[tuple[Resource, HomeDay]]:
                     )
                     url, kind = village_data.resource_url(resource), reminder.kind
                     last = due + _NOTICE_AFTER if kind == "from" else due
-                    line = ListLink(text, _when(kind, month_day(due), resource), None, url, due, last)
+                    line = ListLink(
+                        text, _when(kind, _near_day(village_data, due), resource), None, url, due, last
+                    )
                     yield resource, HomeDay(line, _when(kind, weekday(due), resource))
 
 
@@ -553,6 +557,14 @@ def _is_current(village_data: VillageData, kind: str, day: date) -> bool:
     return village_data.has_come(day - _NOTICE_BEFORE) and not village_data.is_past(last)
 
 
+def _near_day(village_data: VillageData, value: date) -> str:
+    """Return a day as the home page prints it: without its year only during that year."""
+    has_begun = village_data.has_come(date(value.year, 1, 1))
+    return (
+        month_day(value) if has_begun and not village_data.is_past(date(value.year, 12, 31)) else day(value)
+    )
+
+
 def _when(kind: str, day: str, resource: Resource) -> str:
     if kind == "from":
         return _("{day}起").format(day=day)
@@ -570,7 +582,7 @@ def _corrections(village_data: VillageData) -> Iterator[ListLink]:
         if correction.kind == CorrectionKind.REMOVED:
             wording = _("撤下了{title}")
         title = wording.format(title=record_title(correction))
-        yield ListLink(title, month_day(correction.since), None, url)
+        yield ListLink(title, _near_day(village_data, correction.since), None, url)
     if len(recent) > _MAX_NAMED:
         more = len(recent) - _MAX_NAMED
         has_updates = any(correction.is_update for correction in recent[_MAX_NAMED:])

@@ -22,7 +22,7 @@ from generator._internal.site.answers.village_answers import thing_answer
 from generator._internal.site.parts.charts import BarChart, bar_chart
 from generator._internal.site.parts.html_tables import format_cell, heading
 from generator._internal.site.parts.links import ListLink
-from generator._internal.site.parts.number_text import day, in_unit, month_day, plain_amount
+from generator._internal.site.parts.number_text import day, day_beside, in_unit, plain_amount
 from generator._internal.site.renderer import Renderer, relative_link_function
 from generator._internal.site.village.home_page import resource_title
 from generator._internal.site.village.period.question_panel import AskingView, row_asking
@@ -209,7 +209,7 @@ def _events(village_data: VillageData, thing: Thing) -> tuple[ThingEvent, ...]:
     events = []
     year = 0
     for when, _order, title, note, url, is_planned in dated:
-        day_text = month_day(when) if when.year == year else day(when)
+        day_text = day_beside(when, year)
         events.append(ThingEvent(day_text, title, note, url, is_planned or not village_data.has_come(when)))
         year = when.year
     return tuple(events)

@@ -146,7 +146,7 @@ def payment_row(village_data: VillageData, payment: Payment, longest: Decimal, *
         share_of(payment.amount, longest),
         "out",
         icon_of(payment.kind),
-        tuple(filter(None, (month_day(payment.day), *notes))),
+        tuple(filter(None, (payment.day_text, *notes))),
         f"{village_data.url}{payment.url}",
         payment.marked(neutral) if names_somebody(payment.label) else "",
     )

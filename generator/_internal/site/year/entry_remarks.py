@@ -18,7 +18,7 @@ from generator._internal.site.answers.named_persons import names_somebody
 from generator._internal.site.answers.remarks.caveats import RowNote, notes_remark, row_notes
 from generator._internal.site.answers.time_spans import files_by_period
 from generator._internal.site.ledger_summary import category_label
-from generator._internal.site.parts.number_text import YUAN, month_day
+from generator._internal.site.parts.number_text import YUAN, day_beside
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.passing_money import (
     CATCH_ALL,
@@ -111,7 +111,8 @@ def _side_of(
 def _quoted(entry: LedgerEntry) -> str:
     amount = number(entry.amount, YUAN).text
     if not entry.summary or names_somebody(entry.summary):
-        return _("{day}的 {amount}").format(day=month_day(entry.day), amount=amount)
+        when = day_beside(entry.day, entry.row.resource.period.end.year)
+        return _("{day}的 {amount}").format(day=when, amount=amount)
     return _("「{label}」{amount}").format(label=entry.summary, amount=amount)
 
 

@@ -22,7 +22,7 @@ from generator._internal.site.answers.ledger_payments import (
     questioned_sentence,
 )
 from generator._internal.site.answers.remarks.caveats import is_complete
-from generator._internal.site.parts.number_text import join_sentences, month_day
+from generator._internal.site.parts.number_text import join_sentences
 from generator._internal.site.parts.pagination import part_url
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.templating.escaping import escape_html
@@ -187,7 +187,7 @@ class YearPayments:
             lines.append(
                 f'<a class="{self._anchors[payment.kind]}{" g" * is_guests}" href="{home}{payment.url}">'
                 f"{escape_html(payment.label)} <b>{payment.amount:,.2f}</b> "
-                f"<small>{month_day(payment.day)} {names[payment.kind]}{notes}</small></a>"
+                f"<small>{payment.day_text} {names[payment.kind]}{notes}</small></a>"
             )
         return Markup("\n".join(lines))  # noqa: S704 (texts are escaped; addresses hold only keys and periods)
 

@@ -251,7 +251,10 @@ def quoted_note(note: RowNote) -> str:
 
 
 def notes_remark(notes: Iterable[RowNote], period: Period | None) -> str:
-    """Return the notes of the rows that an answer about ``period`` counts, or how many they are."""
+    """Return the notes of the rows that an answer about ``period`` counts, or how many they are.
+
+    The table may have more notes: those of other rows, and those that can change no figure's meaning.
+    """
     notes = list(notes)
     if not notes:
         return ""
@@ -265,9 +268,9 @@ def notes_remark(notes: Iterable[RowNote], period: Period | None) -> str:
     ):
         own = {note.period for note in notes}
         wording = (
-            _("原表 {count} 行有备注。")
+            _("有 {count} 行的备注可能和这里说的有关，见原表。")
             if own == {period}
-            else _("其中 {count} 行有备注，见 {period}的原表。")
+            else _("有 {count} 行的备注可能和这里说的有关，见 {period}的原表。")
         )
         return wording.format(count=len(notes), period=_named(own))
     quotes = (

@@ -96,6 +96,10 @@ def other_kinds(choice: RowChoice, rows: Rows, year: int) -> Iterator[str]:
         rest = {column: words for column, words in choice.where.items() if column != name}
         others = rows.chosen(replace(choice, where=rest), year)
         if others.rows and (kinds := figure_of(others, name, "list")):
-            yield _("表里另有{column}是「{words}」的 {count} 条。").format(
-                column=translate_term(name), words=kinds.text, count=len(others.rows)
+            cells, told = rows.rows[0][0].column(name), set(others.cells(name))
+            wording = (
+                _("表里另有{column}是「{words}」的至少 {count} 条。")
+                if sum(cell in told for cell in cells) > len(others.rows)
+                else _("表里另有{column}是「{words}」的 {count} 条。")
             )
+            yield wording.format(column=translate_term(name), words=kinds.text, count=len(others.rows))

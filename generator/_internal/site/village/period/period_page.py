@@ -43,7 +43,7 @@ from generator._internal.site.parts.html_tables import (
     unfilled_columns,
 )
 from generator._internal.site.parts.links import ListLink
-from generator._internal.site.parts.number_text import amount, day, month_day, month_of
+from generator._internal.site.parts.number_text import amount, day, day_beside, month_day, month_of
 from generator._internal.site.parts.status_badges import Badge, badge_of
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.templating.escaping import escape_html
@@ -390,7 +390,8 @@ def _equations(
 ) -> Iterator[Equation]:
     if summary is None:
         return
-    last, before = village_data.covered_until(resource), month_day(resource.period.start - timedelta(days=1))
+    last = village_data.covered_until(resource)
+    before = day_beside(resource.period.start - timedelta(days=1), resource.period.end.year)
     closing = _("＝ 本期结余（{day}）").format(day=month_day(last)) if last else _("＝ 本期结余")
     for entity_totals in summary.accounts:
         rows = [

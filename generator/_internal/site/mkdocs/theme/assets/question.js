@@ -154,7 +154,7 @@ self.cunwuQuestion = function (tables, ownName) {
       var age = numberOf(full || count);
       if (age < 60 || age > 120) return null;
       terms.push(termOf("高龄"));
-      return { words: [String(age - age % 10)], weight: 0.5 };
+      return { words: [String(age - age % 10)], weight: 0.5, age: age };
     });
     take("(\\d+\\.\\d+)([万千])", function (all, figure, unit) { return amount(figure * (unit === "万" ? 10000 : 1000)); });
     take("\\d+[万千](?:\\d+[千百]?)*|" + NUMERAL + "{2,}", function (all, at) {
@@ -305,6 +305,7 @@ self.cunwuQuestion = function (tables, ownName) {
     }
     text = text.replace(/(\d) +(?=\d)/g, "$1_").replace(/\s+/g, "");
     if (ownName) text = text.split(ownName).join("村里");
+    text = text.replace(/有没得/g, "有").replace(/几[个块]钱/g, "多少钱");
     text = text.replace(/([\u4e00-\u9fff])[不没]\1/g, "$1").replace(/(?:没有|没得|[没不])(?=[啊呀呢哦嘛]?(?:$|[,?。]))/g, ""); // 发了没 asks, and denies nothing
     text = text.replace(/[比跟和同与](?:去年|上一?年)(?:相?比较?)?/g, "同比").replace(/[比跟和同与](?:往年|上个?月)/g, "环比").replace(/年(?:全年|一整年|一年)/g, "年");
     text = text.replace(/([\d一二三四五六七八九十个上本这去今前半](?:月份?|年|季度))的?[月年]?[底末]/g, function (all, time) { return (found.isEnd = true) && time; });

@@ -3,7 +3,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
   "use strict";
   // What a match is worth, by where it stands and by how the word was reached.
   var LINE = 1, TITLE = 1.1, SUBJECT = 1.15, ELSEWHERE = 0.3, BOTH = 0.25, SYNONYM = 0.9, RELATED = 0.55, PAIR = 0.7;
-  var KINDS = { "": 1, "?": 0.3, "+": 0.12 }, GENERAL = 0.6, LOOSE = 0.25, AGAIN = 0.62, FLOOR = 0.22, MET = 0.58, HAS_FIGURE = 1.5;
+  var KINDS = { "": 1, "?": 0.3, "+": 0.12 }, GENERAL = 0.6, LOOSE = 0.25, AGAIN = 0.62, FLOOR = 0.22, MET = 0.58, HAS_FIGURE = 1.5, IN_BAND = 1.3, OUT_OF_BAND = 0.4;
   // The ledger is what most questions are about; its sums and plans repeat its words.
   var FOLDERS = { finance: 1.06, finance_summary: 0.82, finance_plan: 0.85, topics: 0.6 };
   var ASKS_AMOUNT = /(?:多少|好多|几多|几个|几块)钱|(?:[花交缴拿发收卖赔补领给分欠]|报销)了?(?:多少|好多|几多)(?![\u3400-\u9fff])/;
@@ -187,6 +187,22 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     return [/\d ?万?元/].concat(/一个月|每个?月/.test(text) ? /每月|月标准|元\s*月|月工资/ : []);
   }
 
+  // Whether one of the bands of ages in `cell` holds `age`; null if it has none.
+  function hasBandFor(age, cell) {
+    var bands = /(不满|未满)?(\d+)(?:周?岁)?(?:[至到~—–-](不满|未满)?(\d+))?周?岁[(含)及]*(以下)?/g, holds = null, band;
+    while ((band = bands.exec(cell))) {
+      var isBelow = band[1] || band[5], last = band[4] ? band[4] - Boolean(band[3]) : isBelow ? band[2] - Boolean(band[1]) : Infinity;
+      holds = holds || (isBelow || age >= band[2]) && age <= last;
+    }
+    return holds;
+  }
+
+  // Each cell is a condition: the row for 100 周岁及以上 may also say that one applies from 80.
+  function holdsAge(line, age) {
+    var told = line.indexOf("岁") < 0 ? [] : squeezed(line).split("\t").map(hasBandFor.bind(null, age));
+    return told.indexOf(false) >= 0 ? false : told.indexOf(true) >= 0 || null;
+  }
+
   function rank(question, needs) {
     var terms = question.terms, subjects = terms.filter(function (term) { return !term.kind; }), hits = [];
     if (question.time && !subjects.length) { // 上个月 alone means its ledger
@@ -214,6 +230,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     });
     // Of three subjects a row may lack one that the vocabulary knows, and still be what was asked for.
     var spare = subjects.length > 2 ? 1 : 0, weights = new Map(), isByNumber = terms.some(function (term) { return term.row || term.isAmount; });
+    var aged = terms.filter(function (term) { return term.age; });
     function hasFigure(unit) {
       return needs.every(function (need) { return need.test(unit.line || unit.page.note); });
     }
@@ -234,11 +251,13 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
       if (!weights.has(page)) weights.set(page, page.folder.weight * timeWeight(page, question.time));
       var isWhole = missed <= spare && isTimely(unit, question) && hasFigure(unit);
       if (needs.length && missed <= spare && hasFigure(unit)) score *= HAS_FIGURE;
-      hits.push({ unit: unit, score: score * weights.get(page) * (isLine ? 1 : page.isTop === !question.time ? 1.16 : 1.04), isWhole: isWhole });
+      var holds = isLine && aged.length === 1 ? holdsAge(unit.line, aged[0].age) : null;
+      if (holds !== null) score *= !holds ? OUT_OF_BAND : unit.kind ? IN_BAND : 1;
+      hits.push({ unit: unit, score: score * weights.get(page) * (isLine ? 1 : page.isTop === !question.time ? 1.16 : 1.04), isWhole: isWhole && holds !== false });
     });
     return spread(hits).map(function (hit) {
       var unit = hit.unit, page = unit.page, line = unit.line === page.note ? undefined : unit.line;
-      return { url: page.url + (unit.kind ? "#" + unit.kind + unit.place : ""), title: page.title, note: page.note, office: page.office, isTop: page.isTop, line: line, isWhole: hit.isWhole, terms: terms };
+      return { url: page.url + (unit.kind ? "#" + unit.kind + unit.place : ""), title: page.title, note: page.note, office: page.office, isTop: page.isTop, line: line, year: page.period && page.period.end.slice(0, 4), isWhole: hit.isWhole, terms: terms };
     });
   }
 

@@ -9,7 +9,7 @@
   var isCounty = form.dataset.search === "county", simple = new Map(), foldedMarks = new Map(), isTraditional = null;
   var pages = [], villages = [], shards = [], loading = null, rest = 0, failed = false, hits = [], shown = 0;
   // Of a village.
-  var FEW = 5, ranking = null, drawing = null, drawn = [], fetched = [], traditional = null;
+  var FEW = 5, ranking = null, drawing = null, drawn = [], fetched = [], traditional = null, ownName = "", neighbours = [];
   var whom = document.querySelector("[data-search-whom]"), whomTitle = whom && whom.firstElementChild.textContent;
   // Of a county whose names stand in files by letter.
   var readings = null, common = "", townships = [], letters = {};
@@ -149,10 +149,40 @@
     if (count.classList.contains("ask")) count.className = "search-count sr";
   }
 
+  // The other villages that a question names. The longest name counts: 新青石村 is not 青石村.
+  function namedIn(text) {
+    var left = fold(text), taken = "";
+    return neighbours.filter(function (village) {
+      if (village.folded !== taken && left.indexOf(village.folded) < 0) return false;
+      left = left.split(taken = village.folded).join("|");
+      return village.name !== ownName;
+    }).slice(0, FEW);
+  }
+
+  // Asked about `others`, this village's records answer only where they name one of them.
+  function keepAbout(others, found) {
+    function names(texts) {
+      var all = fold(texts.join("|"));
+      return others.some(function (village) { return all.indexOf(village.folded) >= 0; });
+    }
+    found.hits = found.hits.filter(function (hit) { return names([hit.title, hit.note, hit.line]); });
+    found.offers = found.offers.filter(function (offer) { return names(offer.asked); });
+  }
+
+  function wayTo(village, text) {
+    var box = make("section", "card"), facts = { own: ownName, other: village.name };
+    box.dataset.elsewhere = "";
+    make("p", "", box, say(words.elsewhere, facts));
+    make("a", "btn on", make("p", "btns", box), say(words.askThere, facts)).href = "../../" + village.slug + "/search/" + hashOf(text);
+    return box;
+  }
+
   // A village's reply: the computed answers, or the rows that have every word, or else whom to ask and the nearest pages.
   function reply() {
     var text = input.value.trim(), isReady = ranking && !(needsTraditional(text) && !isTraditional && traditional !== false);
     var found = text && isReady ? ranking.ask(text, cunwuToday()) : { cards: [], offers: [], hits: [] }, cards = found.cards;
+    var others = namedIn(text);
+    if (others.length) keepAbout(others, found);
     if (ranking && !isReady) loadTraditional().then(reply);
     hits = found.hits.filter(function (hit) { return hit.isTop || !cards.some(function (answer) { return hit.url === "../" + answer.url; }); });
     shown = 0;
@@ -166,7 +196,7 @@
     count.className = "search-count" + (isUnanswered ? " note ask" : isOver ? " sr" : "");
     var above = cards.map(function (answer) { return drawing.cardOf(answer); }).concat(cards.length ? found.open.map(function (part) { return make("p", "note", null, say(words.open, { question: part })); }) : []);
     if (found.offers.length) above.push(drawing.offersOf(found.offers, onOfferedCard));
-    above.forEach(function (element) { drawn.push(count.parentNode.insertBefore(element, count)); });
+    others.map(function (village) { return wayTo(village, text); }).concat(above).forEach(function (element) { drawn.push(count.parentNode.insertBefore(element, count)); });
     if (hits.length) drawn.push(list.parentNode.insertBefore(make("h2", "", null, cards.length ? words.also : isAnswered ? words.recorded : words.nearest), list));
     if (isOver && isAnswered && hits.length && !cards.length) drawn.push(list.parentNode.insertBefore(make("p", "sub", null, words.unsure), list));
     if (whom) {
@@ -216,9 +246,10 @@
     return found && last < found[0].length && !/\t[^\t]+ -?[\d,.]+(?: 元)?(?:\t|$)/.test(text.slice(found[0].length)) ? found[0] : text;
   }
 
-  function tidy(element) { // cells stand apart on the result as well
+  // Cells stand apart on the result as well. A row's day loses its year only if that is the `year` of its record.
+  function tidy(element, year) {
     var first = element.firstChild;
-    if (first.nodeType === 3) {
+    if (first.nodeType === 3 && first.data.slice(0, 4) === year) {
       first.data = first.data.replace(/^\d{4}-(\d\d)-(\d\d)(?=\t)/, function (_, month, day) { return say(words.day, { month: Number(month), day: Number(day) }); });
     }
     element.childNodes.forEach(function (node) {
@@ -239,7 +270,7 @@
       else box.append(hit.title);
       if (hit.note || hit.office) make("small", "", box, [hit.office, hit.note].filter(Boolean).join(" · "));
       // Blanks are no part of a folded line, so the marks stay where they are when its empty cells are cut off.
-      if (hit.line !== undefined) tidy(marked(sentenceOf(hit.line.trim(), hit.marks), hit.marks, link.appendChild(document.createElement("span"))));
+      if (hit.line !== undefined) tidy(marked(sentenceOf(hit.line.trim(), hit.marks), hit.marks, link.appendChild(document.createElement("span"))), hit.year);
     }
     list.append(pieces);
     more.hidden = shown >= hits.length;
@@ -300,11 +331,21 @@
     return !part.township ? [] : get("answers.json", "../" + part.township + "search/").catch(function () { return []; });
   }
 
+  // All names at once, so that no request tells which one was asked about.
+  function loadNeighbours() {
+    return get("../../search/neighbours.json").then(function (found) {
+      neighbours = found.map(function (one) { return { slug: one[0], name: one[1], folded: fold(one[1]) }; });
+      neighbours.sort(function (one, other) { return other.folded.length - one.folded.length || one.folded.localeCompare(other.folded); });
+      if (ranking) reply();
+    }, function (error) { failed = failed || !error.isAbsent; });
+  }
+
   function loadVillage() {
-    var own = get("0.json");
+    var own = get("0.json"), names = loadNeighbours();
     var isSimplified = !/Hant/.test(document.documentElement.lang);
     var scripts = [loadScript(script.dataset.question), loadScript(script.dataset.ranking), loadScript(script.dataset.cards), script.dataset.totals && loadScript(script.dataset.totals), isSimplified || loadTraditional()];
     return Promise.all([get("../../search/words.json"), own, loadTold(""), get("answers.json", "").catch(unlessAbsent), own.then(loadStandards), own.then(loadTownship)].concat(scripts)).then(function (got) {
+      ownName = got[1].name;
       drawing = cunwuCards(words, say, make);
       ranking = cunwuRanking(got[0], got[1].name, plain, self.cunwuTotals && cunwuTotals(got[0], say));
       ranking.add(got[1], "../", "", got[2]);
@@ -312,7 +353,7 @@
       // The first answer waits neither for the offices' records nor for older rows.
       rest = got[1].more + 1;
       reply();
-      return Promise.all((got[1].offices || []).map(loadOffice));
+      return Promise.all((got[1].offices || []).map(loadOffice).concat(names));
     }).then(function (offices) {
       offices.filter(Boolean).forEach(function (office) { ranking.add.apply(null, office); });
       rest -= 1;
@@ -440,9 +481,13 @@
     if (isCounty) tell(asked());
   }
 
+  function hashOf(question) {
+    var text = question.replace(/[\ud800-\udbff][\udc00-\udfff]|[\ud800-\udfff]/g, function (mark) { return mark.length > 1 ? mark : ""; });
+    return text ? "#q=" + encodeURIComponent(text) : "";
+  }
+
   function remember() {
-    var text = input.value.trim().replace(/[\ud800-\udbff][\udc00-\udfff]|[\ud800-\udfff]/g, function (mark) { return mark.length > 1 ? mark : ""; });
-    history.replaceState(null, "", location.pathname + (text ? "#q=" + encodeURIComponent(text) : ""));
+    history.replaceState(null, "", location.pathname + hashOf(input.value.trim()));
   }
 
   input.addEventListener("focus", load);

@@ -127,7 +127,8 @@ self.cunwuTotals = function (tables, say) {
 
   function answerOf(pieces, asked, span) {
     var all = having(span.entries, pieces), side = asked !== null ? asked : Number(2 * on(all, SPENDING).length >= all.length), own = on(all, side), others = on(all, 1 - side);
-    var quoted = pieces.map(function (piece) { return say(words.quoted, { word: piece }); }).join(words.and);
+    function isNeeded(piece, n) { return pieces.indexOf(piece) === n && !pieces.some(function (other) { return other !== piece && standsIn(other, piece); }); }
+    var quoted = pieces.filter(isNeeded).map(function (piece) { return say(words.quoted, { word: piece }); }).join(words.and);
     function facts(entries) { return { span: span.title, words: quoted, side: entries[0].side ? words.spending : words.income, count: entries.length, amount: yuan(entries) }; }
     function remark(wording, entries) { return entries.length ? [say(wording, facts(entries))] : []; }
     // A question without a year may mean them all.
