@@ -51,11 +51,12 @@ def test_land_compensation_tells_the_events_of_every_year(county: SmallCounty):
     put(county, "land_compensation/2025-10-09", row(600))
     put(county, "land_compensation/2026-09-10", row(40))
 
-    lead, kind = item_answers(county.book(), "land_compensation")
+    lead, kind, household = item_answers(county.book(), "land_compensation")
 
     assert lead.value is None and lead.sentence.startswith("2025 至 2026 年有 2 次记录")
     assert "2025 年 10 月 9 日记的是收到征地补偿 600 元" in lead.sentence
     assert kind.heading == "土地补偿费（只算这一次）"
+    assert "分到户的有 1 项，共 40 元" in household.sentence
 
 
 def test_relief_money_in_two_units_is_added_up_in_yuan(county: SmallCounty):
