@@ -37,6 +37,7 @@ disclosure:
       where: {计算单位: [月, 年]}
       say: "按月、按年领的报酬共发 {发放金额:sum}。"
       also:
+        - {where: {计算单位: [月, 年]}, say: "不论是不是村干部都算在里面：{岗位:list}。"}
         - {over: year, where: {计算单位: [月, 年]}, say: "共发 {发放金额:sum}。"}
       remark: 按工、按次等算的补贴不在里面。
       heading: 按月、按年领的报酬

@@ -68,6 +68,12 @@ CASES = [
         VOTES,
         "没有找到",
     ),
+    (
+        NoMeetingNamed,
+        paid(27400) | meeting("2026-06-20", "村务", "同意购买健身器材。", members=90),
+        "应到 90 人，实到 39 人，记录未显示三分之二以上到会",
+        "一半",
+    ),
     (UnpaidRent, OWED | defeated("同意四组果园承包费缓交至年底。"), VOTES, "没有找到"),
     (NoMeetingNamed, paid(27400) | said("同意购买健身器材。", "2024-01-20"), "早了 730 天以上", "没有找到"),
     (LetWithoutContract, ENDED, "已经到期或终止", "没有找到"),

@@ -115,3 +115,9 @@ def test_a_wrong_declaration_is_one_set_up_error(
 
     assert f"{name}.yaml" in str(error.value)
     assert key in str(error.value)
+
+
+def test_a_new_year_s_standards_name_what_only_the_last_year_has(county: SmallCounty):
+    text = county_page(county, _2025=OLD, _2026=OLD.replace("地力补贴", "种粮补贴")).text
+
+    assert "只在 2025年的表里的" in text and "2026年的表里没有：地力补贴。" in text

@@ -35,9 +35,9 @@ def document(name: str, cells: Cells) -> dict[str, str]:
     return {f"{name}.yaml": "\n".join(lines) + "\n"}
 
 
-def meeting(day: str, topic: str, resolution: str, yes: int = 36) -> dict[str, str]:
+def meeting(day: str, topic: str, resolution: str, yes: int = 36, members: int = 42) -> dict[str, str]:
     """Return a meeting at which ``yes`` of 39 voted for ``resolution``."""
-    vote = {"会议": "村民代表会议", "日期": day, "应到": 42, "实到": 39, "同意": yes}
+    vote = {"会议": "村民代表会议", "日期": day, "应到": members, "实到": 39, "同意": yes}
     vote |= {"反对": 38 - yes, "弃权": 1}
     head = {"议题": topic, "类别": "其他", "会议日": day, "公布日": day, "主持": "主任", "决议": resolution}
     return document(f"meeting/{day}", {**head, "表决": [vote]})

@@ -26,6 +26,8 @@ from generator._internal.checks.books.wording import (
     share_named,
     subject_of,
 )
+from generator._internal.checks.elections.quorum import SHORT_VOTES
+from generator._internal.model.finding import Finding
 from generator._internal.system.lazy_regex import lazy_regex
 
 _MEETING = accomplished(r"会议|大会|代表会|议事会|[民员组委事长]会(?!计)|会上|开会|决议|表决|四议")
@@ -272,6 +274,24 @@ def _is_within(days: Sequence[date], spans: Sequence[tuple[date, date]]) -> bool
 
 
 def has_failed(vote: Row) -> bool:
+    """Return whether a vote lacks a majority, or the quorum or the share that the law asks."""
+    return lacks_majority(vote) or bool(shortfalls(vote))
+
+
+def shortfalls(vote: Row) -> list[Finding]:
+    """Return the warnings that too few took part in ``vote`` or agreed; a document's last vote counts too."""
+    rows = [(vote.table, vote.index)]
+    if not vote.part and (votes := vote.resource.parts.get("表决")):
+        rows.append((votes, len(votes) - 1))
+    return [
+        one
+        for one in vote.resource.findings
+        if one.code in SHORT_VOTES
+        and any(one.place.line == table.line_of(index, one.place.column or "") for table, index in rows)
+    ]
+
+
+def lacks_majority(vote: Row) -> bool:
     """Return whether no more than half of those present were in favour."""
     yes, present = vote.number("同意" if vote.text("同意") else "赞成"), vote.number("实到")
     return yes is not None and present is not None and 2 * yes <= present

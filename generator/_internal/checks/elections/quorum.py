@@ -9,6 +9,17 @@ from generator._internal.config.catalogue.statutes import Article
 from generator._internal.messages import N_, _
 
 Keys = tuple[str, ...]
+# The warnings that too few took part in a vote, or were in favour.
+SHORT_VOTES = frozenset(
+    {
+        "majority-attendance",
+        "majority-elected",
+        "majority-passed",
+        "majority-turnout",
+        "share-exceeded",
+        "share-reached",
+    }
+)
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,8 +13,10 @@ from generator._internal.checks.books.decisions import (
     Meeting,
     has_failed,
     is_in_time,
+    lacks_majority,
     limit_of,
     meetings_naming,
+    shortfalls,
 )
 from generator._internal.checks.books.readings import readings_of
 from generator._internal.checks.books.rows import Row
@@ -57,8 +59,10 @@ def _votes(vote: Row) -> str:
         for column in _COUNTS
         if vote.number(column) is not None
     )
-    if has_failed(vote):
+    if lacks_majority(vote):
         return _("表决时{counts}，同意的没有超过实到的一半。").format(counts=counts)
+    if short := shortfalls(vote):
+        return _("表决时{counts}。").format(counts=_("；").join(one.translated()[0] for one in short))
     return counts and _("表决时{counts}。").format(counts=counts)
 
 

@@ -37,6 +37,7 @@ from generator._internal.site.answers.remainders import (
 )
 from generator._internal.site.answers.remarks.caveats import (
     BACK_PAY,
+    About,
     RowNote,
     can_compare,
     is_complete,
@@ -50,7 +51,7 @@ from generator._internal.site.answers.remarks.group_rates import as_average, ave
 from generator._internal.site.answers.remarks.in_force import shared_standing, standing_remarks
 from generator._internal.site.answers.remarks.later_meetings import meeting_remarks
 from generator._internal.site.answers.remarks.later_notices import deadline_remarks, lapse_of
-from generator._internal.site.answers.remarks.other_arrears import other_arrears
+from generator._internal.site.answers.remarks.other_arrears import other_arrears, overpaid_rows
 from generator._internal.site.answers.remarks.other_records import other_records, record_name, some_of
 from generator._internal.site.answers.remarks.other_rows import (
     earlier_others,
@@ -59,6 +60,7 @@ from generator._internal.site.answers.remarks.other_rows import (
     other_kinds,
     rate_doubts,
     told_apart,
+    unpaid_periods,
     without_year,
 )
 from generator._internal.site.answers.remarks.repeats import (
@@ -107,7 +109,8 @@ class DeclaredAnswer:
         self._key: Any = ALL
         self._remarks: list[str] = []
         self._is_about_year = False
-        self._shares = self._back_pay = self._about = ""
+        self._shares = self._back_pay = ""
+        self._about = About()
         self._counted: dict[tuple[int, int], RowNote | None] = {}
         self._average = averaged_column(resource)
         self._due = due_columns(resource.item.schema)
@@ -139,7 +142,7 @@ class DeclaredAnswer:
 
     def _answer(self, key: Any) -> Answer | None:
         rule, resource, first = self._rule, self._resource, self._rule.sentences[0]
-        self._key, self._about = key, str(key) if self._is_by_name else ""
+        self._key, self._about = key, About(rule.each, key, str(key) if self._is_by_name else "")
         self._remarks = [*self._other_files, *remarks_on(self._village, self._tables, about=self._about)]
         self._shares, self._back_pay, self._counted = "", "", {}
         rows = self._chosen(resource, first.rows)
@@ -177,6 +180,7 @@ class DeclaredAnswer:
             self._remarks += other_kinds(first.rows, table, resource.period.end.year)
         self._remarks += standing_remarks(self._village, resource, first, rows, sentence)
         self._remarks += other_arrears(self._village, resource, rule, rows)
+        self._remarks += overpaid_rows(resource, rule, rows)
         self._remarks += meeting_remarks(self._village, resource)
         self._remarks += other_events(self._village, resource)
         self._remarks += other_records(self._village, resource, rule)
@@ -370,13 +374,14 @@ class DeclaredAnswer:
         notes = (self._rows.notes[id(table)].get(index) for table, index in rows.rows)
         found = BACK_PAY.search(" ".join(note.text for note in notes if note))
         self._back_pay = found[0] if found else ""
-        earlier = (
+        earlier = [
             (one.period, self._chosen(one, replace(choice, number="")))
             for one in (*previous(self._village, resource), *reversed(self._rows.year(resource)))
             if one.period < resource.period
             and all(map(self._rows.is_comparable, files_of(self._village, one)))
-        )
-        return rate_doubts(rows, column, self._back_pay, earlier)
+        ]
+        doubts = rate_doubts(rows, column, self._back_pay, earlier)
+        return [*doubts, *unpaid_periods(earlier, resource.period.end.year)]
 
     def _with_span(self, text: str, choice: RowChoice) -> str:
         is_record = self._rule.time == "record" and not choice.is_over_year

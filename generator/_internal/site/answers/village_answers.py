@@ -299,8 +299,9 @@ def _of_village(village_data: VillageData) -> Iterator[Answer]:
         yield from (one._replace(url=url) for one in now) if item.is_private else now
         if item.is_ledger:
             yield from _earlier_ledgers(village_data, item.name)
-        elif item.cadence == "event" and not item.is_private:
-            yield from _earlier_events(village_data, item.name, now)
+        elif item.cadence == "event":
+            earlier = _earlier_events(village_data, item.name, now)
+            yield from (one._replace(url=url) for one in earlier) if item.is_private else earlier
         elif now and not item.is_private:
             yield from _earlier_yearly(village_data, item.name, now)
             if item.entitlement is not None and item.entitlement.per_share:
@@ -354,7 +355,7 @@ def _earlier_events(village_data: VillageData, item_name: str, now: list[Answer]
     current = {resource.path for resource in _current(village_data, item_name)}
     for resource in reversed(village_data.items.get(item_name, ())[-_EVENTS:]):
         for answer in _still_true(village_data, resource) if resource.path not in current else ():
-            if answer.name != ROWS and answer.asked[0] not in questions:
+            if answer.name not in (ROWS, CLOSED) and answer.asked[0] not in questions:
                 asked = tuple(question for question in answer.asked if question not in questions)
                 questions.update(asked)
                 yield answer._replace(name=f"{answer.name}@{resource.stem}", asked=asked)

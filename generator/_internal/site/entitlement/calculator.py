@@ -12,7 +12,7 @@ from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.site import File
 from generator._internal.site.answers.remarks.later_notices import later_notices
-from generator._internal.site.entitlement.standards import StandardsCard, standards_cards
+from generator._internal.site.entitlement.standards import StandardsCard, dropped_cards, standards_cards
 from generator._internal.site.mkdocs.theme_folder import PACKAGE_THEME, compact, with_digest
 from generator._internal.site.village_data import VillageData
 
@@ -37,7 +37,7 @@ def calculator_of(village_data: VillageData, *resources: Resource) -> Calculator
     """Return the calculator for the standards in ``resources``."""
     rules = ((resource, resource.item.entitlement) for resource in resources)
     cards = (card for one, rule in rules if rule for card in standards_cards(village_data, one, rule))
-    return CalculatorView(tuple(cards), calculator_script().path)
+    return CalculatorView((*cards, *dropped_cards(village_data, resources)), calculator_script().path)
 
 
 def period_calculator(village_data: VillageData, resource: Resource) -> CalculatorView | None:

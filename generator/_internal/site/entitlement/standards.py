@@ -5,18 +5,20 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
+from functools import reduce
 from typing import Any, NamedTuple
 
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.item import EntitlementRule
 from generator._internal.model.resource import Resource
+from generator._internal.site.answers.remarks.caveats import remarks_on
 from generator._internal.site.answers.remarks.group_rates import group_average, group_rates
 from generator._internal.site.answers.remarks.later_notices import deadline_remarks
-from generator._internal.site.answers.time_spans import document_name
+from generator._internal.site.answers.time_spans import document_name, files_of
 from generator._internal.site.parts.facts import facts_of
 from generator._internal.site.parts.links import ListLink
-from generator._internal.site.parts.number_text import YUAN, day, exact_amount, in_unit
+from generator._internal.site.parts.number_text import YUAN, day, exact_amount, in_unit, join_sentences
 from generator._internal.site.village_data import VillageData
 
 SHARES, AGE, AREA, LISTED = "shares", "age", "area", ""
@@ -53,7 +55,7 @@ class StandardsCard(NamedTuple):
     """The schemes for which the same number is typed; those of ``kind`` LISTED are not calculated.
 
     ``label`` asks for the number and ``wrong`` refuses it. ``warning`` says that the table is of another
-    year or held back, or that a notice may have moved its day.
+    year or held back, that a notice may have moved its day, or what else speaks against it.
     """
 
     anchor: str
@@ -72,8 +74,7 @@ def standards_cards(
     """Yield the cards of a resource as its item's ``rule`` reads it."""
     table = village_data.tables.get(resource.path)
     anchor, name = f"{resource.item.name}-{resource.stem}", translate_term(rule.title or resource.item.title)
-    title = _("{village} {title}").format(village=village_data.village.name, title=resource.title)
-    source = ListLink(title, "", None, village_data.resource_url(resource))
+    source = _source(village_data, resource)
     if table is None:
         held = _("{title}待更正，更正前不公布数字").format(title=resource.title)
         yield StandardsCard(anchor, LISTED, name, "", "", held, (), source)
@@ -81,6 +82,7 @@ def standards_cards(
     records = [record for record in table.records() if record[rule.rate] is not None]
     warning = _other_year(resource, records, village_data.now("year").start)
     warning = warning or "".join(deadline_remarks(village_data, resource))
+    warning = reduce(join_sentences, remarks_on(village_data, [resource]), warning).strip()
     own_name = document_name(village_data, resource)
     for kind, (heading, label, wrong) in _wording(resource, rule, records, name, own_name).items():
         chosen = [record for record in records if _kind_of(resource, rule, record) == kind]
@@ -89,6 +91,49 @@ def standards_cards(
             yield StandardsCard(
                 f"{anchor}-{kind or 'other'}", kind, heading, label, wrong, warning, schemes, source
             )
+
+
+def dropped_cards(village_data: VillageData, resources: Sequence[Resource]) -> Iterator[StandardsCard]:
+    """Yield a card on the schemes and ages that the table before those of ``resources`` has and they lack."""
+    for resource in {one.item.name: one for one in resources}.values():
+        rule, lead = resource.item.entitlement, resource.item.schema.name_of("lead")
+        tables = [village_data.tables.get(one.path) for one in files_of(village_data, resource)]
+        if rule is None or rule.per_share or not lead or None in tables:
+            continue
+        now = [record for table in tables if table is not None for record in table.records()]
+        series = village_data.items[resource.item.name]
+        last = max((one.period for one in series if one.period < resource.period), default=None)
+        for before in (one for one in series if one.period == last and one.path in village_data.tables):
+            gone = (_gone(rule, lead, old, now) for old in village_data.tables[before.path].records())
+            if names := list(dict.fromkeys(filter(None, gone))):
+                warning = _("{period}的表里没有：{names}。现在还有没有、是多少，要问村委会或者乡镇。").format(
+                    period=resource.period.title, names=_("、").join(names)
+                )
+                title = _("只在 {period}的表里的").format(period=before.period.title)
+                source = _source(village_data, before)
+                yield StandardsCard(
+                    f"{before.item.name}-{before.stem}", LISTED, title, "", "", warning, (), source
+                )
+
+
+def _gone(rule: EntitlementRule, lead: str, old: _Record, now: Sequence[_Record]) -> str:
+    """Return the name of an earlier rate if ``now`` lacks its scheme or its first age; else ""."""
+    name, age = str(old.get(lead) or ""), old.get(rule.age_from)
+    same = [one for one in now if one.get(lead) == old.get(lead)]
+    if not same:
+        return name
+    if age is None or any(
+        (one.get(rule.age_from) or 0) <= age <= (one.get(rule.age_to) or age) for one in same
+    ):
+        return ""
+    return _("{name}（{unit}）").format(
+        name=name, unit=old.get(rule.who) or _("{number} 周岁").format(number=age)
+    )
+
+
+def _source(village_data: VillageData, resource: Resource) -> ListLink:
+    title = _("{village} {title}").format(village=village_data.village.name, title=resource.title)
+    return ListLink(title, "", None, village_data.resource_url(resource))
 
 
 def _wording(

@@ -9,6 +9,7 @@ from generator._internal.site.answers.ledger_answers import ledgers_of_year, yea
 from generator._internal.site.answers.time_spans import year_gaps
 from generator._internal.site.search.search_text import cell_roles
 from generator._internal.site.village_data import VillageData
+from generator._internal.site.year.entry_remarks import PASSING
 from generator._internal.site.year.passing_money import entries_in, money_of
 
 _FIRST_CELLS = ["date", "lead", "income", "expense"]
@@ -18,12 +19,14 @@ _FEN = 100
 def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] | None:
     """Return the ledgers behind the answer on a ``year``; None if their lines do not begin alike.
 
-    Each of ``pages`` has its address, the cell of its entity, the rows that are no income or spending, and
-    those that may have been given back. The page adds nothing up unless all its rows give ``fen``.
+    Each of ``pages`` has its address, the cell of its entity, the rows that are no income or spending, those
+    that may have been given back, and by row the kind of money that only passes, such as a loan.
+    The page adds nothing up unless all its rows give ``fen``.
     ``gaps`` is the remark on months without a ledger, ``others`` are the other years that have one.
     """
     counted, held = ledgers_of_year(village_data, year.item, year.end.year)
-    refunded = {place for refund in money_of(village_data, year.item).refunds for place in refund.shares}
+    kinds, refunds = money_of(village_data, year.item)
+    refunded = {place for refund in refunds for place in refund.shares}
     pages, sums = [], [ZERO, ZERO]
     for resource in counted:
         table = village_data.tables.get(resource.path)
@@ -40,6 +43,7 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
                 roles.index("entity") if "entity" in roles else -1,
                 sorted(skipped),
                 sorted(row for path, row in refunded if path == resource.path),
+                {str(row): _(kind) for (path, row), kind in kinds.items() if kind and path == resource.path},
             )
         )
     years = {resource.period.end.year for resource in village_data.items[year.item]}
@@ -68,6 +72,8 @@ def _total_words() -> dict[str, str]:
             "其中 {count} 笔后来可能有冲销或退回；记在另一栏、别的月份，或者摘要不这样写的，没有减去。"
         ),
         "refundedToo": _("别处如果还记着冲销或退回，没有减去。"),
+        "passingIn": _(PASSING[0]),
+        "passingOut": _(PASSING[1]),
         "otherYear": _("{span}的账不在内，那里这样写的{side}另有 {count} 笔、{amount}。"),
         "otherYears": _("{years} 年的账不在内。"),
         "shares": _("{total}里，{parts}。"),

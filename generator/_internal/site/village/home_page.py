@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from decimal import Decimal
@@ -58,6 +58,7 @@ _CATEGORY_ICONS = {
     "assets": "field", "services": "stamp", "supervision": "find", "community": "people", "affairs": "bell",
 }  # fmt: skip
 # A date is announced two weeks ahead; a start date stays for one week after.
+_DAYS_IN_VIEW = 3
 _NOTICE_BEFORE, _NOTICE_AFTER = timedelta(days=14), timedelta(days=7)
 # This many corrections and overdue periods are named; a last line counts the others.
 _MAX_NAMED = 3
@@ -79,6 +80,8 @@ class HomeDay(NamedTuple):
 
     line: ListLink
     hint: str
+    # False for a notice that stands beside a date, under the day on which it was posted.
+    has_day: bool = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,6 +123,8 @@ class HomeView:
     reply: ReplyNote | None = None
     money: HomeMoney | None = None
     days: tuple[HomeDay, ...] = ()
+    # How many of ``days`` stand outside the fold.
+    days_in_view: int = _DAYS_IN_VIEW
     questions: tuple[ListLink, ...] = ()
     shortcuts: tuple[MenuEntry, ...] = ()
     projects: tuple[ListLink, ...] = ()
@@ -193,7 +198,8 @@ def home_view(
         and not checked_village.package.publications,
         names_missing=not cards and not held_back and not _has_overdue(village_data),
         money=money,
-        days=_days(village_data),
+        days=(days := _days(village_data)),
+        days_in_view=_in_view(village_data, days),
         questions=tuple(example_questions(village_data)),
         shortcuts=tuple(_shortcuts(village_data, has_money=money is not None)),
         projects=item_things(village_data, "projects")[:_MAX_NAMED],
@@ -454,6 +460,14 @@ def _days(village_data: VillageData) -> tuple[HomeDay, ...]:
     return tuple(days.values())
 
 
+def _in_view(village_data: VillageData, days: Sequence[HomeDay]) -> int:
+    """Return how many lines it takes to show the nearest coming days. A single line is never folded."""
+    dated = sorted((one.line.day, at) for at, one in enumerate(days, 1) if one.has_day and one.line.day)
+    coming = [at for day, at in dated if len(days) > _DAYS_IN_VIEW + 1 and not village_data.is_past(day)]
+    count = max([_DAYS_IN_VIEW, *coming[:_DAYS_IN_VIEW]])
+    return count + 1 if len(days) == count + 1 else count
+
+
 def _new_notices(village_data: VillageData, resource: Resource, reminder: HomeDay) -> Iterator[HomeDay]:
     """Yield the notices of the last days that follow ``resource``, whatever they say."""
     for notice in notices_since(village_data, resource):
@@ -466,7 +480,7 @@ def _without_day(village_data: VillageData, notice: Resource, title: str, remind
     """Return a notice that stands beside a reminder. Its own date is no day to remember or to pass on."""
     posted, url = notice.period.start, village_data.resource_url(notice)
     line = ListLink(title, _("另有通知"), None, url, posted, reminder.line.last)
-    return HomeDay(line, _("{day}的通知").format(day=_near_day(village_data, posted)))
+    return HomeDay(line, _("{day}的通知").format(day=_near_day(village_data, posted)), has_day=False)
 
 
 def _later_days(village_data: VillageData, resource: Resource, reminder: HomeDay) -> Iterator[HomeDay]:

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from generator._internal.checks.arithmetic.sides import categories_of
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
@@ -32,6 +32,10 @@ from generator._internal.site.year.passing_money import (
 )
 
 SIDES = ("income", "expense")
+PASSING = (
+    N_("从摘要看，收入里有{parts}，不一定是村里挣的。"),
+    N_("从摘要看，支出里有{parts}，不一定是村里用掉的。"),
+)
 # A part of a total is large from this share and this many 元 on.
 _LARGE_SHARE, _LARGE_SUM = Decimal("0.2"), Decimal(1_000)
 
@@ -144,12 +148,7 @@ def _passing_remarks(entries: Iterable[_Entry], *, is_income: bool) -> Iterator[
         if entry.kind:
             sums[entry.kind] += entry.amount
     if parts := [f"{_(kind)} {number(value, YUAN).text}" for kind, value in sums.items() if value > 0]:
-        wording = (
-            _("从摘要看，收入里有{parts}，不一定是村里挣的。")
-            if is_income
-            else _("从摘要看，支出里有{parts}，不一定是村里用掉的。")
-        )
-        yield wording.format(parts=_("、").join(parts))
+        yield _(PASSING[not is_income]).format(parts=_("、").join(parts))
 
 
 def _refund_remarks(

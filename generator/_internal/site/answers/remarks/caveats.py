@@ -19,6 +19,7 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 from generator._internal.site.answers.named_persons import lists_persons, names_somebody
 from generator._internal.site.answers.remarks.left_out_accounts import not_carried_remarks
+from generator._internal.site.answers.remarks.passed_on import Doubt, doubts_of, told
 from generator._internal.site.answers.remarks.repeats import like_labels, restate_each_other
 from generator._internal.site.answers.time_spans import files_by_period, files_of, months_of, months_text
 from generator._internal.site.parts.number_text import join_sentences
@@ -26,7 +27,7 @@ from generator._internal.site.village_data import VillageData
 
 _TOTAL = N_("表里有一行像是合计，可能算重了。")
 _OPENING = N_("有一笔期初余额，以前的表里没有。")
-# The warnings that bear on figures, each with its remark and whether rows may be missing.
+# The warnings that have a remark of their own, and whether rows may be missing. Others keep their words.
 _WARNINGS = {
     "total-suspected": (_TOTAL, False),
     "total-unlabelled": (_TOTAL, False),
@@ -36,6 +37,8 @@ _WARNINGS = {
     "category-opening": (N_("有一行写作结转，却可能算进了收支。"), False),
     "sequence-gap": (N_("表里的编号不连续，可能少了几行。"), True),
 }
+# ``not_carried_remarks`` tells of a missing balance.
+_SAID = {*_WARNINGS, "balance-missing"}
 # For so long an entity or a file that has gone is missed.
 _MEMORY = timedelta(days=366)
 _OTHER_NOTES = ("说明", "催收情况")
@@ -61,6 +64,17 @@ class RowNote(NamedTuple):
     is_personal: bool
 
 
+class About(NamedTuple):
+    """The rows of an answer: those with ``key`` in ``column``, or all. ``label`` is what they are called."""
+
+    column: str = ""
+    key: object = None
+    label: str = ""
+
+
+_ALL = About()
+
+
 class _Caveat(NamedTuple):
     """A remark; ``period`` is None if it names its table itself. ``labels`` are all that it concerns."""
 
@@ -71,9 +85,9 @@ class _Caveat(NamedTuple):
 
 
 def remarks_on(
-    village_data: VillageData, resources: Sequence[Resource], *, is_year: bool = False, about: str = ""
+    village_data: VillageData, resources: Sequence[Resource], *, is_year: bool = False, about: About = _ALL
 ) -> list[str]:
-    """Return the remarks on tables of one item, or on their rows called ``about``; a year's have months."""
+    """Return the remarks on tables of one item, or on some of their rows; a year's have months."""
     return [
         _("{row}：{request}").format(row=_named(own), request=text) if own and is_year else text
         for text, own in _periods_by_remark(village_data, resources, about).items()
@@ -81,7 +95,7 @@ def remarks_on(
 
 
 def with_earlier(
-    village_data: VillageData, remarks: Sequence[str], earlier: Sequence[Resource], about: str
+    village_data: VillageData, remarks: Sequence[str], earlier: Sequence[Resource], about: About
 ) -> list[str]:
     """Return ``remarks`` and those on a year's ``earlier`` tables; what holds for both is said once."""
     said = list(remarks)
@@ -95,13 +109,21 @@ def with_earlier(
 
 
 def _periods_by_remark(
-    village_data: VillageData, resources: Sequence[Resource], about: str
+    village_data: VillageData, resources: Sequence[Resource], about: About
 ) -> dict[str, set[Period]]:
     periods: dict[str, set[Period]] = {}
+    doubts = [one for one in _doubts(resources) if one.concerns(about.column, about.key)]
+    for resource, text in told(doubts) if doubts else ():
+        periods.setdefault(text, set()).add(resource.period)
+    label = about.label
     for period, text, _may_hide_rows, labels in _caveats(village_data, resources):
-        if not (about and labels) or about in labels or about in like_labels({about, *labels}):
+        if not (label and labels) or label in labels or label in like_labels({label, *labels}):
             periods.setdefault(text, set()).update([period] if period else [])
     return periods
+
+
+def _doubts(resources: Sequence[Resource]) -> list[Doubt]:
+    return [doubt for one in resources if one.findings for doubt in doubts_of(one, _SAID)]
 
 
 def is_complete(village_data: VillageData, resources: Sequence[Resource]) -> bool:
@@ -114,7 +136,7 @@ def is_complete(village_data: VillageData, resources: Sequence[Resource]) -> boo
 def can_compare(village_data: VillageData, now: Sequence[Resource], before: Sequence[Resource]) -> bool:
     """Return whether the tables of two periods are whole, beyond doubt, and of the same entities."""
     return entities_of(now) == entities_of(before) and all(
-        own and is_complete(village_data, own) and not any(_caveats(village_data, own))
+        own and is_complete(village_data, own) and not any(_caveats(village_data, own)) and not _doubts(own)
         for own in (now, before)
     )
 

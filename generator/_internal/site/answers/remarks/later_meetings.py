@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from generator._internal.checks.elections.quorum import SHORT_VOTES
 from generator._internal.messages import _
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.named_persons import names_somebody
@@ -40,8 +41,11 @@ def later_meetings(village_data: VillageData, resource: Resource) -> list[Resour
 
 
 def meeting_notes(village_data: VillageData, resource: Resource) -> list[str]:
-    """Return the words that stand below a decision's title in a list, if there are ``later_meetings``."""
-    return [_("后来又开过会，决定可能变了")] if later_meetings(village_data, resource) else []
+    """Return the words that stand below a decision's title in a list, if it may not hold."""
+    notes = [_("后来又开过会，决定可能变了")] if later_meetings(village_data, resource) else []
+    if resource.path in village_data.tables and any(one.code in SHORT_VOTES for one in resource.findings):
+        notes.insert(0, _("有表决的人数或票数不够"))
+    return notes
 
 
 def meeting_remarks(village_data: VillageData, resource: Resource) -> Iterator[str]:

@@ -1,15 +1,17 @@
-"""Finds what is still owed under another contract on the same thing, or one that a table has dropped."""
+"""Finds what is still owed under another contract on the same thing, a dropped one, or behind an excess."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from generator._internal.checks.arithmetic.row_arithmetic import Sums
 from generator._internal.messages import _, translate_term
 from generator._internal.model.answer_rule import AnswerRule, pieces_of
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.figures import Rows, number
 from generator._internal.site.answers.remainders import due_columns, with_remainders
+from generator._internal.site.answers.remarks.other_records import some_of
 from generator._internal.site.answers.remarks.repeats import like_labels
 from generator._internal.site.village_data import VillageData
 
@@ -45,6 +47,32 @@ def other_arrears(
     yield from (one.remark for one in others[:_MOST_NAMED])
     if rest := others[_MOST_NAMED:]:
         yield _("这样没有结清的还有 {count} 条。").format(count=len(rest))
+
+
+def overpaid_rows(resource: Resource, rule: AnswerRule, rows: Rows) -> Iterator[str]:
+    """Yield a remark if a sum of what is paid has one thing's excess, which hides what others may lack."""
+    lead, balance = rows.schema.name_of("lead"), rows.schema.name_of("balance")
+    if len(rows.rows) < 2 or resource.item.things is None or not lead:
+        return
+    summed = {name for one in rule.sentences for _w, name, form in pieces_of(one.say) if form == "sum"}
+    for sums in resource.item.rules(Sums):
+        if sums.is_ != balance or len(sums.of) != 1 or len(sums.less) != 1 or sums.less[0] not in summed:
+            continue
+        cells = list(zip(*map(rows.cells, (lead, *sums.of, *sums.less)), strict=True))
+        over = [(name, paid - due) for name, due, paid in cells if None not in (due, paid) and paid > due]
+        short = [name for name, due, paid in cells if due and (paid is None or paid < due)]
+        if over and short:
+            yield _("{rows}的{paid}比{due}多 {amount}，抵不了{others}的。").format(
+                rows=_quoted([name for name, _excess in over]),
+                paid=translate_term(sums.less[0]),
+                due=translate_term(sums.of[0]),
+                amount=number(sum(one for _name, one in over), rows.schema.field_named(sums.is_).unit).text,
+                others=_quoted(short),
+            )
+
+
+def _quoted(names: list[str]) -> str:
+    return some_of([_("「{label}」").format(label=name) for name in names])
 
 
 def _owed(village_data: VillageData, resource: Resource, column: str) -> list[_Owed]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -88,6 +88,13 @@ def rate_doubts(rows: Rows, column: str, back_pay: str, earlier: Iterable[tuple[
         if rates.isdisjoint(own.cells(column)) and (rate := figure_of(own, column, "list")):
             return [*doubts, _("{period}是 {rate}，标准不一样").format(period=period.title, rate=rate.text)]
     return doubts
+
+
+def unpaid_periods(earlier: Sequence[tuple[Period, Rows]], year: int) -> Iterator[str]:
+    """Yield the periods of ``year`` whose tables lack a post, which may be one for a season."""
+    paid = {period for period, own in earlier if own.rows}
+    if unpaid := sorted({period for period, _own in earlier if period.end.year == year} - paid):
+        yield _("{periods}的表里没有这样写的一项").format(periods=some_of([one.title for one in unpaid]))
 
 
 def other_kinds(choice: RowChoice, rows: Rows, year: int) -> Iterator[str]:

@@ -26,10 +26,13 @@ def notes_of(resource: Resource) -> tuple[str, ...]:
     masked = _(
         "为保护个人信息，这一份有的字已遮住（写作「某某」或「不公开」），下载的文件也一样；数目没有动。"
     )
-    return ((masked,) if resource.is_masked else ()) + tuple(
-        _("{where}{message}。").format(where=_where(resource, finding), message=finding.translated()[0])
-        for finding in public_warnings(resource)
-    )
+    notes = tuple(note_of(resource, finding) for finding in public_warnings(resource))
+    return (masked, *notes) if resource.is_masked else notes
+
+
+def note_of(resource: Resource, finding: Finding) -> str:
+    """Return one warning with its row."""
+    return _("{where}{message}。").format(where=_where(resource, finding), message=finding.translated()[0])
 
 
 def _where(resource: Resource, finding: Finding) -> str:

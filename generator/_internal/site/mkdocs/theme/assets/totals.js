@@ -50,7 +50,7 @@ self.cunwuTotals = function (tables, say) {
         if (own[2].indexOf(n) < 0) [INCOME, SPENDING].forEach(function (side) {
           var amount = / (-?[\d,.]+) 元$/.exec(cells[2 + side]), fen = amount ? Math.round(100 * amount[1].replace(/,/g, "")) : 0;
           sums[side] += fen;
-          if (fen) entries.push({ day: cells[0], label: cells[1], entity: cells[own[1]] || "", others: cells.slice(4), side: side, fen: fen, period: page.period, url: own[0] + "#r" + (n + 1), isRefunded: own[3].indexOf(n) >= 0 });
+          if (fen) entries.push({ day: cells[0], label: cells[1], entity: cells[own[1]] || "", others: cells.slice(4), side: side, fen: fen, period: page.period, url: own[0] + "#r" + (n + 1), isRefunded: own[3].indexOf(n) >= 0, kind: own[4][n] });
         });
       });
     });
@@ -143,15 +143,19 @@ self.cunwuTotals = function (tables, say) {
       return told.concat(untold.length ? say(words.otherYears, { years: untold.join(words.and) }) : []);
     }
     function isNegative(entry) { return entry.fen < 0; }
-    var entities = Array.from(new Set(own.map(function (entry) { return entry.entity; }))).map(function (entity) {
-      return entity + " " + yuan(own.filter(function (entry) { return entry.entity === entity; }));
-    });
+    function sumsBy(key) {
+      return Array.from(new Set(own.map(function (entry) { return entry[key]; }))).filter(Boolean).map(function (name) {
+        return name + " " + yuan(own.filter(function (entry) { return entry[key] === name; }));
+      });
+    }
+    var entities = sumsBy("entity"), passing = sumsBy("kind");
     var lines = own.slice(0, MOST_LINES).map(function (entry) { return [entry.label, yuan([entry]), entry.day + " " + entry.entity, entry.url]; });
     if (own.length > MOST_LINES) lines.push([say(words.rest, { count: own.length - MOST_LINES }), yuan(own.slice(MOST_LINES))]);
     return {
       asked: [say(words.totalAsked, facts(own))], sentence: say(words.total, facts(own)), span: say(words.totalShort, facts(own)),
       source: span.year.source, url: own[0].period === own[own.length - 1].period ? own[0].url : own[0].url.split("/")[0] + "/", lines: lines, out: side, "private": 1,
       remarks: [].concat(
+        passing.length ? say(side ? words.passingOut : words.passingIn, { parts: passing.join(words.and) }) : [],
         span.others ? otherYears() : [], remark(words.otherSide, others), remark(words.negative, own.filter(isNegative)),
         remark(own.some(isNegative) ? words.refundedToo : words.refunded, own.filter(function (entry) { return entry.isRefunded; })),
         entities.length > 1 ? say(words.shares, { total: yuan(own), parts: entities.join(words.comma) }) : [], span.remarks
