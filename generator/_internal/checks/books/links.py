@@ -68,6 +68,7 @@ _SIDE_COSTS = lazy_regex(f"{FEES}|误工|误餐|会议|验收费|维修|养护|�
 _BALANCE = lazy_regex("[尾余]款|进度款|结算款")
 _TOWN = lazy_regex(r"^\w{0,6}?[县镇乡村](?=\w{4})")
 _SEVERAL = lazy_regex("等|[户民]$")
+_MEMBERS = lazy_regex("全体|[成社]员|股[民东]|^补发?")
 _DAY = attrgetter("day")
 # How many entries that share a word or an amount are compared with one row.
 _MOST_CANDIDATES = 40
@@ -350,13 +351,16 @@ class _Linker:
         """Return whether the likely entries have the sum's amount, its name or party, and its category.
 
         None may be a part of a larger grant of another table; ``largest`` has each entry's. A link that is
-        topped up, or has an entry of mixed nature or from outside its time, is never strong.
+        topped up, has an entry of mixed nature or from outside its time, or whose entries disagree with
+        each other, is never strong.
         """
         stated, likely = link.stated, [entry for entry in link.entries if entry in link.likely]
         if link.mixed or link.outside or len(likely) < len(link.entries):
             return not (link.mixed or link.outside or likely)
         if not likely:
             return True
+        if len(likely) > 1 and not self._agree(stated, likely):
+            return False
         total = sum(entry.amount for entry in link.entries)
         whole = stated.row.number("收到") if stated.kind is kinds.COMPENSATION else None
         return any(one and abs(total - one) < 1 for one in (stated.amount, whole)) and all(
@@ -364,6 +368,17 @@ class _Linker:
             and (_has_name(stated, entry) or self._names_own_party(stated, entry))
             and largest.get(entry, stated).amount <= stated.amount
             for entry in likely
+        )
+
+    def _agree(self, stated: StatedSum, entries: Sequence[LedgerEntry]) -> bool:
+        """Return whether ``entries`` have one category and one party; 一组成员 and 二组成员 are one."""
+        parties = [self._payees[entry] for entry in entries if self._payees[entry]]
+        if stated.kind is kinds.DIVIDEND and len(parties) < len(entries):
+            # A dividend has no name to hold them against, so their words say whom they went to.
+            said = (stated.kind.words.sub("", _MEMBERS.sub("", _core(one.summary))) for one in entries)
+            parties += [] if len(own := set(said)) == 1 else own
+        return len({entry.category for entry in entries}) == 1 and all(
+            subject_of(one) == subject_of(parties[0]) or same_party(one, parties[0]) for one in parties
         )
 
     def _names_own_party(self, stated: StatedSum, entry: LedgerEntry) -> bool:

@@ -8,6 +8,7 @@ from decimal import Decimal
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.negation import affirmed
+from generator._internal.checks.books.phrases.named_fees import Fee, fees_in
 from generator._internal.checks.books.phrases.written_sums import parts_in
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.stated_sums import ZERO, Kind, StatedSum
@@ -35,6 +36,17 @@ _OTHER = {
     kinds.WORKS: lazy_regex(f"{_BESIDE_PRICE.pattern}|{_FEE}"),
     kinds.PAYABLE: _BESIDE_PRICE,
 }
+# The fees that are a kind's own money, beside those that are named by its words.
+_GRANTED = lazy_regex("经费$|贴息$|拨.*")
+_OWN_FEES = {
+    kinds.RENT: lazy_regex("[占使]用|租赁|发包|场地|摊位"),
+    kinds.COMPENSATION: lazy_regex("青苗|安置|补助|附着物|征用"),
+    kinds.GRANT: _GRANTED,
+    kinds.RUNNING_COSTS: _GRANTED,
+    kinds.GIFT: lazy_regex("(?:捐|赞助).*"),
+    kinds.WORKS: lazy_regex("材料|[人施]工|劳务|机械|安装|建设|运输?"),
+    kinds.LOAN: lazy_regex("(?:[预借]支|[暂预]借|垫|[借贷]款?(?:用于|[交缴付作给])).*"),
+}
 _SET_OFF = affirmed("抵|转[为作]|扣")
 _CLAUSE = lazy_regex(f"[及和与含、,;+]|{_SET_OFF.pattern}")
 _INCLUDED = lazy_regex(rf"(?:含|其中){WHEN}[^,;)\d]{{0,4}}(?:{_BESIDE})(\d+(?:\.\d+)?)元")
@@ -54,6 +66,12 @@ def is_other_nature(kind: Kind, entry: LedgerEntry, matter: str = "") -> bool:
 
 def other_nature(kind: Kind, entry: LedgerEntry, matter: str) -> str:
     """Return the word by which ``entry`` is of another nature than ``matter``; "" if it is not."""
+    fee, has_own = _other_fee(kind, entry, matter)
+    return side_money(kind, entry, matter) or ("" if has_own else fee)
+
+
+def side_money(kind: Kind, entry: LedgerEntry, matter: str) -> str:
+    """Return the word for a deposit or the like, if ``entry`` is only that and ``matter`` is not."""
     other, text = _OTHER.get(kind, _BESIDE_INCOME), plain(entry.summary)
     # The remark and the category speak only where the summary does not say what it is.
     said = other.findall(text if kind.words.search(text) else f"{text}/{entry.category}/{entry.remark[:6]}")
@@ -64,10 +82,40 @@ def other_nature(kind: Kind, entry: LedgerEntry, matter: str) -> str:
     return "" if has_both else word
 
 
+def _other_fee(kind: Kind, entry: LedgerEntry, matter: str) -> tuple[str, bool]:
+    """Return a summary's fee that is not the money of ``kind``, and whether that money is there too.
+
+    An entry in a category that is kept for the kind is taken at its category's word.
+    """
+    fees, clauses = fees_in(entry.summary)
+    if not fees or (entry.category in kind.categories and not entry.category.startswith("其他")):
+        return "", False
+    others = [fee.name for fee in fees if not _is_own(kind, fee, matter)]
+    has_own = len(others) < len(fees) or any(
+        one.endswith(("款", "金", "本息")) or _reaches(kind.words, one, len(one)) for one in clauses
+    )
+    return next(iter(others), ""), has_own
+
+
+def _is_own(kind: Kind, fee: Fee, matter: str) -> bool:
+    if fee.before[-2:] in matter or fee.name[1:] in matter:
+        return True
+    if kind in (kinds.PAYABLE, kinds.RECEIVABLE):
+        # Any fee may be owed, but 欠款诉讼费 only mentions the debt.
+        return not re.search("[欠尾]款..$", fee.before)
+    patterns = (kind.words, _OWN_FEES.get(kind, kind.words))
+    return any(_reaches(words, fee.before + fee.ending, len(fee.before)) for words in patterns)
+
+
+def _reaches(words: re.Pattern[str], text: str, end: int) -> bool:
+    return any(match.end() >= end for match in words.finditer(text))
+
+
 def is_mixed(stated: StatedSum, entry: LedgerEntry) -> bool:
     """Return whether ``entry`` says that it holds other money too, and not how much."""
     text = plain(entry.summary)
-    is_named = _names_other(stated, text) and not _SET_OFF.search(text) and "不含" not in text
+    fee, _has_own = _other_fee(stated.kind, entry, stated.name + stated.row.text("指定用途"))
+    is_named = bool(fee or _names_other(stated, text)) and not _SET_OFF.search(text) and "不含" not in text
     return is_named and not other_part(stated, entry)
 
 

@@ -10,6 +10,7 @@ from decimal import Decimal
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.links import Link
+from generator._internal.checks.books.other_money import is_other_nature
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -36,6 +37,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 _BORROWING = lazy_regex(
     r"贷款|借入|向[^，,；;]+借|收到?(?!回)[^还，,；;]*借款|还[^，,；;]*(?:借[款资]|[历往]年\w*欠|[旧陈]欠)"
 )
+_FOR_A_LOAN = lazy_regex(r"[借贷]款\w*[费税]")
 _OF_DEBTS = lazy_regex("[借贷欠垫]|本息")
 _REPAYING = lazy_regex("[还偿].*(?:[借贷欠垫]|本息)|欠款")
 _FREE_OF_INTEREST = lazy_regex("(?:[无免低]|不计)息|贴息(?=[借贷])")
@@ -254,6 +256,7 @@ class DebtDiffers(_Differs):
             tables = [r for r in books.resources("debts") if r.period.start <= entry.day <= r.period.end]
             text = _FREE_OF_INTEREST.sub("", entry.summary)
             is_loan = _BORROWING.search(text) and not re.search("(?<!信)息|[暂预]|备用金", text)
+            is_loan = is_loan and not (_FOR_A_LOAN.search(text) and is_other_nature(kinds.LOAN, entry))
             if tables and is_loan and entry.amount >= self.least and entry.category != "利息":
                 message = _("账上 {day} 有一笔 {amount} 元像是借款或还款，「{table}」里没有找到。").format(
                     day=entry.day, amount=money(entry.amount), table=tables[0].title

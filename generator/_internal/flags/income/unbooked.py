@@ -65,7 +65,11 @@ class Unbooked(RedFlag):
             "看不出是哪一期的，算进去，并列为没有比对。"
         )
         loose = _("和表里的对方（拨款单位除外）另有往来、对不上哪一行的，也列为没有比对。")
-        return super().stated_rule + reach + outside + loose
+        fees = _(
+            "摘要末尾是别的费、经费或税的（如会务费、担保费），只是提到了这件事，不算，记在这种钱专用的类别里的除外。"
+            "没有编号的几笔凑成一个数、类别或对方又不一样的，列为没有比对。"
+        )
+        return super().stated_rule + reach + outside + loose + fees
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each missing sum, however many tables state it."""
@@ -378,6 +382,7 @@ class FundNotBooked(Unbooked):
         "写着「直接付给施工队」的，要有工程表或会议记录印证，才不提出。救灾款物这样写、又已用掉大半的，"
         "列为没有比对。物资，和来源写着集体、其他的运转经费，不查。同一笔钱是指同一时期、少的数又相同；"
         "编号、日期和金额都相同的行也只算一次。捐款只查以元、万元计的。"
+        "财政的运转经费累计到账少于计划的，列为没有比对。"
     )
     why = N_("账外的钱没有人审核，怎么花的也不会公开。")
     innocent = N_("乡镇直接付给了施工单位或农户；记在了别的季度；摘要写的是另一个名称。")
@@ -392,6 +397,19 @@ class FundNotBooked(Unbooked):
         "assist_government",
     )
     sums = (kinds.GRANT, kinds.RUNNING_COSTS, kinds.GIFT)
+
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
+        """Yield the missing sums, and name the running costs of which less came than was planned."""
+        yield from super().find(books)
+        short: dict[tuple[str, str], tuple[Row, Decimal]] = {}
+        for row in books.rows("operating_funds"):
+            if row.text("来源") == "财政" and (planned := row.number("计划拨付")) is not None:
+                key = row.text("主体"), row.role("lead")
+                first, gap = short.pop(key, (row, kinds.ZERO))
+                if gap := gap + planned - (row.number("实际到账") or 0):
+                    short[key] = first, gap
+        reason = _("有的运转经费「实际到账」少于「计划拨付」，是还没有拨，还是拨了没有记，要问拨款单位。")
+        yield from self.unproved(books, reason, [one for one in short.values() if one[1] >= self.least])
 
 
 class ProjectPaymentNotBooked(Unbooked):

@@ -67,7 +67,7 @@ class LongCheapLease(RedFlag):
         "写了期限、租金的要和合同相符；没有写租金的，列为没有比对。已经到期、「状态」写着已终止的合同不查。"
         "到期是指在最新的合同表那一年以前到期。看不出期限的不查。没有写年租金的，"
         "用合同总额、单价或本年应收来算。有租金、而当时的会议记录不在这里的，列为没有比对。"
-        "按平方米写的折成亩，两条线都查。"
+        "按平方米写的折成亩，两条线都查。同一个人就同一个标的在一个月内签下、首尾相接的合同，期限合在一起算。"
     )
     why = N_("租金越低，越碰不到「大额合同要开会」的线，而集体几十年都收不回这块地。")
     innocent = N_(
@@ -116,9 +116,11 @@ class LongCheapLease(RedFlag):
                 per_mu=self.per_mu,
                 yearly=self.yearly,
             )
+            joined = _("同时签下、首尾相接的几份合同，期限是合在一起算的。") if lease.sequels else ""
+            message += joined
             is_unknown = state is DecisionState.UNKNOWN
             if is_unknown and lease.rent:
-                reason = _("「{name}」期限长、租金低，当时的会议记录不在这里，无法核对")
+                reason = joined + _("「{name}」期限长、租金低，当时的会议记录不在这里，无法核对")
                 yield self.not_compared(books, reason.format(name=lease.name), round(lease.rent, 2))
                 continue
             if is_unknown:
@@ -126,7 +128,7 @@ class LongCheapLease(RedFlag):
             else:
                 aside = undecided(books, lease.row, _about(books, lease), None, lease.day)
                 message += aside or _("没有找到决定它的会议。")
-            flag = self.flag([lease.row], None, message, is_likely=is_unknown)
+            flag = self.flag([lease.row, *lease.sequels], None, message, is_likely=is_unknown)
             yield ranked_by_area(flag, lease.area)
 
 

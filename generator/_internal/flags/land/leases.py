@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 
 from generator._internal.checks.books.newest_rows import newest_rows
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import plain
+from generator._internal.checks.books.wording import party_of, plain
 from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.messages import _
 from generator._internal.model.flag import Flag
@@ -25,18 +25,23 @@ _NO_TERM = lazy_regex("[第前头每满].{1,3}?年|(?<![十限期])一年")
 _ENDLESS = lazy_regex(r"长期|永久|无限期")
 ENDLESS = Decimal("Infinity")
 _STAND_IN_PER_MU = 300
+_CLOSE = timedelta(31)
 _IN_YEAR = {"年": 1, "季": 4}
 
 
 @dataclass(slots=True, eq=False)
 class Lease:
-    """A contract's newest row. ``area`` is in 亩 and ``rent`` for a year; None is what it does not say."""
+    """A contract's newest row. ``area`` is in 亩 and ``rent`` for a year; None is what it does not say.
+
+    Its ``years`` include those of its ``sequels``, which the same tenant signed with it.
+    """
 
     row: Row
     name: str
     years: Decimal | None
     area: Decimal | None
     rent: Decimal | None
+    sequels: tuple[Row, ...] = ()
 
     @property
     def day(self) -> date:
@@ -46,7 +51,24 @@ class Lease:
 
 def leases_of(books: Books) -> Sequence[Lease]:
     """Return each contract that the village has ever listed."""
-    return [_lease(row) for row in newest_rows(books, "contracts")]
+    leases = [lease_of(row) for row in newest_rows(books, "contracts")]
+    runs: dict[object, tuple[Lease, Lease]] = {}
+    for lease in sorted(leases, key=lambda one: one.row.day("开始日") or date.min):
+        key = plain(lease.name), party_of(lease.row.text("承包方"))
+        first, last = runs.get(key, (lease, lease))
+        if last is not lease and first.years and lease.years and _continues(first, last, lease):
+            first.years += lease.years
+            first.sequels = (*first.sequels, lease.row)
+            runs[key] = first, lease
+        else:
+            runs[key] = lease, lease
+    return leases
+
+
+def _continues(first: Lease, last: Lease, lease: Lease) -> bool:
+    """Return whether ``lease`` was signed with ``first``, and begins when ``last`` ends."""
+    end, start = last.row.day("到期日"), lease.row.day("开始日")
+    return bool(end and start and max(abs(start - end), abs(lease.day - first.day)) <= _CLOSE)
 
 
 def ranked_by_area(flag: Flag, area: Decimal | None) -> Flag:
@@ -67,7 +89,8 @@ def years_in(text: str) -> list[Decimal]:
     ]
 
 
-def _lease(row: Row) -> Lease:
+def lease_of(row: Row) -> Lease:
+    """Return what one row says of its contract."""
     years, quantity, unit = _years(row), row.number("数量"), row.text("计量单位")
     area = (
         quantity

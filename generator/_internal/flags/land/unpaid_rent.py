@@ -31,6 +31,7 @@ from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import lasting_name
 from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.uncounted_meetings import uncounted
+from generator._internal.flags.land.lowered_rent import lowered_rents
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -107,6 +108,9 @@ class UnpaidRent(RedFlag):
         "「欠收」空着的，按「本年应收」减「已收」算；算不出来、又写了本年应收或付款日的，列为没有比对。"
         "账上写着别的合同号、或者别的欠款人的钱，不算交了这一笔。"
         "已经算作以后一年「已收」的钱，不再算作补交。"
+        "全年有效的合同，「本年应收」比一年的租金少 100 元以上，没有会议减免、往年也没有多收的，也问；"
+        "写了备注的、可能是预收或还没有到期的，列为没有比对。"
+        "付款日还没有到，却和备注、欠款的年份或合同的期限对不上的，也列为没有比对。"
     )
     why = N_("该收的不收，等于白给人用；也可能已经收了，没有入账。")
     innocent = N_(
@@ -127,6 +131,10 @@ class UnpaidRent(RedFlag):
             yield self.not_compared(books, _("没有可用的合同表和应收款表"))
         reason = _("有的合同没有写「欠收」，「本年应收」和「已收」也不全，不知道欠不欠。")
         yield from self.unproved(books, reason, list(_unstated(books)))
+        yield from lowered_rents(self, books)
+        reason = _("有的欠款的付款日还没有到，但按备注、年份或合同的期限早该交了，不知道哪个对。")
+        put_off = [(one.row, one.amount) for one, _doubt in books.once(_all_debts) if _is_put_off(books, one)]
+        yield from self.unproved(books, reason, put_off)
         debts: list[_Debt] = []
         matters: dict[object, list[_Debt]] = {}
         for debt, doubt in books.once(_all_debts):
@@ -426,6 +434,14 @@ def _implied_day(books: Books, row: Row) -> date | None:
         return max(days)
     ends = (row.day("到期日"), date(owed_for, 12, 31) if owed_for < year or period.end.month == 12 else None)
     return min((end for end in ends if end and end < books.as_of), default=None)
+
+
+def _is_put_off(books: Books, debt: _Debt) -> bool:
+    """Return whether only its stated day keeps a debt from being overdue, against the rest of its row."""
+    if not (debt.is_stated and debt.due and debt.due >= books.as_of):
+        return False
+    is_far = _is_contract(debt.row) and debt.due > debt.row.resource.period.end + timedelta(92)
+    return is_far or (_implied_day(books, debt.row) or date.max) < books.as_of
 
 
 def _is_shown_overdue(books: Books, debt: _Debt) -> bool:

@@ -14,8 +14,9 @@ from typing import NamedTuple
 from generator._internal.checks.books.decisions import DecisionState, decision_of
 from generator._internal.checks.books.negation import accomplished
 from generator._internal.checks.books.netting import REFUND
-from generator._internal.checks.books.other_money import is_other_nature
+from generator._internal.checks.books.other_money import side_money
 from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.phrases.named_fees import fees_in
 from generator._internal.checks.books.phrases.named_months import months_named
 from generator._internal.checks.books.phrases.references import reference_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
@@ -47,6 +48,8 @@ _NOTED = lazy_regex(
 )
 _AWAITED = lazy_regex(r"待\w{0,4}(?:归还|收回|扣回)")
 _FORMER_YEARS = lazy_regex("[往历]年|以前年度")
+# The noun for a loan, and then a fee with no verb between: 借款担保费, not 借款交学费.
+_LOAN_AS_TOPIC = lazy_regex("(?<![暂预出挪])借款(?!.*(?:用于|[交缴付作给垫借支]|差旅))")
 _PREPAID = lazy_regex("预[付拨]|(?<![优首率])先[付拨]")
 # A settlement that is only promised.
 _LATER = lazy_regex(
@@ -149,6 +152,7 @@ class OpenAdvance(RedFlag):
         "冲销了的还款、利息和别的借款人还的钱，不算还。看不出还的是哪一笔的，几笔合在一起算，都列出。"
         "收款人不是同一个、写的人或事又不完全一样的还款（王某和李某也是两个人），先按金额减去，并列为没有比对。"
         "摘要写明这一笔是付利息、还款、报销或结算的，只凭字面就不当作预支；写着未还、月底归还或已还的，照样查。"
+        "借款担保费这类借款的费用不算预支，列为没有比对。"
         "还清后 7 天内又借给同一个人、钱数不少于一半的，当作同一笔，从头一次算起。"
         "账上没有还、债权债务表里却没有余额的，也列为没有比对。"
         "一笔还款只和此前最近的 48 笔预支比；预付货款的下文只在此后的 240 笔支出以内找；"
@@ -215,6 +219,9 @@ class OpenAdvance(RedFlag):
         yield from self.unproved(books, reason, said)
         reason = _("有的预支按金额算是还了，但还款写的人或事和它不完全一样，不能肯定是同一笔。")
         yield from self.unproved(books, reason, [(a.entry.row, a.doubtful) for a in advances if a.doubtful])
+        fees = [e for e in books.payments if _is_advance(e.summary) and not _is_lent(e)]
+        reason = _("有的支出写着借款，末尾却是一种费或税，没有当作借出的钱。")
+        yield from self.unproved(books, reason, [(one.row, one.amount) for one in fees])
         reason = _("有的预付款没有附票据，账上也没有后续的付款，不知道东西到了没有。")
         yield from self.unproved(books, reason, [(one.row, one.amount) for one in _prepayments(books)])
 
@@ -228,7 +235,7 @@ class OpenAdvance(RedFlag):
             else _("{day} 预支或借出 {amount} 元，")
         ) + _("过了 {days} 天（程序的默认值），还有 {left} 元在账上找不到退回或报账。")
         message = message.format(
-            day=min(one.since for one in own),
+            day=min(one.entry.day for one in own),
             count=len(own),
             amount=money(sum((one.entry.booked for one in own), Decimal(0))),
             days=self.days,
@@ -320,7 +327,7 @@ def _returned(books: Books, entry: LedgerEntry, advances: Sequence[Advance]) -> 
         is_strange = party < 1 and min(len(ours), len(theirs)) > 1 and set(ours).isdisjoint(theirs)
         is_anothers = party < 0 and (is_strange or any(same_payee(books, x.entry, entry) for x in advances))
         is_firms = party < 1 and _FIRM.search(ours) and _FIRM.search(theirs) and not are_alike(ours, theirs)
-        if is_anothers or is_firms or is_other_nature(LOAN, entry, taken.summary) or _is_older(entry, taken):
+        if is_anothers or is_firms or side_money(LOAN, entry, taken.summary) or _is_older(entry, taken):
             continue
         signs = 2 * (one.left == entry.booked) + 2 * (party > 0 or are_alike(taken.summary, entry.summary))
         if signs + is_return >= 3 or (is_named and (len(unsettled) == 1 or not ours)):
@@ -403,7 +410,7 @@ def _prepayments(books: Books) -> Iterator[LedgerEntry]:
 
 def _is_lent(entry: LedgerEntry) -> bool:
     """Return whether a payment's summary makes it an advance, or its remark does and the summary lets it."""
-    if _is_advance(entry.summary):
+    if _is_advance(entry.summary) and not _is_fee_on_loan(entry.summary):
         return True
     is_noted = bool(entry.remark) and _is_noted(entry.remark)
     return is_noted and not _NO_ADVANCE.search(plain(entry.summary))
@@ -413,6 +420,13 @@ def _is_lent(entry: LedgerEntry) -> bool:
 def _is_noted(remark: str) -> bool:
     text = plain(remark)
     return bool(_AWAITED.search(text) or (_is_advance(remark) and _NOTED.search(text)))
+
+
+def _is_fee_on_loan(summary: str) -> bool:
+    """Return whether a summary speaks of lending only to say what a fee is for."""
+    fees, clauses = fees_in(summary)
+    rest = [*clauses, *(_LOAN_AS_TOPIC.sub("", fee.before) + fee.ending for fee in fees)]
+    return any(_LOAN_AS_TOPIC.search(fee.before) for fee in fees) and not any(map(ADVANCE.search, rest))
 
 
 @lru_cache(maxsize=8_192)

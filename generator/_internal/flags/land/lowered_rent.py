@@ -1,0 +1,87 @@
+"""Finds the contracts whose 本年应收 is less than a year's rent, so that nothing shows as owed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date, timedelta
+from decimal import Decimal
+
+from generator._internal.checks.books.negation import affirmed
+from generator._internal.checks.books.newest_rows import lasting_key
+from generator._internal.checks.books.resolutions import covered, resolved_on
+from generator._internal.checks.books.rows import Row
+from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.books.wording import names_matter
+from generator._internal.checks.calendar.dates import reporting_day
+from generator._internal.checks.figures import money
+from generator._internal.flags.flagged_rows import lasting_name
+from generator._internal.flags.land.leases import lease_of
+from generator._internal.flags.red_flag import RedFlag
+from generator._internal.messages import _
+from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.model.table import ZERO
+
+_LET_OFF = affirmed("减免|减[收租半]|免[交收租除]|缓[交缴收]|抵[扣顶]")
+_NEW_TERMS = affirmed("调整|下调|降|[减改][为到至]|一次性|预[收交缴]|分期")
+_AHEAD = affirmed("一次性|预[收交缴]")
+_LEAST = Decimal(100)
+
+
+def lowered_rents(red_flag: RedFlag, books: Books) -> Iterator[Flag | NotCompared]:
+    """Yield a flag for each such row with no reason on record, and a note on those that may have one."""
+    ahead: dict[str, Decimal] = {}
+    doubtful: list[tuple[Row, Decimal]] = []
+    for row in books.rows("contracts"):
+        rent, due, key = lease_of(row).rent, row.number("本年应收"), lasting_key(row)
+        if not rent or due is None:
+            continue
+        gap, paid = rent - max(due, row.number("已收") or ZERO), ahead.get(key, ZERO)
+        ahead[key] = max(ZERO, paid + (row.number("已收") or ZERO) - rent)
+        if (gap := gap - paid) < _LEAST or not _runs_all_year(row):
+            continue
+        period = row.resource.period
+        since = period.start - timedelta(366)
+        allowed = covered(resolved_on(books, row, gap, _LET_OFF, since), gap, {})
+        if (gap := gap - allowed) < _LEAST:
+            continue
+        if _may_have_reason(books, row, due / rent, since):
+            doubtful.append((row, gap))
+            continue
+        message = _(
+            "「{name}」的合同全年有效，一年租金 {rent} 元，{table}的「本年应收」只有 {due} 元；"
+            "其中相差的 {gap} 元，没有找到减免它的会议或预收的记录，备注也没有写原因。"
+        ).format(
+            name=row.text("标的"), rent=money(rent), table=row.resource.title, due=money(due), gap=money(gap)
+        )
+        yield red_flag.flag(
+            [row],
+            gap,
+            message,
+            day=reporting_day(row.resource, books.as_of),
+            subject=f"{lasting_name(row)}/{period.text}/本年应收",
+            is_likely=True,
+            is_dated=False,
+        )
+    reason = _("有的合同「本年应收」少于一年的租金，可能是分期、预收或减免，从记录里无法核对。")
+    yield from red_flag.unproved(books, reason, doubtful)
+
+
+def _runs_all_year(row: Row) -> bool:
+    period, start = row.resource.period, row.day("开始日") or row.day("签订日") or date.min
+    return period.kind == "year" and start <= period.start and period.end <= (row.day("到期日") or date.max)
+
+
+def _may_have_reason(books: Books, row: Row, share: Decimal, since: date) -> bool:
+    """Return whether words, or the time of year, may explain why only ``share`` of the rent is due."""
+    shown, name = reporting_day(row.resource, books.as_of), row.text("标的")
+    is_so_far = shown < row.resource.period.end and (
+        12 * share >= shown.month - 1 or (row.day("约定付款日") or date.min) >= shown
+    )
+    return bool(
+        row.text("备注")
+        or row.text("状态") == "已终止"
+        or is_so_far
+        or resolved_on(books, row, None, _NEW_TERMS, since)
+        or any(one.period.end >= since for one in books.unusable("meeting"))
+        or any(_AHEAD.search(one.summary) and names_matter(one.summary, name) for one in books.incomes)
+    )
