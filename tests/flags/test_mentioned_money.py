@@ -65,9 +65,9 @@ def test_money_lent_for_a_fee_is_an_advance(tmp_path, summary):
 
 @pytest.mark.parametrize(("later", "expected"), [(9000, ["note 4000"]), (13_000, [])])
 def test_running_costs_below_their_plan_are_named_until_they_are_made_up(tmp_path, later, expected):
-    row = {"编号": "J01", "经费项目": "办公经费", "来源": "财政", "计划拨付": 9000, "上期结转": 0, "使用": 0}
+    row = {"编号": "J01", "经费项目": "办公经费", "来源": "财政", "计划拨付": 9000, "上期结转": 0, "结余": 0}
     files = {
-        f"operating_funds/2026Q{quarter}.csv": table("operating_funds", {**row, "实际到账": got, "结余": got})
+        f"operating_funds/2026Q{quarter}.csv": table("operating_funds", {**row, "实际到账": got, "使用": got})
         for quarter, got in ((1, 5000), (2, later))
     }
     entries = (f"2026-0{month}-10,收办公经费,财政补助,{got},," for month, got in ((2, 5000), (5, later)))

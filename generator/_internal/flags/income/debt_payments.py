@@ -8,6 +8,7 @@ from decimal import Decimal
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.links import Link
+from generator._internal.checks.books.other_money import is_other_nature
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.sameness import same_party
@@ -64,6 +65,8 @@ def _row_at(rows: list[Row], entry: LedgerEntry) -> Row | None:
 
 def _names(books: Books, entry: LedgerEntry, row: Row) -> bool:
     """Return whether a payment names the debt's creditor or, if it names no other payee, its matter."""
+    if row.text("种类") == "借款" and "欠" not in entry.summary and is_other_nature(kinds.LOAN, entry):
+        return False
     creditor, payee = row.text("对方"), parties_of(books, entry).payee
     if party_of(creditor) in plain(entry.summary) or (payee and same_party(creditor, payee)):
         return True
