@@ -10,8 +10,8 @@ from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBo
 from generator._internal.flags.officers.own_interest import OfficerTenant
 from generator._internal.flags.officers.taken_money import OfficerDebtor
 from generator._internal.flags.payments.held_money import OpenAdvance
-from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger, raised
+from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import contracts, fund, loan, meeting, project
 from tests.support.flags.officers import parties, roster
 
@@ -19,19 +19,6 @@ from tests.support.flags.officers import parties, roster
 def let(tenant="王家养殖场"):
     cells = {"年租金": "8000", "签订日": "2023-12-22", "关系": "无"}
     return {"contracts/2026.csv": contracts(f"2024-03,二组鱼塘,{tenant},8000", **cells)}
-
-
-def booked(root, files, *entries):
-    """Return books whose entries are each 日期,摘要,类别,收入,支出,对方."""
-    cells = [entry.split(",") for entry in entries]
-    private = parties(*(f"{c[0]},{c[1]},{c[3] or c[4]},{c[5]},," for c in cells))
-    return books_of(root, files | ledger(*(",".join(c[:5]) for c in cells), start="2025-12"), private=private)
-
-
-def said(red_flag, books):
-    return [
-        f"{'flag' if isinstance(one, Flag) else 'note'} {one.amount:.0f}" for one in red_flag.examine(books)
-    ]
 
 
 @pytest.mark.parametrize(

@@ -10,8 +10,8 @@ from generator._internal.flags.land.cheap_leases import LongCheapLease
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.payments.held_money import OpenAdvance
 from generator._internal.flags.payments.perks import Hospitality
-from tests.flags.test_loose_money import booked, said
 from tests.support.flags.books import raised
+from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import compensation, contracts, dividend, loan, meeting, table
 
 PLAN = {"distribution/2025.yaml": dividend(50_000)}
