@@ -81,6 +81,7 @@ disclosure:
     - {{from: 日子, say: "{{title}}"}}
     - {{until: display, say: "{{title}}"}}
   things: {{key: 事项, steps: {{日子: 开始}}}}
+  in_force: {{from: 日子, ended: {{事项: [完]}}}}
   guides: {{apply: {{asked: [怎样申请？], articles: {{village: []}}, rows: {{item: other, about: 事}}}}}}
 {_ENTITLEMENT}"""
 # What lists persons is a table.
@@ -89,6 +90,7 @@ _LIST = (
     .replace("layout: document", "layout: list")
     .replace(f"parts: {{明细: {{fields: {_FIELDS}}}}}\n", "")
     .replace("  things: {key: 事项, steps: {日子: 开始}}\n", "")
+    .replace("  in_force: {from: 日子, ended: {事项: [完]}}\n", "")
     .replace(_ENTITLEMENT, "")
     + "  private: true\n  names: {during: mask}\n  privacy: {事项: hidden}\n"
 )

@@ -20,6 +20,7 @@ _OWN_NAMES = (
     "parts",
     "articles",
     "steps",
+    "ended",
 )
 
 
