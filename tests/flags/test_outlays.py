@@ -60,3 +60,17 @@ def test_a_motion_that_failed_in_any_words_allows_no_payment(tmp_path, outcome, 
     minutes = meeting("2026-04-12", "维修屋顶和购置办公电脑", f"同意维修屋顶；购置办公电脑的提议{outcome}。")
     rows = ledger("2026-05-07,购置办公电脑,办公费,,13500,2026-04-12 村民代表会议")
     assert len(raised(MeetingOnOtherMatter(), books_of(tmp_path, minutes | rows))) == count
+
+
+@pytest.mark.parametrize(
+    ("amounts", "expected"),
+    [((9000, 8600, 9400), "27000.00"), ((46_500, 8600), "55100.00"), ((4000, 3000), None)],
+)
+def test_the_parts_of_a_refused_purchase_are_asked_together(tmp_path, amounts, expected):
+    minutes = meeting("2026-03-20", "购买面包车", "不同意购买面包车。")
+    rows = (
+        f"2026-0{4 + 2 * at}-07,购买面包车付款,其他支出,,{amount},2026-03-20 村民代表会议"
+        for at, amount in enumerate(amounts)
+    )
+    found = raised(MeetingOnOtherMatter(), books_of(tmp_path, minutes | ledger(*rows)))
+    assert [one.split()[1] for one in found] == ([expected] if expected else [])

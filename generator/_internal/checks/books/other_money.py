@@ -9,6 +9,7 @@ from decimal import Decimal
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.phrases.named_fees import Fee, fees_in
+from generator._internal.checks.books.phrases.named_months import with_full_years
 from generator._internal.checks.books.phrases.written_sums import parts_in
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.stated_sums import ZERO, Kind, StatedSum
@@ -52,6 +53,7 @@ _CLAUSE = lazy_regex(f"[及和与含、,;+]|{_SET_OFF.pattern}")
 _INCLUDED = lazy_regex(rf"(?:含|其中){WHEN}[^,;)\d]{{0,4}}(?:{_BESIDE})(\d+(?:\.\d+)?)元")
 _PRINCIPAL = affirmed("本[金息]|还本")
 _YEARS = lazy_regex(r"(20\d\d)(?:年?[-—~至到、](20\d\d))?[年度](?!\d+月|签|合同|发包|起)")
+_SPANS = lazy_regex(r"(20\d\d)年\d\d?月(?:\d\d?日)?[-—~至到](?:(20\d\d)年)?\d\d?月")
 _RELATIVE = {
     -1: lazy_regex("去年|上一?年|[旧陈]欠|往年|以前年度|历年"),
     0: lazy_regex("[今本当]年"),
@@ -168,8 +170,8 @@ def most_towards(stated: StatedSum, entry: LedgerEntry) -> Decimal:
 
 def years_in(text: str, day: date) -> set[int]:
     """Return the years that a text of ``day`` says its money is for."""
-    text = plain(text)
+    text = with_full_years(text, day)
     years = {day.year + step for step, words in _RELATIVE.items() if words.search(text)}
-    for first, last in _YEARS.findall(text):
+    for first, last in (*_YEARS.findall(text), *_SPANS.findall(text)):
         years.update(range(int(first), int(last or first) + 1))
     return years

@@ -79,7 +79,9 @@ class _Undecided(RedFlag):
                 books.once(readings_of).extend(decisions.readings[entry])
             if decision.state is self.state:
                 keys = tuple(books.citations(entry.summary + entry.remark))
-                thing = keys or (subject_of(entry.summary), entry.remark, entry.day.year, entry.day.month)
+                thing = _purchase(entry, decision) or (
+                    keys or (subject_of(entry.summary), entry.remark, entry.day.year, entry.day.month)
+                )
                 groups.setdefault((decision.day, decision.passed) if decision.limit else thing, []).append(
                     (entry, decision)
                 )
@@ -170,14 +172,16 @@ class _Decisions:
         """Yield the large payments, and all that together exceed the sum that one meeting allowed."""
         totals: dict[object, Decimal] = {}
         for entry, decision in found:
-            for key in ((decision.day, decision.passed), decision.day):
+            for key in ((decision.day, decision.passed), decision.day, _purchase(entry, decision) or ()):
                 totals[key] = totals.get(key, kinds.ZERO) + entry.amount
         for entry, decision in found:
             total = totals[decision.day, decision.passed]
             if decision.limit and total > max(line, decision.limit * OVERRUN):
                 yield entry, decision._replace(state=DecisionState.OTHER_MATTER)
-            elif entry.amount > line or (
-                totals[decision.day] > line and decision.meeting and decision.state in _PASSED
+            elif (
+                entry.amount > line
+                or (totals[decision.day] > line and decision.meeting and decision.state in _PASSED)
+                or ((purchase := _purchase(entry, decision)) and totals[purchase] > line)
             ):
                 yield entry, decision
             elif entry in self.inferred and decision.state is DecisionState.DECIDED:
@@ -252,6 +256,14 @@ class _Decisions:
         take_readings(books)
 
 
+def _purchase(entry: LedgerEntry, decision: Decision) -> tuple[object, ...] | None:
+    """Return what is equal for the parts of one purchase whose named meeting did not decide it."""
+    is_undecided = decision.state in (DecisionState.OTHER_MATTER, DecisionState.NOT_ON_RECORD)
+    if not is_undecided or decision.limit or _RUNNING.search(entry.summary) or _WAGES.search(entry.summary):
+        return None
+    return decision.state, subject_of(entry.summary), decision.day or entry.remark
+
+
 def _shares(books: Books) -> Decimal:
     """Return the compensation that goes to households; a later table may list the same payment again."""
     tables: dict[object, dict[str, Decimal]] = {}
@@ -296,6 +308,7 @@ class MeetingNotOnRecord(_Undecided):
     rule = N_(
         "一笔支出超过 {large_expense} 元，写到的会议"
         "不在会议决策、小组议事会、社区议事会、一事一议和收益分配的记录里。"
+        "摘要和写到的会议都相同的几笔，合在一起算，工资和日常开支除外。"
         "最近半个月的会议和开始公开以前的会议不算。"
     )
     innocent = N_("会议记录还没有公开；日期写错了。")
@@ -311,6 +324,7 @@ class MeetingOnOtherMatter(_Undecided):
     rule = N_(
         "一笔支出超过 {large_expense} 元，写到的会议有记录，但议题和决议里没有这件事，"
         "或者没有通过；或者按这次会议为这件事付的各笔，不论大小，加起来超过这条线，又比同意的数多一成以上。"
+        "会议没有通过这件事的，摘要和写到的会议都相同的几笔也合在一起算，工资和日常开支除外。"
         "不超过这条线的支出，写了这次会议的，不论摘要都算进去（会议定了几个钱数的，看收款方；看不出的只列出来）；"
         "没有写会议的，会后付的、前后一年内摘要相同或者收款方相同而摘要相近的，也算，日常开支和后来另有会议提到的除外。"
         "只有「人员」「补贴」「设备」这类词相同的，不是同一件事；名称只有一部分相同、会议又没有定钱数的，列为没有比对。"

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from functools import lru_cache
 
+from generator._internal.checks.books.phrases.references import SPELT_YEAR, with_digits
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.wording import plain
 from generator._internal.system.lazy_regex import lazy_regex
@@ -20,6 +21,15 @@ _SPAN = lazy_regex(
     rf"(?=(?:[{_UNTIL}、,和及]第?(?:{_NUMBER}))*(?P<unit>月|季度|半年)|(?<=上)个(?P<month>月))"
 )
 _WHOLE_YEAR = lazy_regex(_YEAR)
+_NEXT_YEAR = lazy_regex("(?<![一二两这本每])[次来翌]年")
+_DOTTED = lazy_regex(r"(?<![\d.-])(20\d\d)\.(1[0-2]|0?[1-9])(?![\d.元月])")
+# 承包期25年 is a length of time.
+_SHORT_YEAR = lazy_regex(
+    r"(?<![\d.期限共为满])(?<!承包)(?P<short>\d\d)(?:年(?![期限])|(?=-\d\d年(?![期限])))"
+    r"|(?<![\d.-])20(?P<bare>\d\d)(?=的?(?:租|承包|流转|分红|股))"
+)
+# Two figures are a year only so near to the day of writing.
+_NEAR_YEARS = 3
 _LENGTHS = {"月": 1, "季度": 3, "半年": 6}
 _SPELT = {word: at for at, word in enumerate([*"一二三四五六七八九十", "十一", "十二"], 1)}
 
@@ -37,11 +47,24 @@ def without_meetings(remark: str) -> str:
 @lru_cache(maxsize=8_192)
 def months_named(text: str, day: date) -> tuple[date, ...]:
     """Return the first day of each month that ``text``, written on ``day``, names."""
-    text = plain(text)
+    text = with_full_years(text, day)
     months = set(_months(text, day))
     if not months and (whole := _WHOLE_YEAR.search(text)):
         months = {12 * _year(whole[1], day) + month for month in range(12)}
     return tuple(date(month // 12, month % 12 + 1, 1) for month in sorted(months))
+
+
+@lru_cache(maxsize=8_192)
+def with_full_years(text: str, day: date) -> str:
+    """Return ``text`` plain, with its years written as 2025年: 25年, 二〇二五年, 2025.1, 2025租金, 次年."""
+
+    def full(match: re.Match[str]) -> str:
+        year = 2000 + int(match["short"] or match["bare"])
+        return f"{year}年" if abs(year - day.year) <= _NEAR_YEARS else match[0]
+
+    text = SPELT_YEAR.sub(lambda year: with_digits(f"{year[0]}年")[:-1], plain(text))
+    text = _DOTTED.sub(r"\1年\2月", _NEXT_YEAR.sub("明年", text))
+    return _SHORT_YEAR.sub(full, text)
 
 
 def _months(text: str, day: date) -> Iterator[int]:

@@ -14,7 +14,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 _ONES = "一二三四五六七八九"
 _DIGITS = str.maketrans(f"〇○零{_ONES}", "000123456789")
 _APART = lazy_regex(r"(?<=\d)\s+(?=\d)")
-_SPELT_YEAR = lazy_regex(f"二[〇○零][〇○零{_ONES}]{{2}}(?=年)")
+SPELT_YEAR = lazy_regex(f"二[〇○零][〇○零{_ONES}]{{2}}(?=年)")
 # 三四月 is two months, and stays as it is.
 _SPELT = lazy_regex(rf"(?<![{_ONES}十百统每同])(?:[{_ONES}]?十[{_ONES}]?|[{_ONES}])(?=[月日号])")
 _JANUARY = lazy_regex(rf"(?<![\d{_ONES}十百千万])元(?=月(?![租供薪]))")
@@ -73,7 +73,7 @@ class Reference(NamedTuple):
 @lru_cache(maxsize=8_192)
 def with_digits(text: str) -> str:
     """Return ``text`` plain, with years, months, days and numbers in figures: 三月十日 gives 3月10日."""
-    text = _SPELT_YEAR.sub(lambda year: year[0].translate(_DIGITS), plain(_APART.sub(",", text)))
+    text = SPELT_YEAR.sub(lambda year: year[0].translate(_DIGITS), plain(_APART.sub(",", text)))
     return _SPELT.sub(lambda number: f"{read_sum(f'{number[0]}元') or 0:.0f}", _JANUARY.sub("1", text))
 
 
