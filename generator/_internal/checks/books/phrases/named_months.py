@@ -22,7 +22,7 @@ _SPAN = lazy_regex(
 )
 _WHOLE_YEAR = lazy_regex(_YEAR)
 _NEXT_YEAR = lazy_regex("(?<![一二两这本每])[次来翌]年")
-_DOTTED = lazy_regex(r"(?<![\d.-])(20\d\d)\.(1[0-2]|0?[1-9])(?![\d.元月])")
+_DOTTED = lazy_regex(r"(?<![\d.])(20\d\d)\.(1[0-2]|0?[1-9])(?![\d.元月])")
 # 承包期25年 is a length of time.
 _SHORT_YEAR = lazy_regex(
     r"(?<![\d.期限共为满])(?<!承包)(?P<short>\d\d)(?:年(?![期限])|(?=-\d\d年(?![期限])))"
