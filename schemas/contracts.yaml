@@ -89,7 +89,7 @@ disclosure:
       having: 欠收
       time: record
       say: "{标的:list}还有 {欠收:sum}没有收到。"
-      none: 本年应收的承包费和租金没有欠的。
+      none: 表里没有记着本年欠收的承包费和租金。
       remark: 这里只算本年的；以前年度的旧欠，看「债权债务」和「应收款」。
       heading: "{year} 年还没有收到"
       figure: "欠收:sum"

@@ -64,7 +64,7 @@ disclosure:
       time: end
       where: {种类: [借款]}
       say: "借款还有 {期末余额:sum}没有还，是向{对方:list}借的。"
-      none: 记作「借款」的，没有未还的。
+      none: 表里记作「借款」的，没有未还的。
       also:
         - {where: {种类: [其他债务]}, having: 期末余额, say: "另有记作其他债务的 {期末余额:sum}，是{事由:list}。"}
       heading: 借款还欠

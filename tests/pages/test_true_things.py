@@ -217,10 +217,10 @@ def test_rent_that_is_not_due_is_told_from_overdue_rent_with_its_day(county: Sma
     found = answers(county, "contracts")
 
     for name in ("all", "arrears"):
-        told = "其中 30 元过了约定的日子（2026 年 6 月 30 日）；300 元到 2027 年 3 月 31 日才该付"
+        told = "其中 30 元过了约定的日子（2026 年 6 月 30 日）；300 元在表里的约定日是 2027 年 3 月 31 日。"
         assert told in found[name].sentence and "还欠" not in found[name].sentence
-    assert "这些钱到 2027 年 3 月 31 日才该付" in found["contract/冷库"].sentence
-    assert [line.label for line in found["arrears"].lines] == ["冷库（2027 年 3 月 31 日才该付）", "果园"]
+    assert "这些钱在表里的约定日是 2027 年 3 月 31 日。" in found["contract/冷库"].sentence
+    assert [line.label for line in found["arrears"].lines] == ["冷库（约定日是 2027 年 3 月 31 日）", "果园"]
     assert "还欠去年的8元" in found["arrears"].in_short
 
 

@@ -44,6 +44,7 @@ from generator._internal.site.answers.remarks.caveats import (
     notes_remark,
     quoted_note,
     remarks_on,
+    terms_remark,
     with_earlier,
 )
 from generator._internal.site.answers.remarks.fewer_rows import unsaid_conditions, with_conditions
@@ -52,9 +53,11 @@ from generator._internal.site.answers.remarks.in_force import shared_standing, s
 from generator._internal.site.answers.remarks.later_meetings import meeting_remarks
 from generator._internal.site.answers.remarks.later_notices import deadline_remarks, lapse_of
 from generator._internal.site.answers.remarks.other_arrears import other_arrears, overpaid_rows
+from generator._internal.site.answers.remarks.other_claims import other_claims, tells_of_claims
 from generator._internal.site.answers.remarks.other_records import other_records, record_name, some_of
 from generator._internal.site.answers.remarks.other_rows import (
     earlier_others,
+    earlier_rates,
     is_of_each_row,
     of_one_row,
     other_kinds,
@@ -157,6 +160,13 @@ class DeclaredAnswer:
                     count = self._figure(own, further.rows, COUNT, "") or number(len(own.rows), _(ROW))
                     text = with_conditions(text, further.rows, columns, count.text)
                 sentence = join_sentences(sentence, self._with_due_days(text, further, own))
+        if any(tells_of_claims(resource, one) for one in rule.sentences):
+            claims = other_claims(self._village, resource, rows if rule.each else None)
+            if not rule.lines or not rule.lines.is_outgoing:
+                self._remarks += [claims] if claims else []
+            elif claims:
+                # A remark would go wherever the village's own debt is shown, which it does not concern.
+                sentence = join_sentences(sentence, claims)
         figure = self._main_figure(rows) if rule.figure and rows.rows else None
         heading = self._filled(translate_term(rule.heading), rows, first.rows) if figure else None
         if heading and rule.figure == f"{{{self._average}}}":
@@ -178,6 +188,7 @@ class DeclaredAnswer:
         self._remarks += earlier_others(first, rows) if not is_of_each_row(rule, first, rows) else ()
         if not rows.rows and (table := self._rows.groups(resource, first.rows).get(key)):
             self._remarks += other_kinds(first.rows, table, resource.period.end.year)
+        self._remarks += self._earlier_rates(first, rows)
         self._remarks += standing_remarks(self._village, resource, first, rows, sentence)
         self._remarks += other_arrears(self._village, resource, rule, rows)
         self._remarks += overpaid_rows(resource, rule, rows)
@@ -258,7 +269,7 @@ class DeclaredAnswer:
         notes = list(filter(None, self._counted.values()))
         if len(notes) == 1 and (own := self._own_note(rows)):
             return _("{note}。").format(note=own)
-        return notes_remark(notes, self._resource.period)
+        return (terms_remark if self._due else notes_remark)(notes, self._resource.period)
 
     def _own_note(self, rows: Rows) -> str:
         """Return the note of a single row that is not in a list of persons."""
@@ -382,6 +393,20 @@ class DeclaredAnswer:
         ]
         doubts = rate_doubts(rows, column, self._back_pay, earlier)
         return [*doubts, *unpaid_periods(earlier, resource.period.end.year)]
+
+    def _earlier_rates(self, sentence: Sentence, rows: Rows) -> Iterator[str]:
+        """Yield the year's other rates, if ``sentence`` tells a rate that is not made into a year's."""
+        resource, column = self._resource, rows.schema.name_of("standard")
+        forms = {form for _words, name, form in pieces_of(sentence.say) if column and name == column}
+        if column and forms and "yearly" not in forms and rows.rows and resource.item.period_kind is not None:
+            choice = replace(sentence.rows, number="")
+            periods = {one.period: one for one in self._rows.year(resource) if one.period < resource.period}
+            earlier = (
+                (period, self._chosen(one, choice))
+                for period, one in periods.items()
+                if all(map(self._rows.is_comparable, files_of(self._village, one)))
+            )
+            yield from earlier_rates(rows, column, earlier)
 
     def _with_span(self, text: str, choice: RowChoice) -> str:
         is_record = self._rule.time == "record" and not choice.is_over_year

@@ -10,10 +10,12 @@ from generator._internal.checks.calendar.obligations import Obligation
 from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.answer_rule import TITLE
 from generator._internal.model.item import DisclosureItem, TableSchema
+from generator._internal.model.list_commitment import COUNTED_UNITS
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.remarks.caveats import remarks_on
 from generator._internal.site.answers.time_spans import part_span, source_of
+from generator._internal.site.parts.commitment_text import TIMES_COUNTED
 from generator._internal.site.parts.number_text import amount, exact_amount, in_unit
 from generator._internal.site.public_table import Totals
 from generator._internal.site.village_data import VillageData
@@ -104,6 +106,8 @@ def totals_sentence(resource: Resource, totals: Totals) -> str:
         if not total and field.role != "amount":
             continue  # nobody was counted: the column is empty
         unit = field.unit or ("元" if field.role == "amount" else "")
+        if totals.rows > 1 and unit in COUNTED_UNITS:
+            unit = _(TIMES_COUNTED[unit])  # one person may stand in several rows
         formatted = amount(total) if field.role == "amount" else f"{total:,}"
         phrases.append(
             _("{name}合计 {total}").format(name=translate_term(name), total=in_unit(formatted, unit).strip())

@@ -36,15 +36,15 @@ def due_columns(schema: TableSchema) -> DueColumns | None:
 
 
 def due_sentence(village_data: VillageData, rows: Rows, columns: DueColumns, end: date) -> str:
-    """Return what is overdue in a table that ends on ``end``, and what is not; "" if no row has a day.
+    """Return what is overdue in a table that ends on ``end``, and the days of the rest; "" without days.
 
-    A day that has passed only since ``end`` proves neither.
+    A day that has passed only since ``end`` proves nothing, nor does one to come: it may be the last of many.
     """
     parts, (late, passed, early) = [], _by_day(village_data, rows, columns, end)
     for own, wording in (
         (late, _("{amount}过了约定的日子")),
         (passed, _("{amount}约定 {day}付，现在日子已经过了，这张表看不出后来付了没有")),
-        (early, _("{amount}到 {day}才该付，在那以前不算拖欠")),
+        (early, _("{amount}在表里的约定日是 {day}")),
     ):
         if own.rows and (figure := figure_of(own, columns.amount, "sum")):
             amount = _("这些钱") if len(own.rows) == len(rows.rows) else figure.text
@@ -60,9 +60,9 @@ def due_sentence(village_data: VillageData, rows: Rows, columns: DueColumns, end
 
 
 def due_phrases(village_data: VillageData, rows: Rows, columns: DueColumns, end: date) -> list[str]:
-    """Return what must stand beside the name of one who has yet to pay, if any of it is not due."""
+    """Return what must stand beside the name of one who has yet to pay, if an agreed day is still to come."""
     early = _by_day(village_data, rows, columns, end)[-1]
-    wording = _("{day}才该付") if len(early.rows) == len(rows.rows) else _("有的到 {day}才该付")
+    wording = _("约定日是 {day}") if len(early.rows) == len(rows.rows) else _("有的约定日是 {day}")
     return [wording.format(day=_first_of(set(early.cells(columns.day))))] if early.rows else []
 
 

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
-from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.messages import N_, _, ngettext, translate_term
 from generator._internal.model.list_commitment import COUNTED_UNITS, ListCommitment
 from generator._internal.site.parts.number_text import amount, in_unit
+
+# The unit of a sum over rows that may repeat a person or a household.
+TIMES_COUNTED = {"人": N_("人次"), "户": N_("户次")}
 
 
 def commitment_values(commitment: ListCommitment) -> tuple[tuple[str, ...], ...]:
@@ -26,6 +29,7 @@ def commitment_values(commitment: ListCommitment) -> tuple[tuple[str, ...], ...]
                 f"{total:,}",
                 in_unit(amount(total), "元"),
                 *(in_unit(f"{total:,}", unit) for unit in COUNTED_UNITS),
+                *(in_unit(f"{total:,}", _(unit)) for unit in TIMES_COUNTED.values()),
             )
         )
         for name, total in commitment.totals.items()

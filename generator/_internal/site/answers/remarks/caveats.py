@@ -18,6 +18,7 @@ from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 from generator._internal.site.answers.named_persons import lists_persons, names_somebody
+from generator._internal.site.answers.remainders import UNPAID
 from generator._internal.site.answers.remarks.left_out_accounts import not_carried_remarks
 from generator._internal.site.answers.remarks.passed_on import Doubt, doubts_of, told
 from generator._internal.site.answers.remarks.repeats import like_labels, restate_each_other
@@ -52,7 +53,10 @@ _BARE_NOTE = re.compile(rf"(?:(?:{_BARE})(?:[，,；;。（）()]+|$)|[（(])*")
 _RATE = re.compile(r"(?:[\d.]+[人户亩份]，)?每(?:[人户亩份工天]|小时|公斤)[\d.]+元[，；]?|^[\d.]+个工$")
 # With one of these in its note, a row's rate may not be the usual one.
 BACK_PAY = re.compile("补发|补差|差额|追补")
+# With one of these in its note, the agreed day may not tell when a row's money is due.
+_TERMS = re.compile("[交缴付还欠收拨息期年季月日]|逾|到账|结[算清]")
 _MOST_QUOTED, _QUOTED_LETTERS = 2, 40
+_MOST_TERMS, _TERMS_LETTERS = 4, 100
 
 
 class RowNote(NamedTuple):
@@ -270,6 +274,33 @@ def _is_bare(text: str, is_ledger: bool) -> bool:
 def quoted_note(note: RowNote) -> str:
     """Return the note of a single row; of one that is about a person, only that there is a note."""
     return _("这一行另有备注，请看原表") if note.is_personal else _("备注：{note}").format(note=note.text)
+
+
+def terms_remark(notes: Sequence[RowNote], period: Period) -> str:
+    """Return ``notes_remark`` for money with agreed days: a note on time or paying is never merely counted.
+
+    Notes on unpaid money come first. Of one that is personal or finds no room, only the row is named.
+    """
+    terms = [
+        note for note in notes if _TERMS.search(note.text) and note.label and not names_somebody(note.label)
+    ]
+    if not terms:
+        return notes_remark(notes, period)
+    quotes: list[str] = []
+    named, room = [], _TERMS_LETTERS
+    for note in sorted(terms, key=lambda note: not UNPAID.search(note.text)):
+        if note.is_personal or len(quotes) == _MOST_TERMS or len(note.text) > room:
+            named.append(_("「{label}」").format(label=note.label))
+        else:
+            quotes.append(_("「{label}」备注：{note}").format(label=note.label, note=note.text))
+            room -= len(note.text)
+    if named:
+        rows = _("、").join(named[:_MOST_TERMS])
+        rows = _("{names}等").format(names=rows) if named[_MOST_TERMS:] else rows
+        quotes.append(_("{rows}的备注说到时间或付款，请看原表").format(rows=rows))
+    if rest := len(notes) - len(terms):
+        quotes.append(_("另有 {count} 行有备注，见原表").format(count=rest))
+    return _("{text}。").format(text=_("；").join(quotes))
 
 
 def notes_remark(notes: Iterable[RowNote], period: Period | None) -> str:

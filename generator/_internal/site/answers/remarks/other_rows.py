@@ -90,6 +90,24 @@ def rate_doubts(rows: Rows, column: str, back_pay: str, earlier: Iterable[tuple[
     return doubts
 
 
+def earlier_rates(rows: Rows, column: str, earlier: Iterable[tuple[Period, Rows]]) -> Iterator[str]:
+    """Yield a remark on the rates that only the ``earlier`` rows have, with what they were for."""
+    rates, lead, told = {None, *rows.cells(column)}, rows.schema.name_of("lead"), []
+    for period, own in earlier:
+        others = Rows(
+            own.schema,
+            [row for row, rate in zip(own.rows, own.cells(column), strict=True) if rate not in rates],
+        )
+        if others.rows and (rate := figure_of(others, column, "list")):
+            text = _("{title} {amount}").format(title=period.title, amount=rate.text)
+            names = figure_of(others, lead, "list") if lead and not lists_persons(rows.schema) else None
+            told.append(
+                _("{text}（{qualifiers}）").format(text=text, qualifiers=names.text) if names else text
+            )
+    if told:
+        yield _("同一年较早的表里有别的标准：{rates}。").format(rates=some_of(told))
+
+
 def unpaid_periods(earlier: Sequence[tuple[Period, Rows]], year: int) -> Iterator[str]:
     """Yield the periods of ``year`` whose tables lack a post, which may be one for a season."""
     paid = {period for period, own in earlier if own.rows}

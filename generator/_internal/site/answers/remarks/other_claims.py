@@ -1,0 +1,108 @@
+"""Says what the other tables have as owed to the village; one debt may be in several, so none is added."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from generator._internal.checks.arithmetic.stray_totals import entry_rows
+from generator._internal.messages import _
+from generator._internal.model.answer_rule import RowChoice, Sentence, pieces_of
+from generator._internal.model.resource import Resource
+from generator._internal.site.answers.answer_rows import has_doubtful_total
+from generator._internal.site.answers.figures import Rows, figure_of
+from generator._internal.site.answers.named_persons import names_somebody
+from generator._internal.site.answers.remainders import with_remainders
+from generator._internal.site.answers.time_spans import files_by_period
+from generator._internal.site.village_data import VillageData
+
+
+class _Columns(NamedTuple):
+    """Who owes and how much, and which rows of the table are owed to the village."""
+
+    debtor: str
+    amount: str
+    where: dict[str, tuple[str, ...]]
+
+
+_TABLES = {
+    "contracts": _Columns("承包方", "欠收", {}),
+    "debts": _Columns("对方", "期末余额", {"种类": ("应收款", "其他债权")}),
+    "receivables": _Columns("对方", "尚欠", {}),
+}
+_MOST_NAMED = 2
+
+
+def tells_of_claims(resource: Resource, sentence: Sentence) -> bool:
+    """Return whether a sentence says how much is owed to the village."""
+    columns = _TABLES.get(resource.item.name)
+    if columns is None or all(name != columns.amount for _words, name, _form in pieces_of(sentence.say)):
+        return False
+    where = sentence.rows.where
+    return all(name in where and set(where[name]) <= set(words) for name, words in columns.where.items())
+
+
+def other_claims(village_data: VillageData, resource: Resource, only: Rows | None = None) -> str:
+    """Return what the other tables have open, or ""; with ``only``, under the names of those rows."""
+    column = _TABLES[resource.item.name].debtor
+    if only is not None and column not in only.rows[0][0].values:
+        return ""
+    debtors = None if only is None else set(only.cells(column))
+    parts = []
+    for other, by_debtor in village_data.once(_open_rows, resource):
+        if by_debtor is None:
+            parts += [_("{title}待更正").format(title=other.title)] if debtors is None else []
+        elif found := [own for name, own in by_debtor.items() if debtors is None or name in debtors]:
+            parts.append(_told(other, Rows(found[0].schema, [row for own in found for row in own.rows])))
+    wording = (
+        _("别的表里记着没有收到的：{tables}。可能有同一笔，不能相加。")
+        if debtors is None
+        else _("别的表里，同一个名字下记着没有收到的：{tables}。可能有同一笔，不能相加。")
+    )
+    return wording.format(tables=_("；").join(parts)) if parts else ""
+
+
+def _told(other: Resource, rows: Rows) -> str:
+    figure = figure_of(rows, _TABLES[other.item.name].amount, "sum")
+    if figure is None or has_doubtful_total(other):
+        return _("{title}也有，请看原表").format(title=other.title)
+    text = _("{title} {amount}").format(title=other.title, amount=figure.text)
+    lead = rows.schema.name_of("lead")
+    labels = list(dict.fromkeys(rows.cells(lead))) if lead else []
+    if not 0 < len(labels) <= _MOST_NAMED or not all(labels) or any(map(names_somebody, labels)):
+        return text
+    return _("{text}（{qualifiers}）").format(text=text, qualifiers=_("、").join(labels))
+
+
+def _open_rows(
+    village_data: VillageData, resource: Resource
+) -> list[tuple[Resource, dict[object, Rows] | None]]:
+    """Return the other tables with their open rows by debtor; None for one that is held back."""
+    found: list[tuple[Resource, dict[object, Rows] | None]] = []
+    for other in _other_tables(village_data, resource):
+        columns = _TABLES[other.item.name]
+        if other.is_held_back:
+            found.append((other, None))
+        elif other.path in village_data.tables and not other.item.is_private:
+            table = village_data.once(with_remainders, other)
+            if {columns.debtor, columns.amount, *columns.where} <= table.values.keys():
+                rows = Rows(table.schema, [(table, index) for index in entry_rows(other.item, table)])
+                rows = rows.chosen(
+                    RowChoice(where=columns.where, having=columns.amount), other.period.end.year
+                )
+                found.append((other, rows.grouped(columns.debtor)))
+    return found
+
+
+def _other_tables(village_data: VillageData, resource: Resource) -> Iterator[Resource]:
+    """Yield the newest files of each other item; beside an old record, the newest of its time."""
+    own = village_data.once(files_by_period, resource.item.name)
+    is_old = any(period > resource.period and village_data.has_come(period.start) for period in own)
+    for name in _TABLES:
+        files = village_data.once(files_by_period, name) if name != resource.item.name else {}
+        periods = [
+            period
+            for period in files
+            if village_data.has_come(period.start) and (not is_old or period.start <= resource.period.end)
+        ]
+        yield from files[max(periods)] if periods else ()
