@@ -56,6 +56,7 @@ _DATA_MODULES = {
     "site/answers/remainders.py",
     "site/answers/remarks/repeats.py",
     "site/answers/ledger_payments.py",
+    "site/answers/remarks/other_claims.py",
     "site/answers/remarks/other_records.py",
     "site/village/thing_finder.py",
     "site/village/thing_states.py",

@@ -7,7 +7,7 @@ from generator._internal.model.list_commitment import COUNTED_UNITS, ListCommitm
 from generator._internal.site.parts.number_text import amount, in_unit
 
 # The unit of a sum over rows that may repeat a person or a household.
-TIMES_COUNTED = {"人": N_("人次"), "户": N_("户次")}
+TIMES_COUNTED = dict(zip(COUNTED_UNITS, (N_("人次"), N_("户次")), strict=True))
 
 
 def commitment_values(commitment: ListCommitment) -> tuple[tuple[str, ...], ...]:
