@@ -67,6 +67,7 @@ def _total_words() -> dict[str, str]:
         ),
         "totalShort": _("{span}，{count} 笔，共 {amount}"),
         "otherSide": _("摘要里这样写的{side}另有 {count} 笔、{amount}，没有相抵。"),
+        "mixed": _("其中 {count} 笔、{amount}的摘要并列写着几件事，整笔算在里面。"),
         "negative": _("其中 {count} 笔是负数（冲销或退回），已经减去。"),
         "refunded": _(
             "其中 {count} 笔后来可能有冲销或退回；记在另一栏、别的月份，或者摘要不这样写的，没有减去。"

@@ -143,6 +143,8 @@ self.cunwuTotals = function (tables, say) {
       return told.concat(untold.length ? say(words.otherYears, { years: untold.join(words.and) }) : []);
     }
     function isNegative(entry) { return entry.fen < 0; }
+    // 茶园、鱼塘承包费 is not all for the pond.
+    function isMixed(entry) { return entry.label.indexOf("、") > 0; }
     function sumsBy(key) {
       return Array.from(new Set(own.map(function (entry) { return entry[key]; }))).filter(Boolean).map(function (name) {
         return name + " " + yuan(own.filter(function (entry) { return entry[key] === name; }));
@@ -156,7 +158,7 @@ self.cunwuTotals = function (tables, say) {
       source: span.year.source, url: own[0].period === own[own.length - 1].period ? own[0].url : own[0].url.split("/")[0] + "/", lines: lines, out: side, "private": 1,
       remarks: [].concat(
         passing.length ? say(side ? words.passingOut : words.passingIn, { parts: passing.join(words.and) }) : [],
-        span.others ? otherYears() : [], remark(words.otherSide, others), remark(words.negative, own.filter(isNegative)),
+        span.others ? otherYears() : [], remark(words.otherSide, others), remark(words.mixed, own.filter(isMixed)), remark(words.negative, own.filter(isNegative)),
         remark(own.some(isNegative) ? words.refundedToo : words.refunded, own.filter(function (entry) { return entry.isRefunded; })),
         entities.length > 1 ? say(words.shares, { total: yuan(own), parts: entities.join(words.comma) }) : [], span.remarks
       )
