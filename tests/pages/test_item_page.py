@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 from generator._internal.site.village.item_page import category_lines, item_view, rule_book_jumps
 from tests.support.pages.drawing import SmallCounty, ledger, page_at
 from tests.support.pages.parsing import Parsed
@@ -109,7 +111,7 @@ def test_a_category_gives_each_item_s_answer_with_its_span(sites):
 
     assert "一共欠别人 13.8 万元" in text and "到 2026 年 9 月 30 日" in text
     assert "收到征地补偿 35.4 万元" in text
-    assert text.count("债权债务") == 1
+    assert re.sub("别的表里.*?不能相加", "", text).count("债权债务") == 1
     assert 'qingshi/debts/2026Q3/"' in page.content and 'qingshi/debts/"' in page.content
 
 

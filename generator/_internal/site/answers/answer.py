@@ -7,7 +7,10 @@ from decimal import Decimal
 from functools import reduce
 from typing import NamedTuple
 
+from generator._internal.messages import _
 from generator._internal.site.parts.number_text import join_sentences
+
+_NOTE_LETTERS = 60
 
 
 class AnswerLine(NamedTuple):
@@ -63,6 +66,12 @@ class Answer(NamedTuple):
     def omissions(self) -> tuple[str, ...]:
         """Return the remarks without which the answer would mislead."""
         return tuple(remark for remark in self.remarks if remark != self.shares)
+
+    @property
+    def beside_figure(self) -> tuple[str, ...]:
+        """Return the omissions for a link that has the main figure and no sentence: without long notes."""
+        brief = self.note if len(self.note) <= _NOTE_LETTERS else _("有的行另有备注，请看原表。")
+        return tuple(brief if one == self.note else one for one in self.omissions)
 
     @property
     def in_short(self) -> str:
