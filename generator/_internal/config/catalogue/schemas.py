@@ -200,12 +200,12 @@ def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]
     )
     if item.valid_from and item.valid_to and item.valid_from > item.valid_to:
         disclosure.fail(_("早于 valid_from"), "valid_to")
+    refuse_personal_columns(item)
+    refuse_optional(item, section)
     item = replace(item, answers=load_answers(disclosure, item), in_force=load_in_force(disclosure, item))
     names.close()
     disclosure.close()
     section.close()
-    refuse_personal_columns(item)
-    refuse_optional(item, section)
     return item
 
 
