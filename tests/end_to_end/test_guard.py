@@ -79,8 +79,11 @@ def test_a_leak_in_any_carrier_stops_check_commit_push_and_build_and_shows_nowhe
     errors = [error for error in build(repo.root).errors if error.code.startswith("private-")]
     assert sorted(error.place.file for error in errors) == files
     assert {error.code for error in errors} == {"private-citizen-id"}
-    assert pages(repo.root) == before
-    assert tells_of_each("".join(files) + b"".join(before.values()).decode("utf-8", "replace"))
+    after = pages(repo.root)
+    # The township's page stops vouching for a village that is withheld.
+    vouching = {"households/dong/index.html", "households/dong/search/answers.json"}
+    assert {name for name in before | after if before.get(name) != after.get(name)} <= vouching
+    assert tells_of_each("".join(files) + b"".join(after.values()).decode("utf-8", "replace"))
 
 
 def pages(root: Path) -> dict[str, bytes]:
