@@ -191,3 +191,72 @@ def test_a_village_without_like_things_is_compared_with_the_others_and_none_is_a
 )
 def test_overdue_rent_is_asked_about_unless_deferred_or_paid_since(tmp_path, files, expected):
     assert raised(UnpaidRent(), books_of(tmp_path, files)) == expected
+
+
+def notes(found):
+    return "".join(one.reason for one in found if isinstance(one, NotCompared))
+
+
+FIRST = let(
+    "后山林地", 1164, 0, 承包方="吴老三", 签订日="2026-01-01", 开始日="2026-01-01", 到期日="2044-12-31"
+)
+SEQUEL = FIRST | {"签订日": "2026-01-20", "开始日": "2045-01-01", "到期日": "2063-12-31"}
+
+
+@pytest.mark.parametrize(
+    ("cells", "count"),
+    [
+        ({"标的": "后山林地（续包）"}, 1),
+        ({"标的": "后山集体林地", "数量": 1100}, 1),
+        ({"标的": "杉木基地"}, 1),
+        ({"签订日": ""}, 1),
+        ({"标的": "杉木基地", "数量": 30}, 0),
+        ({"承包方": "郑一"}, 0),
+        ({"签订日": "2026-09-01"}, 0),
+        ({"开始日": "2026-01-20", "到期日": "2044-12-31"}, 0),
+    ],
+)
+def test_a_tenants_chained_leases_are_one_term_under_a_like_name_or_of_one_size(tmp_path, cells, count):
+    flags = LongCheapLease().find(books_of(tmp_path, contracts(FIRST, SEQUEL | cells)))
+    assert ["有 38 年" in one.message and "不能肯定" in one.message for one in flags] == [True] * count
+
+
+@pytest.mark.parametrize(
+    ("rule", "row", "is_named"),
+    [
+        (LongCheapLease, let("后山", 300, 900), True),
+        (LongCheapLease, let("后山", 300, 90000), False),
+        (LowRent, let("六组鱼塘", 1, 4500, 计量单位="口"), True),
+        (LowRent, let("六组鱼塘", "", 4500), True),
+        (LowRent, let("六组鱼塘", 30, ""), True),
+        (LowRent, let("六组鱼塘", 30, 24000), False),
+        (UnpaidRent, POND, True),
+        (UnpaidRent, let("六组鱼塘", 20, "", 单价=800), True),
+        (UnpaidRent, POND | {"已收": 16000}, False),
+        (UnpaidRent, POND | {"开始日": "2027-01-01"}, False),
+        (UnpaidRent, POND | {"到期日": "2025-12-31"}, False),
+    ],
+)
+def test_a_contract_that_a_rule_cannot_judge_is_named(tmp_path, rule, row, is_named):
+    books = books_of(tmp_path, contracts(row, *(one | {"欠收": 0} for one in PONDS)))
+    assert ("第 2 行" in notes(rule().find(books))) == is_named
+
+
+def test_a_rent_with_no_like_in_village_or_county_is_named(tmp_path):
+    books = books_of(tmp_path, contracts(POND))
+    assert "第 2 行" in notes(LowRent().compare(list(LowRent().facts(books)), books.config))
+
+
+@pytest.mark.parametrize("name", ["三组果园", "果园", "三组鱼塘"])
+def test_land_is_not_said_to_have_the_area_of_a_cited_contract_for_something_else(tmp_path, name):
+    files = table("resources/2026", land(name, 60, 备注="合同 2020-01")) | contracts(POND)
+    [flag] = LetWithoutContract().find(books_of(tmp_path, files))
+    assert "没有找到它的合同" in flag.message
+    assert "像是别的" in flag.message
+
+
+@pytest.mark.parametrize("row", [let("果园", 48, 4000), let("六组荒坡", 1, 4000, 计量单位="处")])
+def test_land_is_named_if_its_contract_is_of_another_kind_or_has_no_area(tmp_path, row):
+    files = table("resources/2026", land("六组荒坡", 50, 备注="合同 2020-01")) | contracts(row)
+    [note] = LetWithoutContract().find(books_of(tmp_path, files))
+    assert "第 2 行" in note.reason

@@ -151,7 +151,7 @@ CASES = {
     ),
     "a key before the word for it": (
         LetWithoutContract,
-        table("contracts/2026", HILL)
+        table("contracts/2026", HILL | {"标的": "蔬菜基地", "数量": 9, "计量单位": "亩"})
         | table(
             "resources/2026", {"名称": "机动田", "面积": 9, "经营方式": "发包", "备注": "见2020-01号合同"}
         ),

@@ -102,7 +102,7 @@ def test_land_that_cites_its_contract_gets_no_other_by_its_size(tmp_path):
     land = table("resources/2026", {"名称": "西沟机动地", "面积": 45, "发包": 45, "备注": "合同 2025-02"})
     leases = (
         {"合同号": key, "标的": name, "数量": area, "计量单位": "亩", "承包方": "某农户"}
-        for key, name, area in (("2025-02", "二组鱼塘", 15), ("2025-05", "五组果园", 30))
+        for key, name, area in (("2025-02", "蔬菜基地", 15), ("2025-05", "五组果园", 30))
     )
     [flag] = LetWithoutContract().examine(books_of(tmp_path, land | table("contracts/2026", *leases)))
     assert "合同只有 15.00 亩" in flag.message

@@ -20,7 +20,16 @@ from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.flags.flagged_rows import without_officers
 from generator._internal.flags.income.uncounted_meetings import undecided
-from generator._internal.flags.land.leases import ENDLESS, Lease, leases_of, ranked_by_area, years_in
+from generator._internal.flags.land.leases import (
+    BUILDINGS,
+    ENDLESS,
+    KINDS,
+    Lease,
+    kind_of,
+    leases_of,
+    ranked_by_area,
+    years_in,
+)
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -30,23 +39,6 @@ from generator._internal.system.lazy_regex import lazy_regex
 _SHARING = affirmed(r"分红|分成")
 _LETTING = lazy_regex("[发承]包|包给|租|流转")
 _FREE = affirmed("无偿|免[租收交]|不收|分[红成]|分.成")
-# The first that fits is a thing's kind; those of land are spelt as in the register of resources.
-_KINDS = tuple(
-    (kind, lazy_regex(words))
-    for kind, words in (
-        ("门面", "门面|门市|[商店]铺|[铺店]面"),
-        ("厂房仓库", "厂房|仓库|库房|车间"),
-        ("大棚", "棚"),
-        ("房屋", "[房屋楼]"),
-        ("四荒地", "荒"),
-        ("水面", "塘|水库|水面|鱼池|[堰湖]$|水产|养[鱼虾蟹]|渔"),
-        ("园地", "[果茶桑橘梨桃]园|园地"),
-        ("滩涂", "滩"),
-        ("林地", "林|山场"),
-        ("耕地", "田|耕地|旱地|菜地|机动地"),
-    )
-)
-_BUILDINGS = ("门面", "厂房仓库", "房屋")
 _KEY = lazy_regex(r"合同号? ?([A-Za-z0-9-]+)")
 # The county's comparison can flag so many of a village's cheapest contracts of a kind, and of its largest.
 _DRAFTED = 4
@@ -65,9 +57,12 @@ class LongCheapLease(RedFlag):
         "合同期限在 {years} 年以上，每亩每年不超过 {per_mu} 元（不按亩算的，"
         "一年不超过 {yearly} 元）或者没有写租金，也没有找到决定它的会议。会议要议的是把它包出去，"
         "写了期限、租金的要和合同相符；没有写租金的，列为没有比对。已经到期、「状态」写着已终止的合同不查。"
-        "到期是指在最新的合同表那一年以前到期。看不出期限的不查。没有写年租金的，"
+        "到期是指在最新的合同表那一年以前到期。租金低而看不出期限的，列为没有比对。"
+        "没有写年租金的，"
         "用合同总额、单价或本年应收来算。有租金、而当时的会议记录不在这里的，列为没有比对。"
-        "按平方米写的折成亩，两条线都查。同一个人就同一个标的在一个月内签下、首尾相接的合同，期限合在一起算。"
+        "按平方米写的折成亩，两条线都查。"
+        "同一个人在一个月内签下、首尾相接的合同，名称相近或数量相同的，期限合在一起算；"
+        "还没有开始、又没有写签订日的也算。"
     )
     why = N_("租金越低，越碰不到「大额合同要开会」的线，而集体几十年都收不回这块地。")
     innocent = N_(
@@ -84,12 +79,17 @@ class LongCheapLease(RedFlag):
 
     def applies_to(self, lease: Lease) -> bool:
         """Return whether a contract is that long and that cheap."""
+        return (lease.years or ZERO) >= self.years and self._is_cheap(lease)
+
+    def _is_cheap(self, lease: Lease) -> bool:
         most = self.per_mu * (lease.area or ZERO)
         most = most if most and lease.row.text("计量单位") == "亩" else max(most, self.yearly)
-        return (lease.years or ZERO) >= self.years and (lease.rent or ZERO) <= most
+        return (lease.rent or ZERO) <= most
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such contract that is still running."""
+        termless = [(one.row, None) for one in _running(books) if one.years is None and self._is_cheap(one)]
+        yield from self.unproved(books, _("有的合同租金很少或者没有写，又看不出期限。"), termless)
         for lease in filter(self.applies_to, _running(books)):
             state = _decision(books, lease)
             if state in (DecisionState.DECIDED, DecisionState.LIKELY):
@@ -117,6 +117,10 @@ class LongCheapLease(RedFlag):
                 yearly=self.yearly,
             )
             joined = _("同时签下、首尾相接的几份合同，期限是合在一起算的。") if lease.sequels else ""
+            if lease.is_guessed:
+                joined = _(
+                    "首尾相接的几份合同，期限是合在一起算的；名称不同或没有写签订日，不能肯定是同时签下的同一个标的。"
+                )
             message += joined
             is_unknown = state is DecisionState.UNKNOWN
             if is_unknown and lease.rent:
@@ -128,7 +132,9 @@ class LongCheapLease(RedFlag):
             else:
                 aside = undecided(books, lease.row, _about(books, lease), None, lease.day)
                 message += aside or _("没有找到决定它的会议。")
-            flag = self.flag([lease.row, *lease.sequels], None, message, is_likely=is_unknown)
+            flag = self.flag(
+                [lease.row, *lease.sequels], None, message, is_likely=is_unknown or lease.is_guessed
+            )
             yield ranked_by_area(flag, lease.area)
 
 
@@ -136,7 +142,8 @@ class Rents(NamedTuple):
     """A village's ``prices`` of one ``kind`` and unit, ascending, and its unflagged contracts.
 
     Each of those is a price and a quantity. The ``drafted`` have a flag with the contract's name for a
-    message, or the note on the minutes that speak for it; the ``rest`` only the title of their row.
+    message, or the note on the minutes that speak for it; the ``rest`` only the title of their row. If the
+    village has too few to compare them with, and no note says so yet, ``alone`` is the title of their rows.
     """
 
     village: str
@@ -144,6 +151,7 @@ class Rents(NamedTuple):
     prices: tuple[Decimal, ...]
     drafted: tuple[tuple[Decimal, Decimal, Flag | NotCompared], ...]
     rest: tuple[tuple[Decimal, Decimal, str], ...]
+    alone: str = ""
 
 
 class LowRent(CountyRedFlag[Rents]):
@@ -156,11 +164,13 @@ class LowRent(CountyRedFlag[Rents]):
     rule = N_(
         "单价不到同类合同中位数的 {percent}%。同类是种类和计量单位都相同；单价是年租金除以数量，"
         "没有写年租金的，用合同总额、单价或本年应收来算。先和本村的比（至少另有 {in_village} 份），"
-        "再和全县别的村比（至少 {in_county} 份）；两处都不够的不查。和全县比时，"
+        "再和全县别的村比（至少 {in_county} 份）；两处都不够的，"
+        "和计量单位跟本村同类合同不同的，列为没有比对。和全县比时，"
         "一个村的一类合同里最便宜的和数量最大的各四份逐份提出，其余偏低的列为没有比对。种类先看资源表，"
         "再看名称；认不出种类、本村也没有叫法相同的，和本村计量单位相同的全部合同比，"
         "不算低的也列为没有比对。最新的合同表那一年以前到期、「状态」写着已终止的，"
-        "没有写数量、计量单位或租金的，和一包几十年、账上另有分成的合同，不查。问的是合同定的价，"
+        "和一包几十年、账上另有分成的合同，不查。没有写数量、计量单位或租金的，列为没有比对。"
+        "问的是合同定的价，"
         "所以一份合同只问一次，金额是一年少收的钱。按平方米写的土地、水面和大棚，折成亩再比。"
     )
     why = N_("低价租给熟人，差价就是集体少收的钱，账上却看不出错。")
@@ -178,7 +188,15 @@ class LowRent(CountyRedFlag[Rents]):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each contract that is cheap within its village."""
-        for kind, priced in books.once(_priced).items():
+        kinds = books.once(_priced)
+        known = {one[2] for priced in kinds.values() for one in priced}
+        reason = _("有的合同没有写数量、计量单位或租金，算不出单价。")
+        yield from self.unproved(
+            books, reason, [(one.row, None) for one in _running(books) if one not in known]
+        )
+        odd = [(one[2].row, None) for kind in kinds if self._has_odd_unit(books, kind) for one in kinds[kind]]
+        yield from self.unproved(books, _("有的合同和本村同类合同的计量单位不同，租金没有和它们比对。"), odd)
+        for kind, priced in kinds.items():
             prices, is_known = self._beside(books, kind)
             for price, quantity, lease in priced:
                 usual = self._undercut(price, prices, [price], self.in_village)
@@ -194,6 +212,14 @@ class LowRent(CountyRedFlag[Rents]):
                         draft, message, kind, (price, quantity, usual or ZERO), len(prices) - 1
                     )
 
+    def _has_odd_unit(self, books: Books, kind: tuple[str, str]) -> bool:
+        """Return whether only their unit keeps those of ``kind`` from being compared in the village."""
+        priced = books.once(_priced)
+        if kind[0] not in books.once(_known_kinds) or len(priced[kind]) > self.in_village:
+            return False
+        others = (own for other, own in priced.items() if other[0] == kind[0] and other != kind)
+        return sum(map(len, others)) >= self.in_village
+
     def _beside(self, books: Books, kind: tuple[str, str]) -> tuple[list[Decimal], bool]:
         """Return the village's prices that those of ``kind`` are held against, and whether they are of it."""
         priced = books.once(_priced)
@@ -205,7 +231,8 @@ class LowRent(CountyRedFlag[Rents]):
     def facts(self, books: Books) -> Iterator[Rents]:
         """Yield the village's prices of each kind."""
         for kind, priced in books.once(_priced).items():
-            prices = self._beside(books, kind)[0]
+            prices, is_known = self._beside(books, kind)
+            is_alone = is_known and len(prices) <= self.in_village and not self._has_odd_unit(books, kind)
             unflagged = [
                 (price, quantity, lease)
                 for price, quantity, lease in sorted(priced, key=lambda one: (one[0], -one[1]))
@@ -219,6 +246,7 @@ class LowRent(CountyRedFlag[Rents]):
                 tuple(one[0] for one in priced),
                 tuple((p, q, draft) for p, q, lease in chosen for draft in self._drafts(books, lease)),
                 tuple((p, q, title_of_rows([lease.row])) for p, q, lease in others[_DRAFTED:]),
+                title_of_rows([one[2].row for one in priced]) if is_alone else "",
             )
 
     def compare(self, facts: Sequence[Rents], config: CountyConfig) -> Iterator[Flag | NotCompared]:
@@ -228,6 +256,13 @@ class LowRent(CountyRedFlag[Rents]):
             county.setdefault(fact.kind, []).extend(fact.prices)
         for prices in county.values():
             prices.sort()
+        alone: dict[str, list[str]] = {}
+        for fact in facts:
+            if fact.alone and len(county[fact.kind]) - len(fact.prices) < self.in_county:
+                alone.setdefault(fact.village, []).append(fact.alone)
+        for village, titles in alone.items():
+            reason = _("{rows}的租金没有比对：种类和计量单位都相同的合同，本村和全县都太少。")
+            yield NotCompared(self.name, village, reason.format(rows=_("、").join(titles)))
         for fact in facts:
             prices = county[fact.kind]
             # The median is the same for all of them, and nothing costs less than 0.
@@ -322,7 +357,7 @@ def _priced(books: Books) -> dict[tuple[str, str], list[tuple[Decimal, Decimal, 
         subject = subject_of(lease.name)
         kind = (
             registered.get(plain(lease.name))
-            or next((kind for kind, words in _KINDS if words.search(lease.name) or words.search(subject)), "")
+            or kind_of(lease.name)
             or by_key.get(lease.row.text("合同号"))
             or (subject and by_subject.get(subject))
             or subject[-2:]
@@ -332,7 +367,7 @@ def _priced(books: Books) -> dict[tuple[str, str], list[tuple[Decimal, Decimal, 
             price = lease.row.number("单价")
             rent = price * 4 if price and unit == "季" else rent
             unit, quantity = "", Decimal(1)
-        elif lease.area and kind not in _BUILDINGS and kind in books.once(_known_kinds):
+        elif lease.area and kind not in BUILDINGS and kind in books.once(_known_kinds):
             unit, quantity = "亩", lease.area
         elif not unit:
             continue
@@ -342,7 +377,7 @@ def _priced(books: Books) -> dict[tuple[str, str], list[tuple[Decimal, Decimal, 
 
 
 def _known_kinds(books: Books) -> set[str]:
-    return ({kind for kind, _words in _KINDS} | {row.text("种类") for row in books.rows("resources")}) - {
+    return ({kind for kind, _words in KINDS} | {row.text("种类") for row in books.rows("resources")}) - {
         "",
         "其他",
     }

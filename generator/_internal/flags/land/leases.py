@@ -10,7 +10,7 @@ from decimal import Decimal
 from generator._internal.checks.books.newest_rows import newest_rows
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import party_of, plain
+from generator._internal.checks.books.wording import are_alike, is_description, party_of, plain, subject_of
 from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.messages import _
 from generator._internal.model.flag import Flag
@@ -27,13 +27,31 @@ ENDLESS = Decimal("Infinity")
 _STAND_IN_PER_MU = 300
 _CLOSE = timedelta(31)
 _IN_YEAR = {"年": 1, "季": 4}
+# The first that fits is a thing's kind; those of land are spelt as in the register of resources.
+KINDS = tuple(
+    (kind, lazy_regex(words))
+    for kind, words in (
+        ("门面", "门面|门市|[商店]铺|[铺店]面"),
+        ("厂房仓库", "厂房|仓库|库房|车间"),
+        ("大棚", "棚"),
+        ("房屋", "[房屋楼]"),
+        ("四荒地", "荒"),
+        ("水面", "塘|水库|水面|鱼池|[堰湖]$|水产|养[鱼虾蟹]|渔"),
+        ("园地", "[果茶桑橘梨桃]园|园地"),
+        ("滩涂", "滩"),
+        ("林地", "林|山场"),
+        ("耕地", "田|耕地|旱地|菜地|机动地"),
+    )
+)
+BUILDINGS = ("门面", "厂房仓库", "房屋")
 
 
 @dataclass(slots=True, eq=False)
 class Lease:
     """A contract's newest row. ``area`` is in 亩 and ``rent`` for a year; None is what it does not say.
 
-    Its ``years`` include those of its ``sequels``, which the same tenant signed with it.
+    Its ``years`` include those of its ``sequels``, which the same tenant signed with it. That
+    ``is_guessed`` if one has another name, or no day of signing.
     """
 
     row: Row
@@ -42,6 +60,7 @@ class Lease:
     area: Decimal | None
     rent: Decimal | None
     sequels: tuple[Row, ...] = ()
+    is_guessed: bool = False
 
     @property
     def day(self) -> date:
@@ -52,23 +71,73 @@ class Lease:
 def leases_of(books: Books) -> Sequence[Lease]:
     """Return each contract that the village has ever listed."""
     leases = [lease_of(row) for row in newest_rows(books, "contracts")]
-    runs: dict[object, tuple[Lease, Lease]] = {}
+    # Each chain's first and last contract, by tenant and by about when it was signed and ends.
+    runs: dict[tuple[str, int], dict[int, dict[Lease, Lease]]] = {}
     for lease in sorted(leases, key=lambda one: one.row.day("开始日") or date.min):
-        key = plain(lease.name), party_of(lease.row.text("承包方"))
-        first, last = runs.get(key, (lease, lease))
-        if last is not lease and first.years and lease.years and _continues(first, last, lease):
-            first.years += lease.years
+        if not lease.years:
+            continue
+        tenant, first = party_of(lease.row.text("承包方")), lease
+        start, end = lease.row.day("开始日"), lease.row.day("到期日")
+        near = (
+            chains
+            for ends in (_months_around(start) if start else ())
+            for signed, chains in runs.get((tenant, ends), {}).items()
+            if _is_undated(lease) or signed in _months_around(lease.day)
+        )
+        fitting = (
+            (likeness, one, chains)
+            for chains in near
+            for one, last in chains.items()
+            if _continues(one, last, lease) and (likeness := _likeness(last, lease))
+        )
+        if best := max(fitting, key=lambda one: one[0], default=None):
+            first = best[1]
+            del best[2][first]
+            first.years = (first.years or 0) + lease.years
             first.sequels = (*first.sequels, lease.row)
-            runs[key] = first, lease
-        else:
-            runs[key] = lease, lease
+            first.is_guessed |= plain(first.name) != plain(lease.name) or _is_undated(lease)
+        if end:
+            runs.setdefault((tenant, _month(end)), {}).setdefault(_month(first.day), {})[first] = lease
     return leases
 
 
+def _month(day: date) -> int:
+    return day.toordinal() // _CLOSE.days
+
+
+def _months_around(day: date) -> range:
+    return range(_month(day) - 1, _month(day) + 2)
+
+
+def _is_undated(lease: Lease) -> bool:
+    """Return whether a contract is listed before it begins, without the day on which it was signed."""
+    return not lease.row.day("签订日") and lease.day > lease.row.resource.period.end
+
+
 def _continues(first: Lease, last: Lease, lease: Lease) -> bool:
-    """Return whether ``lease`` was signed with ``first``, and begins when ``last`` ends."""
+    """Return whether ``lease`` may have been signed with ``first``, and begins when ``last`` ends."""
     end, start = last.row.day("到期日"), lease.row.day("开始日")
-    return bool(end and start and max(abs(start - end), abs(lease.day - first.day)) <= _CLOSE)
+    is_together = abs(lease.day - first.day) <= _CLOSE or _is_undated(lease)
+    return bool(end and start and abs(start - end) <= _CLOSE and is_together)
+
+
+def _likeness(last: Lease, lease: Lease) -> int:
+    """Return how much speaks for two contracts being on one thing; 0 if nothing does."""
+    # One of anything is no size, and two tenants who are only described may be two persons.
+    ours, theirs = ((one.area or one.row.number("数量") or Decimal(1)) for one in (last, lease))
+    is_as_large = (
+        ours != 1
+        and abs(ours - theirs) * 50 <= ours
+        and (bool(last.area and lease.area) or last.row.text("计量单位") == lease.row.text("计量单位"))
+        and not is_description(lease.row.text("承包方"))
+    )
+    return 4 * (plain(last.name) == plain(lease.name)) + 2 * are_alike(last.name, lease.name) + is_as_large
+
+
+def kind_of(name: str) -> str:
+    """Return the kind of thing that ``name`` tells, if any."""
+    subject = subject_of(name)
+    return next((kind for kind, words in KINDS if words.search(name) or words.search(subject)), "")
 
 
 def ranked_by_area(flag: Flag, area: Decimal | None) -> Flag:

@@ -24,7 +24,7 @@ from generator._internal.checks.books.wording import (
 )
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.figures import money
-from generator._internal.flags.land.leases import Lease, leases_of, ranked_by_area
+from generator._internal.flags.land.leases import BUILDINGS, Lease, kind_of, leases_of, ranked_by_area
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -41,13 +41,17 @@ _MACHINE = lazy_regex(r"[机车泵]$|\d[台辆]")
 
 @dataclass(slots=True, eq=False)
 class _Thing:
-    """A resource or asset that is let: its ``area`` if stated, and the contracts that cover some of it."""
+    """A resource or asset that is let: its ``area`` if stated, and the contracts that cover some of it.
+
+    Of the area ``covered``, so much is ``doubted``: its contracts are cited, but seem to be for other things.
+    """
 
     row: Row
     name: str
     area: Decimal | None
     leases: list[Lease] = field(default_factory=list)
     covered: Decimal = ZERO
+    doubted: Decimal = ZERO
     guessed: list[Lease] = field(default_factory=list)
 
     @property
@@ -66,7 +70,8 @@ class LetWithoutContract(RedFlag):
         "资源表写着发包、资产表写着出租，合同表里却没有那一年还有效的合同；或者发包的面积里，"
         "有 {percent}% 以上、至少 {least} 亩没有合同。没有填发包面积、「经营方式」写着家庭承包或到户的，"
         "只凭字面就不查。只看最新的资源表和资产表。各年的合同表都算，那一年以前到期或已终止的除外；"
-        "合同没有写面积的，算作全部都有合同。"
+        "合同没有写面积的，列为没有比对。备注里写的合同，标的在别的组或者是另一类东西的，"
+        "面积够了列为没有比对，不够就不算。"
         "合同多于 40 份时，名称不同的只和字词、坐落或面积相同的前 40 份比。"
     )
     why = N_("没有登记的合同，租金就可以不进账。")
@@ -105,13 +110,18 @@ class LetWithoutContract(RedFlag):
             ]
             _cover(things, leases)
             running = set(leases)
-            yield from (
-                flag for thing in things if not thing.is_covered for flag in self._ask(books, thing, running)
-            )
+            passed = []
+            for thing in things:
+                flags = [] if thing.is_covered else list(self._ask(books, thing, running))
+                passed += [] if flags else [thing]
+                yield from flags
+            unsized = [one for one in passed if one.area and any(not lease.area for lease in one.leases)]
+            reason = _("有的发包的资源，合同没有按亩或平方米写面积，不知道是不是全部都有合同。")
+            yield from self.unproved(books, reason, [(one.row, None) for one in unsized])
             reason = _(
-                "有的发包的资产资源，全部或一部分只是按面积或坐落配上了名称不同的合同（{rows}），不能肯定。"
+                "有的发包的资产资源，全部或一部分只是按面积、坐落或备注配上了名称不同的合同（{rows}），不能肯定。"
             )
-            if guessed := [thing for thing in things if thing.guessed and thing.is_covered]:
+            if guessed := [thing for thing in passed if thing.guessed]:
                 rows = title_of_rows([lease.row for thing in guessed for lease in thing.guessed])
                 yield from self.unproved(
                     books, reason.format(rows=rows), [(one.row, None) for one in guessed]
@@ -119,7 +129,14 @@ class LetWithoutContract(RedFlag):
 
     def _ask(self, books: Books, thing: _Thing, running: set[Lease]) -> Iterator[Flag]:
         area, missing = thing.area or ZERO, (thing.area or ZERO) - thing.covered
+        if thing.leases and (missing < self.least or missing * 100 < area * self.percent):
+            return
         index = books.once(_by_name_and_key)
+        cited = (
+            one for key in _cited(thing) for one in index.get(key, [])[:_MOST_COMPARED] if one in running
+        )
+        others = [one for one in dict.fromkeys((*thing.guessed, *cited)) if _is_cited_for_other(thing, one)]
+        own = [one for one in thing.leases if one not in others]
         same = dict.fromkeys(
             one
             for token in (subject_of(thing.name), *_cited(thing))
@@ -131,34 +148,36 @@ class LetWithoutContract(RedFlag):
             aside += _("{rows}像是它的合同，但已经到期或终止，没有算。").format(rows=title_of_rows(ended))
         if taken := [one.row for one in same if one in running and plain(one.name) == plain(thing.name)]:
             aside += _("{rows}和它同名，但已经算给了别的行，或者面积是 0。").format(rows=title_of_rows(taken))
-        if aside and not thing.leases:
+        if aside and not own:
             message = _("「{name}」登记为已经发包或出租。")
-        elif not thing.leases:
+        elif not own:
             message = (
                 _("「{name}」发包了 {area} 亩，合同表里没有找到它的合同。")
                 if area
                 else _("「{name}」登记为已经发包或出租，合同表里没有找到它的合同。")
             )
-        elif missing >= self.least and missing * 100 >= area * self.percent:
+        else:
             message = _(
                 "「{name}」发包了 {area} 亩，合同只有 {covered} 亩，相差 {percent}% 以上（程序的默认值）。"
             )
-        else:
-            return
+        if others:
+            aside += _("备注把它和{rows}连在一起，但那里的标的像是别的东西，没有算。").format(
+                rows=title_of_rows([one.row for one in others])
+            )
         flag = self.flag(
-            [thing.row, *(lease.row for lease in thing.leases)],
+            [thing.row, *(lease.row for lease in (*own, *others))],
             None,
             message.format(
                 name=thing.name,
                 area=money(area),
-                covered=money(round(thing.covered, 2)),
+                covered=money(round(thing.covered - thing.doubted, 2)),
                 percent=self.percent,
             )
             + aside
             + _("合同是按名称和面积找的，也可能用了别的名字。"),
             is_likely=True,
         )
-        yield ranked_by_area(flag, missing)
+        yield ranked_by_area(flag, missing + thing.doubted)
 
 
 def _by_name_and_key(books: Books) -> dict[str, list[Lease]]:
@@ -208,7 +227,7 @@ def _cover(things: Sequence[_Thing], leases: Sequence[Lease]) -> None:
                 if area == 0 or lease in thing.leases or not (fits is None or fits(thing, lease)):
                     continue
                 thing.leases.append(lease)
-                if fits is _is_under_another_name:
+                if fits in (_is_cited_for_other, _is_under_another_name):
                     thing.guessed.append(lease)
                 if area is None or thing.area is None:
                     thing.covered = thing.area or ZERO
@@ -216,6 +235,8 @@ def _cover(things: Sequence[_Thing], leases: Sequence[Lease]) -> None:
                 else:
                     taken = min(area, thing.area - thing.covered)
                     thing.covered, left[lease] = thing.covered + taken, area - taken
+                    if _is_cited_for_other(thing, lease):
+                        thing.doubted += taken
                     if fits is _is_under_another_name:
                         # It was taken for this one thing by its size; the 亩 to spare are no other's.
                         left[lease] = ZERO
@@ -262,8 +283,23 @@ def _cited(thing: _Thing) -> list[str]:
     return [*keys, *re.findall(r"[A-Za-z0-9-]+", after)]
 
 
-def _is_cited(thing: _Thing, lease: Lease) -> bool:
+def _is_linked(thing: _Thing, lease: Lease) -> bool:
     return lease.row.text("合同号") in _cited(thing) or plain(thing.name) in plain(lease.row.text("备注"))
+
+
+def _is_other_thing(thing: _Thing, lease: Lease) -> bool:
+    """Return whether the names tell of different places, or have nothing in common and tell of two kinds."""
+    kinds = {kind_of(thing.name), kind_of(lease.name)}
+    is_other_kind = len(kinds - {""}) > 1 and not kinds.issubset(BUILDINGS)
+    return are_apart(thing.name, lease.name) or (is_other_kind and not are_alike(thing.name, lease.name))
+
+
+def _is_cited(thing: _Thing, lease: Lease) -> bool:
+    return _is_linked(thing, lease) and not _is_other_thing(thing, lease)
+
+
+def _is_cited_for_other(thing: _Thing, lease: Lease) -> bool:
+    return _is_linked(thing, lease) and _is_other_thing(thing, lease)
 
 
 def _is_named(thing: _Thing, lease: Lease) -> bool:
@@ -290,5 +326,6 @@ _LINKS: tuple[Callable[[_Thing, Lease], bool] | None, ...] = (
     _is_cited,
     _is_named,
     _is_alike,
+    _is_cited_for_other,
     _is_under_another_name,
 )

@@ -31,6 +31,7 @@ from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import lasting_name
 from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.uncounted_meetings import uncounted
+from generator._internal.flags.land.leases import lease_of
 from generator._internal.flags.land.lowered_rent import lowered_rents
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
@@ -105,7 +106,7 @@ class UnpaidRent(RedFlag):
         "其余列为没有比对。制表以后才到期的，看账上交了没有；账不全，或者只有一笔金额相同的，列为没有比对。"
         "会议同意缓交的，{days} 天之内不问；写了缓到哪个月的，过了就问。写了缓交、减免多少钱的，"
         "其余的照样问；一个钱数管着几笔欠款，或者没有写是谁的，几笔合在一起算。会后才签的合同不算在内。"
-        "「欠收」空着的，按「本年应收」减「已收」算；算不出来、又写了本年应收或付款日的，列为没有比对。"
+        "「欠收」空着的，按「本年应收」减「已收」算；算不出来、又有租金该收的，列为没有比对。"
         "账上写着别的合同号、或者别的欠款人的钱，不算交了这一笔。"
         "已经算作以后一年「已收」的钱，不再算作补交。"
         "全年有效的合同，「本年应收」比一年的租金少 100 元以上，没有会议减免、往年也没有多收的，也问；"
@@ -374,10 +375,16 @@ def _unstated(books: Books) -> Iterator[tuple[Row, Decimal]]:
     """Yield the contracts of which no cell tells whether the rent that is due came in, with that rent."""
     for row in books.rows("contracts"):
         rent, due = row.number("本年应收"), row.day("约定付款日")
-        if rent is None and due:
-            rent = (row.number("年租金") or ZERO) - (row.number("已收") or ZERO)
+        if rent is None and (due or _runs_in_period(row)):
+            rent = round(lease_of(row).rent or ZERO, 2) - (row.number("已收") or ZERO)
         if rent and rent > 0 and row.number("欠收") is None and not (due and due >= books.as_of):
             yield row, rent
+
+
+def _runs_in_period(row: Row) -> bool:
+    period, start = row.resource.period, row.day("开始日") or row.day("签订日") or date.min
+    is_ended = row.text("状态") == "已终止" or (row.day("到期日") or date.max) < period.start
+    return start <= period.end and not is_ended
 
 
 def _debt(books: Books, row: Row, *, is_old: bool) -> _Debt | None:

@@ -21,6 +21,7 @@ from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
 _NO_FIELD = lazy_regex("水面|建设用地|(?:[鱼堰水池山]塘|水库)(?!.*[田地土园林山坡])")
+_AREAS = ("面积", "发包", "自用", "闲置")
 _FEWEST = 5
 _NEAR = Decimal("0.05")
 
@@ -65,13 +66,26 @@ class CollectiveFieldArea(RedFlag):
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield a flag for each such household."""
         for year, entry, field in books.once(_collective_fields):
-            message = _(
-                "名单第 {line} 行的面积是 {area} 亩，和集体的「{name}」登记的一个面积相同，也可能是碰巧。"
+            areas = filter(None, map(field.number, _AREAS))
+            _gap, nearest = min((abs(one - entry.quantity), one) for one in areas)
+            message = (
+                _("名单第 {line} 行的面积是 {area} 亩，和集体的「{name}」登记的一个面积相同，也可能是碰巧。")
+                if nearest == entry.quantity
+                else _(
+                    "名单第 {line} 行的面积是 {area} 亩，和集体的「{name}」登记的 {nearest} 亩"
+                    "相差不超过 {near} 亩（程序的默认值），也可能是碰巧。"
+                )
+            ).format(
+                line=entry.row.line,
+                area=money(entry.quantity),
+                name=field.text("名称"),
+                nearest=money(nearest),
+                near=_NEAR,
             )
             yield self.flag(
                 [entry.row, field],
                 entry.amount,
-                message.format(line=entry.row.line, area=money(entry.quantity), name=field.text("名称")),
+                message,
                 known_by=year.history(entry.household)[-1].row,
                 is_likely=True,
             )
@@ -256,9 +270,7 @@ def _collective_fields(books: Books) -> list[tuple[_Year, ListEntry, Row]]:
     fields: dict[Decimal, Row] = {}
     for row in sorted(current_rows(books, "resources"), key=lambda row: row.text("种类") == "耕地"):
         if not _NO_FIELD.search(row.text("种类").replace("其他", "") or row.text("名称")):
-            fields |= {
-                area: row for column in ("面积", "发包", "自用", "闲置") if (area := row.number(column))
-            }
+            fields |= {area: row for column in _AREAS if (area := row.number(column))}
     found = []
     for year in books.once(_newest_years) if fields else ():
         same: dict[Decimal, list[ListEntry]] = {}
