@@ -38,7 +38,7 @@ def test_rent_of_last_december_counts_only_if_it_may_be_this_years(tmp_path, wor
 
 
 @pytest.mark.parametrize(
-    ("words", "expected"), [("第三季度", ["flag 9000"]), ("", ["note 9000"]), ("第二季度", [])]
+    ("words", "expected"), [("第三季度", ["flag 9000", "note 9000"]), ("", ["note 9000"]), ("第二季度", [])]
 )
 def test_a_grant_after_its_quarter_counts_only_if_it_may_be_that_quarters(tmp_path, words, expected):
     files = {"special_funds/2026Q2.csv": fund(9000)}

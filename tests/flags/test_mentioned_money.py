@@ -36,7 +36,9 @@ def test_only_a_dividend_counts_as_the_dividend(tmp_path, paid, other, expected)
     assert said(DividendDiffers(), books) == expected
 
 
-@pytest.mark.parametrize(("head", "expected"), [("协调工作经费", ["flag 8000"]), ("青苗补偿费", [])])
+@pytest.mark.parametrize(
+    ("head", "expected"), [("协调工作经费", ["flag 8000", "note 8000"]), ("青苗补偿费", [])]
+)
 def test_the_costs_of_taking_land_are_no_compensation(tmp_path, head, expected):
     entries = (
         "2026-05-02,收县道拓宽占地补偿费,其他收入,22000,,县交通局",

@@ -82,7 +82,7 @@ CASES = {
     "income from before the contract": (
         YARD,
         [f"03-11,收晒坝承包费{KEY},发包收入,8400,", "2025-12-17,收晒坝全年使用费,租赁收入,3600,"],
-        "3600 t2 3",
+        "3600 t2 3; note 3600",
         "8,400.00",
     ),
     "three quarters, long ago": (YARD, [f"03-11,收承包费{KEY},发包收入,9000,"], "3000? t2 3", "2026-09-30"),
@@ -121,7 +121,8 @@ def test_a_figure_is_the_ledger_s_own_or_is_called_likely(tmp_path, case):
     found = [one for red_flag in OURS for one in red_flag.find(books)]
 
     assert "; ".join(map(told, found)) == expected
-    assert all(words in (one.message if isinstance(one, Flag) else one.reason) for one in found)
+    texts = [one.message if isinstance(one, Flag) else one.reason for one in found]
+    assert all(words in text for text in texts if "一件事的名称" not in text)
 
 
 def test_the_clerk_is_reminded_of_the_joint_sums_at_both_contracts(tmp_path):

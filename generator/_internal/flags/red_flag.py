@@ -133,6 +133,7 @@ class RedFlag(ABC):
             read = _("程序从中读到的钱数：{sums} 元。") if first.sums else _("程序没有从中读到可比的钱数。")
             reason += read.format(sums=_("、").join(map(money, first.sums)))
             reason += said_of_inferred([one.row for one in own if one.is_inferred])
+            reason += "".join(dict.fromkeys(one.aside for one in own))
             yield NotCompared(self.name, books.village.slug, reason, max(totals.values()) or None, True)
 
     @abstractmethod

@@ -6,6 +6,7 @@ from generator._internal.flags.corrections.changed_records import CORRECTION_FLA
 from generator._internal.flags.evidence import invoices
 from generator._internal.flags.evidence.bank_statements import BankBalanceDiffers, OnlyAtBank, OnlyInLedger
 from generator._internal.flags.income import overpaid, pay, unbooked, undecided
+from generator._internal.flags.income.other_payees import PaidToOther
 from generator._internal.flags.land.cheap_leases import LongCheapLease, LowRent
 from generator._internal.flags.land.missing_contracts import LetWithoutContract
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
@@ -63,6 +64,7 @@ RED_FLAGS: tuple[type[RedFlag], ...] = (
     BetterOfferLost,
     StartBeforeTender,
     BuilderNotWinner,
+    PaidToOther,
     SettlementAboveContract,
     ContractAboveOffer,
     #

@@ -66,6 +66,7 @@ _LOOSE_KEYS = lazy_regex(rf"(\w\w)(?:编?号)?[:： ]*({_KEY}(?: *[、，,和及
 _OFTEN_ALIKE = (kinds.RENT, kinds.GRANT, kinds.SALE, kinds.RECEIVABLE)
 _SIDE_COSTS = lazy_regex(f"{FEES}|误工|误餐|会议|验收费|维修|养护|清淤|电费")
 _BALANCE = lazy_regex("[尾余]款|进度款|结算款")
+_INPUTS = lazy_regex("(?:材料|[人施]工|劳务|机械)[费款]")
 _TOWN = lazy_regex(r"^\w{0,6}?[县镇乡村](?=\w{4})")
 _SEVERAL = lazy_regex("等|[户民]$")
 _MEMBERS = lazy_regex("全体|[成社]员|股[民东]|^补发?")
@@ -637,6 +638,8 @@ class _Linker:
             return share > 0.5 or (is_works + is_builder + is_at_place + (share > 0) >= 2)
         if _is_side_cost(stated, entry):
             return False
+        if share == 1 and _INPUTS.search(text) and self._is_unclaimed(stated, entry):
+            return True
         is_named = share > 0.7 or (share > 0.3 and (is_at_place or is_builder))
         return (is_works and (is_named or self._says_only_party(stated, entry))) or (is_builder and is_named)
 

@@ -15,6 +15,7 @@ class Reading(NamedTuple):
 
     ``text`` is all that they say, also what they refuse, and ``sums`` are those read from them for the row.
     A row that ``is_inferred`` only cites them, or is like a payment of which they speak.
+    ``aside`` is a sentence on what else the reader should hold against them.
     """
 
     row: Row
@@ -24,6 +25,7 @@ class Reading(NamedTuple):
     text: str
     sums: tuple[Decimal, ...]
     is_inferred: bool = False
+    aside: str = ""
 
 
 def readings_of(_books: Books) -> list[Reading]:

@@ -1,4 +1,4 @@
-"""Finds the money to or from the party of a table's row that no row accounts for."""
+"""Finds the money that names the party or the matter of a table's row, and that no row accounts for."""
 
 from __future__ import annotations
 
@@ -10,7 +10,14 @@ from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.sameness import party_groups
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import firm_of, is_description, party_of, plain
+from generator._internal.checks.books.wording import (
+    firm_of,
+    is_description,
+    party_of,
+    places_of,
+    plain,
+    subject_of,
+)
 from generator._internal.flags.income.linked import all_links, linked_entries
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import _
@@ -20,14 +27,39 @@ from generator._internal.model.flag import NotCompared
 def loose_money(
     red_flag: RedFlag, books: Books, sums: Sequence[kinds.Kind], least: Decimal, named: Container[LedgerEntry]
 ) -> Iterator[NotCompared]:
-    """Yield a note on such money of the parties of ``sums``, less the entries that are ``named`` already."""
-    rows = [
-        (entry.row, entry.amount)
-        for entry, kind in books.once(_with_parties)
-        if kind in sums and entry.amount >= least and entry not in named
-    ]
-    reason = _("账上还有付给表里的对方、或者从对方收来的钱，对不上表里的哪一行，没有算进去。")
-    yield from red_flag.unproved(books, reason, rows)
+    """Yield notes on such money for the rows of ``sums``, less the entries that are ``named`` already."""
+    for find, reason in (
+        (_with_parties, _("账上还有付给表里的对方、或者从对方收来的钱，对不上表里的哪一行，没有算进去。")),
+        (_with_matters, _("账上还有写着表里一件事的名称的钱，对不上表里的哪一行，没有算进去。")),
+    ):
+        rows = [
+            (entry.row, entry.amount)
+            for entry, kind in books.once(find)
+            if kind in sums and entry.amount >= least and entry not in named
+        ]
+        yield from red_flag.unproved(books, reason, rows)
+
+
+def _with_matters(books: Books) -> list[tuple[LedgerEntry, kinds.Kind]]:
+    """Return each other entry that no row took, and that has a row's whole name and goes its money's way."""
+    matters: dict[str, dict[object, kinds.StatedSum]] = {}
+    for stated in (link.stated for link in books.once(all_links)):
+        if len(name := subject_of(stated.name)) > 1:
+            matters.setdefault(name, {})[places_of(stated.name), stated.is_income] = stated
+    if not matters:
+        return []
+    known = books.once(linked_entries).union(entry for entry, _kind in books.once(_with_parties))
+    starts, lengths = {name[:2] for name in matters}, sorted(set(map(len, matters)), reverse=True)
+    found = []
+    for entry in (one for one in books.net_entries if one.amount and one not in known):
+        text = subject_of(entry.summary)
+        places = (at for at in range(len(text)) if text[at : at + 2] in starts)
+        said = (one for at in places for n in lengths for one in matters.get(text[at : at + n], {}).values())
+        for stated in said:
+            if stated.is_income == entry.is_income and places_of(stated.name) <= places_of(entry.summary):
+                found.append((entry, stated.kind))
+                break
+    return found
 
 
 def _with_parties(books: Books) -> list[tuple[LedgerEntry, kinds.Kind]]:

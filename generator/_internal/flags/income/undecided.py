@@ -8,7 +8,7 @@ ledger's entries for it (see ``checks.books.links``).
 from __future__ import annotations
 
 from collections.abc import Iterator
-from datetime import timedelta
+from datetime import date, timedelta
 from decimal import Decimal
 from itertools import accumulate
 from statistics import median
@@ -30,10 +30,11 @@ from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import subject_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import quoted
+from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.uncounted_meetings import lost_vote, undecided
 from generator._internal.flags.income.under_meetings import AROUND, further_payments
-from generator._internal.flags.payments.likeness import PAY
+from generator._internal.flags.payments.likeness import PAY, SERVICE, is_running_cost, total_of
 from generator._internal.flags.payments.nearby import in_order, payments_around, said_of_left_out
 from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag, said_of_inferred
 from generator._internal.flags.works.rises import CHANGE, allowed_price
@@ -42,12 +43,11 @@ from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
 
 _WAGES = affirmed("工资|报酬|补贴|误工|用工|个工|绩效|津贴")
-_RUNNING = affirmed("工资|[电水]费|保洁|清运|社保|保险|月份?")
+_RUNNING = affirmed(f"工资|[电水]费|{SERVICE}|社保|保险|月份?")
 _UTILITY = affirmed("[电水气]费|水电|[用供][水电]|电量")
 _HANDED_ON = affirmed(
     "代[发缴]|补偿[费款]|安置补助|[退缴]税|税款|退(?![耕休役伍])[^，,；;。]*(?:押金|保证金)"
 )
-_TO_HOUSEHOLDS = affirmed("兑[付现]|分配|发|[农到各]户|村民")
 _CITES = lazy_regex("[经按据].*会|会.*(?:决|通过|同意)")
 # A payment of one subject in this many months is a running cost.
 _MONTHS = 3
@@ -164,7 +164,23 @@ class _Decisions:
                 self.inferred.add(entry)
             by_day = sorted(found.items(), key=lambda one: in_order(one[0]))
             self._found[line] = list(self._held_to_limits(by_day, line))
+            self._note_left_out(by_day)
         return self._found[line]
+
+    def _note_left_out(self, found: list[tuple[LedgerEntry, Decision]]) -> None:
+        """Put beside a reading the payee's further payments, if with them the meeting's sum is passed."""
+        placed = {entry for entry, one in found if one.meeting and one.state in _PASSED}
+        sums: dict[tuple[date, str, Decimal], list[LedgerEntry]] = {}
+        for entry, one in found:
+            if one.limit and one.day:
+                sums.setdefault((one.day, one.passed, one.limit), []).append(entry)
+        for (day, _words, limit), own in sums.items():
+            around = payments_around(self._books, own, AROUND)
+            more = [e for e in around if e.day >= day and e not in placed and not is_running_cost(e)]
+            if more and total_of([*own, *more]) > limit:
+                aside = said_of_left_out(more)
+                for entry in own:
+                    self.readings[entry] = [one._replace(aside=aside) for one in self.readings[entry]]
 
     def _held_to_limits(
         self, found: list[tuple[LedgerEntry, Decision]], line: Decimal
@@ -206,7 +222,6 @@ class _Decisions:
         for entry in (*(one for one in books.payments if line < 2 * one.amount), *asked):
             series.setdefault(subject_of(entry.summary), {})[entry.day.year, entry.day.month] = entry.amount
         usual = {subject: median(one.values()) for subject, one in series.items() if len(one) >= _MONTHS}
-        shares = _shares(books)
         owed: dict[LedgerEntry, Decimal] = {}
         for link in (one for one in links if one.stated.kind is kinds.PAYABLE):
             owed |= {entry: owed.get(entry, 0) + link.booked for entry in link.entries}
@@ -224,10 +239,7 @@ class _Decisions:
             is_handed_on = _HANDED_ON.search(text) and (
                 "补" not in text or books.resources("land_compensation")
             )
-            is_share = entry.amount <= shares and bool(
-                kinds.COMPENSATION.words.search(text) and _TO_HOUSEHOLDS.search(text)
-            )
-            shares -= entry.amount if is_share else 0
+            is_share = entry in books.once(household_payouts)
             keys = [*books.citations(entry.remark), *([stated.key] if stated and stated.key else [])]
             about = text + "".join(f"（{word} {key}）" for word, key in keys)
             cited = entry.remark + ("；" + text if _CITES.search(text) else "")
@@ -262,15 +274,6 @@ def _purchase(entry: LedgerEntry, decision: Decision) -> tuple[object, ...] | No
     if not is_undecided or decision.limit or _RUNNING.search(entry.summary) or _WAGES.search(entry.summary):
         return None
     return decision.state, subject_of(entry.summary), decision.day or entry.remark
-
-
-def _shares(books: Books) -> Decimal:
-    """Return the compensation that goes to households; a later table may list the same payment again."""
-    tables: dict[object, dict[str, Decimal]] = {}
-    for row in books.rows("land_compensation"):
-        own = tables.setdefault(tuple(map(row.text, ("主体", "项目", "补偿种类", "收到"))), {})
-        own[row.resource.path] = own.get(row.resource.path, 0) + (row.number("分配到户") or kinds.ZERO)
-    return sum((max(own.values()) for own in tables.values()), kinds.ZERO)
 
 
 def _is_changed(books: Books, row: Row, total: Decimal, decision: Decision) -> bool:

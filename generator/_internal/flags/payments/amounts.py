@@ -15,6 +15,8 @@ from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike, pairs_of, plain, share_named
 from generator._internal.checks.figures import money
+from generator._internal.flags.income.households import household_payouts
+from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.uncounted_meetings import undecided
 from generator._internal.flags.payments.likeness import (
     NEIGHBOURS,
@@ -228,6 +230,7 @@ class RoundSum(RedFlag):
     rule = N_(
         "一笔不少于 {least} 元、正好是整千元的支出，没有票据，没有会议决定，不在工程项目表和债权债务表里，"
         "也没有写出数量乘单价。报酬、退还账上收过的押金不算。"
+        "别的表里写着这个数的，和兑付给农户、合计不超过「分配到户」的征地款，也不算。"
         "已经作为拆开付的支出、没有会议决定的大额支出提出的，并在那一条里问。"
         "cunwu export 写出的 round_sums.sql 列出全部这样的整数，不看有没有依据。"
         "只凭字面就不查的：摘要写着工资、租金、利息、水电、保洁、清运、分期或还贷的，"
@@ -238,7 +241,7 @@ class RoundSum(RedFlag):
     innocent = N_("讲好的包干价；定额的捐助或奖励。")
     look_at = N_("协议、报价单或结算单，收款人是谁，东西或活在哪里。")
     needs = (LEDGER,)
-    also_reads = ("projects", "debts", "meeting")
+    also_reads = ("projects", "debts", "land_compensation", "meeting")
     reads_parties = False
 
     least: Decimal = Decimal(5000)
@@ -282,6 +285,12 @@ def _returned_deposits(books: Books) -> set[LedgerEntry]:
     return found
 
 
+def _stated_payments(books: Books) -> set[LedgerEntry]:
+    """Return the payments that are exactly a sum which a table states."""
+    links = (link for link in books.once(all_links) if not link.is_weak)
+    return {entry for link in links for entry in link.entries if entry.amount == link.stated.amount}
+
+
 def _has_basis(books: Books, entry: LedgerEntry) -> bool:
     if (
         entry.category in PAY
@@ -296,6 +305,8 @@ def _has_basis(books: Books, entry: LedgerEntry) -> bool:
     return (
         any(a * b == entry.amount for at, a in enumerate(figures) for b in figures[:at] if 1 not in (a, b))
         or is_on_a_project(books, entry, entry.amount)
+        or entry in books.once(household_payouts)
+        or entry in books.once(_stated_payments)
         or any(
             (row.number("本期减少") or 0) >= entry.amount
             and are_alike(row.text("对方") + row.text("事由"), entry.summary)

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from datetime import date, timedelta
 from decimal import Decimal
 from functools import lru_cache
-from itertools import groupby
+from itertools import groupby, islice
 from operator import itemgetter
 from typing import NamedTuple
 
@@ -36,7 +36,7 @@ _LENT = (
     "|用(?![^,;]*(?:经费|差旅|[资现]金))[^,;]*(?:费|工资|补[贴助]))[支款给出用予]?"
 )
 ADVANCE = lazy_regex(
-    f"[预暂出挪]借|{_LENT}|贷[给予]|预[支领]|暂[付支领]|周转|备用[金款]|回来再?报[销账]"
+    f"[预暂出挪]借|{_LENT}|贷[给予]|预[支领]|暂[付支领]|周转|往来款|备用[金款]|回来再?报[销账]"
     "|^垫[付支缴交资]|代垫|^[为替代帮给](?!村[里上委集]|集体)[^,;]{1,12}垫(?:[付支缴交资]|\\w+[费款])"
     "|(?<![优首率])先(?:[支领](?![付持援出导])|行?[支付拨].*(?:结算|报[销账]|多退))"
     "|(?:预[付拨]|先[付拨])[^,;]*(?:经费|考察|学习|差旅|活动|招商)"
@@ -61,8 +61,10 @@ _RETURN = lazy_regex("还(?![没未不欠要需有])|偿|[退收交缴转]回|�
 _NO_ADVANCE = accomplished(f"利息|付息|周转[箱筐房]|{_RETURN.pattern}")
 _IN_FULL = accomplished("[余尾]款|[结剩多]余|结[清算]|核销|报[销账]")
 _LENDING = lazy_regex(
-    "预[支借领付拨]|[暂出挪续再又转拆]?借[支给出用予]?|暂[付支领]|周转金?|备用[金款]|[归偿退]?还|[退收交缴转]?回|[退冲]|核销|结[算清余]|报[销账]|剩余"
+    "预[支借领付拨]|[暂出挪续再又转拆]?借[支给出用予]?|暂[付支领]|周转金?|往来款|备用[金款]|[归偿退]?还|[退收交缴转]?回|[退冲]|核销|结[算清余]|报[销账]|剩余"
 )
+# Money on account goes either way, so the word alone does not say who owes.
+_ON_ACCOUNT = "往来款"
 _FIRM = lazy_regex("(?:[场厂店队]|公司|合作社)$")
 # How many of the latest advances a return is compared with.
 _RECENT = 4 * NEIGHBOURS
@@ -148,6 +150,7 @@ class OpenAdvance(RedFlag):
         "过了 {days} 天还没有退回或报账；或者债权债务表里这样的一笔还有余额，"
         "而且过了约定日、没有约定日，或者已经挂了一整期。开会同意、又没有到约定日的，不算。"
         "没有票据的，列为没有比对：只退回一部分就写着结清的，和再没有下文的预付货款。"
+        "付出的往来款也算，此前收过对方这么多往来款、或者表里写着欠对方钱的除外。"
         "替人垫付的，和备注写着待归还、待收回的，也算借出；写明还的是更早的借款的，不算还这一笔。"
         "冲销了的还款、利息和别的借款人还的钱，不算还。看不出还的是哪一笔的，几笔合在一起算，都列出。"
         "收款人不是同一个、写的人或事又不完全一样的还款（王某和李某也是两个人），先按金额减去，并列为没有比对。"
@@ -173,7 +176,7 @@ class OpenAdvance(RedFlag):
             (row.text("主体"), row.text("编号")): row
             for row in books.rows("debts")
             if row.text("种类") in OWED_TO_US
-            and ADVANCE.search(plain(row.text("事由") + "/" + row.text("对方")))
+            and ADVANCE.search(plain(row.text("事由") + "/" + row.text("对方")).replace(_ON_ACCOUNT, ""))
         }
         advances = books.once(advances_of)
         named = {key for key, row in debts.items() if any(_is_debtor(books, a.entry, row) for a in advances)}
@@ -284,15 +287,37 @@ def _without_payees(books: Books, advance: Advance, advances: Sequence[Advance])
 def advances_of(books: Books) -> Sequence[Advance]:
     """Return the ledger's advances, with what later entries have left of each."""
     found: list[Advance] = []
+    held: dict[LedgerEntry, Decimal] = {}
     for entry in books.net_entries:
+        is_on_account = _ON_ACCOUNT in entry.summary
+        if is_on_account and not entry.is_income and _pays_back(books, entry, held):
+            continue
         if not entry.is_income and _is_lent(entry):
             days = (one.day for one in entry.row.reversals if one.amount)
             earlier = next((one for one in found[: -_RECENT - 1 : -1] if _renews(books, entry, one)), None)
             renews = [*earlier.renews[:1], *earlier.renews[1:][-NEIGHBOURS:], earlier] if earlier else ()
             found.append(Advance(entry, entry.amount, max(days, default=entry.day), renews=renews))
-        elif found and _RETURN.search(f"{plain(entry.summary)}/{entry.remark}"):
-            _settle(entry, _returned(books, entry, found[-_RECENT:]), found[-_RECENT:])
+        elif is_on_account or (found and _RETURN.search(f"{plain(entry.summary)}/{entry.remark}")):
+            fits = _returned(books, entry, found[-_RECENT:])
+            _settle(entry, fits, found[-_RECENT:])
+            if is_on_account and entry.is_income and not fits:
+                held[entry] = entry.amount
     return found
+
+
+def _pays_back(books: Books, entry: LedgerEntry, held: dict[LedgerEntry, Decimal]) -> bool:
+    """Return whether money on account goes to a creditor, or back to its payer; take that off ``held``."""
+    own = [one for one in islice(reversed(held), _RECENT) if same_payee(books, one, entry) is not False]
+    if sum(held[one] for one in own) < entry.amount:
+        return any(
+            row.text("种类") not in OWED_TO_US and _is_debtor(books, entry, row)
+            for row in books.rows("debts")
+        )
+    left = entry.amount
+    for one in own:
+        part = min(left, held[one])
+        held[one], left = held[one] - part, left - part
+    return True
 
 
 def _renews(books: Books, entry: LedgerEntry, advance: Advance) -> bool:

@@ -1,0 +1,108 @@
+"""The red flag on a project's price that went to another party than its builder."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from generator._internal.checks.books import stated_sums as kinds
+from generator._internal.checks.books.named_party import is_another, is_firm, is_go_between, payees_named
+from generator._internal.checks.books.newest_rows import NO_PARTY
+from generator._internal.checks.books.other_money import FEES
+from generator._internal.checks.books.parties import is_ours, parties_of
+from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.sameness import Sameness, sameness
+from generator._internal.checks.books.village_books import LEDGER, Books
+from generator._internal.checks.books.wording import TRADE, is_description, party_of, plain
+from generator._internal.checks.figures import money
+from generator._internal.flags.income.linked import joint_links, likely_note, subject_of_row
+from generator._internal.flags.payments.likeness import total_of
+from generator._internal.flags.red_flag import RedFlag, title_of_rows
+from generator._internal.messages import N_, _
+from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.privacy.detectors.person_names import SURNAMES
+from generator._internal.system.lazy_regex import lazy_regex
+
+# What a village may well pay to others on a builder's behalf, or beside the price.
+_INPUTS = lazy_regex(
+    f"工资|民工|[人用务]工|劳务[费款]|材料|水泥|砂石|钢[材筋]|混凝土|机械|运费|税|检测|{FEES}"
+)
+_PAID_TO = lazy_regex(r"(?:^[支预拨]?付给?|给)(\w+)")
+_FIRM = lazy_regex(rf"\w{{2,}}?(?:公司|合作社|(?:{TRADE}|工)队)")
+_ONLY_TRADE = lazy_regex(f"(?:{TRADE}|中[标选]|公司|工)+")
+# Words for a share or a time begin with surnames too: 余下的, 高标准.
+_PERSON = lazy_regex(f"(?!余[下款额]|高标准|[陈全][欠部额])[{SURNAMES}]\\w(?![村组社路的年期沟湾坝])\\w")
+
+
+class PaidToOther(RedFlag):
+    """The ledger paid a project's price to a party that the table does not have as its builder."""
+
+    name = "paid-to-other"
+    kind = N_("中标的不是施工的")
+    title = N_("工程款没有付给施工单位")
+    question = N_("收款的一方和施工单位是什么关系？有没有委托收款的手续？")
+    rule = N_(
+        "账上一项工程的付款，收款方不是工程表里的施工单位。收款方看不公开的目录里记的对方；没有记的，"
+        "看摘要里「付」「给」后面的单位名称，或者工程名称前面三个字的人名；都看不出的不查。"
+        "列为没有比对的：摘要写着工资、材料、机械、税或设计监理费的，经财政所、银行或本村转付的，"
+        "工程表的备注里写到了收款方的，名称相近的，和只凭金额对到工程上的。没有写施工单位的不查。"
+    )
+    why = N_("表上写的是中选的单位，钱却给了别人，真正做的人可能是借了别人的资质。")
+    innocent = N_("施工单位委托别人收款；收款的是施工队的负责人；村里代付工资或材料款。")
+    look_at = N_("合同上的收款账户、委托收款的函、发票的开票方和银行回单。")
+    needs = (LEDGER, "projects")
+
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
+        """Yield a flag for each project of which others got a part."""
+        doubtful: list[LedgerEntry] = []
+        for link in books.once(joint_links):
+            builders = [one.party for one in link.sums]
+            if link.stated.kind is not kinds.WORKS or not all(map(_is_named, builders)):
+                continue
+            asked: list[LedgerEntry] = []
+            names = [one.name for one in link.sums]
+            notes = plain("".join(map(kinds.note_of, link.rows)))
+            for entry in link.entries:
+                payee = parties_of(books, entry).payee or _payee_in(entry.summary, names)
+                fit = max(sameness(payee, builder) for builder in builders)
+                if not payee or fit >= Sameness.LIKELY:
+                    continue
+                is_plain = fit is Sameness.OTHER and all(is_another(payee, one) for one in builders)
+                is_passed_on = is_go_between(payee) or is_ours(books, payee) or party_of(payee) in notes
+                is_input = any(word not in "".join(names) for word in _INPUTS.findall(entry.summary))
+                is_weak = link.is_weak and entry in link.likely
+                is_asked = is_plain and payees_named(payee) and not (is_passed_on or is_input or is_weak)
+                (asked if is_asked else doubtful).append(entry)
+            if asked:
+                is_likely = not link.likely.isdisjoint(asked)
+                message = _("{row}的工程款，账上有 {count} 笔、共 {amount} 元，收款方不是表里的施工单位。")
+                message = message.format(
+                    row=title_of_rows(link.rows), count=len(asked), amount=money(total_of(asked))
+                )
+                is_read = not all(parties_of(books, entry).payee for entry in asked)
+                message += _("收款方是从摘要里读的，可能读错。") if is_read else ""
+                yield self.flag(
+                    [*(entry.row for entry in asked), *link.rows],
+                    total_of(asked),
+                    message + likely_note(is_likely),
+                    subject=subject_of_row(link.stated),
+                    is_likely=is_likely or is_read,
+                )
+        reason = _("有的工程款，收款方和施工单位写得不一样；可能是代付工资、材料款或转付，无法核对。")
+        yield from self.unproved(books, reason, [(entry.row, entry.amount) for entry in doubtful])
+
+
+def _is_named(builder: str) -> bool:
+    return not NO_PARTY.fullmatch(party_of(builder)) and not is_description(builder)
+
+
+def _payee_in(summary: str, projects: Sequence[str]) -> str:
+    """Return the firm or person that a summary says was paid; "" if it names none."""
+    for words in _PAID_TO.findall(plain(summary).replace("给", ",给")):
+        starts = [at for name in projects if (at := words.find(plain(name)[:3])) >= 0]
+        before: str = words[: min(starts, default=len(words))]
+        if firm := _FIRM.match(before):
+            before = firm[0]
+        is_party = firm or (starts and (is_firm(before) or _PERSON.fullmatch(before)))
+        if is_party and not _ONLY_TRADE.fullmatch(before):
+            return before
+    return ""
