@@ -31,15 +31,19 @@ disclosure:
       say: "新收到捐赠 {count}：{款物:list}。"
       none: 没有新收到的捐赠。
       also:
-        - {having: 收到, say: "钱和物折价合计 {折价:sum}。"}
         - {having: 收到, where: {计量单位: [元, 万元]}, say: "其中捐款 {收到:sum}。"}
+        - {having: 收到, say: "写了折价的，合计 {折价:sum}。"}
+        - {having: 使用, where: {计量单位: [元, 万元]}, say: "动用捐款 {count}，共 {使用:sum}。"}
         - {over: year, having: 收到, say: "共收到捐赠 {count}。"}
         - {over: year, having: 收到, where: {计量单位: [元, 万元]}, say: "其中捐款 {收到:sum}。"}
       lines:
         title: 收到什么，用在哪里
         by: 款物
-        note: "收到 {收到:sum}"
+        where: {}
         also:
+          - {having: 上期结存, say: "上期结存 {上期结存:sum}"}
+          - {having: 收到, say: "收到 {收到:sum}"}
+          - {having: 使用, say: "用了 {使用:sum}"}
           - {say: "{用在哪里:list}"}
   laws:
     sums: {rules: [{is: 结存, of: [上期结存, 收到], less: [使用]}]}

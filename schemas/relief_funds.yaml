@@ -34,6 +34,7 @@ disclosure:
         - {where: {种类: [资金]}, say: "资金收到 {接收:sum}，用了 {使用:sum}，结存 {结存:sum}。", none: 没有记作「资金」的。}
         - {where: {种类: [资金]}, having: 上期结存, say: "资金的上期结存 {上期结存:sum}。"}
         - {where: {种类: [物资]}, say: "物资有{名称:list}。"}
+        - {over: year, where: {种类: [资金]}, say: "资金收到 {接收:sum}，用了 {使用:sum}。"}
   laws:
     sums: {rules: [{is: 结存, of: [上期结存, 接收], less: [使用]}]}
     continuity: {by: [编号], opening: 上期结存, closing: 结存}

@@ -21,12 +21,14 @@ from generator._internal.model.answer_rule import (
     pieces_of,
 )
 from generator._internal.model.list_commitment import COUNTED_UNITS
+from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import ZERO
 from generator._internal.privacy.detectors.person_names import is_person_heading
 from generator._internal.site.answers.answer import Answer, AnswerLine
 from generator._internal.site.answers.answer_rows import ALL, AnswerRows, has_doubtful_total
+from generator._internal.site.answers.blank_clauses import with_blanks_named
 from generator._internal.site.answers.figures import Figure, Rows, change, figure_of, number
 from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.answers.remainders import (
@@ -47,6 +49,7 @@ from generator._internal.site.answers.remarks.caveats import (
     terms_remark,
     with_earlier,
 )
+from generator._internal.site.answers.remarks.earlier_tables import earlier_rows, tells_of_flows
 from generator._internal.site.answers.remarks.fewer_rows import unsaid_conditions, with_conditions
 from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
 from generator._internal.site.answers.remarks.in_force import shared_standing, standing_remarks
@@ -117,6 +120,7 @@ class DeclaredAnswer:
         self._counted: dict[tuple[int, int], RowNote | None] = {}
         self._average = averaged_column(resource)
         self._due = due_columns(resource.item.schema)
+        self._tells_of_flows = bool(rule.sentences) and tells_of_flows(resource, rule)
         self._names: Counter[str] | None = None
         self._alike: dict[str, list[str]] | None = None
 
@@ -153,13 +157,17 @@ class DeclaredAnswer:
         if sentence is None:
             return None
         sentence = self._with_due_days(sentence, first, rows)
+        of_year = []
         for further in rule.sentences[1:]:
             own = self._chosen(resource, further.rows)
             if (text := self._said(further, own)) is not None:
                 if 0 < len(own.rows) < len(rows.rows) and (columns := unsaid_conditions(first.rows, further)):
                     count = self._figure(own, further.rows, COUNT, "") or number(len(own.rows), _(ROW))
                     text = with_conditions(text, further.rows, columns, count.text)
-                sentence = join_sentences(sentence, self._with_due_days(text, further, own))
+                is_other_money = not further.rows.where.items() >= first.rows.where.items()
+                text = self._with_due_days(text, further, own, is_other_money=is_other_money)
+                sentence = join_sentences(sentence, text)
+                of_year += [own] if further.rows.is_over_year else []
         if any(tells_of_claims(resource, one) for one in rule.sentences):
             claims = other_claims(self._village, resource, rows if rule.each else None)
             if not rule.lines or not rule.lines.is_outgoing:
@@ -189,6 +197,8 @@ class DeclaredAnswer:
         if not rows.rows and (table := self._rows.groups(resource, first.rows).get(key)):
             self._remarks += other_kinds(first.rows, table, resource.period.end.year)
         self._remarks += self._earlier_rates(first, rows)
+        if self._tells_of_flows:
+            self._remarks += earlier_rows(self._earlier(first.rows, rows), *of_year)
         self._remarks += standing_remarks(self._village, resource, first, rows, sentence)
         self._remarks += other_arrears(self._village, resource, rule, rows)
         self._remarks += overpaid_rows(resource, rule, rows)
@@ -231,14 +241,18 @@ class DeclaredAnswer:
         standing = shared_standing(self._village, self._resource, part, rows) if rule.each else ()
         return list(dict.fromkeys((*self._phrases(rule.ended, rows), *standing)))
 
-    def _with_due_days(self, text: str, sentence: Sentence, rows: Rows) -> str:
+    def _with_due_days(
+        self, text: str, sentence: Sentence, rows: Rows, *, is_other_money: bool = False
+    ) -> str:
         """Return ``text``; if it tells of money that is still to be paid, with when that is due."""
         due = self._due
         if due is None or sentence.rows.part:
             return text
         if not any(name == due.amount and form in ("", "sum") for _w, name, form in pieces_of(sentence.say)):
             return text
-        days = due_sentence(self._village, rows, due, self._resource.period.end)
+        days = due_sentence(
+            self._village, rows, due, self._resource.period.end, is_other_money=is_other_money
+        )
         return join_sentences(text, days) if days else text
 
     def _count_unpaid(self, choice: RowChoice) -> None:
@@ -353,6 +367,9 @@ class DeclaredAnswer:
         doubts = self._rate_doubts(wording, rows, choice) if ":yearly}" in wording else []
         wording = without_year(wording) if doubts else wording
         text = fill(wording, rows, choice) if wording else None
+        if text is None and not is_first and fill == self._filled:
+            wording = with_blanks_named(wording, rows)
+            text = fill(wording, rows, choice) if wording else None
         if text is None:
             return None
         if doubts:
@@ -399,14 +416,21 @@ class DeclaredAnswer:
         resource, column = self._resource, rows.schema.name_of("standard")
         forms = {form for _words, name, form in pieces_of(sentence.say) if column and name == column}
         if column and forms and "yearly" not in forms and rows.rows and resource.item.period_kind is not None:
-            choice = replace(sentence.rows, number="")
-            periods = {one.period: one for one in self._rows.year(resource) if one.period < resource.period}
-            earlier = (
-                (period, self._chosen(one, choice))
-                for period, one in periods.items()
-                if all(map(self._rows.is_comparable, files_of(self._village, one)))
-            )
-            yield from earlier_rates(rows, column, earlier)
+            yield from earlier_rates(rows, column, self._earlier(replace(sentence.rows, number=""), rows))
+
+    def _earlier(self, choice: RowChoice, rows: Rows) -> Iterator[tuple[Period, Rows]]:
+        """Yield what ``choice`` finds in the year's earlier tables; a numbered row is found by its name."""
+        resource, lead = self._resource, rows.schema.name_of("lead")
+        periods = {one.period: one for one in self._rows.year(resource) if one.period < resource.period}
+        for period, one in periods.items():
+            if not all(map(self._rows.is_comparable, files_of(self._village, one))):
+                continue
+            if lead and self._rule.each in rows.schema.primary_key and self._rule.each != lead:
+                names, groups = set(rows.cells(lead)), self._rows.groups(one, choice).values()
+                alike = (own for own in groups if names.intersection(own.cells(lead)))
+                yield from ((period, own.chosen(choice, period.end.year)) for own in alike)
+            else:
+                yield period, self._chosen(one, choice)
 
     def _with_span(self, text: str, choice: RowChoice) -> str:
         is_record = self._rule.time == "record" and not choice.is_over_year

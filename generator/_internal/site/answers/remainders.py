@@ -35,10 +35,13 @@ def due_columns(schema: TableSchema) -> DueColumns | None:
     return DueColumns(amount, due) if amount and due else None
 
 
-def due_sentence(village_data: VillageData, rows: Rows, columns: DueColumns, end: date) -> str:
+def due_sentence(
+    village_data: VillageData, rows: Rows, columns: DueColumns, end: date, *, is_other_money: bool = False
+) -> str:
     """Return what is overdue in a table that ends on ``end``, and the days of the rest; "" without days.
 
     A day that has passed only since ``end`` proves nothing, nor does one to come: it may be the last of many.
+    If the rows are other money than was told of before, their amount is named.
     """
     parts, (late, passed, early) = [], _by_day(village_data, rows, columns, end)
     for own, wording in (
@@ -47,7 +50,8 @@ def due_sentence(village_data: VillageData, rows: Rows, columns: DueColumns, end
         (early, _("{amount}在表里的约定日是 {day}")),
     ):
         if own.rows and (figure := figure_of(own, columns.amount, "sum")):
-            amount = _("这些钱") if len(own.rows) == len(rows.rows) else figure.text
+            whole = _("这 {amount}").format(amount=figure.text) if is_other_money else _("这些钱")
+            amount = whole if len(own.rows) == len(rows.rows) else figure.text
             days = set(own.cells(columns.day))
             when = _("{day}或更早").format(day=day(max(days))) if own is passed and len(days) > 1 else ""
             parts.append(wording.format(amount=amount, day=when or _first_of(days)))

@@ -119,12 +119,16 @@ def other_kinds(choice: RowChoice, rows: Rows, year: int) -> Iterator[str]:
     """Yield what else ``rows`` hold, of which ``choice`` finds none: one may be classed otherwise."""
     for name in choice.where:
         rest = {column: words for column, words in choice.where.items() if column != name}
-        others = rows.chosen(replace(choice, where=rest), year)
+        found = rows.chosen(replace(choice, where=rest), year)
+        cells = found.cells(name)
+        others = Rows(
+            rows.schema, [row for row, cell in zip(found.rows, cells, strict=True) if cell is not None]
+        )
         if others.rows and (kinds := figure_of(others, name, "list")):
-            cells, told = rows.rows[0][0].column(name), set(others.cells(name))
+            column, told = rows.rows[0][0].column(name), set(others.cells(name))
             wording = (
                 _("表里另有{column}是「{words}」的至少 {count} 条。")
-                if sum(cell in told for cell in cells) > len(others.rows)
+                if sum(cell in told for cell in column) > len(others.rows)
                 else _("表里另有{column}是「{words}」的 {count} 条。")
             )
             yield wording.format(column=translate_term(name), words=kinds.text, count=len(others.rows))

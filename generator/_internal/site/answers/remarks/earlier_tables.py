@@ -1,0 +1,48 @@
+"""Says what the year's earlier tables hold that an answer about one period does not count."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from generator._internal.checks.arithmetic.stray_totals import declared_total
+from generator._internal.messages import _
+from generator._internal.model.answer_rule import AnswerRule, pieces_of
+from generator._internal.model.period import Period
+from generator._internal.model.resource import Resource
+from generator._internal.site.answers.figures import Rows, figure_of
+from generator._internal.site.answers.named_persons import lists_persons
+from generator._internal.site.answers.remarks.other_records import some_of
+
+
+def tells_of_flows(resource: Resource, rule: AnswerRule) -> bool:
+    """Return whether ``rule`` tells what came and went in one period, to which earlier tables add."""
+    item, first = resource.item, rule.sentences[0]
+    if rule.time != "during" or item.period_kind is None or item.is_private or item.is_document:
+        return False
+    # A statement has the same lines in every period, and its total is no further thing.
+    label, total = declared_total(item)
+    if first.rows.is_over_year or total in first.rows.where.get(label, ()):
+        return False
+    # A rate holds by itself, and the year's other rates have their own remark.
+    rate = item.schema.name_of("standard")
+    return not (rate and any(name == rate for _words, name, _form in pieces_of(first.say)))
+
+
+def earlier_rows(earlier: Iterable[tuple[Period, Rows]], *counted: Rows) -> Iterator[str]:
+    """Yield a remark on those ``earlier`` rows that are not among the ``counted``."""
+    told = {(id(table), index) for rows in counted for table, index in rows.rows}
+    left = [
+        (period, own.schema, (table, index))
+        for period, own in earlier
+        for table, index in own.rows
+        if (id(table), index) not in told
+    ]
+    if not left:
+        return
+    periods = some_of(list(dict.fromkeys(period.title for period, _schema, _row in left)))
+    rows = Rows(left[0][1], [row for _period, _schema, row in left])
+    lead = rows.schema.name_of("lead")
+    if lead and not lists_persons(rows.schema) and (names := figure_of(rows, lead, "list")):
+        yield _("{periods}的表里另有{names}，没有算在里面。").format(periods=periods, names=names.text)
+    else:
+        yield _("{periods}的表里另有 {count} 条，没有算在里面。").format(periods=periods, count=len(left))

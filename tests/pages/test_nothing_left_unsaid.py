@@ -1,0 +1,89 @@
+"""An answer tells of the year's earlier tables, and of what is written beside a blank cell."""
+
+from __future__ import annotations
+
+from tests.support.pages.answers import answers, put
+from tests.support.pages.drawing import SmallCounty
+
+FUNDS = "编号,主体,资金名称,来源,指定用途,上期结转,收到,使用,结余,用在哪里\n"
+RELIEF = "编号,接收日,种类,名称,来源,单位,上期结存,接收,使用,结存,折合金额,用途,发放日,保管,核对\n"
+GIFTS = "编号,主体,收到日,捐赠方,款物,计量单位,上期结存,收到,使用,结存,折价,用在哪里\n"
+CONTRACTS = (
+    "合同号,主体,标的,承包方,关系,决议,签订日,开始日,到期日,数量,计量单位,单价,年租金,年租金大写,"
+    "本年应收,已收,欠收,约定付款日,状态,合同类型,备注\n"
+)
+TERM = "2023-01-01,2023-01-01,2032-12-31"
+
+
+def test_a_fund_s_earlier_tranche_under_another_number_is_mentioned(county: SmallCounty):
+    county.put(
+        "special_funds/2026Q2.csv",
+        FUNDS
+        + "S1,村集体,衔接资金,县财政,修路,0,900,900,0,\nS2,村集体,厕改资金,县财政,改厕,0,300,100,200,\n",
+    )
+    county.put(
+        "special_funds/2026Q3.csv",
+        FUNDS + "S2,村集体,厕改资金,县财政,改厕,200,0,50,150,\nS3,村集体,衔接资金,县财政,大棚,0,400,0,400,\n",
+    )
+
+    said = answers(county, "special_funds")
+
+    assert "2026年第二季度的表里另有衔接资金，没有算在里面。" in said["fund/S3"].omissions
+    assert "另有" not in said["fund/S2"].in_short + said["summary"].in_short
+
+
+def test_relief_that_stands_only_in_an_earlier_quarter_is_mentioned(county: SmallCounty):
+    county.put(
+        "relief_funds/2026Q2.csv",
+        RELIEF + "JZ-01,2026-06-10,资金,洪灾救助款,县里,元,0,500,500,0,,受灾户,,甲,乙\n"
+        "JZ-02,2026-06-10,物资,大米,县里,袋,0,5,5,0,,受灾户,,甲,乙\n",
+    )
+    county.put(
+        "relief_funds/2026Q3.csv", RELIEF + "JZ-03,2026-07-10,物资,棉被,县里,床,0,2,2,0,,受灾户,,甲,乙\n"
+    )
+
+    said = answers(county, "relief_funds")["summary"]
+
+    assert "2026 年 4 至 9 月，资金收到 500 元，用了 500 元。" in said.sentence
+    assert "2026年第二季度的表里另有大米，没有算在里面。" in said.omissions
+
+
+def test_a_gift_is_told_of_in_the_quarter_in_which_it_is_spent(county: SmallCounty):
+    county.put(
+        "donations/2026Q3.csv",
+        GIFTS + "J1,村集体,2026-05-01,某厂,修路捐款,元,500,0,300,200,0,修路\n"
+        "J2,村集体,2026-09-08,某店,敬老款,元,0,100,0,100,,\n"
+        "J3,村集体,2026-09-09,某公司,大米,袋,0,5,5,0,30,困难户\n",
+    )
+
+    said = answers(county, "donations")["summary"]
+
+    assert "其中捐款 100 元。写了折价的，合计 30 元" in said.sentence
+    assert "动用捐款 1 笔，共 300 元。" in said.sentence
+    assert (said.lines[0].label, said.lines[0].note) == ("修路捐款", "上期结存 500 元，用了 300 元，修路")
+
+
+def test_a_contract_s_answers_say_what_is_written_and_what_is_blank(county: SmallCounty):
+    county.put(
+        "contracts/2026.csv",
+        CONTRACTS + f"A,村集体,果园,何某丁,,,{TERM},,,,9000,,,3000,,,执行中,,\n"
+        f"B,村集体,河滩,孙某己,无,,{TERM},,,,7000,,7000,,,,执行中,,\n"
+        f"C,村集体,鱼塘,马某戊,无,,{TERM},,,,5000,,,,,,执行中,,\n",
+    )
+
+    said = answers(county, "contracts")
+
+    assert "「本年应收」没有写，已收 3,000 元。" in said["contract/A"].sentence
+    assert "本年应收 7,000 元，「已收」没有写。" in said["contract/B"].sentence
+    assert "表里另有关系是「无」的 2 条。" in said["relatives"].omissions
+
+
+def test_overdue_money_is_named_where_other_money_was_told_of_before(county: SmallCounty):
+    put(
+        county,
+        "debts/2026Q3",
+        "Z1,村集体,借款,信用社,修路贷款,900,0,0,900,,",
+        "Z2,村委会,其他债务,某店,垫付款,0,60,0,60,2026-08-31,",
+    )
+
+    assert "这 60 元过了约定的日子" in answers(county, "debts")["loans"].sentence
