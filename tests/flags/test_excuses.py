@@ -213,6 +213,15 @@ def test_one_receipt_does_not_pay_both_the_old_debt_and_the_new_year(tmp_path, m
     assert raised(UnpaidRent(), books_of(tmp_path, files | ledger(ARREARS, *more))) == expected
 
 
+@pytest.mark.parametrize(
+    ("day", "words", "count"), [("2026", "减免", 0), ("2026", "缓交", 1), ("2025", "减免", 1)]
+)
+def test_a_waiver_of_that_year_s_rent_does_not_run_out(tmp_path, day, words, count):
+    files = table("contracts/2026", POND | {"已收": 0, "欠收": 6000, "约定付款日": "2026-03-31"})
+    files |= meeting(f"{day}-05-10", "村务", f"同意{words}二组鱼塘租金 6000 元。")
+    assert len(raised(UnpaidRent(), books_of(tmp_path, files, as_of=date(2027, 8, 1)))) == count
+
+
 def test_rent_is_not_deferred_by_the_sum_of_another_matter(tmp_path):
     files = table("contracts/2026", POND | {"已收": 0, "欠收": 6000, "约定付款日": "2026-03-31"})
     files |= meeting("2026-05-10", "村务", "同意二组鱼塘租金缓交 1000 元，村部门面租金缓交 9000 元。")

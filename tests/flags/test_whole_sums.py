@@ -58,6 +58,14 @@ def test_split_spending_names_the_payees_other_payments(tmp_path):
     assert "26,000.00 元，没有算在内" in flag.message
 
 
+def test_a_later_payment_that_is_left_out_changes_the_flag(tmp_path):
+    rows = ["04-03,修机耕道,9910,路通队", "04-04,修机耕道,9820,路通队"]
+    [before] = examined(SplitSpending, tmp_path / "before", rows)
+    [after] = examined(SplitSpending, tmp_path / "after", [*rows, "05-05,修机耕道,1700,路通队"])
+    assert (after.subject, after.amount) == (before.subject, before.amount)
+    assert len(after.rows) == len(before.rows) + 1
+
+
 @pytest.mark.parametrize(
     ("rows", "minutes", "expected"),
     [

@@ -43,6 +43,7 @@ _RENT = lazy_regex(r"租|承包|发包|流转|[占使]用费")
 _ANY_RENT = lazy_regex(r"承包[费金款户人方]?|租[金赁]费?|[旧拖尚]?欠款?")
 _DELAY = lazy_regex("缓[交缴收到至]|延期|延[到至]|推迟|展期|宽限|分期[交缴还付]|减免|免[交收]")
 _DEFERRED = affirmed(_DELAY.pattern)
+_WAITING = lazy_regex("[缓延迟]")
 _ASKED = lazy_regex("申请|请求|要求|提出")
 _AGREED = affirmed("同意|批准|准予|允许|通过")
 _UNTIL = lazy_regex("[缓延迟][交缴期]?[到至]([^,;。]+)")
@@ -106,6 +107,7 @@ class UnpaidRent(RedFlag):
         "其余列为没有比对。制表以后才到期的，看账上交了没有；账不全，或者只有一笔金额相同的，列为没有比对。"
         "会议同意缓交的，{days} 天之内不问；写了缓到哪个月的，过了就问。写了缓交、减免多少钱的，"
         "其余的照样问；一个钱数管着几笔欠款，或者没有写是谁的，几笔合在一起算。会后才签的合同不算在内。"
+        "该交的那一年或以后的会议减免的，不会过期。"
         "「欠收」空着的，按「本年应收」减「已收」算；算不出来、又有租金该收的，列为没有比对。"
         "账上写着别的合同号、或者别的欠款人的钱，不算交了这一笔。"
         "已经算作以后一年「已收」的钱，不再算作补交。"
@@ -162,7 +164,9 @@ class UnpaidRent(RedFlag):
                 for entry in entries:
                     payers.setdefault(entry, []).append(debt.row)
                 continue
-            said = said_on(books, debt.row, debt.amount, partial(_words_on, deferred, same), since)
+            # A waiver does not run out, so the meetings of the year in which the rent was due always count.
+            first = min(since, date((debt.due or since).year, 1, 1))
+            said = said_on(books, debt.row, debt.amount, partial(_words_on, deferred, same, since), first)
             if all(sums_in(words, with_rates=False) for words in said):
                 asked[debt] = same
                 for words in "。".join(said).split("。"):
@@ -255,7 +259,8 @@ class UnpaidRent(RedFlag):
         def why(meeting: Meeting) -> str:
             if (until := _until(meeting, "。".join(meeting.sentences))) < books.as_of:
                 return _("只缓到 {day}，已经过了").format(day=until)
-            if (books.as_of - meeting.days[0]).days > self.days:
+            is_deferral = any(map(_DEFERRED.search, meeting.sentences))
+            if is_deferral and (books.as_of - meeting.days[0]).days > self.days:
                 return _("会后已经过了 {days} 天（程序的默认值）").format(days=self.days)
             if (debt.row.day("签订日") or date.min) > max(meeting.days):
                 return _("合同是会后才签的")
@@ -294,9 +299,11 @@ def _together(
 
 
 def _words_on(
-    deferred: Callable[[Meeting], dict[_Debt, str]], same: Sequence[_Debt], meeting: Meeting
+    deferred: Callable[[Meeting], dict[_Debt, str]], same: Sequence[_Debt], since: date, meeting: Meeting
 ) -> str:
-    return next(filter(None, map(deferred(meeting).get, same)), "")
+    """Return a meeting's words that let a debt off; of a meeting before ``since``, only a waiver."""
+    words = next(filter(None, map(deferred(meeting).get, same)), "")
+    return words if max(meeting.days) >= since or ("免" in words and not _WAITING.search(words)) else ""
 
 
 def _deferred(books: Books, debts: Sequence[_Debt], meeting: Meeting) -> dict[_Debt, str]:

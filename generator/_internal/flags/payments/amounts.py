@@ -32,6 +32,7 @@ from generator._internal.flags.payments.likeness import (
 )
 from generator._internal.flags.payments.nearby import (
     in_order,
+    later_than,
     payees_nearest,
     payments_around,
     said_of_left_out,
@@ -143,8 +144,14 @@ class SplitSpending(RedFlag):
         )
         doubt = spelling_note(books, group) if is_known else _("按摘要看可能是同一件事，不能肯定。")
         message += doubt or _("收款方是同一个。")
-        message += said_of_left_out(payments_around(books, group, self.days))
-        return self.flag([entry.row for entry in group], total, message, is_likely=bool(doubt))
+        left_out = payments_around(books, group, self.days)
+        message += said_of_left_out(left_out)
+        return self.flag(
+            [entry.row for entry in (*group, *later_than(group, left_out))],
+            total,
+            message,
+            is_likely=bool(doubt),
+        )
 
     def _may_be_part(self, entry: LedgerEntry) -> bool:
         return entry.amount <= self.large_expense and entry.category not in PAY and not is_running_cost(entry)

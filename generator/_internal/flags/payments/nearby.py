@@ -43,6 +43,11 @@ def payees_nearest(books: Books, entry: LedgerEntry) -> list[LedgerEntry]:
     return [one for one in own[max(at - NEIGHBOURS, 0) : at + NEIGHBOURS + 1] if one is not entry]
 
 
+def later_than(entries: Sequence[LedgerEntry], others: Sequence[LedgerEntry]) -> list[LedgerEntry]:
+    """Return those of ``others`` that follow ``entries``: among a flag's rows, new money reopens it."""
+    return [one for one in others if in_order(one) > in_order(entries[-1])]
+
+
 def said_of_left_out(entries: Sequence[LedgerEntry]) -> str:
     """Return the sentence on like payments that a flag's total does not have, if there are any."""
     if not entries:

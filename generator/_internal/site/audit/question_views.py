@@ -8,6 +8,7 @@ from generator._internal.flags.flag_log import FlagState, GoneFlag, Step, StepKi
 from generator._internal.flags.unseen_records import months_named
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.flag import FlaggedRow
+from generator._internal.model.period import Period
 from generator._internal.records.receipt_store import look_up
 from generator._internal.site.audit.worklist import Question, Worklist
 from generator._internal.site.audit.worklist_addresses import Addresses
@@ -20,7 +21,7 @@ from generator._internal.site.audit.worklist_views import (
     RowView,
     StepView,
 )
-from generator._internal.site.parts.number_text import day, month_of, plain_amount
+from generator._internal.site.parts.number_text import day, plain_amount
 
 STATE_LABELS = {
     FlagState.OPEN: N_("还没问"),
@@ -170,6 +171,10 @@ def ledger_words(worklist: Worklist, slug: str) -> str:
         return _("这是乡镇或县自己的公开内容。")
     if end and (gaps := worklist.examined[slug].gaps):
         return _("账查到 {month}，{months} 的账还没有或者暂不公开。").format(
-            month=month_of(end), months=months_named(gaps)
+            month=Period.holding(end, "month").title, months=months_named(gaps)
         )
-    return _("账查到 {month}。").format(month=month_of(end)) if end else _("没有一个月的账可查。")
+    return (
+        _("账查到 {month}。").format(month=Period.holding(end, "month").title)
+        if end
+        else _("没有一个月的账可查。")
+    )

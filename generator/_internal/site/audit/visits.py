@@ -13,7 +13,7 @@ from generator._internal.model.flag import short_digest
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
 from generator._internal.site.audit.worklist import Question, Worklist
-from generator._internal.site.parts.number_text import month_of, plain_amount
+from generator._internal.site.parts.number_text import plain_amount
 
 _UNANSWERED, _ANSWERED, _SILENT = 3, 2, 2
 _WAITING = (FlagState.OPEN, FlagState.ASKED, FlagState.UNKNOWN)
@@ -117,5 +117,7 @@ def _silent(worklist: Worklist, villages: Sequence[Village]) -> Iterator[Visit]:
         elif end is None:
             reason = _("没有一个月的账可查，规则看不到它。")
         else:
-            reason = _("{month}以后没有账可查，规则看不到它。").format(month=month_of(end))
+            reason = _("{month}以后没有账可查，规则看不到它。").format(
+                month=Period.holding(end, "month").title
+            )
         yield Visit(village, reason, _("账本、存折"))
