@@ -241,7 +241,9 @@ def test_every_answer_s_caveats_reach_every_outlet_whole(page: Page, address: st
             told.append(
                 ([spoken_figures(one) for one in lead.omissions], filter(None, [message.loudspeaker]))
             )
-    told += [(item_lead(data, item).omissions, [text_at(data.url)]) for item in ("finance", "debts")]
+    # The home page's link to the debts has only their figure, and points to long notes.
+    told.append((item_lead(data, "finance").omissions, [text_at(data.url)]))
+    told.append((item_lead(data, "debts").beside_figure, [text_at(data.url)]))
     told += [(one.omissions[:1], [text_at(one.url)]) for one in answers if one.name.split("@")[0] == "year"]
 
     def bare(text: str) -> str:
