@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Callable, Collection, Container, Iterator, Sequence
 from decimal import Decimal
 
 from generator._internal.checks.books import stated_sums as kinds
@@ -49,12 +49,10 @@ def _with_matters(books: Books) -> list[tuple[LedgerEntry, kinds.Kind]]:
     if not matters:
         return []
     known = books.once(linked_entries).union(entry for entry, _kind in books.once(_with_parties))
-    starts, lengths = {name[:2] for name in matters}, sorted(set(map(len, matters)), reverse=True)
+    names_in = _finder(matters)
     found = []
     for entry in (one for one in books.net_entries if one.amount and one not in known):
-        text = subject_of(entry.summary)
-        places = (at for at in range(len(text)) if text[at : at + 2] in starts)
-        said = (one for at in places for n in lengths for one in matters.get(text[at : at + n], {}).values())
+        said = (one for name in names_in(subject_of(entry.summary)) for one in matters[name].values())
         for stated in said:
             if stated.is_income == entry.is_income and places_of(stated.name) <= places_of(entry.summary):
                 found.append((entry, stated.kind))
@@ -78,15 +76,24 @@ def _with_parties(books: Books) -> list[tuple[LedgerEntry, kinds.Kind]]:
     heads = party_groups((*parties, *filter(None, payees.values())))
     by_head = {heads[party]: kind for party, kind in parties.items()}
     by_name = {name: kind for party, kind in parties.items() for name in _names(party)}
-    starts, lengths = {name[:2] for name in by_name}, sorted(set(map(len, by_name)), reverse=True)
+    names_in = _finder(by_name)
     found = []
     for entry, payee in payees.items():
-        text = plain(f"{entry.summary},{entry.remark}")
-        places = (at for at in range(len(text)) if text[at : at + 2] in starts)
-        said = (by_name.get(text[at : at + length]) for at in places for length in lengths)
-        if kind := by_head.get(heads.get(payee, "")) or next(filter(None, said), None):
+        said = (by_name[name] for name in names_in(plain(f"{entry.summary},{entry.remark}")))
+        if kind := by_head.get(heads.get(payee, "")) or next(said, None):
             found.append((entry, kind))
     return found
+
+
+def _finder(names: Collection[str]) -> Callable[[str], Iterator[str]]:
+    """Return what yields the ``names`` in a text from left to right, the longest first."""
+    starts, lengths = {name[:2] for name in names}, sorted(set(map(len, names)), reverse=True)
+
+    def find(text: str) -> Iterator[str]:
+        places = (at for at in range(len(text)) if text[at : at + 2] in starts)
+        return filter(names.__contains__, (text[at : at + length] for at in places for length in lengths))
+
+    return find
 
 
 def _names(party: str) -> list[str]:

@@ -16,7 +16,7 @@ from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike, plain, share_named
 from generator._internal.checks.figures import money
-from generator._internal.flags.payments.likeness import PAY, POST
+from generator._internal.flags.payments.likeness import PAY, POST, total_of
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -94,7 +94,7 @@ class PayAboveTable(RedFlag):
         ]
         reason = _("有的报酬写着是补发以前的，那一期的报酬表或账不在这里，没有比对。")
         yield from self.unproved(books, reason, late)
-        over = {period: _sum(entries[period]) - _stated(rows) for period, rows in tables.items()}
+        over = {period: total_of(entries[period]) - _stated(rows) for period, rows in tables.items()}
         for entry in (entry for entry in paid if places[entry][0] in tables):
             (home, *others), left = places[entry], entry.amount
             for other in filter(whole.__contains__, others):
@@ -104,8 +104,8 @@ class PayAboveTable(RedFlag):
             excess = over[period] if over[period] >= self.least else kinds.ZERO
             if excess > 0:
                 yield self._flag(rows, entries[period], excess)
-            most = max(entries[period], booked[period], key=_sum)
-            netted = _sum(most) - _stated(rows) - excess
+            most = max(entries[period], booked[period], key=total_of)
+            netted = total_of(most) - _stated(rows) - excess
             if netted > 0 and netted >= self.least and not (excess and most is entries[period]):
                 away = [entry for entry in most if places[entry][0] != period]
                 named = dict.fromkeys((*away, *_oddest_first(rows, most, netted)))
@@ -127,7 +127,7 @@ class PayAboveTable(RedFlag):
     def _flag(self, rows: Sequence[Row], entries: Sequence[LedgerEntry], excess: Decimal) -> Flag:
         table = rows[0].resource
         message = _("账上这一期的报酬和补贴共 {booked} 元，「{table}」合计 {stated} 元；")
-        is_net = excess != _sum(entries) - _stated(rows)
+        is_net = excess != total_of(entries) - _stated(rows)
         message += _("抵掉别的期间的，还多 {excess} 元。") if is_net else _("多 {excess} 元。")
         return self.flag(
             [
@@ -136,7 +136,7 @@ class PayAboveTable(RedFlag):
             ],
             excess,
             message.format(
-                booked=money(_sum(entries)),
+                booked=money(total_of(entries)),
                 table=table.title,
                 stated=money(_stated(rows)),
                 excess=money(excess),
@@ -202,10 +202,6 @@ def _notes_pay(remark: str) -> bool:
     """Return whether a clause of the remark calls the payment an officer's pay."""
     clauses = re.split("[，,；;。]", remark) if POST.search(remark) else ()
     return any(POST.search(one) and is_pay(one) and not _ONLY_MENTIONED.search(one) for one in clauses)
-
-
-def _sum(entries: Sequence[LedgerEntry]) -> Decimal:
-    return sum((entry.amount for entry in entries), kinds.ZERO)
 
 
 def _stated(rows: Sequence[Row]) -> Decimal:
