@@ -66,6 +66,8 @@ def _total_words() -> dict[str, str]:
             "{span}的账里，摘要里有{words}的{side}共 {count} 笔、{amount}；摘要里没有这样写的不在内。"
         ),
         "totalShort": _("{span}，{count} 笔，共 {amount}"),
+        "byBooking": _("按记账的日子算，不是按摘要里写的月份。"),
+        "bookedElsewhere": _("摘要写着所问的月份、记在同一年别的月的，另有 {count} 笔、{amount}，不在内。"),
         "otherSide": _("摘要里这样写的{side}另有 {count} 笔、{amount}，没有相抵。"),
         "mixed": _("其中 {count} 笔、{amount}的摘要并列写着几件事，整笔算在里面。"),
         "negative": _("其中 {count} 笔是负数（冲销或退回），已经减去。"),

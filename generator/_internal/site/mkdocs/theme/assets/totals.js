@@ -79,7 +79,7 @@ self.cunwuTotals = function (tables, say) {
     if (Object.keys(months).reduce(function (sum, start) { return sum + months[start]; }, 0) !== time.months) return null;
     var title = say(time.months > 1 ? words.months : words.month, { year: year.year, first: Number(time.start.slice(5, 7)), last: Number(time.end.slice(5, 7)) });
     var remarks = whole.remarks.filter(function (remark) { return year.books.gaps.indexOf(remark) < 0; });
-    return { year: year, entries: entries.filter(function (entry) { return isWithin(entry.period); }), title: title, remarks: remarks };
+    return { year: year, entries: entries.filter(function (entry) { return isWithin(entry.period); }), title: title, remarks: remarks, outside: entries.filter(function (entry) { return !isWithin(entry.period); }), time: time };
   }
 
   // 一组 does not stand in 十一组, nor 3 号 in 13 号.
@@ -142,6 +142,10 @@ self.cunwuTotals = function (tables, say) {
       });
       return told.concat(untold.length ? say(words.otherYears, { years: untold.join(words.and) }) : []);
     }
+    // 付 4 月电费 may be booked in May.
+    function namesMonth(entry) {
+      return (entry.label.match(/\d+(?= ?月)/g) || []).some(function (month) { return month >= Number(span.time.start.slice(5, 7)) && month <= Number(span.time.end.slice(5, 7)); });
+    }
     function isNegative(entry) { return entry.fen < 0; }
     // 茶园、鱼塘承包费 is not all for the pond.
     function isMixed(entry) { return entry.label.indexOf("、") > 0; }
@@ -158,6 +162,7 @@ self.cunwuTotals = function (tables, say) {
       source: span.year.source, url: own[0].period === own[own.length - 1].period ? own[0].url : own[0].url.split("/")[0] + "/", lines: lines, out: side, "private": 1,
       remarks: [].concat(
         passing.length ? say(side ? words.passingOut : words.passingIn, { parts: passing.join(words.and) }) : [],
+        span.outside ? [words.byBooking].concat(remark(words.bookedElsewhere, on(having(span.outside, pieces), side).filter(namesMonth))) : [],
         span.others ? otherYears() : [], remark(words.otherSide, others), remark(words.mixed, own.filter(isMixed)), remark(words.negative, own.filter(isNegative)),
         remark(own.some(isNegative) ? words.refundedToo : words.refunded, own.filter(function (entry) { return entry.isRefunded; })),
         entities.length > 1 ? say(words.shares, { total: yuan(own), parts: entities.join(words.comma) }) : [], span.remarks
