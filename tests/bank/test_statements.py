@@ -354,6 +354,19 @@ def test_an_open_line_is_a_flag_once_the_next_month_is_overdue_and_stays_one_if_
 
     assert raised(OnlyAtBank(), village.books()) == ["finance/2026-01:5 4321.09"]
     assert (raised(OnlyInLedger(), village.books()), village.marked()) == ([], ["2026-01"])
+    [note] = OnlyInLedger().find(village.books())
+    assert note.amount == 800 and "第 5 行" in note.reason
+
+
+def test_money_that_was_taken_and_put_back_is_named_though_explained(village):
+    rows = export_rows(OPENING, [*MOVES, ("2026-01-12", -900, "现金支取"), ("2026-01-25", 900, "存入")])
+    january, _february = village.bring(export(rows, "查询日期：2026-01-01 至 2026-02-28"))
+    for item in january.outstanding:
+        village.explain(item.reference)
+
+    [note] = OnlyAtBank().find(village.books())
+
+    assert note.amount == 1800 and "2026-01-12" in note.reason and "2026-01-25" in note.reason
 
 
 @pytest.mark.parametrize(("back", "marked"), [(7, ["2026-01"]), (900, ["2026-01", "2026-02"])])

@@ -131,3 +131,14 @@ def test_a_text_stays_text_in_a_spreadsheet_and_comes_back_as_typed():
 def test_an_empty_answer_and_one_with_personal_data_are_refused(text: str):
     with pytest.raises(FlagLogError):
         written(ANSWER, text=text)
+
+
+@pytest.mark.parametrize("later", [(), (REMIND,), (ANSWER,)])
+def test_a_flag_that_grew_since_it_was_asked_says_so_until_it_is_asked_again(later: tuple[StepKind, ...]):
+    grown, content = replace(CHANGED, message="买水管 1,300.00 元"), written(ASK)
+    for kind in later:
+        content = with_step(content, Step.on(grown, kind, TODAY, "审计", "看过了"))
+    again = with_step(content, Step.on(grown, ASK, TODAY, "审计"))
+
+    assert "问的时候是：「买水管 1,200.00 元」" in parse_flag_log(content).status(grown).note
+    assert parse_flag_log(again).status(grown).note == ""

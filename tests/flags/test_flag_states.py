@@ -18,8 +18,10 @@ from generator._internal.site.audit.question_views import QuestionViews
 from generator._internal.site.audit.worklist import examine, gather_worklist
 from generator._internal.site.audit.worklist_addresses import Addresses
 from tests.support.flags.books import AS_OF, books_of, ledger
+from tests.support.flags.entries import booked
 from tests.support.flags.money_tables import contracts
 from tests.support.flags.officers import DIRECTOR, MEMBER, parties, roster
+from tests.support.flags.registers import meeting
 
 RENT = "2024-01,鱼塘,丁大河,9000"
 
@@ -148,3 +150,24 @@ def test_a_rule_whose_table_is_held_back_is_named_as_not_compared(tmp_path: Path
     assert ("income-not-booked", "「承包租赁合同」有错，暂不公开，没有比对") in [
         (note.name, note.reason) for note in found.not_compared
     ]
+
+
+def test_a_later_payment_to_the_payee_opens_a_closed_flag_on_a_meeting_s_sum(tmp_path: Path):
+    minutes = meeting("2026-03-01", "购买路灯", "同意购买路灯，费用 12000 元。")
+    paid = (
+        "2026-03-10,购买路灯（经 3 月 1 日村民代表会议通过）,工程建设,,20000.00,丁商店",
+        "2026-06-10,配件款,其他支出,,3120.00,丁商店",
+    )
+    old, new = (flags_of("meeting-on-other-matter", booked(tmp_path, minutes, *paid[:n])) for n in (1, 2))
+
+    assert standing(closing(old), new) == {20000: ("open", ["20000"])}
+
+
+def test_more_cash_opens_a_closed_flag_though_the_peak_stays(tmp_path: Path):
+    moves = ("2026-03-10,修水渠,维修养护,,9000.00", "2026-03-20,收水费,其他收入,8000.00,")
+    cash = (
+        {name: text.replace("银行", "现金") for name, text in march(*moves[:n]).items()} for n in (0, 1, 2)
+    )
+    old, less, more = (flags_of("cash-above-limit", books_of(tmp_path, files)) for files in cash)
+
+    assert [standing(closing(old), one)[5_000_000][0] for one in (less, more)] == ["closed", "open"]

@@ -194,3 +194,12 @@ def test_the_build_s_cache_of_the_history_is_brought_up_to_date(root: Path):
     correct(root, PAPER, day="2026-10-17")
 
     assert [flag["amount"] for flag in listed(root)] == ["1120.00", "90.00"]
+
+
+def test_small_corrections_of_one_record_are_added_up(root: Path):
+    for day, amount in (("2026-10-16", "1810"), ("2026-10-17", "2410")):
+        correct(root, PAPER, PIPES.replace("1210", amount), message=REASON, day=day)
+
+    (flag,) = api.flags(root)
+
+    assert flag["flag"] == "repeated-correction" and "1,200.00" in flag["message"]

@@ -13,6 +13,7 @@ from generator._internal.flags.evidence import invoices as rules
 from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.payments.receipts import ReceiptTwice
 from generator._internal.formats.invoices.invoice import Invoice
+from generator._internal.model.flag import NotCompared
 from generator._internal.records.invoice_file import invoice_content
 from tests.support.counties import written
 from tests.support.flags.books import books_of, ledger
@@ -40,6 +41,8 @@ READ = {
     "f": replace(ONE, day=date(2026, 5, 20)),
     "2": replace(ONE, seller="示范大酒店"),
     "6": replace(ONE, seller="邻水县宏达建材有限公司"),
+    "7": replace(ONE, number=OTHER, total=Decimal(-1000), is_red=True),
+    "0": replace(ONE, number=OTHER, total=Decimal(500), buyer="xi村建材有限公司", day=None),
     "1": replace(ONE, total=None, doubts=("total",)),
 }
 
@@ -86,6 +89,9 @@ def books(root: Path, *entries: str, slug: str = "xi"):
         (["01 1000 6 付示范县宏达建材有限公司水泥款"], ["other-seller finance/2026-01:3 1000.00"]),
         (["01 1000 6 付宏运建材公司水泥款"], ["other-seller finance/2026-01:3 1000.00"]),
         (["01 1000 6 三组道路硬化宏达公司水泥款"], []),
+        (["01 1000 7"], ["short finance/2026-01:3 1000.00"]),
+        (["01 1000 a7"], ["short finance/2026-01:3 1000.00"]),
+        (["01 1500 e0"], ["other-buyer finance/2026-01:3 1500.00"]),
         (["01 1000 f"], ["late finance/2026-01:3 1000.00"]),
         (["01 500 f", "04 500 f"], []),
         (["01 1000 1"], ["in-doubt finance/2026-01:3 1000.00"]),
@@ -126,3 +132,21 @@ def test_a_larger_invoice_on_a_third_payment_covers_none_of_two_villages_payment
     flags = rule.compare([fact for village in villages for fact in rule.facts(village)], villages[0].config)
 
     assert sorted((flag.village, flag.amount) for flag in flags) == [("bei", 500), ("xi", 500)]
+
+
+@pytest.mark.parametrize(
+    ("rule", "entries", "amount"),
+    [
+        (rules.InvoiceOtherBuyer, ["01 1000 e 代付材料款", "02 -1000  收水费"], 1000),
+        (rules.InvoiceOtherBuyer, ["01 1000 b"], None),
+        (rules.InvoiceOtherSeller, ["01 1000 a"], None),
+        (rules.InvoiceShort, ["01 1300 a9"], 1300),
+        (rules.InvoiceOverused, ["01 1300 9"], None),
+        (rules.InvoiceOverused, ["01 700 1", "02 600 1"], 1300),
+        (rules.InvoiceLate, ["01 500 0"], None),
+    ],
+)
+def test_a_payment_whose_invoice_is_let_pass_is_named_with_its_row(tmp_path: Path, rule, entries, amount):
+    [note] = rule().find(books(tmp_path, *entries))
+
+    assert isinstance(note, NotCompared) and note.amount == amount and "第 3 行" in note.reason

@@ -9,7 +9,7 @@ from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.lists.areas import GrowingArea
 from generator._internal.flags.payments.amounts import RoundSum, SplitSpending
 from generator._internal.flags.payments.held_money import OpenAdvance
-from generator._internal.flags.payments.repeats import PaidAgain
+from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.registers import meeting, table
 
@@ -38,6 +38,12 @@ CASES = {
     ),
     "instalments": (PaidAgain, may("旋耕机第一期款,3150", "旋耕机第二期款,3150"), 3150, "第 4 行"),
     "instalments in remarks": (PaidAgain, may("旋耕机,3150,首付", "旋耕机,3150,尾款"), 3150, "第 4 行"),
+    "pairs in three months": (
+        PaidTwice,
+        ledger(*(f"2026-0{month}-13,修水泵,维修养护,,800" for month in (3, 3, 4, 4, 5, 5))),
+        2400,
+        "第 4 行",
+    ),
     "said to be accounted for": (OpenAdvance, may("预支差旅费,9000", "报销预支差旅费,200"), 8800, "第 3 行"),
 }
 

@@ -9,7 +9,7 @@ from decimal import Decimal
 from pathlib import Path
 
 from generator._internal.flags.find_flags import VillageFlags, red_flags_of
-from generator._internal.flags.flag_log import FlagLog, Step, StepKind
+from generator._internal.flags.flag_log import FlagLog, GoneFlag, Step, StepKind
 from generator._internal.flags.lot_seed import lot_seed
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared
 from generator._internal.model.village import Township, Village
@@ -136,3 +136,13 @@ def test_a_flag_that_opened_again_is_nowhere_called_unasked():
 
     assert text.count("了结过，重新打开") == 2 and "还没问。" not in text
     assert "还没问或重新打开" in text
+
+
+def test_the_first_tab_counts_a_vanished_flag_as_the_headline_does():
+    gone = GoneFlag("abc", (Step("abc", StepKind.ASK, DAY, matter="修路"),))
+    worklist = replace(large_worklist(), questions=[], gone={"v2": [gone]})
+
+    page = Parsed(pages_of(worklist).listing(Selection()).content)
+
+    assert page.texts("h1") == ["全县 1 件事还没问清"] and page.texts("b")[0] == "1"
+    assert "这一栏里现在没有事" not in page.text

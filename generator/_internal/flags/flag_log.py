@@ -209,7 +209,7 @@ class FlagLog:
             elif is_old:
                 state, asked_on = FlagState.OPEN, None
                 note = _(
-                    "有关的行后来改过，或者所附的收款人、经办人、发票改了、删了，以前的答复和了结不再算数"
+                    "有关的行后来改过、多了，或者所附的收款人、经办人、发票改了、删了，以前的答复和了结不再算数"
                 )
                 if flag.caveat and flag.caveat not in step.matter:
                     note = _(
@@ -224,7 +224,8 @@ class FlagLog:
                     "{file} 第 {line} 行没有写校验值，不知道说的是不是现在这几行，所以不能了结；"
                     "是的话请填上 {digest}"
                 ).format(file=FLAG_LOG, line=step.line, digest=flag.digest)
-        note = "。".join(filter(None, (note, self._odd_day(self.steps[flag.id]))))
+        grown = _since_asked(flag, steps) if asked_on and state is not FlagState.CLOSED else ""
+        note = "。".join(filter(None, (grown, note, self._odd_day(self.steps[flag.id]))))
         return FlagStatus(state, asked_on, tuple(steps), tuple(old), note)
 
     def _odd_day(self, steps: Sequence[Step]) -> str:
@@ -241,6 +242,17 @@ class FlagLog:
         """Return those with steps that are not among all of the village's ``flags``, the county's too."""
         raised = {flag.id for flag in flags}
         return [GoneFlag(name, steps, is_unsure) for name, steps in self.steps.items() if name not in raised]
+
+
+def _since_asked(flag: Flag, steps: Sequence[Step]) -> str:
+    """Return the sentence that ``flag`` is no longer what the last question was about, if so."""
+    asked = next((step for step in reversed(steps) if step.kind is StepKind.ASK and step.digest), None)
+    if asked is None or asked.digest in flag.digests:
+        return ""
+    said = _("{day} 问过以后，有关的行或金额多了或者变了，那一次没有问到").format(day=asked.day)
+    if asked.matter in ("", flag.message):
+        return said
+    return _("{said}。问的时候是：「{matter}」").format(said=said, matter=asked.matter)
 
 
 def log_path(village: Village, config: CountyConfig) -> Path | None:

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from decimal import Decimal
 
+from generator._internal.checks.figures import money
 from generator._internal.flags.corrections.correction_cases import CorrectionCase
 from generator._internal.flags.corrections.correction_flag import CorrectionFlag
 from generator._internal.history.corrections.correction_kinds import CorrectionKind
-from generator._internal.messages import N_
+from generator._internal.history.corrections.moved_money import moved_money
+from generator._internal.messages import N_, _
 
 
 class VanishedRows(CorrectionFlag):
@@ -95,7 +97,10 @@ class RepeatedCorrection(CorrectionFlag):
     name, key, yields_to = "repeated-correction", "repeated", (*LateCorrection.yields_to, LateCorrection)
     title = N_("同一份改了几次")
     question = N_("同一份内容公开以后改过 2 次或更多。前一次更正为什么没有改全？")
-    rule = N_("一份记录改过 {times} 次以上，这一次涉及金额。写了原因的，牵动 {least:,} 元以上才列。")
+    rule = N_(
+        "一份记录改过 {times} 次以上，这一次涉及金额。写了原因的，牵动 {least:,} 元以上才列。"
+        "不到这个数的几次加起来算，从够数的那一次起列出。"
+    )
     why = N_("一笔大的改动可以分成几次，每次都不显眼。")
     innocent = N_("几处错是先后发现的；改错了又改回来")
 
@@ -104,6 +109,22 @@ class RepeatedCorrection(CorrectionFlag):
     def marks(self, case: CorrectionCase) -> bool:
         """Return whether it is one of several corrections of its file."""
         return case.times >= self.times and case.correction.shown is None and not case.correction.is_update
+
+    def raises(self, case: CorrectionCase) -> bool:
+        """Return whether it is worth a question, alone or with the small corrections before it."""
+        return super().raises(case) or self._small_total(case) >= self.least
+
+    def said_beside(self, case: CorrectionCase) -> str:
+        """Return the sum of the small corrections, where that is why it is asked about."""
+        if super().raises(case):
+            return ""
+        return _("连同此前几次小的改动，共牵动 {amount} 元。").format(amount=money(self._small_total(case)))
+
+    def _small_total(self, case: CorrectionCase) -> Decimal:
+        if not (self.marks(case) and moved_money(case.correction)):
+            return Decimal(0)
+        own = (one for one in (case.correction, *case.earlier) if one.shown is None and not one.is_update)
+        return sum((amount for one in own if (amount := abs(moved_money(one))) < self.least), Decimal(0))
 
 
 class UnexplainedCorrection(CorrectionFlag):

@@ -16,6 +16,7 @@ class CorrectionCase(NamedTuple):
     """A correction with its record's first posting, and the day on which the next period was posted.
 
     ``times`` counts the corrections of the record's file. One that ``is_newest`` has today's line numbers.
+    ``earlier`` are the file's corrections before it.
     """
 
     correction: Correction
@@ -24,6 +25,7 @@ class CorrectionCase(NamedTuple):
     next_posted: date | None
     times: int
     is_newest: bool
+    earlier: Sequence[Correction] = ()
 
 
 def correction_cases(
@@ -36,7 +38,12 @@ def correction_cases(
     newest = {one.path: one for one in reversed(corrections) if one.changes.tables}
     owed = {one.resource.path: one for one in obligations if one.resource is not None}
     postings = {(o.item.name, o.period, o.resource.slug): o.first_posting for o in obligations if o.resource}
+    matched = [without_renumbering(one) for one in corrections]
+    waiting: dict[str, list[Correction]] = {}
+    for one in reversed(matched):
+        waiting.setdefault(one.path, []).append(one)
     for correction in corrections:
+        own = waiting[correction.path].pop()
         posting = following = None
         if (obligation := owed.get(correction.path)) and obligation.resource:
             posting = obligation.first_posting
@@ -44,10 +51,11 @@ def correction_cases(
                 (obligation.item.name, obligation.period.following, obligation.resource.slug)
             )
         yield CorrectionCase(
-            without_renumbering(correction),
+            own,
             posting.posted_from if posting else None,
             posting.posted_to if posting else None,
             following.posted_from if following else None,
             times[correction.path],
             newest.get(correction.path) is correction,
+            tuple(waiting[correction.path]),
         )

@@ -61,6 +61,10 @@ class CorrectionFlag(RedFlag):
             return amount >= self.least
         return bool(amount) or may_hide_money(correction)
 
+    def said_beside(self, case: CorrectionCase) -> str:
+        """Return what else its flag must say."""
+        return ""
+
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each correction that has this mark and is worth a question."""
         if not isinstance(books, CorrectedBooks) or not books.corrections.has_history:
@@ -86,6 +90,7 @@ class CorrectionFlag(RedFlag):
             if correction.reason
             else _("没有说明原因"),
         )
+        message += self.said_beside(case)
         # A later change of the rows is a correction of its own, and does not open this one again.
         rows = tuple(row._replace(digest="") for row in _rows(case, books))
         return Flag(self.name, books.village.slug, subject, correction.day, amount or None, message, rows)

@@ -47,11 +47,26 @@ class _BankFlag(RedFlag):
         self, books: Books, result: Reconciliation, items: Sequence[Outstanding]
     ) -> Iterator[NotCompared]:
         """Yield a note of the unmatched ``items``, which the next month may still match."""
-        if amount := sum((abs(item.line.amount) for item in items), Decimal(0)):
-            reason = _(
-                "{month}有 {count} 笔没有和银行对上，见调节表；下个月的账公开或到期时还没有对上，就是疑点"
-            )
-            yield self.not_compared(books, reason.format(month=result.month.title, count=len(items)), amount)
+        reason = _("{month}有 {count} 笔没有和银行对上，见调节表；下个月的账公开或到期时还没有对上，就是疑点")
+        return self.let_pass(
+            books, reason.format(month=result.month.title, count=len(items)) + _("。"), items
+        )
+
+    def cancelled(self, books: Books, result: Reconciliation, *, in_ledger: bool) -> Iterator[NotCompared]:
+        """Yield a note of one side's lines that only cancel others, as money taken and put back does."""
+        own = (x for x in result.outstanding if x.is_settled and x.line.day >= result.month.start)
+        reason = _("有几笔只在银行或只在账上有，对账时有过说明，金额正好相抵；也可能是取走以后又存回。")
+        return self.let_pass(books, reason, [x for x in own if bool(x.line.row) == in_ledger])
+
+    def let_pass(self, books: Books, reason: str, items: Sequence[Outstanding]) -> Iterator[NotCompared]:
+        """Yield a note that names one side's ``items``: rows of the ledger, or the bank's days."""
+        lines = [item.line for item in items]
+        if rows := [(line.row, abs(line.amount)) for line in lines if line.row]:
+            yield from self.unproved(books, reason, rows)
+        elif lines:
+            days = _("、").join(map(str, sorted({line.day for line in lines})))
+            total = sum((abs(line.amount) for line in lines), Decimal(0))
+            yield self.not_compared(books, reason + _("见对账单上 {days} 的各笔。").format(days=days), total)
 
 
 def _marked(books: Books) -> set[tuple[str, str]]:
@@ -118,6 +133,7 @@ class OnlyAtBank(_BankFlag):
     question = N_("银行的这一笔，为什么没有记账？")
     rule = N_(
         "对账单上的一笔，到下个月的账公开或到期时，账上还没有；有说明而一直不入账的也算。一个月的手续费和利息合成一条。"
+        "有说明而正好相抵的几笔，列为没有比对。只凭金额和日期对上的，和有人确认过的，不问。"
     )
     why = N_("私自取走的钱、收了不入账的钱，账上自己加得平，只在银行留下痕迹。")
     innocent = N_("票据还没有报来；手续费、利息漏记；记到了别的主体或现金账上。")
@@ -145,6 +161,7 @@ class OnlyAtBank(_BankFlag):
                 yield self.not_compared(
                     books, reason.format(month=result.month.title, count=len(question.doubts))
                 )
+            yield from self.cancelled(books, result, in_ledger=False)
             items = _unmatched(result, in_ledger=False)
             if not _is_overdue(books, result):
                 yield from self.pending(books, result, items)
@@ -191,6 +208,7 @@ class OnlyInLedger(_BankFlag):
     question = N_("账上记在银行存款里的这一笔，银行为什么没有？")
     rule = N_(
         "账上银行存款的一笔，到下个月的账公开或到期时，交来的对账单里还没有；有说明的，下个月的对账单里也没有才算。"
+        "有说明而正好相抵的几笔，列为没有比对。只凭金额和日期对上的，和有人确认过的，不问。"
     )
     why = N_("虚记的支出能抵掉取走的钱；记了收入却没有存进去的钱，还在个人手里。")
     innocent = N_("支票还没有兑付；其实是现金收付；走的是另一个账户。")
@@ -205,7 +223,11 @@ class OnlyInLedger(_BankFlag):
                 yield self.not_compared(books, reason)
                 continue
             is_sure = (result.entity, result.month.following) in seen
-            items = [item for item in _unmatched(result, in_ledger=True) if is_sure or item.is_open]
+            unmatched = _unmatched(result, in_ledger=True)
+            items = [item for item in unmatched if is_sure or item.is_open]
+            reason = _("账上有、银行没有的几笔，只有对账时的说明；下个月的对账单还没有交来，无法核对。")
+            yield from self.let_pass(books, reason, [x for x in unmatched if not (is_sure or x.is_open)])
+            yield from self.cancelled(books, result, in_ledger=True)
             if not _is_overdue(books, result):
                 yield from self.pending(books, result, items)
                 continue

@@ -54,7 +54,7 @@ def overpaid(
         for places in sharing([limits[index] for index in short]):
             indexes = [short[place] for place in places]
             numbers = {number for index in indexes for number in limits[index]}
-            yield indexes, sum((most[number] for number in numbers), Decimal(0))
+            yield indexes, max(sum((most[number] for number in numbers), Decimal(0)), Decimal(0))
 
 
 def _uncovered(

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from generator._internal.checks.books.named_party import is_other_seller, is_unlike_seller
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.parties import is_ours, parties_of
-from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.checks.receipt_checks import receipts_of
@@ -127,14 +127,17 @@ class InvoiceOverused(CountyRedFlag[LedgerInvoices]):
             number = _most_shared(one.limits for one in group)
             if covered is None:
                 reason = _("尾号 {number} 的发票附在几笔支出上，发票的金额不明，没有比对")
-                yield self.not_compared(books, reason.format(number=number[-8:]))
+                shared = [(one.entry.row, one.entry.amount) for one in group]
+                yield from self.unproved(books, reason.format(number=number[-8:]) + _("。"), shared)
             else:
                 rows = [one.entry.row for one in reversed(group)]
                 yield self.flag(
                     rows, paid - covered, _overuse(number, len(group), paid, covered), subject=number
                 )
-        if count := sum("发票" in r.caption for one in books.once(_with_receipts) for r in one.unread):
-            yield self.not_compared(books, _("有 {count} 张发票没有读出号码，没有比对").format(count=count))
+        unread = [one for one in books.once(_with_receipts) for r in one.unread if "发票" in r.caption]
+        yield from _unread(
+            self, books, _("有 {count} 张发票没有读出号码，没有比对").format(count=len(unread)), unread
+        )
 
     def facts(self, books: Books) -> Iterator[LedgerInvoices]:
         """Yield the payments with invoices, ledger by ledger."""
@@ -242,12 +245,13 @@ class InvoiceShort(RedFlag):
         """Yield a flag for each such payment."""
         for one in books.once(_invoiced):
             entry, most = one.entry, lowest_readings([one.limits])
-            covered = None if most is None else sum(most.values(), Decimal(0))
+            covered = None if most is None else max(sum(most.values(), Decimal(0)), Decimal(0))
             if covered is not None and entry.amount - covered < self.least:
                 continue
             if covered is None or not all(_NO_BILL.search(receipt.caption) for receipt in one.unread):
                 reason = _("{day} 付的 {paid} 元附着读不出金额的票据，没有比对")
-                yield self.not_compared(books, reason.format(day=entry.day, paid=money(entry.amount)))
+                reason = reason.format(day=entry.day, paid=money(entry.amount)) + _("。")
+                yield from self.unproved(books, reason, [(entry.row, entry.amount)])
                 continue
             message = _("付了 {paid} 元，所附 {count} 张发票至多 {covered} 元，差 {excess} 元。").format(
                 paid=money(entry.amount),
@@ -268,7 +272,7 @@ class InvoiceOtherBuyer(RedFlag):
     rule = N_(
         "发票的购买方不是本村的村委会、集体经济组织、党组织或村民小组，或者是别的县、别的乡镇的同名村。"
         "一年里同一个购买方算一条。"
-        "写明代付、半年内又收回同样金额的不算。二维码里没有购买方，只有照片的不比。"
+        "写明代付、前后半年内有同样金额的收入的不算。二维码里没有购买方，只有照片的不比。这两种都列为没有比对。"
     )
     why = N_("别的单位或个人的开支，可能拿到村里来报。")
     innocent = N_("替别的单位代付；电表、电话还登记在别人或并村、撤并乡镇以前的名下；开票时写错了名称。")
@@ -280,20 +284,30 @@ class InvoiceOtherBuyer(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each other buyer and year, without its name: it may be a person's."""
         yield from _nameless(self, books, "buyer")
-        groups: dict[tuple[int, str], list[tuple[LedgerEntry, Invoice]]] = {}
+        groups: dict[tuple[int, str], list[tuple[LedgerEntry, list[Invoice]]]] = {}
+        paid_back: list[tuple[Row, Decimal]] = []
         for one in books.once(_invoiced):
             others = [i for i in one.invoices if i.buyer and not is_ours(books, i.buyer)]
-            if others and not _is_paid_back(books, one.entry):
-                groups.setdefault((one.entry.day.year, others[0].buyer), []).append((one.entry, others[0]))
+            if others and _is_paid_back(books, one.entry):
+                paid_back.append((one.entry.row, one.entry.amount))
+                continue
+            for buyer in dict.fromkeys(invoice.buyer for invoice in others):
+                own = [invoice for invoice in others if invoice.buyer == buyer]
+                groups.setdefault((one.entry.day.year, buyer), []).append((one.entry, own))
+        reason = _("有的发票开给别人，写着代付；前后半年有同样金额的收入，不能肯定就是收回的这一笔。")
+        yield from self.unproved(books, reason, paid_back)
         for group in groups.values():
             amount = sum(
-                (min(entry.amount, invoice.most or entry.amount) for entry, invoice in group), Decimal(0)
+                (min(e.amount, sum((abs(i.most or e.amount) for i in own), Decimal(0))) for e, own in group),
+                Decimal(0),
             )
             message = _(
                 "尾号 {number} 的发票，购买方不是本村；开给这个购买方的有 {count} 笔，共 {amount} 元。"
             )
-            message = message.format(number=group[0][1].short_number, count=len(group), amount=money(amount))
-            yield self.flag([entry.row for entry, _invoice in group], amount, message)
+            message = message.format(
+                number=group[0][1][0].short_number, count=len(group), amount=money(amount)
+            )
+            yield self.flag([entry.row for entry, _own in group], amount, message)
 
 
 class InvoiceOtherSeller(RedFlag):
@@ -305,6 +319,7 @@ class InvoiceOtherSeller(RedFlag):
     question = N_("付给这一家的钱，为什么用别家的发票？")
     rule = N_(
         "账上的对方或摘要写明了一家单位，所附发票的销售方不是它，或者地名、行业、组织形式不一样。二维码里没有销售方，只有照片的不比。"
+        "收款方是个人的，不拿他和销售方比；销售方是税务、财政、银行这类代开、代收单位的，不问。"
     )
     why = N_("不能报的开支，可能换一个名目入账。")
     innocent = N_("附错了文件；账上写的是店名，发票上是登记的名称。")
@@ -333,9 +348,14 @@ class InvoiceOtherSeller(RedFlag):
 
 def _nameless(rule: RedFlag, books: Books, name: str) -> Iterator[NotCompared]:
     """Yield a note if the field ``name`` of some invoices was not read."""
-    if count := sum(not getattr(i, name) for one in books.once(_invoiced) for i in one.invoices):
-        reason = _("有 {count} 张发票没有读出{field}，没有比对")
-        yield rule.not_compared(books, reason.format(count=count, field=_(FIELDS[name])))
+    lacking = [one for one in books.once(_invoiced) for i in one.invoices if not getattr(i, name)]
+    reason = _("有 {count} 张发票没有读出{field}，没有比对")
+    return _unread(rule, books, reason.format(count=len(lacking), field=_(FIELDS[name])), lacking)
+
+
+def _unread(rule: RedFlag, books: Books, reason: str, uses: Sequence[_Invoiced]) -> Iterator[NotCompared]:
+    """Yield a note with the rows but no money: it shows no trace, and must not outrank those that do."""
+    return rule.unproved(books, reason + _("。"), [(one.entry.row, None) for one in dict.fromkeys(uses)])
 
 
 def _income_days(books: Books) -> dict[Decimal, set[date]]:
@@ -371,8 +391,9 @@ class InvoiceLate(RedFlag):
 
     invoice_days: int = 90
 
-    def find(self, books: Books) -> Iterator[Flag]:
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each payment with such an invoice."""
+        yield from _nameless(self, books, "day")
         last = {invoice.number: one for one in books.once(_invoiced) for invoice in one.invoices}
         for one in books.once(_invoiced):
             waits = (

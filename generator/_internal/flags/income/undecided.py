@@ -35,7 +35,7 @@ from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.uncounted_meetings import lost_vote, undecided
 from generator._internal.flags.income.under_meetings import AROUND, further_payments
 from generator._internal.flags.payments.likeness import PAY, SERVICE, is_running_cost, total_of
-from generator._internal.flags.payments.nearby import in_order, payments_around, said_of_left_out
+from generator._internal.flags.payments.nearby import in_order, later_than, payments_around, said_of_left_out
 from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag, said_of_inferred
 from generator._internal.flags.works.rises import CHANGE, allowed_price
 from generator._internal.messages import N_, _
@@ -99,16 +99,21 @@ class _Undecided(RedFlag):
             message = paid.format(day=first.day, count=len(payments), amount=money(total)) + self.said(
                 books, first, decision
             )
+            later: list[LedgerEntry] = []
             if decision.limit:
                 entries = [entry for entry, _d in payments]
                 message += said_of_inferred([one.row for one in entries if one in decisions.inferred])
-                message += said_of_left_out(payments_around(books, entries, AROUND))
+                left_out = payments_around(books, entries, AROUND)
+                message += said_of_left_out(left_out)
+                # One that has a meeting of its own is told under that, with its words.
+                later = [one for one in later_than(entries, left_out) if not decisions.readings.get(one)]
             # The payment with which the meeting's sum is passed comes first.
             sums = accumulate(entry.amount for entry, _d in payments)
             at = sum(one <= (decision.limit or 0) for one in sums)
             rows = [
                 *(entry.row for entry, _d in payments[at:] + payments[:at]),
                 *filter(None, [decision.meeting]),
+                *(entry.row for entry in later),
             ]
             if decision.text:
                 words = quoted(books, decision.text, rows)

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from datetime import date, timedelta
 from decimal import Decimal
 from functools import lru_cache
-from itertools import groupby, islice
+from itertools import groupby, islice, pairwise
 from operator import itemgetter
 from typing import NamedTuple
 
@@ -531,7 +531,9 @@ class CashAboveLimit(RedFlag):
                     message += _("账上到 {day} 才降下来。").format(day=balances[at][0])
                 else:
                     message += _("到已有的账的最后一笔，还没有降下来。")
-                yield self.flag([first] if highest is first else [first, highest], peak, message)
+                rises = (now[2] for before, now in pairwise(stretch) if now[1] > before[1])
+                rows = {(row.resource.path, row.index): row for row in (first, highest, *rises)}
+                yield self.flag(list(rows.values()), peak, message)
 
 
 def _cash_balances(books: Books) -> dict[str, list[tuple[date, Decimal, Row]]]:

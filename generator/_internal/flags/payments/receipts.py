@@ -246,14 +246,15 @@ class NoReceipt(RedFlag):
                     continue
             if not lacking:
                 continue
+            unbacked = [(entry.row, entry.amount) for entry in lacking]
             within = _SCANNED_WITHIN if len(lacking) > 1 else _ONE_SCANNED_WITHIN
             is_recent = (books.as_of - lacking[-1].day).days < within
             if any(has_period_receipts(books, entry) for entry in lacking):
                 reason = _("{period}的票据附在整张表上，对不到每一笔。")
-                yield self.not_compared(books, reason.format(period=period.title))
+                yield from self.unproved(books, reason.format(period=period.title), unbacked)
             elif is_recent and lacking[0].day > next(reversed(backed)).day:
                 reason = _("{period}最后几笔支出都没有附票据，可能还没有扫描。")
-                yield self.not_compared(books, reason.format(period=period.title))
+                yield from self.unproved(books, reason.format(period=period.title), unbacked)
             else:
                 message = _(
                     "{period}有 {count} 笔支出没有附票据，共 {amount} 元；"

@@ -55,7 +55,7 @@ class PaidTwice(RedFlag):
     question = N_("这几笔是不是同一笔开支记了两次？")
     rule = N_(
         "同一天有两笔以上支出，摘要相同，金额相差不超过 1 元，不论记在哪个主体、账户和类别。"
-        "已经冲销的、收款方不同的、月月都这样成对发的，不算；只有备注写着不同月份或期次的，列为没有比对。"
+        "已经冲销的、收款方不同的，不算；至少三个月都这样成对发的，和只有备注写着不同月份或期次的，列为没有比对。"
         "后来退回不到一半的，仍按原来的金额比。收款方只差「店」「经营部」这类字的，算同一家。"
         "同一张发票够付这几笔的，不算。金额不含第一笔。"
         "名称只差空格、括号、开头的地名或结尾的「店」「经营部」「公司」的，算同一个收款方；"
@@ -71,14 +71,17 @@ class PaidTwice(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each set of such payments; the last of them comes first."""
         remarked: list[tuple[Row, Decimal]] = []
+        paired: list[tuple[Row, Decimal]] = []
         for equal in books.once(equal_payments):
             same: dict[tuple[str, date], list[LedgerEntry]] = {}
             for entry in equal:
                 same.setdefault((plain(entry.summary), entry.day), []).append(entry)
             sets = {key: entries for key, entries in same.items() if len(entries) > 1}
             months = Counter(words for words, _month in {(words, day.month) for words, day in sets})
-            rare = (entries for (words, _day), entries in sets.items() if months[words] < _REGULAR_MONTHS - 1)
-            for first, *twins in (own for entries in rare for own in _by_payee(books, entries)):
+            for first, *twins in (own for entries in sets.values() for own in _by_payee(books, entries)):
+                if months[plain(first.summary)] >= _REGULAR_MONTHS - 1:
+                    paired += ((e.row, e.amount) for e in twins)
+                    continue
                 each = _compared(books, first)
                 again = [entry for entry in twins if not marked_apart(first.remark, entry.remark)]
                 remarked += ((e.row, e.amount) for e in twins if marked_apart(first.remark, e.remark))
@@ -96,6 +99,8 @@ class PaidTwice(RedFlag):
                     yield self.flag(rows, total_of(again), message, is_likely=bool(doubt))
         reason = _("有的支出同一天、同样的摘要和金额，只有备注写着不同的月份或期次，无法核对。")
         yield from self.unproved(books, reason, remarked)
+        reason = _("有的支出至少三个月都是同一天成对地付，看不出是不是付给不同的人。")
+        yield from self.unproved(books, reason, paired)
 
 
 class PaidAgain(RedFlag):
@@ -121,6 +126,7 @@ class PaidAgain(RedFlag):
         "钱数不同的，和别的月份也付这么多笔的，列为没有比对。"
         "金额不含第一笔。"
         "月份要带「月」字才认得。收款方是不是同一个，和同一天重复报销的规则一样看。"
+        "至少四个月都有或者多于四笔的算按月一笔，其中同一个月多出一两笔的才问；小额慰问是指不超过 1000 元的。"
         "同一张发票够付这几笔的，不算。"
         "已经作为多付的工程款、重复使用的票据或发票提出的，并在那一条里问。"
     )

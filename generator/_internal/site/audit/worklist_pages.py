@@ -101,7 +101,8 @@ class WorklistPages:
         page, first = min(max(selection.page, 1), numbers[-1]), replace(selection, page=1)
         selected, everything = self._selected(selection), self.within(selection)
         counts = Counter[str](question.state for question in everything)
-        counts[""] = len(everything) - counts[FlagState.CLOSED]
+        gone = self.unclosed_gone(selection)
+        counts[""] = len(everything) - counts[FlagState.CLOSED] + len(gone)
         titles = {"": _("没了结的"), **{state.value: _(label) for state, label in STATE_LABELS.items()}}
         if any(question.status.reopening for question in everything):
             titles[FlagState.OPEN] = _("还没问或重新打开")
@@ -116,9 +117,8 @@ class WorklistPages:
         closed.sort(key=lambda question: question.status.steps[-1].day, reverse=True)
         rule = _(worklist.rules[selection.rule].title) if selection.rule else ""
         is_front = not first.state and page == 1
-        gone = self.unclosed_gone(selection)
         view = WorklistView(
-            heading=self._heading(selection.township, rule, counts[""] + len(gone), unknown),
+            heading=self._heading(selection.township, rule, counts[""], unknown),
             as_of=worklist.as_of,
             notices=worklist.notices,
             tabs=[

@@ -36,7 +36,7 @@ _ASSET_TYPES = {STYLES: "text/css", SCRIPT: "text/javascript"}
 # What the auditor or the township may do next, the usual step first.
 _NEXT_STEPS = {
     FlagState.OPEN: (StepKind.ASK, StepKind.ANSWER, StepKind.CLOSE),
-    FlagState.ASKED: (StepKind.REMIND, StepKind.ANSWER, StepKind.CLOSE),
+    FlagState.ASKED: (StepKind.REMIND, StepKind.ASK, StepKind.ANSWER, StepKind.CLOSE),
     FlagState.ANSWERED: (StepKind.CLOSE, StepKind.ASK, StepKind.ANSWER),
     FlagState.CLOSED: (StepKind.ASK,),
     FlagState.UNKNOWN: (),
