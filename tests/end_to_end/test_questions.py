@@ -218,6 +218,22 @@ def test_a_total_takes_no_row_in_which_its_numeral_is_part_of_a_longer_number(
     assert other and f"共 {whole - other:,} 元" in offer
 
 
+def test_a_month_s_total_names_the_bill_of_that_month_that_was_booked_in_another(
+    village: Page, address: str, sample: Path
+):
+    def paid_late(route: Route) -> None:
+        route.fulfill(body=route.fetch().text().replace("村委会 5 月电费", "村委会 4 月电费"))
+
+    with village.context.new_page() as page:
+        page.route(re.compile(r"qingshi/search/\d+\.json"), paid_late)
+        page.goto(address + "qingshi/search/")
+        ask(page, "4月电费花了多少")
+        card = page.locator("[data-answer]").inner_text()
+
+    assert f"笔、{ledger_sum(sample, '2026-04', '支出', '电费')} 元" in card
+    assert f"另有 1 笔、{ledger_sum(sample, '2026-05', '支出', '村委会 5 月电费')} 元，不在内" in card
+
+
 def test_no_total_is_told_while_a_part_of_the_index_is_missing(village: Page, address: str):
     with village.context.new_page() as page:
         page.route("**/qingshi/search/1.json", lambda route: route.abort())
