@@ -57,13 +57,13 @@ from generator._internal.site.answers.remarks.later_meetings import meeting_rema
 from generator._internal.site.answers.remarks.later_notices import deadline_remarks, lapse_of
 from generator._internal.site.answers.remarks.other_arrears import other_arrears, overpaid_rows
 from generator._internal.site.answers.remarks.other_claims import other_claims, tells_of_claims
+from generator._internal.site.answers.remarks.other_kinds import other_kinds
 from generator._internal.site.answers.remarks.other_records import other_records, record_name, some_of
 from generator._internal.site.answers.remarks.other_rows import (
     earlier_others,
     earlier_rates,
     is_of_each_row,
     of_one_row,
-    other_kinds,
     rate_doubts,
     told_apart,
     unpaid_periods,
@@ -194,8 +194,8 @@ class DeclaredAnswer:
             self._remarks.append(note)
         self._remarks += (*self._like_rows(), *self._namesakes(rows)) if rule.each else ()
         self._remarks += earlier_others(first, rows) if not is_of_each_row(rule, first, rows) else ()
-        if not rows.rows and (table := self._rows.groups(resource, first.rows).get(key)):
-            self._remarks += other_kinds(first.rows, table, resource.period.end.year)
+        if first.rows.where and (table := self._rows.groups(resource, first.rows).get(key)):
+            self._remarks += other_kinds(resource, rule, table, has_rows=bool(rows.rows))
         self._remarks += self._earlier_rates(first, rows)
         if self._tells_of_flows:
             self._remarks += earlier_rows(self._earlier(first.rows, rows), *of_year)

@@ -5,11 +5,10 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
 from datetime import date
 
 from generator._internal.messages import _, translate_term
-from generator._internal.model.answer_rule import EACH_ROW, AnswerRule, RowChoice, Sentence, pieces_of
+from generator._internal.model.answer_rule import EACH_ROW, AnswerRule, Sentence, pieces_of
 from generator._internal.model.item import ThingRule
 from generator._internal.model.period import Period
 from generator._internal.site.answers.figures import Rows, figure_of, listed
@@ -113,22 +112,3 @@ def unpaid_periods(earlier: Sequence[tuple[Period, Rows]], year: int) -> Iterato
     paid = {period for period, own in earlier if own.rows}
     if unpaid := sorted({period for period, _own in earlier if period.end.year == year} - paid):
         yield _("{periods}的表里没有这样写的一项").format(periods=some_of([one.title for one in unpaid]))
-
-
-def other_kinds(choice: RowChoice, rows: Rows, year: int) -> Iterator[str]:
-    """Yield what else ``rows`` hold, of which ``choice`` finds none: one may be classed otherwise."""
-    for name in choice.where:
-        rest = {column: words for column, words in choice.where.items() if column != name}
-        found = rows.chosen(replace(choice, where=rest), year)
-        cells = found.cells(name)
-        others = Rows(
-            rows.schema, [row for row, cell in zip(found.rows, cells, strict=True) if cell is not None]
-        )
-        if others.rows and (kinds := figure_of(others, name, "list")):
-            column, told = rows.rows[0][0].column(name), set(others.cells(name))
-            wording = (
-                _("表里另有{column}是「{words}」的至少 {count} 条。")
-                if sum(cell in told for cell in column) > len(others.rows)
-                else _("表里另有{column}是「{words}」的 {count} 条。")
-            )
-            yield wording.format(column=translate_term(name), words=kinds.text, count=len(others.rows))
