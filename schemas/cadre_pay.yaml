@@ -26,7 +26,7 @@ disclosure:
       asked: [干部报酬和误工补贴一共发了多少钱]
       say: "干部报酬和误工补贴共发 {发放金额:sum}。"
       also:
-        - {where: {计算单位: [月]}, having: 发放金额, say: "其中按月领的，最高的一项标准是每人每月 {标准:largest}。"}
+        - {where: {计算单位: [月]}, having: 发放金额, say: "其中按月领的，最高的一项标准是每人每月 {标准:largest}；一个人可能领几项。"}
         - {over: year, say: "共发 {发放金额:sum}。"}
       heading: 报酬和误工补贴共发
       figure: "发放金额:sum"

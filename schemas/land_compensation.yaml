@@ -39,6 +39,8 @@ disclosure:
       each: 补偿种类
       say: "{补偿种类}收到 {收到:sum}，分到户 {分配到户:sum}。"
       also:
+        - {having: 集体留用, say: "集体留用 {集体留用:sum}。"}
+        - {having: 未分配, say: "还没有分 {未分配:sum}。"}
         - {say: "每亩标准是 {每亩标准:list}。"}
       heading: "{补偿种类}"
       figure: "收到:sum"
@@ -46,8 +48,8 @@ disclosure:
       question: "{补偿种类}一亩多少钱？"
       asked: ["{补偿种类}每亩多少"]
       each: 补偿种类
-      say: "{补偿种类}每亩标准是 {每亩标准:list}。"
-      heading: 每亩
+      say: "{补偿种类}每亩标准是 {每亩标准:list}，说的是{项目:list}。"
+      heading: "每亩（{项目:list}）"
       figure: 每亩标准
     household:
       question: 征地补偿平均每户分多少？

@@ -65,6 +65,9 @@ disclosure:
       also:
         - {having: 筹劳工日, say: "另有 {筹劳人数}出工，共 {筹劳工日}。"}
         - {having: 以资代劳, say: "以资代劳 {以资代劳}。"}
+        - {having: 村集体投入, say: "村集体投入 {村集体投入}。"}
+        - {having: 社会捐赠, say: "社会捐赠 {社会捐赠}。"}
+        - {having: 其他投入, say: "其他投入 {其他投入}。"}
       heading: 每人筹资
       figure: 人均筹资
   laws:

@@ -31,7 +31,7 @@ disclosure:
       counts: 笔
       say: "{title}名单共 {count}，合计 {金额:sum}。"
       also:
-        - {say: "标准是每{单位} {标准:list}。"}
+        - {say: "名单上写的标准是每{单位} {标准:list}；什么条件能领，要看补贴的文件。"}
       heading: "{title}合计"
       figure: "金额:sum"
   laws:

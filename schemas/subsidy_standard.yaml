@@ -49,10 +49,9 @@ disclosure:
       each: 项目
       time: record
       rows: several
-      counts: 档
-      say: "{项目}的标准分 {count}。"
+      say: "{项目}的标准有 {count}。"
       also:
-        - {say: "每{单位}最低 {标准:smallest}，最高 {标准:largest}。"}
+        - {rows: each, say: "{对象}：每{单位} {标准}。"}
         - {say: "发放时间：{发放时间}。"}
         - {say: "怎样申请：{怎样申请}。"}
         - {say: "要带：{带什么}。"}

@@ -378,7 +378,7 @@ def test_the_first_answer_does_not_wait_for_the_records_of_township_and_county(v
         page.route(re.compile(r"(qingxi|county)/search/0\.json"), lambda _route: None)
         page.goto(address + "qingshi/search/#q=高龄津贴多少钱")
 
-        assert "每月最低 50 元" in page.locator("[data-sentence]").inner_text()
+        assert "80 至 89 周岁的本县户籍老人：每月 50 元" in page.locator("[data-sentence]").inner_text()
 
 
 def test_a_question_from_the_home_page_reaches_no_server_and_is_answered_again_offline(

@@ -67,6 +67,7 @@ from generator._internal.site.answers.remarks.other_rows import (
     rate_doubts,
     told_apart,
     unpaid_periods,
+    with_their_rows,
     without_year,
 )
 from generator._internal.site.answers.remarks.repeats import (
@@ -460,7 +461,7 @@ class DeclaredAnswer:
         if not texts:
             return None
         if len(texts) < len(rows.rows):
-            table = translate_term(choice.part or self._resource.item.title)
+            table = self._about.label or translate_term(choice.part or self._resource.item.title)
             return _("「{table}」有 {count} 条，请逐条看原表。").format(table=table, count=len(rows.rows))
         return reduce(join_sentences, texts)
 
@@ -497,6 +498,8 @@ class DeclaredAnswer:
                 things = self._resource.item.things
                 if things is not None and not choice.part and f"{{{things.key}" not in wording:
                     figure.text = told_apart(rows, name, things) or figure.text
+            elif operation == "list":
+                figure.text = with_their_rows(rows, name) or figure.text
             parts.append(as_average(figure.text) if name == self._average else figure.text)
             if figure.blank:
                 parts.append(_("（另有 {count} 行没有写）").format(count=figure.blank))

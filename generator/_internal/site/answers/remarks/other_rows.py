@@ -16,6 +16,7 @@ from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.answers.remarks.other_records import some_of
 from generator._internal.site.parts.number_text import day
 
+_MOST_RATES = 6
 _YEARLY_CLAUSE = re.compile(r"[，,；;][^，,；;。]*\{[^{}]*:yearly\}[^，,；;。.]*")
 
 
@@ -72,6 +73,23 @@ def told_apart(rows: Rows, column: str, things: ThingRule) -> str | None:
     filled = [name for name in names if name]
     figure = listed(rows, rows.schema.field_named(column), filled, len(names) - len(filled))
     return figure.text if figure else None
+
+
+def with_their_rows(rows: Rows, column: str) -> str | None:
+    """Return a column's different numbers, each with its rows' names; None if those tell nothing."""
+    lead = rows.schema.name_of("lead")
+    if not lead or not rows.schema.field_named(column).is_numeric or lists_persons(rows.schema):
+        return None
+    groups, told = rows.grouped(column), []
+    if not 1 < len(groups) <= _MOST_RATES or len(set(rows.cells(lead))) == 1:
+        return None
+    for own in groups.values():
+        rate, names = (figure_of(own, name, "list") for name in (column, lead))
+        if names is None:
+            return None
+        text = rate.text if rate else _("没有写")
+        told.append(_("{text}（{qualifiers}）").format(text=text, qualifiers=names.text))
+    return _("、").join(told)
 
 
 def without_year(wording: str) -> str:
