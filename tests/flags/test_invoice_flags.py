@@ -125,6 +125,17 @@ def test_two_villages_may_share_an_invoice_up_to_its_amount(tmp_path: Path):
     assert [flag.amount for flag in rule.compare(facts, villages[0].config)] == [500] * 3
 
 
+def test_a_village_is_told_of_an_invoice_that_it_has_and_of_the_villages_that_have_it(tmp_path: Path):
+    rule, entries = rules.InvoiceOverused(), {"xi": "01 900 b", "bei": "01 900 bc", "nan": "01 900 c"}
+    villages = [books(tmp_path, entry, slug=slug) for slug, entry in entries.items()]
+
+    flags = rule.compare([fact for village in villages for fact in rule.facts(village)], villages[0].config)
+
+    said = {flag.village: flag.message for flag in flags}
+    assert f"{NUMBER[-8:]} 的发票在 2 个村" in said["xi"] and f"{OTHER[-8:]} 的发票在 2 个村" in said["nan"]
+    assert all("共牵涉 3 个村" in one for one in said.values())
+
+
 def test_a_larger_invoice_on_a_third_payment_covers_none_of_two_villages_payments(tmp_path: Path):
     rule = rules.InvoiceOverused()
     villages = [books(tmp_path, "01 500 c", "02 100 ac"), books(tmp_path, "01 500 c", slug="bei")]

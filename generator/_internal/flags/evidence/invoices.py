@@ -168,11 +168,15 @@ class InvoiceOverused(CountyRedFlag[LedgerInvoices]):
             villages = {row.village: at for at, row in reversed(list(enumerate(rows)))}
             if len(villages) == 1:
                 continue
-            message = _("尾号 {number} 的发票在 {count} 个村的账上都附着。").format(
-                number=number[-8:], count=len(villages)
-            )
-            message += _("发票的金额不明。") if covered is None else _excess(len(group), paid, covered)
+            holders: dict[str, set[str]] = {}
+            for row, numbers in zip(rows, limits, strict=True):
+                for one in numbers:
+                    holders.setdefault(one, set()).add(row.village)
+            widest = sorted(holders, key=lambda one: (-len(holders[one]), one != number))
+            excess = _("发票的金额不明。") if covered is None else _excess(len(group), paid, covered)
             for village, at in villages.items():
+                own = next(one for one in widest if village in holders[one])
+                message = _spread(own, len(holders[own]), len(villages)) + excess
                 others = (row for row in rows[:_MOST_ROWS] if row is not rows[at])
                 amount = amounts[at] if covered is None else paid - covered
                 yield Flag(
@@ -208,6 +212,13 @@ def _shared_between_villages(
                 Decimal(paid),
                 {n: Decimal(m) if m else None for n, _s, m in parts},
             )
+
+
+def _spread(number: str, holders: int, tied: int) -> str:
+    """Return in how many villages an invoice is, and how many are ``tied`` to it through other invoices."""
+    said = _("尾号 {number} 的发票在 {count} 个村的账上都附着。").format(number=number[-8:], count=holders)
+    more = _("连同和它附在一起的别的发票，共牵涉 {count} 个村。").format(count=tied)
+    return said + more if tied > holders else said
 
 
 def _excess(count: int, paid: Decimal, covered: Decimal) -> str:
