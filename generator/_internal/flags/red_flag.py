@@ -100,7 +100,7 @@ class RedFlag(ABC):
         flagged = {(r.item, r.stem, r.line) for one in found if isinstance(one, Flag) for r in one.rows}
         passed = (one for one in readings if _place(one.row) not in flagged)
         read: dict[tuple[str, str, int], list[Reading]] = {}
-        for reading in (one for one in readings if one.sums):
+        for reading in readings:
             read.setdefault(_place(reading.row), []).append(reading)
         found = [_with_words(books, one, read) if isinstance(one, Flag) else one for one in found]
         return [*found, *self.on_minutes(books, passed)]
@@ -215,16 +215,15 @@ def said_of_inferred(rows: Sequence[Row]) -> str:
 
 
 def _with_words(books: Books, flag: Flag, read: Mapping[tuple[str, str, int], Sequence[Reading]]) -> Flag:
-    """Return ``flag`` as only likely, with the minutes' own words, if sums were read there for its rows."""
+    """Return ``flag`` with the minutes that were read for its rows; as only likely if sums were read."""
     own = [one for row in flag.rows for one in read.get((row.item, row.stem, row.line), ())]
-    said = "".join(
-        _("{day} 的会议原话：「{words}」").format(
-            day=one.day, words=quoted(books, one.text, [one.meeting, *(other.row for other in own)])
-        )
-        + said_as_read(one.sums)
-        for one in {one.meeting: one for one in own}.values()
-    )
-    return replace(flag, message=flag.message + said, is_likely=True) if own else flag
+    message = flag.message
+    for one in {one.meeting: one for one in sorted(own, key=lambda one: bool(one.sums))}.values():
+        words = quoted(books, one.text, [one.meeting, *(other.row for other in own)])
+        if one.sums or words not in message:
+            message += _("{day} 的会议原话：「{words}」").format(day=one.day, words=words)
+            message += said_as_read(one.sums) if one.sums else ""
+    return replace(flag, message=message, is_likely=flag.is_likely or any(one.sums for one in own))
 
 
 def _with_reversals(rows: Sequence[Row]) -> list[Row]:

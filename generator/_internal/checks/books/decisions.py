@@ -13,6 +13,7 @@ from typing import NamedTuple
 from generator._internal.checks.books.negation import accomplished
 from generator._internal.checks.books.phrases.own_sums import parts_on
 from generator._internal.checks.books.phrases.references import with_digits
+from generator._internal.checks.books.phrases.revised_sums import with_cuts_made
 from generator._internal.checks.books.phrases.written_sums import UNREAD, in_figures, sums_in
 from generator._internal.checks.books.readings import Reading, readings_of
 from generator._internal.checks.books.rows import Row
@@ -236,6 +237,7 @@ def meetings_of(books: Books) -> Sequence[Meeting]:
                 passed = []
             days = [one for one in (row.day(day), *(vote.day("日期") for vote in own)) if one]
             keys = frozenset(books.citations("。".join(passed)))
+            passed = with_cuts_made(passed)
             held, pairs = (
                 tuple(days or [row.resource.period.end]),
                 frozenset[str]().union(*map(pairs_of, passed)),

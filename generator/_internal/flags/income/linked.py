@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from decimal import Decimal
 
 from generator._internal.checks.books.links import Link, links_of, together
+from generator._internal.checks.books.other_money import years_in
 from generator._internal.checks.books.parties import parties_of
-from generator._internal.checks.books.rows import LedgerEntry
-from generator._internal.checks.books.stated_sums import READERS, StatedSum
+from generator._internal.checks.books.rows import LedgerEntry, Row
+from generator._internal.checks.books.stated_sums import READERS, RENT, StatedSum
 from generator._internal.checks.books.village_books import Books
 from generator._internal.flags.flagged_rows import lasting_name
 from generator._internal.flags.red_flag import title_of_rows
@@ -27,6 +29,23 @@ def joint_links(books: Books) -> Sequence[Link]:
 def linked_entries(books: Books) -> set[LedgerEntry]:
     """Return the entries that some row accounts for; ask through ``books.once``."""
     return {entry for link in books.once(all_links) for entry in link.all_entries}
+
+
+def counted_twice(books: Books) -> Iterator[tuple[list[Row], Decimal]]:
+    """Yield the rows of an old debt, a later rent and the entries that both took, with what those lack."""
+    links = books.once(all_links)
+    rents = {entry: link for link in links if link.stated.kind is RENT for entry in link.entries}
+    for debt in (link for link in links if link.stated.item == "receivables"):
+        row = debt.stated.row
+        due = row.day("约定日") or row.resource.period.end
+        year = max(years_in(debt.stated.name, row.resource.period.end), default=due.year)
+        shared = [one for one in debt.entries if one in rents and rents[one].stated.start.year > year]
+        if later := dict.fromkeys(rents[one] for one in shared):
+            # What exceeds a year's own rent may be this very debt.
+            needed = sum(min(one.booked, one.stated.row.number("年租金") or one.booked) for one in later)
+            entries = {entry for link in (debt, *later) for entry in link.all_entries}
+            rows = [row, *(one.stated.row for one in later), *(one.row for one in shared)]
+            yield rows, debt.booked + needed - sum(one.amount for one in entries)
 
 
 def sharing_note(link: Link) -> str:

@@ -44,7 +44,8 @@ class PaidToOther(RedFlag):
         "账上一项工程的付款，收款方不是工程表里的施工单位。收款方看不公开的目录里记的对方；没有记的，"
         "看摘要里「付」「给」后面的单位名称，或者工程名称前面三个字的人名；都看不出的不查。"
         "列为没有比对的：摘要写着工资、材料、机械、税或设计监理费的，经财政所、银行或本村转付的，"
-        "工程表的备注里写到了收款方的，名称相近的，和只凭金额对到工程上的。没有写施工单位的不查。"
+        "工程表的备注里写到了收款方的，名称相近的，只凭金额对到工程上的，和超出「已付」又没有写项目号的。"
+        "没有写施工单位的不查。"
     )
     why = N_("表上写的是中选的单位，钱却给了别人，真正做的人可能是借了别人的资质。")
     innocent = N_("施工单位委托别人收款；收款的是施工队的负责人；村里代付工资或材料款。")
@@ -61,7 +62,7 @@ class PaidToOther(RedFlag):
             asked: list[LedgerEntry] = []
             names = [one.name for one in link.sums]
             notes = plain("".join(map(kinds.note_of, link.rows)))
-            for entry in link.entries:
+            for entry in link.all_entries:
                 payee = parties_of(books, entry).payee or _payee_in(entry.summary, names)
                 fit = max(sameness(payee, builder) for builder in builders)
                 if not payee or fit >= Sameness.LIKELY:
@@ -69,7 +70,7 @@ class PaidToOther(RedFlag):
                 is_plain = fit is Sameness.OTHER and all(is_another(payee, one) for one in builders)
                 is_passed_on = is_go_between(payee) or is_ours(books, payee) or party_of(payee) in notes
                 is_input = any(word not in "".join(names) for word in _INPUTS.findall(entry.summary))
-                is_weak = link.is_weak and entry in link.likely
+                is_weak = entry in link.likely and (link.is_weak or entry not in link.entries)
                 is_asked = is_plain and payees_named(payee) and not (is_passed_on or is_input or is_weak)
                 (asked if is_asked else doubtful).append(entry)
             if asked:

@@ -87,7 +87,8 @@ class ProjectOverpaid(RedFlag):
     question = N_("多出来的工程款付的是什么？")
     rule = N_(
         "账上一项工程的付款合计，比它的「已付」或「结算价」（还没有结算的看「合同价」）多 {least} 元以上。"
-        "工程表公布以后才付的，只和价款比；会议同意了变更、钱数也够的，只和「已付」比。"
+        "工程表公布以后才付的，只和价款比（没有写价款的列为没有比对）；"
+        "会议同意了变更、钱数也够的，只和「已付」比。"
         "付给同一施工单位的尾款或写着同一个组的款，和写着同一次会议、施工单位或地点也相同的工程款，"
         "记在别的类别也算；写着工程全名的材料款、人工费也一样。"
         "账的头一个月以前付的，按工程表的备注或往年的表加上；看不出付过多少的，列为没有比对。"
@@ -121,6 +122,18 @@ class ProjectOverpaid(RedFlag):
                 reason = _("工程表没有写已付、合同价和结算价，不知道账上有没有多付。")
                 yield from self.unproved(
                     books, reason, [(row, None if at else link.total) for at, row in enumerate(link.rows)]
+                )
+            elif link.total + before - stated.amount >= self.least and not all(
+                _price(r)[1] for r in link.rows
+            ):
+                reason = _("账上付的比工程表的「已付」多，表里又没有写合同价和结算价，不知道有没有多付。")
+                yield from self.unproved(
+                    books,
+                    reason,
+                    [
+                        *((row, None) for row in link.rows),
+                        *((e.row, left) for e, left in link.surplus.items()),
+                    ],
                 )
             elif not (before or link.missing or books.covers(stated.needed[0], stated.needed[0])):
                 reason = _("工程开工时的账不在这里，不知道那时付过没有，有没有重复付款没有比对。")
@@ -200,6 +213,7 @@ class DividendDiffers(_Differs):
     rule = N_(
         "账上的分红比分配方案多 {least} 元以上；或者开始发放两个月以后（没有写发放日的，通过半年以后）"
         "还少这么多，债权债务表里也没有列为应付。列为应付的，列为没有比对。"
+        "账上的分红对不上哪一年的方案的，也列为没有比对。"
     )
     why = N_("多发的没有经过成员同意，少发的可能被截留了。")
     innocent = N_("补发往年的分红；有的成员还没有领；由乡镇代发。")
@@ -207,6 +221,20 @@ class DividendDiffers(_Differs):
     needs = (LEDGER, "distribution")
     also_reads = ("meeting", "debts")
     sums = (kinds.DIVIDEND,)
+
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
+        """Yield the differences, and name the dividends that no plan accounts for."""
+        yield from super().find(books)
+        linked = books.once(linked_entries)
+        paid = [one for one in books.payments if kinds.DIVIDEND.words.search(one.summary)]
+        loose = [
+            (one.row, one.amount)
+            for one in paid
+            if one.amount and one not in linked and not is_other_nature(kinds.DIVIDEND, one)
+        ]
+        if sum(amount for _row, amount in loose) >= self.least:
+            reason = _("账上有像是分红的支出，对不上哪一年的分配方案，没有算进去。")
+            yield from self.unproved(books, reason, loose)
 
 
 class DebtDiffers(_Differs):
@@ -223,7 +251,7 @@ class DebtDiffers(_Differs):
         "账上写着欠款、尾款、垫资、归还，又写着表里一笔债的事由或对方的付款，表里没有减去的，也要问；"
         "最后一张表以后付的，只问超过它的期末余额的。"
         "表里没有的欠款、垫款和本息，还了的列为没有比对。"
-        "账上的借款所在的一期没有可用的表的，不查。会议核销、减免了的不提出，会议定的钱数只抵一次。"
+        "账上的借款所在的一期没有可用的表的，列为没有比对。会议核销、减免了的不提出，会议定的钱数只抵一次。"
     )
     why = N_("借来的钱不进账，债却由集体背；没有借过的钱，也可以用还款的名义付出去。")
     innocent = N_("贷款直接付给了供货方；借新还旧；利息和本金记成了一笔；债务被减免。")
@@ -250,6 +278,7 @@ class DebtDiffers(_Differs):
     def _unlisted(self, books: Books, linked: set[LedgerEntry]) -> Iterator[Flag | NotCompared]:
         """Yield the loans and old debts that no row has, and name other repayments: they may be recent."""
         repaid: list[tuple[Row, Decimal]] = []
+        unchecked: list[tuple[Row, Decimal]] = []
         for entry in (*books.incomes, *books.payments):
             if not _OF_DEBTS.search(entry.summary) or entry in linked:
                 continue
@@ -257,7 +286,10 @@ class DebtDiffers(_Differs):
             text = _FREE_OF_INTEREST.sub("", entry.summary)
             is_loan = _BORROWING.search(text) and not re.search("(?<!信)息|[暂预]|备用金", text)
             is_loan = is_loan and not (_FOR_A_LOAN.search(text) and is_other_nature(kinds.LOAN, entry))
-            if tables and is_loan and entry.amount >= self.least and entry.category != "利息":
+            is_loan = is_loan and entry.amount >= self.least and entry.category != "利息"
+            if is_loan and not tables:
+                unchecked.append((entry.row, entry.amount))
+            elif is_loan:
                 message = _("账上 {day} 有一笔 {amount} 元像是借款或还款，「{table}」里没有找到。").format(
                     day=entry.day, amount=money(entry.amount), table=tables[0].title
                 )
@@ -266,3 +298,5 @@ class DebtDiffers(_Differs):
                 repaid.append((entry.row, entry.amount))
         reason = _("有的支出像是还欠款或垫款，债权债务表里没有找到这笔债，也可能是当期欠、当期还的。")
         yield from self.unproved(books, reason, repaid)
+        reason = _("账上有像是借款或还款的钱，那一期没有可用的债权债务表。")
+        yield from self.unproved(books, reason, unchecked)

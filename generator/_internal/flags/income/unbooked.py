@@ -28,6 +28,7 @@ from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import (
     all_links,
     column_title,
+    counted_twice,
     joint_links,
     likely_note,
     linked_entries,
@@ -69,7 +70,10 @@ class Unbooked(RedFlag):
             "摘要末尾是别的费、经费或税的（如会务费、担保费），只是提到了这件事，不算，记在这种钱专用的类别里的除外。"
             "没有编号的几笔凑成一个数、类别或对方又不一样的，列为没有比对。"
         )
-        return super().stated_rule + reach + outside + loose + fees
+        again = _(
+            "应收款、债权债务、救灾、运转经费和委托经费的表可能重复别的表的钱，同一笔账在那里可以再算一次。"
+        )
+        return super().stated_rule + reach + outside + loose + fees + again
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each missing sum, however many tables state it."""
@@ -331,7 +335,8 @@ class IncomeNotBooked(Unbooked):
     question = N_("这笔钱是哪天收的，记在哪一笔账上？")
     rule = N_(
         "合同的「已收」、收回的应收款或资产的「处置收入」，比账上找到的收入多 {least} 元以上。"
-        "先按摘要和备注里的合同号找，再按名称、对方、金额和日期找；账上的一笔钱只算一次。"
+        "先按摘要和备注里的合同号找，再按名称、对方、金额和日期找；账上的一笔钱在一张表里只算一次。"
+        "既算作当年租金、又算作往年欠款的，列为没有比对。"
         "账要记到表公开的上一个月；还差几个月的，钱可能记在那几个月里，只列为没有比对。"
         "账上已有的租金够到账的最后一个月、表又是在那以后公开的，少的部分可能是以后才收的：像是下一期租金的，"
         "或者最后一个月还在收的，只列为没有比对；其余的和退了款的照样提出，标为不确定。"
@@ -348,6 +353,14 @@ class IncomeNotBooked(Unbooked):
     needs = (LEDGER,)
     also_reads = ("meeting", "contracts", "receivables", "assets", "debts")
     sums = (kinds.RENT, kinds.RECEIVABLE, kinds.SALE)
+
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
+        """Yield the missing sums, and name the entries that were taken for the rent of two years."""
+        yield from super().find(books)
+        reason = _("账上同一笔钱，既算作了合同当年的「已收」，又算作了收回往年的欠款，不够两处的合计。")
+        for rows, lacking in counted_twice(books):
+            if lacking >= self.least:
+                yield from self.unproved(books, reason, [(rows[0], lacking), *((r, None) for r in rows[1:])])
 
 
 class CompensationNotBooked(Unbooked):

@@ -43,7 +43,8 @@ from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
 
 _WAGES = affirmed("工资|报酬|补贴|误工|用工|个工|绩效|津贴")
-_RUNNING = affirmed(f"工资|[电水]费|{SERVICE}|社保|保险|月份?")
+_UPKEEP = affirmed(f"工资|[电水]费|{SERVICE}|社保|保险")
+_RUNNING = affirmed(f"{_UPKEEP.pattern}|月份?")
 _UTILITY = affirmed("[电水气]费|水电|[用供][水电]|电量")
 _HANDED_ON = affirmed(
     "代[发缴]|补偿[费款]|安置补助|[退缴]税|税款|退(?![耕休役伍])[^，,；;。]*(?:押金|保证金)"
@@ -120,7 +121,9 @@ class _Undecided(RedFlag):
                 message += _("{day} 的会议原话：「{words}」").format(day=decision.day, words=words)
             yield self.flag(rows, total, message + line.format(line=money(self.large_expense)))
         if self.state is DecisionState.NONE_NAMED:
-            reason = _("有的大额支出没有找到决定它的会议，只凭摘要里的字当作了不用开会的开支。")
+            reason = _(
+                "有的大额支出没有找到决定它的会议，只凭摘要里的字或当期新记的欠款，当作了不用开会的开支。"
+            )
             yield from self.unproved(books, reason, claimed)
         if unknown and self.state is DecisionState.NOT_ON_RECORD:
             reason = _(
@@ -263,14 +266,31 @@ class _Decisions:
                 one._replace(row=entry.row, amount=entry.amount) for one in take_readings(books)
             ]
             if decision.state is DecisionState.NONE_NAMED:
-                if is_running or (is_pay and is_in_pay_table) or is_owed or is_share:
+                is_old_debt = is_owed and not (stated and _is_new_debt(stated))
+                if (
+                    (is_running and _UPKEEP.search(text))
+                    or (is_pay and is_in_pay_table)
+                    or is_old_debt
+                    or is_share
+                ):
                     continue
-                if is_pay or is_handed_on or (entry.category == "水电费" and _UTILITY.search(text)):
+                if (
+                    is_running
+                    or is_owed
+                    or is_pay
+                    or is_handed_on
+                    or (entry.category == "水电费" and _UTILITY.search(text))
+                ):
                     decision = Decision(DecisionState.LIKELY)
                 elif books.has_only_ledger:
                     decision = Decision(DecisionState.UNKNOWN)
             yield entry, decision
         take_readings(books)
+
+
+def _is_new_debt(stated: kinds.StatedSum) -> bool:
+    """Return whether more of a bill was paid than was owed when the table's period began."""
+    return stated.kind is kinds.PAYABLE and stated.amount > (stated.row.number("期初余额") or 0)
 
 
 def _purchase(entry: LedgerEntry, decision: Decision) -> tuple[object, ...] | None:
@@ -301,7 +321,7 @@ class NoMeetingNamed(_Undecided):
         "一笔支出超过 {large_expense} 元，没有写会议，此前两年到此后四个月的会议记录里也没有这件事。"
         "不用另有决议的：有当期报酬表可比的报酬；三个月以上都有、不超过平常两倍的日常开支；"
         "按方案发的分红；归还表里列着的债；兑付给农户、合计不超过「分配到户」的征地款。"
-        "只是摘要写着工资、水电费、代发的，列为没有比对；只看类别不算。"
+        "只是摘要写着工资、水电费、代发或月份的，和当期欠、当期还的，列为没有比对；只看类别不算。"
     )
     innocent = N_("抢险救灾，来不及开会；开过会，记录还没有公开。")
     state = DecisionState.NONE_NAMED

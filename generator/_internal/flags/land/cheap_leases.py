@@ -27,7 +27,9 @@ from generator._internal.flags.land.leases import (
     Lease,
     kind_of,
     leases_of,
+    longest_named,
     ranked_by_area,
+    renewal_of,
     years_in,
 )
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag, title_of_rows
@@ -63,6 +65,7 @@ class LongCheapLease(RedFlag):
         "按平方米写的折成亩，两条线都查。"
         "同一个人在一个月内签下、首尾相接的合同，名称相近或数量相同的，期限合在一起算；"
         "还没有开始、又没有写签订日的也算。"
+        "「期限」或备注写着期满再续多少年的，加在一起算；没有写续多久的，和写着更长年数的，列为没有比对。"
     )
     why = N_("租金越低，越碰不到「大额合同要开会」的线，而集体几十年都收不回这块地。")
     innocent = N_(
@@ -79,7 +82,18 @@ class LongCheapLease(RedFlag):
 
     def applies_to(self, lease: Lease) -> bool:
         """Return whether a contract is that long and that cheap."""
-        return (lease.years or ZERO) >= self.years and self._is_cheap(lease)
+        return (lease.years or ZERO) + self._renewal(lease) >= self.years and self._is_cheap(lease)
+
+    def _renewal(self, lease: Lease) -> Decimal:
+        """Return the years that the words of a shorter contract add after the last of its chain."""
+        is_short = lease.years and lease.years < self.years
+        return (renewal_of((lease.row, *lease.sequels)[-1]) if is_short else None) or ZERO
+
+    def _may_be_long(self, lease: Lease) -> bool:
+        """Return whether a cheap contract is short by its days, and may be longer by its words."""
+        if lease.years is None or not self._is_cheap(lease) or self.applies_to(lease):
+            return False
+        return renewal_of(lease.row) == 0 or longest_named(lease.row) >= self.years
 
     def _is_cheap(self, lease: Lease) -> bool:
         most = self.per_mu * (lease.area or ZERO)
@@ -90,8 +104,13 @@ class LongCheapLease(RedFlag):
         """Yield a flag for each such contract that is still running."""
         termless = [(one.row, None) for one in _running(books) if one.years is None and self._is_cheap(one)]
         yield from self.unproved(books, _("有的合同租金很少或者没有写，又看不出期限。"), termless)
-        for lease in filter(self.applies_to, _running(books)):
-            state = _decision(books, lease)
+        reason = _("有的合同租金很少，按日子算期限不长，但写着续期或更长的年数，不知道一共包多久。")
+        yield from self.unproved(
+            books, reason, [(one.row, None) for one in _running(books) if self._may_be_long(one)]
+        )
+        for lease in filter(self.applies_to, _running(books, with_sequels=True)):
+            renewal = self._renewal(lease)
+            state = _decision(books, replace(lease, years=(lease.years or ZERO) + renewal))
             if state in (DecisionState.DECIDED, DecisionState.LIKELY):
                 continue
             if _is_shared(books, lease):
@@ -121,6 +140,9 @@ class LongCheapLease(RedFlag):
                 joined = _(
                     "首尾相接的几份合同，期限是合在一起算的；名称不同或没有写签订日，不能肯定是同时签下的同一个标的。"
                 )
+            if renewal:
+                said = _("表里写着期满再续 {years} 年，加在一起算；这是从文字里读的，可能读错。")
+                joined += said.format(years=_short(renewal))
             message += joined
             is_unknown = state is DecisionState.UNKNOWN
             if is_unknown and lease.rent:
@@ -132,9 +154,8 @@ class LongCheapLease(RedFlag):
             else:
                 aside = undecided(books, lease.row, _about(books, lease), None, lease.day)
                 message += aside or _("没有找到决定它的会议。")
-            flag = self.flag(
-                [lease.row, *lease.sequels], None, message, is_likely=is_unknown or lease.is_guessed
-            )
+            is_likely = is_unknown or lease.is_guessed or bool(renewal)
+            flag = self.flag([lease.row, *lease.sequels], None, message, is_likely=is_likely)
             yield ranked_by_area(flag, lease.area)
 
 
@@ -334,14 +355,15 @@ def _short(number: Decimal | None) -> str:
     return f"{number or ZERO:,.2f}".rstrip("0").rstrip(".")
 
 
-def _running(books: Books) -> list[Lease]:
-    """Return the contracts that ran in the last period on file."""
+def _running(books: Books, *, with_sequels: bool = False) -> list[Lease]:
+    """Return the contracts that ran in the last period on file, or ``with_sequels`` whose chain did."""
     leases = books.once(leases_of)
     start = max((lease.row.resource.period.start for lease in leases), default=books.as_of)
     return [
         lease
         for lease in leases
-        if (lease.row.day("到期日") or start) >= start and lease.row.text("状态") != "已终止"
+        if ((lease.row, *lease.sequels)[-1 if with_sequels else 0].day("到期日") or start) >= start
+        and lease.row.text("状态") != "已终止"
     ]
 
 

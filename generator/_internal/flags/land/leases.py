@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from decimal import Decimal
 
+from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.newest_rows import newest_rows
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
@@ -23,6 +25,8 @@ _YEARS = lazy_regex(
 )
 _NO_TERM = lazy_regex("[第前头每满].{1,3}?年|(?<![十限期])一年")
 _ENDLESS = lazy_regex(r"长期|永久|无限期")
+_RENEWAL = affirmed("(?<!优先)(?:自动)?(?:续[期签租包约]|顺延|延续|延长)")
+_AT_END = lazy_regex("期满|到期|届满|自动")
 ENDLESS = Decimal("Infinity")
 _STAND_IN_PER_MU = 300
 _CLOSE = timedelta(31)
@@ -156,6 +160,21 @@ def years_in(text: str) -> list[Decimal]:
     return [
         years for figure, words in found if (years := Decimal(figure) if figure else read_sum(f"{words}元"))
     ]
+
+
+def renewal_of(row: Row) -> Decimal | None:
+    """Return for how many years a row's words renew it at its end, if they do; 0 if they name no term."""
+    for sentence in re.split("[;。]", plain(f"{row.text('期限')};{row.text('备注')}")):
+        if (match := _RENEWAL.search(sentence)) and _AT_END.search(sentence, 0, match.end()):
+            return max(years_in(sentence[match.end() :].partition(",")[0]), default=Decimal(0))
+    return None
+
+
+def longest_named(row: Row) -> Decimal:
+    """Return the longest term that 期限 or 备注 names, whatever is said of it."""
+    texts = (row.text("期限"), row.text("备注"))
+    years = (one for text in texts for one in years_in(text))
+    return ENDLESS if _ENDLESS.search(texts[0]) else max(years, default=Decimal(0))
 
 
 def lease_of(row: Row) -> Lease:

@@ -36,6 +36,7 @@ _LET = lazy_regex(r"(?<![未不待可拟])(?:发包|出租|承包|租赁|流转|
 _NOT_BY_CONTRACT = affirmed(r"家庭承包|到户|部分")
 # How many contracts that share one token are compared with a thing, so that time stays linear.
 _MOST_COMPARED = 40
+_QUANTITY = lazy_regex(r"(\d+(?:\.\d+)?)(\D*)")
 _MACHINE = lazy_regex(r"[机车泵]$|\d[台辆]")
 
 
@@ -70,13 +71,14 @@ class LetWithoutContract(RedFlag):
         "资源表写着发包、资产表写着出租，合同表里却没有那一年还有效的合同；或者发包的面积里，"
         "有 {percent}% 以上、至少 {least} 亩没有合同。没有填发包面积、「经营方式」写着家庭承包或到户的，"
         "只凭字面就不查。只看最新的资源表和资产表。各年的合同表都算，那一年以前到期或已终止的除外；"
-        "合同没有写面积的，列为没有比对。备注里写的合同，标的在别的组或者是另一类东西的，"
+        "合同没有写面积的，和出租的数量比合同多的，列为没有比对。"
+        "备注里写的合同，标的在别的组或者是另一类东西的，"
         "面积够了列为没有比对，不够就不算。"
         "合同多于 40 份时，名称不同的只和字词、坐落或面积相同的前 40 份比。"
     )
     why = N_("没有登记的合同，租金就可以不进账。")
     innocent = N_(
-        "合同用了别的名字。名称相近、备注里写了合同号的，都算有合同；只有面积或坐落相同的，列为没有比对；"
+        "合同用了别的名字。一个名称包含另一个、备注里写了合同号的，都算有合同；只有字眼、面积或坐落相同的，列为没有比对；"
         "按次出租的机器，账上有它的收入就不提出。"
     )
     look_at = N_("到现场问是谁在用，钱交给了谁，有没有收据。")
@@ -118,8 +120,10 @@ class LetWithoutContract(RedFlag):
             unsized = [one for one in passed if one.area and any(not lease.area for lease in one.leases)]
             reason = _("有的发包的资源，合同没有按亩或平方米写面积，不知道是不是全部都有合同。")
             yield from self.unproved(books, reason, [(one.row, None) for one in unsized])
+            reason = _("有的出租的资产资源，数量比对上的合同里的多，不知道是不是每一处都有合同。")
+            yield from self.unproved(books, reason, [(one.row, None) for one in _outnumbering(passed)])
             reason = _(
-                "有的发包的资产资源，全部或一部分只是按面积、坐落或备注配上了名称不同的合同（{rows}），不能肯定。"
+                "有的发包的资产资源，全部或一部分只是按字眼、面积、坐落或备注配上了名称不同的合同（{rows}），不能肯定。"
             )
             if guessed := [thing for thing in passed if thing.guessed]:
                 rows = title_of_rows([lease.row for thing in guessed for lease in thing.guessed])
@@ -180,6 +184,26 @@ class LetWithoutContract(RedFlag):
         yield ranked_by_area(flag, missing + thing.doubted)
 
 
+def _outnumbering(things: Sequence[_Thing]) -> Iterator[_Thing]:
+    """Yield the things without an area that are more than the contracts which they share are for."""
+    sharing: dict[frozenset[Lease], list[_Thing]] = {}
+    for thing in things:
+        if not thing.area:
+            sharing.setdefault(frozenset(thing.leases), []).append(thing)
+    for leases, own in sharing.items():
+        let, had = [_quantity(one.row) for one in own], [_quantity(one.row) for one in leases]
+        if len({unit for _count, unit in (*let, *had)} - {""}) > 1:
+            yield from own if len(let) > len(had) else ()
+        elif sum(count for count, _unit in let) > sum(count for count, _unit in had):
+            yield from own
+
+
+def _quantity(row: Row) -> tuple[Decimal, str]:
+    """Return a row's number and unit, which the register of assets has in one cell; else 1 of no unit."""
+    match = _QUANTITY.fullmatch(plain(row.text("数量") + row.text("计量单位")))
+    return (Decimal(match[1]), match[2]) if match else (Decimal(1), "")
+
+
 def _by_name_and_key(books: Books) -> dict[str, list[Lease]]:
     index: dict[str, list[Lease]] = {}
     for lease in books.once(leases_of):
@@ -198,6 +222,9 @@ def _let_land(rows: Sequence[Row]) -> Iterator[_Thing]:
                 yield _Thing(row, row.text("名称"), row.number("面积"))
             elif "部分" in use:
                 yield _Thing(row, row.text("名称"), None)
+        elif _LET.search(use) and not _NOT_BY_CONTRACT.search(use):
+            # 发包 is 0 against the row's own words, so how much is let is unknown.
+            yield _Thing(row, row.text("名称"), None)
 
 
 def _let_assets(books: Books, rows: Sequence[Row]) -> Iterator[_Thing]:
@@ -227,7 +254,7 @@ def _cover(things: Sequence[_Thing], leases: Sequence[Lease]) -> None:
                 if area == 0 or lease in thing.leases or not (fits is None or fits(thing, lease)):
                     continue
                 thing.leases.append(lease)
-                if fits in (_is_cited_for_other, _is_under_another_name):
+                if fits in (_is_alike, _is_cited_for_other, _is_under_another_name):
                     thing.guessed.append(lease)
                 if area is None or thing.area is None:
                     thing.covered = thing.area or ZERO

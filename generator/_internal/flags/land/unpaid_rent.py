@@ -18,14 +18,17 @@ from generator._internal.checks.books.newest_rows import (
     lasting_key,
 )
 from generator._internal.checks.books.other_money import is_other_nature, years_in
+from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.phrases.own_sums import clauses_of, parts_on
 from generator._internal.checks.books.phrases.references import with_digits
+from generator._internal.checks.books.phrases.revised_sums import as_share_of
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.resolutions import excused, said_on
 from generator._internal.checks.books.rows import LedgerEntry, Row
+from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.stated_sums import RENT
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import WHEN, are_alike, are_apart, party_of, plain
+from generator._internal.checks.books.wording import WHEN, are_alike, are_apart, party_of, plain, subject_of
 from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import lasting_name
@@ -49,6 +52,9 @@ _AGREED = affirmed("同意|批准|准予|允许|通过")
 _UNTIL = lazy_regex("[缓延迟][交缴期]?[到至]([^,;。]+)")
 _EVERYBODY = lazy_regex(r"(?:各|所有|全部|全体)(?:承[包租]|租|欠|旧欠)")
 _ARREARS = lazy_regex(r"欠|补[交缴收]|[上去往]年")
+_PAYING = lazy_regex(
+    f"{_ANY_RENT.pattern}|{_ARREARS.pattern}|[收交缴][回来纳清]?|[所陈]欠|[历上去]年度?|[剩其]余|部分"
+)
 _REST = lazy_regex("[余剩已]")
 _YEAR = lazy_regex(r"20\d\d ?年")
 _TERMS = lazy_regex(r"^(?!.*[已催]).*[交付缴]")
@@ -90,6 +96,16 @@ class _Debt:
         text = entry.summary
         return self.is_cited_in(text) or (self.is_named_in(text) and not books.once(_citing)(text))
 
+    def is_surely_paid_by(self, books: Books, entry: LedgerEntry) -> bool:
+        """Return whether ``entry`` cites this debt's contract, or names no party and no thing but its own."""
+        if (books.cited_as.get("contracts"), self.row.text("合同号")) in books.citations(
+            entry.summary + entry.remark
+        ):
+            return True
+        payer, said = parties_of(books, entry).payee, subject_of(_PAYING.sub("", entry.summary))
+        is_own = set(said) <= set(plain(self.party + self.name))
+        return is_own and (not payer or same_party(payer, self.party))
+
 
 class UnpaidRent(RedFlag):
     """Rent is unpaid after the agreed day, and no meeting allowed the delay."""
@@ -110,7 +126,8 @@ class UnpaidRent(RedFlag):
         "该交的那一年或以后的会议减免的，不会过期。"
         "「欠收」空着的，按「本年应收」减「已收」算；算不出来、又有租金该收的，列为没有比对。"
         "账上写着别的合同号、或者别的欠款人的钱，不算交了这一笔。"
-        "已经算作以后一年「已收」的钱，不再算作补交。"
+        "已经算作以后一年「已收」的钱，不再算作补交。补交的钱写的人或标的和表里不全一样的，列为没有比对。"
+        "会议只缓交、减免一半或几成的，按该收的租金折成钱数。"
         "全年有效的合同，「本年应收」比一年的租金少 100 元以上，没有会议减免、往年也没有多收的，也问；"
         "写了备注的、可能是预收或还没有到期的，列为没有比对。"
         "付款日还没有到，却和备注、欠款的年份或合同的期限对不上的，也列为没有比对。"
@@ -163,6 +180,10 @@ class UnpaidRent(RedFlag):
             if entries := _paid_since(books, debt, spent):
                 for entry in entries:
                     payers.setdefault(entry, []).append(debt.row)
+                if unsure := [one.row for one in entries if not debt.is_surely_paid_by(books, one)]:
+                    reason = _("把{rows}当作了补交的欠款；那里写的人或标的和表里不全一样，不能肯定。")
+                    reason = reason.format(rows=title_of_rows(unsure))
+                    yield from self.unproved(books, reason, [(debt.row, debt.amount)])
                 continue
             # A waiver does not run out, so the meetings of the year in which the rent was due always count.
             first = min(since, date((debt.due or since).year, 1, 1))
@@ -336,11 +357,23 @@ def _deferred(books: Books, debts: Sequence[_Debt], meeting: Meeting) -> dict[_D
         meant = [debt for debt in debts if not are_apart(debt.name, text)]
     return {
         debt: "。".join(
-            words for one, words in clauses.items() if words and (debt in named[one] or not named[one])
+            _in_yuan(debt, words)
+            for one, words in clauses.items()
+            if words and (debt in named[one] or not named[one])
         )
         for debt in meant
         if (debt.row.day("签订日") or date.min) <= max(meeting.days)
     }
+
+
+def _in_yuan(debt: _Debt, words: str) -> str:
+    """Return ``words``; if all that they defer is a share, with the sum that this is of the debt's rent."""
+    deferring = [one for one in clauses_of(words) if _DEFERRED.search(one)]
+    rent = debt.row.number("本年应收" if _is_contract(debt.row) else "应收") or debt.amount
+    if len(deferring) > 1 or not (said := as_share_of(rent, "".join(deferring))):
+        return words
+    # Debts under the same words would share one sum.
+    return f"{said}，{debt.row.resource.stem}/{debt.row.line}"
 
 
 def _is_contract(row: Row) -> bool:

@@ -35,7 +35,7 @@ class ListedTwice(RedFlag):
         "一份名单里超过 {most} 户的，合成一条。"
         "两行的「类别」不同的不算。"
         "两份名单里数量相同、钱数不同的，当作补发差额；过半的户又出现在后一期名单里的，当作下一批，"
-        "都不算。"
+        "都不提出；其中后一次的钱数超过前一次的一半的，列为没有比对。"
         "半亩不算零头：组不同、姓名相同、面积又是同样的整亩或半亩的，列为没有比对。"
         "姓名空着或已经删除的行不比。"
     )
@@ -58,7 +58,11 @@ class ListedTwice(RedFlag):
         households: dict[tuple[object, ...], list[tuple[ListEntry, ListEntry]]] = {}
         remarked: list[tuple[Row, Decimal]] = []
         rounded: list[tuple[Row, Decimal]] = []
-        for first, again in _repeats(lists):
+        further: list[tuple[Row, Decimal]] = []
+        for first, again, is_further in _repeats(lists):
+            if is_further:
+                further += [(again.row, again.amount)] if 2 * again.amount > first.amount else []
+                continue
             if first.household != again.household and not again.quantity % _HALF:
                 rounded.append((again.row, again.amount))
                 continue
@@ -72,6 +76,8 @@ class ListedTwice(RedFlag):
         )
         reason = _("不同的组有同名、同面积的两行；面积是整亩或半亩，容易碰巧相同，看不出是不是同一户。")
         yield from self.unproved(books, reason, rounded)
+        reason = _("有的户在同一年的两份名单里都领了，当作了下一批或补发的差额，无法核对。")
+        yield from self.unproved(books, reason, further)
         by_list: dict[str, list[list[tuple[ListEntry, ListEntry]]]] = {}
         for pairs in households.values():
             by_list.setdefault(pairs[-1][1].resource.path, []).append(pairs)
@@ -102,8 +108,8 @@ class ListedTwice(RedFlag):
         )
 
 
-def _repeats(lists: _Lists) -> Iterator[tuple[ListEntry, ListEntry]]:
-    """Yield an entry and a later one that pays its household again."""
+def _repeats(lists: _Lists) -> Iterator[tuple[ListEntry, ListEntry, bool]]:
+    """Yield an entry, a later one that pays its household again, and whether that seems a further part."""
     spans: dict[tuple[object, ...], dict[object, ListEntry]] = {}
     for resource, entries in lists:
         period, is_by_area = resource.period, bool(entries) and entries[0].unit == "亩"
@@ -114,20 +120,28 @@ def _repeats(lists: _Lists) -> Iterator[tuple[ListEntry, ListEntry]]:
         earlier = [one.resource.period for e in entries if (one := seen.get(e.household))] if seen else []
         known = sum(len(list(run)) for other, run in groupby(earlier) if other != period)
         if known > 1 and known * 2 > len([key for key, entry in seen.items() if key == entry.household]):
+            pairs = ((seen[e.household], e) for e in entries if e.household in seen)
+            yield from ((first, again, True) for first, again in pairs if _is_one_class(first, again))
             seen.clear()
         for entry in entries:
             first = seen.setdefault(entry.household, entry)
             if first is entry and is_by_area and entry.quantity:
                 first = seen.setdefault((entry.household[1], entry.quantity), entry)
             if first is not entry and _is_explained(first, entry):
+                if _is_one_class(first, entry):
+                    yield first, entry, True
                 # What is paid beside the first row may itself stand twice.
                 first = seen.setdefault((entry.household, entry.row.text("类别"), resource.path), entry)
             if first is not entry and not _is_explained(first, entry):
-                yield first, entry
+                yield first, entry, False
+
+
+def _is_one_class(first: ListEntry, again: ListEntry) -> bool:
+    return first.row.text("类别") == again.row.text("类别")
 
 
 def _is_explained(first: ListEntry, again: ListEntry) -> bool:
-    if first.row.text("类别") != again.row.text("类别"):
+    if not _is_one_class(first, again):
         return True
     if first.amount == again.amount:
         return False

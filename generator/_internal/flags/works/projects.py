@@ -16,11 +16,15 @@ from generator._internal.messages import _
 
 @dataclass(slots=True, eq=False)
 class Project:
-    """A project's newest row and its tenders, oldest first; ``is_likely`` if only name or day joins one."""
+    """A project's newest row and its tenders, oldest first; ``is_likely`` if only name or day joins one.
+
+    It ``is_by_day_alone`` if its tender was opened on its day, but under the name of another thing.
+    """
 
     row: Row
     tenders: list[Row] = field(default_factory=list)
     is_likely: bool = False
+    is_by_day_alone: bool = False
 
     @property
     def name(self) -> str:
@@ -81,7 +85,7 @@ def projects_of(books: Books) -> Sequence[Project]:
     # Offers for several things may be opened on one day.
     for project, tender in [one for one in by_day_alone if not one[0].tenders]:
         project.tenders.append(tender)
-        project.is_likely = True
+        project.is_likely = project.is_by_day_alone = True
     return projects
 
 

@@ -43,7 +43,7 @@ class SplitWorks(RedFlag):
         "同一施工单位在同一地点做的几项工程，前后相隔不超过 {days} 天，都没有招标，每项不超过招标线，"
         "合起来超过。招标线用县里定的；县里没有定，用 {tender} 元或它的整数倍。地点从项目名称里看。"
         "单独一项超过招标线又没有开标日的，由 cunwu check 提醒；县里没有定线时，列为没有比对。"
-        "只写了开标日、没有招标记录的，不算招过标；村里一份可用的招标记录也没有的，列为没有比对。"
+        "只写了开标日、没有招标记录的，不算招过标；村里一份可用的招标记录也没有的，和那天的招标叫别的名称的，列为没有比对。"
         "施工单位写着自建、村集体或待定的，只凭字面就不查。价款依次看合同价、结算价、预算；"
         "没有写价款或施工单位的不查。没有写开工日的，同一年就算相近。"
         "每一项只和这家单位此前最近的 30 组工程比，每组看最后 10 项。"
@@ -70,13 +70,15 @@ class SplitWorks(RedFlag):
         firms = firms_of(project.builder for project in books.once(projects_of))
         for project in books.once(projects_of):
             is_small = _price(project) and (county_line is None or _price(project) <= county_line)
-            if is_small and project.builder and not project.tenders:
+            if is_small and project.builder and (project.is_by_day_alone or not project.tenders):
                 builders.setdefault(firms[project.builder], []).append(project)
         for whole in (job for own in builders.values() if len(own) > 1 for job in self._jobs(own)):
             if self._line(whole, county_line) is None:
                 continue
             has_tenders = books.resources("tenders") and not books.unusable("tenders")
-            untendered = [project for project in whole if has_tenders or not project.row.day("开标日")]
+            untendered = [
+                one for one in whole if not one.tenders and (has_tenders or not one.row.day("开标日"))
+            ]
             jobs = [
                 (job, line)
                 for job in self._jobs(untendered, by_grant=True)

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import timedelta
+from decimal import Decimal
 
 from generator._internal.checks.books.negation import accomplished, affirmed
 from generator._internal.checks.books.resolutions import resolved_on
-from generator._internal.checks.books.sameness import same_party
+from generator._internal.checks.books.rows import Row
+from generator._internal.checks.books.sameness import Sameness, same_party, sameness
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import party_of, plain
 from generator._internal.flags.red_flag import RedFlag
@@ -37,7 +39,7 @@ class SoleValidOffer(RedFlag):
     question = N_("为什么只有一家有效报价？别的单位是怎样得到通知、为什么落选的？")
     rule = N_(
         "一次招标比选只有一家报价，或者其余各家都不合格、高于控制价。同一单位的几份报价算一家。竞价，"
-        "和中选价本身高于控制价的，不按控制价排除。"
+        "和中选价本身高于控制价的，不按控制价排除。别的有效报价都没有写钱数、或者单位名称和中选的相近的，列为没有比对。"
     )
     why = N_("找几家注定落选的来陪，或者不让别人知道，比选就只是走过场。")
     innocent = N_(
@@ -47,31 +49,46 @@ class SoleValidOffer(RedFlag):
     needs = ("tenders",)
     also_reads = ("meeting",)
 
-    def find(self, books: Books) -> Iterator[Flag]:
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each tender without a rival."""
+        doubtful: list[tuple[Row, Decimal]] = []
         for tender in books.rows("tenders"):
             offers = books.once(offers_of).get(tender.resource.path, [])
             price, ceiling = tender.number("中选价") or ZERO, tender.number("控制价")
             # Where the highest offer wins, 控制价 is a floor.
             is_capped = tender.text("方式") != "竞价" and ceiling and price <= ceiling
-            valid = {
-                party_of(offer.text("单位"))
+            valid = [
+                offer
                 for offer in offers
                 if offer.text("是否合格") != "不合格"
                 and not (is_capped and ceiling and (offer.number("报价") or ZERO) > ceiling)
-            }
+            ]
             count = len(offers) or int(tender.number("报价家数") or 0)
-            since = tender.resource.period.start - timedelta(90)
-            if (len(valid) if offers else count) > 1 or any(
-                not _AGAIN.search(said.words) for said in resolved_on(books, tender, price, _NO_RIVAL, since)
-            ):
+            if (len({party_of(one.text("单位")) for one in valid}) if offers else count) > 1:
+                if offers and not any(_is_rival(tender, one) for one in valid):
+                    doubtful.append((tender, price))
                 continue
-            message = (
-                _("「{name}」有 {count} 家报价，除了中选的一家，都不合格、高于控制价或者是同一单位。")
-                if count > 1
-                else _("「{name}」的记录里只有中选的一家报价。")
-            )
-            yield self.flag([tender, *offers], price, message.format(name=tender.text("项目"), count=count))
+            since = tender.resource.period.start - timedelta(90)
+            if all(_AGAIN.search(one.words) for one in resolved_on(books, tender, price, _NO_RIVAL, since)):
+                message = _said_of_offers(tender, offers, valid).format(name=tender.text("项目"), count=count)
+                yield self.flag([tender, *offers], price, message)
+        reason = _("有的比选，别的有效报价没有写钱数，或者名称和中选单位相近，不能肯定真有另一家。")
+        yield from self.unproved(books, reason, doubtful)
+
+
+def _is_rival(tender: Row, offer: Row) -> bool:
+    return bool(offer.number("报价")) and not same_party(offer.text("单位"), tender.text("中选单位"))
+
+
+def _said_of_offers(tender: Row, offers: Sequence[Row], valid: Sequence[Row]) -> str:
+    """Return what is left of a tender's offers, with places for its name and their count."""
+    if offers and not valid:
+        return _("「{name}」记录里的 {count} 家报价都不合格或高于控制价，中选的也没有有效的报价。")
+    if valid and not same_party(valid[0].text("单位"), tender.text("中选单位")):
+        return _("「{name}」记录里有 {count} 家报价，有效的只有一家，按名称看不是中选单位。")
+    if len(offers) > 1:
+        return _("「{name}」有 {count} 家报价，除了中选的一家，都不合格、高于控制价或者是同一单位。")
+    return _("「{name}」的记录里只有中选的一家报价。")
 
 
 class StartBeforeTender(RedFlag):
@@ -128,7 +145,8 @@ class BuilderNotWinner(RedFlag):
     question = N_("为什么换了施工单位？工程款付给了谁？")
     rule = N_(
         "工程表里的施工单位，不是这项工程任何一次招标的中选单位。空格和「有限公司」之类不算不同；"
-        "字号相同的劳务、装饰、建材公司是另一家。施工单位写着自建、村集体或待定的，只凭字面就不查。"
+        "字号相同的劳务、装饰、建材公司是另一家。写法不全一样、只是像同一家的，列为没有比对。"
+        "施工单位写着自建、村集体或待定的不查；招过标、又付了款的，列为没有比对。"
         "招标记录按项目号、开标日或名称对到工程上；对不上的列为没有比对（竞价除外），没有写施工单位的不查。"
     )
     why = N_("借别人的资质中标，或者中标以后转手，真正做的人没有经过比选。")
@@ -148,9 +166,18 @@ class BuilderNotWinner(RedFlag):
         yield from self.unproved(books, reason, [(one, one.number("中选价")) for one in loose])
         for project in books.once(projects_of):
             row, tenders = project.row, project.tenders
-            if not tenders or not project.builder:
+            winners = (tender.text("中选单位") for tender in tenders)
+            fits = [sameness(project.builder, one) for one in winners if _is_one_firm(project.builder, one)]
+            if not tenders or Sameness.CERTAIN in fits:
                 continue
-            if any(_is_one_firm(project.builder, tender.text("中选单位")) for tender in tenders):
+            if fits:
+                reason = _("施工单位和中选单位的写法不全一样，当作了同一家，不能肯定。")
+                yield from self.unproved(books, reason, [(row, row.number("合同价"))])
+                continue
+            if not project.builder:
+                if row.text("施工单位") and row.number("已付"):
+                    reason = _("工程有中选单位，也付了款，施工单位却写着自建、待定之类，不知道是谁做的。")
+                    yield from self.unproved(books, reason, [(row, row.number("已付"))])
                 continue
             if (is_explained := _is_change_explained(books, project)) is None:
                 reason = _("施工单位不是中选单位；写着放弃或改名，但招标和会议记录里没有写明由这一家接手。")
