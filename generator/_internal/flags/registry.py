@@ -23,6 +23,7 @@ from generator._internal.flags.payments.perks import FestivalPayouts, Hospitalit
 from generator._internal.flags.payments.receipts import NoReceipt, ReceiptTwice
 from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
 from generator._internal.flags.payments.shared_payees import SharedPayee
+from generator._internal.flags.payments.transfers import TransferUnmatched
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.flags.works.better_offers import BetterOfferLost
 from generator._internal.flags.works.overruns import ContractAboveOffer, SettlementAboveContract
@@ -41,6 +42,7 @@ RED_FLAGS: tuple[type[RedFlag], ...] = (
     SplitSpending,
     OpenAdvance,
     CashAboveLimit,
+    TransferUnmatched,
     SharedPayee,
     #
     # Payments against other tables.

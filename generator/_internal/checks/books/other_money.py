@@ -16,6 +16,9 @@ from generator._internal.checks.books.stated_sums import ZERO, Kind, StatedSum
 from generator._internal.checks.books.wording import WHEN, plain
 from generator._internal.system.lazy_regex import lazy_regex
 
+FIXED_DEPOSIT = lazy_regex(
+    "定期存|[转存]入?.{0,4}定期|定期(?:到期|转|支取)|定存|存单|(?:结构性|通知|协定)存款"
+)
 _BESIDE = "押金|保证金|利息|付息|违约金|滞纳金|罚[款金息]"
 _BESIDE_PRINCIPAL = lazy_regex(_BESIDE)
 _BESIDE_INCOME = lazy_regex(f"{_BESIDE}|借[款入]|暂借|贷款(?!贴)|往来款|保险[赔理][款赔]?")

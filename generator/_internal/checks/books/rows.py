@@ -88,7 +88,7 @@ class Row:
 
 @dataclass(slots=True, eq=False)
 class LedgerEntry:
-    """Money that came in or went out: no opening balance, and no transfer between accounts.
+    """Money that came into an account or went out of it: no opening balance.
 
     ``amount`` is negative in a reversal.
     """

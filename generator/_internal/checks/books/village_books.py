@@ -74,6 +74,12 @@ class Books:
         return sorted(found, key=attrgetter("day"))
 
     @cached_property
+    def transfers(self) -> Sequence[LedgerEntry]:
+        """Return by day what is booked as moved between accounts; these are not among the entries."""
+        found = [entry for resource in self.resources(LEDGER) for entry in _entries(resource, moved=True)]
+        return sorted(found, key=attrgetter("day"))
+
+    @cached_property
     def net_entries(self) -> Sequence[LedgerEntry]:
         """Return the entries by day, net of reversals and refunds; cancelled ones have the amount 0."""
         return self.netting.entries
@@ -153,11 +159,13 @@ def months_between(start: date, end: date) -> Iterator[Period]:
         month = month.following
 
 
-def _entries(resource: Resource) -> Iterator[LedgerEntry]:
+def _entries(resource: Resource, *, moved: bool = False) -> Iterator[LedgerEntry]:
     table, balance = resource.table, resource.item.check(RunningBalance)
     if balance is None:
         return
     name_of, is_transfer = table.schema.name_of, balance.transfer_rows(table)
+    if moved not in is_transfer:
+        return
     empty = [None] * len(table)
     days, incomes, expenses, *texts = (
         table.values.get(name_of(role) or "", empty)
@@ -166,7 +174,7 @@ def _entries(resource: Resource) -> Iterator[LedgerEntry]:
     texts.append(notes_of(resource.item, table))
     worded = zip(*([cell or "" for cell in column] for column in texts), strict=True)
     for index, words in enumerate(worded):
-        if not is_transfer[index]:
+        if is_transfer[index] == moved:
             day = days[index] or resource.period.end
             if incomes[index]:
                 yield LedgerEntry(Row(resource, table, index), day, incomes[index], True, *words)

@@ -181,7 +181,7 @@ def _refund_remarks(
 def moved_remarks(village_data: VillageData, ledger: Resource) -> tuple[str, ...]:
     """Return remarks on what, up to the period of ``ledger``, is invested or in accounts of no ledger."""
     remarks = {
-        DEPOSIT: _("按已公开的账，另有 {amount}转到了这里没有列的账户（比如定期存款），不在结余里。"),
+        DEPOSIT: _("照账上写的，另有 {amount}转到了没有列的账户（比如定期存款），不在结余里，这里无法核对。"),
         INVESTED: _("从摘要看，另有 {amount}拿去理财或投资了，不在结余里。"),
     }
     return tuple(

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.books.netting import REFUND, net_entries
+from generator._internal.checks.books.other_money import FIXED_DEPOSIT
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.wording import are_alike, matter_of
 from generator._internal.formats.cells.units import money_factor
@@ -32,7 +33,7 @@ _ON_BEHALF = re.compile("代[收付发缴交管扣领]|暂[收存]|转[付发交
 _BODY = "(?:村委会?|居委会|村集体|村?(?:股份)?(?:经济)?合作社|经联社|(?:集体)?经济组织)"
 # Money that is neither earned nor used up, by the words of an entry; the first that fits counts.
 _PASSING = {
-    DEPOSIT: re.compile("定期存|[转存]入?.{0,4}定期|定期(?:到期|转|支取)|定存|存单|(?:结构性|通知|协定)存款"),
+    DEPOSIT: re.compile(FIXED_DEPOSIT.pattern),
     INVESTED: re.compile(
         "^(?:(?=.*(?:本金|赎回))|(?!.*(?:收益|分红|[红股]利|工程|建设|补助|专项|项目资金|误工)))"
         ".*(?:(?<!民主)理财(?!小组|人员|员)|(?:[购买]|赎回).{0,8}(?:基金|国债|债券|股[票权份])|(?:基金|国债|债券)(?:到期|兑付|赎回)"
