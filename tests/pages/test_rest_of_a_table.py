@@ -7,7 +7,7 @@ from datetime import date
 from generator._internal.config.county_config import load_config
 from generator._internal.site.answers.village_answers import item_answers
 from tests.support.pages.answers import PLAN, answers, put
-from tests.support.pages.drawing import SmallCounty, open_village
+from tests.support.pages.drawing import LEDGER, SmallCounty, open_village
 
 LOAN = "Z1,村集体,借款,信用社,光伏,900,0,0,900,,"
 LAND = (
@@ -79,3 +79,17 @@ def test_different_rates_are_told_with_what_each_is_for(county: SmallCounty):
     assert "每个工 50 元（巡河）、90 元（清雪）" in answers(county, "cadre_pay")["labour"].sentence
     assert "60 元（水田）、40 元（旱地）" in land["rate/青苗费"].sentence
     assert "水田" in land["rate/安置费"].sentence and land["rate/安置费"].heading == "每亩（水田）"
+
+
+def test_a_balance_says_that_the_ledger_goes_on_after_its_day(county: SmallCounty):
+    remark = "村里的账已经记到 2026 年 10 月，2026 年 9 月 30 日以后的收付没有算在这里。"
+    put(county, "debts/2026Q3", LOAN)
+    put(county, "cadre_pay/2026Q3", "B1,村委会,巡河,1,50,工,1,50,,")
+    county.put("finance/2026-09.csv", LEDGER + "001,2026-09-03,,收租金,村集体,银行,租赁收入,500,,500,\n")
+    assert "账已经记到" not in answers(county, "debts")["owed"].in_short
+
+    county.put("finance/2026-10.csv", LEDGER + "001,2026-10-03,,还借款,村集体,银行,其他支出,,400,100,\n")
+
+    said = answers(county, "debts")
+    assert [said[name].omissions.count(remark) for name in ("owed", "creditor/信用社")] == [1, 1]
+    assert remark not in answers(county, "cadre_pay")["pay"].omissions

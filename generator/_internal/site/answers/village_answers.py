@@ -38,6 +38,7 @@ from generator._internal.site.answers.plain_answers import (
     rows_answer,
 )
 from generator._internal.site.answers.remarks.in_force import not_yet_remark
+from generator._internal.site.answers.remarks.newer_ledger import ledger_goes_on, tells_a_balance
 from generator._internal.site.answers.remarks.other_records import is_overtaken, is_paid_yearly
 from generator._internal.site.answers.time_spans import begun, events_of, files_of, is_part
 from generator._internal.site.guides.guide_answers import guide_answers
@@ -262,17 +263,21 @@ def _events(village_data: VillageData, newest: Resource) -> Answer | None:
 
 
 def _with_later(village_data: VillageData, resource: Resource, answer: Answer) -> Answer:
-    """Return ``answer``, with a remark if a later record is held back or overdue."""
+    """Return ``answer``, with a remark if a later record is held back or overdue, or the ledger newer."""
     for later in reversed(village_data.items[resource.item.name]):
         if later.period <= resource.period:
             break
         if later.is_held_back and (later.slug == resource.slug or not resource.item.schemes):
             remark = _("{title}待更正，这里是在它以前的情况。").format(title=later.title)
             return answer._replace(remarks=(remark, *answer.remarks))
-    overdue = village_data.once(_first_overdue, resource.item.name)
-    if overdue is not None and resource.period == village_data.items[resource.item.name][-1].period:
+    if resource.period != village_data.items[resource.item.name][-1].period:
+        return answer
+    if (overdue := village_data.once(_first_overdue, resource.item.name)) is not None:
         remark = _("{period}的还没有公开，这里是在它以前的情况。").format(period=overdue.title)
         return answer._replace(remarks=(remark, *answer.remarks))
+    newer = tuple(ledger_goes_on(village_data, resource.period.end))
+    if newer and tells_a_balance(resource.item, answer.name):
+        return answer._replace(remarks=(*newer, *answer.remarks))
     return answer
 
 

@@ -15,6 +15,7 @@ from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.ledger_answers import negative_remarks, not_compared
 from generator._internal.site.answers.remarks.caveats import can_compare, is_complete, partial_periods
+from generator._internal.site.answers.remarks.newer_ledger import ledger_goes_on
 from generator._internal.site.answers.time_spans import DEBTS, begun, months_of, months_text
 from generator._internal.site.answers.village_answers import period_lead, year_answers
 from generator._internal.site.households.comparison_url import comparison_url
@@ -353,7 +354,7 @@ def _averages(
         debts is not None
         and debts.value is not None
         and debts.unit == YUAN
-        and set(debts.omissions) <= {debts.note}
+        and set(debts.omissions) <= {debts.note, *ledger_goes_on(village_data, debts.end)}
     ):
         figures.append((debts.heading, debts.value))
     for label, value in figures:
