@@ -199,6 +199,27 @@ def test_a_total_names_the_years_and_the_months_that_it_leaves_out(village: Page
     assert "没有表" not in card("去年11月电费花了多少")
 
 
+def test_a_total_says_when_it_is_no_year_no_profit_or_not_all_of_its_kind(village: Page, address: str):
+    def reworded(route: Route) -> None:
+        text = route.fetch().text().replace("保洁员 9 月工资", "保洁员 9 月报酬")
+        route.fulfill(body=text.replace("茶鲜叶", "茶鲜叶及笋"))
+
+    def card(question: str) -> str:
+        ask(page, question)
+        return page.locator("[data-answer]").inner_text()
+
+    with village.context.new_page() as page:
+        page.route(re.compile(r"qingshi/search/\d+\.json"), reworded)
+        page.goto(address + "qingshi/search/")
+
+        assert "只有 9 个月的账，不是一整年" in card("每年电费多少")
+        assert "不是一整年" not in card("上半年电费花了多少")
+        assert "没有减去成本" in (tea := card("茶叶赚了多少")) and "并列写着" in tea
+        assert "没有减去成本" not in card("茶叶卖了多少")
+        assert "用相近的词写的支出另有 1 笔" in card("保洁员工资")
+        assert "用相近的词写的支出另有" in card("工资发了多少")
+
+
 def test_a_total_takes_no_row_in_which_its_numeral_is_part_of_a_longer_number(
     village: Page, address: str, sample: Path
 ):

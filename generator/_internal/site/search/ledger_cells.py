@@ -6,14 +6,14 @@ from generator._internal.messages import _
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.ledger_answers import ledgers_of_year, year_remarks
-from generator._internal.site.answers.time_spans import year_gaps
+from generator._internal.site.answers.time_spans import months_of, year_gaps
 from generator._internal.site.search.search_text import cell_roles
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.entry_remarks import PASSING
 from generator._internal.site.year.passing_money import entries_in, money_of
 
 _FIRST_CELLS = ["date", "lead", "income", "expense"]
-_FEN = 100
+_FEN, _MONTHS = 100, 12
 
 
 def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] | None:
@@ -22,7 +22,7 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
     Each of ``pages`` has its address, the cell of its entity, the rows that are no income or spending, those
     that may have been given back, and by row the kind of money that only passes, such as a loan.
     The page adds nothing up unless all its rows give ``fen``.
-    ``gaps`` is the remark on months without a ledger, ``others`` are the other years that have one.
+    ``gaps`` are the remarks that concern only the whole year, ``others`` are the other years that have one.
     """
     counted, held = ledgers_of_year(village_data, year.item, year.end.year)
     kinds, refunds = money_of(village_data, year.item)
@@ -47,12 +47,16 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
             )
         )
     years = {resource.period.end.year for resource in village_data.items[year.item]}
+    gaps = list(year_gaps(counted, held))[len(held) :]
+    remarks = [one for one in year_remarks(village_data, counted, held) if one not in gaps]
+    if (months := len(months_of(resource.period for resource in counted))) < _MONTHS:
+        gaps.insert(0, _("这里只有 {count} 个月的账，不是一整年的数。").format(count=months))
     return {
         "pages": pages,
         # In groups, or the privacy gate would take a very large sum for an account number.
         "fen": [f"{int(_FEN * one):,}" for one in sums],
-        "remarks": year_remarks(village_data, counted, held),
-        "gaps": list(year_gaps(counted, held))[len(held) :],
+        "remarks": remarks,
+        "gaps": gaps,
         "others": sorted(years - {year.end.year}),
         "words": _total_words(),
     }
@@ -69,7 +73,9 @@ def _total_words() -> dict[str, str]:
         "byBooking": _("按记账的日子算，不是按摘要里写的月份。"),
         "bookedElsewhere": _("摘要写着所问的月份、记在同一年别的月的，另有 {count} 笔、{amount}，不在内。"),
         "otherSide": _("摘要里这样写的{side}另有 {count} 笔、{amount}，没有相抵。"),
-        "mixed": _("其中 {count} 笔、{amount}的摘要并列写着几件事，整笔算在里面。"),
+        "mixed": _("其中 {count} 笔、{amount}的摘要像是并列写着几件事，整笔算在里面。"),
+        "near": _("摘要里用相近的词写的{side}另有 {count} 笔、{amount}，不在内。"),
+        "gross": _("这是收到的钱，没有减去成本，不是净赚的。"),
         "negative": _("其中 {count} 笔是负数（冲销或退回），已经减去。"),
         "refunded": _(
             "其中 {count} 笔后来可能有冲销或退回；记在另一栏、别的月份，或者摘要不这样写的，没有减去。"

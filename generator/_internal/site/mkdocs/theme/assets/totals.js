@@ -1,10 +1,10 @@
 // Adds up the ledger's rows whose summary has the words of a question, and says no more than that. Touches no page.
 self.cunwuTotals = function (tables, say) {
   "use strict";
-  var INCOME = 0, SPENDING = 1, MOST_LINES = 12, MOST_OFFERS = 3, LONGEST = 12;
+  var INCOME = 0, SPENDING = 1, MOST_LINES = 12, MOST_OFFERS = 3;
   var SIDES = { 收入: INCOME, 卖: INCOME, 赚: INCOME, 支出: SPENDING, 付: SPENDING, 交: null, 发: null };
   // Without a verb only a kind of payment asks for a total: 复印多少钱 asks for a price.
-  var PAYMENT = /(?:费|工资|工钱|报酬|利息|补贴|补助|收益)$/, synonyms = new Map(), words;
+  var PAYMENT = /(费|工资|工钱|报酬|利息|补贴|补助|收益)$/, synonyms = new Map(), words;
   // A cut, marked by a line's end, that runs through a number.
   var IN_NUMBER = /\d\.?\n\d|\d\n\.\d|[一二两三四五六七八九十百千万零〇]\n[十百千万零〇]|[十百千万零〇]\n[一二两三四五六七八九]/;
 
@@ -14,7 +14,7 @@ self.cunwuTotals = function (tables, say) {
   });
 
   function wordAt(text, isEnd) {
-    for (var size = Math.min(text.length, 6); size > 0; size--) {
+    for (var size = 6; size; size--) {
       var word = synonyms.get(isEnd ? text.slice(-size) : text.slice(0, size));
       if (word) return word;
     }
@@ -28,7 +28,7 @@ self.cunwuTotals = function (tables, say) {
     for (; text; text = text.slice(0, -word.size)) {
       word = wordAt(text, true);
       if (word.key === "多少") isAsked = true;
-      else if (!verb && SIDES.hasOwnProperty(word.key)) verb = word.key;
+      else if (!verb && word.key in SIDES) verb = word.key;
       else if (!isIdle() && (verb || !/^(有|钱)$/.test(word.key))) break;
     }
     for (; text; text = text.slice(word.size)) {
@@ -37,7 +37,7 @@ self.cunwuTotals = function (tables, say) {
     }
     text = text.replace(/的/g, "");
     var isTotal = verb ? isAsked || /^(收入|支出)$/.test(verb) : PAYMENT.test(text);
-    return isTotal && text.length <= LONGEST && /^[\u3400-\u9fff]{2,}$/.test(text) && { text: text, side: verb ? SIDES[verb] : null };
+    return isTotal && /^[\u3400-\u9fff]{2,12}$/.test(text) && { text: text, verb: verb, side: verb ? SIDES[verb] : null };
   }
 
   // A year's entries; none unless they give the sums of its books, as they do once the whole index is there.
@@ -59,27 +59,29 @@ self.cunwuTotals = function (tables, say) {
 
   function wholeYear(year, pageAt) {
     if (!year.entries || !year.entries.length) year.entries = entriesOf(year.books, pageAt);
-    return { year: year, entries: year.entries, title: year.span || year.figure[2], remarks: year.books.remarks };
+    return { year: year, entries: year.entries, title: year.span || year.figure[2], remarks: year.books.gaps.concat(year.books.remarks) };
   }
 
   // The newest year, the year asked for, or months that are over and all published.
   function spanOf(time, years, pageAt, today) {
-    var year = years.filter(function (one) { return !time || one.year === Number(time.start.slice(0, 4)); })[0];
-    if (!year || time && time.months < 12 && (!time.months || time.end >= today)) return null;
-    var whole = wholeYear(year, pageAt), entries = whole.entries, months = {};
-    if (!entries.length) return null;
+    var year = years.find(function (one) { return !time || one.year === Number(time.start.slice(0, 4)); });
+    if (!year || time && time.months < 12 && (!time.months || time.end >= today)) return;
+    var whole = wholeYear(year, pageAt), entries = whole.entries, starts = new Set(), months = 0;
+    if (!entries.length) return;
     words = year.books.words;
     if (!time) whole.others = years.filter(function (one) { return one !== year; }).map(function (one) { return wholeYear(one, pageAt); });
     if (!time || time.months === 12) return whole;
     function isWithin(period) { return period.start >= time.start && period.end <= time.end; }
     year.books.pages.forEach(function (own) {
       var page = pageAt(own[0]);
-      if (page && isWithin(page.period)) months[page.period.start] = page.period.months;
+      if (!page || !isWithin(page.period) || starts.has(page.period.start)) return;
+      starts.add(page.period.start);
+      months += page.period.months;
     });
-    if (Object.keys(months).reduce(function (sum, start) { return sum + months[start]; }, 0) !== time.months) return null;
-    var title = say(time.months > 1 ? words.months : words.month, { year: year.year, first: Number(time.start.slice(5, 7)), last: Number(time.end.slice(5, 7)) });
-    var remarks = whole.remarks.filter(function (remark) { return year.books.gaps.indexOf(remark) < 0; });
-    return { year: year, entries: entries.filter(function (entry) { return isWithin(entry.period); }), title: title, remarks: remarks, outside: entries.filter(function (entry) { return !isWithin(entry.period); }), time: time };
+    if (months !== time.months) return;
+    var first = Number(time.start.slice(5, 7)), last = first + time.months - 1;
+    var title = say(last > first ? words.months : words.month, { year: year.year, first: first, last: last });
+    return { year: year, entries: entries.filter(function (entry) { return isWithin(entry.period); }), title: title, remarks: year.books.remarks, outside: entries.filter(function (entry) { return !isWithin(entry.period); }), first: first, last: last };
   }
 
   // 一组 does not stand in 十一组, nor 3 号 in 13 号.
@@ -100,12 +102,12 @@ self.cunwuTotals = function (tables, say) {
 
   // The subject whole, or in two halves (保洁员 9 月工资), or its two characters around a third (茶鲜叶).
   function piecesOf(text, entries) {
-    var ways = [[text]], counts = {};
+    var ways = [[text]];
     for (var at = 2; at <= text.length - 2; at++) ways.push([text.slice(0, at), text.slice(at)]);
-    if (text.length === 2 && !having(entries, [text]).length) entries.forEach(function (entry) {
-      var found = new RegExp(text[0] + "[\u3400-\u9fff]" + text[1]).exec(entry.label);
-      if (found && !counts[found[0]]) counts[found[0]] = ways.push([found[0]]);
-    });
+    if (text.length === 2 && !having(entries, [text]).length) {
+      var labels = entries.map(function (entry) { return entry.label; }).join();
+      new Set(labels.match(new RegExp(text[0] + "[\u3400-\u9fff]" + text[1], "g"))).forEach(function (found) { ways.push([found]); });
+    }
     return ways.reduce(function (best, way) { return having(entries, way).length > having(entries, best).length ? way : best; });
   }
 
@@ -122,14 +124,14 @@ self.cunwuTotals = function (tables, say) {
 
   function yuan(entries) {
     var fen = entries.reduce(function (sum, entry) { return sum + entry.fen; }, 0);
-    return say(words.yuan, { amount: (fen / 100).toFixed(2).replace(/\B(?=(\d{3})+\.)/g, ",").replace(/\.00$/, "") });
+    return say(words.yuan, { amount: (fen / 100).toLocaleString("en").replace(/\.\d$/, "$&0") });
   }
 
-  function answerOf(pieces, asked, span) {
-    var all = having(span.entries, pieces), side = asked !== null ? asked : Number(2 * on(all, SPENDING).length >= all.length), own = on(all, side), others = on(all, 1 - side);
-    function isNeeded(piece, n) { return pieces.indexOf(piece) === n && !pieces.some(function (other) { return other !== piece && standsIn(other, piece); }); }
-    var quoted = pieces.filter(isNeeded).map(function (piece) { return say(words.quoted, { word: piece }); }).join(words.and);
-    function facts(entries) { return { span: span.title, words: quoted, side: entries[0].side ? words.spending : words.income, count: entries.length, amount: yuan(entries) }; }
+  function answerOf(pieces, subject, span) {
+    var all = having(span.entries, pieces), side = subject.side !== null ? subject.side : Number(2 * on(all, SPENDING).length >= all.length), own = on(all, side);
+    function isNeeded(piece) { return !pieces.some(function (other) { return other !== piece && standsIn(other, piece); }); }
+    var quoted = Array.from(new Set(pieces)).filter(isNeeded).map(function (piece) { return say(words.quoted, { word: piece }); }).join(words.and);
+    function facts(entries, of) { return { span: (of || span).title, words: quoted, side: entries[0].side ? words.spending : words.income, count: entries.length, amount: yuan(entries) }; }
     function remark(wording, entries) { return entries.length ? [say(wording, facts(entries))] : []; }
     // A question without a year may mean them all.
     function otherYears() {
@@ -137,33 +139,35 @@ self.cunwuTotals = function (tables, say) {
       span.others.forEach(function (other) {
         var found = on(having(other.entries, pieces), side);
         if (!found.length) return;
-        told.push(say(words.otherYear, Object.assign(facts(found), { span: other.title })));
+        told.push(say(words.otherYear, facts(found, other)));
         untold = untold.filter(function (year) { return year !== other.year.year; });
       });
       return told.concat(untold.length ? say(words.otherYears, { years: untold.join(words.and) }) : []);
     }
     // 付 4 月电费 may be booked in May.
     function namesMonth(entry) {
-      return (entry.label.match(/\d+(?= ?月)/g) || []).some(function (month) { return month >= Number(span.time.start.slice(5, 7)) && month <= Number(span.time.end.slice(5, 7)); });
+      return (entry.label.match(/\d+(?= ?月)/g) || []).some(function (month) { return month >= span.first && month <= span.last; });
     }
     function isNegative(entry) { return entry.fen < 0; }
-    // 茶园、鱼塘承包费 is not all for the pond.
-    function isMixed(entry) { return entry.label.indexOf("、") > 0; }
+    // 茶园和鱼塘承包费 is not all for the pond.
+    function isMixed(entry) { return /、|[^参涉付][及和与][^时平]/.test(entry.label); }
+    function isNear(entry) { return own.indexOf(entry) < 0 && subject.near.some(function (near) { return having([entry], near).length; }); }
     function sumsBy(key) {
       return Array.from(new Set(own.map(function (entry) { return entry[key]; }))).filter(Boolean).map(function (name) {
         return name + " " + yuan(own.filter(function (entry) { return entry[key] === name; }));
       });
     }
-    var entities = sumsBy("entity"), passing = sumsBy("kind");
+    var entities = sumsBy("entity"), passing = sumsBy("kind"), rest = own.slice(MOST_LINES);
     var lines = own.slice(0, MOST_LINES).map(function (entry) { return [entry.label, yuan([entry]), entry.day + " " + entry.entity, entry.url]; });
-    if (own.length > MOST_LINES) lines.push([say(words.rest, { count: own.length - MOST_LINES }), yuan(own.slice(MOST_LINES))]);
+    if (rest.length) lines.push([say(words.rest, facts(rest)), yuan(rest)]);
     return {
       asked: [say(words.totalAsked, facts(own))], sentence: say(words.total, facts(own)), span: say(words.totalShort, facts(own)),
       source: span.year.source, url: own[0].period === own[own.length - 1].period ? own[0].url : own[0].url.split("/")[0] + "/", lines: lines, out: side, "private": 1,
       remarks: [].concat(
+        subject.verb === "赚" ? words.gross : [], remark(words.near, on(span.entries, side).filter(isNear)),
         passing.length ? say(side ? words.passingOut : words.passingIn, { parts: passing.join(words.and) }) : [],
         span.outside ? [words.byBooking].concat(remark(words.bookedElsewhere, on(having(span.outside, pieces), side).filter(namesMonth))) : [],
-        span.others ? otherYears() : [], remark(words.otherSide, others), remark(words.mixed, own.filter(isMixed)), remark(words.negative, own.filter(isNegative)),
+        span.others ? otherYears() : [], remark(words.otherSide, on(all, 1 - side)), remark(words.mixed, own.filter(isMixed)), remark(words.negative, own.filter(isNegative)),
         remark(own.some(isNegative) ? words.refundedToo : words.refunded, own.filter(function (entry) { return entry.isRefunded; })),
         entities.length > 1 ? say(words.shares, { total: yuan(own), parts: entities.join(words.comma) }) : [], span.remarks
       )
@@ -183,13 +187,13 @@ self.cunwuTotals = function (tables, say) {
     var span = subject && spanOf(question.time, years, pageAt, today);
     if (!span) return reply;
     var entries = on(span.entries, subject.side), pieces = piecesOf(subject.text, entries), told = new Set(having(entries, pieces)), terms = termsOf(subject.text);
-    var newest = spanOf(null, years, pageAt, today) || span;
-    if (told.size) (isWider(subject.text, terms, entries.concat(on(newest.entries, subject.side))) ? reply.offers : reply.cards).push(answerOf(pieces, subject.side, span));
-    (terms.length === 1 || terms.length && !told.size ? nearPieces(terms, entries) : []).forEach(function (near) {
-      var own = having(entries, near);
-      if (reply.offers.length === MOST_OFFERS || own.every(function (entry) { return told.has(entry); })) return;
-      own.forEach(function (entry) { told.add(entry); });
-      reply.offers.push(answerOf(near, subject.side, span));
+    subject.near = terms.length ? nearPieces(terms, entries) : [];
+    var newest = spanOf(null, years, pageAt) || span;
+    if (told.size) (isWider(subject.text, terms, entries.concat(on(newest.entries, subject.side))) ? reply.offers : reply.cards).push(answerOf(pieces, subject, span));
+    subject.near.forEach(function (near) {
+      var before = told.size;
+      having(entries, near).forEach(told.add, told);
+      if (told.size > before && reply.offers.length < MOST_OFFERS) reply.offers.push(answerOf(near, subject, span));
     });
     return reply;
   };
