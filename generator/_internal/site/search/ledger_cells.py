@@ -22,7 +22,8 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
     Each of ``pages`` has its address, the cell of its entity, the rows that are no income or spending, those
     that may have been given back, and by row the kind of money that only passes, such as a loan.
     The page adds nothing up unless all its rows give ``fen``.
-    ``gaps`` are the remarks that concern only the whole year, ``others`` are the other years that have one.
+    ``gaps`` is the remark on months without a ledger, and ``short`` says that the year is not whole.
+    ``others`` are the other years that have a ledger.
     """
     counted, held = ledgers_of_year(village_data, year.item, year.end.year)
     kinds, refunds = money_of(village_data, year.item)
@@ -49,14 +50,15 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
     years = {resource.period.end.year for resource in village_data.items[year.item]}
     gaps = list(year_gaps(counted, held))[len(held) :]
     remarks = [one for one in year_remarks(village_data, counted, held) if one not in gaps]
-    if (months := len(months_of(resource.period for resource in counted))) < _MONTHS:
-        gaps.insert(0, _("这里只有 {count} 个月的账，不是一整年的数。").format(count=months))
+    months = len(months_of(resource.period for resource in counted))
+    short = _("这里只有 {count} 个月的账，不是一整年的数。").format(count=months)
     return {
         "pages": pages,
         # In groups, or the privacy gate would take a very large sum for an account number.
         "fen": [f"{int(_FEN * one):,}" for one in sums],
         "remarks": remarks,
         "gaps": gaps,
+        "short": short if months < _MONTHS else "",
         "others": sorted(years - {year.end.year}),
         "words": _total_words(),
     }

@@ -161,10 +161,10 @@ self.cunwuTotals = function (tables, say) {
     var lines = own.slice(0, MOST_LINES).map(function (entry) { return [entry.label, yuan([entry]), entry.day + " " + entry.entity, entry.url]; });
     if (rest.length) lines.push([say(words.rest, facts(rest)), yuan(rest)]);
     return {
-      asked: [say(words.totalAsked, facts(own))], sentence: say(words.total, facts(own)), span: say(words.totalShort, facts(own)),
+      asked: [say(words.totalAsked, facts(own))], sentence: [say(words.total, facts(own)), span.outside ? "" : span.year.books.short, subject.verb === "赚" ? words.gross : ""].join(" ").trim(), span: say(words.totalShort, facts(own)),
       source: span.year.source, url: own[0].period === own[own.length - 1].period ? own[0].url : own[0].url.split("/")[0] + "/", lines: lines, out: side, "private": 1,
       remarks: [].concat(
-        subject.verb === "赚" ? words.gross : [], remark(words.near, on(span.entries, side).filter(isNear)),
+        remark(words.near, on(span.entries, side).filter(isNear)),
         passing.length ? say(side ? words.passingOut : words.passingIn, { parts: passing.join(words.and) }) : [],
         span.outside ? [words.byBooking].concat(remark(words.bookedElsewhere, on(having(span.outside, pieces), side).filter(namesMonth))) : [],
         span.others ? otherYears() : [], remark(words.otherSide, on(all, 1 - side)), remark(words.mixed, own.filter(isMixed)), remark(words.negative, own.filter(isNegative)),
