@@ -22,7 +22,7 @@ from generator._internal.checks.books.named_party import (
 from generator._internal.checks.books.reversals import reversals_in
 from generator._internal.checks.books.wording import are_alike, party_of, plain, subject_of
 from generator._internal.messages import N_
-from generator._internal.privacy.detectors.person_names import SURNAMES
+from generator._internal.model.surnames import SURNAMES
 from generator._internal.system.lazy_regex import lazy_regex
 
 _TRANSFER = lazy_regex("转账|内部|划转")

@@ -30,6 +30,12 @@ from generator._internal.checks.books.paid_periods import (
     whose_period,
     years_paid_for,
 )
+from generator._internal.checks.books.phrases.other_names import (
+    begins_otherwise,
+    is_opposite,
+    is_plainly_other,
+    other_party,
+)
 from generator._internal.checks.books.phrases.written_sums import parts_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.sameness import same_party
@@ -87,6 +93,8 @@ class Link:
     Of a ``mixed`` entry an unknown part is other money; the part of a ``read`` one was read from its words.
     The ``outside`` ones are booked before or after the row's time, and do not say that they are for it.
     The ``shared`` ones are other rows' too. A link for several rows has their links as ``joined``.
+    The ``contrary`` ones name another place or payer. The ``refused`` ones have the missing amount, and are
+    not counted for that reason.
     """
 
     stated: StatedSum
@@ -101,6 +109,8 @@ class Link:
     read: set[LedgerEntry] = field(default_factory=set)
     outside: set[LedgerEntry] = field(default_factory=set)
     shared: set[LedgerEntry] = field(default_factory=set)
+    contrary: set[LedgerEntry] = field(default_factory=set)
+    refused: list[LedgerEntry] = field(default_factory=list)
     joined: Sequence[Link] = ()
 
     @property
@@ -208,6 +218,7 @@ def _joint(links: Sequence[Link]) -> Link:
         joint.mixed |= link.mixed
         joint.read |= link.read
         joint.outside |= link.outside
+        joint.refused += link.refused
         joint.rivals |= {entry: one for entry, one in link.rivals.items() if one.row not in rows}
         for entry, left in link.surplus.items():
             # What one row leaves of a shared entry may be what another lacks.
@@ -217,6 +228,9 @@ def _joint(links: Sequence[Link]) -> Link:
             if left > moved:
                 joint.surplus[entry] = joint.surplus.get(entry, ZERO) + left - moved
     joint.entries = list(dict.fromkeys(joint.entries))
+    # One party may hand in the money of several.
+    fitting = {entry for link in links for entry in link.all_entries if entry not in link.contrary}
+    joint.contrary = set(joint.all_entries) - fitting
     return joint
 
 
@@ -276,6 +290,7 @@ class _Linker:
         self._cited: dict[LedgerEntry, list[tuple[str, str]]] = {}
         self._index: dict[object, list[LedgerEntry]] = {}
         self._offered: dict[Link, list[LedgerEntry]] = {}
+        self._refused: dict[Link, set[LedgerEntry]] = {}
         self._skipped: dict[object, int] = {}
         self._payees: dict[LedgerEntry, str] = {}
         rents = (link.stated for link in links if link.stated.kind is kinds.RENT)
@@ -330,6 +345,9 @@ class _Linker:
                 largest.update(dict.fromkeys(link.entries, link.stated))
         for link in self._links:
             link.is_weak = not self._is_strong(link, largest)
+            link.contrary = {e for e in link.all_entries if self._is_contrary(link.stated, e)}
+            refused = (e for e in self._refused.get(link, ()) if self._left(link, e) == link.missing != 0)
+            link.refused = sorted(refused, key=attrgetter("day", "row.index"))
         self._mark_shared()
 
     def _mark_shared(self) -> None:
@@ -410,6 +428,28 @@ class _Linker:
             self._named[entry] = [self._tenants[part] for part in parts if part in self._tenants]
         is_theirs = any(_share(one, entry) >= _share(stated, entry) for one in self._named[entry])
         return is_theirs and not self._names_party(stated, entry)
+
+    def _is_contrary(self, stated: StatedSum, entry: LedgerEntry) -> bool:
+        """Return whether an entry names another place or payer. Payees have red flags of their own."""
+        return is_opposite(stated.name, entry.summary) or bool(
+            stated.is_income and other_party(stated, entry.summary, self._payee(entry))
+        )
+
+    def _is_other_matter(self, stated: StatedSum, entry: LedgerEntry) -> bool:
+        """Return whether an entry is without the row's party, and names another place, or payer and thing."""
+        if is_opposite(stated.name, entry.summary):
+            return not self._names_own_party(stated, entry)
+        payer = self._payees[entry]
+        if not payer or not stated.is_income or stated.kind is kinds.GRANT or "等" in payer + entry.summary:
+            return False
+        said = _distinct(plain(entry.summary).replace(plain(payer), "").replace(party_of(payer), ""))
+        return (
+            len(set(said) - set(stated.name)) > 1
+            and not _has_name(stated, entry)
+            and not self._names_own_party(stated, entry)
+            and bool(other_party(stated, entry.summary, payer))
+            and is_plainly_other(stated, payer)
+        )
 
     def _fill(
         self,
@@ -502,6 +542,9 @@ class _Linker:
             for e in near
             if e not in bound and not are_apart(stated.name, e.summary) and not self._is_anothers(stated, e)
         ]
+        if refused := {e for e in found if self._is_other_matter(stated, e)}:
+            self._refused.setdefault(link, set()).update(refused)
+            found = [e for e in found if e not in refused]
         if is_whole:
             self._offered[link] = found
         return found
@@ -662,7 +705,8 @@ def _is_filed_as(kind: kinds.Kind, entry: LedgerEntry) -> bool:
 def _has_name(stated: StatedSum, entry: LedgerEntry) -> bool:
     """Return whether an entry repeats what tells the row's matter from others. A dividend has no name."""
     said = _distinct(entry.summary)
-    share = max(share_named(_distinct(name), said) for name in (stated.name, stated.row.text("指定用途")))
+    names = map(_distinct, (stated.name, stated.row.text("指定用途")))
+    share = max((share_named(name, said) for name in names if not begins_otherwise(name, said)), default=0)
     return stated.kind is kinds.DIVIDEND or share > 0.7 or _share(stated, entry) == 1
 
 

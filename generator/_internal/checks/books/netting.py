@@ -26,6 +26,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 DEPOSIT = affirmed("押金|保证金")
 _CORRECTS = accomplished("冲[销减回正账]|红[字冲]|更正")
 _MISTAKE = lazy_regex("冲(?![洗毁刷])|红字|更正|调[整账减]|作废|[错误多重][记账]|记[错重]|重复")
+_OVERPAID = lazy_regex(f"{_MISTAKE.pattern}|[多错误][付发]")
 REFUND = accomplished("退[回还款票货]|^退(?![耕休役伍职任林])|[收追]回.*(?:[多错误][付发]|重复)")
 # An advance is accounted for, or what is left of a grant goes back: the first entry stays true.
 _SETTLES = accomplished("报[销账]|[结剩]余|余款")
@@ -201,9 +202,10 @@ def _take_off(undo: LedgerEntry, meant: list[tuple[float, LedgerEntry]]) -> tupl
         return False, True
     notes: list[tuple[LedgerEntry, Reversal]] = []
     last, rival = meant[0], None
+    is_refund = bool(REFUND.search(undo.summary)) and not _OVERPAID.search(undo.summary)
     for likeness, one in meant:
         if share := min(rest, one.amount):
-            notes.append((one, Reversal(undo.row, undo.day, share)))
+            notes.append((one, Reversal(undo.row, undo.day, share, is_refund=is_refund)))
             one.amount, rest, last = one.amount - share, rest - share, (likeness, one)
         elif likeness == last[0] and (one.day, one.summary) != (last[1].day, last[1].summary):
             notes.append((one, Reversal(undo.row, undo.day, Decimal(0), last[1].row)))

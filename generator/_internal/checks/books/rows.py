@@ -25,12 +25,16 @@ _FOLLOWS = {
 
 
 class Reversal(NamedTuple):
-    """The ledger's ``row`` took ``amount``, which may be 0, off an entry; it fits a ``rival`` as well."""
+    """The ledger's ``row`` took ``amount``, which may be 0, off an entry; it fits a ``rival`` as well.
+
+    One that ``is_refund`` gave back money that was rightly booked and paid.
+    """
 
     row: Row
     day: date
     amount: Decimal
     rival: Row | None = None
+    is_refund: bool = False
 
 
 # Not frozen: one is made for each row, and a frozen one takes four times as long.
@@ -107,6 +111,13 @@ class LedgerEntry:
     def booked(self) -> Decimal:
         """Return the amount before anything was taken back."""
         return sum((one.amount for one in self.row.reversals), self.amount)
+
+    @property
+    def paid(self) -> Decimal:
+        """Return what was paid on its day: less corrections, and before any refund."""
+        if not self.row.reversals:
+            return self.amount
+        return sum((one.amount for one in self.row.reversals if one.is_refund), self.amount)
 
 
 def notes_of(item: DisclosureItem, table: Table) -> Sequence[str]:

@@ -1,4 +1,4 @@
-"""Finds the payments on a debt that the table of debts does not account for."""
+"""Finds the payments on a debt that the table of debts does not account for, or that went to others."""
 
 from __future__ import annotations
 
@@ -9,12 +9,14 @@ from decimal import Decimal
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.links import Link
 from generator._internal.checks.books.other_money import is_other_nature
-from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.parties import is_ours, parties_of
+from generator._internal.checks.books.phrases.other_names import is_plainly_other, other_party
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter, party_of, plain
 from generator._internal.flags.income.linked import all_links
+from generator._internal.flags.officers.mentions import mention_in
 from generator._internal.system.lazy_regex import lazy_regex
 
 _ON_A_DEBT = lazy_regex("欠|[尾余]款|质保金|付清|垫[资款]|^[归偿]?还")
@@ -46,6 +48,31 @@ def paid_beyond_debts(books: Books) -> Iterator[tuple[LedgerEntry, Row, Decimal]
             left[row], excess = max(kinds.ZERO, rest - excess), max(kinds.ZERO, excess - rest)
         if rows and excess:
             yield entry, rows[0], excess
+
+
+def paid_to_others(books: Books, link: Link) -> Iterator[tuple[LedgerEntry, bool]]:
+    """Yield each payment on a debt that is not shown to have gone to its party, and if it plainly did not."""
+    for entry in () if link.stated.is_income else link.entries:
+        payee = parties_of(books, entry).payee
+        if _names_other_officer(books, link, entry, payee):
+            yield entry, True
+        elif all(others := [other_party(one, entry.summary, payee) for one in link.sums]):
+            is_plain = all(is_plainly_other(one, others[0]) for one in link.sums)
+            # Two characters of a summary are too few to be sure of a name.
+            yield entry, is_plain and bool(payee or len(others[0]) > 2) and not is_ours(books, others[0])
+
+
+def _names_other_officer(books: Books, link: Link, entry: LedgerEntry, payee: str) -> bool:
+    """Return whether the payee, or else the summary, names an officer and not the debt's party."""
+    text = payee or entry.summary
+    if any(party_of(one.party) in plain(text) for one in link.sums):
+        return False
+    mention = mention_in(books, text, entry.day)
+    if mention is None or not (payee or mention.person):
+        return False
+    owed = filter(None, (mention_in(books, f"{one.party}，{one.name}", entry.day) for one in link.sums))
+    # A post without a name may be any officer's.
+    return all(one.person and mention.person not in ("", one.person) for one in owed)
 
 
 def _rest_of(entry: LedgerEntry, links: list[Link]) -> Iterator[tuple[LedgerEntry, Row, Decimal]]:

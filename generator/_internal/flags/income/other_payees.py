@@ -2,35 +2,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
 from generator._internal.checks.books import stated_sums as kinds
-from generator._internal.checks.books.named_party import is_another, is_firm, is_go_between, payees_named
-from generator._internal.checks.books.newest_rows import NO_PARTY
+from generator._internal.checks.books.named_party import is_another, is_go_between, payees_named
 from generator._internal.checks.books.other_money import FEES
 from generator._internal.checks.books.parties import is_ours, parties_of
+from generator._internal.checks.books.phrases.other_names import has_party, party_in
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.sameness import Sameness, sameness
 from generator._internal.checks.books.village_books import LEDGER, Books
-from generator._internal.checks.books.wording import TRADE, is_description, party_of, plain
+from generator._internal.checks.books.wording import party_of, plain
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import joint_links, likely_note, subject_of_row
 from generator._internal.flags.payments.likeness import total_of
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
-from generator._internal.privacy.detectors.person_names import SURNAMES
 from generator._internal.system.lazy_regex import lazy_regex
 
 # What a village may well pay to others on a builder's behalf, or beside the price.
 _INPUTS = lazy_regex(
     f"工资|民工|[人用务]工|劳务[费款]|材料|水泥|砂石|钢[材筋]|混凝土|机械|运费|税|检测|{FEES}"
 )
-_PAID_TO = lazy_regex(r"(?:^[支预拨]?付给?|给)(\w+)")
-_FIRM = lazy_regex(rf"\w{{2,}}?(?:公司|合作社|(?:{TRADE}|工)队)")
-_ONLY_TRADE = lazy_regex(f"(?:{TRADE}|中[标选]|公司|工)+")
-# Words for a share or a time begin with surnames too: 余下的, 高标准.
-_PERSON = lazy_regex(f"(?!余[下款额]|高标准|[陈全][欠部额])[{SURNAMES}]\\w(?![村组社路的年期沟湾坝])\\w")
 
 
 class PaidToOther(RedFlag):
@@ -57,13 +51,13 @@ class PaidToOther(RedFlag):
         doubtful: list[LedgerEntry] = []
         for link in books.once(joint_links):
             builders = [one.party for one in link.sums]
-            if link.stated.kind is not kinds.WORKS or not all(map(_is_named, builders)):
+            if link.stated.kind is not kinds.WORKS or not all(map(has_party, link.sums)):
                 continue
             asked: list[LedgerEntry] = []
             names = [one.name for one in link.sums]
             notes = plain("".join(map(kinds.note_of, link.rows)))
             for entry in link.all_entries:
-                payee = parties_of(books, entry).payee or _payee_in(entry.summary, names)
+                payee = parties_of(books, entry).payee or party_in(entry.summary, *names)
                 fit = max(sameness(payee, builder) for builder in builders)
                 if not payee or fit >= Sameness.LIKELY:
                     continue
@@ -72,6 +66,8 @@ class PaidToOther(RedFlag):
                 is_input = any(word not in "".join(names) for word in _INPUTS.findall(entry.summary))
                 is_weak = entry in link.likely and (link.is_weak or entry not in link.entries)
                 is_asked = is_plain and payees_named(payee) and not (is_passed_on or is_input or is_weak)
+                # Two characters of a summary are too few to be sure of a name.
+                is_asked = is_asked and bool(len(payee) > 2 or parties_of(books, entry).payee)
                 (asked if is_asked else doubtful).append(entry)
             if asked:
                 is_likely = not link.likely.isdisjoint(asked)
@@ -90,20 +86,3 @@ class PaidToOther(RedFlag):
                 )
         reason = _("有的工程款，收款方和施工单位写得不一样；可能是代付工资、材料款或转付，无法核对。")
         yield from self.unproved(books, reason, [(entry.row, entry.amount) for entry in doubtful])
-
-
-def _is_named(builder: str) -> bool:
-    return not NO_PARTY.fullmatch(party_of(builder)) and not is_description(builder)
-
-
-def _payee_in(summary: str, projects: Sequence[str]) -> str:
-    """Return the firm or person that a summary says was paid; "" if it names none."""
-    for words in _PAID_TO.findall(plain(summary).replace("给", ",给")):
-        starts = [at for name in projects if (at := words.find(plain(name)[:3])) >= 0]
-        before: str = words[: min(starts, default=len(words))]
-        if firm := _FIRM.match(before):
-            before = firm[0]
-        is_party = firm or (starts and (is_firm(before) or _PERSON.fullmatch(before)))
-        if is_party and not _ONLY_TRADE.fullmatch(before):
-            return before
-    return ""

@@ -11,12 +11,13 @@ from decimal import Decimal
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.links import Link
 from generator._internal.checks.books.other_money import is_other_nature
+from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import quoted
-from generator._internal.flags.income.debt_payments import paid_beyond_debts
+from generator._internal.flags.income.debt_payments import paid_beyond_debts, paid_to_others
 from generator._internal.flags.income.linked import (
     all_links,
     column_title,
@@ -28,6 +29,7 @@ from generator._internal.flags.income.linked import (
 )
 from generator._internal.flags.income.loose_money import loose_money
 from generator._internal.flags.income.unbooked import Unbooked
+from generator._internal.flags.payments.likeness import total_of
 from generator._internal.flags.red_flag import RedFlag, said_as_read, title_of_rows
 from generator._internal.flags.works.rises import allowed_price
 from generator._internal.messages import N_, _, translate_term
@@ -250,11 +252,13 @@ class DebtDiffers(_Differs):
         "当期的表里没有。摘要写着利息、本息、暂借、预支或备用金的，只凭字面就不当作表里漏列的借款。"
         "账上写着欠款、尾款、垫资、归还，又写着表里一笔债的事由或对方的付款，表里没有减去的，也要问；"
         "最后一张表以后付的，只问超过它的期末余额的。"
+        "还款或借出的钱，收款方是别人、不是表里的对方的，也要问；经财政所、银行或本村转付的，"
+        "名称相近的和备注里写到的，列为没有比对，和村干部同名的仍然要问。"
         "表里没有的欠款、垫款和本息，还了的列为没有比对。"
         "账上的借款所在的一期没有可用的表的，列为没有比对。会议核销、减免了的不提出，会议定的钱数只抵一次。"
     )
     why = N_("借来的钱不进账，债却由集体背；没有借过的钱，也可以用还款的名义付出去。")
-    innocent = N_("贷款直接付给了供货方；借新还旧；利息和本金记成了一笔；债务被减免。")
+    innocent = N_("贷款直接付给了供货方；借新还旧；对方委托别人收款；利息和本金记成了一笔；债务被减免。")
     look_at = N_("借款合同、还款凭证，并向对方核对余额。")
     needs = (LEDGER, "debts")
     sums = (kinds.LOAN, kinds.PAYABLE)
@@ -274,6 +278,38 @@ class DebtDiffers(_Differs):
                 )
                 yield self.flag([entry.row, row], excess, message + likely_note(True), is_likely=True)
         yield from self._unlisted(books, linked)
+        yield from self._to_others(books)
+
+    def _to_others(self, books: Books) -> Iterator[Flag | NotCompared]:
+        """Yield a flag for each debt whose money went to another than the table's party."""
+        doubtful: list[LedgerEntry] = []
+        for link in (one for one in books.once(joint_links) if one.stated.kind in self.sums):
+            paid = dict(paid_to_others(books, link))
+            doubtful += (entry for entry, is_plain in paid.items() if not is_plain)
+            asked = [entry for entry, is_plain in paid.items() if is_plain]
+            if asked and (total := min(link.booked, total_of(asked))) >= self.least:
+                message = _(
+                    "{row}的「{column}」，账上有 {count} 笔、共 {amount} 元，收款方不是表里的对方。"
+                ).format(
+                    row=title_of_rows(link.rows),
+                    column=column_title(link.stated),
+                    count=len(asked),
+                    amount=money(total),
+                )
+                is_read = not all(parties_of(books, entry).payee for entry in asked)
+                message += _("收款方是从摘要里读的，可能读错。") if is_read else ""
+                is_likely = not link.likely.isdisjoint(asked)
+                yield self.flag(
+                    [*(entry.row for entry in asked), *link.rows],
+                    total,
+                    message + likely_note(is_likely),
+                    subject=f"{subject_of_row(link.stated)}/payee",
+                    is_likely=is_likely or is_read,
+                )
+        reason = _("有的还款或借出的钱，收款方和表里的对方写得不一样；可能是转付或代收，无法核对。")
+        yield from self.unproved(
+            books, reason, [(e.row, e.amount) for e in doubtful if e.amount >= self.least]
+        )
 
     def _unlisted(self, books: Books, linked: set[LedgerEntry]) -> Iterator[Flag | NotCompared]:
         """Yield the loans and old debts that no row has, and name other repayments: they may be recent."""

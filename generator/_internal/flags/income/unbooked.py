@@ -73,7 +73,11 @@ class Unbooked(RedFlag):
         again = _(
             "应收款、债权债务、救灾、运转经费和委托经费的表可能重复别的表的钱，同一笔账在那里可以再算一次。"
         )
-        return super().stated_rule + reach + outside + loose + fees + again
+        other = _(
+            "没有编号、也没有写表里的对方，而地点相反（东街和西街），或者交款人和事由都不一样的，不算；"
+            "其余交款人或地点不一样的，算进去，并列为没有比对。"
+        )
+        return super().stated_rule + reach + outside + loose + fees + other + again
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each missing sum, however many tables state it."""
@@ -88,7 +92,7 @@ class Unbooked(RedFlag):
             if stated.kind not in self.sums:
                 continue
             if not link.missing or link.missing < self.least:
-                if link.is_weak and link.booked >= self.least:
+                if (link.is_weak or link.contrary) and link.booked >= self.least:
                     weak.setdefault(_why_weak(link), []).append(link)
             elif not (link.is_comparable(books) or link.has_stopped(books)):
                 unknown.setdefault(_why_unknown(books, link), []).append(link)
@@ -134,7 +138,10 @@ class Unbooked(RedFlag):
 
     def _loose_money(self, books: Books, short: Iterable[Link]) -> Iterator[NotCompared]:
         """Yield a note on the parties' other money. That of builders is named with what was overpaid."""
-        named = {*books.once(_loose_refunds), *(entry for one in short for entry in _set_aside(books, one))}
+        named = {
+            *books.once(_loose_refunds),
+            *(entry for one in short for entry in (*_set_aside(books, one), *one.refused)),
+        }
         sums = [kind for kind in self.sums if kind is not kinds.WORKS]
         yield from loose_money(self, books, sums, self.least, named)
 
@@ -171,13 +178,14 @@ class Unbooked(RedFlag):
                 else _("{rows}像是提到了它，没有算。")
             )
             message += said.format(rows=title_of_rows([entry.row for entry in own]), word=word)
+        message += _said_of_refused(link)
         rivals = sorted(link.rivals, key=lambda entry: -entry.amount)
         others = list(dict.fromkeys(link.rivals[entry].row for entry in rivals))
         if others:
             message += _("账上有的钱看不出是哪一行的，少的也可能是{rows}的。").format(
                 rows=title_of_rows(others)
             )
-        beside = (entry for own in (*aside.values(), rivals) for entry in own[:_MOST_ENTRIES])
+        beside = (entry for own in (*aside.values(), link.refused, rivals) for entry in own[:_MOST_ENTRIES])
         entries = dict.fromkeys((*link.entries, *beside))
         lacks_keys = bool(link.likely or rivals) or not link.has_keys
         moved = next(filter(None, map(stated.row.day, _DAYS)), None)
@@ -247,7 +255,7 @@ def _why_weak(link: Link) -> str:
     taken = [entry.row for entry in link.entries if entry in link.likely]
     said = _("表里的钱没有按编号对上，是把{entries}当作了它，不能肯定是同一笔钱。") if taken else ""
     return said.format(entries=title_of_rows(taken)) + (
-        sharing_note(link) if link.mixed or link.outside else ""
+        sharing_note(link) if link.mixed or link.outside or link.contrary else ""
     )
 
 
@@ -262,9 +270,15 @@ def _shortfall(link: Link) -> str:
     return said + sharing_note(link)
 
 
+def _said_of_refused(link: Link) -> str:
+    said = _("{rows}金额相同，但写的对方或地点和表里的不一样，没有算。")
+    return said.format(rows=title_of_rows([entry.row for entry in link.refused])) if link.refused else ""
+
+
 def _why_unknown(books: Books, link: Link) -> str:
     """Return what the ledger lacks of a sum, and the days in which that may still stand."""
     said = _shortfall(link) if link.booked else _("表里有的钱，账上没有找到。")
+    said += _said_of_refused(link)
     undoing = [one.row for entry in link.entries for one in entry.row.reversals if one.amount]
     if rows := [entry.row for entry in link.entries] + undoing:
         said += _("算进去的是{rows}。").format(rows=title_of_rows(rows))

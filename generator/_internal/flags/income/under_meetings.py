@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from functools import partial
@@ -39,6 +39,21 @@ def further_payments(books: Books, found: _Found, line: Decimal) -> dict[LedgerE
     return dict(_uncited(books, {**found, **citing}, line)) | citing
 
 
+def on_same_matter(books: Books, paid: Sequence[LedgerEntry], line: Decimal) -> list[LedgerEntry]:
+    """Return the other payments up to ``line`` for what ``paid`` are for, by day."""
+    return [
+        e for e in payments_around(books, paid, AROUND) if e.amount <= line and _is_further(books, paid, e)
+    ]
+
+
+def _is_further(books: Books, paid: Sequence[LedgerEntry], entry: LedgerEntry) -> bool:
+    return (
+        entry.category not in PAY
+        and not is_running_cost(entry)
+        and any(_is_one_matter(books, one, entry) for one in paid[:NEIGHBOURS])
+    )
+
+
 def _by_sum(found: _Found) -> list[list[LedgerEntry]]:
     sums: dict[object, list[LedgerEntry]] = {}
     for entry, decision in found.items():
@@ -72,9 +87,7 @@ def _uncited(books: Books, found: _Found, line: Decimal) -> Iterator[tuple[Ledge
                 and decision.day <= entry.day
                 and entry.amount <= line
                 and (entry not in found or found[entry].state is DecisionState.NONE_NAMED)
-                and entry.category not in PAY
-                and not is_running_cost(entry)
-                and any(_is_one_matter(books, one, entry) for one in own[:NEIGHBOURS])
+                and _is_further(books, own, entry)
             ):
                 yield entry, _last_on(books, decision, decision.day, entry)
 

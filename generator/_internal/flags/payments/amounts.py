@@ -257,7 +257,7 @@ class RoundSum(RedFlag):
         """Yield a flag for each such payment."""
         for entry in books.payments:
             amount = entry.amount
-            if amount < self.least or amount % 1000 or _has_basis(books, entry):
+            if amount < self.least or entry.paid % 1000 or _has_basis(books, entry):
                 continue
             state = decision_of(books, entry.remark, entry.summary, amount, entry.day, row=entry.row).state
             if books.has_only_ledger or state is DecisionState.UNKNOWN:
@@ -275,7 +275,7 @@ class RoundSum(RedFlag):
                     else _("{day} 付了整整 {amount} 元，记录里找不到票据、决议、工程项目或单价。")
                 )
                 yield self.flag(
-                    [entry.row], amount, message.format(day=entry.day, amount=money(amount)) + aside
+                    [entry.row], amount, message.format(day=entry.day, amount=money(entry.paid)) + aside
                 )
 
 
@@ -310,7 +310,12 @@ def _has_basis(books: Books, entry: LedgerEntry) -> bool:
         return True
     figures = [Decimal(figure) for figure in _FIGURE.findall(plain(f"{entry.summary}/{entry.remark}"))]
     return (
-        any(a * b == entry.amount for at, a in enumerate(figures) for b in figures[:at] if 1 not in (a, b))
+        any(
+            a * b in (entry.amount, entry.paid)
+            for at, a in enumerate(figures)
+            for b in figures[:at]
+            if 1 not in (a, b)
+        )
         or is_on_a_project(books, entry, entry.amount)
         or entry in books.once(household_payouts)
         or entry in books.once(_stated_payments)

@@ -6,7 +6,8 @@ from collections.abc import Container, Iterator, Mapping, Sequence
 from functools import cache
 from pathlib import Path
 
-from generator._internal.privacy.detectors.person_names import COMPOUND_SURNAMES, STEMS, SURNAMES
+from generator._internal.model.surnames import SURNAMES
+from generator._internal.privacy.detectors.person_names import COMPOUND_SURNAMES, STEMS
 from generator._internal.system.lazy_regex import lazy_regex
 
 Span = tuple[int, int]

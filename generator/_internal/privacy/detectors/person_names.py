@@ -4,21 +4,12 @@ from __future__ import annotations
 
 from functools import lru_cache
 
+from generator._internal.model.surnames import SURNAMES
 from generator._internal.privacy.detectors.normalise import normalise
 from generator._internal.system.lazy_regex import lazy_regex
 
 # With the rare characters that names are written with: 䶮, 𬱖.
 _HAN = "\u3400-\u4dbf\u4e00-\u9fff\U00020000-\U000323af"
-SURNAMES = (
-    "王李张刘陈杨黄赵吴周徐孙马朱胡郭何高林罗郑梁谢宋唐许韩冯邓曹彭曾肖田董袁潘于蒋蔡余杜叶程苏魏吕丁"
-    "任沈姚卢姜崔钟谭陆汪范金石廖贾夏韦付方白邹孟熊秦邱江尹薛闫段雷侯龙史陶黎贺顾毛郝龚邵万钱严覃武戴"
-    "莫孔向汤冉牟简游柏殷滕傅鲁郎詹屈祝柳翁蒲穆柯阮卓邢池盛焦巫甘敖左庞华康温骆阳欧倪葛岳齐颜庄梅童舒"
-    "樊凌霍章关裴申翟纪辛管祁鲍宁娄俞褚卫尤施窦奚昌苗凤廉岑乐皮卞伍元卜萧湛米贝臧伏谈茅蓝闵席季麻强危"
-    "虞昝缪解宗宣贲郁单杭洪诸吉钮嵇滑荣荀羊於惠甄曲封芮羿储靳汲邴糜松乌巴弓牧隗宓蓬仰秋仲伊宫仇栾暴戎"
-    "景束幸司韶郜蓟薄印宿怀鄂索咸籍赖蔺屠蒙乔阴胥苍闻莘贡劳逄姬扶堵宰郦雍璩桑桂濮牛寿扈燕冀郏浦尚晏柴"
-    "瞿阎慕连茹习宦艾鱼古易慎戈暨衡耿匡寇阙殴殳沃蔚越夔隆巩厍聂晁勾融冷訾阚毋沙乜鞠丰巢蒯荆竺逯盖益桓"
-    "佟占苟楚闾佘符仝仉迟沐"
-)
 _COMPOUND = "欧阳|司马|上官|诸葛|东方|皇甫|尉迟|公孙|慕容|令狐|司徒|夏侯|长孙|端木|百里|呼延|南宫"
 _RARE_COMPOUND = "独孤|闻人|赫连|澹台|申屠|钟离|宇文|鲜于|司空|闾丘|亓官|拓跋|轩辕|东郭|西门|完颜|纳兰|耶律"
 COMPOUND_SURNAMES = frozenset(f"{_COMPOUND}|{_RARE_COMPOUND}".split("|"))

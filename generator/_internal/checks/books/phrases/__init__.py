@@ -1,1 +1,1 @@
-"""Reads sums and months out of what clerks wrote."""
+"""Reads sums, months and names out of what clerks wrote."""

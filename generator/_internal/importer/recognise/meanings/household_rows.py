@@ -14,7 +14,7 @@ from generator._internal.importer.recognise.columns.header_rows import HeadingLa
 from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.messages import _
 from generator._internal.model.item import TableSchema
-from generator._internal.privacy.detectors.person_names import SURNAMES
+from generator._internal.model.surnames import SURNAMES
 from generator._internal.system.lazy_regex import lazy_regex
 
 _COUNT = "[0-9一二两三四五六七八九十百]+"
