@@ -72,6 +72,7 @@ _DATA_MODULES = {
     "history/corrections/masked_corrections.py",
     "history/corrections/published_corrections.py",
     "model/site.py",
+    "model/surnames.py",
     "site/downloads/list_totals.py",
     "desk/accounts/passwords.py",
     "desk/submissions/merged_submissions.py",
