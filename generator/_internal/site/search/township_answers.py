@@ -67,6 +67,9 @@ def _entry(
         "asked": (asked[0].format(township=township.name), *asked[1:]),
         "sentence": sentence.format(township=township.name, names=names),
         "lines": [(line.title, "", line.note, f"../{line.url}") for line in villages if is_short],
-        "remarks": remarks,
+        "remarks": (
+            *remarks,
+            _("这里按各村交来的记录算；有的村的网页可能还没有跟着更新，那里才是已经公开的。"),
+        ),
         "source": _("{township}各村的账").format(township=township.name),
     }
