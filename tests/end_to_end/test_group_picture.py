@@ -40,7 +40,8 @@ PASS_ON = """async () => {
     const button = card.querySelector("button"), points = await cunwuPoints.shared(button);
     cunwuPicture({ ...points, address: "" });
     const picture = drawn.splice(0).map(one => one[0]).join("");
-    told.push([answer.remarks, [cunwuPoints.text(points), cunwuPoints.heard(button).join(""), picture]]);
+    told.push([answer.remarks, [cunwuPoints.text(points), cunwuPoints.heard(button).join("")]]);
+    told.push([answer.remarks.map((one, n) => n + 1 === answer.long ? "另有备注" : one), [picture]]);
     card.remove();
   }
   return told;
@@ -216,7 +217,9 @@ def test_the_desk_sends_the_same_text_and_picture_as_the_page(page: Page, addres
         assert 200 <= len(message.loudspeaker) <= 240 if item == "finance" else not message.loudspeaker
 
 
-def test_every_answer_s_caveats_reach_every_outlet_whole(page: Page, address: str, sample: Path):
+def test_every_caveat_reaches_every_outlet_whole_but_the_picture_points_to_long_notes(
+    page: Page, address: str, sample: Path
+):
     config = load_config(sample)
     (village,) = (one for one in walk_county(config).villages if one.slug == "qingshi")
     data = village_data(

@@ -61,6 +61,8 @@ class Answer(NamedTuple):
     note: str = ""
     # The one of ``remarks`` that says why a year is not compared with the one before.
     uncompared: str = ""
+    # The one of ``remarks`` that concerns a further sentence and not the main figure.
+    aside: str = ""
 
     @property
     def omissions(self) -> tuple[str, ...]:
@@ -68,10 +70,15 @@ class Answer(NamedTuple):
         return tuple(remark for remark in self.remarks if remark != self.shares)
 
     @property
+    def long_note(self) -> str:
+        """Return ``note`` if it is too long for a link or a picture, which point to it instead."""
+        return self.note if len(self.note) > _NOTE_LETTERS else ""
+
+    @property
     def beside_figure(self) -> tuple[str, ...]:
         """Return the omissions for a link that has the main figure and no sentence: without long notes."""
-        brief = self.note if len(self.note) <= _NOTE_LETTERS else _("有的行另有备注，请看原表。")
-        return tuple(brief if one == self.note else one for one in self.omissions)
+        brief = _("有的行另有备注，请看原表。")
+        return tuple(brief if one == self.long_note else one for one in self.omissions if one != self.aside)
 
     @property
     def in_short(self) -> str:

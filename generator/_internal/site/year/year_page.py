@@ -354,7 +354,7 @@ def _averages(
         debts is not None
         and debts.value is not None
         and debts.unit == YUAN
-        and set(debts.omissions) <= {debts.note, *ledger_goes_on(village_data, debts.end)}
+        and set(debts.omissions) <= {debts.note, debts.aside, *ledger_goes_on(village_data, debts.end)}
     ):
         figures.append((debts.heading, debts.value))
     for label, value in figures:

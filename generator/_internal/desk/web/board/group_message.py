@@ -74,6 +74,7 @@ def group_message(data: VillageData, resource: Resource, address: str) -> GroupM
         "linesTitle": lines_title,
         "lines": [{"label": label, "figure": figure} for label, figure in lines],
         "remarks": remarks,
+        "longNote": answer.long_note if answer else "",
         "source": source,
         "days": [{"when": when, "text": what} for when, what in days],
         "address": address,

@@ -1,12 +1,13 @@
 // Draws a page's points as the picture for a WeChat group: 750 × 1334, no type under 28 px. The desk uses it too.
 // No sentence, remark, label or day is ever cut, for its end may take back its beginning: the picture grows instead.
+// Long notes of single rows are only pointed to.
 (function () {
   "use strict";
   var WIDTH = 750, HEIGHT = 1334, EDGE = 40, ROOM = WIDTH - 2 * EDGE, LEAST = 28, FOOT = 220;
   var DEEP = "#0a4f3b", PALE = "#d3e9de", GOLD = "#ffd984", INK = "#1b2420", SOFT = "#4a544e", DUE = "#663c00";
   var TONES = { "in": ["#0a6243", "#e5f1ea"], out: ["#96360f", "#fcece1"] };
   // From roomy to tight; the first that fits is drawn. Type of the sentence, most lines, most days.
-  var PLANS = [[52, 6, 4], [44, 6, 4], [40, 5, 4], [36, 5, 4], [36, 3, 4], [34, 3, 3], [32, 3, 2], [30, 3, 1], [28, 2, 1], [28, 0, 1]];
+  var PLANS = [[52, 6, 4], [44, 6, 4], [40, 5, 4], [36, 5, 4], [36, 3, 4], [36, 3, 3], [36, 3, 2], [36, 3, 1]];
   // What no line ends within: a figure and its unit, a word, a character and the marks that close it.
   var PIECE = /[（「“(¥]*(?:[-−+]?\d(?:[\d,.:]*\d)?%?(?: ?[万亿]?[元户人年月日亩份笔])?(?: ?\d+ ?[月日]){0,2}|[A-Za-z'’]+|[\ud800-\udbff].|.)[，。、；：！？）」”,.;:)]*/g;
   var pen;
@@ -164,21 +165,42 @@
     })].concat(all.slice(0, most).map(row)));
   }
 
+  // Each statement of an answer begins a line, behind a dot. One within brackets or quotes does not count.
+  function statements(text, size) {
+    var all = text.match(/(?:「[^」]*」|（[^）]*）|[^。])+。*/g) || [];
+    if (all.length < 2) return paragraph(text, size, false, INK);
+    return stack(all.map(function (one, n) {
+      var words = paragraph(one.trim(), size, !n, INK, Infinity, ROOM - 28, EDGE + 28);
+      return block(words.height + 6, function (y) { fill(DEEP, EDGE, y + size * .69 - 5, 10, 10); words.paint(y); });
+    }));
+  }
+
+  function remarks(points) {
+    var words = stack((points.remarks || []).map(function (text) {
+      return paragraph(text === points.longNote ? _("有的行另有备注，请看原表。") : text, 30, false, DUE, Infinity, ROOM - 40, EDGE + 24);
+    }));
+    return words.height && block(words.height + 20, function (y) {
+      fill("#fdf5e0", EDGE, y, ROOM, words.height + 20);
+      fill("#d9a520", EDGE, y, 6, words.height + 20);
+      words.paint(y + 10);
+    });
+  }
+
   // Only a notice's text is cut before the lines and days have made way. Beside a figure it is left out.
   function body(points, room) {
     var GAP = 16, prose = !points.figure && points.text, parts, left;
     function lay(plan) {
       parts = [
-        stack((points.sentences || []).map(function (text) { return paragraph(text, plan[0], false, INK); })),
+        stack((points.sentences || []).map(function (text) { return statements(text, plan[0]); })),
         list(points.linesTitle, points.lines, plan[1], line),
-        stack((points.remarks || []).map(function (text) { return paragraph(text, LEAST, false, DUE); })),
+        remarks(points),
         list(_("从 {day}起，记住这几天", { day: points.today }), points.days, plan[2], day)
       ].filter(function (part) { return part && part.height; });
       left = room - stack(parts).height - GAP * (parts.length + 1);
       var wanted = prose ? Math.min(7 * 50, paragraph(prose, 36, false, INK, 99).height) + GAP : 0;
       return left >= wanted;
     }
-    if (!PLANS.some(lay) && left < 0) lay([LEAST, 0, 0]);
+    PLANS.some(lay);
     if (prose && left >= 50 + GAP) {
       var text = paragraph(prose, 44, false, INK, 99);
       if (text.height > left - GAP) text = paragraph(prose, 36, false, INK, Math.floor((left - GAP) / 50));

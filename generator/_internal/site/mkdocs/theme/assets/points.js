@@ -104,6 +104,7 @@
       points.sentences = all("[data-sentence]", card).concat(all("[data-result]", article)).map(words);
       points.told = points.sentences.concat(balanceOf(card));
       points.remarks = once(points.remarks.concat(all(".note", card).map(words)));
+      points.longNote = wordsIn(card, "[data-long]");
       points.source = wordsIn(card, ".src");
       points.linesTitle = own.title;
       points.lines = own.lines;
