@@ -120,7 +120,7 @@ def test_every_later_notice_is_linked_and_an_outage_has_its_start(county: SmallC
 
     text = text_of(county.site(), "notice/2026-10-05/")
 
-    assert "10月12日另有通知「紧急通知」，日子可能变了。这以后还有2份别的通知" in text
+    assert "10月12日另有通知「紧急通知」，日子可能变了。这是当时定的；改过没有，要看后来的2份通知" in text
     assert "告知" in text.partition("这以后的通知")[2]
     assert "停水通知（10 月 27 日起）" in [line.title for line in week_lines(county.book())]
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from datetime import date
 
@@ -14,7 +15,9 @@ from generator._internal.site.answers.village_answers import item_answers, resou
 from generator._internal.site.entitlement.calculator import calculator_of, current_standards
 from generator._internal.site.portal.township_page import township_pages
 from generator._internal.site.renderer import Renderer
+from generator._internal.site.search.answer_index import answers_file
 from generator._internal.site.village.category_rows import category_rows
+from generator._internal.site.village.home_page import week_lines
 from generator._internal.site.village.thing_links import item_things
 from generator._internal.site.village_data import VillageData
 from tests.support.pages.answers import PLAN, PROJECTS, answers, put, text_of
@@ -159,28 +162,77 @@ def test_a_lease_s_answer_names_the_arrears_of_the_one_before(county: SmallCount
 
 
 @pytest.mark.parametrize(
-    ("subject", "decision", "is_named"),
+    ("subject", "decision"),
     [
-        ("路灯不装了", "三组路灯暂缓。", True),
-        ("年中事项", "撤销 3 月 2 日会议的决定。", True),
-        ("三组安装路灯", "同意 20 盏。", True),
-        ("年中事项", "项目 2026-07 的预算定为 9000 元。", True),
-        ("保洁员工资", "调整为每月 900 元。", False),
-        ("五组安装路灯", "预算调整为 9000 元。", False),
-        ("五组路灯电费", "同意从村集体列支。", False),
+        ("调整水价", "每吨 3 元。"),
+        ("年中事项", "自来水不收钱了。"),
+        ("管网维护", "水费按表另算，每吨加五角。"),
+        ("年中事项", "撤销 3 月 2 日会议的决定。"),
+        ("年中事项", "项目 2026-07 的预算定为 9000 元。"),
     ],
 )
-def test_a_decision_names_the_later_meeting_that_may_have_changed_it(
-    county: SmallCounty, subject: str, decision: str, is_named: bool
+def test_a_decision_counts_all_later_meetings_and_names_the_most_alike_first(
+    county: SmallCounty, subject: str, decision: str
 ):
-    meeting(county, "2026-03-02", "三组安装路灯", "同意装 30 盏（项目 2026-07）。")
+    meeting(county, "2026-03-02", "自来水收费", "同意按每吨 2 元收（项目 2026-07）。")
+    meeting(county, "2026-04-09", "保洁员工资", "同意每月 900 元。")
     meeting(county, "2026-06-09", subject, decision)
+    meeting(county, "2026-09-09", "安装路灯", "同意装 30 盏。")
     book = county.book()
 
-    first, second = (resource_answers(book, one)[0].in_short for one in book.items["meeting"])
+    first, *_others, last = (resource_answers(book, one)[0].in_short for one in book.items["meeting"])
+    [card] = (one for one in json.loads(answers_file(book).content) if one["url"] == "meeting/2026-03-02/")
 
-    assert (f"2026 年 6 月 9 日「{subject}」" in first) == is_named
-    assert "可能变了" not in second
+    assert f"要看后来的 3 份会议记录。可能有关的：2026 年 6 月 9 日「{subject}」" in first
+    assert "后来" not in last
+    assert card["later"][0][3] == "meeting/2026-06-09/"
+
+
+def test_a_later_meeting_on_another_matter_is_counted_and_linked_but_not_named(county: SmallCounty):
+    meeting(county, "2026-03-02", "自来水收费", "同意按每吨 2 元收。")
+    meeting(county, "2026-09-09", "安装路灯", "同意装 30 盏。")
+    book, site = county.book(), county.site()
+
+    assert resource_answers(book, book.items["meeting"][0])[0].in_short.endswith("要看后来的 1 份会议记录。")
+    assert "安装路灯" in text_of(site, "meeting/2026-03-02/").partition("后来开的会")[2]
+    assert "可能变了" not in text_of(site, "meeting/")
+
+
+def test_a_notice_without_deadline_names_the_later_one_that_changed_it(county: SmallCounty):
+    notice = "标题: {}\n日期: '2026-{}'\n发布: 村委会\n正文: {}\n".format
+    county.put("notice/2026-06-01.yaml", notice("垃圾清运安排", "06-01", "垃圾车每周一、周四早上来收。"))
+    county.put("notice/2026-10-12.yaml", notice("告知", "10-12", "垃圾车改为每周三来收。"))
+    book = county.book()
+
+    assert (
+        "可能有关的：2026 年 10 月 12 日「告知」"
+        in resource_answers(book, book.items["notice"][0])[0].in_short
+    )
+
+
+def test_the_village_s_rules_count_a_meeting_and_a_notice_of_their_own_year(county: SmallCounty):
+    county.put(
+        "village_rules/2026.yaml", (ROOT / "content/qingxi/qingshi/village_rules/2026.yaml").read_bytes()
+    )
+    meeting(county, "2026-01-02", "安装路灯", "同意装 30 盏。")
+    meeting(county, "2026-10-09", "办酒席", "不限桌数。")
+    county.put("notice/2026-10-12.yaml", "标题: 告知\n日期: '2026-10-12'\n发布: 村委会\n正文: 请知悉。\n")
+
+    assert "后来的 1 份会议记录、1 份通知" in answers(county, "village_rules")["summary"].in_short
+
+
+@pytest.mark.parametrize(
+    ("posted", "text", "is_shown"),
+    [("10-12", "后天停水。", True), ("09-01", "10月22日体检。", True), ("09-01", "9月5日体检。", False)],
+)
+def test_a_notice_without_deadline_is_on_the_home_page_while_it_is_new_or_its_day_is_near(
+    county: SmallCounty, posted: str, text: str, is_shown: bool
+):
+    county.put(
+        f"notice/2026-{posted}.yaml", f"标题: 告知\n日期: '2026-{posted}'\n发布: 村委会\n正文: {text}\n"
+    )
+
+    assert ("告知" in [line.title for line in week_lines(county.book(date(2026, 10, 15)))]) == is_shown
 
 
 def test_a_term_of_office_that_has_run_out_is_said_to_have(county: SmallCounty):

@@ -53,7 +53,7 @@ from generator._internal.site.answers.remarks.earlier_tables import earlier_rows
 from generator._internal.site.answers.remarks.fewer_rows import unsaid_conditions, with_conditions
 from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
 from generator._internal.site.answers.remarks.in_force import shared_standing, standing_remarks
-from generator._internal.site.answers.remarks.later_meetings import meeting_remarks
+from generator._internal.site.answers.remarks.later_documents import later_remarks
 from generator._internal.site.answers.remarks.later_notices import deadline_remarks, lapse_of
 from generator._internal.site.answers.remarks.other_arrears import other_arrears, overpaid_rows
 from generator._internal.site.answers.remarks.other_claims import other_claims, tells_of_claims
@@ -158,7 +158,7 @@ class DeclaredAnswer:
         if sentence is None:
             return None
         sentence = self._with_due_days(sentence, first, rows)
-        of_year = []
+        of_year, aside = [], ""
         for further in rule.sentences[1:]:
             own = self._chosen(resource, further.rows)
             if (text := self._said(further, own)) is not None:
@@ -171,11 +171,8 @@ class DeclaredAnswer:
                 of_year += [own] if further.rows.is_over_year else []
         if any(tells_of_claims(resource, one) for one in rule.sentences):
             claims = other_claims(self._village, resource, rows if rule.each else None)
-            if not rule.lines or not rule.lines.is_outgoing:
-                self._remarks += [claims] if claims else []
-            elif claims:
-                # A remark would go wherever the village's own debt is shown, which it does not concern.
-                sentence = join_sentences(sentence, claims)
+            self._remarks += [claims] if claims else []
+            aside = claims if rule.lines and rule.lines.is_outgoing else ""
         figure = self._main_figure(rows) if rule.figure and rows.rows else None
         heading = self._filled(translate_term(rule.heading), rows, first.rows) if figure else None
         if heading and rule.figure == f"{{{self._average}}}":
@@ -203,10 +200,10 @@ class DeclaredAnswer:
         self._remarks += standing_remarks(self._village, resource, first, rows, sentence)
         self._remarks += other_arrears(self._village, resource, rule, rows)
         self._remarks += overpaid_rows(resource, rule, rows)
-        self._remarks += meeting_remarks(self._village, resource)
         self._remarks += other_events(self._village, resource)
         self._remarks += other_records(self._village, resource, rule)
         self._remarks += deadline_remarks(self._village, resource)
+        self._remarks += later_remarks(self._village, resource)
         if rule.remark:
             self._remarks.append(translate_term(rule.remark))
         item_url, ended = self._village.item_url(resource.item.name), self._ended(rows)
@@ -234,6 +231,7 @@ class DeclaredAnswer:
             may_name_persons=rule.lines is not None and self._may_name_persons(rule.lines),
             shares=self._shares,
             note=note,
+            aside=aside,
         )
 
     def _ended(self, rows: Rows) -> list[str]:

@@ -14,14 +14,17 @@ from generator._internal.site.answers.answer import Answer, AnswerLine
 from generator._internal.site.answers.event_answers import EVENTS
 from generator._internal.site.answers.named_persons import has_private_lines, lists_persons
 from generator._internal.site.answers.plain_answers import closed_remarks, withheld_answer
+from generator._internal.site.answers.remarks.later_documents import MOST_NAMED, later_documents
+from generator._internal.site.answers.remarks.later_notices import later_notices
 from generator._internal.site.answers.time_spans import source_of
 from generator._internal.site.answers.village_answers import village_answers
 from generator._internal.site.parts.charts import bar_percent
-from generator._internal.site.parts.number_text import YUAN, exact_figure, rounded_amount
+from generator._internal.site.parts.number_text import YUAN, day, exact_figure, rounded_amount
 from generator._internal.site.search.ledger_cells import ledger_cells
 from generator._internal.site.search.search_text import names_officials
 from generator._internal.site.search.village_search import compact, search_url, township_path
 from generator._internal.site.search.word_answers import ASKED_OF_HOUSEHOLDS, word_answers
+from generator._internal.site.village.home_page import resource_title
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.payment_pages import GUESTS
 
@@ -30,7 +33,7 @@ _GUIDE = "guide/"
 _KEYS = (
     *("end", "start", "flow", "stock", "standard", "year", "until", "money", "span", "url", "asked", "timed"),
     *("title", "private", "out", "lines", "heading", "figure", "sentence", "remarks", "uncompared", "source"),
-    "books",
+    *("books", "long", "later"),
 )
 
 
@@ -114,8 +117,10 @@ def _entry(village_data: VillageData, answer: Answer, until: date | None) -> dic
         "lines": [_cells(line, home, longest) for line in answer.lines],
         "out": answer.is_outgoing,
         "remarks": answer.remarks,
+        "long": next((at for at, one in enumerate(answer.remarks, 1) if one == answer.long_note), 0),
         "uncompared": answer.uncompared,
         "private": has_private_lines(answer),
+        "later": village_data.once(_later_lines).get(answer.url.partition("#")[0]),
     }
     if item.is_ledger and answer.name in ("year", f"year@{village_data.now('year').start.year - 1}"):
         entry["books"] = ledger_cells(village_data, answer)
@@ -123,6 +128,25 @@ def _entry(village_data: VillageData, answer: Answer, until: date | None) -> dic
         figures = (rounded_amount(answer.value, answer.unit).strip(), exact_figure(answer.value, answer.unit))
         entry["figure"] = (*figures, answer.span)
     return {key: 1 if entry[key] is True else entry[key] for key in _KEYS if entry.get(key)}
+
+
+def _later_lines(village_data: VillageData) -> dict[str, list[tuple[str, str, str, str]]]:
+    """Return by a record's address the first documents that may have changed it, as lines."""
+    return {
+        village_data.resource_url(resource): [
+            (
+                resource_title(one),
+                "",
+                day(one.period.start),
+                village_data.resource_url(one).removeprefix(village_data.url),
+            )
+            for one in (*later_notices(village_data, resource), *later_documents(village_data, resource))[
+                :MOST_NAMED
+            ]
+        ]
+        for resource in village_data.checked_village.package.resources
+        if resource.item.is_document
+    }
 
 
 def _time_of(item: DisclosureItem, answer: Answer) -> tuple[bool, bool]:

@@ -24,13 +24,14 @@ from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 from generator._internal.site.answers.ledger_answers import entity_sentence
 from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
-from generator._internal.site.answers.remarks.later_meetings import meeting_notes
+from generator._internal.site.answers.remarks.later_documents import later_notes
 from generator._internal.site.answers.remarks.later_notices import (
     NOTICE,
     deadline_of,
     is_meeting,
     is_outage,
     later_notices,
+    named_days,
     notice_title,
     notices_since,
     outage_start,
@@ -347,7 +348,7 @@ def obligation_line(village_data: VillageData, obligation: Obligation) -> ListLi
     if obligation.resource is not None:
         title = resource_title(obligation.resource)
         times = sum(not entry.is_update for entry in village_data.corrections.of(obligation.resource.path))
-        notes = (*meeting_notes(village_data, obligation.resource), note_of(obligation, times))
+        notes = (*later_notes(village_data, obligation.resource), note_of(obligation, times))
         return ListLink(
             title,
             " · ".join(filter(None, notes)),
@@ -444,10 +445,12 @@ def _days(village_data: VillageData) -> tuple[HomeDay, ...]:
     reminders = sorted(_reminders(village_data), key=lambda pair: (pair[1].line.day, pair[1].line.title))
     leading = [(one, (*_later_days(village_data, one, reminder), reminder)) for one, reminder in reminders]
     listed = {entry.line.url for _resource, entries in leading for entry in entries}
+    shown = set(listed)
     for resource, entries in leading:
         news = [
             one for one in _new_notices(village_data, resource, entries[-1]) if one.line.url not in listed
         ]
+        shown.update(one.line.url for one in news)
         for entry in (*entries, *news):
             key = (entry.line.day, entry.line.title)
             line = days.setdefault(key, entry).line
@@ -457,7 +460,25 @@ def _days(village_data: VillageData) -> tuple[HomeDay, ...]:
                 line = replace(line, url=village_data.item_url(item))
             last = max(filter(None, (line.last, entry.line.last)), default=None)
             days[key] = entry._replace(line=replace(line, last=last))
+    for entry in _current_notices(village_data):
+        if entry.line.url not in shown:
+            days.setdefault((entry.line.day, entry.line.title), entry)
     return tuple(days.values())
+
+
+def _current_notices(village_data: VillageData) -> Iterator[HomeDay]:
+    """Yield the notices that are new or name a coming day, the newest first."""
+    for notice in reversed(village_data.items.get(NOTICE, ())):
+        posted = notice.period.start
+        if notice.path not in village_data.tables or not village_data.has_come(posted):
+            continue
+        deadline, days = deadline_of(village_data, notice), named_days(notice)
+        # A deadline that has passed ends the news, but not a later day of the text.
+        lasts = [min(posted + _NOTICE_BEFORE, deadline or date.max)]
+        lasts += (one for one in days if _is_current(village_data, "on", one))
+        if not village_data.is_past(last := max(lasts)):
+            title = _with_caution(village_data, notice, notice_title(notice))
+            yield _without_day(village_data, notice, title, last)
 
 
 def _in_view(village_data: VillageData, days: Sequence[HomeDay]) -> int:
@@ -473,13 +494,13 @@ def _new_notices(village_data: VillageData, resource: Resource, reminder: HomeDa
     for notice in notices_since(village_data, resource):
         posted = notice.period.start
         if village_data.has_come(posted) and not village_data.is_past(posted + _NOTICE_BEFORE):
-            yield _without_day(village_data, notice, notice_title(notice), reminder)
+            yield _without_day(village_data, notice, notice_title(notice), reminder.line.last)
 
 
-def _without_day(village_data: VillageData, notice: Resource, title: str, reminder: HomeDay) -> HomeDay:
-    """Return a notice that stands beside a reminder. Its own date is no day to remember or to pass on."""
+def _without_day(village_data: VillageData, notice: Resource, title: str, last: date | None) -> HomeDay:
+    """Return a notice that is shown until ``last``. Its own date is no day to remember or to pass on."""
     posted, url = notice.period.start, village_data.resource_url(notice)
-    line = ListLink(title, _("另有通知"), None, url, posted, reminder.line.last)
+    line = ListLink(title, _("另有通知"), None, url, posted, last)
     return HomeDay(line, _("{day}的通知").format(day=_near_day(village_data, posted)), has_day=False)
 
 
@@ -488,7 +509,7 @@ def _later_days(village_data: VillageData, resource: Resource, reminder: HomeDay
         due, last = deadline_of(village_data, later), reminder.line.last
         title = _with_caution(village_data, later, notice_title(later))
         if due is None:
-            yield _without_day(village_data, later, title, reminder)
+            yield _without_day(village_data, later, title, last)
         else:
             when, url = _when("until", _near_day(village_data, due), later), village_data.resource_url(later)
             yield HomeDay(ListLink(title, when, None, url, due, last and max(due, last)), when)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from datetime import date, timedelta
 from typing import NamedTuple
 
@@ -112,13 +113,13 @@ def later_notices(village_data: VillageData, resource: Resource) -> list[Resourc
     ]
 
 
-def other_notices(village_data: VillageData, resource: Resource) -> list[Resource]:
-    """Return the notices on other subjects that were issued between a notice and its deadline."""
-    if (deadline := deadline_of(village_data, resource)) is None:
-        return []
-    named = {one.path for one in later_notices(village_data, resource)}
-    notices = _since(village_data, resource)
-    return [one.resource for one in notices if one.posted <= deadline and one.resource.path not in named]
+def named_days(resource: Resource) -> list[date]:
+    """Return the days that a notice's text names in the half year after it was issued."""
+    posted, days = resource.period.start, []
+    for month, number in days_in(document_text(resource)):
+        with suppress(ValueError):
+            days.append(date(posted.year + ((month, number) < (posted.month, posted.day)), month, number))
+    return sorted(one for one in days if one - posted <= 2 * _AHEAD)
 
 
 def _since(village_data: VillageData, resource: Resource) -> list[_Notice]:
@@ -154,7 +155,7 @@ def _concerns_record(notice: _Notice, resource: Resource) -> bool:
 
 
 def deadline_remarks(village_data: VillageData, resource: Resource) -> Iterator[str]:
-    """Yield a remark that names all ``later_notices``; until a deadline, one that counts the others."""
+    """Yield a remark that names all ``later_notices``."""
     later = [
         {"day": day(one.period.start), "title": notice_title(one)}
         for one in later_notices(village_data, resource)
@@ -164,8 +165,6 @@ def deadline_remarks(village_data: VillageData, resource: Resource) -> Iterator[
     elif later:
         named = _("、").join(_("{day}「{title}」").format(**one) for one in later)
         yield _("后来另有通知，日子可能变了：{notices}。").format(notices=named)
-    if (others := other_notices(village_data, resource)) and not lapse_of(village_data, resource):
-        yield _("这以后还有 {count} 份别的通知，请一起看。").format(count=len(others))
 
 
 def notice_title(resource: Resource) -> str:

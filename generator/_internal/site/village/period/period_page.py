@@ -24,8 +24,8 @@ from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import Table
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.page_answers import card_of
-from generator._internal.site.answers.remarks.later_meetings import later_meetings
-from generator._internal.site.answers.remarks.later_notices import later_notices, other_notices
+from generator._internal.site.answers.remarks.later_documents import MEETING, later_documents
+from generator._internal.site.answers.remarks.later_notices import NOTICE, later_notices
 from generator._internal.site.answers.time_spans import begun
 from generator._internal.site.answers.village_answers import lead_answer
 from generator._internal.site.downloads.data_package import ResourceFiles, download_link
@@ -71,6 +71,7 @@ _MAX_UNFOLDED, _MAX_UNFOLDED_WITH_RECEIPTS = 3, 8
 _LAYOUTS: dict[tuple[int, tuple[str, ...], str, bool], tuple[TableSchema, TableLayout]] = {}
 # More columns of money do not fit on a phone.
 _MOST_ENTITIES = 3
+_MOST_LATER = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -260,10 +261,8 @@ def period_view(
         corrected=period_corrections(village_data, resource.path),
         groups=list_groups(table, keys) if table is not None and is_rows else None,
         things=things_named(village_data, resource),
-        later_notices=_dated_links(
-            village_data, (*later_notices(village_data, resource), *other_notices(village_data, resource))
-        ),
-        later_meetings=_dated_links(village_data, later_meetings(village_data, resource)),
+        later_notices=_later_links(village_data, resource, NOTICE),
+        later_meetings=_later_links(village_data, resource, MEETING),
         bill=bill,
         reconciled=_reconciled(village_data, resource),
         reconciled_note=_reconciled_note(village_data, resource),
@@ -272,11 +271,19 @@ def period_view(
     )
 
 
-def _dated_links(village_data: VillageData, documents: Sequence[Resource]) -> tuple[ListLink, ...]:
-    return tuple(
+def _later_links(village_data: VillageData, resource: Resource, item: str) -> tuple[ListLink, ...]:
+    """Return links to the first later documents of an item, and to its page for the rest."""
+    found = (*later_notices(village_data, resource), *later_documents(village_data, resource))
+    later = [one for one in found if one.item.name == item]
+    links = [
         ListLink(resource_title(one), day(one.period.start), None, village_data.resource_url(one))
-        for one in documents
-    )
+        for one in later[:_MOST_LATER]
+    ]
+    if rest := later[_MOST_LATER:]:
+        links.append(
+            ListLink(_("还有 {count} 项").format(count=len(rest)), "", None, village_data.item_url(item))
+        )
+    return tuple(links)
 
 
 def period_answer(

@@ -29,6 +29,7 @@ self.cunwuCards = function (words, say, make) {
       }
       if (line[3]) icon("right", row).href = "../" + line[3];
     });
+    return rows;
   }
 
   // The markup of parts.answer, with two buttons more: listening and sharing read either.
@@ -52,7 +53,12 @@ self.cunwuCards = function (words, say, make) {
     make("a", "btn", buttons, words.table).href = "../" + found.url;
     if (found.title) make("h3", "", body, found.title);
     if (found.lines) linesOf(found.lines, found.out, body);
-    (found.remarks || []).forEach(function (remark) { make("p", "note", body, remark); });
+    (found.remarks || []).forEach(function (remark, n) {
+      var note = make("p", "note", body, remark);
+      if (n + 1 === found.long) note.dataset.long = "";
+    });
+    // Links, and no part of what is passed on.
+    if (found.later) linesOf(found.later, false, body).querySelectorAll("li").forEach(function (item) { delete item.dataset.line; });
     return card;
   }
 

@@ -1,0 +1,160 @@
+"""Lists the meetings and notices that follow a decision or a notice: nothing shows that it still holds."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterator
+from datetime import date
+from math import fsum, log, sqrt
+from typing import NamedTuple
+
+from generator._internal.checks.elections.quorum import SHORT_VOTES
+from generator._internal.messages import _, ngettext
+from generator._internal.model.resource import Resource
+from generator._internal.site.answers.named_persons import names_somebody
+from generator._internal.site.answers.remarks.later_notices import (
+    NOTICE,
+    days_in,
+    document_text,
+    later_notices,
+    notice_title,
+    notices_since,
+)
+from generator._internal.site.parts.number_text import day, join_sentences
+from generator._internal.site.village_data import VillageData
+
+MEETING = "meeting"
+MOST_NAMED = 2
+# Likeness runs from 0 to 1. It decides what is named, never what is counted or linked.
+_ALIKE = 0.1
+# As if there were this many more documents: among two or three, every shared word would seem common.
+_UNSEEN = 10
+_CITED = re.compile(r"(?:项目|合同) ?([A-Z]*\d+-\d+)")
+_YEAR_DAYS = 365
+
+
+class _Wording(NamedTuple):
+    """A document's ``pieces`` of text with their weights, the numbers that it cites, the days it names."""
+
+    pieces: dict[str, float]
+    cited: set[str]
+    days: set[tuple[int, int]]
+
+
+def later_documents(village_data: VillageData, resource: Resource) -> list[Resource]:
+    """Return all meetings and notices since a notice or a vote, the most alike in wording first.
+
+    The ``later_notices`` on a notice's own subject are left out: they have a remark of their own.
+    """
+    return [one for _likeness, one in village_data.once(_by_likeness, resource)]
+
+
+def later_notes(village_data: VillageData, resource: Resource) -> list[str]:
+    """Return the words that stand below a decision's title in a list, if it may not hold."""
+    alike = _alike(village_data, resource) if _is_voted(resource) else ()
+    notes = [_("后来又开过会，决定可能变了")] if any(one.item.name == MEETING for one in alike) else []
+    if resource.path in village_data.tables and any(one.code in SHORT_VOTES for one in resource.findings):
+        notes.insert(0, _("有表决的人数或票数不够"))
+    return notes
+
+
+def later_remarks(village_data: VillageData, resource: Resource) -> Iterator[str]:
+    """Yield a remark that counts the ``later_documents`` and names those that are alike."""
+    if not (later := later_documents(village_data, resource)):
+        return
+    meetings = sum(one.item.name == MEETING for one in later)
+    notices = len(later) - meetings
+    counts = (
+        ngettext("{count} 份会议记录", meetings).format(count=meetings) if meetings else "",
+        ngettext("{count} 份通知", notices).format(count=notices) if notices else "",
+    )
+    count = _("这是当时定的；改过没有，要看后来的 {records}。").format(
+        records=_("、").join(filter(None, counts))
+    )
+    names = dict.fromkeys(_name(village_data, one) for one in _alike(village_data, resource)[:MOST_NAMED])
+    yield (
+        join_sentences(count, _("可能有关的：{names}。").format(names=_("、").join(names)))
+        if names
+        else count
+    )
+
+
+def _alike(village_data: VillageData, resource: Resource) -> list[Resource]:
+    return [one for likeness, one in village_data.once(_by_likeness, resource) if likeness >= _ALIKE]
+
+
+def _name(village_data: VillageData, document: Resource) -> str:
+    title = notice_title(document) if document.path in village_data.tables else ""
+    when = day(document.period.start)
+    return (
+        _("{day}「{title}」").format(day=when, title=title) if title and not names_somebody(title) else when
+    )
+
+
+def _is_voted(resource: Resource) -> bool:
+    item = resource.item
+    return item.layout != "election" and any(part.name_of("yes") for part in item.parts.values())
+
+
+def _decided_on(resource: Resource) -> date:
+    """Return a document's own day; one that is filed under a year may be of any day in it."""
+    cells = resource.table.values.get(resource.item.schema.name_of("date") or "", ())
+    own = cells if resource.period.start < resource.period.end else ()
+    return next((cell for cell in own if isinstance(cell, date)), resource.period.start)
+
+
+def _by_likeness(village_data: VillageData, resource: Resource) -> list[tuple[float, Resource]]:
+    if resource.path not in village_data.tables or not (resource.item.name == NOTICE or _is_voted(resource)):
+        return []
+    decided = _decided_on(resource)
+    later = {one.path: one for one in _documents(village_data) if one.period.start > decided}
+    later |= {one.path: one for one in notices_since(village_data, resource)}
+    for named in later_notices(village_data, resource):
+        del later[named.path]
+    found = [(_likeness(village_data, resource, one), one) for one in later.values()]
+    return sorted(found, key=lambda pair: (pair[0], pair[1].period.start), reverse=True)
+
+
+def _likeness(village_data: VillageData, resource: Resource, later: Resource) -> float:
+    """Return 1 if ``later`` cites the day, project or contract of ``resource``; else their words' cosine."""
+    own, other = village_data.once(_wording, resource), village_data.once(_wording, later)
+    held = resource.period.start
+    is_dated = held == resource.period.end and (later.period.start - held).days < _YEAR_DAYS
+    if own.cited & other.cited or (is_dated and (held.month, held.day) in other.days):
+        return 1
+    return fsum(own.pieces[piece] * other.pieces[piece] for piece in own.pieces.keys() & other.pieces.keys())
+
+
+def _wording(village_data: VillageData, document: Resource) -> _Wording:
+    text, counts = _text(village_data, document), village_data.once(_counts)
+    total = len(_documents(village_data)) + _UNSEEN
+    weights = {piece: sqrt(len(piece)) * log(total / (counts[piece] or 1)) for piece in _pieces(text)}
+    length = sqrt(fsum(weight**2 for weight in weights.values()))
+    pieces = {piece: weight / length for piece, weight in weights.items()}
+    return _Wording(pieces, set(_CITED.findall(text)), days_in(text))
+
+
+def _documents(village_data: VillageData) -> list[Resource]:
+    return [one for name in (MEETING, NOTICE) for one in village_data.items.get(name, ())]
+
+
+def _counts(village_data: VillageData) -> Counter[str]:
+    """Return how many meetings and notices have each piece: the more, the less it tells."""
+    return Counter(piece for one in _documents(village_data) for piece in _pieces(_text(village_data, one)))
+
+
+def _text(village_data: VillageData, document: Resource) -> str:
+    """Return a document's title, body and articles; nothing unless it is public."""
+    if document.path not in village_data.tables:
+        return ""
+    texts = [document_text(document)]
+    for part in document.parts.values():
+        texts += part.texts.get(part.schema.name_of("text") or "", ())
+    # Nearly every decision begins with 同意.
+    return " ".join(texts).replace(village_data.village.name, " ").replace("同意", " ")
+
+
+def _pieces(text: str) -> set[str]:
+    """Return the characters of a text and their pairs, without figures and marks."""
+    return set(filter(str.isalpha, (*text, *map(str.__add__, text, text[1:]))))
