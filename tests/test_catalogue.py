@@ -50,6 +50,7 @@ _DATA_MODULES = {
     "site/year/ledger_words.py",
     "site/year/passing_money.py",
     "site/answers/remarks/later_notices.py",
+    "site/answers/remarks/later_documents.py",
     "site/answers/remarks/in_force.py",
     "site/answers/remarks/fewer_rows.py",
     "site/answers/remainders.py",

@@ -78,9 +78,10 @@ def test_a_last_day_is_reported_from_two_weeks_before_it(county: SmallCounty):
     county.put("notice/2026-09-01.yaml", NOTICE)
 
     told = {day: home_view(county.book(date(2026, 9, day)), digest="").week for day in range(1, 31)}
-    seen = [day for day, lines in told.items() if any(line.title == "修渠报名" for line in lines)]
+    notes = {day: line.note for day, lines in told.items() for line in lines if line.title == "修渠报名"}
 
-    assert seen == list(range(6, 21))
+    assert [day for day, note in notes.items() if note == "另有通知"] == list(range(1, 6))
+    assert [day for day, note in notes.items() if "截止" in note] == list(range(6, 21))
 
 
 def test_the_largest_expense_of_the_newest_month_is_reported(books):
