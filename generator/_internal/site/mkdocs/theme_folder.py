@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from mkdocs.theme import Theme
 
 PACKAGE_THEME = Path(__file__).parent / "theme"
-# Loaded by search pages only: the script, its table of traditional characters, and what answers a question.
+# Loaded by search pages only: the script, its table of traditional characters, and what finds the hits.
 SEARCH_SCRIPTS = (
     "assets/search.js",
     "assets/traditional.js",
@@ -25,6 +25,7 @@ SEARCH_SCRIPTS = (
     "assets/ranking.js",
     "assets/cards.js",
     "assets/totals.js",
+    "assets/county.js",
 )
 # Loaded by the first script on a tap of 听 or 发到群里. It names them, so no page has to.
 _FIRST_SCRIPT = "assets/cunwu.js"

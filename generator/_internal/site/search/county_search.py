@@ -54,7 +54,7 @@ def county_search_page(
         url,
         label=description,
         how=_("村名可以打汉字，也可以打拼音或者拼音首字母，例如 qsc；也可以打要找的事，例如 道路硬化。"),
-        words=search_words() | _punctuality_messages() | (_paged_messages() if names else {}),
+        words=search_words() | _county_messages() | (_paged_messages() if names else {}),
         meant=config.everyday_words,
         townships=[
             (township.folder, titles[township.folder])
@@ -69,9 +69,12 @@ def county_search_page(
     return Page(url, _("搜索"), description, content, section=url)
 
 
-def _punctuality_messages() -> dict[str, str]:
-    """Return the words that lead to the townships' pages on late and corrected records, and their link."""
+def _county_messages() -> dict[str, str]:
+    """Return the messages of county.js, and the words that lead to the townships' pages on late records."""
     return {
+        "none": _("没有找到「{query}」。可以少打几个字再试。"),
+        "colon": _("："),
+        "county": _("在全县 {count} 个乡镇的标题里找（约 {size} kB）"),
         "lateWords": _("按时、逾期、迟公开、迟交、迟了、没公开、更正、改过"),
         "late": _("哪个村没有按时公开，哪个村改过数？"),
         "lateUrl": f"../{township_figures_url('{folder}')}#{PUNCTUALITY}",

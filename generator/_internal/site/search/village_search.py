@@ -96,14 +96,11 @@ def search_words() -> dict[str, str]:
     """Return the search script's messages; the script fills in the braces."""
     return {
         "count": _("共 {count} 条"),
-        "none": _("没有找到「{query}」。可以少打几个字再试。"),
         "reading": _("正在读取…"),
         "going": _("，还在找…"),
         "failed": _("网络不通，没有读全，稍后再试。"),
         "more": _("再显示 {count} 条"),
-        "colon": _("："),
         "day": _("{month}月{day}日"),
-        "county": _("在全县 {count} 个乡镇的标题里找（约 {size} kB）"),
     }
 
 
