@@ -210,6 +210,15 @@ def test_a_notice_without_deadline_names_the_later_one_that_changed_it(county: S
     )
 
 
+def test_a_list_marks_the_decision_that_a_notice_may_have_changed(county: SmallCounty):
+    meeting(county, "2026-03-02", "自来水收费", "同意按每吨 2 元收。")
+    county.put(
+        "notice/2026-06-01.yaml", "标题: 告知\n日期: '2026-06-01'\n发布: 村委会\n正文: 自来水每吨 3 元。\n"
+    )
+
+    assert "后来另有通知，可能有改动" in text_of(county.site(), "meeting/")
+
+
 def test_the_village_s_rules_count_a_meeting_and_a_notice_of_their_own_year(county: SmallCounty):
     county.put(
         "village_rules/2026.yaml", (ROOT / "content/qingxi/qingshi/village_rules/2026.yaml").read_bytes()

@@ -51,9 +51,11 @@ def later_documents(village_data: VillageData, resource: Resource) -> list[Resou
 
 
 def later_notes(village_data: VillageData, resource: Resource) -> list[str]:
-    """Return the words that stand below a decision's title in a list, if it may not hold."""
-    alike = _alike(village_data, resource) if _is_voted(resource) else ()
-    notes = [_("后来又开过会，决定可能变了")] if any(one.item.name == MEETING for one in alike) else []
+    """Return the words that stand below a decision's or a notice's title in a list, if it may not hold."""
+    alike = {one.item.name for one in _alike(village_data, resource)}
+    notes = [_("后来又开过会，决定可能变了")] if MEETING in alike else []
+    if alike == {NOTICE}:
+        notes.append(_("后来另有通知，可能有改动"))
     if resource.path in village_data.tables and any(one.code in SHORT_VOTES for one in resource.findings):
         notes.insert(0, _("有表决的人数或票数不够"))
     return notes
