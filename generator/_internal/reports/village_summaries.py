@@ -85,8 +85,10 @@ class NewestBooks(NamedTuple):
     is_partial: bool = False
     # A later period is held back.
     is_outdated: bool = False
-    # The village's own pages have a remark on these tables.
+    # The village's own pages have a remark on these tables, other than on ``passing``.
     has_remarks: bool = False
+    # Side, kind and 元 of what only passed through all the village's books, such as a loan.
+    passing: Sequence[Sequence[str]] = ()
 
 
 class SummaryDetails(NamedTuple):

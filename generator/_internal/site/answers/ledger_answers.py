@@ -48,7 +48,13 @@ from generator._internal.site.answers.time_spans import (
 from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary
 from generator._internal.site.parts.number_text import YUAN, day, in_unit, join_sentences
 from generator._internal.site.village_data import VillageData
-from generator._internal.site.year.entry_remarks import SIDES, entry_remarks, moved_remarks, payment_remarks
+from generator._internal.site.year.entry_remarks import (
+    SIDES,
+    entry_remarks,
+    moved_remarks,
+    passing_remarks,
+    payment_remarks,
+)
 
 _LARGEST, _MOST_LINES = 5, 12
 _CASH = N_("现金")
@@ -273,6 +279,11 @@ def _period_wording(village_data: VillageData, resources: Sequence[Resource]) ->
     return _Wording(_Books(village_data, resources), base, when)
 
 
+def month_remarks(village_data: VillageData, resources: Sequence[Resource]) -> tuple[str, ...]:
+    """Return all that the page of a period says beside its income, expense and balance."""
+    return _period_wording(village_data, resources).flows("month", "").remarks
+
+
 def month_answer(village_data: VillageData, resources: Sequence[Resource]) -> Answer:
     """Return the answer that leads the ledgers of one period: their income and expense."""
     wording, period = _period_wording(village_data, resources), resources[-1].period
@@ -284,6 +295,8 @@ def month_answer(village_data: VillageData, resources: Sequence[Resource]) -> An
         # A total below zero is refunds; a difference from it is not what was spent more or less.
         if min(spent) >= 0 and (compared := change(*(number(one, YUAN) for one in spent))):
             texts.append(_("支出{change}。").format(change=compared.text))
+            earlier = passing_remarks(village_data, before, before[0].period.title, SIDES[1:])
+            month = month._replace(remarks=(*month.remarks, *earlier))
     return month._replace(sentence=_joined(*texts, wording.largest_sentence()))
 
 
@@ -401,9 +414,10 @@ def answers_of_year(village_data: VillageData, item: str, year: int) -> Iterator
     wording = _Wording(books, base, {0: _("今年"), 1: _("去年")}.get(age, title))
     lead = wording.flows("year", title)
     compared, remark = _against_last_year(books, item, is_whole=not held and end == counted[-1].period.end)
+    earlier = passing_before(village_data, _same_months(books, item)) if compared else ()
     yield lead._replace(
         sentence=_joined(lead.sentence, compared),
-        remarks=(*lead.remarks, *filter(None, [remark])),
+        remarks=(*lead.remarks, *earlier, *filter(None, [remark])),
         uncompared=remark,
     )
     yield from _sides(wording, title)
@@ -436,12 +450,26 @@ def ledgers_of_year(village_data: VillageData, item: str, year: int) -> tuple[li
     return counted, [resource for resource in resources if resource.is_held_back]
 
 
+def _same_months(books: _Books, item: str) -> list[Resource]:
+    """Return the published ledgers of the year before, as far as ``books`` have their months."""
+    counted, _held = ledgers_of_year(books.village, item, books.resources[-1].period.end.year - 1)
+    months = months_of(resource.period for resource in books.resources)
+    return [resource for resource in counted if months_of([resource.period]) <= months]
+
+
+def passing_before(village_data: VillageData, resources: Sequence[Resource]) -> tuple[str, ...]:
+    """Return what only passed through the ledgers of an earlier year with which a year is compared."""
+    months = months_text(months_of(one.period for one in resources))
+    span = _("{year} 年 {months}").format(year=resources[-1].period.end.year, months=months)
+    return passing_remarks(village_data, resources, span)
+
+
 def _against_last_year(books: _Books, item: str, *, is_whole: bool) -> tuple[str, str]:
     """Return the comparison with the same months of the year before, or a remark on why there is none."""
     year = books.resources[-1].period.end.year - 1
     counted, held = ledgers_of_year(books.village, item, year)
     months = months_of(resource.period for resource in books.resources)
-    same = [resource for resource in counted if months_of([resource.period]) <= months]
+    same = _same_months(books, item)
     has_all = months_of(one.period for one in same) == months and not months & months_of(
         r.period for r in held
     )
@@ -451,9 +479,8 @@ def _against_last_year(books: _Books, item: str, *, is_whole: bool) -> tuple[str
         if held or not counted or remarks_on(books.village, counted):
             return "", remark
         span = year_span(books.village, counted)
-        return "", _joined(
-            remark, _("{span}，{text}").format(span=span, text=_Books(books.village, counted).flows())
-        )
+        flows = _("{span}，{text}").format(span=span, text=_Books(books.village, counted).flows())
+        return "", _joined(remark, flows, *passing_remarks(books.village, counted))
     if not is_whole:
         return "", ""
     pairs = (

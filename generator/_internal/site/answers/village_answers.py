@@ -40,7 +40,7 @@ from generator._internal.site.answers.plain_answers import (
 from generator._internal.site.answers.remarks.in_force import not_yet_remark
 from generator._internal.site.answers.remarks.newer_ledger import ledger_goes_on, tells_a_balance
 from generator._internal.site.answers.remarks.other_records import is_overtaken, is_paid_yearly
-from generator._internal.site.answers.time_spans import begun, events_of, files_of, is_part
+from generator._internal.site.answers.time_spans import begun, events_of, files_of, is_part, series_of
 from generator._internal.site.guides.guide_answers import guide_answers
 from generator._internal.site.village.thing_finder import Thing
 from generator._internal.site.village_data import VillageData
@@ -76,8 +76,20 @@ def item_answers(village_data: VillageData, item_name: str) -> tuple[Answer, ...
 
 
 def item_lead(village_data: VillageData, item_name: str) -> Answer | None:
-    """Return the first of ``item_answers``."""
-    return next(iter(item_answers(village_data, item_name)), None)
+    """Return the first of ``item_answers``; that of one scheme names the others of its period."""
+    lead = next(iter(item_answers(village_data, item_name)), None)
+    first, *others = _current(village_data, item_name) or [None]
+    if (
+        lead is None
+        or first is None
+        or not first.item.schemes
+        or lead.url != village_data.resource_url(first)
+    ):
+        return lead
+    if not (names := [one.subject for one in others if one.period == first.period and not is_part(one)]):
+        return lead
+    remark = _("这一期另有{names}，没有算在里面。").format(names=_("、").join(names))
+    return lead._replace(remarks=(*lead.remarks, remark))
 
 
 def year_answers(village_data: VillageData, year: int) -> tuple[Answer, ...]:
@@ -263,13 +275,17 @@ def _events(village_data: VillageData, newest: Resource) -> Answer | None:
 
 
 def _with_later(village_data: VillageData, resource: Resource, answer: Answer) -> Answer:
-    """Return ``answer``, with a remark if a later record is held back or overdue, or the ledger newer."""
+    """Return ``answer``; a remark says if a later record is held, overdue or next year's, or the ledger newer."""
     for later in reversed(village_data.items[resource.item.name]):
         if later.period <= resource.period:
             break
         if later.is_held_back and (later.slug == resource.slug or not resource.item.schemes):
             remark = _("{title}待更正，这里是在它以前的情况。").format(title=later.title)
             return answer._replace(remarks=(remark, *answer.remarks))
+    newest = series_of(village_data, resource)[-1]
+    if resource.period.kind == "year" and newest.period > resource.period:
+        remark = _("另有更新的「{title}」，这里说的不是它。").format(title=newest.title)
+        return answer._replace(remarks=(remark, *answer.remarks))
     if resource.period != village_data.items[resource.item.name][-1].period:
         return answer
     if (overdue := village_data.once(_first_overdue, resource.item.name)) is not None:
@@ -347,11 +363,12 @@ def _earlier_yearly(village_data: VillageData, item_name: str, now: list[Answer]
 
 
 def _earlier_dividend(village_data: VillageData, item_name: str, now: Answer) -> Iterator[Answer]:
-    """Yield the leads of the plans of the year before that of ``now``."""
+    """Yield the leads of the plans of the year before that of ``now``, which each of them tells too."""
     for resource in village_data.items[item_name]:
         lead = lead_answer(village_data, resource) if resource.period.end.year == now.end.year - 1 else None
         if lead is not None and lead.asked[0] == now.asked[0]:
-            yield _dated(lead, resource.stem)
+            newer = _("后来另有一份方案：{answer}").format(answer=now.in_short)
+            yield _dated(lead._replace(remarks=(newer, *lead.remarks)), resource.stem)
 
 
 def _earlier_events(village_data: VillageData, item_name: str, now: list[Answer]) -> Iterator[Answer]:

@@ -17,7 +17,7 @@ from generator._internal.model.site import File, Page
 from generator._internal.model.table import ZERO
 from generator._internal.model.village import Township
 from generator._internal.reports.village_summaries import LateRecord, NewestBooks, VillageSummary
-from generator._internal.site.answers.remarks.caveats import remarks_on
+from generator._internal.site.answers.ledger_answers import month_remarks
 from generator._internal.site.answers.remarks.left_out_accounts import left_out_accounts
 from generator._internal.site.cached_parts import LazyPage, made_of
 from generator._internal.site.ledger_summary import by_period, covered_until
@@ -27,7 +27,7 @@ from generator._internal.site.renderer import Renderer
 from generator._internal.site.search.township_answers import township_answers_file
 from generator._internal.site.village.home_page import main_ledger_item
 from generator._internal.site.village_data import VillageData
-from generator._internal.site.year.entry_remarks import moved_remarks
+from generator._internal.site.year.entry_remarks import passing_sums, told_passing
 from generator._internal.site.year.ledger_charts import in_yuan, is_in_money
 
 _MOST_TOLD = 3
@@ -57,11 +57,9 @@ def newest_books(village_data: VillageData) -> list[NewestBooks]:
             is_partial = any(one.period == period and one.is_held_back for one in resources)
             is_outdated = any(one.period > period and one.is_held_back for one in resources)
             files = [one.resource for one in summaries if one.resource.period == period]
-            flags = (
-                is_partial,
-                is_outdated,
-                bool(remarks_on(village_data, files) or moved_remarks(village_data, files[0])),
-            )
+            passing = passing_sums(village_data, files)
+            remarks = set(month_remarks(village_data, files)).difference(told_passing(passing))
+            flags = (is_partial, is_outdated, bool(remarks), passing)
             for account in summary.accounts:
                 own = in_yuan(summary, [account])
                 figures = str(own.income), str(own.expense), str(own.closing)
@@ -159,11 +157,12 @@ def _card(village: VillageSummary) -> VillageCard:
     if not books:
         return VillageCard(village.name, url, note, lines=(_("还没有公开的账"),))
     return VillageCard(
-        village.name, url, note, rounded_amount(total_of(books, "closing")), tuple(_lines(books))
+        village.name, url, note, rounded_amount(total_of(books, "closing")), tuple(book_lines(books))
     )
 
 
-def _lines(books: Sequence[NewestBooks]) -> Iterator[str]:
+def book_lines(books: Sequence[NewestBooks]) -> Iterator[str]:
+    """Yield the sentences on a village's newest ledger."""
     period, until = Period.parse(books[0].period).title, max(entry.until for entry in books)
     yield _("到 {day}").format(day=day(date.fromisoformat(until))) if until else period
     if len(books) > 1:
@@ -180,3 +179,4 @@ def _lines(books: Sequence[NewestBooks]) -> Iterator[str]:
         yield _("后来的账待更正，这里是在它以前的情况。")
     income, expense = (rounded_amount(total_of(books, figure)) for figure in ("income", "expense"))
     yield _("{period}收入 {income}，支出 {expense}").format(period=period, income=income, expense=expense)
+    yield from told_passing(books[0].passing)

@@ -9,13 +9,12 @@ from typing import NamedTuple
 from generator._internal.messages import _
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.plain_answers import ROWS
-from generator._internal.site.answers.remarks.caveats import partial_periods
 from generator._internal.site.answers.time_spans import DEBTS
 from generator._internal.site.answers.village_answers import item_answers
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import rounded_amount
 from generator._internal.site.village_data import VillageData
-from generator._internal.site.year.ledger_charts import BalanceLine, FlowChart, balance_line, flow_chart
+from generator._internal.site.year.ledger_charts import BalanceLine, FlowChart, balance_line, recent_flows
 
 # The items whose questions are offered as examples, as far as the village has answers to them.
 # No list of persons: the home page must be the same for whoever rebuilds it without the lists.
@@ -45,7 +44,7 @@ def home_money(village_data: VillageData, ledger: str | None) -> HomeMoney | Non
     return HomeMoney(
         balance=answers["balance"],
         line=balance_line(summaries, village_data.checked_village.as_of),
-        flows=flow_chart(summaries, village_data.item_url(ledger), partial_periods(village_data, ledger)),
+        flows=recent_flows(village_data, ledger, summaries),
         largest=answers.get("largest"),
         debt=_debt(village_data),
     )

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator, Sequence
 from decimal import Decimal
+from itertools import groupby, product
+from operator import itemgetter
 from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.sides import categories_of
@@ -138,17 +140,35 @@ def _money_remarks(
 ) -> Iterator[str]:
     for side in SIDES:
         if own := [entry for entry in entries if entry.side == side]:
-            yield from _passing_remarks(own, is_income=side == SIDES[0])
+            yield from told_passing(_passing_sums(own))
             yield from _refund_remarks(village_data, resources, own, is_income=side == SIDES[0])
 
 
-def _passing_remarks(entries: Iterable[_Entry], *, is_income: bool) -> Iterator[str]:
-    sums = dict.fromkeys(KINDS, ZERO)
+def passing_remarks(
+    village_data: VillageData, resources: Sequence[Resource], span: str = "", sides: Sequence[str] = SIDES
+) -> tuple[str, ...]:
+    """Return the least that is said wherever the sums of ledgers are repeated; ``span`` names their time."""
+    remarks = told_passing(one for one in passing_sums(village_data, resources) if one[0] in sides)
+    return tuple(_("：").join(filter(None, (span, remark))) for remark in remarks)
+
+
+def passing_sums(village_data: VillageData, resources: Sequence[Resource]) -> list[tuple[str, str, str]]:
+    """Return side, kind and 元 of the money that only passed, as texts that are alike in every language."""
+    return _passing_sums(entry for one in resources for entry in village_data.once(_entries, one))
+
+
+def _passing_sums(entries: Iterable[_Entry]) -> list[tuple[str, str, str]]:
+    sums: dict[tuple[str, str], Decimal] = {}
     for entry in entries:
-        if entry.kind:
-            sums[entry.kind] += entry.amount
-    if parts := [f"{_(kind)} {number(value, YUAN).text}" for kind, value in sums.items() if value > 0]:
-        yield _(PASSING[not is_income]).format(parts=_("、").join(parts))
+        sums[entry.side, entry.kind] = sums.get((entry.side, entry.kind), ZERO) + entry.amount
+    return [(*key, str(sums[key])) for key in product(SIDES, KINDS) if sums.get(key, ZERO) > 0]
+
+
+def told_passing(sums: Iterable[Sequence[str]]) -> Iterator[str]:
+    """Yield a remark for each side of ``passing_sums``."""
+    for side, own in groupby(sums, itemgetter(0)):
+        parts = (f"{_(kind)} {number(Decimal(value), YUAN).text}" for _side, kind, value in own)
+        yield _(PASSING[SIDES.index(side)]).format(parts=_("、").join(parts))
 
 
 def _refund_remarks(

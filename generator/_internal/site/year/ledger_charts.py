@@ -15,8 +15,11 @@ from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.period import Period, month_name
 from generator._internal.model.table import ZERO
+from generator._internal.site.answers.remarks.caveats import partial_periods
 from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary, by_period, covered_until
 from generator._internal.site.parts.number_text import amount, day, rounded_amount
+from generator._internal.site.village_data import VillageData
+from generator._internal.site.year.entry_remarks import passing_remarks
 
 MOST_PERIODS = 12
 # In pixels: the longest column up and the longest down together, and the room for a label at each end.
@@ -199,6 +202,19 @@ def _change(difference: Decimal, since: str) -> str:
         return _("和 {day}一样多").format(day=since)
     wording = _("比 {day}多 {amount}") if difference > 0 else _("比 {day}少 {amount}")
     return wording.format(day=since, amount=rounded_amount(abs(difference)))
+
+
+def recent_flows(
+    village_data: VillageData, item: str, summaries: Sequence[LedgerSummary]
+) -> FlowChart | None:
+    """Return the columns of the newest periods, with what of their sums only passed through."""
+    flows = flow_chart(summaries, village_data.item_url(item), partial_periods(village_data, item))
+    if flows is None:
+        return None
+    drawn = {period for period, _summary in periods_of(summaries)}
+    ledgers = [one for one in village_data.items[item] if one.period in drawn]
+    remarks = passing_remarks(village_data, ledgers, _("图上各期合起来"))
+    return flows._replace(findings=(*flows.findings, *remarks))
 
 
 def flow_chart(

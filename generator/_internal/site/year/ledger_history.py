@@ -4,16 +4,15 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from generator._internal.site.answers.remarks.caveats import partial_periods
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.bill_parts import EntityPart, entity_parts
 from generator._internal.site.year.ledger_charts import (
     BalanceLine,
     FlowChart,
     balance_line,
-    flow_chart,
     is_in_money,
     periods_of,
+    recent_flows,
 )
 from generator._internal.site.year.ledger_year import bill_of
 
@@ -35,7 +34,7 @@ def ledger_history(village_data: VillageData, item: str) -> LedgerHistory | None
         return None
     summaries = [summary for _period, summary in periods_of(known) if summary is not None]
     line = balance_line(summaries, village_data.checked_village.as_of)
-    flows = flow_chart(summaries, village_data.item_url(item), partial_periods(village_data, item))
+    flows = recent_flows(village_data, item, summaries)
     if line is None and flows is None:
         return None
     return LedgerHistory(line, flows, entity_parts(summaries), bill_of(village_data, summaries[-1].resource))

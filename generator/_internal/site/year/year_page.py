@@ -13,7 +13,7 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.site import NavEntry, Page
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
-from generator._internal.site.answers.ledger_answers import negative_remarks, not_compared
+from generator._internal.site.answers.ledger_answers import negative_remarks, not_compared, passing_before
 from generator._internal.site.answers.remarks.caveats import can_compare, is_complete, partial_periods
 from generator._internal.site.answers.remarks.newer_ledger import ledger_goes_on
 from generator._internal.site.answers.time_spans import DEBTS, begun, months_of, months_text
@@ -311,6 +311,7 @@ def _last_year(village_data: VillageData, year: LedgerYear, years: Sequence[Ledg
         for number, value, own_tone in ((year.year - 1, then, "nil"), (year.year, now, tone)):
             label = _("{year} 年{side}").format(year=number, side=side)
             rows.append(BillRow(label, in_unit(amount(value), YUAN), share_of(value, longest), own_tone))
+    findings += passing_before(village_data, [summary.resource for summary in both[1]])
     return LastYear(tuple(findings), tuple(rows))
 
 

@@ -180,7 +180,7 @@
     var answers = cards.length ? heardOf(cards[0]).concat(cards.slice(1, HEARD_ANSWERS).map(function (card) {
       return all("[data-sentence], .note", card).map(words).join(" ");
     })) : [];
-    var told = [].concat(days, answers, all(".say", article).slice(0, HEARD_ANSWERS).map(words), all("[data-until]", article).map(words), texts);
+    var told = [].concat(days, answers, all(".say", article).slice(0, HEARD_ANSWERS).map(words), all("[data-until], [data-heard]", article).map(words), texts);
     var first = warnings().filter(function (warning) { return told.indexOf(warning) < 0; });
     return [wordsIn(article, "h1") || document.title].concat(once(first), told.length ? told : heardPlainly()).filter(Boolean);
   }
