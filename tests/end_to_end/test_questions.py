@@ -239,20 +239,29 @@ def test_a_total_takes_no_row_in_which_its_numeral_is_part_of_a_longer_number(
     assert other and f"共 {whole - other:,} 元" in offer
 
 
-def test_a_month_s_total_names_the_bill_of_that_month_that_was_booked_in_another(
+def test_a_total_names_the_bills_that_were_booked_at_another_time_than_they_name(
     village: Page, address: str, sample: Path
 ):
     def paid_late(route: Route) -> None:
-        route.fulfill(body=route.fetch().text().replace("村委会 5 月电费", "村委会 4 月电费"))
+        answers = route.fetch().json()
+        for page in (page for one in answers if "books" in one for page in one["books"]["pages"]):
+            if month := {"finance/2026-05/": "2026-04-01", "finance/2026-01/": "2025-12-01"}.get(page[0]):
+                page[5] = {str(row): [month, month] for row in range(99)}
+        route.fulfill(json=answers)
 
+    def card(question: str) -> str:
+        ask(page, question)
+        return page.locator("[data-answer]").inner_text()
+
+    january, april, may = (ledger_sum(sample, f"2026-0{month}", "支出", "电费") for month in (1, 4, 5))
     with village.context.new_page() as page:
-        page.route(re.compile(r"qingshi/search/\d+\.json"), paid_late)
+        page.route("**/qingshi/search/answers.json*", paid_late)
         page.goto(address + "qingshi/search/")
-        ask(page, "4月电费花了多少")
-        card = page.locator("[data-answer]").inner_text()
 
-    assert f"笔、{ledger_sum(sample, '2026-04', '支出', '电费')} 元" in card
-    assert f"另有 1 笔、{ledger_sum(sample, '2026-05', '支出', '村委会 5 月电费')} 元，不在内" in card
+        assert f"笔、{april} 元" in (said := card("4月电费花了多少")) and f"笔、{may} 元，不在内" in said
+        assert f"笔、{january} 元，不在内" in card("去年12月电费花了多少")
+        assert f"笔、{january} 元，不在内" in (said := card("去年电费花了多少")) and "按记账的日子" in said
+        assert f"笔、{january} 元的摘要写着别的年月" in card("今年电费花了多少")
 
 
 def test_no_total_is_told_while_a_part_of_the_index_is_missing(village: Page, address: str):

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 from generator._internal.site.answers.village_answers import item_lead, village_answers, year_answers
 from generator._internal.site.portal.township_page import book_lines, newest_books
+from generator._internal.site.search.ledger_cells import ledger_cells
 from generator._internal.site.village.poster_page import poster_view
-from tests.support.pages.answers import PLAN, answers, text_of
+from tests.support.pages.answers import PLAN, answers, put, text_of
 from tests.support.pages.drawing import VILLAGE, SmallCounty, ledger
 
 LOAN = "从摘要看，收入里有借款或还款 900 元，不一定是村里挣的。"
@@ -46,6 +49,8 @@ def test_a_comparison_tells_of_the_loan_in_the_time_before(county: SmallCounty):
     assert (
         f"2025年9月：{LOAN}".replace(" ", "") in text_of(county.site(), "year/").rpartition("和上一年比")[2]
     )
+
+    assert "收入里有借款" in text_of(county.site(), "year/").partition("钱从哪里来")[0]
 
     month(county, "2025-10", 600, "2,付电费,村集体,银行,水电费,,10,590")
 
@@ -88,3 +93,30 @@ def test_the_lead_on_one_list_names_the_other_lists_of_its_period(county: SmallC
     )
 
     assert "这一期另有高龄津贴，没有算在里面。" in item_lead(county.book(), "subsidy").omissions
+
+
+def test_search_is_told_which_rows_name_another_time_than_that_of_their_booking(county: SmallCounty):
+    labels = ("发放2025年度分红", "付十二月电费", "付1月电费", "付2026年报刊费", "付上月水费（项目 2025-01）")
+    rows = (f"2,{label},村集体,银行,其他支出,,1,{8 - at}" for at, label in enumerate(labels))
+    month(county, "2026-01", 9, *rows)
+    book, december = county.book(), ("2025-12-01", "2025-12-01")
+
+    [page] = ledger_cells(book, year_answers(book, 2026)[0])["pages"]
+
+    assert page[5] == {"1": ("2025-01-01", "2025-12-01"), "2": december, "5": december}
+
+
+def test_debts_name_the_loans_that_the_ledger_has_after_their_day(county: SmallCounty):
+    put(county, "debts/2026Q2", "Z1,村集体,应付款,商店,货款,10,0,0,10,,")
+    month(
+        county,
+        "2026-06",
+        0,
+        "2,收信用社贷款,村集体,银行,其他收入,50,,50",
+        "3,还贷款,村集体,银行,其他支出,,50,0",
+    )
+    month(county, "2026-07", 0, *BORROWED)
+
+    said = item_lead(county.book(date(2026, 8, 20)), "debts").in_short
+
+    assert "那以后的收入里有借款或还款 900 元" in said and "那以后的支出里有借款或还款 300 元" in said

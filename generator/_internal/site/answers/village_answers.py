@@ -38,9 +38,9 @@ from generator._internal.site.answers.plain_answers import (
     rows_answer,
 )
 from generator._internal.site.answers.remarks.in_force import not_yet_remark
-from generator._internal.site.answers.remarks.newer_ledger import ledger_goes_on, tells_a_balance
+from generator._internal.site.answers.remarks.newer_ledger import ledger_goes_on, loans_since, tells_a_balance
 from generator._internal.site.answers.remarks.other_records import is_overtaken, is_paid_yearly
-from generator._internal.site.answers.time_spans import begun, events_of, files_of, is_part, series_of
+from generator._internal.site.answers.time_spans import DEBTS, begun, events_of, files_of, is_part, series_of
 from generator._internal.site.guides.guide_answers import guide_answers
 from generator._internal.site.village.thing_finder import Thing
 from generator._internal.site.village_data import VillageData
@@ -275,7 +275,7 @@ def _events(village_data: VillageData, newest: Resource) -> Answer | None:
 
 
 def _with_later(village_data: VillageData, resource: Resource, answer: Answer) -> Answer:
-    """Return ``answer``; a remark says if a later record is held, overdue or next year's, or the ledger newer."""
+    """Return ``answer``, with a remark on a later record (held back, overdue, next year's) or ledger."""
     for later in reversed(village_data.items[resource.item.name]):
         if later.period <= resource.period:
             break
@@ -293,6 +293,7 @@ def _with_later(village_data: VillageData, resource: Resource, answer: Answer) -
         return answer._replace(remarks=(remark, *answer.remarks))
     newer = tuple(ledger_goes_on(village_data, resource.period.end))
     if newer and tells_a_balance(resource.item, answer.name):
+        newer += tuple(loans_since(village_data, resource.period.end) if resource.item.name == DEBTS else ())
         return answer._replace(remarks=(*newer, *answer.remarks))
     return answer
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from generator._internal.checks.books.phrases.named_months import months_named
+from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.messages import _
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
@@ -20,7 +22,8 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
     """Return the ledgers behind the answer on a ``year``; None if their lines do not begin alike.
 
     Each of ``pages`` has its address, the cell of its entity, the rows that are no income or spending, those
-    that may have been given back, and by row the kind of money that only passes, such as a loan.
+    that may have been given back, and by row the kind of money that only passes, such as a loan, and the
+    first and the last month that the summary names, if those are not the ledger's own.
     The page adds nothing up unless all its rows give ``fen``.
     ``gaps`` is the remark on months without a ledger, and ``short`` says that the year is not whole.
     ``others`` are the other years that have a ledger.
@@ -45,6 +48,7 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
                 sorted(skipped),
                 sorted(row for path, row in refunded if path == resource.path),
                 {str(row): _(kind) for (path, row), kind in kinds.items() if kind and path == resource.path},
+                {str(entry.row.index): named for entry in entries if (named := _other_months(entry))},
             )
         )
     years = {resource.period.end.year for resource in village_data.items[year.item]}
@@ -64,6 +68,15 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
     }
 
 
+def _other_months(entry: LedgerEntry) -> tuple[str, ...]:
+    """Return the first days of the first and last month that a summary names; none for its period or year."""
+    months, period = months_named(entry.summary, entry.day), entry.row.resource.period
+    if not months or period.start <= months[0] <= months[-1] <= period.end:
+        return ()
+    is_own_year = len(months) == _MONTHS and months[0].year == months[-1].year == period.end.year
+    return () if is_own_year else (months[0].isoformat(), months[-1].isoformat())
+
+
 def _total_words() -> dict[str, str]:
     """Return the messages with which the script tells a total of ledger rows."""
     return {
@@ -72,15 +85,17 @@ def _total_words() -> dict[str, str]:
             "{span}的账里，摘要里有{words}的{side}共 {count} 笔、{amount}；摘要里没有这样写的不在内。"
         ),
         "totalShort": _("{span}，{count} 笔，共 {amount}"),
-        "byBooking": _("按记账的日子算，不是按摘要里写的月份。"),
-        "bookedElsewhere": _("摘要写着所问的月份、记在同一年别的月的，另有 {count} 笔、{amount}，不在内。"),
+        "byBooking": _("按记账的日子算，不是按摘要里写的年月。"),
+        "bookedElsewhere": _("摘要写着所问的年月、记在别的时候的，另有 {count} 笔、{amount}，不在内。"),
+        "namesOther": _("其中 {count} 笔、{amount}的摘要写着别的年月，也算在里面。"),
         "otherSide": _("摘要里这样写的{side}另有 {count} 笔、{amount}，没有相抵。"),
         "mixed": _("其中 {count} 笔、{amount}的摘要像是并列写着几件事，整笔算在里面。"),
         "near": _("摘要里用相近的词写的{side}另有 {count} 笔、{amount}，不在内。"),
         "gross": _("这是收到的钱，没有减去成本，不是净赚的。"),
         "negative": _("其中 {count} 笔是负数（冲销或退回），已经减去。"),
         "refunded": _(
-            "其中 {count} 笔后来可能有冲销或退回；记在另一栏、别的月份，或者摘要不这样写的，没有减去。"
+            "其中 {count} 笔（共 {amount}）后来可能有冲销或退回；记在另一栏、别的月份，"
+            "或者摘要不这样写的，没有减去。"
         ),
         "refundedToo": _("别处如果还记着冲销或退回，没有减去。"),
         "passingIn": _(PASSING[0]),

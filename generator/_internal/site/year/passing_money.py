@@ -28,7 +28,7 @@ DEPOSIT, INVESTED = N_("定期存款"), N_("理财或投资")
 # The categories that say nothing of an entry, by whether it is an income.
 CATCH_ALL = {True: "其他收入", False: "其他支出"}
 _COLLECTED, _LAND, _BETWEEN_BOOKS, _RETURNED = N_("代收代付"), N_("征地补偿"), N_("村内互拨"), N_("退回的钱")
-_LOAN, _ADVANCE = N_("借款或还款"), N_("垫付或预支")
+LOAN, _ADVANCE = N_("借款或还款"), N_("垫付或预支")
 _ON_BEHALF = re.compile("代[收付发缴交管扣领]|暂[收存]|转[付发交]|过[账路]款")
 _BODY = "(?:村委会?|居委会|村集体|村?(?:股份)?(?:经济)?合作社|经联社|(?:集体)?经济组织)"
 # Money that is neither earned nor used up, by the words of an entry; the first that fits counts.
@@ -39,7 +39,7 @@ _PASSING = {
         ".*(?:(?<!民主)理财(?!小组|人员|员)|(?:[购买]|赎回).{0,8}(?:基金|国债|债券|股[票权份])|(?:基金|国债|债券)(?:到期|兑付|赎回)"
         "|[入参退]股|股[金本]|注资|信托|(?:对外|[长短]期|股权|收回.{0,12})投资|投资款|^投资$|[投出]资.{0,12}(?:公司|合作社|企业|厂))"
     ),
-    _LOAN: re.compile(
+    LOAN: re.compile(
         "借[款入给予出支]|[出拆]借|向.{1,12}借|暂借|贷款|(?<![返退])还[本贷款]|[归偿]还|本金|周转金|(?<![发投存])放[款贷]"
     ),
     _COLLECTED: re.compile(
@@ -72,7 +72,7 @@ _PURPOSE = re.compile("用[于来作]|[发付]")
 _WORK = ("干部报酬", "误工补贴", "会议学习", "利息")
 _UPKEEP = (*_WORK, "办公费", "水电费", "维修养护", "环境卫生", "发包收入", "租赁收入", "经营收入", "社会捐赠")
 _CONTRADICTING: dict[str, tuple[str, ...]] = {
-    **dict.fromkeys((DEPOSIT, INVESTED, _LOAN, _LAND), _UPKEEP),
+    **dict.fromkeys((DEPOSIT, INVESTED, LOAN, _LAND), _UPKEEP),
     **dict.fromkeys((_ADVANCE, _BETWEEN_BOOKS), ()),
 }
 _BACK = re.compile("退(?![耕休役伍职任林出])[回还]?")

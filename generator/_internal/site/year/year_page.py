@@ -165,20 +165,23 @@ def year_view(
     )
     debts, debts_remark = _debts(village_data, year, is_newest=year is years[0])
     households = village_data.village.households or 0
+    lead, last_year = _lead(village_data, year, span, item_title), _last_year(village_data, year, years)
+    # Where the lead compares, it keeps what is said of the year before.
+    before = (one for one in lead.remarks if one in last_year.findings and one != lead.uncompared)
     return YearView(
         title=title,
         span=span if is_over else _("{span}，这一年还没有过完").format(span=span),
         remarks=remarks,
         source=source + _("借来的、代收代付的钱，账上记了就算在里面。") + _("以万计的数是四舍五入的。"),
         links=links,
-        answer=_lead(village_data, year, span, item_title)._replace(lines=(), remarks=remarks),
+        answer=lead._replace(lines=(), remarks=(*remarks, *before)),
         sides=side_rows(year.summaries[-1], year.income, year.expense),
         equation=equation_of(village_data, year.summaries),
         parts=entity_parts(year.summaries),
         categories=tuple(_categories(village_data, year, listing)),
         large=_large(village_data, listing) if listing.payments else None,
         flows=flow_chart(year.summaries, item_url, partial_periods(village_data, year.item)),
-        last_year=_last_year(village_data, year, years),
+        last_year=last_year,
         households=households,
         comparison_url=comparison_url(village_data.village),
         averages=tuple(_averages(village_data, year, debts, households)) if households else (),

@@ -4,14 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from datetime import date
+from decimal import Decimal
 
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _
 from generator._internal.model.answer_rule import pieces_of
 from generator._internal.model.item import DisclosureItem
-from generator._internal.site.parts.number_text import day
+from generator._internal.site.answers.figures import number
+from generator._internal.site.parts.number_text import YUAN, day
 from generator._internal.site.village_data import VillageData
-from generator._internal.site.year.passing_money import entries_in
+from generator._internal.site.year.entry_remarks import SIDES, passing_sums
+from generator._internal.site.year.passing_money import LOAN, entries_in
 
 
 def tells_a_balance(item: DisclosureItem, answer_name: str) -> bool:
@@ -35,6 +38,16 @@ def ledger_goes_on(village_data: VillageData, end: date) -> Iterator[str]:
         wording = _("村里的账已经记到 {month}，{day}以后的收付没有算在这里。")
         month = _("{year} 年 {first} 月").format(year=last.year, first=last.month)
         yield wording.format(month=month, day=day(end))
+
+
+def loans_since(village_data: VillageData, end: date) -> Iterator[str]:
+    """Yield a remark on each side of the ledgers after ``end`` that has money borrowed, lent or paid back."""
+    ledgers = (one for own in village_data.items.values() for one in own if one.item.is_ledger)
+    for side, kind, value in passing_sums(village_data, [one for one in ledgers if one.period.start > end]):
+        if kind == LOAN:
+            yield _("从摘要看，那以后的{side}里有借款或还款 {amount}。").format(
+                side=_("收入") if side == SIDES[0] else _("支出"), amount=number(Decimal(value), YUAN).text
+            )
 
 
 def _last_booked(village_data: VillageData) -> date | None:

@@ -5,8 +5,8 @@ self.cunwuTotals = function (tables, say) {
   var SIDES = { 收入: INCOME, 卖: INCOME, 赚: INCOME, 支出: SPENDING, 付: SPENDING, 交: null, 发: null };
   // Without a verb only a kind of payment asks for a total: 复印多少钱 asks for a price.
   var PAYMENT = /(费|工资|工钱|报酬|利息|补贴|补助|收益)$/, synonyms = new Map(), words;
-  // A cut, marked by a line's end, that runs through a number.
-  var IN_NUMBER = /\d\.?\n\d|\d\n\.\d|[一二两三四五六七八九十百千万零〇]\n[十百千万零〇]|[十百千万零〇]\n[一二两三四五六七八九]/;
+  // A cut, marked by a line's end, that runs through a number or a post.
+  var IN_WORD = /\d\.?\n\d|\d\n\.\d|[一二两三四五六七八九十百千万零〇]\n[十百千万零〇]|[十百千万零〇]\n[一二两三四五六七八九]|(^|[^正、])副\n[书主组村]|第一\n书/;
 
   tables.synonyms.forEach(function (line) {
     var all = line.split(" "), kind = /^[-^*?]$/.test(all[0]) ? all.shift() : "";
@@ -50,7 +50,7 @@ self.cunwuTotals = function (tables, say) {
         if (own[2].indexOf(n) < 0) [INCOME, SPENDING].forEach(function (side) {
           var amount = / (-?[\d,.]+) 元$/.exec(cells[2 + side]), fen = amount ? Math.round(100 * amount[1].replace(/,/g, "")) : 0;
           sums[side] += fen;
-          if (fen) entries.push({ day: cells[0], label: cells[1], entity: cells[own[1]] || "", others: cells.slice(4), side: side, fen: fen, period: page.period, url: own[0] + "#r" + (n + 1), isRefunded: own[3].indexOf(n) >= 0, kind: own[4][n] });
+          if (fen) entries.push({ day: cells[0], label: cells[1], entity: cells[own[1]] || "", others: cells.slice(4), side: side, fen: fen, period: page.period, url: own[0] + "#r" + (n + 1), isRefunded: own[3].indexOf(n) >= 0, kind: own[4][n], named: own[5][n] });
         });
       });
     });
@@ -59,17 +59,17 @@ self.cunwuTotals = function (tables, say) {
 
   function wholeYear(year, pageAt) {
     if (!year.entries || !year.entries.length) year.entries = entriesOf(year.books, pageAt);
-    return { year: year, entries: year.entries, title: year.span || year.figure[2], remarks: year.books.gaps.concat(year.books.remarks) };
+    return { year: year, short: year.books.short, entries: year.entries, title: year.span || year.figure[2], remarks: year.books.gaps.concat(year.books.remarks) };
   }
 
   // The newest year, the year asked for, or months that are over and all published.
   function spanOf(time, years, pageAt, today) {
-    var year = years.find(function (one) { return !time || one.year === Number(time.start.slice(0, 4)); });
+    var year = years.find(function (one) { return !time || one.year === +time.start.slice(0, 4); });
     if (!year || time && time.months < 12 && (!time.months || time.end >= today)) return;
     var whole = wholeYear(year, pageAt), entries = whole.entries, starts = new Set(), months = 0;
     if (!entries.length) return;
     words = year.books.words;
-    if (!time) whole.others = years.filter(function (one) { return one !== year; }).map(function (one) { return wholeYear(one, pageAt); });
+    Object.assign(whole, { time: time, all: years.map(function (one) { return wholeYear(one, pageAt); }) });
     if (!time || time.months === 12) return whole;
     function isWithin(period) { return period.start >= time.start && period.end <= time.end; }
     year.books.pages.forEach(function (own) {
@@ -79,14 +79,13 @@ self.cunwuTotals = function (tables, say) {
       months += page.period.months;
     });
     if (months !== time.months) return;
-    var first = Number(time.start.slice(5, 7)), last = first + time.months - 1;
-    var title = say(last > first ? words.months : words.month, { year: year.year, first: first, last: last });
-    return { year: year, entries: entries.filter(function (entry) { return isWithin(entry.period); }), title: title, remarks: year.books.remarks, outside: entries.filter(function (entry) { return !isWithin(entry.period); }), first: first, last: last };
+    var title = say(months > 1 ? words.months : words.month, { year: year.year, first: +time.start.slice(5, 7), last: +time.end.slice(5, 7) });
+    return Object.assign(whole, { entries: entries.filter(function (entry) { return isWithin(entry.period); }), title: title, remarks: year.books.remarks, short: "" });
   }
 
-  // 一组 does not stand in 十一组, nor 3 号 in 13 号.
+  // 一组 does not stand in 十一组, nor 3 号 in 13 号, nor 书记 in 副书记.
   function standsIn(label, piece) {
-    function isCut(at) { return IN_NUMBER.test(label.slice(0, at) + "\n" + label.slice(at)); }
+    function isCut(at) { return IN_WORD.test(label.slice(0, at) + "\n" + label.slice(at)); }
     var at = label.indexOf(piece);
     while (at >= 0 && (isCut(at) || isCut(at + piece.length))) at = label.indexOf(piece, at + 1);
     return at >= 0;
@@ -133,22 +132,17 @@ self.cunwuTotals = function (tables, say) {
     var quoted = Array.from(new Set(pieces)).filter(isNeeded).map(function (piece) { return say(words.quoted, { word: piece }); }).join(words.and);
     function facts(entries, of) { return { span: (of || span).title, words: quoted, side: entries[0].side ? words.spending : words.income, count: entries.length, amount: yuan(entries) }; }
     function remark(wording, entries) { return entries.length ? [say(wording, facts(entries))] : []; }
-    // A question without a year may mean them all.
-    function otherYears() {
-      var untold = span.year.books.others, told = [];
-      span.others.forEach(function (other) {
-        var found = on(having(other.entries, pieces), side);
-        if (!found.length) return;
-        told.push(say(words.otherYear, facts(found, other)));
-        untold = untold.filter(function (year) { return year !== other.year.year; });
-      });
-      return told.concat(untold.length ? say(words.otherYears, { years: untold.join(words.and) }) : []);
-    }
-    // 付 4 月电费 may be booked in May.
-    function namesMonth(entry) {
-      return (entry.label.match(/\d+(?= ?月)/g) || []).some(function (month) { return month >= span.first && month <= span.last; });
-    }
-    function isNegative(entry) { return entry.fen < 0; }
+    // A question without a year may mean them all, and 付 12 月电费 may be booked in January.
+    var time = span.time || span.year, untold = span.year.books.others, years = [], elsewhere = [];
+    span.all.forEach(function (other) {
+      var found = on(having(other.entries, pieces), side).filter(function (entry) { return own.indexOf(entry) < 0; });
+      if (!found.length) return;
+      elsewhere = elsewhere.concat(found.filter(function (entry) { return entry.named && entry.named[0] <= time.end && entry.named[1] >= time.start; }));
+      years.push(say(words.otherYear, facts(found, other)));
+      untold = untold.filter(function (year) { return year !== other.year.year; });
+    });
+    function namesOther(entry) { return entry.named && (entry.named[0] < time.start || entry.named[1] > time.end); }
+    var negative = own.filter(function (entry) { return entry.fen < 0; });
     // 茶园和鱼塘承包费 is not all for the pond.
     function isMixed(entry) { return /、|[^参涉付][及和与][^时平]/.test(entry.label); }
     function isNear(entry) { return own.indexOf(entry) < 0 && subject.near.some(function (near) { return having([entry], near).length; }); }
@@ -161,14 +155,14 @@ self.cunwuTotals = function (tables, say) {
     var lines = own.slice(0, MOST_LINES).map(function (entry) { return [entry.label, yuan([entry]), entry.day + " " + entry.entity, entry.url]; });
     if (rest.length) lines.push([say(words.rest, facts(rest)), yuan(rest)]);
     return {
-      asked: [say(words.totalAsked, facts(own))], sentence: [say(words.total, facts(own)), span.outside ? "" : span.year.books.short, subject.verb === "赚" ? words.gross : ""].join(" ").trim(), span: say(words.totalShort, facts(own)),
+      asked: [say(words.totalAsked, facts(own))], sentence: [say(words.total, facts(own)), span.short, subject.verb === "赚" ? words.gross : ""].join(" ").trim(), span: say(words.totalShort, facts(own)),
       source: span.year.source, url: own[0].period === own[own.length - 1].period ? own[0].url : own[0].url.split("/")[0] + "/", lines: lines, out: side, "private": 1,
       remarks: [].concat(
         remark(words.near, on(span.entries, side).filter(isNear)),
         passing.length ? say(side ? words.passingOut : words.passingIn, { parts: passing.join(words.and) }) : [],
-        span.outside ? [words.byBooking].concat(remark(words.bookedElsewhere, on(having(span.outside, pieces), side).filter(namesMonth))) : [],
-        span.others ? otherYears() : [], remark(words.otherSide, on(all, 1 - side)), remark(words.mixed, own.filter(isMixed)), remark(words.negative, own.filter(isNegative)),
-        remark(own.some(isNegative) ? words.refundedToo : words.refunded, own.filter(function (entry) { return entry.isRefunded; })),
+        span.time ? [words.byBooking].concat(remark(words.bookedElsewhere, elsewhere)) : years.concat(untold.length ? say(words.otherYears, { years: untold.join(words.and) }) : []),
+        remark(words.namesOther, own.filter(namesOther)), remark(words.otherSide, on(all, 1 - side)), remark(words.mixed, own.filter(isMixed)), remark(words.negative, negative),
+        remark(negative.length ? words.refundedToo : words.refunded, own.filter(function (entry) { return entry.isRefunded; })),
         entities.length > 1 ? say(words.shares, { total: yuan(own), parts: entities.join(words.comma) }) : [], span.remarks
       )
     };
