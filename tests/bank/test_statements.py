@@ -505,6 +505,15 @@ def test_the_sheet_says_why_an_equal_amount_was_not_matched(tmp_path):
     assert [item.state for item in sheet.items] == ["有金额相同的一笔，但银行的对方不是账上写的那一个"] * 2
 
 
+def test_the_flags_say_why_an_equal_amount_was_not_matched(tmp_path):
+    village = Village(tmp_path, *ENTRIES, f"2026-01-14,{WORKS}")
+
+    village.bring(export(export_rows(OPENING, [*MOVES, ("2026-01-15", -48650, "")])))
+
+    found = (one for rule in (OnlyAtBank(), OnlyInLedger()) for one in rule.find(village.books()))
+    assert ["但银行的对方不是" in one.message for one in found if isinstance(one, Flag)] == [True, True]
+
+
 def test_a_statement_that_does_not_join_questions_the_mark_before_it_and_takes_it_away(village):
     village.bring(export(ROWS))
     february = export(export_rows(Decimal("4971337.60"), [("2026-02-25", 3, "结息")]))

@@ -10,6 +10,7 @@ from decimal import Decimal
 from generator._internal.bank.bank_change import bank_folder
 from generator._internal.bank.bank_files import statement_name
 from generator._internal.bank.bank_ledger import bank_ledger
+from generator._internal.bank.contradictions import contradiction
 from generator._internal.bank.lines import BankError, Line, LineKind, Statement
 from generator._internal.bank.marks import standing_marks
 from generator._internal.bank.reconcile import Outstanding, Reconciliation, reconciliations
@@ -92,6 +93,14 @@ def _is_overdue(books: Books, result: Reconciliation) -> bool:
 def _unmatched(result: Reconciliation, *, in_ledger: bool) -> list[Outstanding]:
     own = (item for item in result.outstanding if item.line.day >= result.month.start)
     return [item for item in own if not (item.later or item.is_settled) and bool(item.line.row) == in_ledger]
+
+
+def _said_of_equal(result: Reconciliation, line: Line) -> str:
+    """Return why an unmatched line of the other side is not ``line`` despite its amount, if there is one."""
+    equal = (x.line for x in _unmatched(result, in_ledger=not line.row) if x.line.amount == line.amount)
+    other = min(equal, key=lambda x: abs(x.day - line.day), default=None)
+    reason = contradiction((line, other)) if other else ""
+    return reason and _("有金额相同的一笔，但{reason}").format(reason=_(reason)) + _("。")
 
 
 def _statement_row(books: Books, statement: Statement, line: Line | None = None) -> FlaggedRow:
@@ -185,7 +194,7 @@ class OnlyAtBank(_BankFlag):
                     side=side_of(lines[0]),
                 )
                 said, is_likely = ("", False) if group is charges else _next_month(books, result, lines[0])
-                message += said
+                message += _said_of_equal(result, lines[0]) + said
                 message += _("对账时有过说明。") if all(item.explanation for item in group) else ""
                 rows = tuple(_statement_row(books, statements[line.account], line) for line in lines)
                 yield Flag(
@@ -238,6 +247,7 @@ class OnlyInLedger(_BankFlag):
                     amount=money(abs(line.amount)),
                     side=side_of(line),
                 )
+                message += _said_of_equal(result, line)
                 message += (
                     _("下个月的对账单里也没有。") if is_sure else _("下个月的对账单还没有交来，可能在那里。")
                 )

@@ -11,13 +11,21 @@ from itertools import pairwise
 
 from generator._internal.checks.books.decisions import DecisionState, decision_of
 from generator._internal.checks.books.netting import DEPOSIT
-from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
-from generator._internal.checks.books.wording import are_alike, pairs_of, plain, share_named
+from generator._internal.checks.books.wording import (
+    are_alike,
+    pairs_of,
+    places_of,
+    plain,
+    share_named,
+    subject_of,
+)
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.uncounted_meetings import undecided
+from generator._internal.flags.payments.held_money import repaid_advances
 from generator._internal.flags.payments.likeness import (
     NEIGHBOURS,
     PAY,
@@ -79,6 +87,9 @@ class SplitSpending(RedFlag):
         "相隔不过 3 天（摘要相近的，14 天）的，也算。"
         "提出以后，前后 14 天内同一收款方或同样摘要的小额支出都算进合计；"
         "{days} 天内其余没有算的，另外写明。"
+        "摘要相同、3 天内付给不同收款方的：三笔以上都在八成以上、有三种以上钱数，"
+        "那几天又没有别的同样摘要的，也算；"
+        "其余列为没有比对。收款方和摘要都不同的，查不出来。已经还清的借款不算。"
         "两笔相差不超过 1 元、像是重复报销的，两条规则都问。"
         "名称只差空格、括号、开头的地名或结尾的「店」「经营部」「公司」的，算同一个收款方；"
         "字号只差一个字的，当作不知道收款方。"
@@ -94,20 +105,30 @@ class SplitSpending(RedFlag):
     lower_line: Decimal = Decimal(5000)
     days: int = 45
 
-    def find(self, books: Books) -> Iterator[Flag]:
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such set of payments, unless it is part of a set under the other line."""
         is_set = "large_expense" in books.config.settings.thresholds
+        unsure: dict[Row, Decimal] = {}
         yield from without_covered(
             flag
             for line in ((self.large_expense,) if is_set else (self.lower_line, self.large_expense))
-            for flag in type(self)(**vars(self) | {"large_expense": line})._under_line(books)
+            for flag in type(self)(**vars(self) | {"large_expense": line})._under_line(books, unsure)
         )
+        reason = _(
+            "有的支出摘要相同、日子挨着，加起来超过限额，只是收款方不同；看不出是拆开付的，还是各付各的。"
+        )
+        yield from self.unproved(books, reason, list(unsure.items()))
 
-    def _under_line(self, books: Books) -> Iterator[Flag]:
+    def _under_line(self, books: Books, unsure: dict[Row, Decimal]) -> Iterator[Flag]:
+        """Yield the flags, and add to ``unsure`` what only different payees speak for."""
         least = self.large_expense * _COUNTS
         chains: list[list[LedgerEntry]] = []
         for entry in books.payments:
-            if least <= entry.amount and self._may_be_part(entry):
+            if (
+                least <= entry.amount
+                and self._may_be_part(entry)
+                and entry not in books.once(repaid_advances)
+            ):
                 latest = range(len(chains))[: -NEIGHBOURS - 1 : -1]
                 near = (at for at in latest if (entry.day - chains[at][-1].day).days <= self.days)
                 at = next((at for at in near if self._joins(books, chains[at], entry)), None)
@@ -120,6 +141,18 @@ class SplitSpending(RedFlag):
             if split := self._with_rest(books, entry, taken):
                 groups.append(split)
                 taken.update(split)
+        for group in self._among_payees(
+            books, [one for chain in chains for one in chain if one not in taken]
+        ):
+            # What households get is scattered, or the same for all.
+            words, amounts = subject_of(group[0].summary), {one.amount for one in group}
+            beside = (one for one in books.payments if abs((one.day - group[0].day).days) <= _AT_ONCE)
+            is_alone = sum(subject_of(one.summary) == words for one in beside) == len(group)
+            if is_alone and len(amounts) > 2 and min(amounts) >= self.large_expense * _JUST_UNDER:
+                groups.append(group)
+                taken.update(group)
+            else:
+                unsure |= {one.row: one.amount for one in group}
         for group in sorted(groups, key=lambda one: one[0].day):
             more = [
                 entry
@@ -131,6 +164,24 @@ class SplitSpending(RedFlag):
             ]
             taken.update(more)
             yield self._flag(books, sorted((*group, *more), key=in_order))
+
+    def _among_payees(self, books: Books, entries: Sequence[LedgerEntry]) -> Iterator[Sequence[LedgerEntry]]:
+        """Yield the splits among ``entries`` that have one subject, within days, and several payees."""
+        alike: dict[object, list[list[LedgerEntry]]] = {}
+        for entry in sorted(entries, key=in_order):
+            if (words := subject_of(entry.summary)) and entry not in books.once(household_payouts):
+                own = alike.setdefault((words, places_of(entry.summary)), [])
+                if not own or (entry.day - own[-1][0].day).days > _AT_ONCE:
+                    own.append([])
+                own[-1].append(entry)
+        for group in (group for own in alike.values() for group in own):
+            if (
+                any(same_payee(books, a, b) is False for a, b in pairwise(group))
+                and all(marked_apart(a.summary, b.summary) <= {"part", "day"} for a, b in pairwise(group))
+                and (total := total_of(group)) > self.large_expense
+                and self._is_split(books, group, total)
+            ):
+                yield group
 
     def _flag(self, books: Books, group: Sequence[LedgerEntry]) -> Flag:
         total, first, last = total_of(group), group[0].day, group[-1].day

@@ -24,7 +24,7 @@ from generator._internal.checks.books.stated_sums import LOAN
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike, are_apart, party_of, plain, subject_of
 from generator._internal.checks.figures import money
-from generator._internal.flags.payments.likeness import NEIGHBOURS, same_payee
+from generator._internal.flags.payments.likeness import NEIGHBOURS, names_payee, same_payee
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -47,6 +47,9 @@ _NOTED = lazy_regex(
     "(?:(?:此款)?[系属为]?(?:个人|临时)?[续再又]?借|[^,;。]*(?:[暂续出]借|借[支给]|预支))"
 )
 _AWAITED = lazy_regex(r"待\w{0,4}(?:归还|收回|扣回)")
+# Either side may have signed for a debt; money that is only drawn, for nothing named, is the payee's.
+_SIGNED_FOR = lazy_regex("[借欠][条据]")
+_DRAWN = lazy_regex("[支领取拿用](?:款|钱|现金?)$")
 _FORMER_YEARS = lazy_regex("[往历]年|以前年度")
 # The noun for a loan, and then a fee with no verb between: 借款担保费, not 借款交学费.
 _LOAN_AS_TOPIC = lazy_regex("(?<![暂预出挪])借款(?!.*(?:用于|[交缴付作给垫借支]|差旅))")
@@ -152,6 +155,7 @@ class OpenAdvance(RedFlag):
         "没有票据的，列为没有比对：只退回一部分就写着结清的，和再没有下文的预付货款。"
         "付出的往来款也算，此前收过对方这么多往来款、或者表里写着欠对方钱的除外。"
         "替人垫付的，和备注写着待归还、待收回的，也算借出；写明还的是更早的借款的，不算还这一笔。"
+        "备注写着借条、欠条的，摘要只说支款、领款就算借出，否则列为没有比对；哪里都没有这类字眼的借款，查不出来。"
         "冲销了的还款、利息和别的借款人还的钱，不算还。看不出还的是哪一笔的，几笔合在一起算，都列出。"
         "收款人不是同一个、写的人或事又不完全一样的还款（王某和李某也是两个人），先按金额减去，并列为没有比对。"
         "摘要写明这一笔是付利息、还款、报销或结算的，只凭字面就不当作预支；写着未还、月底归还或已还的，照样查。"
@@ -225,6 +229,11 @@ class OpenAdvance(RedFlag):
         fees = [e for e in books.payments if _is_advance(e.summary) and not _is_lent(e)]
         reason = _("有的支出写着借款，末尾却是一种费或税，没有当作借出的钱。")
         yield from self.unproved(books, reason, [(one.row, one.amount) for one in fees])
+        signed = (e for e in books.payments if _SIGNED_FOR.search(e.remark) and not _is_lent(e))
+        reason = _("有的支出备注里写着借条或欠条，看不出是谁欠谁，没有当作借出的钱。")
+        yield from self.unproved(
+            books, reason, [(e.row, e.amount) for e in signed if not _NO_ADVANCE.search(plain(e.summary))]
+        )
         reason = _("有的预付款没有附票据，账上也没有后续的付款，不知道东西到了没有。")
         yield from self.unproved(books, reason, [(one.row, one.amount) for one in _prepayments(books)])
 
@@ -305,6 +314,15 @@ def advances_of(books: Books) -> Sequence[Advance]:
     return found
 
 
+def repaid_advances(books: Books) -> dict[LedgerEntry, date]:
+    """Return the advances that came back whole in money, each with the day; ask through ``books.once``."""
+    return {
+        one.entry: one.last
+        for one in books.once(advances_of)
+        if one.left <= 0 and sum(back.amount for back in one.returns if back.is_income) >= one.entry.amount
+    }
+
+
 def _pays_back(books: Books, entry: LedgerEntry, held: dict[LedgerEntry, Decimal]) -> bool:
     """Return whether money on account goes to a creditor, or back to its payer; take that off ``held``."""
     own = [one for one in islice(reversed(held), _RECENT) if same_payee(books, one, entry) is not False]
@@ -346,7 +364,7 @@ def _returned(books: Books, entry: LedgerEntry, advances: Sequence[Advance]) -> 
         is_same = same_payee(books, taken, entry)
         party = (
             1
-            if is_same or _names(books, taken, entry) or _names(books, entry, taken)
+            if is_same or names_payee(books, entry.summary, taken) or names_payee(books, taken.summary, entry)
             else -(is_same is False)
         )
         is_strange = party < 1 and min(len(ours), len(theirs)) > 1 and set(ours).isdisjoint(theirs)
@@ -418,11 +436,6 @@ def _own_words(summary: str) -> str:
     return _LENDING.sub("", subject_of(summary))
 
 
-def _names(books: Books, entry: LedgerEntry, other: LedgerEntry) -> bool:
-    payee = party_of(parties_of(books, entry).payee)
-    return len(payee) > 1 and payee in plain(other.summary)
-
-
 def _prepayments(books: Books) -> Iterator[LedgerEntry]:
     """Yield what was paid ahead for goods or works, and has neither a receipt nor a later payment."""
     payments = books.payments
@@ -437,7 +450,9 @@ def _is_lent(entry: LedgerEntry) -> bool:
     """Return whether a payment's summary makes it an advance, or its remark does and the summary lets it."""
     if _is_advance(entry.summary) and not _is_fee_on_loan(entry.summary):
         return True
-    is_noted = bool(entry.remark) and _is_noted(entry.remark)
+    is_noted = bool(entry.remark) and (
+        _is_noted(entry.remark) or bool(_SIGNED_FOR.search(entry.remark) and _DRAWN.search(entry.summary))
+    )
     return is_noted and not _NO_ADVANCE.search(plain(entry.summary))
 
 

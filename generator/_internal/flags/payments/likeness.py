@@ -21,6 +21,8 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import (
     are_alike,
     are_apart,
+    party_of,
+    plain,
     share_named,
     subject_of,
 )
@@ -37,7 +39,7 @@ _MARK = lazy_regex(
     rf"|(?P<part>(?:{_NUMBER})[期批笔]|第(?:{_NUMBER})次|\d/\d|首[付期批笔次]|[定订]金|[预先]付|进度款|[尾余]款|付清|质保金)"
 )
 POST = lazy_regex(
-    "(?<![老任休])干部|两委|班子|书记|支书|主任|主席|委员(?!会)|会计|出纳|文书|报账员|组长|连长|工作人员"
+    "(?<![老任休])干部|两委|三职|班子|书记|支书|主任|主席|委员(?!会)|会计|出纳|文书|报账员|组长|连长|工作人员"
 )
 _BOUGHT = lazy_regex("[购买](?!电|服务)|设备|工程|安装")
 _DIGITS = str.maketrans("一二三四五六七八九", "123456789")
@@ -96,6 +98,12 @@ def same_payee(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool | 
         if groups.get(ours, ours) == groups.get(theirs, theirs):
             return True
     return None if found is Sameness.NEAR else False
+
+
+def names_payee(books: Books, text: str, entry: LedgerEntry) -> bool:
+    """Return whether ``text`` has the name of the known payee of ``entry``."""
+    payee = party_of(parties_of(books, entry).payee)
+    return len(payee) > 1 and payee in plain(text)
 
 
 def payee_groups(books: Books) -> dict[str, str]:

@@ -10,7 +10,9 @@ from decimal import Decimal
 from itertools import groupby
 from typing import NamedTuple
 
+from generator._internal.checks.books.named_party import is_firm
 from generator._internal.checks.books.negation import affirmed
+from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike
@@ -220,6 +222,7 @@ class NoReceipt(RedFlag):
         "这几笔已经因为没有会议决定而提出的，并在那一条里问。"
         "付的是什么、付给谁，只看摘要的字面（小额的也看备注），不另行核对："
         "写着保洁、手续费、分红、补偿、预支的也不算；写着慰问、奖励、救助的，和付给农户的一样。"
+        "这类支出的收款方记的是商店、公司的，照样算；其余不是小额的，列为没有比对。"
         "小额是指不超过 {least} 元的十倍。当月附了票据的不到两笔，或者不到三分之二的，只问超过 {large} 元的；"
         "这么大的支出里没有附的比附了的多，或者整月都没有附的，不问，也不列为没有比对。"
         "「最近」是指 60 天内，只有一笔的是 14 天内。"
@@ -228,7 +231,6 @@ class NoReceipt(RedFlag):
     innocent = N_("农户开不出发票；票据还没有扫描。")
     look_at = N_("记账凭证后面贴的是什么：发票、收据还是白条，有没有收款人签字。")
     needs = (LEDGER,)
-    reads_parties = False
 
     least: Decimal = Decimal(200)
     large: Decimal = Decimal(5000)
@@ -236,14 +238,20 @@ class NoReceipt(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for a month; its largest payment without a receipt comes first."""
         backed = books.once(_backed)
+        excused: list[tuple[Row, Decimal]] = []
         for period, entries in groupby(books.payments if backed else (), key=lambda e: e.row.resource.period):
             month = list(entries)
             having = [entry for entry in month if entry in backed]
-            lacking = [e for e in month if e not in backed and self._needs_one(e)] if having else []
+            bare = [e for e in month if e not in backed and self._needs_one(e)] if having else []
+            lacking = [e for e in bare if not self._is_to_households(books, e)]
             if len(having) < 2 * max(len(lacking) - 1, 1):
                 having, lacking = ([e for e in one if e.amount > self.large] for one in (having, lacking))
                 if not having or len(lacking) > len(having):
                     continue
+            else:
+                excused += (
+                    (e.row, e.amount) for e in bare if e.amount > 10 * self.least and e not in lacking
+                )
             if not lacking:
                 continue
             unbacked = [(entry.row, entry.amount) for entry in lacking]
@@ -270,13 +278,17 @@ class NoReceipt(RedFlag):
                     ),
                     subject=period.text,
                 )
+        reason = _("有的支出没有附票据，摘要写着农户、零工或慰问，是不是开不出发票，无法核对。")
+        yield from self.unproved(books, reason, excused)
 
     def _needs_one(self, entry: LedgerEntry) -> bool:
-        if entry.amount < self.least or entry.category in PAY or _NEEDS_NONE.search(entry.summary):
-            return False
+        return not (entry.amount < self.least or entry.category in PAY or _NEEDS_NONE.search(entry.summary))
+
+    def _is_to_households(self, books: Books, entry: LedgerEntry) -> bool:
         # A remark is believed only of a small sum.
         words = entry.summary + (entry.remark if entry.amount <= 10 * self.least else "")
-        return entry.amount > self.large or not _HAS_NO_INVOICE.search(words)
+        is_said = entry.amount <= self.large and _HAS_NO_INVOICE.search(words)
+        return bool(is_said) and not is_firm(parties_of(books, entry).payee)
 
 
 def has_period_receipts(books: Books, entry: LedgerEntry) -> bool:

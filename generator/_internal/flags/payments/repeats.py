@@ -10,11 +10,14 @@ from decimal import Decimal
 from functools import partial
 
 from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.phrases.references import reference_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike, are_apart, plain
 from generator._internal.checks.figures import money
 from generator._internal.flags.evidence.invoices import paid_in_parts
+from generator._internal.flags.payments.held_money import repaid_advances
+from generator._internal.flags.payments.in_parts import wholes_with_parts
 from generator._internal.flags.payments.likeness import (
     NEIGHBOURS,
     PAY,
@@ -23,12 +26,14 @@ from generator._internal.flags.payments.likeness import (
     is_running_cost,
     marked_apart,
     marks_of,
+    names_payee,
     overlap,
     same_payee,
     shared_characters,
     spelling_note,
     total_of,
 )
+from generator._internal.flags.payments.nearby import in_order
 from generator._internal.flags.payments.same_month import repeats_of
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
@@ -44,6 +49,8 @@ _SHARE_OF_JOB = lazy_regex("材料|人工|运[费输]|安装|机械")
 _BY_RATE = (*PAY, "福利慰问")
 # A series is regular from this many months on; an allowance per case is at most this many 元.
 _REGULAR_MONTHS, _MOST_PER_CASE = 4, 1000
+# Smaller amounts agree, or add up, by chance too often.
+_LEAST_STRIKING = 1000
 
 
 class PaidTwice(RedFlag):
@@ -122,8 +129,16 @@ class PaidAgain(RedFlag):
         "只有期次（第二期、尾款）或备注不同的，列为没有比对。月份、组别、职务只看摘要的字面；"
         "摘要写着工资、租金、利息、水电、保洁、清运、分期或还贷的，不在同一个月就算按月一笔。"
         "上面说不算的（比如组别不同），金额再零散也不算。后来退回不到一半的，仍按原来的金额比。"
-        "这类开支和报酬写明是同一个月的、每月的钱数又相同，不论隔多久都算；"
-        "钱数不同的，和别的月份也付这么多笔的，列为没有比对。"
+        "写的月份（季度、半年、全年）已经付过、每月的钱数又相同的，不论隔多久都算："
+        "摘要是同一件事，或者相近而收款方相同。"
+        "只有收款方相同或只是摘要相近的，按月的开支钱数不同的，和别的月份也付这么多笔的，列为没有比对。"
+        "收款方不同、却有一笔写着另一笔的收款方的，"
+        "照样算；{far_days} 天内摘要写着前一笔的日子和同一件事的，也算。"
+        "此外收款方不同或者隔得更久的同一件事，1000 元以上的列为没有比对；不知道收款方的整百元不列。"
+        "14 天内接连的两三笔，加起来正好是 {days} 天内同一件事的另一笔（1000 元以上）的，也算；"
+        "其中写着期次的、收款方不同的、整千元的（不知道收款方的，整百元的），列为没有比对。"
+        "拆得更碎或凑得不正好的，查不出来。"
+        "前一笔是已经还清的借款的，不算。"
         "金额不含第一笔。"
         "月份要带「月」字才认得。收款方是不是同一个，和同一天重复报销的规则一样看。"
         "至少四个月都有或者多于四笔的算按月一笔，其中同一个月多出一两笔的才问；小额慰问是指不超过 1000 元的。"
@@ -140,11 +155,13 @@ class PaidAgain(RedFlag):
     days: int = 120
     small_days: int = 45
     odd_days: int = 60
+    far_days: int = 300
     least: Decimal = Decimal(200)
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each payment that others repeat; the last of them comes first."""
         parts: dict[Row, Decimal] = {}
+        unsure: dict[Row, Decimal] = {}
         asked: set[LedgerEntry] = set()
         for equal in books.once(equal_payments):
             if equal[0].amount < self.least:
@@ -155,16 +172,25 @@ class PaidAgain(RedFlag):
             chains: dict[int, list[LedgerEntry]] = {}
             for at, later in enumerate(equal):
                 for before in range(at - 1, max(at - NEIGHBOURS, 0) - 1, -1):
-                    if (later.day - equal[before].day).days > days:
+                    earlier = equal[before]
+                    if (gap := (later.day - earlier.day).days) > self.far_days:
                         break
-                    if _resembles(books, equal[before], later, odd_days) and not _is_regular(
-                        equal, before, at
+                    if (
+                        (gap > days and not _is_same_purchase(earlier, later))
+                        or not _resembles(books, earlier, later, odd_days)
+                        or _is_regular(equal, before, at)
+                        or books.once(repaid_advances).get(earlier, date.max) <= later.day
                     ):
-                        if _is_next_part(equal[before], later):
-                            parts[later.row] = later.amount
-                            continue
+                        continue
+                    is_one = _may_be_one(books, earlier, later) or _is_passed_on(books, earlier, later)
+                    if not is_one or (gap > days and not _names_time_of(later, earlier)):
+                        unsure |= {later.row: later.amount} if _is_striking(books, earlier, later) else {}
+                    elif _is_next_part(earlier, later):
+                        parts[later.row] = later.amount
+                    else:
                         parts.pop(later.row, None)
-                        chains[at] = chains.pop(before, [equal[before]])
+                        unsure.pop(later.row, None)
+                        chains[at] = chains.pop(before, [earlier])
                         chains[at].append(later)
                         break
             for chain in (one[::-1] for one in chains.values()):
@@ -184,7 +210,37 @@ class PaidAgain(RedFlag):
             "有的支出和前一笔金额相同、摘要相近，只是写着不同的期次，或者备注写着不同的月份，无法核对。"
         )
         yield from self.unproved(books, reason, list(parts.items()))
-        yield from self._of_same_month(books, asked, parts)
+        reason = _("有的支出和前一笔金额相同、写的是同一件事，只是收款方不同或者隔得久，无法核对。")
+        yield from self.unproved(books, reason, [one for one in unsure.items() if one[0] not in parts])
+        yield from self._of_same_month(books, asked, parts | unsure)
+        yield from self._in_parts(books, asked)
+
+    def _in_parts(self, books: Books, asked: set[LedgerEntry]) -> Iterator[Flag | NotCompared]:
+        """Yield what is paid both whole and in parts, unless it is ``asked`` about."""
+        payments = [one for one in books.payments if one.category not in _BY_RATE and one not in asked]
+        unsure: list[tuple[Row, Decimal | None]] = []
+        for whole, parts in wholes_with_parts(books, payments, self.days):
+            amount, entries = whole.amount, sorted((whole, *parts), key=in_order, reverse=True)
+            if (
+                amount < _LEAST_STRIKING
+                or is_running_cost(whole)
+                or is_on_a_project(books, whole, 2 * amount)
+            ):
+                continue
+            is_known = all(same_payee(books, whole, one) for one in parts)
+            if amount % (1000 if is_known else 100) and all(
+                _may_be_one(books, whole, one) and "part" not in marks_of(whole.summary + one.summary)
+                for one in parts
+            ):
+                message = _(
+                    "{day} 付了 {amount} 元，{first} 起的 {count} 笔加起来正好也是这个数。"
+                    "按摘要和金额看可能是同一件事，不能肯定。"
+                ).format(day=whole.day, amount=money(amount), first=parts[0].day, count=len(parts))
+                yield self.flag([one.row for one in entries], amount, message, is_likely=True)
+            else:
+                unsure += [(whole.row, amount), *((one.row, None) for one in parts)]
+        reason = _("有的几笔支出加起来正好是摘要相近的另一笔，可能是分期付款或者碰巧，无法核对。")
+        yield from self.unproved(books, reason, unsure)
 
     def _of_same_month(
         self, books: Books, asked: set[LedgerEntry], parts: dict[Row, Decimal]
@@ -198,11 +254,14 @@ class PaidAgain(RedFlag):
         for later, earlier, amount, is_surplus in repeats_of(books, may_be_one):
             if later in asked or later.row in parts or amount < self.least:
                 continue
-            if is_surplus and "part" not in marked_apart(earlier.summary, later.summary):
+            first, last = earlier[0], earlier[-1]
+            if is_surplus and "part" not in marked_apart(last.summary, later.summary):
+                span = _("{first} 至 {last}").format(first=first.day, last=last.day)
                 message = _("{day} 付的钱里有 {amount} 元，摘要写的月份 {earlier} 已经付过。").format(
-                    day=later.day, amount=money(amount), earlier=earlier.day
+                    day=later.day, amount=money(amount), earlier=last.day if first.day == last.day else span
                 )
-                yield self.flag([later.row, earlier.row], amount, message, is_likely=True)
+                rows = [one.row for one in (later, *reversed(earlier))]
+                yield self.flag(rows, amount, message, is_likely=True, known_by=last.row)
             else:
                 unsure.append((later.row, amount))
         reason = _("有的支出写的月份以前付过，可能是补差、分次付或者付给另一个人，无法核对。")
@@ -252,9 +311,43 @@ def _may_be_one(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
     return not are_parts and same_payee(books, first, second) is not False
 
 
+def _is_passed_on(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
+    """Return whether of two payments to different payees just one names the other's."""
+    ours, theirs = (
+        names_payee(books, a.summary + a.remark, b) for a, b in ((first, second), (second, first))
+    )
+    return ours != theirs and same_payee(books, first, second) is False
+
+
+def _names_time_of(later: LedgerEntry, earlier: LedgerEntry) -> bool:
+    return any(time.holds(earlier.day, later.day) for time in reference_in(later.summary, later.day).times)
+
+
+def _is_same_purchase(first: LedgerEntry, second: LedgerEntry) -> bool:
+    """Return whether one subject has the whole of the other, and is nothing that is paid again and again."""
+    return (
+        first.category not in _BY_RATE
+        and overlap(first.summary, second.summary) == 1
+        and not is_running_cost(first)
+    )
+
+
+def _is_striking(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
+    """Return whether two equal payments are worth a look although their payees differ or much time passed."""
+    is_same = same_payee(books, first, second)
+    return (
+        second.amount >= _LEAST_STRIKING
+        and bool(second.amount % 100 or is_same is not None)
+        and _is_same_purchase(first, second)
+        and (is_same is False or _may_be_one(books, first, second))
+    )
+
+
 def is_in_series(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
     """Return whether two like payments belong to a regular series of that amount."""
-    if not _resembles(books, first, second, -1) or _is_next_part(first, second):
+    if not (_resembles(books, first, second, -1) and _may_be_one(books, first, second)) or _is_next_part(
+        first, second
+    ):
         return False
     places = books.once(_places)
     (equal, before), (other, at) = (places.get(one, ([], 0)) for one in (first, second))
@@ -276,7 +369,7 @@ def _differ_in(words: re.Pattern[str], first: LedgerEntry, second: LedgerEntry) 
 
 
 def _resembles(books: Books, first: LedgerEntry, second: LedgerEntry, odd_days: int) -> bool:
-    """Return whether only words for an instalment, or remarks, could tell two payments apart.
+    """Return whether only payees, words for an instalment, or remarks could tell two payments apart.
 
     Within ``odd_days`` the same odd amount is sign enough.
     """
@@ -305,10 +398,8 @@ def _resembles(books: Books, first: LedgerEntry, second: LedgerEntry, odd_days: 
         2 * bool(same_payee(books, first, second)),
     )
     is_odd = amount == earlier and amount % (10 if amount < 2000 else 50) != 0 and not is_by_rate
-    return (
-        (sum(signs) >= 3 or (is_odd and (second.day - first.day).days <= odd_days))
-        and _may_be_one(books, first, second)
-        and not (is_on_a_project(books, first, 2 * amount) and is_on_a_project(books, second, 2 * amount))
+    return (sum(signs) >= 3 or (is_odd and (second.day - first.day).days <= odd_days)) and not (
+        is_on_a_project(books, first, 2 * amount) and is_on_a_project(books, second, 2 * amount)
     )
 
 

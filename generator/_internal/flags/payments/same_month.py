@@ -1,4 +1,4 @@
-"""Finds running costs that are paid for a month which an earlier payment names too."""
+"""Finds costs that are paid for a month which an earlier payment names too."""
 
 from __future__ import annotations
 
@@ -11,69 +11,110 @@ from typing import NamedTuple
 from generator._internal.checks.books.phrases.named_months import months_named
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import are_apart
+from generator._internal.checks.books.wording import are_alike, are_apart, names_matter
 from generator._internal.flags.payments.likeness import (
     NEIGHBOURS,
     PAY,
     is_running_cost,
     marks_of,
     overlap,
+    same_payee,
 )
+from generator._internal.flags.payments.nearby import in_order
 from generator._internal.system.lazy_regex import lazy_regex
 
 _LATE = lazy_regex("补[发付交缴]")
+_PERIOD = lazy_regex("[月季年]")
+_YEAR = 12
+_Test = Callable[[LedgerEntry, LedgerEntry], bool]
 
 
 class Repeat(NamedTuple):
-    """``later`` pays ``amount`` 元 for months that ``earlier`` paid.
+    """``later`` pays ``amount`` 元 for months that the ``earlier`` ones paid.
 
-    It ``is_surplus`` if both pay as much a month, and the other months have fewer such payments.
+    It ``is_surplus`` if all pay as much a month for one cost, and the other months have fewer such payments.
     """
 
     later: LedgerEntry
-    earlier: LedgerEntry
+    earlier: Sequence[LedgerEntry]
     amount: Decimal
     is_surplus: bool
 
 
-def repeats_of(books: Books, may_be_one: Callable[[LedgerEntry, LedgerEntry], bool]) -> Iterator[Repeat]:
-    """Yield each payment for a month that was paid in an earlier one, however long ago."""
+def repeats_of(books: Books, may_be_one: _Test) -> Iterator[Repeat]:
+    """Yield each payment for a month that was paid before, however long ago."""
     named = {
         entry: months
         for entry in books.payments
-        if ("月" in entry.summary or "季" in entry.summary)
-        and (entry.category in PAY or is_running_cost(entry))
+        if _PERIOD.search(entry.summary)
         and "day" not in marks_of(entry.summary)
-        and (months := months_named(entry.summary, entry.day))
+        and (months := months_named(entry.summary.replace("全年", "本年"), entry.day))
     }
     by_month: dict[date, list[LedgerEntry]] = {}
     for entry, months in named.items():
         for month in months:
-            by_month.setdefault(month, []).append(entry)
+            if len(own := by_month.setdefault(month, [])) < 4 * NEIGHBOURS:
+                own.append(entry)
+    rates = {entry: entry.amount / len(months) for entry, months in named.items()}
 
     def is_as_much(first: LedgerEntry, second: LedgerEntry) -> bool:
-        return abs(first.amount / len(named[first]) - second.amount / len(named[second])) <= 1
+        # A year may only say in which year a payment falls.
+        spans = len(named[first]), len(named[second])
+        return abs(rates[first] - rates[second]) <= 1 and (first is second or min(spans) < _YEAR)
 
-    def like(entry: LedgerEntry, others: Sequence[LedgerEntry]) -> list[LedgerEntry]:
-        return [
-            one for one in others[: 4 * NEIGHBOURS] if _is_same_cost(one, entry) and may_be_one(one, entry)
-        ]
+    def is_same(first: LedgerEntry, second: LedgerEntry) -> bool:
+        return (
+            is_as_much(first, second)
+            and (
+                _is_same_cost(first, second)
+                or (are_alike(first.summary, second.summary) and bool(same_payee(books, first, second)))
+            )
+            and may_be_one(first, second)
+        )
+
+    def is_near(first: LedgerEntry, second: LedgerEntry) -> bool:
+        return (
+            is_as_much(first, second)
+            and not are_apart(first.summary, second.summary)
+            and (names_matter(first.summary, second.summary) or bool(same_payee(books, first, second)))
+        )
+
+    def is_other_sum(first: LedgerEntry, second: LedgerEntry) -> bool:
+        return (
+            max(len(named[first]), len(named[second])) < _YEAR
+            and _is_same_cost(first, second)
+            and all(one.category in PAY or is_running_cost(one) for one in (first, second))
+            and may_be_one(first, second)
+        )
+
+    def repeat(later: LedgerEntry, before: Sequence[LedgerEntry], test: _Test) -> Repeat | None:
+        paid = {
+            month: one for one in before if test(one, later) for month in named[one] if month in named[later]
+        }
+        if not paid:
+            return None
+        counts = {month: sum(test(one, later) for one in own) for month, own in by_month.items()}
+        usual = median_high([count for month, count in counts.items() if count and month not in paid] or [1])
+        amount = (rates[later] * len(paid)).quantize(Decimal("0.01"))
+        earlier = sorted(set(paid.values()), key=in_order)
+        return Repeat(later, earlier, amount, any(counts[month] > usual for month in paid))
 
     for later, months in named.items():
         start = later.day.replace(day=1)
-        before = (one for month in months for one in by_month[month][: 4 * NEIGHBOURS] if one.day < start)
-        if not (paid := like(later, list(before))):
+        before = [
+            one
+            for month in months
+            for one in by_month[month]
+            if one.day < start or (named[one] != months and in_order(one) < in_order(later))
+        ]
+        if not before:
             continue
-        same = [one for one in paid if is_as_much(one, later)]
-        twice = {month for one in same or paid for month in named[one]} & set(months)
-        counts = {
-            month: sum(is_as_much(one, later) for one in like(later, own)) for month, own in by_month.items()
-        }
-        usual = median_high([count for month, count in counts.items() if count and month not in twice] or [1])
-        amount = (later.amount * len(twice) / len(months)).quantize(Decimal("0.01"))
-        yield Repeat(
-            later, (same or paid)[-1], amount, bool(same) and any(counts[one] > usual for one in twice)
-        )
+        if found := repeat(later, before, is_same):
+            yield found
+        elif (found := repeat(later, before, is_other_sum)) or (
+            (found := repeat(later, before, is_near)) and found.is_surplus
+        ):
+            yield found._replace(is_surplus=False)
 
 
 def _is_same_cost(first: LedgerEntry, second: LedgerEntry) -> bool:

@@ -1,0 +1,55 @@
+"""Finds a sum that is paid once as a whole, and once in parts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from decimal import Decimal
+
+from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.books.wording import names_matter, subject_of
+from generator._internal.flags.payments.likeness import NEIGHBOURS, marked_apart
+
+_MOST_PARTS, _PARTS_WITHIN = 3, 14
+
+
+def wholes_with_parts(
+    books: Books, payments: Sequence[LedgerEntry], days: int
+) -> Iterator[tuple[LedgerEntry, list[LedgerEntry]]]:
+    """Yield each of ``payments`` with others on its matter, within ``days``, that add up to it.
+
+    The parts follow each other among those of one payee, or those whose subjects begin alike.
+    """
+    by_amount: dict[Decimal, list[LedgerEntry]] = {}
+    series: dict[str, list[LedgerEntry]] = {}
+    for entry in payments:
+        by_amount.setdefault(entry.amount, []).append(entry)
+        for key in dict.fromkeys(
+            filter(None, (parties_of(books, entry).payee, subject_of(entry.summary)[:2]))
+        ):
+            series.setdefault(key, []).append(entry)
+    taken: set[LedgerEntry] = set()
+    for parts, total in (run for own in series.values() for run in _runs(own)):
+        for whole in by_amount.get(total, ())[:NEIGHBOURS]:
+            if (
+                abs((parts[0].day - whole.day).days) <= days
+                and all(_is_part(one, whole) for one in parts)
+                and taken.isdisjoint((whole, *parts))
+            ):
+                taken.update((whole, *parts))
+                yield whole, parts
+
+
+def _runs(entries: list[LedgerEntry]) -> Iterator[tuple[list[LedgerEntry], Decimal]]:
+    for start, first in enumerate(entries[:-1]):
+        total = first.amount
+        for end in range(start + 1, min(start + _MOST_PARTS, len(entries))):
+            if (entries[end].day - first.day).days > _PARTS_WITHIN:
+                break
+            total += entries[end].amount
+            yield entries[start : end + 1], total
+
+
+def _is_part(part: LedgerEntry, whole: LedgerEntry) -> bool:
+    return names_matter(part.summary, whole.summary) and marked_apart(part.summary, whole.summary) <= {"part"}
