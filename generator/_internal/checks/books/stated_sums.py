@@ -30,6 +30,7 @@ _BOOKED_EARLIER = accomplished(
     rf"预[收交缴付]|一次性?[交付缴收]|提前|期初|[上去]年{WHEN}[^，；]{{0,6}}[收交缴入]"
 )
 _OUTSIDE_MONEY = affirmed(r"补助|奖补|财政|上级|专项|衔接|[县镇乡市省局]|捐")
+_CASH_GIFT = lazy_regex(r"[^及和与、，]*(?:款|(?<!五)金)[\d.,万元 ]*(?:[（(].*)?")
 _NOTES = ("备注", "说明", "用在哪里", "用途", "完成情况", "催收情况")
 
 
@@ -207,15 +208,18 @@ def _funds(item: str, column: str, party: str, kind: Kind) -> Callable[[Books], 
         seen = set()
         for row in books.rows(item):
             unit = row.text("计量单位") or ("元" if re.search("[款金]$", row.text("款物")) else "")
+            # Money that is counted like goods, as 1 笔, has its sum where their value stands.
+            is_counted = item == "donations" and unit not in ("元", "万元")
+            own = "折价" if is_counted else column
             if (
-                not row.number(column)
+                not (row.number(column) and row.number(own))
                 or row.text("种类") == "物资"
-                or (item == "donations" and unit not in ("元", "万元"))
+                or (is_counted and not _CASH_GIFT.fullmatch(row.text("款物")))
                 or (item == "operating_funds" and row.text("来源") in ("集体", "其他"))
             ):
                 continue
             is_gift = "捐" in row.role("lead") + row.text("来源")
-            stated = _of_period(books, row, column, GIFT if is_gift else kind, party)
+            stated = _of_period(books, row, own, GIFT if is_gift else kind, party)
             day = row.day(row.table.schema.name_of("date"))
             receipt = row.text("编号"), day, stated.amount
             if day is not None and receipt in seen:

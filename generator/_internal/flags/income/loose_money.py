@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Collection, Container, Iterator, Sequence
 from decimal import Decimal
+from operator import attrgetter
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.parties import parties_of
-from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.sameness import party_groups
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import (
     firm_of,
     is_description,
+    matter_of,
+    pairs_of,
     party_of,
     places_of,
     plain,
@@ -30,7 +34,7 @@ def loose_money(
     """Yield notes on such money for the rows of ``sums``, less the entries that are ``named`` already."""
     for find, reason in (
         (_with_parties, _("账上还有付给表里的对方、或者从对方收来的钱，对不上表里的哪一行，没有算进去。")),
-        (_with_matters, _("账上还有写着表里一件事的名称的钱，对不上表里的哪一行，没有算进去。")),
+        (_with_matters, _("账上还有写着表里一件事的名称或部分名称的钱，对不上表里的哪一行，没有算进去。")),
     ):
         rows = [
             (entry.row, entry.amount)
@@ -41,11 +45,12 @@ def loose_money(
 
 
 def _with_matters(books: Books) -> list[tuple[LedgerEntry, kinds.Kind]]:
-    """Return each other entry that no row took, and that has a row's whole name and goes its money's way."""
+    """Return each other entry that no row took, and that has a row's name and goes its money's way."""
     matters: dict[str, dict[object, kinds.StatedSum]] = {}
     for stated in (link.stated for link in books.once(all_links)):
         if len(name := subject_of(stated.name)) > 1:
-            matters.setdefault(name, {})[places_of(stated.name), stated.is_income] = stated
+            for words in (name, *(pairs_of(stated.name) if stated.kind is kinds.WORKS else ())):
+                matters.setdefault(words, {})[name, places_of(stated.name), stated.is_income] = stated
     if not matters:
         return []
     known = books.once(linked_entries).union(entry for entry, _kind in books.once(_with_parties))
@@ -54,10 +59,40 @@ def _with_matters(books: Books) -> list[tuple[LedgerEntry, kinds.Kind]]:
     for entry in (one for one in books.net_entries if one.amount and one not in known):
         said = (one for name in names_in(subject_of(entry.summary)) for one in matters[name].values())
         for stated in said:
-            if stated.is_income == entry.is_income and places_of(stated.name) <= places_of(entry.summary):
+            if stated.is_income == entry.is_income and _has_name(stated, entry):
                 found.append((entry, stated.kind))
                 break
     return found
+
+
+def _has_name(stated: kinds.StatedSum, entry: LedgerEntry) -> bool:
+    """Return whether an entry has a row's place and name; of a project, most of it in any order will do."""
+    places, said = places_of(stated.name), subject_of(entry.summary)
+    if not places <= places_of(entry.summary):
+        return False
+    signs = set(matter_of(stated.name))
+    is_most = 2 * len(signs.intersection(said)) + bool(places) > len(signs)
+    return subject_of(stated.name) in said or (is_most and entry.day >= stated.start)
+
+
+def spent_unstated(books: Books) -> Iterator[list[tuple[Row, Decimal | None]]]:
+    """Yield each fund's row with what it shows as kept and the ledger as paid out, and those payments."""
+    day = attrgetter("day")
+    for item in ("special_funds", "relief_funds", "donations"):
+        for row in books.rows(item):
+            kept, name = row.number("结余") or row.number("结存"), matter_of(row.role("lead"))
+            if not kept or (row.text("单位") or row.text("计量单位")) not in ("", "元"):
+                continue
+            period, key = row.resource.period, (books.cited_as.get(item), row.text("编号"))
+            first = bisect_left(books.payments, period.start, key=day)
+            paid = [
+                one
+                for one in books.payments[first : bisect_right(books.payments, period.end, key=day)]
+                if (len(name) > 1 and name in one.summary)
+                or (key[1] in (text := one.summary + one.remark) and key in books.citations(text))
+            ]
+            if (excess := sum(one.amount for one in paid) - (row.number("使用") or kinds.ZERO)) > 0:
+                yield [(row, min(excess, kept)), *((one.row, None) for one in paid)]
 
 
 def _with_parties(books: Books) -> list[tuple[LedgerEntry, kinds.Kind]]:

@@ -35,7 +35,7 @@ from generator._internal.flags.income.linked import (
     sharing_note,
     subject_of_row,
 )
-from generator._internal.flags.income.loose_money import loose_money
+from generator._internal.flags.income.loose_money import loose_money, spent_unstated
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -408,7 +408,10 @@ class FundNotBooked(Unbooked):
         "比当期和前后各一个月账上找到的收入多 {least} 元以上。几张表写的是同一笔钱的，只问一次。"
         "写着「直接付给施工队」的，要有工程表或会议记录印证，才不提出。救灾款物这样写、又已用掉大半的，"
         "列为没有比对。物资，和来源写着集体、其他的运转经费，不查。同一笔钱是指同一时期、少的数又相同；"
-        "编号、日期和金额都相同的行也只算一次。捐款只查以元、万元计的。"
+        "编号、日期和金额都相同的行也只算一次。捐赠查以元、万元计的；按笔、份计而「款物」写的是钱的，查「折价」。"
+        "把钱写成东西的，查不出来。"
+        "表里还有结余，账上写着它的名称或编号的支出却比「使用」多的，列为没有比对；"
+        "转出时没有写名称和编号的，看不出来。"
         "财政的运转经费累计到账少于计划的，列为没有比对。"
     )
     why = N_("账外的钱没有人审核，怎么花的也不会公开。")
@@ -426,8 +429,11 @@ class FundNotBooked(Unbooked):
     sums = (kinds.GRANT, kinds.RUNNING_COSTS, kinds.GIFT)
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
-        """Yield the missing sums, and name the running costs of which less came than was planned."""
+        """Yield the missing sums, and name what was spent unstated or came short of the plan."""
         yield from super().find(books)
+        reason = _("有的拨款或捐款表里还有结余，账上写着它的支出却比「使用」多，不知道钱还在不在。")
+        spent = (one for one in spent_unstated(books) if (one[0][1] or 0) >= self.least)
+        yield from self.unproved(books, reason, [row for rows in spent for row in rows])
         short: dict[tuple[str, str], tuple[Row, Decimal]] = {}
         for row in books.rows("operating_funds"):
             if row.text("来源") == "财政" and (planned := row.number("计划拨付")) is not None:

@@ -30,10 +30,16 @@ _MOST_QUOTED = 2
 _COUNTS = ("实到", "同意", "赞成", "反对", "弃权")
 
 
-def uncounted(books: Books, row: Row, names: Callable[[str], bool], why: Callable[[Meeting], str]) -> str:
-    """Return the last meetings that ``names`` fits, each with ``why`` it does not count; "" if none."""
+def uncounted(
+    books: Books,
+    row: Row,
+    names: Callable[[str], bool],
+    why: Callable[[Meeting], str],
+    fits: Callable[[Meeting], bool] | None = None,
+) -> str:
+    """Return the last meetings that ``names`` and ``fits`` accept, each with ``why`` it does not count."""
     said = ""
-    for meeting in meetings_naming(books, names)[-_MOST_QUOTED:]:
+    for meeting in list(filter(fits, meetings_naming(books, names)))[-_MOST_QUOTED:]:
         is_passed = names("。".join(meeting.sentences))
         said += _("{day} 的会议像是提到了这件事，没有算：{why}。").format(
             day=meeting.days[0], why=why(meeting) if is_passed else _("没有读到通过")

@@ -6,6 +6,7 @@ import re
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import date
 from decimal import Decimal
 from math import log
 
@@ -71,7 +72,7 @@ class LetWithoutContract(RedFlag):
         "资源表写着发包、资产表写着出租，合同表里却没有那一年还有效的合同；或者发包的面积里，"
         "有 {percent}% 以上、至少 {least} 亩没有合同。没有填发包面积、「经营方式」写着家庭承包或到户的，"
         "只凭字面就不查。只看最新的资源表和资产表。各年的合同表都算，那一年以前到期或已终止的除外；"
-        "合同没有写面积的，和出租的数量比合同多的，列为没有比对。"
+        "合同在那一年里到期、又没有续签的，合同没有写面积的，和出租的数量比合同多的，列为没有比对。"
         "备注里写的合同，标的在别的组或者是另一类东西的，"
         "面积够了列为没有比对，不够就不算。"
         "合同多于 40 份时，名称不同的只和字词、坐落或面积相同的前 40 份比。"
@@ -104,19 +105,17 @@ class LetWithoutContract(RedFlag):
             if is_unread or all(period.end < start for period in known):
                 yield self.not_compared(books, _("有发包、出租的资产资源，但那一年以来的合同表不全或不能用"))
                 continue
-            leases = [
-                one
-                for one in books.once(leases_of)
-                if (one.row.day("到期日") or start) >= start
-                and (one.row.text("状态") != "已终止" or one.row.resource.period.end >= start)
-            ]
+            leases = [one for one in books.once(leases_of) if _runs_on(one, start)]
             _cover(things, leases)
             running = set(leases)
             passed = []
             for thing in things:
-                flags = [] if thing.is_covered else list(self._ask(books, thing, running))
-                passed += [] if flags else [thing]
-                yield from flags
+                if self._falls_short(thing):
+                    yield from self._ask(books, thing, running)
+                else:
+                    passed.append(thing)
+            reason = _("有的资产资源登记为发包或出租，合同却在那一年里已经到期，没有找到续签的。")
+            yield from self.unproved(books, reason, self._outlasting(books, passed, leases))
             unsized = [one for one in passed if one.area and any(not lease.area for lease in one.leases)]
             reason = _("有的发包的资源，合同没有按亩或平方米写面积，不知道是不是全部都有合同。")
             yield from self.unproved(books, reason, [(one.row, None) for one in unsized])
@@ -131,10 +130,25 @@ class LetWithoutContract(RedFlag):
                     books, reason.format(rows=rows), [(one.row, None) for one in guessed]
                 )
 
+    def _outlasting(
+        self, books: Books, things: Sequence[_Thing], leases: Sequence[Lease]
+    ) -> list[tuple[Row, None]]:
+        """Return the rows of the things that lack a contract when their register's period ends."""
+        end = min([books.as_of, *(one.row.resource.period.end for one in things)])
+        if all(_runs_on(lease, end) for one in things for lease in one.leases):
+            return []
+        lasting = [one for one in leases if _runs_on(one, end)]
+        again = [_Thing(one.row, one.name, one.area) for one in things]
+        _cover(again, lasting)
+        return [(one.row, None) for one in again if self._falls_short(one)]
+
+    def _falls_short(self, thing: _Thing) -> bool:
+        area = thing.area or ZERO
+        missing = area - thing.covered
+        return not thing.leases or (missing >= self.least and missing * 100 >= area * self.percent)
+
     def _ask(self, books: Books, thing: _Thing, running: set[Lease]) -> Iterator[Flag]:
         area, missing = thing.area or ZERO, (thing.area or ZERO) - thing.covered
-        if thing.leases and (missing < self.least or missing * 100 < area * self.percent):
-            return
         index = books.once(_by_name_and_key)
         cited = (
             one for key in _cited(thing) for one in index.get(key, [])[:_MOST_COMPARED] if one in running
@@ -182,6 +196,12 @@ class LetWithoutContract(RedFlag):
             is_likely=True,
         )
         yield ranked_by_area(flag, missing + thing.doubted)
+
+
+def _runs_on(lease: Lease, day: date) -> bool:
+    """Return whether a contract may still run on ``day``; no cell says when one was broken off."""
+    is_broken_off = lease.row.text("状态") == "已终止" and lease.row.resource.period.end < day
+    return (lease.row.day("到期日") or day) >= day and not is_broken_off
 
 
 def _outnumbering(things: Sequence[_Thing]) -> Iterator[_Thing]:

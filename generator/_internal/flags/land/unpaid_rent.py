@@ -11,6 +11,7 @@ from functools import cache, partial
 
 from generator._internal.checks.books.decisions import Meeting, days_named, lacks_minutes
 from generator._internal.checks.books.negation import affirmed
+from generator._internal.checks.books.netting import DEPOSIT
 from generator._internal.checks.books.newest_rows import (
     current_rows,
     has_other_party,
@@ -46,6 +47,8 @@ _RENT = lazy_regex(r"租|承包|发包|流转|[占使]用费")
 _ANY_RENT = lazy_regex(r"承包[费金款户人方]?|租[金赁]费?|[旧拖尚]?欠款?")
 _DELAY = lazy_regex("缓[交缴收到至]|延期|延[到至]|推迟|展期|宽限|分期[交缴还付]|减免|免[交收]")
 _DEFERRED = affirmed(_DELAY.pattern)
+_LOWERED = affirmed("(?:[减降][低少]?|下调|调整)[为到至]")
+_SAID_PAID = lazy_regex("已[^未催]{0,8}[交缴付收]([清齐讫])?")
 _WAITING = lazy_regex("[缓延迟]")
 _ASKED = lazy_regex("申请|请求|要求|提出")
 _AGREED = affirmed("同意|批准|准予|允许|通过")
@@ -127,10 +130,12 @@ class UnpaidRent(RedFlag):
         "「欠收」空着的，按「本年应收」减「已收」算；算不出来、又有租金该收的，列为没有比对。"
         "账上写着别的合同号、或者别的欠款人的钱，不算交了这一笔。"
         "已经算作以后一年「已收」的钱，不再算作补交。补交的钱写的人或标的和表里不全一样的，列为没有比对。"
-        "会议只缓交、减免一半或几成的，按该收的租金折成钱数。"
+        "会议只缓交、减免一半或几成的，按该收的租金折成钱数；把租金减为一个总数的，差额算作减免。"
+        "会议议了这笔租金、而没有读到缓交或减免的，照表里的数问，并附上原话。"
         "全年有效的合同，「本年应收」比一年的租金少 100 元以上，没有会议减免、往年也没有多收的，也问；"
         "写了备注的、可能是预收或还没有到期的，列为没有比对。"
         "付款日还没有到，却和备注、欠款的年份或合同的期限对不上的，也列为没有比对。"
+        "还没有过期、备注却写着已经交了的，同样列出；这只能凭字面，换了说法就看不出来。"
     )
     why = N_("该收的不收，等于白给人用；也可能已经收了，没有入账。")
     innocent = N_(
@@ -155,6 +160,9 @@ class UnpaidRent(RedFlag):
         reason = _("有的欠款的付款日还没有到，但按备注、年份或合同的期限早该交了，不知道哪个对。")
         put_off = [(one.row, one.amount) for one, _doubt in books.once(_all_debts) if _is_put_off(books, one)]
         yield from self.unproved(books, reason, put_off)
+        reason = _("有的租金表里还欠着，备注却像是说已经交了，不知道哪个对，也不知道钱在哪里。")
+        paid = [(one.row, one.amount) for one, _doubt in books.once(_all_debts) if _is_said_paid(books, one)]
+        yield from self.unproved(books, reason, paid)
         debts: list[_Debt] = []
         matters: dict[object, list[_Debt]] = {}
         for debt, doubt in books.once(_all_debts):
@@ -169,7 +177,8 @@ class UnpaidRent(RedFlag):
                 matters.setdefault((key, debt.amount, debt.due.year) if key else debt, []).append(debt)
         spent: dict[LedgerEntry, Decimal] = {}
         payers: dict[LedgerEntry, list[Row]] = {}
-        deferred, since = cache(partial(_deferred, books, debts)), books.as_of - timedelta(self.days)
+        deferred = cache(lambda meeting: _lowered(debts, meeting) | _deferred(books, debts, meeting))
+        since = books.as_of - timedelta(self.days)
         asked: dict[_Debt, list[_Debt]] = {}
         under: dict[str, dict[_Debt, None]] = {}
         for same in matters.values():
@@ -264,16 +273,20 @@ class UnpaidRent(RedFlag):
             message,
             day=debt.due if debt.is_stated else reporting_day(debt.row.resource, books.as_of),
             subject=lasting_name(debt.row) + year,
-            is_likely=is_inferred or is_unread or is_old or is_joint or bool(rivals),
+            is_likely=is_inferred or is_unread or is_old or is_joint or bool(rivals or aside),
             is_dated=debt.is_stated,
         )
 
     def _uncounted_meetings(self, books: Books, debt: _Debt) -> str:
-        """Return the meetings that speak of deferring a debt, each with why it does not count."""
+        """Return the meetings that speak of a debt's rent, each with why it does not count."""
+        since = max(debt.row.day("签订日") or date.min, (debt.due or books.as_of) - timedelta(self.days))
+
+        def is_about(meeting: Meeting) -> bool:
+            # The meeting that let the thing speaks of its rent too.
+            is_later = meeting.days[0] > since
+            return bool(_DELAY.search(meeting.text) or (is_later and _ANY_RENT.search(meeting.text)))
 
         def names(text: str) -> bool:
-            if not _DELAY.search(text):
-                return False
             is_named = debt.is_named_in(text) and not books.once(_citing)(text)
             return bool(is_named or debt.is_cited_in(text) or _EVERYBODY.search(text))
 
@@ -287,7 +300,7 @@ class UnpaidRent(RedFlag):
                 return _("合同是会后才签的")
             return _("没有读到同意缓交这一笔")
 
-        return uncounted(books, debt.row, names, why)
+        return uncounted(books, debt.row, names, why, is_about)
 
 
 def _until(meeting: Meeting, words: str) -> date:
@@ -364,6 +377,21 @@ def _deferred(books: Books, debts: Sequence[_Debt], meeting: Meeting) -> dict[_D
         for debt in meant
         if (debt.row.day("签订日") or date.min) <= max(meeting.days)
     }
+
+
+def _lowered(debts: Sequence[_Debt], meeting: Meeting) -> dict[_Debt, str]:
+    """Return for each contract whose rent a meeting sets lower, in one sum, words that waive the rest."""
+    found = {}
+    for sentence in meeting.sentences:
+        if (match := _LOWERED.search(sentence)) and _ANY_RENT.search(sentence, 0, match.start()):
+            rents = sums_in(sentence[match.end() :], with_rates=False)
+            own = [debt for debt in debts if _is_contract(debt.row) and debt.is_named_in(sentence)]
+            is_granted = _AGREED.search(sentence) or not _ASKED.search(sentence)
+            if is_granted and len(rents) == len(own) == 1:
+                row = own[0].row
+                if (cut := (row.number("本年应收") or ZERO) - rents[0]) > 0:
+                    found[own[0]] = f"减免{cut}元，{row.resource.stem}/{row.line}"
+    return found
 
 
 def _in_yuan(debt: _Debt, words: str) -> str:
@@ -489,6 +517,14 @@ def _is_put_off(books: Books, debt: _Debt) -> bool:
         return False
     is_far = _is_contract(debt.row) and debt.due > debt.row.resource.period.end + timedelta(92)
     return is_far or (_implied_day(books, debt.row) or date.max) < books.as_of
+
+
+def _is_said_paid(books: Books, debt: _Debt) -> bool:
+    """Return whether the remark on a debt that is not yet due tells of more money than 已收 has."""
+    if debt.due is None or debt.due < books.as_of:
+        return False
+    said = (_SAID_PAID.search(one) for one in clauses_of(debt.row.text("备注")) if not DEPOSIT.search(one))
+    return any(match and (match[1] or not debt.row.number("已收")) for match in said)
 
 
 def _is_shown_overdue(books: Books, debt: _Debt) -> bool:

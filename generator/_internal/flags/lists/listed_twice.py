@@ -32,6 +32,8 @@ class ListedTwice(RedFlag):
     rule = N_(
         "同一种补贴或救助、同一期的名单里，组和姓名相同的有两行，空格不算不同；"
         "或者组不同，姓名和带零头的面积都相同。按亩发的，同一年里补充的名单也一起比。"
+        "救助名单里，组不同而姓名、金额和起始年月都相同的也问；别的名单里不同组的同名户，看不出是不是一户。"
+        "按月发的救助，同一户的两份名单相隔比发的月数短的，列为没有比对。"
         "一份名单里超过 {most} 户的，合成一条。"
         "两行的「类别」不同的不算。"
         "两份名单里数量相同、钱数不同的，当作补发差额；过半的户又出现在后一期名单里的，当作下一批，"
@@ -63,7 +65,7 @@ class ListedTwice(RedFlag):
             if is_further:
                 further += [(again.row, again.amount)] if 2 * again.amount > first.amount else []
                 continue
-            if first.household != again.household and not again.quantity % _HALF:
+            if first.household != again.household and again.unit == "亩" and not again.quantity % _HALF:
                 rounded.append((again.row, again.amount))
                 continue
             if first.amount != again.amount and _ANOTHER.search(first.remark + again.remark):
@@ -78,6 +80,8 @@ class ListedTwice(RedFlag):
         yield from self.unproved(books, reason, rounded)
         reason = _("有的户在同一年的两份名单里都领了，当作了下一批或补发的差额，无法核对。")
         yield from self.unproved(books, reason, further)
+        reason = _("有的户在相隔不久的两份救助名单上都按月领了；名单没有写是哪几个月的，不知道有没有重复。")
+        yield from self.unproved(books, reason, list(_overlapping(lists)))
         by_list: dict[str, list[list[tuple[ListEntry, ListEntry]]]] = {}
         for pairs in households.values():
             by_list.setdefault(pairs[-1][1].resource.path, []).append(pairs)
@@ -113,6 +117,7 @@ def _repeats(lists: _Lists) -> Iterator[tuple[ListEntry, ListEntry, bool]]:
     spans: dict[tuple[object, ...], dict[object, ListEntry]] = {}
     for resource, entries in lists:
         period, is_by_area = resource.period, bool(entries) and entries[0].unit == "亩"
+        is_welfare = resource.item.name == "welfare_list"
         seen = spans.setdefault(
             (resource.item.name, scheme_of(resource), period.start.year if is_by_area else period), {}
         )
@@ -127,6 +132,8 @@ def _repeats(lists: _Lists) -> Iterator[tuple[ListEntry, ListEntry, bool]]:
             first = seen.setdefault(entry.household, entry)
             if first is entry and is_by_area and entry.quantity:
                 first = seen.setdefault((entry.household[1], entry.quantity), entry)
+            elif first is entry and is_welfare and (since := entry.row.text("起始年月")):
+                first = seen.setdefault((entry.household[1], entry.amount, since), entry)
             if first is not entry and _is_explained(first, entry):
                 if _is_one_class(first, entry):
                     yield first, entry, True
@@ -134,6 +141,18 @@ def _repeats(lists: _Lists) -> Iterator[tuple[ListEntry, ListEntry, bool]]:
                 first = seen.setdefault((entry.household, entry.row.text("类别"), resource.path), entry)
             if first is not entry and not _is_explained(first, entry):
                 yield first, entry, False
+
+
+def _overlapping(lists: _Lists) -> Iterator[tuple[Row, Decimal | None]]:
+    """Yield the rows of welfare that come half a month or more too soon after their household's last."""
+    last: dict[object, ListEntry] = {}
+    for resource, entries in (one for one in lists if one[0].item.name == "welfare_list"):
+        for entry in (one for one in entries if one.unit == "月"):
+            before = last.get(key := (entry.household, entry.row.text("类别")), entry)
+            last[key], days = entry, (resource.period.end - before.resource.period.end).days
+            is_compared = not days and scheme_of(resource) == scheme_of(before.resource)
+            if not is_compared and days < 30 * min(before.quantity, entry.quantity) - 15:
+                yield from ((entry.row, entry.amount), (before.row, None))
 
 
 def _is_one_class(first: ListEntry, again: ListEntry) -> bool:

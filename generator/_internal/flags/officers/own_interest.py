@@ -168,6 +168,7 @@ class OfficerTenant(RedFlag):
         "金额是年租金，没有写的用合同总额。"
         "「关系」写了别的，不论写的是什么都不问。一份合同只看最新的一行；会议只看签订前两年到后 120 天的。"
         "交租金的人和村干部同名的：承包方没有写姓名（如「二组养殖户」）的也问，写着别人的列为没有比对。"
+        "只在备注里写到村干部的（如转包），也列为没有比对；私下转包的查不出来。"
         "用亲属或不带姓名的字号承包的，查不出来。"
     )
     why = N_("自己把村里的东西租给自己，价钱、年限和催租都是自己说了算。")
@@ -182,12 +183,16 @@ class OfficerTenant(RedFlag):
         if reason := _why_unknown(books):
             yield self.not_compared(books, reason)
         payers, handed_in = _officers_paying(books), list[tuple[Row, Decimal | None]]()
+        remarked: list[tuple[Row, Decimal | None]] = []
         for row in newest_rows(books, "contracts"):
             day = row.day("签订日") or row.day("开始日") or min(row.resource.period.end, books.as_of)
             is_declared = row.text("关系") not in ("", "无")
             mention = None if is_declared else mention_in(books, row.text("承包方"), day, is_party=True)
             rent = row.number("年租金") or row.number("合同总额")
             paid = [] if mention or is_declared else payers.get((row.text("合同号"), row.text("标的")), [])
+            shown = min(row.resource.period.end, books.as_of)
+            if not (mention or is_declared) and mention_in(books, row.text("备注"), shown):
+                remarked.append((row, rent))
             if paid:
                 mention = mention_in(books, parties_of(books, paid[0]).payee, day, is_party=True)
                 if mention is None or not is_description(row.text("承包方")):
@@ -207,6 +212,8 @@ class OfficerTenant(RedFlag):
             yield self.flag(rows, rent, message, day=day, is_likely=True, known_by=row)
         reason = _("有的租金是和村干部同名的人交的，看不出是代交，还是自己承包。")
         yield from self.unproved(books, reason, handed_in)
+        reason = _("有的合同的备注里有村干部的姓名或职务，看不出是不是转给了干部经营。")
+        yield from self.unproved(books, reason, remarked)
 
 
 def _officers_paying(books: Books) -> dict[tuple[str, str], list[LedgerEntry]]:

@@ -29,11 +29,12 @@ from generator._internal.system.lazy_regex import lazy_regex
 _GRANT = affirmed(r"补助|奖补|专项|资金|拨款|财政|捐")
 _OWN = lazy_regex(r"集体|自筹|自有|村级|本村")
 _ANY_GRANT = lazy_regex(r"补助|奖补|拨款|财政|上级|中央|[省市县乡镇]级?|[局里]")
+_SECTION = lazy_regex(r"第?[一二三四五六七八九十\da-z东南西北中上下]+(?:标段?|段|期)")
 _ANY_WORK = lazy_regex(r"新建|改建|扩建|修建|维修|修缮|改造|整治|提升|安装|加固|硬化")
 
 
 class SplitWorks(RedFlag):
-    """Projects of one builder, place and time, each under the tender line and together above it."""
+    """Projects of one builder or name, place and time, each under the tender line and together above it."""
 
     name = "split-works"
     kind = N_("拆分工程")
@@ -49,6 +50,7 @@ class SplitWorks(RedFlag):
         "每一项只和这家单位此前最近的 30 组工程比，每组看最后 10 项。"
         "单位名称只差镇、乡、县或公司、队这类字的，算同一家。"
         "项目名称里有相同的组别或字眼、又没有写着不同组别的，就当作可能在同一地点。"
+        "名称只差一标段、东段、二期这类字的，施工单位不同也问；施工单位不同、名称又没有这样写的，看不出是同一项。"
     )
     why = N_("把一项工程拆成几项，就可以不招标，直接交给选好的人。")
     innocent = N_(
@@ -67,14 +69,22 @@ class SplitWorks(RedFlag):
         if county_line is None:
             yield from self._large_untendered(books)
         builders: dict[str, list[Project]] = {}
+        sections: dict[object, list[Project]] = {}
         firms = firms_of(project.builder for project in books.once(projects_of))
         for project in books.once(projects_of):
             is_small = _price(project) and (county_line is None or _price(project) <= county_line)
             if is_small and project.builder and (project.is_by_day_alone or not project.tenders):
                 builders.setdefault(firms[project.builder], []).append(project)
-        for whole in (job for own in builders.values() if len(own) > 1 for job in self._jobs(own)):
-            if self._line(whole, county_line) is None:
+                if (work := _SECTION.sub("", plain(project.name))) != plain(project.name):
+                    sections.setdefault((subject_of(work), places_of(work)), []).append(project)
+        shared = (own for own in sections.values() if len({firms[one.builder] for one in own}) > 1)
+        seen: set[Project] = set()
+        for whole in (
+            job for own in (*builders.values(), *shared) if len(own) > 1 for job in self._jobs(own)
+        ):
+            if self._line(whole, county_line) is None or seen.issuperset(whole):
                 continue
+            seen.update(whole)
             has_tenders = books.resources("tenders") and not books.unusable("tenders")
             untendered = [
                 one for one in whole if not one.tenders and (has_tenders or not one.row.day("开标日"))
@@ -90,12 +100,20 @@ class SplitWorks(RedFlag):
             for job, line in jobs:
                 prices = [_price(project) for project in job]
                 total = sum(prices, ZERO)
-                message = _(
-                    "「{name}」等 {count} 项工程由同一单位施工，时间相近，"
-                    "名称里有相同的组别或字眼（是不是同一地点，不能肯定），"
-                    "都没有对得上的招标记录。"
-                    "最大的一项 {largest} 元，合计 {total} 元，超过招标线 {line} 元（{whose}）。"
-                ).format(
+                is_one_firm = len({firms[project.builder] for project in job}) == 1
+                message = (
+                    _(
+                        "「{name}」等 {count} 项工程由同一单位施工，时间相近，"
+                        "名称里有相同的组别或字眼（是不是同一地点，不能肯定），"
+                        "都没有对得上的招标记录。"
+                    )
+                    if is_one_firm
+                    else _(
+                        "「{name}」等 {count} 项工程的施工单位不全相同，但按名称像是同一项工程的几段，"
+                        "时间相近，都没有对得上的招标记录。"
+                    )
+                ) + _("最大的一项 {largest} 元，合计 {total} 元，超过招标线 {line} 元（{whose}）。")
+                message = message.format(
                     name=job[0].name,
                     count=len(job),
                     largest=money(max(prices)),
@@ -103,7 +121,7 @@ class SplitWorks(RedFlag):
                     line=money(line),
                     whose=_("程序的默认值") if county_line is None else _("县里定的"),
                 )
-                message += spelling_note(project.builder for project in job)
+                message += spelling_note(project.builder for project in job if is_one_firm)
                 if any(project.row.day("开标日") for project in job):
                     message += _("表里写了开标日，但没有那一天的招标记录对得上。")
                 rows = [project.row for project in job]
@@ -124,7 +142,7 @@ class SplitWorks(RedFlag):
         return line if sum(prices, ZERO) > line else None
 
     def _jobs(self, projects: Sequence[Project], *, by_grant: bool = False) -> Iterator[list[Project]]:
-        """Yield the sets of projects in which each of one builder follows another of its place."""
+        """Yield the sets of projects in which each follows another of its place."""
         jobs: list[list[Project]] = []
         for project in sorted(projects, key=_start):
             recent = (

@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from datetime import timedelta
+from datetime import date, timedelta
 from decimal import Decimal
 
 from generator._internal.checks.books.negation import accomplished, affirmed
+from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.resolutions import resolved_on
-from generator._internal.checks.books.rows import Row
+from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.sameness import Sameness, same_party, sameness
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import party_of, plain
+from generator._internal.flags.income.linked import all_links, likely_note
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.flags.works.projects import Project, offers_of, projects_of
 from generator._internal.messages import N_, _
@@ -92,48 +94,83 @@ def _said_of_offers(tender: Row, offers: Sequence[Row], valid: Sequence[Row]) ->
 
 
 class StartBeforeTender(RedFlag):
-    """Work began before the offers were opened."""
+    """Work began, or the builder was signed or paid, before the offers were opened."""
 
     name = "start-before-tender"
     kind = N_("先开工后招标")
-    title = N_("开标以前已经开工")
+    title = N_("开标以前已经开工、签合同或付款")
     question = N_("还没有开标，施工单位是谁定的？")
     rule = N_(
         "开工日（没有写就用完工日）早于工程表里的开标日，或者早于这项工程第一次招标的开标日。"
-        "「进度」写着未开工的不查。没有写这些日子的也不查。金额是合同价，没有写就用预算。"
+        "招标记录的合同签订日早于它的开标日的，和开标以前就付款给施工单位的，也问；看不出是付给它的，列为没有比对。"
+        "「进度」写着未开工的不看开工日。没有写这些日子的不查。金额是合同价，没有写就用预算。"
     )
     why = N_("先做起来再补手续，招标的结果就早已定了。")
     innocent = N_("水毁抢修等不得。会议记录里同意、追认了的，不提出；只是项目叫抢险、抢修的，列为没有比对。")
     look_at = N_("看施工日志、最早的照片和材料的送货单。")
     needs = ("projects",)
-    also_reads = ("tenders", "meeting")
+    also_reads = ("tenders", "meeting", "finance")
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each project that began too early."""
+        links = {link.stated.row: link for link in books.once(all_links) if link.stated.item == "projects"}
+        unsure: list[tuple[Row, Decimal]] = []
         for project in books.once(projects_of):
-            row = project.row
-            start = row.day("开工日") or row.day("完工日")
+            row, link = project.row, links.get(project.row)
             days = [day for one in (row, *project.tenders[:1]) if (day := one.day("开标日"))]
-            if start is None or not days or start >= max(days) or row.text("进度") == "未开工":
+            if not days:
                 continue
-            if resolved_on(
-                books, row, row.number("合同价") or row.number("预算"), _URGENT, start - timedelta(60)
-            ):
+            early = [one for one in (link.all_entries if link else ()) if one.day < max(days)]
+            paid = [one for one in early if _is_to_builder(books, project, one)]
+            if not (deed := next(_early_deeds(project, max(days), paid), None)):
+                unsure += ((one.row, one.amount) for one in early)
+                continue
+            message, start, opened, rows = deed
+            price = row.number("合同价") or row.number("预算")
+            if resolved_on(books, row, price, _URGENT, start - timedelta(60)):
                 continue
             if _REPAIR.search(project.name):
-                reason = _("工程在开标以前开工，名称写着抢修，没有会议记录可以印证。")
-                yield from self.unproved(books, reason, [(row, row.number("合同价") or row.number("预算"))])
+                reason = _("工程在开标以前开工、签合同或付款，名称写着抢修，没有会议记录可以印证。")
+                yield from self.unproved(books, reason, [(row, price)])
                 continue
-            message = _("「{name}」{start} 已经动工，{opened} 才开标，早了 {days} 天。").format(
-                name=project.name, start=start, opened=max(days), days=(max(days) - start).days
+            message = message.format(
+                name=project.name, start=start, opened=opened, days=(opened - start).days
             )
+            is_guessed = bool(link and any(one.row in rows for one in link.likely))
             yield self.flag(
-                [row, *project.tenders[:1]],
-                row.number("合同价") or row.number("预算"),
-                message + project.link_note,
-                day=max(days),
-                is_likely=project.is_likely,
+                [row, *rows],
+                price,
+                message + project.link_note + likely_note(is_guessed),
+                day=opened,
+                is_likely=project.is_likely or is_guessed,
             )
+        yield from self.unproved(books, _("有的工程款付在开标以前，看不出是不是付给施工单位的。"), unsure)
+
+
+def _is_to_builder(books: Books, project: Project, entry: LedgerEntry) -> bool:
+    payee = parties_of(books, entry).payee
+    return bool(payee and project.builder and same_party(project.builder, payee))
+
+
+def _early_deeds(
+    project: Project, opened: date, paid: Sequence[LedgerEntry]
+) -> Iterator[tuple[str, date, date, list[Row]]]:
+    """Yield the message, its day, the day of opening and the rows for each thing that was done too early."""
+    row, first = project.row, project.tenders[:1]
+    start = row.day("开工日") or row.day("完工日")
+    if start and start < opened and row.text("进度") != "未开工":
+        yield _("「{name}」{start} 已经动工，{opened} 才开标，早了 {days} 天。"), start, opened, first
+    for tender in project.tenders:
+        if (signed := tender.day("合同签订日")) and signed < (own := tender.day("开标日") or signed):
+            yield (
+                _("「{name}」{start} 已经签了合同，{opened} 才开标，早了 {days} 天。"),
+                signed,
+                own,
+                [tender],
+            )
+    if paid:
+        message = _("「{name}」{start} 已经付款给施工单位，{opened} 才开标，早了 {days} 天。")
+        yield message, paid[0].day, opened, [*first, *(one.row for one in paid)]
 
 
 class BuilderNotWinner(RedFlag):
