@@ -78,7 +78,7 @@ def test_search_is_told_which_entry_is_a_loan(county: SmallCounty):
     county.put("finance/2026-09.csv", LEDGER + rows)
     book = county.book()
 
-    kinds = ledger_cells(book, year_answers(book, 2026)[0])["pages"][0][-1]
+    kinds = ledger_cells(book, year_answers(book, 2026)[0])["pages"][0][4]
 
     assert list(kinds) == ["1"] and "借" in kinds["1"]
 

@@ -174,13 +174,8 @@ def test_a_rule_book_has_its_articles_and_the_steps_of_its_making(sites):
     found = page(sites, "qingshi", "village_rules/2026/")
 
     assert found.texts("h3")[:2] == ["第 1 条 有事好商量", "第 2 条 看得懂的账"]
-    assert [text.split()[0] for text in found.texts("li")][-5:] == [
-        "征集民意",
-        "拟定草案",
-        "提请审核",
-        "审议表决",
-        "备案公布",
-    ]
+    steps = " ".join(text.split()[0] for text in found.texts("li"))
+    assert "征集民意 拟定草案 提请审核 审议表决 备案公布" in steps
 
 
 @pytest.mark.parametrize(

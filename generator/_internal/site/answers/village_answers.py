@@ -78,13 +78,10 @@ def item_answers(village_data: VillageData, item_name: str) -> tuple[Answer, ...
 def item_lead(village_data: VillageData, item_name: str) -> Answer | None:
     """Return the first of ``item_answers``; that of one scheme names the others of its period."""
     lead = next(iter(item_answers(village_data, item_name)), None)
-    first, *others = _current(village_data, item_name) or [None]
-    if (
-        lead is None
-        or first is None
-        or not first.item.schemes
-        or lead.url != village_data.resource_url(first)
-    ):
+    if lead is None or not (current := _current(village_data, item_name)):
+        return lead
+    first, *others = current
+    if not first.item.schemes or lead.url != village_data.resource_url(first):
         return lead
     if not (names := [one.subject for one in others if one.period == first.period and not is_part(one)]):
         return lead

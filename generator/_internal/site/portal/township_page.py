@@ -59,11 +59,18 @@ def newest_books(village_data: VillageData) -> list[NewestBooks]:
             files = [one.resource for one in summaries if one.resource.period == period]
             passing = passing_sums(village_data, files)
             remarks = set(month_remarks(village_data, files)).difference(told_passing(passing))
-            flags = (is_partial, is_outdated, bool(remarks), passing)
+            shared = (left_out, is_partial, is_outdated, bool(remarks), passing)
             for account in summary.accounts:
                 own = in_yuan(summary, [account])
-                figures = str(own.income), str(own.expense), str(own.closing)
-                books.append(NewestBooks(account.entity, period.text, until, *figures, left_out, *flags))
+                cells = (
+                    account.entity,
+                    period.text,
+                    until,
+                    str(own.income),
+                    str(own.expense),
+                    str(own.closing),
+                )
+                books.append(NewestBooks(*cells + shared))
     return books
 
 
