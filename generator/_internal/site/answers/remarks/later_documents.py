@@ -30,6 +30,8 @@ MOST_NAMED = 2
 _ALIKE = 0.1
 # As if there were this many more documents: among two or three, every shared word would seem common.
 _UNSEEN = 10
+# So many of the next documents and of the newest are compared, or time would grow with the square.
+_WEIGHED = 30
 _CITED = re.compile(r"(?:项目|合同) ?([A-Z]*\d+-\d+)")
 _YEAR_DAYS = 365
 
@@ -114,8 +116,11 @@ def _by_likeness(village_data: VillageData, resource: Resource) -> list[tuple[fl
     later |= {one.path: one for one in notices_since(village_data, resource)}
     for named in later_notices(village_data, resource):
         del later[named.path]
-    found = [(_likeness(village_data, resource, one), one) for one in later.values()]
-    return sorted(found, key=lambda pair: (pair[0], pair[1].period.start), reverse=True)
+    newest = sorted(later.values(), key=lambda one: one.period.start, reverse=True)
+    between = newest[_WEIGHED:-_WEIGHED]
+    del newest[_WEIGHED:-_WEIGHED]
+    found = [(_likeness(village_data, resource, one), one) for one in newest]
+    return [*sorted(found, key=lambda pair: pair[0], reverse=True), *((0, one) for one in between)]
 
 
 def _likeness(village_data: VillageData, resource: Resource, later: Resource) -> float:
