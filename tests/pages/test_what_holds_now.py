@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 import yaml
@@ -242,6 +242,27 @@ def test_a_notice_without_deadline_is_on_the_home_page_while_it_is_new_or_its_da
     )
 
     assert ("告知" in [line.title for line in week_lines(county.book(date(2026, 10, 15)))]) == is_shown
+
+
+def test_a_notice_on_the_home_page_shows_the_day_that_it_names_and_no_calendar_leaf(county: SmallCounty):
+    county.put(
+        "notice/2026-10-12.yaml", "标题: 停水\n日期: '2026-10-12'\n发布: 村委会\n正文: 10月22日停水。\n"
+    )
+
+    line = next(text for text in Parsed(page_at(county.site(), "").content).texts("li") if "停水" in text)
+
+    assert line.replace(" ", "") == "停水10月12日的通知，写着10月22日"
+
+
+def test_a_document_among_very_many_still_counts_all_that_follow_it(county: SmallCounty):
+    days = [date(2026, 3, 1) + timedelta(count) for count in range(70)]
+    for one in days:
+        meeting(county, str(one), "自来水收费" if one in (days[0], days[-1]) else "安装路灯", "同意。")
+    book = county.book()
+
+    said = resource_answers(book, book.items["meeting"][0])[0].in_short
+
+    assert "69 份会议记录。可能有关的：2026 年 5 月 9 日「自来水收费」" in said
 
 
 def test_a_term_of_office_that_has_run_out_is_said_to_have(county: SmallCounty):

@@ -58,7 +58,8 @@ def _debt(village_data: VillageData) -> ListLink | None:
         return ListLink(answer.in_short, "", None, answer.url)
     figure = rounded_amount(answer.value, answer.unit)
     title = _("{heading} {figure}").format(heading=answer.heading, figure=figure)
-    return ListLink(title, " ".join((answer.span, *answer.beside_figure)), None, answer.url)
+    note = " · ".join(filter(None, (answer.span, " ".join(answer.beside_figure))))
+    return ListLink(title, note, None, answer.url)
 
 
 def example_questions(village_data: VillageData) -> Iterator[ListLink]:

@@ -81,7 +81,7 @@ class HomeDay(NamedTuple):
 
     line: ListLink
     hint: str
-    # False for a notice that stands beside a date, under the day on which it was posted.
+    # False for a notice without a deadline: ``line`` then has the day on which it was posted.
     has_day: bool = True
 
 
@@ -501,7 +501,10 @@ def _without_day(village_data: VillageData, notice: Resource, title: str, last: 
     """Return a notice that is shown until ``last``. Its own date is no day to remember or to pass on."""
     posted, url = notice.period.start, village_data.resource_url(notice)
     line = ListLink(title, _("另有通知"), None, url, posted, last)
-    return HomeDay(line, _("{day}的通知").format(day=_near_day(village_data, posted)), has_day=False)
+    hint = _("{day}的通知").format(day=_near_day(village_data, posted))
+    if len(named := [one for one in named_days(notice) if one > posted]) == 1:
+        hint = _("{notice}，写着 {day}").format(notice=hint, day=_near_day(village_data, named[0]))
+    return HomeDay(line, hint, has_day=False)
 
 
 def _later_days(village_data: VillageData, resource: Resource, reminder: HomeDay) -> Iterator[HomeDay]:
