@@ -239,6 +239,20 @@ def test_a_total_takes_no_row_in_which_its_numeral_is_part_of_a_longer_number(
     assert other and f"共 {whole - other:,} 元" in offer
 
 
+def test_a_total_says_where_its_word_runs_into_another(village: Page, address: str):
+    def renamed(route: Route) -> None:
+        text = route.fetch().text().replace("五组新装太阳能路灯", "五组维修路灯")
+        route.fulfill(body=text.replace("清明公墓道路除草", "清明公墓维修路面"))
+
+    with village.context.new_page() as page:
+        page.route(re.compile(r"qingshi/search/\d+\.json"), renamed)
+        page.goto(address + "qingshi/search/")
+        ask(page, "今年修路花了多少钱")
+        card = page.locator("[data-answer]").inner_text()
+
+    assert "共 2 笔、3,490 元" in card and "其中 1 笔、1,350 元写的是「路灯」，可能是另一回事" in card
+
+
 def test_a_total_names_the_bills_that_were_booked_at_another_time_than_they_name(
     village: Page, address: str, sample: Path
 ):

@@ -90,6 +90,7 @@ def _total_words() -> dict[str, str]:
         "namesOther": _("其中 {count} 笔、{amount}的摘要写着别的年月，也算在里面。"),
         "otherSide": _("摘要里这样写的{side}另有 {count} 笔、{amount}，没有相抵。"),
         "mixed": _("其中 {count} 笔、{amount}的摘要像是并列写着几件事，整笔算在里面。"),
+        "crossed": _("其中 {count} 笔、{amount}写的是{words}，可能是另一回事，也算在里面。"),
         "near": _("摘要里用相近的词写的{side}另有 {count} 笔、{amount}，不在内。"),
         "gross": _("这是收到的钱，没有减去成本，不是净赚的。"),
         "negative": _("其中 {count} 笔是负数（冲销或退回），已经减去。"),

@@ -121,6 +121,14 @@ self.cunwuTotals = function (tables, say) {
     return found;
   }
 
+  // The words for other things that share a character with a piece: 路灯 with 修路 in 维修路灯.
+  function crossing(label, pieces, subject) {
+    return pieces.reduce(function (pairs, piece) {
+      var at = label.indexOf(piece), end = at + piece.length;
+      return pairs.concat(label.substring(at - 1, at + 1), label.slice(end - 1, end + 1));
+    }, []).filter(subject.isOther);
+  }
+
   function yuan(entries) {
     var fen = entries.reduce(function (sum, entry) { return sum + entry.fen; }, 0);
     return say(words.yuan, { amount: (fen / 100).toLocaleString("en").replace(/\.\d$/, "$&0") });
@@ -151,6 +159,8 @@ self.cunwuTotals = function (tables, say) {
         return name + " " + yuan(own.filter(function (entry) { return entry[key] === name; }));
       });
     }
+    var crossed = own.filter(function (entry) { return crossing(entry.label, pieces, subject).length; });
+    var others = new Set(crossed.map(function (entry) { return say(words.quoted, { word: crossing(entry.label, pieces, subject)[0] }); }));
     var entities = sumsBy("entity"), passing = sumsBy("kind"), rest = own.slice(MOST_LINES);
     var lines = own.slice(0, MOST_LINES).map(function (entry) { return [entry.label, yuan([entry]), entry.day + " " + entry.entity, entry.url]; });
     if (rest.length) lines.push([say(words.rest, facts(rest)), yuan(rest)]);
@@ -158,6 +168,7 @@ self.cunwuTotals = function (tables, say) {
       asked: [say(words.totalAsked, facts(own))], sentence: [say(words.total, facts(own)), span.short, subject.verb === "赚" ? words.gross : ""].join(" ").trim(), span: say(words.totalShort, facts(own)),
       source: span.year.source, url: own[0].period === own[own.length - 1].period ? own[0].url : own[0].url.split("/")[0] + "/", lines: lines, out: side, "private": 1,
       remarks: [].concat(
+        crossed.length ? say(words.crossed, Object.assign(facts(crossed), { words: Array.from(others).join(words.and) })) : [],
         remark(words.near, on(span.entries, side).filter(isNear)),
         passing.length ? say(side ? words.passingOut : words.passingIn, { parts: passing.join(words.and) }) : [],
         span.time ? [words.byBooking].concat(remark(words.bookedElsewhere, elsewhere)) : years.concat(untold.length ? say(words.otherYears, { years: untold.join(words.and) }) : []),
@@ -182,6 +193,12 @@ self.cunwuTotals = function (tables, say) {
     if (!span) return reply;
     var entries = on(span.entries, subject.side), pieces = piecesOf(subject.text, entries), told = new Set(having(entries, pieces)), terms = termsOf(subject.text);
     subject.near = terms.length ? nearPieces(terms, entries) : [];
+    subject.isOther = function (word) {
+      var concept = word.length > 1 && (termsOf(word)[0] || {}).concept;
+      return concept && !concept.isGeneral && concept.words.indexOf(word) >= 0 && !terms.some(function (term) {
+        return term.concept === concept || term.concept && term.concept.related.indexOf(word) >= 0;
+      });
+    };
     var newest = spanOf(null, years, pageAt) || span;
     if (told.size) (isWider(subject.text, terms, entries.concat(on(newest.entries, subject.side))) ? reply.offers : reply.cards).push(answerOf(pieces, subject, span));
     subject.near.forEach(function (near) {
