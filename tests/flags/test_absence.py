@@ -53,13 +53,13 @@ def deposit(payer):
 # The rule, the records, what its flag says, and what it does not.
 CASES = [
     (UnpaidRent, OWED | said("同意四组果园承包费缓交至9月底。"), "缓到 2026-09-30，已经过了", "没有找到"),
-    (UnpaidRent, OWED | said("不同意四组果园承包费缓交。"), "没有读到通过", "没有找到"),
+    (UnpaidRent, OWED | said("不同意四组果园承包费缓交。"), "没有读到同意这样办", "没有找到"),
     (UnpaidRent, OWED | said("同意四组果园承包费缓交。", "2025-06-20"), "366 天", "没有找到"),
     (UnpaidRent, OWED | said("同意五组果园承包费缓交至9月底。"), "没有找到同意缓交", "五组"),
     (LongCheapLease, LONG | said("同意四组果园发包 10 年。"), "发包 10 年", "没有找到"),
     (SettlementAboveContract, DEARER | said("同意三组道路硬化追加 20000 元。"), "开工以前", "没有找到"),
     (NoMeetingNamed, paid(27400) | said("同意购买健身器材 12000 元。"), "只有 12,000.00 元", "没有找到"),
-    (RoundSum, paid(6000) | said("不同意购买健身器材。"), "没有读到通过", "决议"),
+    (RoundSum, paid(6000) | said("不同意购买健身器材。"), "没有读到同意这样办", "决议"),
     (RoundSum, paid(6000) | said("不同意购买健身器材。"), "同意 36 人", "一半"),
     (NoMeetingNamed, paid(27400) | defeated("同意购买健身器材。"), VOTES, "没有找到"),
     (

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Collection, Container, Iterator, Sequence
 from decimal import Decimal
-from operator import attrgetter
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.parties import parties_of
@@ -23,6 +21,7 @@ from generator._internal.checks.books.wording import (
     subject_of,
 )
 from generator._internal.flags.income.linked import all_links, linked_entries
+from generator._internal.flags.payments.nearby import between
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import _
 from generator._internal.model.flag import NotCompared
@@ -77,17 +76,15 @@ def _has_name(stated: kinds.StatedSum, entry: LedgerEntry) -> bool:
 
 def spent_unstated(books: Books) -> Iterator[list[tuple[Row, Decimal | None]]]:
     """Yield each fund's row with what it shows as kept and the ledger as paid out, and those payments."""
-    day = attrgetter("day")
     for item in ("special_funds", "relief_funds", "donations"):
         for row in books.rows(item):
             kept, name = row.number("结余") or row.number("结存"), matter_of(row.role("lead"))
             if not kept or (row.text("单位") or row.text("计量单位")) not in ("", "元"):
                 continue
             period, key = row.resource.period, (books.cited_as.get(item), row.text("编号"))
-            first = bisect_left(books.payments, period.start, key=day)
             paid = [
                 one
-                for one in books.payments[first : bisect_right(books.payments, period.end, key=day)]
+                for one in between(books.payments, period.start, period.end)
                 if (len(name) > 1 and name in one.summary)
                 or (key[1] in (text := one.summary + one.remark) and key in books.citations(text))
             ]

@@ -42,7 +42,7 @@ def uncounted(
     for meeting in list(filter(fits, meetings_naming(books, names)))[-_MOST_QUOTED:]:
         is_passed = names("。".join(meeting.sentences))
         said += _("{day} 的会议像是提到了这件事，没有算：{why}。").format(
-            day=meeting.days[0], why=why(meeting) if is_passed else _("没有读到通过")
+            day=meeting.days[0], why=why(meeting) if is_passed else _("没有读到同意这样办")
         )
         said += "" if is_passed else _votes(meeting.vote)
         # Minutes in which sums were read are quoted with those.

@@ -39,6 +39,7 @@ from generator._internal.flags.payments.likeness import (
     total_of,
 )
 from generator._internal.flags.payments.nearby import (
+    between,
     in_order,
     later_than,
     payees_nearest,
@@ -146,7 +147,7 @@ class SplitSpending(RedFlag):
         ):
             # What households get is scattered, or the same for all.
             words, amounts = subject_of(group[0].summary), {one.amount for one in group}
-            beside = (one for one in books.payments if abs((one.day - group[0].day).days) <= _AT_ONCE)
+            beside = between(books.payments, *(group[0].day + timedelta(n) for n in (-_AT_ONCE, _AT_ONCE)))
             is_alone = sum(subject_of(one.summary) == words for one in beside) == len(group)
             if is_alone and len(amounts) > 2 and min(amounts) >= self.large_expense * _JUST_UNDER:
                 groups.append(group)

@@ -29,7 +29,7 @@ def payments_around(books: Books, entries: Sequence[LedgerEntry], days: int) -> 
     found = {
         other
         for key, entry in {key: entry for entry in entries for key in _keys(books, entry)}.items()
-        for other in _between(books.once(_index)[key], start, end)
+        for other in between(books.once(_index)[key], start, end)
         if key[0] == "payee"
         or (same_payee(books, entry, other) is not False and not are_apart(entry.summary, other.summary))
     }
@@ -57,7 +57,8 @@ def said_of_left_out(entries: Sequence[LedgerEntry]) -> str:
     )
 
 
-def _between(entries: Sequence[LedgerEntry], start: date, end: date) -> Sequence[LedgerEntry]:
+def between(entries: Sequence[LedgerEntry], start: date, end: date) -> Sequence[LedgerEntry]:
+    """Return those of ``entries``, which are in the order of their days, from ``start`` to ``end``."""
     return entries[bisect_left(entries, start, key=_DAY) : bisect_right(entries, end, key=_DAY)]
 
 
