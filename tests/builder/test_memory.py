@@ -52,8 +52,14 @@ class Weighing:
             )
             yield BuildResult(slug, 40, 120, 0, site=site)
         gc.collect()
-        self.kept = tracemalloc.get_traced_memory()[0] if tracemalloc.is_tracing() else 0
+        traces = tracemalloc.take_snapshot().traces if tracemalloc.is_tracing() else ()
+        self.kept = sum(trace.size for trace in traces if not is_intern_table(trace))
         raise _Measured
+
+
+def is_intern_table(trace: tracemalloc.Trace) -> bool:
+    """Say whether a block is Python's table of all interned names, which any new path may make it copy."""
+    return trace.size > 100_000 and "pathlib" in trace.traceback[0].filename
 
 
 def add_villages(root: Path, numbers: range) -> None:
