@@ -66,7 +66,7 @@ def test_a_household_in_two_rows_is_not_two_households(county: SmallCounty):
 
 @pytest.mark.parametrize(
     ("amount", "said"),
-    [("700", "一共欠别人9.1万元"), ("七百", "（村集体）这一期有2张表，这里只算其中一张。")],
+    [("700", "一共欠别人9.1万元"), ("七百", "（村集体）·这一期有2张表，这里只算其中一张。")],
 )
 def test_a_period_s_tables_are_added_up_or_the_part_is_called_a_part(county: SmallCounty, amount, said):
     county.put("finance/2026-09.csv", LEDGER + "001,2026-09-01,,上月结转,村集体,银行,上月结转,,,5,\n")

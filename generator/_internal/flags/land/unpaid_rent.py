@@ -390,7 +390,7 @@ def _lowered(debts: Sequence[_Debt], meeting: Meeting) -> dict[_Debt, str]:
             if is_granted and len(rents) == len(own) == 1:
                 row = own[0].row
                 if (cut := (row.number("本年应收") or ZERO) - rents[0]) > 0:
-                    found[own[0]] = f"减免{cut}元，{row.resource.stem}/{row.line}"
+                    found[own[0]] = _of_row(f"减免{cut}元", row)
     return found
 
 
@@ -400,8 +400,12 @@ def _in_yuan(debt: _Debt, words: str) -> str:
     rent = debt.row.number("本年应收" if _is_contract(debt.row) else "应收") or debt.amount
     if len(deferring) > 1 or not (said := as_share_of(rent, "".join(deferring))):
         return words
-    # Debts under the same words would share one sum.
-    return f"{said}，{debt.row.resource.stem}/{debt.row.line}"
+    return _of_row(said, debt.row)
+
+
+def _of_row(words: str, row: Row) -> str:
+    """Return ``words`` as those of one row: debts under the same words would share one sum."""
+    return f"{words}，{row.resource.stem}/{row.line}"
 
 
 def _is_contract(row: Row) -> bool:
