@@ -165,6 +165,23 @@ def test_a_flag_that_opened_again_says_that_it_was_answered_before(root: Path):
     assert "答复过，重新打开（编号" in text and "：重新打开 1" in text and "还没有问" not in text
 
 
+@pytest.mark.parametrize(
+    ("step", "title"), [("--close", "了结过，重新打开"), ("--answer", "答复过，重新打开")]
+)
+def test_a_flag_that_was_settled_while_it_was_gone_opens_when_it_is_back(root: Path, step: str, title: str):
+    put(root, PAPER, PIPES, PIPES)
+    name = next(flag["id"] for flag in listed(root) if flag["flag"] == "paid-twice")
+    said(root, "--ask", name)
+    put(root, PAPER, PIPES)
+    said(root, step, name, "--text", "已经改正")
+    put(root, PAPER, PIPES, PIPES)
+
+    text = said(root, "--open")
+
+    assert f"{title}（编号 {name}" in text and "现在又列出来了" in text and "没有写校验值" not in text
+    assert "已了结" in said(root, "--close", name, "--text", "看过凭证")
+
+
 def test_an_answer_to_a_flag_that_is_gone_is_kept_with_a_sentence(root: Path):
     answer = ("--answer", "abcdefghjk", "--text", "已经改正")
 

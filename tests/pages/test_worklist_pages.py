@@ -138,6 +138,24 @@ def test_a_flag_that_opened_again_is_nowhere_called_unasked():
     assert "还没问或重新打开" in text
 
 
+def test_a_question_that_vanished_unanswered_stays_in_its_tab_and_on_the_visit_sheet():
+    asked = Step("abc", StepKind.ASK, DAY, matter="修路付了两次")
+    closed = GoneFlag("def", (Step("def", StepKind.CLOSE, DAY, matter="买树"),))
+    gone = {"v2": [GoneFlag("abc", (asked,)), closed], "v297": [GoneFlag("abc", (asked,))]}
+    pages = pages_of(replace(large_worklist(), gone=gone))
+
+    tab, sheet = (
+        Parsed(page.content) for page in (pages.listing(Selection(state="asked")), pages.visit_sheet(""))
+    )
+    reasons = {visit.village.slug: visit.reason for visit in pages.visits("")}
+
+    assert tab.texts("b")[2] == "3" and tab.text.count("修路付了两次") == 2
+    assert Selection(township="t2", state="asked") in pages.selections(Selection(township="t2"))
+    assert reasons["v2"] == "问过的 1 件事这次没有列出，还没有了结。"
+    assert reasons["v297"].startswith("共 2 件事没有了结。")
+    assert sheet.text.count("修路付了两次") == 2 and "买树" not in sheet.text
+
+
 def test_the_first_tab_counts_a_vanished_flag_as_the_headline_does():
     gone = GoneFlag("abc", (Step("abc", StepKind.ASK, DAY, matter="修路"),))
     worklist = replace(large_worklist(), questions=[], gone={"v2": [gone]})

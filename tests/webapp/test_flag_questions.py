@@ -82,6 +82,21 @@ def test_a_flag_that_goes_after_the_question_stays_listed_until_it_is_closed_wit
     assert "多付的已退回" in clerk.get("/flags/of/qingshi").text
 
 
+def test_a_flag_that_was_answered_and_closed_after_its_fix_opens_when_the_fix_is_undone(
+    clerk: Clerk, county: Path
+):
+    flag = planted_flag(pay_twice(county))
+    address, before = f"/flags/of/qingshi/{flag.id}", (county / LEDGER).read_bytes()
+    send(clerk, address, step="ASK")
+    (county / LEDGER).unlink()
+    assert send(clerk, address, step="ANSWER", text="记重了").status == 302
+    send(clerk, f"{address}/close", text="已经改正")
+    (county / LEDGER).write_bytes(before)
+
+    assert "了结过，重新打开" in clerk.get("/flags").text
+    assert "现在又列出来了" in clerk.get(address).text
+
+
 @pytest.mark.slow
 def test_steps_from_the_desk_and_by_hand_both_reach_the_lists_repository():
     publishing, name = new_publishing(), "content/qingxi/qingshi/flags.csv"

@@ -27,6 +27,8 @@ from generator._internal.records.find_files import FLAG_LOG
 
 COLUMNS = ("编号", "步骤", "日期", "经办", "内容", "校验值", "疑点")
 _REQUIRED = COLUMNS[:3]
+# In place of a digest: the flag was not raised when it was answered or closed.
+_GONE = "gone"
 
 
 class StepKind(StrEnum):
@@ -38,6 +40,7 @@ class StepKind(StrEnum):
     CLOSE = "了结"
 
 
+_REPLIES = (StepKind.ANSWER, StepKind.CLOSE)
 _KINDS = {kind.value: kind for kind in StepKind} | {
     "再问": StepKind.ASK,
     "回答": StepKind.ANSWER,
@@ -96,6 +99,11 @@ class Step:
         """Return a step about ``flag`` as it is now."""
         return cls(flag.id, kind, day, by, text, flag.digest, flag.message)
 
+    @classmethod
+    def on_gone(cls, name: str, kind: StepKind, day: date, by: str, text: str = "") -> Step:
+        """Return a step about a flag that is not raised; a reply holds only while that is so."""
+        return cls(name, kind, day, by, text, _GONE if kind in _REPLIES else "")
+
 
 class FlagStatus(NamedTuple):
     """Where a flag stands. ``steps`` hold for its rows as they are, ``old_steps`` for earlier ones.
@@ -145,9 +153,15 @@ class GoneFlag(NamedTuple):
     is_unsure: bool = False
 
     @property
+    def state(self) -> FlagState:
+        """Return whose turn it is, by the last step."""
+        states = {StepKind.CLOSE: FlagState.CLOSED, StepKind.ANSWER: FlagState.ANSWERED}
+        return states.get(self.steps[-1].kind, FlagState.ASKED)
+
+    @property
     def is_closed(self) -> bool:
         """Return whether the auditor had the last word."""
-        return self.steps[-1].kind is StepKind.CLOSE
+        return self.state is FlagState.CLOSED
 
     @property
     def matter(self) -> str:
@@ -182,7 +196,7 @@ class FlagLog:
     def named(self, flags: Sequence[Flag]) -> Sequence[Flag]:
         """Return all of the village's ``flags``, those with steps under the id that these name."""
         noted = {
-            name: next((step.digest for step in reversed(steps) if step.digest), "")
+            name: next((step.digest for step in reversed(steps) if step.digest not in ("", _GONE)), "")
             for name, steps in self.steps.items()
         }
         return with_ids(flags, noted) if noted else flags
@@ -200,7 +214,7 @@ class FlagLog:
         old: list[Step] = []
         for step in self.steps[flag.id]:
             digest = step.digest or digest
-            is_reply = step.kind in (StepKind.ANSWER, StepKind.CLOSE)
+            is_reply = step.kind in _REPLIES
             is_old = is_reply and digest not in ("", *digests)
             (old if is_old else steps).append(step)
             if not is_reply:
@@ -208,14 +222,7 @@ class FlagLog:
                 state, asked_on, note = FlagState.ASKED, asked_on if is_waiting else step.day, ""
             elif is_old:
                 state, asked_on = FlagState.OPEN, None
-                note = _(
-                    "有关的行后来改过、多了，或者所附的收款人、经办人、发票改了、删了，以前的答复和了结不再算数"
-                )
-                if flag.caveat and flag.caveat not in step.matter:
-                    note = _(
-                        "它和答复、了结时不一样，可能只是因为有的表现在看不到。"
-                        "请先补齐那些表：那时各行没有变的话，以前的答复和了结仍然算数"
-                    )
+                note = _why_open_again(flag, step)
             else:
                 is_closed = step.kind is StepKind.CLOSE and digest
                 state, note = FlagState.CLOSED if is_closed else FlagState.ANSWERED, ""
@@ -242,6 +249,18 @@ class FlagLog:
         """Return those with steps that are not among all of the village's ``flags``, the county's too."""
         raised = {flag.id for flag in flags}
         return [GoneFlag(name, steps, is_unsure) for name, steps in self.steps.items() if name not in raised]
+
+
+def _why_open_again(flag: Flag, reply: Step) -> str:
+    """Return why an answer or a closing no longer holds for ``flag``."""
+    if reply.digest == _GONE:
+        return _("答复或者了结的时候它没有列出，现在又列出来了：改正可能撤回了，或者当时有的表看不到")
+    if flag.caveat and flag.caveat not in reply.matter:
+        return _(
+            "它和答复、了结时不一样，可能只是因为有的表现在看不到。"
+            "请先补齐那些表：那时各行没有变的话，以前的答复和了结仍然算数"
+        )
+    return _("有关的行后来改过、多了，或者所附的收款人、经办人、发票改了、删了，以前的答复和了结不再算数")
 
 
 def _since_asked(flag: Flag, steps: Sequence[Step]) -> str:
@@ -309,7 +328,7 @@ def _by_day(steps: Sequence[Step], today: date) -> tuple[Step, ...]:
 def with_step(content: bytes, step: Step) -> bytes:
     """Return a file's bytes (b"" for a new one) with a line added, all else kept; raises FlagLogError."""
     step = replace(step, text=without_unseen(step.text).strip(), by=without_unseen(step.by).strip())
-    if not step.text and step.kind in (StepKind.ANSWER, StepKind.CLOSE):
+    if not step.text and step.kind in _REPLIES:
         raise FlagLogError(_("答复要写内容，了结要写理由"))
     if any(hit.is_error for _index, hit in detect_row([("经办", step.by), ("内容", step.text)])):
         raise FlagLogError(_("里面像是有身份证号、卡号、电话一类的个人信息，请去掉再写"))
@@ -346,7 +365,7 @@ def _step(cells: Mapping[str, str], line: int, *, is_too_long: bool) -> Step | S
         return "编号", _("请写疑点的编号")
     if kind is None:
         return "步骤", _("请写 {words} 中的一个").format(words="、".join(StepKind))
-    if not text and kind in (StepKind.ANSWER, StepKind.CLOSE):
+    if not text and kind in _REPLIES:
         return "内容", _("答复要写内容，了结要写理由")
     try:
         day = read_day(written, None)

@@ -101,7 +101,7 @@ def flags(
     if steps:
         kind, name = steps[0]
         by = by or (_("村里") if kind is StepKind.ANSWER else _("审计"))
-        _note(found, Step(name.strip().lower(), kind, found.as_of, by, text))
+        _note(found, Step.on_gone(name.strip().lower(), kind, found.as_of, by, text))
     elif form == "text":
         write_report_parts(report.text(), output)
     else:

@@ -15,7 +15,7 @@ from generator._internal.model.village import Village
 from generator._internal.site.audit.worklist import Question, Worklist
 from generator._internal.site.parts.number_text import plain_amount
 
-_UNANSWERED, _ANSWERED, _SILENT = 3, 2, 2
+_UNANSWERED, _VANISHED, _ANSWERED, _SILENT = 3, 2, 2, 2
 _WAITING = (FlagState.OPEN, FlagState.ASKED, FlagState.UNKNOWN)
 _VILLAGES_PER_LOT, _MOST_LOTS = 100, 3
 # Three months, and the days that a village has for publishing the first of them.
@@ -37,12 +37,14 @@ def next_visits(
     """Return which of ``villages`` to visit; ``questions`` are theirs, most money first."""
     day, visits = worklist.as_of, dict[str, Visit]()
     present = [one for one in villages if one.kind in ("village", "community") and one.is_open_on(day)]
-    unclosed = Counter(q.village.slug for q in questions if q.state is not FlagState.CLOSED)
+    gone = Counter(one.slug for one in villages for _flag in worklist.unclosed_gone(one.slug))
+    unclosed = gone + Counter(q.village.slug for q in questions if q.state is not FlagState.CLOSED)
     groups = (
         (
             _UNANSWERED,
             (_unanswered(worklist, q, unclosed[q.village.slug]) for q in questions if q.state in _WAITING),
         ),
+        (_VANISHED, (_vanished(worklist.villages[slug], count) for slug, count in gone.most_common())),
         (_ANSWERED, (_answered(worklist, q) for q in questions if q.state is FlagState.ANSWERED)),
         (_SILENT, _silent(worklist, present)),
     )
@@ -95,6 +97,11 @@ def _matter(worklist: Worklist, question: Question, unclosed: int) -> str:
     first = _("先看「{title}」（涉及 {amount} 元）") if amount else _("先看「{title}」")
     title = _(worklist.rules[question.flag.name].title)
     return total.format(count=unclosed) + first.format(title=title, amount=amount)
+
+
+def _vanished(village: Village, count: int) -> Visit:
+    reason = _("问过的 {count} 件事这次没有列出，还没有了结。").format(count=count)
+    return Visit(village, reason, _("那几行改了没有、为什么改，原始单据"))
 
 
 def _answered(worklist: Worklist, question: Question) -> Visit:

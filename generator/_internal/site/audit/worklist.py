@@ -82,6 +82,10 @@ class Worklist:
     not_compared: dict[str, Sequence[NotCompared]] = field(default_factory=dict)
     gone: dict[str, Sequence[GoneFlag]] = field(default_factory=dict)
 
+    def unclosed_gone(self, slug: str) -> list[GoneFlag]:
+        """Return the flags of a village that are gone though nobody has closed them."""
+        return [flag for flag in self.gone.get(slug, ()) if not flag.is_closed]
+
 
 def gather_worklist(
     config: CountyConfig,

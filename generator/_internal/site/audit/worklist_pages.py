@@ -66,7 +66,7 @@ class WorklistPages:
         """Yield every page of a township or rule that a link leads to."""
         for state in ("", *FlagState):
             selection = replace(scope, state=state)
-            if not state or self._selected(selection):
+            if not state or self._selected(selection) or self.unclosed_gone(selection):
                 yield from (replace(selection, page=page) for page in self._page_numbers(selection))
 
     def _selected(self, selection: Selection) -> list[Question]:
@@ -77,10 +77,10 @@ class WorklistPages:
         """Return the flags that are gone though nobody has closed them, each with its village's slug."""
         return [
             (slug, gone)
-            for slug, flags in (() if scope.rule else self._worklist.gone.items())
+            for slug in (() if scope.rule else self._worklist.gone)
             if scope.township in ("", self._worklist.villages[slug].township)
-            for gone in flags
-            if not gone.is_closed
+            for gone in self._worklist.unclosed_gone(slug)
+            if scope.state in ("", gone.state)
         ]
 
     def _page_numbers(self, selection: Selection) -> range:
@@ -101,8 +101,9 @@ class WorklistPages:
         page, first = min(max(selection.page, 1), numbers[-1]), replace(selection, page=1)
         selected, everything = self._selected(selection), self.within(selection)
         counts = Counter[str](question.state for question in everything)
-        gone = self.unclosed_gone(selection)
-        counts[""] = len(everything) - counts[FlagState.CLOSED] + len(gone)
+        counts.update(gone.state for _slug, gone in self.unclosed_gone(replace(selection, state="")))
+        counts[""] = counts.total() - counts[FlagState.CLOSED]
+        gone = self.unclosed_gone(selection) if page == 1 else []
         titles = {"": _("没了结的"), **{state.value: _(label) for state, label in STATE_LABELS.items()}}
         if any(question.status.reopening for question in everything):
             titles[FlagState.OPEN] = _("还没问或重新打开")
@@ -135,7 +136,7 @@ class WorklistPages:
             left_out=max(0, len(selected) - len(numbers) * _FLAGS_PER_PAGE) if page == numbers[-1] else 0,
             pages=[Link(str(n), to.listing(replace(first, page=n)), n == page) for n in numbers],
             closed=[self._views.entry(one) for one in closed[:_LATELY_CLOSED] if is_front],
-            gone=[one for slug, flag in gone if is_front for one in self._views.gone(slug, [flag])],
+            gone=[one for slug, flag in gone for one in self._views.gone(slug, [flag])],
             visits=[self._visit(visit) for visit in self.visits(selection.township)],
             villages=self.village_counts[selection.township],
             visits_url=to.visits(selection.township),
@@ -198,6 +199,7 @@ class WorklistPages:
             visit.look_at,
             [self._views.entry(question) for question in unclosed[:_FLAGS_PER_VISIT]],
             len(unclosed[_FLAGS_PER_VISIT:]),
+            self._views.gone(village.slug, self._worklist.unclosed_gone(village.slug)),
         )
 
     def visit_sheet(self, township: str) -> Page:

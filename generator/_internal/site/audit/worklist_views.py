@@ -66,6 +66,7 @@ class VisitView(NamedTuple):
     look_at: str
     entries: Sequence[EntryView] = ()
     left_out: int = 0
+    gone: Sequence[GoneView] = ()
 
 
 class WorklistView(NamedTuple):

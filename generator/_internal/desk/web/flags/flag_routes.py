@@ -161,7 +161,7 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
         page, kinds, version = pages.question(question), _NEXT_STEPS[question.state], _version(question)
     elif gone is not None:
         page, version = pages.gone(village, gone), f"gone-{len(gone.steps)}"
-        kinds = () if gone.is_closed else (StepKind.CLOSE,)
+        kinds = () if gone.is_closed else (StepKind.CLOSE, StepKind.ANSWER)
     else:
         return _no_longer_asked()
     kinds = [one for one in kinds if one is not StepKind.CLOSE or context.may(Action.CLOSE)]
@@ -170,7 +170,9 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
         StepKind.ASK: _("记下了。请另外告诉村里。") if is_hidden else _("问了。村里在「本月的事」里看得到。"),
         StepKind.REMIND: _("记下了：催过答复。"),
         StepKind.ANSWER: _("答复记下了。"),
-        StepKind.CLOSE: _("了结了。这几行以后再改，它会重新列出来。") if question else _("了结了。"),
+        StepKind.CLOSE: _("了结了。这几行以后再改，它会重新列出来。")
+        if question
+        else _("了结了。它以后再出现，会重新打开。"),
     }
 
     def note(chosen: StepKind) -> AnyResponse:
@@ -279,5 +281,7 @@ def _note(
         raise BadFormError(_("写得太长了，不超过 {limit} 个字。").format(limit=_LONGEST))
     by = context.role_in(request.form) or (_("村里") if kind is StepKind.ANSWER else _("审计"))
     day, text = context.day(snapshot), text_field({"text": text}, "text", _LONGEST)
-    step = Step.on(question.flag, kind, day, by, text) if question else Step(flag, kind, day, by, text)
+    step = (
+        Step.on(question.flag, kind, day, by, text) if question else Step.on_gone(flag, kind, day, by, text)
+    )
     context.office.add_flag_step(path, step, context.clock())
