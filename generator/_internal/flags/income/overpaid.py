@@ -41,7 +41,7 @@ _BORROWING = lazy_regex(
 )
 _FOR_A_LOAN = lazy_regex(r"[借贷]款\w*[费税]")
 _OF_DEBTS = lazy_regex("[借贷欠垫]|本息")
-_REPAYING = lazy_regex("[还偿].*(?:[借贷欠垫]|本息)|欠款")
+_REPAYING = lazy_regex("[还偿].*(?:[借贷欠垫]|本息)|欠款|[借贷]款的?本[金息]")
 _FREE_OF_INTEREST = lazy_regex("(?:[无免低]|不计)息|贴息(?=[借贷])")
 
 

@@ -25,6 +25,8 @@ _LET_OFF = affirmed("减免|减[收租半]|免[交收租除]|缓[交缴收]|抵[
 _NEW_TERMS = affirmed("调整|下调|降|[减改][为到至]|一次性|预[收交缴]|分期")
 _AHEAD = affirmed("一次性|预[收交缴]")
 _LEAST = Decimal(100)
+# The days that a contract may lack of a year and be asked about, and the fewest for which it is listed.
+_NEARLY_ALL, _FEWEST_DAYS = 31, 92
 
 
 def lowered_rents(red_flag: RedFlag, books: Books) -> Iterator[Flag | NotCompared]:
@@ -35,23 +37,38 @@ def lowered_rents(red_flag: RedFlag, books: Books) -> Iterator[Flag | NotCompare
         rent, due, key = lease_of(row).rent, row.number("本年应收"), lasting_key(row)
         if not rent or due is None:
             continue
-        gap, paid = rent - max(due, row.number("已收") or ZERO), ahead.get(key, ZERO)
+        period, days = row.resource.period, _days_run(row)
+        year = (period.end - period.start).days + 1
+        own = rent if days == year else round(rent * days / year, 2)
+        gap, paid = own - max(due, row.number("已收") or ZERO), ahead.get(key, ZERO)
         ahead[key] = max(ZERO, paid + (row.number("已收") or ZERO) - rent)
-        if (gap := gap - paid) < _LEAST or not _runs_all_year(row):
+        if (gap := gap - paid) < _LEAST or days < _FEWEST_DAYS:
             continue
-        period = row.resource.period
         since = period.start - timedelta(366)
         allowed = covered(resolved_on(books, row, gap, _LET_OFF, since), gap, {})
         if (gap := gap - allowed) < _LEAST:
             continue
-        if _may_have_reason(books, row, due / rent, since):
+        # A first or last year's rent may fall due in the year after or before.
+        is_due = period.start <= (row.day("约定付款日") or date.min) <= period.end
+        is_plain = days == year or (is_due and year - days <= _NEARLY_ALL)
+        if not is_plain or _may_have_reason(books, row, due / rent, since):
             doubtful.append((row, gap))
             continue
-        message = _(
-            "「{name}」的合同全年有效，一年租金 {rent} 元，{table}的「本年应收」只有 {due} 元；"
+        message = (
+            _("「{name}」的合同全年有效，一年租金 {rent} 元，")
+            if days == year
+            else _("「{name}」的合同这一年有效 {days} 天，按天数折算租金 {rent} 元，")
+        ) + _(
+            "{table}的「本年应收」只有 {due} 元；"
             "其中相差的 {gap} 元，没有找到减免它的会议或预收的记录，备注也没有写原因。"
-        ).format(
-            name=row.text("标的"), rent=money(rent), table=row.resource.title, due=money(due), gap=money(gap)
+        )
+        message = message.format(
+            name=row.text("标的"),
+            days=days,
+            rent=money(own),
+            table=row.resource.title,
+            due=money(due),
+            gap=money(gap),
         )
         yield red_flag.flag(
             [row],
@@ -66,9 +83,11 @@ def lowered_rents(red_flag: RedFlag, books: Books) -> Iterator[Flag | NotCompare
     yield from red_flag.unproved(books, reason, doubtful)
 
 
-def _runs_all_year(row: Row) -> bool:
+def _days_run(row: Row) -> int:
+    """Return on how many days of its table's year a contract runs; none if the table is not a year's."""
     period, start = row.resource.period, row.day("开始日") or row.day("签订日") or date.min
-    return period.kind == "year" and start <= period.start and period.end <= (row.day("到期日") or date.max)
+    days = (min(period.end, row.day("到期日") or date.max) - max(period.start, start)).days + 1
+    return max(days, 0) if period.kind == "year" else 0
 
 
 def _may_have_reason(books: Books, row: Row, share: Decimal, since: date) -> bool:

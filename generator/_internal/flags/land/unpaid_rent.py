@@ -134,7 +134,8 @@ class UnpaidRent(RedFlag):
         "会议议了这笔租金、而没有读到缓交或减免的，照表里的数问，并附上原话。"
         "全年有效的合同，「本年应收」比一年的租金少 100 元以上，没有会议减免、往年也没有多收的，也问；"
         "写了备注的、可能是预收或还没有到期的，列为没有比对。"
-        "付款日还没有到，却和备注、欠款的年份或合同的期限对不上的，也列为没有比对。"
+        "不满一年的按天数折算：只差 31 天以内、付款日又在这一年的照样问，其余满 92 天的列为没有比对。"
+        "付款日还没有到，却写在合同表的下一年，或者和备注、欠款的年份、合同的期限对不上的，也列为没有比对。"
         "还没有过期、备注却写着已经交了的，同样列出；这只能凭字面，换了说法就看不出来。"
     )
     why = N_("该收的不收，等于白给人用；也可能已经收了，没有入账。")
@@ -160,6 +161,9 @@ class UnpaidRent(RedFlag):
         reason = _("有的欠款的付款日还没有到，但按备注、年份或合同的期限早该交了，不知道哪个对。")
         put_off = [(one.row, one.amount) for one, _doubt in books.once(_all_debts) if _is_put_off(books, one)]
         yield from self.unproved(books, reason, put_off)
+        reason = _("有的合同「本年应收」还欠着，付款日却写在以后的年份，不知道合同是不是这样约定的。")
+        moved = [(one.row, one.amount) for one, _doubt in books.once(_all_debts) if _is_next_year(books, one)]
+        yield from self.unproved(books, reason, moved)
         reason = _("有的租金表里还欠着，备注却像是说已经交了，不知道哪个对，也不知道钱在哪里。")
         paid = [(one.row, one.amount) for one, _doubt in books.once(_all_debts) if _is_said_paid(books, one)]
         yield from self.unproved(books, reason, paid)
@@ -521,6 +525,13 @@ def _is_put_off(books: Books, debt: _Debt) -> bool:
         return False
     is_far = _is_contract(debt.row) and debt.due > debt.row.resource.period.end + timedelta(92)
     return is_far or (_implied_day(books, debt.row) or date.max) < books.as_of
+
+
+def _is_next_year(books: Books, debt: _Debt) -> bool:
+    """Return whether a year's rent is not yet due only since its stated day is in a later year."""
+    due = debt.due if debt.is_stated and _is_contract(debt.row) else None
+    is_later = due is not None and due >= books.as_of and due.year > debt.row.resource.period.end.year
+    return is_later and not _is_put_off(books, debt)
 
 
 def _is_said_paid(books: Books, debt: _Debt) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, timedelta
 from decimal import Decimal
 from typing import NamedTuple
@@ -14,7 +14,9 @@ from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter, plain
 from generator._internal.checks.figures import money
+from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import _, translate_term
+from generator._internal.model.flag import NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
 
 _POST = lazy_regex(
@@ -28,6 +30,7 @@ _WITNESS = lazy_regex(
 _CONTRACTS = lazy_regex("承[建揽包租做]|施工|[租包]给|交[给由]|中[选标]|借给|借款|暂借|本人[^,未没不]*回避")
 _OVERSEES = lazy_regex("监督|验收|主持|组织|牵头")
 _GOES_TO = lazy_regex(f"(?:由|给|同意|[人方]是)[^,]{{0,4}}{_POST.pattern}")
+_NAME_OR_WORDS = lazy_regex(r"\w{4,}")
 _LONG_AGO, _RATIFIED_WITHIN = timedelta(730), timedelta(120)
 
 
@@ -74,6 +77,28 @@ def mention_in(books: Books, text: str, day: date, *, is_party: bool = False) ->
     if early := [officer for officer in named if officer.body not in known]:
         return Mention(min(early, key=lambda officer: officer.start), is_early=True)
     return Mention() if not named and _POST.search(text) else None
+
+
+def may_name_officer(books: Books, party: str, day: date) -> bool:
+    """Return whether a party has an officer's name within longer words; three characters are a person."""
+    return any(
+        officer.name in words and officer.serves(day)
+        for words in _NAME_OR_WORDS.findall(party)
+        for officer in officers_of(books)
+    )
+
+
+def within_names(
+    red_flag: RedFlag, books: Books, rows: Sequence[tuple[Row, Decimal]], least: Decimal = Decimal(0)
+) -> Iterator[NotCompared]:
+    """Yield the note on the ``rows`` whose party only may name an officer, if they come to ``least``."""
+    if rows and (total := sum_by_table(rows)[0]) >= least:
+        reason = _("有的名称里有两个字和村干部的姓名相同，看不出是姓名，还是字号或别人姓名的一部分。")
+        yield red_flag.not_compared(
+            books,
+            reason + _("见{rows}。").format(rows=title_of_rows([row for row, _amount in rows])),
+            total or None,
+        )
 
 
 def _harmless(_books: Books) -> set[str]:

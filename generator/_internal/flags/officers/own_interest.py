@@ -19,7 +19,14 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_apart, is_description, names_matter, party_of
 from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.pay import is_pay
-from generator._internal.flags.officers.mentions import Mention, is_voted, mention_in, sum_by_table
+from generator._internal.flags.officers.mentions import (
+    Mention,
+    is_voted,
+    may_name_officer,
+    mention_in,
+    sum_by_table,
+    within_names,
+)
 from generator._internal.flags.payments.held_money import ADVANCE
 from generator._internal.flags.payments.likeness import PAY
 from generator._internal.flags.red_flag import RedFlag
@@ -68,6 +75,7 @@ class OfficerBuilder(RedFlag):
         "其中没有票据的列为没有比对。"
         "会议记录写明这件事交给这位干部的，不算；只说干部不得承揽、应当回避的，仍然要问。"
         "摘要写明只是经手、审批、验收的人，只凭字面就不算；上任一年以前的也不算。"
+        "两个字的姓名夹在更长的名称里、看不出是不是姓名的，列为没有比对。"
         "同一项工程后来的付款，跟着这项工程算；预支、暂借只算用于工程的，和垫付一样看。"
         "已经作为村干部的预支或欠款提出的，并在那一条里问。"
         "工程的钱数依次取结算价、合同价、中选价、已付、预算。几种表里都有的，分别写出，金额取最大的一项。"
@@ -93,7 +101,8 @@ class OfficerBuilder(RedFlag):
         # Each job that is let pass, with the one for which a meeting or its age speaks.
         cleared: list[tuple[_Job, _Job]] = []
         repaid: list[tuple[Row, Decimal]] = []
-        for job in (*_awards(books), *self._payments(books, repaid)):
+        within: list[tuple[Row, Decimal]] = []
+        for job in (*_awards(books, within), *self._payments(books, repaid, within)):
             officer, person = job.mention.officer, job.mention.person
             same = (
                 first
@@ -115,9 +124,15 @@ class OfficerBuilder(RedFlag):
                 yield self.flag([job.row for job in jobs], total, message, day=jobs[0].day, is_likely=True)
         reason = _("有的支出收款人和村干部同名，按摘要不像工程款，没有附票据，无法核对。")
         yield from self.unproved(books, reason, repaid)
+        yield from within_names(self, books, within, self.least)
 
-    def _payments(self, books: Books, repaid: list[tuple[Row, Decimal]]) -> Iterator[_Job]:
-        """Yield the payments for work, and add to ``repaid`` those that are only said to be expenses."""
+    def _payments(
+        self, books: Books, repaid: list[tuple[Row, Decimal]], within: list[tuple[Row, Decimal]]
+    ) -> Iterator[_Job]:
+        """Yield the payments for work, and add to ``repaid`` those that are only said to be expenses.
+
+        Those whose payee only may name an officer are added to ``within``.
+        """
         for entry in books.payments if officers_of(books) else ():
             if entry.category in (*PAY, "福利慰问") and "工程款" not in entry.summary:
                 continue
@@ -129,6 +144,8 @@ class OfficerBuilder(RedFlag):
             if is_works and (mention is None or mention.officer is None):
                 mention = mention_in(books, entry.summary, entry.day)
             if mention is None or mention.officer is None:
+                if may_name_officer(books, payee, entry.day):
+                    within.append((entry.row, entry.amount))
                 continue
             if (is_advance := ADVANCE.search(entry.summary.removeprefix("垫"))) and not is_works:
                 continue
@@ -144,14 +161,16 @@ class OfficerBuilder(RedFlag):
                 repaid.append((entry.row, entry.amount))
 
 
-def _awards(books: Books) -> Iterator[_Job]:
+def _awards(books: Books, within: list[tuple[Row, Decimal]]) -> Iterator[_Job]:
     projects = newest_rows(books, "projects")
     for row in (*projects, *books.rows("tenders")):
         day = row.day("开标日") or row.day("开工日") or min(row.resource.period.end, books.as_of)
-        if mention := mention_in(books, row.text("施工单位") or row.text("中选单位"), day, is_party=True):
-            amounts = (row.number(name) for name in ("结算价", "合同价", "中选价", "已付", "预算"))
-            amount = next(filter(None, amounts), Decimal(0))
+        amounts = (row.number(name) for name in ("结算价", "合同价", "中选价", "已付", "预算"))
+        party, amount = row.text("施工单位") or row.text("中选单位"), next(filter(None, amounts), Decimal(0))
+        if mention := mention_in(books, party, day, is_party=True):
             yield _Job(mention, row, day, amount, row.text("项目"), row.text("项目号"))
+        elif may_name_officer(books, party, day):
+            within.append((row, amount))
 
 
 class OfficerTenant(RedFlag):
@@ -169,6 +188,7 @@ class OfficerTenant(RedFlag):
         "「关系」写了别的，不论写的是什么都不问。一份合同只看最新的一行；会议只看签订前两年到后 120 天的。"
         "交租金的人和村干部同名的：承包方没有写姓名（如「二组养殖户」）的也问，写着别人的列为没有比对。"
         "只在备注里写到村干部的（如转包），也列为没有比对；私下转包的查不出来。"
+        "两个字的姓名夹在更长的名称里、看不出是不是姓名的，列为没有比对。"
         "用亲属或不带姓名的字号承包的，查不出来。"
     )
     why = N_("自己把村里的东西租给自己，价钱、年限和催租都是自己说了算。")
@@ -184,6 +204,7 @@ class OfficerTenant(RedFlag):
             yield self.not_compared(books, reason)
         payers, handed_in = _officers_paying(books), list[tuple[Row, Decimal | None]]()
         remarked: list[tuple[Row, Decimal | None]] = []
+        within: list[tuple[Row, Decimal]] = []
         for row in newest_rows(books, "contracts"):
             day = row.day("签订日") or row.day("开始日") or min(row.resource.period.end, books.as_of)
             is_declared = row.text("关系") not in ("", "无")
@@ -193,6 +214,8 @@ class OfficerTenant(RedFlag):
             shown = min(row.resource.period.end, books.as_of)
             if not (mention or is_declared) and mention_in(books, row.text("备注"), shown):
                 remarked.append((row, rent))
+            if not (mention or is_declared) and may_name_officer(books, row.text("承包方"), shown):
+                within.append((row, rent or Decimal(0)))
             if paid:
                 mention = mention_in(books, parties_of(books, paid[0]).payee, day, is_party=True)
                 if mention is None or not is_description(row.text("承包方")):
@@ -214,6 +237,7 @@ class OfficerTenant(RedFlag):
         yield from self.unproved(books, reason, handed_in)
         reason = _("有的合同的备注里有村干部的姓名或职务，看不出是不是转给了干部经营。")
         yield from self.unproved(books, reason, remarked)
+        yield from within_names(self, books, within)
 
 
 def _officers_paying(books: Books) -> dict[tuple[str, str], list[LedgerEntry]]:

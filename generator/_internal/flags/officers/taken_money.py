@@ -12,9 +12,17 @@ from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import party_of
 from generator._internal.checks.figures import money
-from generator._internal.flags.officers.mentions import Mention, is_voted, mention_in, sum_by_table
-from generator._internal.flags.payments.held_money import OWED_TO_US, advances_of
+from generator._internal.flags.officers.mentions import (
+    Mention,
+    is_voted,
+    may_name_officer,
+    mention_in,
+    sum_by_table,
+    within_names,
+)
+from generator._internal.flags.payments.held_money import advances_of
 from generator._internal.flags.payments.likeness import total_of
+from generator._internal.flags.payments.paid_back import OWED_TO_US
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -39,6 +47,7 @@ class OfficerDebtor(RedFlag):
         "预支、暂借的摘要或领款人，或者欠村里钱的对方，和在任的村干部同名，合计不少于 {least} 元。"
         "{days} 天内结清的不算；还不到这么多天的，{large} 元以上才问。开会同意、写明是干部的，不算。"
         "写明只是经手、审批的人，只凭字面就不算。"
+        "两个字的姓名夹在更长的名称里、看不出是不是姓名的，列为没有比对。"
         "还清后 7 天内又借给同一个人、钱数不少于一半的，当作同一笔，从头一次算起。"
         "此后的账不全的，也是这么大的才问。欠款只看最近一期的表，本期新欠、不久到约定日的小额欠款不算。"
         "预支算还没有还的部分，过期才还清的算全数。几种表里都有的，分别写出，金额取最大的一项。"
@@ -54,10 +63,11 @@ class OfficerDebtor(RedFlag):
     large: Decimal = Decimal(10000)
     days: int = 60
 
-    def find(self, books: Books) -> Iterator[Flag]:
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each officer; the ledger and the tables of debts may tell of the same money."""
         found: dict[str, list[_Debt]] = {}
-        for debt in (*self._advances(books), *self._debts(books)):
+        within: list[tuple[Row, Decimal]] = []
+        for debt in (*self._advances(books, within), *self._debts(books, within)):
             found.setdefault(debt[0].person, []).append(debt)
         advances = {one.entry.row: one for one in books.once(advances_of)} if found else {}
         for debts in found.values():
@@ -70,8 +80,9 @@ class OfficerDebtor(RedFlag):
                 rows += (row for one in own for row in one.further_rows)
                 message += next(filter(None, (one.caveat for one in own)), "")
                 yield self.flag(list(dict.fromkeys(rows)), total, message, is_likely=True)
+        yield from within_names(self, books, within, self.least)
 
-    def _advances(self, books: Books) -> list[_Debt]:
+    def _advances(self, books: Books, within: list[tuple[Row, Decimal]]) -> list[_Debt]:
         counted: dict[tuple[int, str], Decimal] = {}
         found: dict[Row, _Debt] = {}
         for advance in books.once(advances_of):
@@ -87,6 +98,8 @@ class OfficerDebtor(RedFlag):
             text = f"{entry.summary}，{entry.remark}，{parties.payee or parties.handler}"
             mention = mention_in(books, text, entry.day)
             amount = left or entry.booked
+            if not mention and may_name_officer(books, parties.payee, entry.day):
+                within.append((entry.row, amount))
             if mention and not is_voted(books, mention, entry.summary, entry.day, entry.row, amount):
                 if left:
                     key = id(advance.together), mention.person
@@ -98,7 +111,7 @@ class OfficerDebtor(RedFlag):
                     found[entry.row] = mention, entry.row, amount
         return list(found.values())
 
-    def _debts(self, books: Books) -> Iterator[_Debt]:
+    def _debts(self, books: Books, within: list[tuple[Row, Decimal]]) -> Iterator[_Debt]:
         for item, column in (("debts", "期末余额"), ("receivables", "尚欠")):
             for row in books.rows(item):
                 left, end = row.number(column), row.resource.period.end
@@ -111,6 +124,8 @@ class OfficerDebtor(RedFlag):
                 mention = mention_in(books, f"{row.text('对方')}，{row.text('事由')}", min(end, books.as_of))
                 if mention and not is_voted(books, mention, row.text("事由"), end, row, left):
                     yield mention, row, left
+                elif not mention and may_name_officer(books, row.text("对方"), min(end, books.as_of)):
+                    within.append((row, left))
 
 
 class HandlerApproves(RedFlag):

@@ -25,6 +25,13 @@ from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike, are_apart, party_of, plain, subject_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.payments.likeness import NEIGHBOURS, names_payee, same_payee
+from generator._internal.flags.payments.paid_back import (
+    LOAN_NOUN,
+    OWED_TO_US,
+    is_party_of,
+    is_repayment,
+    may_refund_outlay,
+)
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -72,7 +79,6 @@ _FIRM = lazy_regex("(?:[场厂店队]|公司|合作社)$")
 # How many of the latest advances a return is compared with.
 _RECENT = 4 * NEIGHBOURS
 _RENEWED_WITHIN = timedelta(7)
-OWED_TO_US = ("应收款", "其他债权")
 
 
 class _Fit(NamedTuple):
@@ -159,6 +165,9 @@ class OpenAdvance(RedFlag):
         "冲销了的还款、利息和别的借款人还的钱，不算还。看不出还的是哪一笔的，几笔合在一起算，都列出。"
         "收款人不是同一个、写的人或事又不完全一样的还款（王某和李某也是两个人），先按金额减去，并列为没有比对。"
         "摘要写明这一笔是付利息、还款、报销或结算的，只凭字面就不当作预支；写着未还、月底归还或已还的，照样查。"
+        "只写「借款」、看不出谁借给谁的：写着本息，或者债权债务表里对方的债减了这一笔的，是还款；"
+        "写着本金，或者付给村里还欠着这么多钱的人的，列为没有比对。"
+        "「垫付」村里自己的开支、钱付给个人的，可能是报销，也列为没有比对。"
         "借款担保费这类借款的费用不算预支，列为没有比对。"
         "还清后 7 天内又借给同一个人、钱数不少于一半的，当作同一笔，从头一次算起。"
         "账上没有还、债权债务表里却没有余额的，也列为没有比对。"
@@ -183,13 +192,13 @@ class OpenAdvance(RedFlag):
             and ADVANCE.search(plain(row.text("事由") + "/" + row.text("对方")).replace(_ON_ACCOUNT, ""))
         }
         advances = books.once(advances_of)
-        named = {key for key, row in debts.items() if any(_is_debtor(books, a.entry, row) for a in advances)}
+        named = {key for key, row in debts.items() if any(is_party_of(books, a.entry, row) for a in advances)}
         written_off: list[tuple[Row, Decimal]] = []
         undivided: list[tuple[Row, Decimal]] = []
         overdue: dict[int, dict[Advance, Row | None]] = {}
         for advance in advances:
             entry, due = advance.entry, advance.since + timedelta(self.days)
-            key = next((key for key, row in debts.items() if _is_debtor(books, entry, row)), None) or next(
+            key = next((key for key, row in debts.items() if is_party_of(books, entry, row)), None) or next(
                 (key for key, row in debts.items() if key not in named and _is_listed(entry, row)), None
             )
             debt = debts.pop(key) if key else None
@@ -229,6 +238,9 @@ class OpenAdvance(RedFlag):
         fees = [e for e in books.payments if _is_advance(e.summary) and not _is_lent(e)]
         reason = _("有的支出写着借款，末尾却是一种费或税，没有当作借出的钱。")
         yield from self.unproved(books, reason, [(one.row, one.amount) for one in fees])
+        either = [e for e in books.payments if _is_lent(e) and _is_given_back(books, e) is None]
+        reason = _("有的支出写着借款或垫付，可能是还给对方的钱，没有当作借出的钱。")
+        yield from self.unproved(books, reason, [(one.row, one.amount) for one in either])
         signed = (e for e in books.payments if _SIGNED_FOR.search(e.remark) and not _is_lent(e))
         reason = _("有的支出备注里写着借条或欠条，看不出是谁欠谁，没有当作借出的钱。")
         yield from self.unproved(
@@ -302,6 +314,8 @@ def advances_of(books: Books) -> Sequence[Advance]:
         if is_on_account and not entry.is_income and _pays_back(books, entry, held):
             continue
         if not entry.is_income and _is_lent(entry):
+            if _is_given_back(books, entry) is not False:
+                continue
             days = (one.day for one in entry.row.reversals if one.amount)
             earlier = next((one for one in found[: -_RECENT - 1 : -1] if _renews(books, entry, one)), None)
             renews = [*earlier.renews[:1], *earlier.renews[1:][-NEIGHBOURS:], earlier] if earlier else ()
@@ -323,12 +337,22 @@ def repaid_advances(books: Books) -> dict[LedgerEntry, date]:
     }
 
 
+def _is_given_back(books: Books, entry: LedgerEntry) -> bool | None:
+    """Return whether what reads like an advance gives back what the village owes; None if it only may."""
+    if entry.remark and _is_noted(entry.remark):
+        return False
+    if not ADVANCE.search(LOAN_NOUN.sub("", plain(entry.summary))):
+        return "借款" in entry.summary and is_repayment(books, entry)
+    is_outlay = may_refund_outlay(books, entry) and not ADVANCE.search(plain(entry.summary)[1:])
+    return None if is_outlay else False
+
+
 def _pays_back(books: Books, entry: LedgerEntry, held: dict[LedgerEntry, Decimal]) -> bool:
     """Return whether money on account goes to a creditor, or back to its payer; take that off ``held``."""
     own = [one for one in islice(reversed(held), _RECENT) if same_payee(books, one, entry) is not False]
     if sum(held[one] for one in own) < entry.amount:
         return any(
-            row.text("种类") not in OWED_TO_US and _is_debtor(books, entry, row)
+            row.text("种类") not in OWED_TO_US and is_party_of(books, entry, row)
             for row in books.rows("debts")
         )
     left = entry.amount
@@ -480,11 +504,6 @@ def _is_advance(summary: str) -> bool:
 def _is_listed(entry: LedgerEntry, debt: Row) -> bool:
     sums = debt.number("期初余额"), debt.number("本期增加")
     return entry.day <= debt.resource.period.end and (entry.amount in sums or entry.booked in sums)
-
-
-def _is_debtor(books: Books, entry: LedgerEntry, debt: Row) -> bool:
-    party, text = plain(debt.text("对方")), plain(entry.summary + parties_of(books, entry).payee)
-    return entry.day <= debt.resource.period.end and len(party) > 1 and party in text
 
 
 def _is_in_order(books: Books, debt: Row, cited: str) -> bool:

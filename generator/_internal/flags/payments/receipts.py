@@ -10,9 +10,9 @@ from decimal import Decimal
 from itertools import groupby
 from typing import NamedTuple
 
-from generator._internal.checks.books.named_party import is_firm
+from generator._internal.checks.books.named_party import is_firm, is_go_between
 from generator._internal.checks.books.negation import affirmed
-from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.parties import is_ours, parties_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike
@@ -20,6 +20,7 @@ from generator._internal.checks.figures import money
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.flags.evidence.invoices import is_counted, paid_in_parts
+from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.payments.likeness import NEIGHBOURS, PAY, marked_apart, marks_of, total_of
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.messages import N_, _
@@ -31,7 +32,9 @@ from generator._internal.system.lazy_regex import lazy_regex
 # A paper that stands behind many payments, and one that acknowledges a single one.
 _STANDING = affirmed("合同|协议|纪要|决议|通知|文件|方案")
 _ACKNOWLEDGES = lazy_regex("收据|收条|领条|回单")
-_NEEDS_NONE = affirmed("工资|报酬|保洁[员费]|利息|手续费|分红|补偿|[还偿].*[借贷]|预支|暂借|借支")
+_NEEDS_NONE = affirmed("利息|手续费|分红|[还偿].*[借贷]|预支|暂借|借支")
+# These need none from a person, and one from a firm.
+_WAGES, _COMPENSATION = affirmed("工资|报酬|保洁[员费]"), affirmed("补偿")
 _HAS_NO_INVOICE = affirmed("农户|村民(?!代表|会|小组|委)|老乡|自产|[用零小]工|人工|工钱|慰问|奖励|救助")
 # The days within which a ledger's last receipts may still be scanned: several, or a single one.
 _SCANNED_WITHIN, _ONE_SCANNED_WITHIN = 60, 14
@@ -221,7 +224,8 @@ class NoReceipt(RedFlag):
         "整月的票据附在一起的，或者最近的几笔都还没有附的，不比。"
         "这几笔已经因为没有会议决定而提出的，并在那一条里问。"
         "付的是什么、付给谁，只看摘要的字面（小额的也看备注），不另行核对："
-        "写着保洁、手续费、分红、补偿、预支的也不算；写着慰问、奖励、救助的，和付给农户的一样。"
+        "写着手续费、分红、预支的也不算；写着工资、保洁的，收款方记的是商店、公司才算。"
+        "写着慰问、奖励、救助的，和付给农户的一样；补偿不论多少也一样，征地补偿表里分配到户的不算。"
         "这类支出的收款方记的是商店、公司的，照样算；其余不是小额的，列为没有比对。"
         "小额是指不超过 {least} 元的十倍。当月附了票据的不到两笔，或者不到三分之二的，只问超过 {large} 元的；"
         "这么大的支出里没有附的比附了的多，或者整月都没有附的，不问，也不列为没有比对。"
@@ -242,7 +246,7 @@ class NoReceipt(RedFlag):
         for period, entries in groupby(books.payments if backed else (), key=lambda e: e.row.resource.period):
             month = list(entries)
             having = [entry for entry in month if entry in backed]
-            bare = [e for e in month if e not in backed and self._needs_one(e)] if having else []
+            bare = [e for e in month if e not in backed and self._needs_one(books, e)] if having else []
             lacking = [e for e in bare if not self._is_to_households(books, e)]
             if len(having) < 2 * max(len(lacking) - 1, 1):
                 having, lacking = ([e for e in one if e.amount > self.large] for one in (having, lacking))
@@ -278,17 +282,29 @@ class NoReceipt(RedFlag):
                     ),
                     subject=period.text,
                 )
-        reason = _("有的支出没有附票据，摘要写着农户、零工或慰问，是不是开不出发票，无法核对。")
+        reason = _("有的支出没有附票据，摘要写着农户、零工、慰问或补偿，是不是开不出发票，无法核对。")
         yield from self.unproved(books, reason, excused)
 
-    def _needs_one(self, entry: LedgerEntry) -> bool:
-        return not (entry.amount < self.least or entry.category in PAY or _NEEDS_NONE.search(entry.summary))
+    def _needs_one(self, books: Books, entry: LedgerEntry) -> bool:
+        if entry.amount < self.least or entry.category in PAY or _NEEDS_NONE.search(entry.summary):
+            return False
+        if _WAGES.search(entry.summary):
+            return _is_to_supplier(books, entry)
+        return not (_COMPENSATION.search(entry.summary) and entry in books.once(household_payouts))
 
     def _is_to_households(self, books: Books, entry: LedgerEntry) -> bool:
+        if _COMPENSATION.search(entry.summary):
+            return not _is_to_supplier(books, entry)
         # A remark is believed only of a small sum.
         words = entry.summary + (entry.remark if entry.amount <= 10 * self.least else "")
         is_said = entry.amount <= self.large and _HAS_NO_INVOICE.search(words)
         return bool(is_said) and not is_firm(parties_of(books, entry).payee)
+
+
+def _is_to_supplier(books: Books, entry: LedgerEntry) -> bool:
+    """Return whether a firm is paid that does not just pass the money on."""
+    payee = parties_of(books, entry).payee
+    return is_firm(payee) and not is_go_between(payee) and not is_ours(books, payee)
 
 
 def has_period_receipts(books: Books, entry: LedgerEntry) -> bool:

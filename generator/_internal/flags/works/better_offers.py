@@ -70,7 +70,11 @@ class BetterOfferLost(RedFlag):
                     offer=money(best.number("报价") or ZERO),
                     gain=money(better[best]),
                 )
-                message += _("招标记录里没有读到它落选的理由。")
+                message += (
+                    _("它的「原因」只写着「{words}」，没有读到别的理由。").format(words=best.text("原因"))
+                    if best.text("原因")
+                    else _("招标记录里没有读到它落选的理由。")
+                )
                 yield self.flag([tender, *winners, *asked], better[best], message)
         reason = _("对村里更有利的报价没有中选；写着的评选办法、原因或「不合格」，没有别的记录可以印证。")
         yield from self.unproved(books, reason, explained)

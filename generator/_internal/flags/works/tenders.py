@@ -13,7 +13,8 @@ from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.sameness import Sameness, same_party, sameness
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import party_of, plain
-from generator._internal.flags.income.linked import all_links, likely_note
+from generator._internal.flags.income.linked import all_links, likely_note, linked_entries
+from generator._internal.flags.payments.nearby import between
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.flags.works.projects import Project, offers_of, projects_of
 from generator._internal.messages import N_, _
@@ -28,6 +29,7 @@ _URGENT = affirmed(rf"{_REPAIR.pattern}|紧急|先行?(?:[开动施]工)")
 WITHDRAWN = affirmed(r"放弃|弃标|退出|递补|解除合同|取消[^，,；;。]*资格")
 _RENAMED = accomplished(r"更名|改名|名称变更|变更名称|原名")
 _REPLACED = affirmed(rf"{WITHDRAWN.pattern}|{_RENAMED.pattern}|改由|[更改]换施工")
+_SHORTLY = timedelta(120)
 _OWN_TRADE = lazy_regex("劳务|装饰|建材")
 _TOWN = lazy_regex(r"^(?:.{2,3}?[省市县区镇乡])+")
 
@@ -103,6 +105,7 @@ class StartBeforeTender(RedFlag):
     rule = N_(
         "开工日（没有写就用完工日）早于工程表里的开标日，或者早于这项工程第一次招标的开标日。"
         "招标记录的合同签订日早于它的开标日的，和开标以前就付款给施工单位的，也问；看不出是付给它的，列为没有比对。"
+        "开标前 120 天内付给施工单位、看不出是为哪件事的，也列为没有比对。"
         "「进度」写着未开工的不看开工日。没有写这些日子的不查。金额是合同价，没有写就用预算。"
     )
     why = N_("先做起来再补手续，招标的结果就早已定了。")
@@ -115,6 +118,7 @@ class StartBeforeTender(RedFlag):
         """Yield a flag for each project that began too early."""
         links = {link.stated.row: link for link in books.once(all_links) if link.stated.item == "projects"}
         unsure: list[tuple[Row, Decimal]] = []
+        other: dict[Row, Decimal] = {}
         for project in books.once(projects_of):
             row, link = project.row, links.get(project.row)
             days = [day for one in (row, *project.tenders[:1]) if (day := one.day("开标日"))]
@@ -124,6 +128,11 @@ class StartBeforeTender(RedFlag):
             paid = [one for one in early if _is_to_builder(books, project, one)]
             if not (deed := next(_early_deeds(project, max(days), paid), None)):
                 unsure += ((one.row, one.amount) for one in early)
+                other |= {
+                    one.row: one.amount
+                    for one in between(books.payments, max(days) - _SHORTLY, max(days) - timedelta(1))
+                    if one not in books.once(linked_entries) and _is_to_builder(books, project, one)
+                }
                 continue
             message, start, opened, rows = deed
             price = row.number("合同价") or row.number("预算")
@@ -145,6 +154,8 @@ class StartBeforeTender(RedFlag):
                 is_likely=project.is_likely or is_guessed,
             )
         yield from self.unproved(books, _("有的工程款付在开标以前，看不出是不是付给施工单位的。"), unsure)
+        reason = _("开标以前不久付过钱给后来的施工单位，看不出是不是为这项工程付的。")
+        yield from self.unproved(books, reason, list(other.items()))
 
 
 def _is_to_builder(books: Books, project: Project, entry: LedgerEntry) -> bool:

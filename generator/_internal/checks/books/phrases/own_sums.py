@@ -15,6 +15,7 @@ _SEVERALLY = lazy_regex(r"分别|各(?=(?:[为是约]|追加|增加|减免)?[\d.
 _AND = lazy_regex("[和与及、]")
 _LISTED = lazy_regex(r"(?:(?<=\d元)|(?<=\d元\)))(?:[和与及、]|以及)")
 _NEXT_MATTER = lazy_regex("^(?:同意|[另并再]|购|采购|买|安装|[新修]建|维修)")
+_ADDS = lazy_regex("^(?:现|会议|一致)*(?:同意|决定)?(?:[追增]加|新增|增建|加[做修建长宽]|变更)")
 # Words that say what part of a price a sum is, and name no matter.
 _OF_PRICE = lazy_regex(
     "不超过|以内|控制在|预算|投资|[总合共]计?|[结造单报]?价格?|金?额|结算|决定|会议|[调核改变][整定更减]?[为到至]"
@@ -70,6 +71,9 @@ def _matters(text: str) -> list[str]:
 def _names_another(clause: str, matter: str) -> bool:
     thing = _OF_PRICE.sub("", subject_of(clause))
     if len(thing) < 2 and not re.search("[组号]", clause):
+        return False
+    # 原合同价 A，同意增加涵管: what is added belongs to the thing whose old price was named.
+    if _ADDS.search(clause) and sums_in(matter) and not sums_in(_NOT_GRANTED.sub(",", matter)):
         return False
     if _NEXT_MATTER.search(clause) and not re.match("再付", clause):
         return True
