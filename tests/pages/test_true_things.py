@@ -85,7 +85,8 @@ def test_a_deadline_stands_below_the_later_notice_that_may_have_moved_it(county:
 @pytest.mark.parametrize(
     ("text", "marked"),
     [
-        ("10月29号那天不用来了。", []),
+        ("10月29号那天不用来了。", ["关于召开村民大会的通知"]),
+        ("10月29号有雨。", []),
         ("大会不搞了，年后再说。", ["关于召开村民大会的通知"]),
         ("线路检修计划取消，不停电了。", []),
         ("水费缴费推迟。", []),

@@ -54,7 +54,7 @@ from generator._internal.site.answers.remarks.fewer_rows import unsaid_condition
 from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
 from generator._internal.site.answers.remarks.in_force import shared_standing, standing_remarks
 from generator._internal.site.answers.remarks.later_documents import later_remarks
-from generator._internal.site.answers.remarks.later_notices import deadline_remarks, lapse_of
+from generator._internal.site.answers.remarks.later_notices import deadline_remarks, doubt_of, lapse_of
 from generator._internal.site.answers.remarks.other_arrears import other_arrears, overpaid_rows
 from generator._internal.site.answers.remarks.other_claims import other_claims, tells_of_claims
 from generator._internal.site.answers.remarks.other_kinds import other_kinds
@@ -202,7 +202,7 @@ class DeclaredAnswer:
         self._remarks += overpaid_rows(resource, rule, rows)
         self._remarks += other_events(self._village, resource)
         self._remarks += other_records(self._village, resource, rule)
-        self._remarks += deadline_remarks(self._village, resource)
+        self._remarks[:0] = deadline_remarks(self._village, resource)
         self._remarks += later_remarks(self._village, resource)
         if rule.remark:
             self._remarks.append(translate_term(rule.remark))
@@ -330,10 +330,13 @@ class DeclaredAnswer:
             yield _("{span}，另有名称相近的{rows}，没有算在里面。").format(span=span, rows=some_of(others))
 
     def _scope(self) -> list[str]:
-        """Return the words that keep one event's or back payment's main figure from passing for the whole."""
+        """Return the words that keep a main figure from passing for the whole, the usual or the certain."""
         if self._back_pay:
             return [_("备注写着「{words}」").format(words=self._back_pay)]
         events, item = events_of(self._village, self._resource), self._resource.item
+        is_rate = item.entitlement is not None and self._rule.figure == f"{{{item.entitlement.rate}}}"
+        if is_rate and (doubt := doubt_of(self._village, self._resource)):
+            return [doubt]
         if events and item.is_private:
             # Even the only list may add to one that was never published here.
             return [_("只算这份名单")]

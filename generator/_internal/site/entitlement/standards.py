@@ -14,6 +14,7 @@ from generator._internal.model.item import EntitlementRule
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.remarks.caveats import remarks_on
 from generator._internal.site.answers.remarks.group_rates import group_average, group_rates
+from generator._internal.site.answers.remarks.later_documents import later_remarks
 from generator._internal.site.answers.remarks.later_notices import deadline_remarks
 from generator._internal.site.answers.time_spans import document_name, files_of
 from generator._internal.site.parts.facts import facts_of
@@ -55,7 +56,7 @@ class StandardsCard(NamedTuple):
     """The schemes for which the same number is typed; those of ``kind`` LISTED are not calculated.
 
     ``label`` asks for the number and ``wrong`` refuses it. ``warning`` says that the table is of another
-    year or held back, that a notice may have moved its day, or what else speaks against it.
+    year or held back, that a later document may change it, or what else speaks against it.
     """
 
     anchor: str
@@ -66,6 +67,8 @@ class StandardsCard(NamedTuple):
     warning: str
     schemes: tuple[SchemeView, ...]
     source: ListLink
+    # How many later meetings and notices there are; a page with the answer has said it.
+    note: str = ""
 
 
 def standards_cards(
@@ -81,15 +84,16 @@ def standards_cards(
         return
     records = [record for record in table.records() if record[rule.rate] is not None]
     warning = _other_year(resource, records, village_data.now("year").start)
-    warning = warning or "".join(deadline_remarks(village_data, resource))
-    warning = reduce(join_sentences, remarks_on(village_data, [resource]), warning).strip()
+    remarks = (*deadline_remarks(village_data, resource), *remarks_on(village_data, [resource]))
+    warning = reduce(join_sentences, remarks, warning).strip()
+    note = "".join(later_remarks(village_data, resource))
     own_name = document_name(village_data, resource)
     for kind, (heading, label, wrong) in _wording(resource, rule, records, name, own_name).items():
         chosen = [record for record in records if _kind_of(resource, rule, record) == kind]
         if chosen:
             schemes = tuple(_schemes(resource, rule, chosen, kind))
             yield StandardsCard(
-                f"{anchor}-{kind or 'other'}", kind, heading, label, wrong, warning, schemes, source
+                f"{anchor}-{kind or 'other'}", kind, heading, label, wrong, warning, schemes, source, note
             )
 
 

@@ -27,13 +27,14 @@ from generator._internal.site.answers.remarks.group_rates import as_average, ave
 from generator._internal.site.answers.remarks.later_documents import later_notes
 from generator._internal.site.answers.remarks.later_notices import (
     NOTICE,
+    caution_of,
     deadline_of,
+    documents_since,
     is_meeting,
     is_outage,
-    later_notices,
+    later_changes,
     named_days,
     notice_title,
-    notices_since,
     outage_start,
 )
 from generator._internal.site.answers.time_spans import document_name, months_of, months_text
@@ -490,16 +491,21 @@ def _in_view(village_data: VillageData, days: Sequence[HomeDay]) -> int:
 
 
 def _new_notices(village_data: VillageData, resource: Resource, reminder: HomeDay) -> Iterator[HomeDay]:
-    """Yield the notices of the last days that follow ``resource``, whatever they say."""
-    for notice in notices_since(village_data, resource):
+    """Yield the notices and meetings of the last days that follow ``resource``, whatever they say."""
+    for notice in documents_since(village_data, resource):
         posted = notice.period.start
         if village_data.has_come(posted) and not village_data.is_past(posted + _NOTICE_BEFORE):
             yield _without_day(village_data, notice, notice_title(notice), reminder.line.last)
 
 
 def _without_day(village_data: VillageData, notice: Resource, title: str, last: date | None) -> HomeDay:
-    """Return a notice that is shown until ``last``. Its own date is no day to remember or to pass on."""
+    """Return a notice or meeting shown until ``last``. Its own date is no day to remember or to pass on."""
     posted, url = notice.period.start, village_data.resource_url(notice)
+    if notice.item.name != NOTICE:
+        # The title is what was put to the vote, and need not be what was decided.
+        title = _("讨论「{title}」").format(title=title)
+        hint = _("{day}开的会").format(day=_near_day(village_data, posted))
+        return HomeDay(ListLink(title, _("另有会议"), None, url, posted, last), hint, has_day=False)
     line = ListLink(title, _("另有通知"), None, url, posted, last)
     hint = _("{day}的通知").format(day=_near_day(village_data, posted))
     if len(named := [one for one in named_days(notice) if one > posted]) == 1:
@@ -508,7 +514,7 @@ def _without_day(village_data: VillageData, notice: Resource, title: str, last: 
 
 
 def _later_days(village_data: VillageData, resource: Resource, reminder: HomeDay) -> Iterator[HomeDay]:
-    for later in later_notices(village_data, resource):
+    for later in later_changes(village_data, resource):
         due, last = deadline_of(village_data, later), reminder.line.last
         title = _with_caution(village_data, later, notice_title(later))
         if due is None:
@@ -523,8 +529,8 @@ def _with_caution(village_data: VillageData, resource: Resource, text: str) -> s
         text = _("{name}（{unit}）").format(
             name=text, unit=_("{day}起").format(day=_near_day(village_data, start))
         )
-    if later_notices(village_data, resource):
-        return _("{title}（后来另有通知，日子可能变了）").format(title=text)
+    if caution := caution_of(village_data, resource):
+        return _("{text}（{qualifiers}）").format(text=text, qualifiers=caution)
     return text
 
 

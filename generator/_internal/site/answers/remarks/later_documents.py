@@ -12,19 +12,19 @@ from typing import NamedTuple
 from generator._internal.checks.elections.quorum import SHORT_VOTES
 from generator._internal.messages import _, ngettext
 from generator._internal.model.resource import Resource
-from generator._internal.site.answers.named_persons import names_somebody
 from generator._internal.site.answers.remarks.later_notices import (
+    MEETING,
     NOTICE,
+    dated_title,
     days_in,
+    decided_on,
     document_text,
-    later_notices,
-    notice_title,
-    notices_since,
+    documents_since,
+    later_changes,
 )
-from generator._internal.site.parts.number_text import day, join_sentences
+from generator._internal.site.parts.number_text import join_sentences
 from generator._internal.site.village_data import VillageData
 
-MEETING = "meeting"
 MOST_NAMED = 2
 # Likeness runs from 0 to 1. It decides what is named, never what is counted or linked.
 _ALIKE = 0.1
@@ -45,9 +45,9 @@ class _Wording(NamedTuple):
 
 
 def later_documents(village_data: VillageData, resource: Resource) -> list[Resource]:
-    """Return all meetings and notices since a notice or a vote, the most alike in wording first.
+    """Return all meetings and notices since a notice, a vote or a plan, the most alike in wording first.
 
-    The ``later_notices`` on a notice's own subject are left out: they have a remark of their own.
+    The ``later_changes`` on its own subject are left out: they have a remark of their own.
     """
     return [one for _likeness, one in village_data.once(_by_likeness, resource)]
 
@@ -76,7 +76,9 @@ def later_remarks(village_data: VillageData, resource: Resource) -> Iterator[str
     count = _("这是当时定的；改过没有，要看后来的 {records}。").format(
         records=_("、").join(filter(None, counts))
     )
-    names = dict.fromkeys(_name(village_data, one) for one in _alike(village_data, resource)[:MOST_NAMED])
+    names = dict.fromkeys(
+        dated_title(village_data, one) for one in _alike(village_data, resource)[:MOST_NAMED]
+    )
     yield (
         join_sentences(count, _("可能有关的：{names}。").format(names=_("、").join(names)))
         if names
@@ -88,33 +90,28 @@ def _alike(village_data: VillageData, resource: Resource) -> list[Resource]:
     return [one for likeness, one in village_data.once(_by_likeness, resource) if likeness >= _ALIKE]
 
 
-def _name(village_data: VillageData, document: Resource) -> str:
-    title = notice_title(document) if document.path in village_data.tables else ""
-    when = day(document.period.start)
-    return (
-        _("{day}「{title}」").format(day=when, title=title) if title and not names_somebody(title) else when
-    )
-
-
 def _is_voted(resource: Resource) -> bool:
     item = resource.item
     return item.layout != "election" and any(part.name_of("yes") for part in item.parts.values())
 
 
-def _decided_on(resource: Resource) -> date:
-    """Return a document's own day; one that is filed under a year may be of any day in it."""
-    cells = resource.table.values.get(resource.item.schema.name_of("date") or "", ())
-    own = cells if resource.period.start < resource.period.end else ()
-    return next((cell for cell in own if isinstance(cell, date)), resource.period.start)
+def _may_be_overtaken(village_data: VillageData, resource: Resource) -> bool:
+    """Return whether a document is a notice, a decision or a plan, or announces a day that is to come."""
+    item = resource.item
+    if not item.is_document or resource.path not in village_data.tables:
+        return False
+    days = (cell for one in item.reminders for cell in resource.table.values.get(one.column, ()))
+    is_coming = any(isinstance(one, date) and not village_data.is_past(one) for one in days)
+    return item.name == NOTICE or item.entitlement is not None or _is_voted(resource) or is_coming
 
 
 def _by_likeness(village_data: VillageData, resource: Resource) -> list[tuple[float, Resource]]:
-    if resource.path not in village_data.tables or not (resource.item.name == NOTICE or _is_voted(resource)):
+    if not _may_be_overtaken(village_data, resource):
         return []
-    decided = _decided_on(resource)
+    decided = decided_on(resource)
     later = {one.path: one for one in _documents(village_data) if one.period.start > decided}
-    later |= {one.path: one for one in notices_since(village_data, resource)}
-    for named in later_notices(village_data, resource):
+    later |= {one.path: one for one in documents_since(village_data, resource)}
+    for named in later_changes(village_data, resource):
         del later[named.path]
     newest = sorted(later.values(), key=lambda one: one.period.start, reverse=True)
     between = newest[_WEIGHED:-_WEIGHED]

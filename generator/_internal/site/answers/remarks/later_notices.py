@@ -1,4 +1,4 @@
-"""Finds the notices that follow an announced day, and those of them that share its subject."""
+"""Finds the notices and meetings that follow an announced day, and those of them that share its subject."""
 
 from __future__ import annotations
 
@@ -11,10 +11,11 @@ from typing import NamedTuple
 from generator._internal.messages import _
 from generator._internal.model.answer_rule import pieces_of
 from generator._internal.model.resource import Resource
+from generator._internal.site.answers.named_persons import names_somebody
 from generator._internal.site.parts.number_text import day
 from generator._internal.site.village_data import VillageData
 
-NOTICE = "notice"
+NOTICE, MEETING = "notice", "meeting"
 # A deadline is sometimes extended after it has passed.
 _GRACE = timedelta(days=30)
 _AHEAD = timedelta(days=90)
@@ -26,14 +27,18 @@ _COMMON = re.compile(
 )
 _DAY = re.compile(r"(?<!\d)(\d\d?) ?(?:月|[-/.](?=\d\d?(?![-/.\d元])))\s?(\d\d?)(?!\d)")
 _PLAN_YEAR = re.compile(r"(20\d\d) ?年度?的?[^\W\d]{0,6}?(?:分红|收益)")
+_DIVIDEND = re.compile("分红|红利|股[利金息]|每股|收益分配|分钱")
+CHANGE = re.compile(
+    "原定|取消|撤销|作废|暂[缓停]|推[迟后]|延[期长后迟]|调整|改[期到为在]|不再|不[^，。；]{1,4}了"
+)
 _MEETING = re.compile("会议|大会|开会|召开|(?:代表|座谈|听证|议事|院坝)会|选举|投票")
 _OUTAGE = re.compile("停[水电气]|断[水电]|封[路闭]|禁止通行|放假")
 _APPLYING = re.compile("截止|报名|登记|[日号]之?前")
 _FROM_DAY = re.compile(r"(\d\d?) ?月 ?(\d\d?) ?[日号][^，。；月日]{0,10}?[起至到—~～]")
 
 
-class _Notice(NamedTuple):
-    """A public notice; ``text`` is its title and its body."""
+class Issued(NamedTuple):
+    """A public notice or meeting; ``text`` is its title and its body."""
 
     resource: Resource
     posted: date
@@ -90,26 +95,29 @@ def outage_start(village_data: VillageData, resource: Resource) -> date | None:
     return next((one for one in days if (one.month, one.day) in starts), None)
 
 
-def notices_since(village_data: VillageData, resource: Resource) -> list[Resource]:
-    """Return all notices issued since a document that announces a day, the newest first."""
+def documents_since(village_data: VillageData, resource: Resource) -> list[Resource]:
+    """Return all notices and meetings since a document that announces a day, the newest first."""
     return [one.resource for one in _since(village_data, resource)]
 
 
-def later_notices(village_data: VillageData, resource: Resource) -> list[Resource]:
-    """Return those of ``notices_since`` that share the subject of ``resource``: they may move its day."""
-    notices = _since(village_data, resource)
-    if not notices or resource.item.name != NOTICE:
-        return [one.resource for one in notices if _concerns_record(one, resource)]
+def later_changes(village_data: VillageData, resource: Resource) -> list[Resource]:
+    """Return those of ``documents_since`` that share the subject of ``resource``: they may move its day."""
+    later = _since(village_data, resource)
+    if not later or resource.item.name != NOTICE:
+        return [one.resource for one in later if _concerns_record(one, resource)]
     deadline, posted = deadline_of(village_data, resource), resource.period.start
     # A notice ends with the day on which it was written.
     days = days_in(document_text(resource))
     if deadline is None and not days - {(posted.month, posted.day)}:
         return []
     words = subject_words(notice_title(resource).replace(village_data.village.name, " "))
+    last = deadline or max(named_days(resource), default=posted)
     return [
         one.resource
-        for one in notices
-        if one.posted - (deadline or posted) <= _GRACE and any(word in one.text for word in words)
+        for one in later
+        if one.posted - (deadline or posted) <= _GRACE
+        and (any(word in one.text for word in words) or _changes_day(one, last))
+        and not _is_outcome(one, last)
     ]
 
 
@@ -122,49 +130,116 @@ def named_days(resource: Resource) -> list[date]:
     return sorted(one for one in days if one - posted <= 2 * _AHEAD)
 
 
-def _since(village_data: VillageData, resource: Resource) -> list[_Notice]:
+def decided_on(resource: Resource) -> date:
+    """Return a document's own day; one that is filed under a year may be of any day in it."""
+    cells = resource.table.values.get(resource.item.schema.name_of("date") or "", ())
+    own = cells if resource.period.start < resource.period.end else ()
+    return next((cell for cell in own if isinstance(cell, date)), resource.period.start)
+
+
+def _since(village_data: VillageData, resource: Resource) -> list[Issued]:
     item = resource.item
     if not item.reminders or not item.is_document or resource.path not in village_data.tables:
         return []
-    first = resource.period.start
+    first = decided = decided_on(resource)
     if item.name != NOTICE:
         obligation = village_data.obligations.get(resource.path)
         first = (obligation.first_posted_on if obligation and obligation.is_posted else None) or first
     # Nothing tells which of one day's notices came first, so each with a deadline has the others beside it.
     has_own_day = item.name != NOTICE or deadline_of(village_data, resource) is not None
+    # An event is announced before its day; a year's plan holds from the meeting that has decided it.
+    after = min(first, decided) if item.period_kind is None else decided
     return [
         one
-        for one in village_data.once(_notices)
-        if one.posted > first or (one.posted == first and has_own_day and one.resource.path != resource.path)
+        for one in village_data.once(issued)
+        if one.posted > after
+        or (
+            one.posted == first
+            and has_own_day
+            and one.resource.item.name == NOTICE
+            and one.resource.path != resource.path
+        )
     ]
 
 
-def _concerns_record(notice: _Notice, resource: Resource) -> bool:
-    """Return whether a notice near the day of a reminder, such as a dividend's, has that reminder's words."""
+def _is_outcome(later: Issued, due: date) -> bool:
+    """Return whether a meeting is rather the one announced for a day, or tells what came of that day."""
+    return later.resource.item.name == MEETING and later.posted >= due and not CHANGE.search(later.text)
+
+
+def _changes_day(later: Issued, due: date) -> bool:
+    """Return whether a document names a day and speaks of a change, whatever it calls the matter."""
+    return bool(CHANGE.search(later.text)) and (due.month, due.day) in days_in(later.text)
+
+
+def _concerns_record(later: Issued, resource: Resource) -> bool:
+    """Return whether a document speaks of what a reminder, such as a dividend's, announces."""
+    is_plan = resource.item.entitlement is not None
     # A plan is paid after its year, so only an earlier year shows that another plan is meant.
-    years = [int(year) for year in _PLAN_YEAR.findall(notice.text)]
-    if years and max(years) < resource.period.start.year and resource.item.entitlement is not None:
+    years = [int(year) for year in _PLAN_YEAR.findall(later.text)]
+    if years and max(years) < resource.period.start.year and is_plan:
         return False
+    # Far from the day, a notice in the same words is rather a reminder, or about another time.
+    may_be_far = later.resource.item.name == MEETING or CHANGE.search(later.text)
     return any(
-        -_AHEAD <= notice.posted - due <= (timedelta(days=-1) if reminder.kind == "on" else _GRACE)
-        and any(word in notice.text for piece in pieces_of(reminder.text) for word in subject_words(piece[0]))
+        (may_be_far or later.posted - due >= -_AHEAD)
+        and later.posted - due <= (timedelta(days=-1) if reminder.kind == "on" else _GRACE)
+        and not _is_outcome(later, due)
+        and (
+            any(word in later.text for piece in pieces_of(reminder.text) for word in subject_words(piece[0]))
+            or (is_plan and _DIVIDEND.search(later.text))
+            or _changes_day(later, due)
+        )
         for reminder in resource.item.reminders
         for due in (() if reminder.part else resource.table.values.get(reminder.column, ()))
         if isinstance(due, date)
     )
 
 
+def doubt_of(village_data: VillageData, resource: Resource) -> str:
+    """Return what the ``later_changes`` may have done; "" if there is none."""
+    if not (later := later_changes(village_data, resource)):
+        return ""
+    if resource.item.entitlement is None and all(one.item.name == NOTICE for one in later):
+        return _("日子可能变了")
+    # Without a word of change it may just as well confirm a plan.
+    is_changed = any(CHANGE.search(document_text(one)) for one in later)
+    return _("可能改了或取消了") if is_changed else _("可能有变")
+
+
+def caution_of(village_data: VillageData, resource: Resource) -> str:
+    """Return the few words on the ``later_changes`` that stand beside a title; "" if there is none."""
+    if not (later := later_changes(village_data, resource)):
+        return ""
+    has_met = any(one.item.name == MEETING for one in later)
+    wording = _("后来又开过会，{doubt}") if has_met else _("后来另有通知，{doubt}")
+    return wording.format(doubt=doubt_of(village_data, resource))
+
+
 def deadline_remarks(village_data: VillageData, resource: Resource) -> Iterator[str]:
-    """Yield a remark that names all ``later_notices``."""
-    later = [
-        {"day": day(one.period.start), "title": notice_title(one)}
-        for one in later_notices(village_data, resource)
-    ]
-    if len(later) == 1:
-        yield _("{day}另有通知「{title}」，日子可能变了。").format(**later[0])
+    """Yield a remark that names all ``later_changes``."""
+    later = later_changes(village_data, resource)
+    if len(later) == 1 and not names_somebody(title := notice_title(later[0])):
+        wording = (
+            _("{day}另有通知「{title}」，{doubt}。")
+            if later[0].item.name == NOTICE
+            else _("{day}又开会讨论了「{title}」，{doubt}。")
+        )
+        yield wording.format(
+            day=day(later[0].period.start), title=title, doubt=doubt_of(village_data, resource)
+        )
     elif later:
-        named = _("、").join(_("{day}「{title}」").format(**one) for one in later)
-        yield _("后来另有通知，日子可能变了：{notices}。").format(notices=named)
+        named = _("、").join(dated_title(village_data, one) for one in later)
+        yield _("{caution}：{records}。").format(caution=caution_of(village_data, resource), records=named)
+
+
+def dated_title(village_data: VillageData, document: Resource) -> str:
+    """Return a document's day, with its title unless that names somebody."""
+    title = notice_title(document) if document.path in village_data.tables else ""
+    when = day(document.period.start)
+    return (
+        _("{day}「{title}」").format(day=when, title=title) if title and not names_somebody(title) else when
+    )
 
 
 def notice_title(resource: Resource) -> str:
@@ -183,14 +258,20 @@ def document_text(resource: Resource) -> str:
     return " ".join((notice_title(resource), *body))
 
 
-def _notices(village_data: VillageData) -> list[_Notice]:
-    """Return the public notices, the newest first."""
-    resources = reversed(village_data.items.get(NOTICE, ()))
-    return [
-        _Notice(one, one.period.start, document_text(one))
-        for one in resources
-        if one.path in village_data.tables
-    ]
+def issued(village_data: VillageData) -> list[Issued]:
+    """Return the public notices and meetings, the newest first."""
+    resources = (one for name in (NOTICE, MEETING) for one in reversed(village_data.items.get(name, ())))
+    public = (
+        Issued(one, _held_on(one), document_text(one)) for one in resources if one.path in village_data.tables
+    )
+    return sorted(public, key=lambda one: one.posted, reverse=True)
+
+
+def _held_on(document: Resource) -> date:
+    """Return the day of a notice, or of a meeting, which may be filed under the day it was published."""
+    name = document.item.schema.name_of("date") if document.item.name == MEETING else None
+    cells = document.table.values.get(name or "", ())
+    return next((cell for cell in cells if isinstance(cell, date)), document.period.start)
 
 
 def subject_words(title: str) -> set[str]:
