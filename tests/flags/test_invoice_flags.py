@@ -161,3 +161,9 @@ def test_a_payment_whose_invoice_is_let_pass_is_named_with_its_row(tmp_path: Pat
     [note] = rule().find(books(tmp_path, *entries))
 
     assert isinstance(note, NotCompared) and note.amount == amount and "第 3 行" in note.reason
+
+
+@pytest.mark.parametrize(("first", "expected"), [(990, [990]), (300, [])])
+def test_a_small_last_part_does_not_hide_that_an_invoice_came_late(tmp_path, first, expected):
+    found = rules.InvoiceLate().find(books(tmp_path, f"01 {first} f", f"04 {1000 - first} f"))
+    assert [one.amount for one in found if isinstance(one, NotCompared)] == expected

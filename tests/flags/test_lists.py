@@ -142,3 +142,12 @@ def test_many_votes_out_of_sight_are_called_a_weak_hint(tmp_path, usual, planted
     text = (ROOT / "content/qingxi/qingshi" / name).read_text("utf-8").replace('受托人数: "19", ', "")
     flags = VotesOutOfSight().find(books_of(tmp_path, {name: text.replace(usual, planted)}))
     assert [said in flag.message and "很弱的线索" in flag.message for flag in flags] == [True] * bool(said)
+
+
+@pytest.mark.parametrize(("centre", "count"), [(140, 1), (408, 0)])
+def test_an_empty_cell_for_the_carried_box_is_listed_if_many_votes_are_left_over(tmp_path, centre, count):
+    name = "election/2026-04-18.yaml"
+    text = (ROOT / "content/qingxi/qingshi" / name).read_text("utf-8")
+    text = text.replace('"408", 投票站: "262", 流动票箱: "32"', f'"{centre}", 投票站: "262"')
+    found = VotesOutOfSight().find(books_of(tmp_path, {name: text}))
+    assert [type(one) for one in found] == [NotCompared] * count

@@ -392,7 +392,9 @@ class InvoiceLate(RedFlag):
     kind = N_("虚列支出")
     title = N_("发票是付款很久以后开的")
     question = N_("付款的时候凭的是什么？")
-    rule = N_("开票日期比付款晚 {invoice_days} 天以上。分次付的，从最后一次算起。")
+    rule = N_(
+        "开票日期比付款晚 {invoice_days} 天以上。分次付的，从最后一次算起；一半以上早就付了的，列为没有比对。"
+    )
     why = N_("事后补开的发票，可能只是为了把账做平。")
     innocent = N_("先付款，完工或年底才开票；原来的发票开错了，重开过。")
     look_at = N_("付款时的合同、收据和验收单。")
@@ -406,6 +408,7 @@ class InvoiceLate(RedFlag):
         """Yield a flag for each payment with such an invoice."""
         yield from _nameless(self, books, "day")
         last = {invoice.number: one for one in books.once(_invoiced) for invoice in one.invoices}
+        asked: set[_Invoiced] = set()
         for one in books.once(_invoiced):
             waits = (
                 ((i.day - one.entry.day).days, i.short_number)
@@ -422,7 +425,21 @@ class InvoiceLate(RedFlag):
                     line=self.invoice_days,
                     whose=self.whose("invoice_days", books.config),
                 )
+                asked.add(one)
                 yield self.flag([one.entry.row], one.entry.amount, message)
+        ahead: dict[Invoice, list[LedgerEntry]] = {}
+        for one in (one for one in books.once(_invoiced) if one not in asked):
+            for i in one.invoices:
+                if i.day and (i.day - one.entry.day).days > self.invoice_days and last[i.number] not in asked:
+                    ahead.setdefault(i, []).append(one.entry)
+        early = {
+            entry.row: entry.amount
+            for invoice, entries in ahead.items()
+            if 2 * sum(entry.amount for entry in entries) > (invoice.most or 0)
+            for entry in entries
+        }
+        reason = _("有的发票分次付款，大部分钱在开票很久以前就付了，只有最后一次离得近。")
+        yield from self.unproved(books, reason, list(early.items()))
 
 
 class InvoiceInDoubt(RedFlag):

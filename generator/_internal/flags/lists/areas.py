@@ -177,6 +177,7 @@ class LargeArea(RedFlag):
         "不满五户的名单不比。只比每种补贴最近一年按亩写了数量的行，一户有几行的取最大的一行。"
         "承包合同够八成面积就算有，水面的合同不算。金额是这一行的全部补贴。"
         "合同的面积，和别的户减少的面积，只和超出这条线的部分比，不和全部面积比。"
+        "大户多、没有过第二条线，却超过第一条线的两倍的，列为没有比对。"
     )
     why = N_("补贴按亩发，多报一亩就多领一亩的钱。")
     innocent = N_(
@@ -195,7 +196,17 @@ class LargeArea(RedFlag):
         for year in books.once(_newest_years):
             line = max(year.usual * self.times, year.high * self.times_high)
             large = [entry for entry in year.entries.values() if entry.quantity > line]
-            if not large or len(year.entries) < _FEWEST:
+            if len(year.entries) < _FEWEST:
+                continue
+            hidden = (
+                one for one in year.entries.values() if 2 * year.usual * self.times < one.quantity <= line
+            )
+            reason = _("有几户的面积都比一般的户大得多，互相比不出来，没有提出。")
+            rows = [
+                (one.row, one.amount) for one in hidden if not _rents(books, one, one.quantity - year.usual)
+            ]
+            yield from self.unproved(books, reason, rows)
+            if not large:
                 continue
             steps, remarks = _Steps(year), [one for one in year.entries.values() if one.remark]
             for entry in large:

@@ -8,7 +8,7 @@ from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
-from generator._internal.model.flag import Flag
+from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
 
 
@@ -21,7 +21,7 @@ class VotesOutOfSight(RedFlag):
     question = N_("为什么这么多人没有到会场、投票站投票？")
     rule = N_(
         "一轮投票里，流动票箱占参加投票人数的 {box_percent}% 以上，或者委托投票占 {proxy_percent}% 以上。"
-        "人数空着的当作没有；写出的比例取整数。"
+        "人数空着的当作没有；别的投票方式写了人数、差的又够这个比例的，列为没有比对。写出的比例取整数。"
     )
     why = N_("在会场以外投的票，别人容易看到投给了谁。这只是很弱的线索：送钱送物不会留在记录里。")
     innocent = N_("住得分散，老人多，外出务工的多。这些从记录里看不出来，要请村里说明。")
@@ -31,7 +31,7 @@ class VotesOutOfSight(RedFlag):
     box_percent: int = 20
     proxy_percent: int = 25
 
-    def find(self, books: Books) -> Iterator[Flag]:
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each election that has such a round."""
         ways = (
             ("流动票箱", self.box_percent, _("{day} 投票的 {voted} 人里，{count} 人用流动票箱，占 {share}%")),
@@ -46,7 +46,22 @@ class VotesOutOfSight(RedFlag):
                     said = words.format(day=row.day("投票日"), voted=voted, count=count, share=share)
                     said += _("，达到了 {percent}%（程序的默认值）。").format(percent=percent)
                     elections.setdefault(row.resource.stem, []).append((row, said))
+        reason = _("没有写流动票箱或委托投票的人数，写了的投票方式加起来却比参加投票的少得多。")
+        short = [row for row in books.rows("election", "投票") if self._leaves_room(row)]
+        yield from self.unproved(books, reason, [(row, None) for row in short])
         for stem, rounds in elections.items():
             message = "".join(said for _row, said in rounds) + _("这只是很弱的线索，不能说明选举有问题。")
             rows = list(dict.fromkeys(row for row, _said in rounds))
             yield self.flag(rows, None, message, subject=f"election/{stem}")
+
+    def _leaves_room(self, row: Row) -> bool:
+        """Return whether the other ways to vote leave a share for an empty cell that reaches its line."""
+        voted = row.number("参加投票") or ZERO
+        for column, others, percent in (
+            ("流动票箱", ("中心会场", "投票站"), self.box_percent),
+            ("委托投票", ("本人投票",), self.proxy_percent),
+        ):
+            stated = sum((row.number(one) or ZERO for one in others), ZERO)
+            if row.number(column) is None and stated and (voted - stated) * 100 >= voted * percent:
+                return True
+        return False

@@ -79,6 +79,7 @@ class OfficerBuilder(RedFlag):
         "同一项工程后来的付款，跟着这项工程算；预支、暂借只算用于工程的，和垫付一样看。"
         "已经作为村干部的预支或欠款提出的，并在那一条里问。"
         "工程的钱数依次取结算价、合同价、中选价、已付、预算。几种表里都有的，分别写出，金额取最大的一项。"
+        "给村干部的慰问，一笔不少于 {least} 元又没有票据的，列为没有比对。"
         "记在别的类别的误工费，不到 {passed_on} 元、又不像工程款的，也不算。"
         "不像工程款的办公费、水电费、差旅、退款、利息、分红、补偿、工资，和买东西一样；"
         "这类支出不到 {least} 元的，也不列为没有比对。会议只看此前两年到此后 120 天的。"
@@ -134,9 +135,14 @@ class OfficerBuilder(RedFlag):
         Those whose payee only may name an officer are added to ``within``.
         """
         for entry in books.payments if officers_of(books) else ():
-            if entry.category in (*PAY, "福利慰问") and "工程款" not in entry.summary:
-                continue
             payee = parties_of(books, entry).payee
+            if entry.category in (*PAY, "福利慰问") and "工程款" not in entry.summary:
+                is_large_gift = (
+                    entry.category not in PAY and entry.amount >= self.least and not entry.row.receipts
+                )
+                if is_large_gift and mention_in(books, payee, entry.day, is_party=True):
+                    repaid.append((entry.row, entry.amount))
+                continue
             is_works = entry.category in ("工程建设", "维修养护") or _WORKS.search(entry.summary)
             if payee and not is_works and is_pay(entry.summary):
                 continue

@@ -11,6 +11,7 @@ from itertools import pairwise
 
 from generator._internal.checks.books.decisions import DecisionState, decision_of
 from generator._internal.checks.books.netting import DEPOSIT
+from generator._internal.checks.books.readings import readings_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import (
@@ -23,7 +24,7 @@ from generator._internal.checks.books.wording import (
 )
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.households import household_payouts
-from generator._internal.flags.income.linked import all_links
+from generator._internal.flags.income.linked import all_links, linked_entries
 from generator._internal.flags.income.uncounted_meetings import undecided
 from generator._internal.flags.payments.held_money import repaid_advances
 from generator._internal.flags.payments.likeness import (
@@ -44,6 +45,7 @@ from generator._internal.flags.payments.nearby import (
     later_than,
     payees_nearest,
     payments_around,
+    payments_by_payee,
     said_of_left_out,
 )
 from generator._internal.flags.payments.receipts import has_period_receipts
@@ -56,6 +58,8 @@ from generator._internal.system.lazy_regex import lazy_regex
 # The shares of the line from which a payment counts, and from which it is just under it.
 _COUNTS, _JUST_UNDER = Decimal("0.4"), Decimal("0.8")
 _SOON, _AT_ONCE = 14, 3
+# So many payments to one payee are listed whatever their size and words.
+_BUNCH = 3
 # From this many 元 a smaller payment to the same payee may be the rest of a price.
 _LEAST_REST = 1000
 # A word that is a smaller share of a summary is mentioned only in passing.
@@ -91,6 +95,8 @@ class SplitSpending(RedFlag):
         "摘要相同、3 天内付给不同收款方的：三笔以上都在八成以上、有三种以上钱数，"
         "那几天又没有别的同样摘要的，也算；"
         "其余列为没有比对。收款方和摘要都不同的，查不出来。已经还清的借款不算。"
+        "按上面不查的，14 天内付给同一个收款方三笔以上、加起来超过 {large_expense} 元，"
+        "又没有写不同月份、对不上别的表的，列为没有比对。"
         "两笔相差不超过 1 元、像是重复报销的，两条规则都问。"
         "名称只差空格、括号、开头的地名或结尾的「店」「经营部」「公司」的，算同一个收款方；"
         "字号只差一个字的，当作不知道收款方。"
@@ -110,15 +116,47 @@ class SplitSpending(RedFlag):
         """Yield a flag for each such set of payments, unless it is part of a set under the other line."""
         is_set = "large_expense" in books.config.settings.thresholds
         unsure: dict[Row, Decimal] = {}
-        yield from without_covered(
-            flag
-            for line in ((self.large_expense,) if is_set else (self.lower_line, self.large_expense))
-            for flag in type(self)(**vars(self) | {"large_expense": line})._under_line(books, unsure)
+        flags = list(
+            without_covered(
+                flag
+                for line in ((self.large_expense,) if is_set else (self.lower_line, self.large_expense))
+                for flag in type(self)(**vars(self) | {"large_expense": line})._under_line(books, unsure)
+            )
         )
+        yield from flags
         reason = _(
             "有的支出摘要相同、日子挨着，加起来超过限额，只是收款方不同；看不出是拆开付的，还是各付各的。"
         )
         yield from self.unproved(books, reason, list(unsure.items()))
+        asked = {(row.stem, row.line) for flag in flags for row in flag.rows}
+        reason = _("有的收款方半个月内收了三笔以上，加起来超过限额，看不出是不是一件事拆开付的。")
+        yield from self.unproved(
+            books, reason, [(one.row, one.amount) for one in self._bunched(books, asked)]
+        )
+
+    def _bunched(self, books: Books, asked: set[tuple[str, int]]) -> Iterator[LedgerEntry]:
+        """Yield one payee's payments that pass the line within days, and that nothing else accounts for."""
+        read = {one.row for one in books.once(readings_of)}
+        for own in (own for own in payments_by_payee(books) if len(own) >= _BUNCH):
+            left = [
+                one
+                for one in own
+                if 0 < one.amount <= self.large_expense
+                and (one.row.resource.stem, one.row.line) not in asked
+                and one.row not in read
+                and one not in books.once(linked_entries)
+                and one not in books.once(repaid_advances)
+            ]
+            found: dict[LedgerEntry, None] = {}
+            for day in dict.fromkeys(one.day for one in left):
+                group = between(left, day, day + timedelta(_SOON))
+                if (
+                    len(group) >= _BUNCH
+                    and total_of(group) > self.large_expense
+                    and all(marked_apart(a.summary, b.summary) <= {"part", "day"} for a, b in pairwise(group))
+                ):
+                    found |= dict.fromkeys(group)
+            yield from found
 
     def _under_line(self, books: Books, unsure: dict[Row, Decimal]) -> Iterator[Flag]:
         """Yield the flags, and add to ``unsure`` what only different payees speak for."""

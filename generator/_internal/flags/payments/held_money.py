@@ -79,6 +79,7 @@ _FIRM = lazy_regex("(?:[场厂店队]|公司|合作社)$")
 # How many of the latest advances a return is compared with.
 _RECENT = 4 * NEIGHBOURS
 _RENEWED_WITHIN = timedelta(7)
+_OFTEN = 3
 
 
 class _Fit(NamedTuple):
@@ -170,6 +171,7 @@ class OpenAdvance(RedFlag):
         "「垫付」村里自己的开支、钱付给个人的，可能是报销，也列为没有比对。"
         "借款担保费这类借款的费用不算预支，列为没有比对。"
         "还清后 7 天内又借给同一个人、钱数不少于一半的，当作同一笔，从头一次算起。"
+        "同一个人几次借款都按时还了、合起来超过 {days} 天的两倍的，列为没有比对。"
         "账上没有还、债权债务表里却没有余额的，也列为没有比对。"
         "一笔还款只和此前最近的 48 笔预支比；预付货款的下文只在此后的 240 笔支出以内找；"
         "看不到收款人时，另有可能没有结清的，只在最后 240 笔预支里找。"
@@ -235,6 +237,8 @@ class OpenAdvance(RedFlag):
         yield from self.unproved(books, reason, said)
         reason = _("有的预支按金额算是还了，但还款写的人或事和它不完全一样，不能肯定是同一笔。")
         yield from self.unproved(books, reason, [(a.entry.row, a.doubtful) for a in advances if a.doubtful])
+        reason = _("有的人借了又还、还了又借，每一次都没有过期，合起来拿着的时间却很长。")
+        yield from self.unproved(books, reason, list(self._held_in_turns(books)))
         fees = [e for e in books.payments if _is_advance(e.summary) and not _is_lent(e)]
         reason = _("有的支出写着借款，末尾却是一种费或税，没有当作借出的钱。")
         yield from self.unproved(books, reason, [(one.row, one.amount) for one in fees])
@@ -248,6 +252,17 @@ class OpenAdvance(RedFlag):
         )
         reason = _("有的预付款没有附票据，账上也没有后续的付款，不知道东西到了没有。")
         yield from self.unproved(books, reason, [(one.row, one.amount) for one in _prepayments(books)])
+
+    def _held_in_turns(self, books: Books) -> Iterator[tuple[Row, Decimal | None]]:
+        """Yield the loans that one borrower repaid in time and held long in all; the largest has its sum."""
+        turns: dict[str, dict[LedgerEntry, int]] = {}
+        for entry, day in books.once(repaid_advances).items():
+            who = party_of(parties_of(books, entry).payee) or _own_words(entry.summary)
+            if who and (days := (day - entry.day).days) <= self.days:
+                turns.setdefault(who, {})[entry] = days
+        for own in (own for own in turns.values() if sum(own.values()) > 2 * self.days):
+            largest = max(own, key=lambda one: one.booked)
+            yield from ((one.row, one.booked if one is largest else None) for one in own)
 
     def _of_advances(self, books: Books, overdue: dict[Advance, Row | None]) -> Flag:
         """Return the flag on advances that are judged together, each with its row in the debts."""
@@ -527,6 +542,7 @@ class CashAboveLimit(RedFlag):
         "一个主体账上的现金超过 {cash_limit} 元，{days} 个工作日内没有发出去或存回银行。"
         "只看账户写着「现金」的行的结余；金额是最多时的结余。那几天的账不在这里的，列为没有比对。"
         "这几个工作日还没有过完的，先不问；没有那一年的放假安排的，按多两天的日历天数算。结余空着的行不看。"
+        "取出又按时存回三次以上的，列为没有比对。"
     )
     why = N_("账上的现金多而不动，柜里放的可能是白条，钱已经被人拿去用了。")
     innocent = N_("取了现金准备发放，发放的日子推迟了。")
@@ -540,7 +556,7 @@ class CashAboveLimit(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each stretch of days above the limit, on the row with which it begins."""
         for balances in _cash_balances(books).values():
-            at = 0
+            at, turns = 0, list[tuple[Row, Decimal]]()
             for is_above, run in groupby(balances, key=lambda one: one[1] > self.cash_limit):
                 stretch = list(run)
                 at += len(stretch)
@@ -548,9 +564,14 @@ class CashAboveLimit(RedFlag):
                     continue
                 start, first = stretch[0][0], stretch[0][2]
                 allowed = books.config.workdays.after(start, self.days) or start + timedelta(self.days + 2)
-                if (balances[at][0] if at < len(balances) else books.as_of) <= allowed:
-                    continue
                 _day, peak, highest = max(stretch, key=itemgetter(1))
+                if (balances[at][0] if at < len(balances) else books.as_of) <= allowed:
+                    if (
+                        at < len(balances)
+                        and first.text("类别") == balances[at][2].text("类别") == "内部转账"
+                    ):
+                        turns.append((first, peak))
+                    continue
                 if not books.covers(start, allowed):
                     reason = _("账上的现金超过限额，此后几天的账不在这里，不知道有没有发出去或存回银行。")
                     yield from self.unproved(books, reason, [(first, peak)])
@@ -568,6 +589,12 @@ class CashAboveLimit(RedFlag):
                 rises = (now[2] for before, now in pairwise(stretch) if now[1] > before[1])
                 rows = {(row.resource.path, row.index): row for row in (first, highest, *rises)}
                 yield self.flag(list(rows.values()), peak, message)
+            if len(turns) >= _OFTEN:
+                reason = _("超过限额的现金几次取出又存回，每一次都没有过期，看不出取来做什么。")
+                most = max(turns, key=itemgetter(1))
+                yield from self.unproved(
+                    books, reason, [one if one is most else (one[0], None) for one in turns]
+                )
 
 
 def _cash_balances(books: Books) -> dict[str, list[tuple[date, Decimal, Row]]]:

@@ -43,6 +43,11 @@ def payees_nearest(books: Books, entry: LedgerEntry) -> list[LedgerEntry]:
     return [one for one in own[max(at - NEIGHBOURS, 0) : at + NEIGHBOURS + 1] if one is not entry]
 
 
+def payments_by_payee(books: Books) -> list[list[LedgerEntry]]:
+    """Return the payments to each known payee, by day."""
+    return [own for key, own in books.once(_index).items() if key[0] == "payee"]
+
+
 def later_than(entries: Sequence[LedgerEntry], others: Sequence[LedgerEntry]) -> list[LedgerEntry]:
     """Return those of ``others`` that follow ``entries``: among a flag's rows, new money reopens it."""
     return [one for one in others if in_order(one) > in_order(entries[-1])]

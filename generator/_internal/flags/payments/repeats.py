@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 from decimal import Decimal
 from functools import partial
+from itertools import combinations
 
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.phrases.references import reference_in
@@ -135,6 +136,7 @@ class PaidAgain(RedFlag):
         "收款方不同、却有一笔写着另一笔的收款方的，"
         "照样算；{far_days} 天内摘要写着前一笔的日子和同一件事的，也算。"
         "此外收款方不同或者隔得更久的同一件事，1000 元以上的列为没有比对；不知道收款方的整百元不列。"
+        "{days} 天内付给同一个收款方同样的钱（1000 元以上，账上不到四笔）、摘要不相近的，也列为没有比对。"
         "14 天内接连的两三笔，加起来正好是 {days} 天内同一件事的另一笔（1000 元以上）的，也算；"
         "其中写着期次的、收款方不同的、整千元的（不知道收款方的，整百元的），列为没有比对。"
         "拆得更碎或凑得不正好的，查不出来。"
@@ -212,8 +214,30 @@ class PaidAgain(RedFlag):
         yield from self.unproved(books, reason, list(parts.items()))
         reason = _("有的支出和前一笔金额相同、写的是同一件事，只是收款方不同或者隔得久，无法核对。")
         yield from self.unproved(books, reason, [one for one in unsure.items() if one[0] not in parts])
+        reason = _("有的支出和前一笔金额相同、收款方也相同，只是摘要不像同一件事，无法核对。")
+        reworded = (one for one in self._reworded(books) if one not in asked)
+        yield from self.unproved(
+            books, reason, [(e.row, e.amount) for e in reworded if e.row not in parts and e.row not in unsure]
+        )
         yield from self._of_same_month(books, asked, parts | unsure)
         yield from self._in_parts(books, asked)
+
+    def _reworded(self, books: Books) -> Iterator[LedgerEntry]:
+        """Yield each payment that gives one payee a rare amount again, in words that are not alike."""
+        for equal in books.once(equal_payments):
+            if equal[0].amount >= _LEAST_STRIKING and len(equal) < _REGULAR_MONTHS:
+                for earlier, later in combinations(equal, 2):
+                    if (
+                        (later.day - earlier.day).days <= self.days
+                        and later.category not in PAY
+                        and same_payee(books, earlier, later)
+                        and _may_be_one(books, earlier, later)
+                        and not are_alike(earlier.summary, later.summary)
+                        and not marked_apart(earlier.summary, later.summary)
+                        and earlier not in books.once(repaid_advances)
+                    ):
+                        yield later
+                        break
 
     def _in_parts(self, books: Books, asked: set[LedgerEntry]) -> Iterator[Flag | NotCompared]:
         """Yield what is paid both whole and in parts, unless it is ``asked`` about."""
