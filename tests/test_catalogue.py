@@ -51,6 +51,7 @@ _DATA_MODULES = {
     "site/year/passing_money.py",
     "site/answers/remarks/later_notices.py",
     "site/answers/remarks/later_documents.py",
+    "site/answers/remarks/later_amendments.py",
     "site/answers/remarks/in_force.py",
     "site/answers/remarks/fewer_rows.py",
     "site/answers/remainders.py",

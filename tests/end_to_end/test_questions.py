@@ -253,6 +253,19 @@ def test_a_total_says_where_its_word_runs_into_another(village: Page, address: s
     assert "共 2 笔、3,490 元" in card and "其中 1 笔、1,350 元写的是「路灯」，可能是另一回事" in card
 
 
+def test_a_total_sees_no_other_word_inside_a_longer_one(village: Page, address: str):
+    def renamed(route: Route) -> None:
+        route.fulfill(body=route.fetch().text().replace("五组新装太阳能路灯", "五组自来水费"))
+
+    with village.context.new_page() as page:
+        page.route(re.compile(r"qingshi/search/\d+\.json"), renamed)
+        page.goto(address + "qingshi/search/")
+        ask(page, "今年水费花了多少钱")
+        card = page.locator("[data-answer]").inner_text()
+
+    assert "五组自来水费" in card and "「来水」" not in card
+
+
 def test_a_total_names_the_bills_that_were_booked_at_another_time_than_they_name(
     village: Page, address: str, sample: Path
 ):

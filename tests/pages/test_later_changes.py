@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 import json
+from datetime import date
 
 import pytest
 
-from generator._internal.site.answers.village_answers import resource_answers
+from generator._internal.config.county_config import load_config
+from generator._internal.site.answers.village_answers import item_answers, resource_answers
 from generator._internal.site.entitlement.calculator import calculator_of
 from generator._internal.site.search.answer_index import answers_file
 from generator._internal.site.village.home_page import week_lines
-from tests.support.pages.answers import PLAN, answers
-from tests.support.pages.drawing import SmallCounty
+from tests.support.pages.answers import PLAN, PROJECTS, answers, put, text_of
+from tests.support.pages.drawing import LEDGER, SmallCounty, open_village
+from tests.support.sample import ROOT
 
 DOUBT = "可能改了或取消了"
 
@@ -91,3 +94,135 @@ def test_a_meeting_may_overtake_the_deadline_of_a_notice(
     assert (
         f"门面招租（后来又开过会，{DOUBT}）" in [one.title for one in week_lines(county.book())]
     ) == is_marked
+
+
+def sample(county: SmallCounty, path: str) -> None:
+    county.put(path, (ROOT / "content/qingxi/qingshi" / path).read_bytes())
+
+
+@pytest.mark.parametrize(
+    ("item", "day", "text", "word"),
+    [
+        ("notice", "09-01", "甲氏青松辞去职务。", "辞去"),
+        ("meeting", "09-01", "同意补选村长。", "补选"),
+        ("notice", "09-01", "保洁员辞职。", ""),
+        ("notice", "09-01", "副主任辞职。", ""),
+        ("notice", "02-01", "主任辞职。", ""),
+    ],
+)
+def test_an_officer_s_answer_names_a_later_record_on_his_leaving(
+    county: SmallCounty, item: str, day: str, text: str, word: str
+):
+    county.put(
+        "roster/2026.yaml",
+        "名称: 名册\n公布日: '2026-05-12'\n总人数: '2'\n任期: 五年\n名单:\n"
+        "  - {组织: 村民委员会, 职务: 主任, 姓名: 甲氏青松, 任职日: '2026-04-18'}\n"
+        "  - {组织: 村民小组, 职务: 一组组长, 姓名: 丁氏平川, 任职日: '2026-04-18'}\n",
+    )
+    later(county, item, f"2026-{day}", "告知", text)
+
+    said = answers(county, "roster")
+
+    for name in ("all", "post/主任"):
+        assert (f"「告知」说到「{word}」，任职的人可能已经变了" in said[name].in_short) == bool(word)
+        assert ("变了" in said[name].in_short) == bool(word)
+    assert "变了" not in said["post/一组组长"].in_short
+
+
+def test_a_remark_on_a_resignation_passes_on_no_officer_s_name(county: SmallCounty):
+    sample(county, "roster/2026.yaml")
+    later(county, "notice", "2026-09-01", "关于甲氏青松辞职的公告", "请知悉。")
+
+    assert answers(county, "roster")["all"].remarks[0].startswith("2026 年 9 月 1 日的记录说到「辞职」")
+
+
+@pytest.mark.parametrize(("text", "is_named"), [("调整今年的收支计划。", True), ("通过收支计划。", False)])
+def test_a_budget_names_a_later_meeting_that_changes_it(county: SmallCounty, text: str, is_named: bool):
+    sample(county, "finance_plan/2026.csv")
+    later(county, "meeting", "2026-10-02", "年中事项", text)
+
+    assert ("「年中事项」" in item_answers(county.book(), "finance_plan")[0].in_short) == is_named
+
+
+def test_a_standard_names_the_county_s_notice_that_changes_it(county: SmallCounty):
+    county.write(
+        "content/_county/subsidy_standard/2026.csv",
+        "编号,项目,对象,标准,单位,文件,咨询\nB01,地力补贴,农户,95,亩,,\nB02,稻谷补贴,农户,80,亩,,\n",
+    )
+    county.write(
+        "content/_county/notice/2026-09-01.yaml",
+        "标题: 告知\n日期: '2026-09-01'\n发布: 农业农村局\n正文: 地力补贴提高到每亩 110 元。\n",
+    )
+    book = open_village(load_config(county.root), "county", date(2026, 10, 20))
+
+    rates = {one.value: one.in_short for one in item_answers(book, "subsidy_standard")}
+    [card] = calculator_of(book, *book.items["subsidy_standard"]).cards
+
+    assert "「告知」" in rates[95] and "「告知」" not in rates[80] and "「告知」" in card.warning
+
+
+def test_a_period_without_news_does_not_wipe_out_a_debt(county: SmallCounty):
+    put(county, "debts/2026Q2", "Z01,村集体,借款,信用社,修路,700,0,0,700,,")
+    county.put("finance/2026-01.csv", LEDGER + "001,2026-01-01,,期初,村集体,银行,期初,,,900,\n")
+    put(county, "cadre_pay/2026Q2", "1,村委会,文书,1,500,月,3,1500,,")
+    nil = "{},2026Q3,1,本期无,会计,监委会,2026-10-10,2026-10-10,2026-10-25,公开栏,没有变动".format
+    county.register(nil("debts"), nil("cadre_pay"))
+
+    assert "上一张表：到 2026 年 6 月 30 日，一共欠别人 700 元" in answers(county, "debts")["nil"].sentence
+    assert "一共欠别人700元到2026年6月30日·2026年第三季度登记为本期无" in text_of(county.site(), "")
+    assert "上一张表" not in answers(county, "cadre_pay")["nil"].sentence
+
+
+def test_a_category_s_total_names_what_other_categories_have_under_its_word(county: SmallCounty):
+    rows = (
+        ("期初", "期初", "", "", 900),
+        ("付误工费", "误工补贴", "", 60, 840),
+        ("付修路误工费", "工程建设", "", 120, 720),
+        ("付防火误工补助", "公益事业", "", 48, 672),
+        ("付挖机租金", "工程建设", "", 72, 600),
+        ("收门面租金", "租赁收入", 40, "", 640),
+    )
+    line = "00{},2026-01-01,,{},村集体,银行,{},{},{},{},\n".format
+    county.put("finance/2026-01.csv", LEDGER + "".join(line(at, *row) for at, row in enumerate(rows, 1)))
+
+    said = answers(county, "finance")
+
+    assert "别的类别里另有 2 笔、168 元写着「误工」，没有算在里面。" in said["spending_on/误工补贴"].remarks
+    assert "别的类别" not in said["income_of/租赁收入"].in_short + said["spending_on/工程建设"].in_short
+
+
+def lease(key: int, name: str, money: str) -> str:
+    return f"{key},村集体,{name},某户,无,,,2024-01-01,2028-12-31,,,,900,,{money},,执行中,,"
+
+
+@pytest.mark.parametrize(("money", "is_told"), [("900,900,0", True), ("900,1600,-700", False)])
+def test_a_lease_s_answers_name_what_it_left_unpaid_in_an_earlier_year(
+    county: SmallCounty, money: str, is_told: bool
+):
+    put(county, "contracts/2025", lease(1, "鱼塘", "900,200,700"))
+    put(county, "contracts/2026", lease(1, "鱼塘", money), lease(2, "果园", "900,900,0"))
+
+    said, owed = answers(county, "contracts"), "2025年的表里，「鱼塘」（合同 1）还有 700 元没有结清"
+
+    assert [owed in said[name].in_short for name in ("contract/1", "arrears", "all")] == [is_told] * 3
+    assert owed not in said["contract/2"].in_short
+
+
+def test_the_sentence_on_rents_adds_up_although_one_tenant_has_overpaid(county: SmallCounty):
+    put(county, "contracts/2026", lease(1, "果园", "900,1800,-900"), lease(2, "茶山", "900,0,900"))
+
+    assert "「果园」的已收比本年应收多 900 元" in answers(county, "contracts")["all"].sentence
+
+
+@pytest.mark.parametrize(("builder", "price", "is_told"), [("乙队", 300, True), ("甲队", 800, False)])
+def test_a_project_names_an_earlier_job_of_the_same_name(
+    county: SmallCounty, builder: str, price: int, is_told: bool
+):
+    county.put("projects/2025.csv", PROJECTS + "2,村集体,村道硬化,900,,,,甲队,800,,700,,,,施工中,\n")
+    county.put(
+        "projects/2026.csv", PROJECTS + f"1,村集体,村道硬化,900,,,,{builder},{price},,100,,,,施工中,\n"
+    )
+
+    said = answers(county, "projects")["project/1"].in_short
+
+    assert ("2025年的表里另有同名的项目 2（已付 700 元），没有算在里面。" in said) == is_told

@@ -49,10 +49,15 @@ from generator._internal.site.answers.remarks.caveats import (
     terms_remark,
     with_earlier,
 )
-from generator._internal.site.answers.remarks.earlier_tables import earlier_rows, tells_of_flows
+from generator._internal.site.answers.remarks.earlier_tables import (
+    earlier_namesakes,
+    earlier_rows,
+    tells_of_flows,
+)
 from generator._internal.site.answers.remarks.fewer_rows import unsaid_conditions, with_conditions
 from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
 from generator._internal.site.answers.remarks.in_force import shared_standing, standing_remarks
+from generator._internal.site.answers.remarks.later_amendments import amendment_remarks
 from generator._internal.site.answers.remarks.later_documents import later_remarks
 from generator._internal.site.answers.remarks.later_notices import deadline_remarks, doubt_of, lapse_of
 from generator._internal.site.answers.remarks.other_arrears import other_arrears, overpaid_rows
@@ -199,9 +204,12 @@ class DeclaredAnswer:
             self._remarks += earlier_rows(self._earlier(first.rows, rows), *of_year)
         self._remarks += standing_remarks(self._village, resource, first, rows, sentence)
         self._remarks += other_arrears(self._village, resource, rule, rows)
-        self._remarks += overpaid_rows(resource, rule, rows)
+        self._remarks += earlier_namesakes(self._village, resource, rule, rows)
+        # Without this, what is due, what is paid and what is open would not add up.
+        sentence = reduce(join_sentences, overpaid_rows(resource, rule, rows), sentence)
         self._remarks += other_events(self._village, resource)
         self._remarks += other_records(self._village, resource, rule)
+        self._remarks[:0] = amendment_remarks(self._village, resource, rows)
         self._remarks[:0] = deadline_remarks(self._village, resource)
         self._remarks += later_remarks(self._village, resource)
         if rule.remark:

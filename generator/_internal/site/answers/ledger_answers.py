@@ -32,6 +32,7 @@ from generator._internal.site.answers.remarks.caveats import (
     remarks_on,
     row_notes,
 )
+from generator._internal.site.answers.remarks.other_categories import other_categories
 from generator._internal.site.answers.time_spans import (
     STATEMENTS,
     bill_url,
@@ -568,6 +569,7 @@ def _entities(wording: _Wording, title: str) -> Iterator[Answer]:
 
 def _categories(wording: _Wording, title: str) -> Iterator[Answer]:
     """Yield the sum of each category."""
+    books = wording.books
     for name, side, question, text in (
         (
             "income_of",
@@ -582,17 +584,17 @@ def _categories(wording: _Wording, title: str) -> Iterator[Answer]:
             _("按账上记的类别，{category}一共花了 {amount}。"),
         ),
     ):
-        for category, value, shares in wording.books.by_category(side):
+        for category, value, shares in books.by_category(side):
             if category:
                 label = translate_term(category)
                 said = text.format(category=label, amount=_yuan(value))
                 asked = question.format(period=title, category=label)
                 answer = wording.answer(f"{name}/{category}", asked, said, label, value)
-                if value < 0:
-                    answer = answer._replace(
-                        remarks=(*answer.remarks, *negative_remarks([(category, value)]))
-                    )
-                yield _with_shares(answer, shares)
+                others = other_categories(
+                    books.village, books.resources, category, is_income=side == "income"
+                )
+                remarks = (*others, *answer.remarks, *negative_remarks([(category, value)]))
+                yield _with_shares(answer._replace(remarks=remarks), shares)
 
 
 def _with_shares(answer: Answer, shares: Mapping[str, Decimal]) -> Answer:

@@ -42,6 +42,7 @@ from generator._internal.site.answers.remarks.newer_ledger import ledger_goes_on
 from generator._internal.site.answers.remarks.other_records import is_overtaken, is_paid_yearly
 from generator._internal.site.answers.time_spans import DEBTS, begun, events_of, files_of, is_part, series_of
 from generator._internal.site.guides.guide_answers import guide_answers
+from generator._internal.site.parts.number_text import join_sentences
 from generator._internal.site.village.thing_finder import Thing
 from generator._internal.site.village_data import VillageData
 
@@ -222,7 +223,8 @@ def _of_item(village_data: VillageData, item_name: str) -> Iterator[Answer]:
     if ledgers:
         yield _with_later(village_data, ledgers[0], balance_answer(village_data, ledgers[::-1]))
     if nil:
-        yield nil_answer(village_data, max(nil, key=lambda obligation: obligation.period))
+        nothing = nil_answer(village_data, max(nil, key=lambda obligation: obligation.period))
+        yield _with_last_table(village_data, nothing, current[0]) if current and not ledgers else nothing
     if current and (together := list(_of_files(village_data, current[0]))):
         yield from (_with_later(village_data, current[0], answer) for answer in together)
     else:
@@ -233,6 +235,17 @@ def _of_item(village_data: VillageData, item_name: str) -> Iterator[Answer]:
             for answer in balances(village_data, ledgers[::-1]):
                 yield _with_later(village_data, ledgers[0], answer)
         yield from parts_of_year(village_data, item_name, ledgers[0].period.end.year)
+
+
+def _with_last_table(village_data: VillageData, nothing: Answer, last: Resource) -> Answer:
+    """Return a nil declaration with how things stood before it: no news of a debt is not no debt."""
+    item = last.item
+    lead = None if item.is_private or item.period_kind is None else period_lead(village_data, last)
+    rule = next((one for one in item.answers if lead is not None and one.name == lead.name), None)
+    if lead is None or rule is None or (rule.time == "during" and not tells_a_balance(item, lead.name)):
+        return nothing
+    sentence = join_sentences(nothing.sentence, _("上一张表：{answer}").format(answer=lead.sentence))
+    return nothing._replace(sentence=sentence, remarks=lead.omissions, note=lead.note, aside=lead.aside)
 
 
 def _of_each(village_data: VillageData, current: list[Resource]) -> Iterator[Answer]:

@@ -14,6 +14,7 @@ from generator._internal.model.item import EntitlementRule
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.remarks.caveats import remarks_on
 from generator._internal.site.answers.remarks.group_rates import group_average, group_rates
+from generator._internal.site.answers.remarks.later_amendments import amendment_remarks
 from generator._internal.site.answers.remarks.later_documents import later_remarks
 from generator._internal.site.answers.remarks.later_notices import deadline_remarks
 from generator._internal.site.answers.time_spans import document_name, files_of
@@ -84,7 +85,11 @@ def standards_cards(
         return
     records = [record for record in table.records() if record[rule.rate] is not None]
     warning = _other_year(resource, records, village_data.now("year").start)
-    remarks = (*deadline_remarks(village_data, resource), *remarks_on(village_data, [resource]))
+    remarks = (
+        *deadline_remarks(village_data, resource),
+        *amendment_remarks(village_data, resource),
+        *remarks_on(village_data, [resource]),
+    )
     warning = reduce(join_sentences, remarks, warning).strip()
     note = "".join(later_remarks(village_data, resource))
     own_name = document_name(village_data, resource)

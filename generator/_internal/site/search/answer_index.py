@@ -14,8 +14,7 @@ from generator._internal.site.answers.answer import Answer, AnswerLine
 from generator._internal.site.answers.event_answers import EVENTS
 from generator._internal.site.answers.named_persons import has_private_lines, lists_persons
 from generator._internal.site.answers.plain_answers import closed_remarks, withheld_answer
-from generator._internal.site.answers.remarks.later_documents import MOST_NAMED, later_documents
-from generator._internal.site.answers.remarks.later_notices import later_changes
+from generator._internal.site.answers.remarks.later_documents import MOST_NAMED, linked_documents
 from generator._internal.site.answers.time_spans import source_of
 from generator._internal.site.answers.village_answers import village_answers
 from generator._internal.site.parts.charts import bar_percent
@@ -140,12 +139,9 @@ def _later_lines(village_data: VillageData) -> dict[str, list[tuple[str, str, st
                 day(one.period.start),
                 village_data.resource_url(one).removeprefix(village_data.url),
             )
-            for one in (*later_changes(village_data, resource), *later_documents(village_data, resource))[
-                :MOST_NAMED
-            ]
+            for one in linked_documents(village_data, resource)[:MOST_NAMED]
         ]
         for resource in village_data.checked_village.package.resources
-        if resource.item.is_document
     }
 
 

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from generator._internal.messages import _
 from generator._internal.site.answers.answer import Answer
-from generator._internal.site.answers.plain_answers import ROWS
+from generator._internal.site.answers.plain_answers import NIL, ROWS
 from generator._internal.site.answers.time_spans import DEBTS
 from generator._internal.site.answers.village_answers import item_answers
 from generator._internal.site.parts.links import ListLink
@@ -54,11 +54,16 @@ def _debt(village_data: VillageData) -> ListLink | None:
     answer = _lead(village_data, DEBTS)
     if answer is None:
         return None
+    nothing = ""
+    if answer.name == NIL:
+        last = next((one for one in item_answers(village_data, DEBTS) if one.name != NIL), answer)
+        if last.value is not None:
+            answer, nothing = last, _("{period}登记为本期无").format(period=answer.span)
     if answer.value is None:
         return ListLink(answer.in_short, "", None, answer.url)
     figure = rounded_amount(answer.value, answer.unit)
     title = _("{heading} {figure}").format(heading=answer.heading, figure=figure)
-    note = " · ".join(filter(None, (answer.span, " ".join(answer.beside_figure))))
+    note = " · ".join(filter(None, (answer.span, nothing, " ".join(answer.beside_figure))))
     return ListLink(title, note, None, answer.url)
 
 

@@ -26,9 +26,11 @@ from generator._internal.site.answers.ledger_answers import entity_sentence
 from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
 from generator._internal.site.answers.remarks.later_documents import later_notes
 from generator._internal.site.answers.remarks.later_notices import (
+    CHANGE,
     NOTICE,
     caution_of,
     deadline_of,
+    document_text,
     documents_since,
     is_meeting,
     is_outage,
@@ -508,7 +510,11 @@ def _without_day(village_data: VillageData, notice: Resource, title: str, last: 
         return HomeDay(ListLink(title, _("另有会议"), None, url, posted, last), hint, has_day=False)
     line = ListLink(title, _("另有通知"), None, url, posted, last)
     hint = _("{day}的通知").format(day=_near_day(village_data, posted))
-    if len(named := [one for one in named_days(notice) if one > posted]) == 1:
+    # The day in a notice of a change may be the one that no longer holds.
+    named = (
+        [] if CHANGE.search(document_text(notice)) else [one for one in named_days(notice) if one > posted]
+    )
+    if len(named) == 1:
         hint = _("{notice}，写着 {day}").format(notice=hint, day=_near_day(village_data, named[0]))
     return HomeDay(line, hint, has_day=False)
 

@@ -1,8 +1,9 @@
-"""The words of a ledger that pages know: each category's icon, and the words of meetings and hospitality."""
+"""The words of a ledger that pages know: each category's icon and words, meetings and hospitality."""
 
 from __future__ import annotations
 
 import re
+from functools import cache
 
 # 付 is a surname too, and 保洁 could be a given name.
 PAYS_A_JOB = re.compile("^付(?=保洁[员费工人]|保安[员费])")
@@ -29,6 +30,16 @@ _CATEGORIES_BY_ICON = {
     "work": ("误工补贴",),
 }
 _ICONS = {category: icon for icon, categories in _CATEGORIES_BY_ICON.items() for category in categories}
+# How a summary says what a category's name does not spell out.
+_WRITTEN = {
+    "误工补贴": "误工",
+    "干部报酬": "干部(?:报酬|工资)",
+    "水电费": "水电费|[水电]费",
+    "维修养护": "维修|养护",
+    "租赁收入": "租金|房租",
+    "发包收入": "承包[费款金]",
+    "社会捐赠": "捐[款赠]",
+}
 _PROJECT_ICONS = (
     (("灯", "电"), "bolt"),
     (("水", "渠", "塘", "堤", "饮"), "drop"),
@@ -40,6 +51,12 @@ _PROJECT_ICONS = (
 def icon_of(category: str) -> str:
     """Return the name of a category's icon; a county's own category gets that of "others"."""
     return _ICONS.get(category, "dots")
+
+
+@cache
+def words_of(category: str) -> re.Pattern[str]:
+    """Return what finds a category in an entry's summary: its usual words, or else its name."""
+    return re.compile(_WRITTEN.get(category) or re.escape(category))
 
 
 def project_icon(name: str) -> str:

@@ -1,17 +1,18 @@
-"""Says what the year's earlier tables hold that an answer about one period does not count."""
+"""Says what earlier tables hold that an answer about one period does not count."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
 from generator._internal.checks.arithmetic.stray_totals import declared_total
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_term
 from generator._internal.model.answer_rule import AnswerRule, pieces_of
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
-from generator._internal.site.answers.figures import Rows, figure_of
+from generator._internal.site.answers.figures import Rows, figure_of, number
 from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.answers.remarks.other_records import some_of
+from generator._internal.site.village_data import VillageData
 
 
 def tells_of_flows(resource: Resource, rule: AnswerRule) -> bool:
@@ -46,3 +47,28 @@ def earlier_rows(earlier: Iterable[tuple[Period, Rows]], *counted: Rows) -> Iter
         yield _("{periods}的表里另有{names}，没有算在里面。").format(periods=periods, names=names.text)
     else:
         yield _("{periods}的表里另有 {count} 条，没有算在里面。").format(periods=periods, count=len(left))
+
+
+def earlier_namesakes(
+    village_data: VillageData, resource: Resource, rule: AnswerRule, rows: Rows
+) -> Iterator[str]:
+    """Yield a remark on each other thing of the same name that only earlier tables have, with its money."""
+    things, period = resource.item.things, resource.period
+    if things is None or rule.each != things.key or rule.time != "to_date":
+        return
+    own = village_data.things.in_year((resource.item.name, rows.cells(things.key)[0]), period.end.year)
+    if own is None or not village_data.things.has_namesake(own):
+        return
+    for other in village_data.things.by_id.values():
+        last = other.last_before(period) if (other.id[0], other.title) == (own.id[0], own.title) else None
+        if last is None or any(map(last.goes_on_in, own.own)):
+            continue
+        name = f"{translate_term(things.cited or things.key)} {other.key}"
+        if (done := last.cell(things.done)) is not None:
+            amount = number(done, last.table.schema.field_named(things.done).unit).text
+            name = _("{text}（{qualifiers}）").format(
+                text=name, qualifiers=f"{translate_term(things.done)} {amount}"
+            )
+        yield _("{period}的表里另有同名的{name}，没有算在里面。").format(
+            period=last.resource.period.title, name=name
+        )

@@ -12,6 +12,7 @@ from typing import NamedTuple
 from generator._internal.checks.elections.quorum import SHORT_VOTES
 from generator._internal.messages import _, ngettext
 from generator._internal.model.resource import Resource
+from generator._internal.site.answers.remarks.later_amendments import amendments
 from generator._internal.site.answers.remarks.later_notices import (
     MEETING,
     NOTICE,
@@ -50,6 +51,12 @@ def later_documents(village_data: VillageData, resource: Resource) -> list[Resou
     The ``later_changes`` on its own subject are left out: they have a remark of their own.
     """
     return [one for _likeness, one in village_data.once(_by_likeness, resource)]
+
+
+def linked_documents(village_data: VillageData, resource: Resource) -> list[Resource]:
+    """Return the meetings and notices to which a record leads, first those that its remarks name."""
+    found = (find(village_data, resource) for find in (later_changes, amendments, later_documents))
+    return list({one.path: one for own in found for one in own}.values())
 
 
 def later_notes(village_data: VillageData, resource: Resource) -> list[str]:

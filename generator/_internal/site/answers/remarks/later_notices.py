@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from datetime import date, timedelta
 from typing import NamedTuple
@@ -233,13 +233,12 @@ def deadline_remarks(village_data: VillageData, resource: Resource) -> Iterator[
         yield _("{caution}：{records}。").format(caution=caution_of(village_data, resource), records=named)
 
 
-def dated_title(village_data: VillageData, document: Resource) -> str:
-    """Return a document's day, with its title unless that names somebody."""
+def dated_title(village_data: VillageData, document: Resource, names: Iterable[str] = ()) -> str:
+    """Return a document's day, with its title unless that has one of ``names`` or seems to name somebody."""
     title = notice_title(document) if document.path in village_data.tables else ""
-    when = day(document.period.start)
-    return (
-        _("{day}「{title}」").format(day=when, title=title) if title and not names_somebody(title) else when
-    )
+    is_told = title and not names_somebody(title) and not any(name in title for name in names)
+    wording = _("{day}「{title}」") if is_told else _("{day}的记录")
+    return wording.format(day=day(document.period.start), title=title)
 
 
 def notice_title(resource: Resource) -> str:

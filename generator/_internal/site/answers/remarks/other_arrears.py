@@ -1,4 +1,4 @@
-"""Finds what is still owed under another contract on the same thing, a dropped one, or behind an excess."""
+"""Finds what is still owed from an earlier year, under another or a dropped contract, or behind an excess."""
 
 from __future__ import annotations
 
@@ -9,21 +9,23 @@ from generator._internal.checks.arithmetic.row_arithmetic import Sums
 from generator._internal.messages import _, translate_term
 from generator._internal.model.answer_rule import AnswerRule, pieces_of
 from generator._internal.model.resource import Resource
+from generator._internal.model.table import ZERO
 from generator._internal.site.answers.figures import Rows, number
 from generator._internal.site.answers.remainders import due_columns, with_remainders
 from generator._internal.site.answers.remarks.other_records import some_of
 from generator._internal.site.answers.remarks.repeats import like_labels
+from generator._internal.site.village.thing_finder import Entry, Thing
 from generator._internal.site.village_data import VillageData
 
 _MOST_NAMED = 3
 
 
 class _Owed(NamedTuple):
-    """A thing whose last row leaves money open; ``is_dropped`` if that row is in an earlier table."""
+    """A row that leaves money open; ``is_earlier`` if it is in an earlier table."""
 
     key: str
     name: str
-    is_dropped: bool
+    is_earlier: bool
     remark: str
 
 
@@ -41,9 +43,9 @@ def other_arrears(
             rows.cells(column)[0] for column in (things.key, rows.schema.name_of("lead") or things.key)
         )
         names = {name, *like_labels({name, *(one.name for one in owed)}).get(name, ())}
-        others = [one for one in owed if one.name in names and (one.is_dropped or one.key != key)]
+        others = [one for one in owed if one.name in names and (one.is_earlier or one.key != key)]
     else:
-        others = [one for one in owed if one.is_dropped and not rule.each]
+        others = [one for one in owed if one.is_earlier and not rule.each]
     yield from (one.remark for one in others[:_MOST_NAMED])
     if rest := others[_MOST_NAMED:]:
         yield _("这样没有结清的还有 {count} 条。").format(count=len(rest))
@@ -79,32 +81,35 @@ def _owed(village_data: VillageData, resource: Resource, column: str) -> list[_O
     owed = []
     for thing in village_data.things.by_id.values():
         own = thing.own if thing.id[0] == resource.item.name else ()
-        last = next((one for one in reversed(own) if one.resource.period <= resource.period), None)
-        if last is None or column not in last.table.values:
-            continue
-        amount = village_data.once(with_remainders, last.resource).values[column][last.index]
-        if amount is not None and amount > 0:
-            name = last.text("lead") or thing.key
-            is_dropped = last.resource.period != resource.period
-            if not is_dropped:
-                wording = _(
-                    "{period}的表里，「{name}」（{cited} {key}）还有 {amount}没有结清，没有算在里面。"
+        own = tuple(
+            one for one in own if one.resource.period <= resource.period and column in one.table.values
+        )
+        excess = ZERO
+        for entry in reversed(own):
+            amount = village_data.once(with_remainders, entry.resource).values[column][entry.index] or ZERO
+            # What a later year has paid too much may be these arrears.
+            is_open, excess = amount > excess, max(ZERO, excess - amount)
+            if is_open:
+                name = entry.text("lead") or thing.key
+                remark = _wording(resource, thing, entry, is_last=entry is own[-1]).format(
+                    period=entry.resource.period.title,
+                    name=name,
+                    cited=translate_term(thing.rule.cited or thing.rule.key),
+                    key=thing.key,
+                    amount=number(amount, entry.table.schema.field_named(column).unit).text,
                 )
-            elif thing.key in resource.table.texts.get(thing.rule.key, ()):
-                wording = _(
-                    "{period}的表里，「{name}」（{cited} {key}）还有 {amount}没有结清；"
-                    "这一期这个编号下写的和它对不上。"
-                )
-            else:
-                wording = _(
-                    "{period}的表里，「{name}」（{cited} {key}）还有 {amount}没有结清；这一期没有这个编号。"
-                )
-            remark = wording.format(
-                period=last.resource.period.title,
-                name=name,
-                cited=translate_term(thing.rule.cited or thing.rule.key),
-                key=thing.key,
-                amount=number(amount, last.table.schema.field_named(column).unit).text,
-            )
-            owed.append(_Owed(thing.key, name, is_dropped, remark))
+                owed.append(_Owed(thing.key, name, entry.resource.period != resource.period, remark))
     return owed
+
+
+def _wording(resource: Resource, thing: Thing, entry: Entry, *, is_last: bool) -> str:
+    if entry.resource.period == resource.period:
+        return _("{period}的表里，「{name}」（{cited} {key}）还有 {amount}没有结清，没有算在里面。")
+    if not is_last:
+        return _("{period}的表里，「{name}」（{cited} {key}）还有 {amount}没有结清；这里看不出补交了没有。")
+    if thing.key in resource.table.texts.get(thing.rule.key, ()):
+        return _(
+            "{period}的表里，「{name}」（{cited} {key}）还有 {amount}没有结清；"
+            "这一期这个编号下写的和它对不上。"
+        )
+    return _("{period}的表里，「{name}」（{cited} {key}）还有 {amount}没有结清；这一期没有这个编号。")

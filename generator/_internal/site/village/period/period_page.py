@@ -24,8 +24,8 @@ from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import Table
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.page_answers import card_of
-from generator._internal.site.answers.remarks.later_documents import later_documents
-from generator._internal.site.answers.remarks.later_notices import MEETING, NOTICE, later_changes
+from generator._internal.site.answers.remarks.later_documents import linked_documents
+from generator._internal.site.answers.remarks.later_notices import MEETING, NOTICE
 from generator._internal.site.answers.time_spans import begun
 from generator._internal.site.answers.village_answers import lead_answer
 from generator._internal.site.downloads.data_package import ResourceFiles, download_link
@@ -273,8 +273,7 @@ def period_view(
 
 def _later_links(village_data: VillageData, resource: Resource, item: str) -> tuple[ListLink, ...]:
     """Return links to the first later documents of an item, and to its page for the rest."""
-    found = (*later_changes(village_data, resource), *later_documents(village_data, resource))
-    later = [one for one in found if one.item.name == item]
+    later = [one for one in linked_documents(village_data, resource) if one.item.name == item]
     links = [
         ListLink(resource_title(one), day(one.period.start), None, village_data.resource_url(one))
         for one in later[:_MOST_LATER]

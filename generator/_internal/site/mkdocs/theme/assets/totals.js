@@ -121,12 +121,12 @@ self.cunwuTotals = function (tables, say) {
     return found;
   }
 
-  // The words for other things that share a character with a piece: 路灯 with 修路 in 维修路灯.
+  // The words for other things that share a character with a piece: 路灯 with 修路 in 维修路灯, but not 来水 with 水费 in 自来水费.
   function crossing(label, pieces, subject) {
     return pieces.reduce(function (pairs, piece) {
       var at = label.indexOf(piece), end = at + piece.length;
-      return pairs.concat(label.substring(at - 1, at + 1), label.slice(end - 1, end + 1));
-    }, []).filter(subject.isOther);
+      return pairs.concat([[label.substring(at - 1, at + 1), label.substring(at - 2, at + 1)], [label.slice(end - 1, end + 1), label.slice(end - 1, end + 2)]]);
+    }, []).filter(function (pair) { return subject.isOther(pair[0], pair[1]); }).map(function (pair) { return pair[0]; });
   }
 
   function yuan(entries) {
@@ -193,9 +193,13 @@ self.cunwuTotals = function (tables, say) {
     if (!span) return reply;
     var entries = on(span.entries, subject.side), pieces = piecesOf(subject.text, entries), told = new Set(having(entries, pieces)), terms = termsOf(subject.text);
     subject.near = terms.length ? nearPieces(terms, entries) : [];
-    subject.isOther = function (word) {
+    function conceptOf(word) {
       var concept = word.length > 1 && (termsOf(word)[0] || {}).concept;
-      return concept && !concept.isGeneral && concept.words.indexOf(word) >= 0 && !terms.some(function (term) {
+      return concept && concept.words.indexOf(word) >= 0 && concept;
+    }
+    subject.isOther = function (word, longer) {
+      var concept = conceptOf(word);
+      return concept && !concept.isGeneral && (conceptOf(longer) || concept) === concept && !terms.some(function (term) {
         return term.concept === concept || term.concept && term.concept.related.indexOf(word) >= 0;
       });
     };
