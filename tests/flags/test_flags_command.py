@@ -156,6 +156,19 @@ def test_a_flag_is_asked_answered_and_closed_in_a_private_file(root: Path):
     assert cunwu("check", cwd=root).stdout == before
 
 
+def test_corrections_that_move_as_much_money_have_digests_of_their_own(root: Path):
+    raised, lowered = ((PAPER, PIPES.replace("1210", amount)) for amount in ("1410", "1010"))
+    found = []
+    for entries in (raised, lowered, (PAPER.replace("310", "510"), PIPES), raised):
+        correct(root, *entries)
+        found += listed(root)
+        Records(root).git("reset", "--quiet", "--hard", "HEAD^")
+
+    digests = [flag["digest"] for flag in found]
+    assert [flag["amount"] for flag in found] == ["200.00"] * 4
+    assert [digests.index(one) for one in digests] == [0, 1, 2, 0]
+
+
 def test_a_flag_that_opened_again_says_that_it_was_answered_before(root: Path):
     correct(root, PAPER)
     written(root, LOG, f"编号,步骤,日期,内容,校验值\n{listed(root)[0]['id']},答复,2026-10-17,记重了,old\n")

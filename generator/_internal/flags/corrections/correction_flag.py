@@ -20,7 +20,7 @@ from generator._internal.flags.flagged_rows import flagged_row
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.history.corrections.moved_money import may_hide_money, moved_money
 from generator._internal.messages import N_, _
-from generator._internal.model.flag import Flag, FlaggedRow, NotCompared
+from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_digest
 
 
 class CorrectionFlag(RedFlag):
@@ -92,8 +92,19 @@ class CorrectionFlag(RedFlag):
         )
         message += self.said_beside(case)
         # A later change of the rows is a correction of its own, and does not open this one again.
-        rows = tuple(row._replace(digest="") for row in _rows(case, books))
+        first, *others = (row._replace(digest="") for row in _rows(case, books))
+        rows = (first._replace(digest=_digest(case)), *others)
         return Flag(self.name, books.village.slug, subject, correction.day, amount or None, message, rows)
+
+
+def _digest(case: CorrectionCase) -> str:
+    """Return a digest of what was entered: until it is published, another change can take its place."""
+    edits: list[object] = []
+    for entered in (table.entered for table in case.correction.changes.tables):
+        edits += (("added", row.cells) for row in entered.added)
+        edits += (("removed", row.cells) for row in entered.removed)
+        edits += ((row.before.cells, row.cells) for row in entered.changed)
+    return short_digest(*map(repr, edits))
 
 
 def _rows(case: CorrectionCase, books: Books) -> list[FlaggedRow]:
