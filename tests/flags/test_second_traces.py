@@ -6,6 +6,7 @@ import pytest
 
 from generator._internal.flags.income.overpaid import ProjectOverpaid
 from generator._internal.flags.income.unbooked import FundNotBooked
+from generator._internal.flags.income.undecided import MeetingOnOtherMatter, NoMeetingNamed
 from generator._internal.flags.land.missing_contracts import LetWithoutContract
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.lists.listed_twice import ListedTwice
@@ -166,3 +167,25 @@ def test_a_household_draws_a_months_welfare_once(tmp_path, day, cells, expected)
     rows.setdefault(day, []).append(row | cells)
     lists = {k: v for day, own in rows.items() for k, v in table(f"welfare_list/2026-{day}", *own).items()}
     assert said(ListedTwice(), books_of(tmp_path, {}, private=lists)) == expected
+
+
+@pytest.mark.parametrize(
+    ("decided", "months", "unnamed", "exceeded"),
+    [
+        ("同意安装路灯。", (7, 8, 9, 10), ["flag 38000"], []),
+        ("同意三组道路硬化，预算 4 万元。", (7, 8, 9, 10), [], []),
+        ("同意三组道路硬化，预算 2 万元。", (7, 8, 9, 10), [], ["flag 38000"]),
+        ("同意安装路灯。", (7,), [], []),
+    ],
+)
+def test_a_project_that_is_paid_in_small_instalments_needs_its_meeting(
+    tmp_path, decided, months, unnamed, exceeded
+):
+    files = {"projects/2026.csv": project(9500 * len(months), 38_000)} | meeting(
+        "2026-05-12", "村务", decided
+    )
+    paid = (f"2026-{month:02}-10,付道路工程款（项目 2026-02）,工程建设,,9500,川水建筑队" for month in months)
+    books = booked(tmp_path, files, *paid)
+
+    assert said(NoMeetingNamed(), books) == unnamed
+    assert [one for one in said(MeetingOnOtherMatter(), books) if "flag" in one] == exceeded

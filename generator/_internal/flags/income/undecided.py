@@ -81,8 +81,10 @@ class _Undecided(RedFlag):
                 books.once(readings_of).extend(decisions.readings[entry])
             if decision.state is self.state:
                 keys = tuple(books.citations(entry.summary + entry.remark))
-                thing = _purchase(entry, decision) or (
-                    keys or (subject_of(entry.summary), entry.remark, entry.day.year, entry.day.month)
+                thing = (
+                    decisions.instalments.get(entry)
+                    or _purchase(entry, decision)
+                    or (keys or (subject_of(entry.summary), entry.remark, entry.day.year, entry.day.month))
                 )
                 groups.setdefault((decision.day, decision.passed) if decision.limit else thing, []).append(
                     (entry, decision)
@@ -166,6 +168,8 @@ class _Decisions:
         self._books = books
         self.readings: dict[LedgerEntry, list[Reading]] = {}
         self.inferred: set[LedgerEntry] = set()
+        # The payments of a project that are above the line only together, each with the project's row.
+        self.instalments: dict[LedgerEntry, Row] = {}
         self._found: dict[Decimal, list[tuple[LedgerEntry, Decision]]] = {}
 
     def above(self, line: Decimal) -> list[tuple[LedgerEntry, Decision]]:
@@ -210,6 +214,7 @@ class _Decisions:
                 yield entry, decision._replace(state=DecisionState.OTHER_MATTER)
             elif (
                 entry.paid > line
+                or entry in self.instalments
                 or (totals[decision.day] > line and decision.meeting and decision.state in _PASSED)
                 or ((purchase := _purchase(entry, decision)) and totals[purchase] > line)
             ):
@@ -220,15 +225,19 @@ class _Decisions:
 
     def _look_up(self, line: Decimal) -> Iterator[tuple[LedgerEntry, Decision]]:
         books = self._books
+        links = books.once(all_links)
+        for link in (one for one in links if one.stated.kind is kinds.WORKS):
+            if total_of(link.entries) > line and all(one.paid <= line for one in link.entries):
+                self.instalments |= dict.fromkeys(link.entries, link.stated.row)
         asked = [
             entry
             for entry in books.payments
             if entry.paid > line
+            or entry in self.instalments
             or "会" in entry.remark
             or "决议" in entry.remark
             or ("会" in entry.summary and _CITES.search(entry.summary))
         ]
-        links = books.once(all_links) if asked else ()
         sum_of = {entry: link.stated for link in reversed(links) for entry in link.entries}
         totals = {entry: link.total for link in reversed(links) for entry in link.entries}
         series: dict[str, dict[tuple[int, int], Decimal]] = {}
@@ -325,6 +334,7 @@ class NoMeetingNamed(_Undecided):
     question = N_("这笔支出是哪次会议决定的？")
     rule = N_(
         "一笔支出超过 {large_expense} 元，没有写会议，此前两年到此后四个月的会议记录里也没有这件事。"
+        "工程表里的一项工程，每笔都不超过这个数的，合在一起算。"
         "不用另有决议的：有当期报酬表可比的报酬；三个月以上都有、不超过平常两倍的日常开支；"
         "按方案发的分红；归还表里列着的债；兑付给农户、合计不超过「分配到户」的征地款。"
         "只是摘要写着工资、水电费、代发或月份的，和当期欠、当期还的，列为没有比对；只看类别不算。"
