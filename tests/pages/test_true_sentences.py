@@ -223,3 +223,27 @@ def test_cumulative_payments_and_this_year_s_rents_say_what_they_are(books, site
     assert projects[0].span == "2026年的表里" and "往年付的" in projects[0].in_short
     assert all("旧欠" in one.in_short for one in contracts if one.name != "relatives")
     assert "它的备注写着：钱由县残联直接付给工匠，不进村账。" in text_of(sites["qingshi"], "year/")
+
+
+def test_a_meeting_that_a_remark_denies_or_only_awaits_is_not_counted_as_held(county: SmallCounty):
+    remarks = (
+        "未开会",
+        "待提交村民代表会议追认",
+        "村民代表会议未通过",
+        "会议室用",
+        "经四议两公开",
+        "会议定的，不超过2万",
+    )
+    rows = (
+        f"{n:03},2026-09-0{n},,修路{n},村集体,银行,工程建设,,1000{n},,{one}\n"
+        for n, one in enumerate(remarks, 2)
+    )
+    opening = "001,2026-09-01,,上月结转,村集体,银行,上月结转,,,90000,\n"
+    county.put("finance/2026-09.csv", LEDGER + opening + "".join(rows))
+
+    text = text_of(county.site(), "year/")
+
+    assert (
+        "有6笔，2笔的备注提到了会议。没有写，不等于没有开会。另有3笔的备注像是说会没有开，或者没有通过。"
+        in text
+    )

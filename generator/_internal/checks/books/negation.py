@@ -9,7 +9,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 # What may stand between 未 and the word that it denies, as in 尚未全部归还 and 未经村民代表会议.
 _BETWEEN = (
     r"(?:[\s有经曾能得准许予再是属于含计收付作做用需须要归偿退交召开过村民]"
-    "|及时|按[期时]|全[部额]|完全|办理|进行|同意|允许|[成党]员|股东|两委?|由[县镇乡]里?){0,6}$"
+    "|及时|按[期时]|全[部额]|完全|办理|提[交请]|进行|同意|允许|[成党]员|股东|两委?|由[县镇乡]里?){0,6}$"
 )
 _DENIED = lazy_regex(f"(?:[未没不无非]|(?<![减任])免|(?<![接招优对])待){_BETWEEN}")
 _PROMISED = lazy_regex(

@@ -29,7 +29,7 @@ from generator._internal.site.templating.escaping import escape_html
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.bill_parts import category_name, yuan
 from generator._internal.site.year.entry_remarks import payment_remarks
-from generator._internal.site.year.ledger_words import HOSPITALITY, HOSPITALITY_WORDS, MEETING
+from generator._internal.site.year.ledger_words import HOSPITALITY, HOSPITALITY_WORDS, MEETING, MEETING_HELD
 from generator._internal.site.year.ledger_year import LedgerYear, category_sums, left_out, span_of, year_url
 
 ROWS_PER_PAGE = 500
@@ -108,11 +108,15 @@ class YearPayments:
             return _("有没有 {size}以上的支出，账不全，还说不准。").format(size=_("1 万元"))
         if not large:
             return _("没有满 1 万元的支出。")
-        met = sum(MEETING.search(payment.note) is not None for payment in large)
+        met = sum(MEETING_HELD.search(payment.note) is not None for payment in large)
         wording = _("满 1 万元的支出有 {count} 笔，{met} 笔的备注提到了会议。没有写，不等于没有开会。")
         if met == len(large):
             wording = ngettext("满 1 万元的支出有 {count} 笔，备注里都提到了会议。", met)
-        return _with_questioned(wording.format(count=len(large), met=met), large)
+        sentence = wording.format(count=len(large), met=met)
+        if denied := sum(MEETING.search(payment.note) is not None for payment in large) - met:
+            other = _("另有 {count} 笔的备注像是说会没有开，或者没有通过。").format(count=denied)
+            sentence = join_sentences(sentence, other)
+        return _with_questioned(sentence, large)
 
     def guests_sentence(self) -> str:
         """Return what the search for words of hospitality found, and that it is no more than that."""
