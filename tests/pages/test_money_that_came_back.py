@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from decimal import Decimal
 
+import pytest
+
+from generator._internal.site.answers.ledger_payments import payments_of
 from generator._internal.site.answers.named_persons import names_somebody
 from generator._internal.site.answers.village_answers import year_answers
 from generator._internal.site.year.passing_money import money_of
@@ -12,14 +15,19 @@ from tests.support.pages.drawing import LEDGER, SmallCounty
 
 
 def write(county: SmallCounty, months: dict[str, list[str]]) -> None:
-    """Write ledgers of rows "summary,category,income,expense", each in 村集体's bank account."""
-    balance = Decimal(900_000)
+    """Write ledgers of rows "summary,category,income,expense", of 村集体 unless an entity follows."""
+    balances = {"村集体": Decimal(900_000)}
+    if any(row.endswith(",村委会") for rows in months.values() for row in rows):
+        balances["村委会"] = Decimal(900_000)
     for month, rows in months.items():
-        lines = [f"001,{month}-01,,上月结转,村集体,银行,上月结转,,,{balance},"]
-        for number, row in enumerate(rows, 2):
-            summary, category, income, expense = row.split(",")
-            balance += Decimal(income or 0) - Decimal(expense or 0)
-            cells = f"{summary},村集体,银行,{category},{income},{expense},{balance},"
+        lines = [
+            f"{number:03},{month}-01,,上月结转,{entity},银行,上月结转,,,{balance},"
+            for number, (entity, balance) in enumerate(balances.items(), 1)
+        ]
+        for number, row in enumerate(rows, len(lines) + 1):
+            summary, category, income, expense, entity = f"{row},村集体".split(",")[:5]
+            balances[entity] += Decimal(income or 0) - Decimal(expense or 0)
+            cells = f"{summary},{entity},银行,{category},{income},{expense},{balances[entity]},"
             lines.append(f"{number:03},{month}-{min(number, 28):02},,{cells}")
         county.put(f"finance/{month}.csv", LEDGER + "\n".join(lines) + "\n")
 
@@ -202,3 +210,28 @@ def test_a_payment_that_is_reversed_and_booked_again_says_so_beside_its_day(coun
     assert [line.value for line in largest.lines if said in line.label] == [50_000]
     for url in ("", "year/", "year/2026/payments/", "finance/2026-02/"):
         assert said in text_of(site, url), url
+
+
+WAGES = [f"2026-0{month} 付村干部工资,干部报酬,,3000" for month in (1, 2, 3)]
+
+
+@pytest.mark.parametrize(
+    ("refund", "other", "marked", "warned"),
+    [
+        ("收回审计核减多付工程款", "付大米款,福利慰问,,3000", [], {"工程建设", "福利慰问"}),
+        ("收建材店退回多付款", "付大米款,福利慰问,,3000,村委会", [], {"工程建设", "干部报酬"}),
+        ("收退款", "付大米款,福利慰问,,3000", ["付大米款"], {"工程建设", "干部报酬", "福利慰问"}),
+        ("退回多付广场水泥款", "付广场水泥款,维修养护,,3000,村委会", ["付广场水泥款"], {"工程建设"}),
+        ("退回多付干部培训费", "付干部培训费,会议学习,,8000", ["付干部培训费"], {"会议学习"}),
+    ],
+)
+def test_words_and_the_entity_outweigh_an_equal_amount(county: SmallCounty, refund, other, marked, warned):
+    months = {month: [row] for month, row in map(str.split, WAGES)}
+    months["2026-03"] += ["付广场水泥款,工程建设,,40000", other]
+    write(county, months | {"2026-04": [f"{refund},其他收入,3000,"]})
+    book = county.book()
+
+    sums = {name.partition("/")[2]: one for name, one in of_year(county).items() if "spending_on/" in name}
+
+    assert [one.label for one in payments_of(book, book.items["finance"]) if one.caution] == marked
+    assert {name for name, one in sums.items() if "退回" in one.in_short} == warned

@@ -25,7 +25,8 @@ from generator._internal.site.parts.number_text import YUAN, day_beside
 from generator._internal.site.village.period.question_replies import row_anchor
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.ledger_words import MEETING
-from generator._internal.site.year.passing_money import Place, money_of
+from generator._internal.site.year.passing_money import money_of
+from generator._internal.site.year.refunds import Place
 
 # What villagers mean by a large payment: 过万.
 LARGE = Decimal(10_000)
@@ -154,9 +155,10 @@ def _questioned_rows(village_data: VillageData, item_name: str) -> dict[str, dic
     for index in found.cancelled | found.questioned:
         rows.setdefault(payments[index].resource.path, {})[payments[index].row] = ZERO
     for refund in money_of(village_data, item_name).refunds:
-        for (path, row), share in refund.shares.items() if refund.is_opposite and not refund.is_loose else ():
+        marked = refund.equal if refund.is_loose else refund.shares
+        for path, row in marked if refund.is_opposite else ():
             own = rows.setdefault(path, {})
-            own[row] = own.get(row, ZERO) + min(share, refund.amount)
+            own[row] = own.get(row, ZERO) + min(refund.shares[path, row], refund.amount)
     return rows
 
 

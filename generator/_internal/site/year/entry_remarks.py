@@ -27,11 +27,10 @@ from generator._internal.site.year.passing_money import (
     DEPOSIT,
     INVESTED,
     KINDS,
-    Place,
     entries_in,
     money_of,
-    place_of,
 )
+from generator._internal.site.year.refunds import Place, place_of
 
 SIDES = ("income", "expense")
 PASSING = (

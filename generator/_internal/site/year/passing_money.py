@@ -3,26 +3,20 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Container, Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from functools import lru_cache
 from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
-from generator._internal.checks.books.netting import REFUND, net_entries
 from generator._internal.checks.books.other_money import FIXED_DEPOSIT
 from generator._internal.checks.books.rows import LedgerEntry, Row
-from generator._internal.checks.books.wording import are_alike, matter_of
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import N_
 from generator._internal.model.resource import Resource
-from generator._internal.model.table import ZERO
 from generator._internal.site.ledger_summary import unit_of
 from generator._internal.site.village_data import VillageData
-
-# A ledger's path, and the index of a row.
-Place = tuple[str, int]
+from generator._internal.site.year.refunds import Place, Refund, place_of, refunds_in, share_matter
 
 DEPOSIT, INVESTED = N_("定期存款"), N_("理财或投资")
 # The categories that say nothing of an entry, by whether it is an income.
@@ -75,31 +69,9 @@ _CONTRADICTING: dict[str, tuple[str, ...]] = {
     **dict.fromkeys((DEPOSIT, INVESTED, LOAN, _LAND), _UPKEEP),
     **dict.fromkeys((_ADVANCE, _BETWEEN_BOOKS), ()),
 }
-_BACK = re.compile("退(?![耕休役伍职任林出])[回还]?")
-# The others tell of a refund only if an earlier entry is about the same: 税费返还 is an income.
-_MAYBE_BACK = re.compile(
-    f"{_BACK.pattern}|返[还回款]|[收追]回|冲[销减回正账]|红[字冲]|上[缴交](?=.*[结剩]余)"
-)
-# How far a refund reaches back, and how far apart the two entries of money that passed through may lie.
-_MOST_ENTRIES, _MOST_DAYS = 1_000, 366
+# How far apart the two entries of money that passed through may lie.
+_MOST_ENTRIES = 1_000
 _DAYS_APART = {_COLLECTED: 92, _BETWEEN_BOOKS: 7}
-
-
-class Refund(NamedTuple):
-    """The entry at ``place`` gave back ``amount`` 元, of which ``shares`` may fall to earlier entries.
-
-    It is negative on their side, or ``is_opposite``. If it ``is_loose``, nothing says which of them it means.
-    """
-
-    place: Place
-    amount: Decimal
-    is_opposite: bool
-    shares: dict[Place, Decimal]
-    is_loose: bool = False
-
-    def share_of(self, places: Container[Place]) -> Decimal:
-        """Return the most that it may have given back of the entries at ``places``."""
-        return min(self.amount, sum((part for place, part in self.shares.items() if place in places), ZERO))
 
 
 class PassingMoney(NamedTuple):
@@ -121,13 +93,8 @@ def _money_of(village_data: VillageData, item_name: str) -> PassingMoney:
         kinds |= dict(_counterparts(entries, kinds))
         # What was lent or deposited and comes back is told as that.
         entries = [one for one in entries if kinds.get(place_of(one), _LAND) in (_LAND, _COLLECTED)]
-    refunds = list(_refunds(entries))
+    refunds = list(refunds_in(entries))
     return PassingMoney({one.place: _RETURNED for one in refunds if one.is_opposite} | kinds, refunds)
-
-
-def place_of(entry: LedgerEntry) -> Place:
-    """Return where an entry stands."""
-    return entry.row.resource.path, entry.row.index
 
 
 def entries_in(village_data: VillageData, resource: Resource) -> list[LedgerEntry]:
@@ -190,46 +157,8 @@ def _counterparts(entries: Sequence[LedgerEntry], kinds: dict[Place, str]) -> It
             one
             for one in by_amount.get((not half.is_income, half.amount), [])[-_MOST_ENTRIES:]
             if abs((one.day - half.day).days) <= _DAYS_APART[kind]
-            and (_are_alike(one.summary, half.summary) if kind == _COLLECTED else one.entity != half.entity)
+            and (share_matter(one.summary, half.summary) if kind == _COLLECTED else one.entity != half.entity)
         ]
         is_free = len(others) == 1 and place_of(others[0]) not in kinds
         if is_free and others[0].category not in _CONTRADICTING.get(kind, _WORK):
             yield place_of(others[0]), kind
-
-
-def _are_alike(first: str, second: str) -> bool:
-    return are_alike(first, second) and are_alike(matter_of(first), matter_of(second))
-
-
-def _refunds(entries: Sequence[LedgerEntry]) -> Iterator[Refund]:
-    """Yield the refunds that netting ties to entries, and the others with those that they may concern."""
-    worded = set(filter(_MAYBE_BACK.search, {one.summary for one in entries}))
-    undoing = [one for one in entries if one.amount < ZERO or one.summary in worded]
-    if not undoing:
-        return
-    tied: dict[Place, dict[Place, Decimal]] = {}
-    for entry in net_entries([replace(one) for one in entries], lambda _text: (), lambda _entry: "").entries:
-        for taken in entry.row.reversals:
-            shares = tied.setdefault((taken.row.resource.path, taken.row.index), {})
-            shares[place_of(entry)] = taken.amount or entry.booked
-    places = set(map(place_of, undoing))
-    others = [one for one in entries if place_of(one) not in places]
-    for undo in undoing:
-        refund = Refund(place_of(undo), abs(undo.amount), undo.amount > 0, tied.get(place_of(undo), {}))
-        if refund.shares:
-            yield refund
-            continue
-        earlier = [
-            one
-            for one in others
-            if one.is_income != (undo.is_income == refund.is_opposite)
-            and 0 <= (undo.day - one.day).days <= _MOST_DAYS
-        ][-_MOST_ENTRIES:]
-        holding = [one for one in earlier if one.amount >= refund.amount]
-        subject = _MAYBE_BACK.sub("", undo.summary)
-        is_said = refund.is_opposite and bool(REFUND.search(undo.summary) or _BACK.search(undo.summary))
-        meant = [one for one in holding if _are_alike(subject, one.summary)]
-        meant = meant or [one for one in holding if is_said and one.amount == refund.amount]
-        if meant or is_said:
-            shares = {place_of(one): one.amount for one in meant or holding or earlier}
-            yield refund._replace(shares=shares, is_loose=not meant)
