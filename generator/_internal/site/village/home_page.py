@@ -26,9 +26,9 @@ from generator._internal.site.answers.ledger_answers import entity_sentence
 from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
 from generator._internal.site.answers.remarks.later_documents import later_notes
 from generator._internal.site.answers.remarks.later_notices import (
-    CHANGE,
     NOTICE,
     caution_of,
+    coming_day,
     deadline_of,
     document_text,
     documents_since,
@@ -39,6 +39,7 @@ from generator._internal.site.answers.remarks.later_notices import (
     notice_title,
     outage_start,
 )
+from generator._internal.site.answers.remarks.written_days import has_unread_day
 from generator._internal.site.answers.time_spans import document_name, months_of, months_text
 from generator._internal.site.downloads.data_zip import NAME as ZIP
 from generator._internal.site.guides.whom_to_ask import ReplyNote, reply_note
@@ -64,6 +65,8 @@ _CATEGORY_ICONS = {
 # A date is announced two weeks ahead; a start date stays for one week after.
 _DAYS_IN_VIEW = 3
 _NOTICE_BEFORE, _NOTICE_AFTER = timedelta(days=14), timedelta(days=7)
+# How long a notice stays that seems to name a day which was not read.
+_UNREAD_STAYS = timedelta(days=45)
 # This many corrections and overdue periods are named; a last line counts the others.
 _MAX_NAMED = 3
 
@@ -479,6 +482,9 @@ def _current_notices(village_data: VillageData) -> Iterator[HomeDay]:
         # A deadline that has passed ends the news, but not a later day of the text.
         lasts = [min(posted + _NOTICE_BEFORE, deadline or date.max)]
         lasts += (one for one in days if _is_current(village_data, "on", one))
+        may_stay = deadline is None and not village_data.is_past(posted + _UNREAD_STAYS)
+        if may_stay and has_unread_day(document_text(notice), posted):
+            lasts.append(posted + _UNREAD_STAYS)
         if not village_data.is_past(last := max(lasts)):
             title = _with_caution(village_data, notice, notice_title(notice))
             yield _without_day(village_data, notice, title, last)
@@ -508,15 +514,14 @@ def _without_day(village_data: VillageData, notice: Resource, title: str, last: 
         title = _("讨论「{title}」").format(title=title)
         hint = _("{day}开的会").format(day=_near_day(village_data, posted))
         return HomeDay(ListLink(title, _("另有会议"), None, url, posted, last), hint, has_day=False)
-    line = ListLink(title, _("另有通知"), None, url, posted, last)
-    hint = _("{day}的通知").format(day=_near_day(village_data, posted))
-    # The day in a notice of a change may be the one that no longer holds.
-    named = (
-        [] if CHANGE.search(document_text(notice)) else [one for one in named_days(notice) if one > posted]
-    )
-    if len(named) == 1:
-        hint = _("{notice}，写着 {day}").format(notice=hint, day=_near_day(village_data, named[0]))
-    return HomeDay(line, hint, has_day=False)
+    note, hint = _("另有通知"), _("{day}的通知").format(day=_near_day(village_data, posted))
+    if coming := coming_day(notice):
+        words = _near_day(village_data, coming) if isinstance(coming, date) else coming
+        hint = _("{notice}，写着 {day}").format(notice=hint, day=words)
+        # The note is passed on, and so has no day that a deadline or a later notice may overrule.
+        if not deadline_of(village_data, notice) and not later_changes(village_data, notice):
+            note = _("写着 {day}").format(day=words)
+    return HomeDay(ListLink(title, note, None, url, posted, last), hint, has_day=False)
 
 
 def _later_days(village_data: VillageData, resource: Resource, reminder: HomeDay) -> Iterator[HomeDay]:

@@ -17,12 +17,12 @@ from generator._internal.site.answers.remarks.later_notices import (
     MEETING,
     NOTICE,
     dated_title,
-    days_in,
     decided_on,
     document_text,
     documents_since,
     later_changes,
 )
+from generator._internal.site.answers.remarks.written_days import days_in
 from generator._internal.site.parts.number_text import join_sentences
 from generator._internal.site.village_data import VillageData
 

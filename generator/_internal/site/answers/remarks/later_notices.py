@@ -12,6 +12,7 @@ from generator._internal.messages import _
 from generator._internal.model.answer_rule import pieces_of
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.named_persons import names_somebody
+from generator._internal.site.answers.remarks.written_days import days_in, written_days
 from generator._internal.site.parts.number_text import day
 from generator._internal.site.village_data import VillageData
 
@@ -19,18 +20,20 @@ NOTICE, MEETING = "notice", "meeting"
 # A deadline is sometimes extended after it has passed.
 _GRACE = timedelta(days=30)
 _AHEAD = timedelta(days=90)
+_MOST_QUOTED = 14
 # What any notice may say, and so is no subject.
 _COMMON = re.compile(
     r"关于|通知|公告|公示|公开|通告|告知|提[醒示]|温馨|紧急|重要|更正|补充|开展|做好|有关|事项|工作|时间|安排|活动"
     r"|村委会|居委会|全[体村]|村民|居民|老年?人|免费|领取|发放|办理|[缴交]费|缴纳|报名|登记|召开|举[行办]"
     r"|年度|.组|[的年月日\W\d]"
 )
-_DAY = re.compile(r"(?<!\d)(\d\d?) ?(?:月|[-/.](?=\d\d?(?![-/.\d元])))\s?(\d\d?)(?!\d)")
 _PLAN_YEAR = re.compile(r"(20\d\d) ?年度?的?[^\W\d]{0,6}?(?:分红|收益)")
 _DIVIDEND = re.compile("分红|红利|股[利金息]|每股|收益分配|分钱")
 CHANGE = re.compile(
     "原定|取消|撤销|作废|暂[缓停]|推[迟后]|延[期长后迟]|调整|改[期到为在]|不再|不[^，。；]{1,4}了"
 )
+# 更正 in the title, which a space ends, or words for an earlier notice.
+_CORRECTION = re.compile(r"^\S*更正|(?:[昨前][天日]|刚才|[此之]前|上[一次份条]+|原)发?的?通知")
 _MEETING = re.compile("会议|大会|开会|召开|(?:代表|座谈|听证|议事|院坝)会|选举|投票")
 _OUTAGE = re.compile("停[水电气]|断[水电]|封[路闭]|禁止通行|放假")
 _APPLYING = re.compile("截止|报名|登记|[日号]之?前")
@@ -107,7 +110,7 @@ def later_changes(village_data: VillageData, resource: Resource) -> list[Resourc
         return [one.resource for one in later if _concerns_record(one, resource)]
     deadline, posted = deadline_of(village_data, resource), resource.period.start
     # A notice ends with the day on which it was written.
-    days = days_in(document_text(resource))
+    days = days_in(document_text(resource), posted)
     if deadline is None and not days - {(posted.month, posted.day)}:
         return []
     words = subject_words(notice_title(resource).replace(village_data.village.name, " "))
@@ -116,15 +119,60 @@ def later_changes(village_data: VillageData, resource: Resource) -> list[Resourc
         one.resource
         for one in later
         if one.posted - (deadline or posted) <= _GRACE
-        and (any(word in one.text for word in words) or _changes_day(one, last))
+        and (
+            any(word in one.text for word in words)
+            or _changes_day(one, last)
+            or _corrects(village_data, one, posted)
+        )
         and not _is_outcome(one, last)
     ]
 
 
+def _corrects(village_data: VillageData, later: Issued, posted: date) -> bool:
+    """Return whether a notice corrects one that it does not name, and the last before it was ``posted``."""
+    if later.resource.item.name != NOTICE or not _CORRECTION.search(later.text):
+        return False
+    before = [
+        one
+        for one in village_data.once(issued)
+        if one.resource.item.name == NOTICE
+        and timedelta(0) <= later.posted - one.posted <= _GRACE
+        and not _CORRECTION.search(one.text)
+    ]
+    titles = (notice_title(one.resource).replace(village_data.village.name, " ") for one in before)
+    if any(word in later.text for title in titles for word in subject_words(title)):
+        return False
+    return posted >= max((one.posted for one in before if one.posted < later.posted), default=posted)
+
+
 def named_days(resource: Resource) -> list[date]:
     """Return the days that a notice's text names in the half year after it was issued."""
-    posted, days = resource.period.start, []
-    for month, number in days_in(document_text(resource)):
+    posted = resource.period.start
+    return _ahead(posted, days_in(document_text(resource), posted))
+
+
+def coming_day(resource: Resource) -> date | str | None:
+    """Return the only coming day of a notice's text, or its words for the only range or list."""
+    posted, text = resource.period.start, document_text(resource)
+    coming = {
+        one.days: one.words
+        for one in written_days(text, posted)
+        if max(_ahead(posted, one.days), default=posted) > posted
+    }
+    # The day in a notice of a change may be the one that no longer holds.
+    if len(coming) != 1 or CHANGE.search(text):
+        return None
+    [(days, words)] = coming.items()
+    if len(days) == 1:
+        return _ahead(posted, days)[0]
+    # Speech would take a dash for a minus.
+    words = re.sub(" ?[-—–~]+ ?", "至", words).replace(" ", "") if "月" in words else words
+    return words if len(words) <= _MOST_QUOTED else None
+
+
+def _ahead(posted: date, named: Iterable[tuple[int, int]]) -> list[date]:
+    days = []
+    for month, number in named:
         with suppress(ValueError):
             days.append(date(posted.year + ((month, number) < (posted.month, posted.day)), month, number))
     return sorted(one for one in days if one - posted <= 2 * _AHEAD)
@@ -169,7 +217,7 @@ def _is_outcome(later: Issued, due: date) -> bool:
 
 def _changes_day(later: Issued, due: date) -> bool:
     """Return whether a document names a day and speaks of a change, whatever it calls the matter."""
-    return bool(CHANGE.search(later.text)) and (due.month, due.day) in days_in(later.text)
+    return bool(CHANGE.search(later.text)) and (due.month, due.day) in days_in(later.text, later.posted)
 
 
 def _concerns_record(later: Issued, resource: Resource) -> bool:
@@ -244,11 +292,6 @@ def dated_title(village_data: VillageData, document: Resource, names: Iterable[s
 def notice_title(resource: Resource) -> str:
     """Return the title that a public document gives itself."""
     return "".join(resource.table.texts.get(resource.item.schema.name_of("lead") or "", ()))
-
-
-def days_in(text: str) -> set[tuple[int, int]]:
-    """Return the days that a text names, each as month and day."""
-    return {(int(month), int(number)) for month, number in _DAY.findall(text)}
 
 
 def document_text(resource: Resource) -> str:

@@ -1,0 +1,96 @@
+"""The days that a notice names, however the clerk writes them."""
+
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+
+from generator._internal.site.answers.remarks.written_days import days_in, has_unread_day
+from generator._internal.site.village.home_page import week_lines
+from tests.support.pages.drawing import SmallCounty
+
+POSTED = date(2026, 12, 1)
+
+
+def notice(county: SmallCounty, day: str, title: str, text: str, more: str = "") -> None:
+    cells = f"标题: {title}\n日期: '2026-{day}'\n发布: 村委会\n正文: {text}\n{more}\n"
+    county.put(f"notice/2026-{day}.yaml", cells)
+
+
+def titles(county: SmallCounty, day: date) -> list[str]:
+    return [line.title for line in week_lines(county.book(day)) if line.day]
+
+
+@pytest.mark.parametrize(
+    ("text", "days"),
+    [
+        ("12月10日至31日交水费", "12-10 12-31"),
+        ("12 月 10 日－30 日", "12-10 12-30"),
+        ("12月10-30日", "12-10 12-30"),
+        ("12月15日、22日、29日", "12-15 12-22 12-29"),
+        ("12月15、22、29日", "12-15 12-22 12-29"),
+        ("12月15日（周二）和22号", "12-15 12-22"),
+        ("12月28日至3日", "12-28 1-3"),
+        ("12月8日起至2027年2月20日", "12-8 2-20"),
+        ("元月5日", "1-5"),
+        ("十二月三十日", "12-30"),
+        ("十二月十五、二十二日", "12-15 12-22"),
+        ("12月底前", "12-31"),
+        ("本月底以前，最迟下月5日", "12-31 1-5"),
+        ("2月底", "2-28"),
+        ("年底前", "12-31"),
+        ("2026.12.30 清沟", "12-30"),
+        ("2026-12-30", "12-30"),
+        ("12月30日，2组、3号楼", "12-30"),
+        ("12月30日、8点到", "12-30"),
+        ("农历十二月二十日", ""),
+        ("每月底交 50元月租，上月底、去年底的", ""),
+    ],
+)
+def test_a_day_is_read_as_it_is_written(text: str, days: str):
+    assert {f"{month}-{day}" for month, day in days_in(text, POSTED)} == set(days.split())
+
+
+@pytest.mark.parametrize(
+    ("text", "is_unread"),
+    [
+        ("腊月二十三领年货", True),
+        ("12月下旬体检", True),
+        ("30日前交", True),
+        ("春节前交清", True),
+        ("12月15日、22日放电影", False),
+        ("11月的账已公布，3号门面招租，7日内反映", False),
+    ],
+)
+def test_a_time_that_is_not_read_is_noticed(text: str, is_unread: bool):
+    assert has_unread_day(text, POSTED) is is_unread
+
+
+def test_a_notice_stays_while_its_day_may_be_coming_and_is_passed_on_with_it(county: SmallCounty):
+    notice(county, "10-01", "交水费", "10月10日至31日到村部交。")
+    notice(county, "10-02", "体检", "10月下旬体检。")
+    notice(county, "10-03", "防火", "请留意。")
+    notice(county, "10-04", "停电", "十月二十九日停电。")
+
+    lines = week_lines(county.book(date(2026, 10, 28)))
+
+    assert [(line.note, line.title) for line in lines if line.day] == [
+        ("写着 10 月 29 日", "停电"),
+        ("另有通知", "体检"),
+        ("写着 10月10日至31日", "交水费"),
+    ]
+    assert titles(county, date(2026, 12, 1)) == []
+
+
+@pytest.mark.parametrize(
+    ("text", "marked"), [("昨天的通知有误，改到20日前。", "领取米油"), ("医保是每人400元。", "医保缴费")]
+)
+def test_a_correction_that_names_no_matter_concerns_the_notice_before_it(county: SmallCounty, text, marked):
+    notice(county, "10-05", "医保缴费", "请交。", "截止日: '2026-10-29'")
+    notice(county, "10-10", "领取米油", "请领。", "截止日: '2026-10-30'")
+    notice(county, "10-11", "更正", text)
+
+    said = titles(county, date(2026, 10, 20))
+
+    assert [title.partition("（")[0] for title in said if "日子可能变了" in title] == [marked]
