@@ -55,7 +55,10 @@ disclosure:
         - {number: 报价家数, unit: 家, where: {方式: [公开招标]}, articles: {village: [BT17-28], community: [BT17-28]}}
         - {number: 报价家数, unit: 家, where: {方式: [公开比选, 竞价, 询价]}, articles: {village: [PR-quotes], community: [PR-quotes]}}
     date_order: {rules: [{dates: [公告日, 报名截止, 开标日, 结果公示日, 合同签订日]}]}
-    budget: {rules: [{plan: 控制价, actual: 中选价}, {plan: 中选价, actual: 合同价}]}
+    budget:
+      rules:
+        - {plan: 控制价, actual: 中选价, unless_let: [项目, 评选办法]}
+        - {plan: 中选价, actual: 合同价, unless_let: [项目, 评选办法]}
     in_words: {rules: [{number: 中选价, words: 中选价大写}]}
     reference:
       rules:

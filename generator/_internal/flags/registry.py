@@ -25,7 +25,7 @@ from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
 from generator._internal.flags.payments.shared_payees import SharedPayee
 from generator._internal.flags.payments.transfers import TransferUnmatched
 from generator._internal.flags.red_flag import RedFlag
-from generator._internal.flags.works.better_offers import BetterOfferLost
+from generator._internal.flags.works.better_offers import BetterOfferLost, LetBelowOffer
 from generator._internal.flags.works.overruns import ContractAboveOffer, SettlementAboveContract
 from generator._internal.flags.works.split_works import SplitWorks
 from generator._internal.flags.works.tenders import BuilderNotWinner, SoleValidOffer, StartBeforeTender
@@ -64,6 +64,7 @@ RED_FLAGS: tuple[type[RedFlag], ...] = (
     SplitWorks,
     SoleValidOffer,
     BetterOfferLost,
+    LetBelowOffer,
     StartBeforeTender,
     BuilderNotWinner,
     PaidToOther,

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 from itertools import accumulate
 
+from generator._internal.checks.books.phrases.tender_sides import hints_at_letting, said_to_let
 from generator._internal.checks.check import Rule
 from generator._internal.checks.check_context import Rows, cited
 from generator._internal.checks.figures import Series, money, money_or_count, series_prefix
@@ -160,6 +161,9 @@ class InWords(Rule):
 class Budget(Rule):
     """What was done is not more than was planned.
 
+    ``unless_let`` are a tender's name and its way of choosing: where they speak of letting or selling,
+    more is better.
+
     Example: {plan: 预算, actual: 结算}
     """
 
@@ -169,11 +173,17 @@ class Budget(Rule):
 
     plan: NumberColumn
     actual: NumberColumn
+    unless_let: Columns = ()
+
+    def _is_let(self, rows: Rows, index: int) -> bool:
+        name, *others = [str(rows.table.values[one][index] or "") for one in self.unless_let] or [""]
+        said = said_to_let(name, method := "，".join(others))
+        return hints_at_letting(name, method) if said is None else said
 
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield a warning where more was spent than planned."""
         for index, plan, actual in rows.filled(self.plan, self.actual):
-            if actual > plan:
+            if actual > plan and not self._is_let(rows, index):
                 message_args = {"plan_name": self.plan, "actual_name": self.actual}
                 sums = {"plan": money(plan), "actual": money(actual), "more": money(actual - plan)}
                 yield Finding.of("budget-exceeded", rows.place(index, self.actual), **message_args, **sums)

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Sequence
 from datetime import date, timedelta
 from decimal import Decimal
 from enum import Enum, auto
-from functools import partial
+from functools import lru_cache, partial
 from typing import NamedTuple
 
 from generator._internal.checks.books.negation import accomplished
@@ -23,10 +23,12 @@ from generator._internal.checks.books.wording import (
     are_apart,
     matter_of,
     pairs_of,
+    places_of,
     plain,
     share_named,
     subject_of,
 )
+from generator._internal.checks.books.wording import in_figures as figures_of
 from generator._internal.checks.elections.quorum import SHORT_VOTES
 from generator._internal.model.finding import Finding
 from generator._internal.system.lazy_regex import lazy_regex
@@ -37,6 +39,7 @@ _DAY = lazy_regex(
 )
 _SHORT_DAY = lazy_regex(r"(?<![\d.\-/])(\d\d?)[./](\d\d?)(?=\s?[^\W\d万元亩]{0,5}会)")
 _AND = lazy_regex("[和与及、]")
+_STAGE = lazy_regex(r"(?<![分\d])(\d+|[一二三四五六七八九十]+)([期批]|标段)")
 _TOTAL = lazy_regex("不超过|以内|预算|总投资|总[价额]|合计|共|元结算|结算[价为]")
 _EACH = lazy_regex(r"每(\w)[^,\d]*(\d+(?:\.\d+)?)元")
 _REFUSAL = lazy_regex(
@@ -175,6 +178,7 @@ def _decision(
     asked = spans or [(day - VALID_FOR, day + RATIFIED_WITHIN)]
     held, pairs = [m for m in meetings if _is_within(m.days, asked)], pairs_of(matter_of(about))
     keys, exceeded, likely = frozenset(books.citations(about)), None, None
+    held = _less_lookalikes(held, about, keys, act)
     for meeting in reversed([one for one in held if keys & one.keys or not pairs.isdisjoint(one.pairs)]):
         state = _has_decided(meeting, about, keys, amount, is_named=is_named)
         if state is None:
@@ -210,6 +214,37 @@ def _decision(
     if is_recent or latest < books.once(_recorded_since):
         return Decision(DecisionState.UNKNOWN)
     return Decision(DecisionState.NOT_ON_RECORD, is_undated=not spans)
+
+
+def _less_lookalikes(
+    held: list[Meeting], about: str, keys: frozenset[tuple[str, str]], act: re.Pattern[str] | None
+) -> list[Meeting]:
+    """Return the records less those beside which one of the same day names more of the matter.
+
+    A record that refused the matter names it too.
+    """
+    by_day: dict[date, list[Meeting]] = {}
+    for one in held:
+        by_day.setdefault(one.days[0], []).append(one)
+    ours, kept = _signs(about, matter_of(about)), []
+    for own in by_day.values():
+        rivals = [
+            ours & (_signs(one.text, one.text) | one.pairs)
+            for one in (own if len(own) > 1 else ())
+            if (act is None or act.search(one.text)) and not are_apart(about, one.text)
+        ]
+        for one in own:
+            shared = ours & (_signs(one.text, one.text) | one.pairs) if rivals else ours
+            if keys & one.keys or not any(shared < other for other in rivals):
+                kept.append(one)
+    return kept
+
+
+@lru_cache(maxsize=8_192)
+def _signs(text: str, subject: str) -> frozenset[object]:
+    """Return what tells a matter from others: the pairs of its subject, its places, its lot or stage."""
+    stages = ((word, figures_of(number)) for number, word in _STAGE.findall(plain(text)))
+    return frozenset((*pairs_of(subject), *places_of(text), *stages))
 
 
 def meetings_of(books: Books) -> Sequence[Meeting]:

@@ -94,7 +94,7 @@ class Link:
     The ``outside`` ones are booked before or after the row's time, and do not say that they are for it.
     The ``shared`` ones are other rows' too. A link for several rows has their links as ``joined``.
     The ``contrary`` ones name another place or payer. The ``refused`` ones have the missing amount, and are
-    not counted for that reason.
+    not counted for that reason. The ``unrelated`` ones cite the row's key, and read like other money.
     """
 
     stated: StatedSum
@@ -110,6 +110,7 @@ class Link:
     outside: set[LedgerEntry] = field(default_factory=set)
     shared: set[LedgerEntry] = field(default_factory=set)
     contrary: set[LedgerEntry] = field(default_factory=set)
+    unrelated: set[LedgerEntry] = field(default_factory=set)
     refused: list[LedgerEntry] = field(default_factory=list)
     joined: Sequence[Link] = ()
 
@@ -218,6 +219,7 @@ def _joint(links: Sequence[Link]) -> Link:
         joint.mixed |= link.mixed
         joint.read |= link.read
         joint.outside |= link.outside
+        joint.unrelated |= link.unrelated
         joint.refused += link.refused
         joint.rivals |= {entry: one for entry, one in link.rivals.items() if one.row not in rows}
         for entry, left in link.surplus.items():
@@ -435,6 +437,14 @@ class _Linker:
             stated.is_income and other_party(stated, entry.summary, self._payee(entry))
         )
 
+    def _is_unrelated(self, stated: StatedSum, entry: LedgerEntry) -> bool:
+        """Return whether an entry has a subject of its own, and neither the row's kind nor its matter."""
+        if stated.is_income or _is_of(stated.kind, entry):
+            return not _may_be(stated, entry)
+        self._payees.setdefault(entry, self._payee(entry))
+        is_ours = _share(stated, entry) or _INPUTS.search(entry.summary) or self._names_party(stated, entry)
+        return not is_ours and len(_core(entry.summary)) > 1
+
     def _is_other_matter(self, stated: StatedSum, entry: LedgerEntry) -> bool:
         """Return whether an entry is without the row's party, and names another place, or payer and thing."""
         if is_opposite(stated.name, entry.summary):
@@ -502,6 +512,8 @@ class _Linker:
         self._takers.setdefault(entry, stated)
         if stated.key not in cited:
             link.likely.add(entry)
+        elif self._is_unrelated(stated, entry):
+            link.unrelated.add(entry)
         if whose_period(stated, entry) is not Whose.OWN:
             link.outside.add(entry)
         if part or other_part(stated, entry):

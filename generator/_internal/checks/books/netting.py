@@ -10,6 +10,7 @@ from operator import itemgetter
 from typing import NamedTuple
 
 from generator._internal.checks.books.negation import accomplished, affirmed
+from generator._internal.checks.books.phrases.named_fees import fees_in
 from generator._internal.checks.books.phrases.references import Reference, reference_in, voucher_number
 from generator._internal.checks.books.rows import LedgerEntry, Reversal
 from generator._internal.checks.books.sameness import same_party
@@ -28,6 +29,13 @@ _CORRECTS = accomplished("冲[销减回正账]|红[字冲]|更正")
 _MISTAKE = lazy_regex("冲(?![洗毁刷])|红字|更正|调[整账减]|作废|[错误多重][记账]|记[错重]|重复")
 _OVERPAID = lazy_regex(f"{_MISTAKE.pattern}|[多错误][付发]")
 REFUND = accomplished("退[回还款票货]|^退(?![耕休役伍职任林])|[收追]回.*(?:[多错误][付发]|重复)")
+DIVIDEND_WORDS = lazy_regex("分红|收益分配|分配收益|股[利息]|红利|(?:股[民东]|成员|社员)的?收益")
+# Why a payout did not arrive.
+_UNDELIVERED = lazy_regex(
+    "(?:未|没有?|无人)(?:领取?|发[放出]|兑付)|(?:代发|发放|转账|[打汇]款)(?:失败|[不未]成功)"
+    "|(?:账[户号]|卡号|户名)(?:有误|错误|异常|不符|注销)"
+)
+_CAME_BACK = lazy_regex("[退回]|失败|成功")
 # An advance is accounted for, or what is left of a grant goes back: the first entry stays true.
 _SETTLES = accomplished("报[销账]|[结剩]余|余款")
 _LENT = lazy_regex("[借贷垫]|预[支领]|暂[付支领]|先[支领]|备用金|周转|[预先][付拨].*(?:经费|差旅|考察)")
@@ -74,8 +82,19 @@ def net_entries(entries: Sequence[LedgerEntry], keys: _Keys, payee: Callable[[Le
     return Netting(found, unsure)
 
 
+def has_bounced(entry: LedgerEntry) -> bool:
+    """Return whether an income is a payout that did not arrive and came back: 分红款代发失败退回."""
+    return entry.is_income and bool(_CAME_BACK.search(entry.summary) and _UNDELIVERED.search(entry.summary))
+
+
 def _as_undoing(entry: LedgerEntry) -> LedgerEntry | None:
     """Return ``entry`` if it takes something back; if only its remark says so, with that as its summary."""
+    if entry.amount > 0 and has_bounced(entry):
+        # The reason is no part of the subject, which may be left to the remark.
+        words = _NO_SUBJECT.sub("", _UNDELIVERED.sub("", entry.summary)).removeprefix("银行")
+        if not subject_of(words):
+            words = _UNDELIVERED.sub("", entry.remark).replace("部分", "")
+        return None if DEPOSIT.search(words) else replace(entry, summary=f"退回{words}")
     if entry.amount < 0 or _says_undone(entry.summary):
         return entry
     if entry.remark and _REFUND_NOTE.match(entry.remark) and _says_undone(entry.remark):
@@ -108,6 +127,8 @@ def _meant(
     # A refund's months may be those that it is for, and a remark's day that of a meeting.
     is_bound = bool(own.times) and not REFUND.search(undo.summary)
     is_deposit, is_mistake = bool(DEPOSIT.search(subject)), bool(_MISTAKE.search(undo.summary))
+    # A village pays one dividend at a time, whatever else the two entries call it.
+    is_dividend = not side and REFUND.search(undo.summary) and _is_dividend(undo.summary)
     found: list[tuple[float, LedgerEntry]] = []
     for one in reversed(vouched or earlier):
         is_in_time = named.is_time_of(one.summary, one.day, undo.day)
@@ -119,6 +140,7 @@ def _meant(
         is_named = bool(shared) and share_named(subject, one.summary) >= (0.6 if undo.amount < 0 else 0.75)
         if shared and not is_named and REFUND.search(undo.summary):
             is_named = _is_refund_of(subject, one.summary, payee(undo), payee(one))
+        is_named = is_named or bool(is_dividend and _is_dividend(one.summary))
         is_told = is_whole and bool(shared or is_then or cited & theirs)
         # Where the voucher that is named is not found, a likeness does not stand in for it.
         if named.vouchers and not (vouched or is_told or (is_named and not one.row.role("voucher"))):
@@ -149,6 +171,10 @@ def _meant(
         if len(found) >= _MOST_WEIGHED:
             break
     return sorted(found, key=itemgetter(0), reverse=True)
+
+
+def _is_dividend(summary: str) -> bool:
+    return bool(DIVIDEND_WORDS.search(summary)) and not fees_in(summary)[0]
 
 
 def _names_same_month(named: Reference, entry: LedgerEntry) -> bool:

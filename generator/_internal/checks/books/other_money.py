@@ -8,6 +8,7 @@ from decimal import Decimal
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.negation import affirmed
+from generator._internal.checks.books.netting import has_bounced
 from generator._internal.checks.books.phrases.named_fees import Fee, fees_in
 from generator._internal.checks.books.phrases.named_months import with_full_years
 from generator._internal.checks.books.phrases.written_sums import parts_in
@@ -19,7 +20,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 FIXED_DEPOSIT = lazy_regex(
     "定期存|[转存]入?.{0,4}定期|定期(?:到期|转|支取)|定存|存单|(?:结构性|通知|协定)存款"
 )
-_BESIDE = "押金|保证金|利息|付息|违约金|滞纳金|罚[款金息]"
+_BESIDE = r"押金|保证金|利息|付息|[借贷]款?[季月]?息(?![率\d])|息[金钱]|违约金|滞纳金|罚[款金息]"
 _BESIDE_PRINCIPAL = lazy_regex(_BESIDE)
 _BESIDE_INCOME = lazy_regex(f"{_BESIDE}|借[款入]|暂借|贷款(?!贴)|往来款|保险[赔理][款赔]?")
 _BESIDE_RENT = lazy_regex(f"{_BESIDE_INCOME.pattern}|赔[偿款]|[水电]费|补助|奖补|捐[款赠]")
@@ -144,7 +145,7 @@ def _names_other(stated: StatedSum, text: str) -> bool:
 def most_towards(stated: StatedSum, entry: LedgerEntry) -> Decimal:
     """Return how much of ``entry`` can be the stated money, going by what it says it is."""
     row, kind = stated.row, stated.kind
-    if other_nature(kind, entry, stated.name + row.text("指定用途")):
+    if has_bounced(entry) or other_nature(kind, entry, stated.name + row.text("指定用途")):
         return ZERO
     if other := other_part(stated, entry):
         return min(entry.amount, max(ZERO, entry.booked - other))

@@ -11,6 +11,7 @@ from itertools import groupby
 
 from generator._internal.checks.books.decisions import Meeting, days_named
 from generator._internal.checks.books.negation import Affirmed, accomplished, affirmed
+from generator._internal.checks.books.netting import DIVIDEND_WORDS
 from generator._internal.checks.books.phrases.own_sums import clauses_of
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.resolutions import Passage, own_words, passages_on
@@ -50,7 +51,7 @@ GRANT = Kind(("财政补助",), lazy_regex("拨|补助|奖补|专项"))
 RUNNING_COSTS = Kind(("财政补助",), lazy_regex("拨"))
 GIFT = Kind(("社会捐赠",), lazy_regex("捐|赞助"))
 WORKS = Kind(("工程建设",), lazy_regex("工程|[尾付]款|进度款|保证金|质保金|结算"))
-DIVIDEND = Kind((), lazy_regex("分红|收益分配|分配收益|股[利息]|红利|(?:股[民东]|成员|社员)的?收益"))
+DIVIDEND = Kind((), DIVIDEND_WORDS)
 LOAN = Kind((), lazy_regex("^[借还]|借[款入给出]|贷款|还[本贷款]|[归偿]还|本金"))
 PAYABLE = Kind((), lazy_regex("欠|尾款|保证金|质保金|付清"))
 _MAY_BYPASS = (WORKS, GRANT, GIFT, COMPENSATION)

@@ -14,7 +14,7 @@ from typing import ClassVar
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.links import Link
 from generator._internal.checks.books.negation import affirmed
-from generator._internal.checks.books.netting import DEPOSIT, REFUND
+from generator._internal.checks.books.netting import DEPOSIT, REFUND, has_bounced
 from generator._internal.checks.books.newest_rows import current_rows
 from generator._internal.checks.books.other_money import most_towards, other_nature
 from generator._internal.checks.books.paid_periods import LATE, Whose, whose_period
@@ -43,7 +43,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _OF_HOUSEHOLDS = lazy_regex("[^，；。]*[到农各]户[^，；。]*")
 _WRITTEN_OFF = affirmed("核销|减免|免除|免收|抵[扣顶销]|冲抵")
-_GIVEN_BACK = lazy_regex(f"{REFUND.pattern}|退[给付]|返[还回给]")
+_GIVEN_BACK = lazy_regex(f"{REFUND.pattern}|退[给付]|返[还回给]|[交缴]回")
 _MOST_ENTRIES, _MOST_READ = 12, 1000
 # The columns that say when the money moved.
 _DAYS = ("收到日", "接收日")
@@ -77,7 +77,8 @@ class Unbooked(RedFlag):
             "没有编号、也没有写表里的对方，而地点相反（东街和西街），或者交款人和事由都不一样的，不算；"
             "其余交款人或地点不一样的，算进去，并列为没有比对。"
         )
-        return super().stated_rule + reach + outside + loose + fees + other + again
+        keyed = _("写了编号、而摘要和类别都像是别的钱的，算进去，并列为没有比对。")
+        return super().stated_rule + reach + outside + loose + fees + other + keyed + again
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each missing sum, however many tables state it."""
@@ -92,7 +93,7 @@ class Unbooked(RedFlag):
             if stated.kind not in self.sums:
                 continue
             if not link.missing or link.missing < self.least:
-                if (link.is_weak or link.contrary) and link.booked >= self.least:
+                if (link.is_weak or link.contrary or link.unrelated) and link.booked >= self.least:
                     weak.setdefault(_why_weak(link), []).append(link)
             elif not (link.is_comparable(books) or link.has_stopped(books)):
                 unknown.setdefault(_why_unknown(books, link), []).append(link)
@@ -226,7 +227,9 @@ def _loose_refunds(books: Books) -> list[LedgerEntry]:
     found = [
         entry
         for entry in books.net_entries
-        if entry.amount and _GIVEN_BACK.search(entry.summary) and not DEPOSIT.search(entry.summary)
+        if entry.amount
+        and (_GIVEN_BACK.search(entry.summary) or has_bounced(entry))
+        and not DEPOSIT.search(entry.summary)
     ]
     if not found:
         return []
@@ -244,6 +247,7 @@ def _may_undo(books: Books, refund: LedgerEntry, link: Link) -> bool:
         (len(party) > 1 and party in plain(text + parties_of(books, refund).payee))
         or names_matter(refund.summary, stated.name)
         or stated.key in books.citations(text)
+        or (stated.kind is kinds.DIVIDEND and bool(stated.kind.words.search(text)))
     )
 
 
@@ -255,7 +259,7 @@ def _why_weak(link: Link) -> str:
     taken = [entry.row for entry in link.entries if entry in link.likely]
     said = _("表里的钱没有按编号对上，是把{entries}当作了它，不能肯定是同一笔钱。") if taken else ""
     return said.format(entries=title_of_rows(taken)) + (
-        sharing_note(link) if link.mixed or link.outside or link.contrary else ""
+        sharing_note(link) if link.mixed or link.outside or link.contrary or link.unrelated else ""
     )
 
 

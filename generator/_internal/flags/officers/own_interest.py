@@ -39,6 +39,7 @@ _PASSED_ON = accomplished("报销|垫[付支]|代[发领付购]")
 _EXPENSE = affirmed(
     "[购买订缴]|差旅|出差|[电水话网车路]费|交通|住宿|打印|复印|快递|退|还|利息|分红|补[贴助偿]|工资|奖"
 )
+_BONUS = lazy_regex(r"(?:奖[金励]?|绩效|津贴)[金款]?(?:[（(].*)?$")
 _BEFORE_OFFICE = affirmed("(?:任职|上任|当选|就任)[以之]?前")
 _WELFARE = lazy_regex("低保|特困|救助")
 _OFFICER_DECLARED = accomplished("(?:干部|组长|委员|主任|书记).*(?<!要)(?P<word>申报|备案|回避)")
@@ -80,6 +81,7 @@ class OfficerBuilder(RedFlag):
         "已经作为村干部的预支或欠款提出的，并在那一条里问。"
         "工程的钱数依次取结算价、合同价、中选价、已付、预算。几种表里都有的，分别写出，金额取最大的一项。"
         "给村干部的慰问，一笔不少于 {least} 元又没有票据的，列为没有比对。"
+        "发给干部本人的奖金、绩效、津贴不算；摘要没有写职务、因而没有算作报酬的，列为没有比对。"
         "记在别的类别的误工费，不到 {passed_on} 元、又不像工程款的，也不算。"
         "不像工程款的办公费、水电费、差旅、退款、利息、分红、补偿、工资，和买东西一样；"
         "这类支出不到 {least} 元的，也不列为没有比对。会议只看此前两年到此后 120 天的。"
@@ -103,7 +105,8 @@ class OfficerBuilder(RedFlag):
         cleared: list[tuple[_Job, _Job]] = []
         repaid: list[tuple[Row, Decimal]] = []
         within: list[tuple[Row, Decimal]] = []
-        for job in (*_awards(books, within), *self._payments(books, repaid, within)):
+        bonuses: list[tuple[Row, Decimal]] = []
+        for job in (*_awards(books, within), *self._payments(books, repaid, within, bonuses)):
             officer, person = job.mention.officer, job.mention.person
             same = (
                 first
@@ -125,14 +128,21 @@ class OfficerBuilder(RedFlag):
                 yield self.flag([job.row for job in jobs], total, message, day=jobs[0].day, is_likely=True)
         reason = _("有的支出收款人和村干部同名，按摘要不像工程款，没有附票据，无法核对。")
         yield from self.unproved(books, reason, repaid)
+        reason = _("有的奖金或津贴，收款人和村干部同名，没有记作干部报酬，没有和报酬表比对。")
+        yield from self.unproved(books, reason, [one for one in bonuses if one[1] >= self.least])
         yield from within_names(self, books, within, self.least)
 
     def _payments(
-        self, books: Books, repaid: list[tuple[Row, Decimal]], within: list[tuple[Row, Decimal]]
+        self,
+        books: Books,
+        repaid: list[tuple[Row, Decimal]],
+        within: list[tuple[Row, Decimal]],
+        bonuses: list[tuple[Row, Decimal]],
     ) -> Iterator[_Job]:
         """Yield the payments for work, and add to ``repaid`` those that are only said to be expenses.
 
-        Those whose payee only may name an officer are added to ``within``.
+        Those whose payee only may name an officer are added to ``within``, and an officer's own ``bonuses``
+        to those.
         """
         for entry in books.payments if officers_of(books) else ():
             payee = parties_of(books, entry).payee
@@ -156,6 +166,9 @@ class OfficerBuilder(RedFlag):
             if (is_advance := ADVANCE.search(entry.summary.removeprefix("垫"))) and not is_works:
                 continue
             is_firm = mention.person in party_of(payee) != mention.person
+            if not (is_works or is_firm) and _BONUS.search(entry.summary):
+                bonuses.append((entry.row, entry.amount))
+                continue
             if "误工" in entry.summary and not (is_works or is_firm) and entry.amount < self.passed_on:
                 continue
             is_spent = entry.category in ("办公费", "会议学习", "水电费") or _EXPENSE.search(entry.summary)

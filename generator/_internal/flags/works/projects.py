@@ -5,13 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import date
+from typing import NamedTuple
 
 from generator._internal.checks.books.newest_rows import NO_PARTY, newest_rows
+from generator._internal.checks.books.phrases.tender_sides import BOUGHT, hints_at_letting, said_to_let
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.sameness import party_groups
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, are_apart, party_of, share_named, subject_of
 from generator._internal.messages import _
+from generator._internal.model.table import ZERO
 
 
 @dataclass(slots=True, eq=False)
@@ -108,3 +111,37 @@ def offers_of(books: Books) -> dict[str, list[Row]]:
     for offer in books.rows("tenders", "报价"):
         offers.setdefault(offer.resource.path, []).append(offer)
     return offers
+
+
+class Side(NamedTuple):
+    """Whether the village lets or sells by a tender, so that more is better, and if that ``is_guessed``."""
+
+    is_let: bool
+    is_guessed: bool = False
+
+    @property
+    def note(self) -> str:
+        """Return the sentence that says so if it is guessed."""
+        if not self.is_guessed:
+            return ""
+        if self.is_let:
+            return _("记录没有写明价高还是价低者得，是按名称和价钱当作出租、出售的，可能不对。")
+        return _("记录没有写明价高还是价低者得，是按名称和价钱当作村里付钱的，可能不对。")
+
+
+def side_of(books: Books, tender: Row) -> Side:
+    """Return the village's side by a tender's words, or else by whether 控制价 looks like a floor."""
+    name, method = tender.text("项目"), tender.text("评选办法")
+    if (said := said_to_let(name, method)) is not None:
+        return Side(said)
+    price, line = tender.number("中选价") or ZERO, tender.number("控制价") or ZERO
+    offers = (one.number("报价") for one in books.once(offers_of).get(tender.resource.path, ()))
+    prices = [price, *filter(None, offers)]
+    if tender.text("方式") == "竞价" and price >= line:
+        return Side(is_let=True, is_guessed=True)
+    if tender.text("项目号") or BOUGHT.search(name):
+        return Side(is_let=False)
+    if hints_at_letting(name, method):
+        return Side(max(prices) >= line, is_guessed=True)
+    is_let = min(prices) > line > 0
+    return Side(is_let, is_guessed=is_let)

@@ -8,13 +8,14 @@ from datetime import date
 from decimal import Decimal
 
 from generator._internal.checks.books.negation import affirmed
+from generator._internal.checks.books.phrases.tender_sides import hints_at_letting
 from generator._internal.checks.books.phrases.written_sums import in_figures, sums_in
 from generator._internal.checks.books.readings import Reading, readings_of, take_readings
 from generator._internal.checks.books.resolutions import Passage, granted, resolved_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import plain
-from generator._internal.flags.works.projects import Project, projects_of
+from generator._internal.flags.works.projects import Project, projects_of, side_of
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -108,8 +109,16 @@ def _contracts(books: Books) -> Iterator[Rise]:
             yield Rise([project.row, *lots], offered, agreed, lots[-1].day("开标日"), project)
     for tender in books.rows("tenders"):
         offered, agreed = tender.number("中选价") or ZERO, tender.number("合同价") or ZERO
-        if offered > 0 and agreed - offered > asked.get(tender, ZERO):
+        if offered > 0 and agreed - offered > asked.get(tender, ZERO) and not _is_letting(books, tender):
             yield Rise([tender], offered, agreed, tender.day("开标日"), projects.get(tender))
+
+
+def _is_letting(books: Books, tender: Row) -> bool:
+    """Return whether the village is paid by a tender; prices alone are too little to let a rise pass."""
+    side = side_of(books, tender)
+    return side.is_let and (
+        not side.is_guessed or hints_at_letting(tender.text("项目"), tender.text("评选办法"))
+    )
 
 
 def _settlements(books: Books) -> Iterator[Rise]:

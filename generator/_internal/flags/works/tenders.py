@@ -16,7 +16,7 @@ from generator._internal.checks.books.wording import party_of, plain
 from generator._internal.flags.income.linked import all_links, likely_note, linked_entries
 from generator._internal.flags.payments.nearby import between
 from generator._internal.flags.red_flag import RedFlag
-from generator._internal.flags.works.projects import Project, offers_of, projects_of
+from generator._internal.flags.works.projects import Project, Side, offers_of, projects_of, side_of
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
@@ -42,7 +42,7 @@ class SoleValidOffer(RedFlag):
     title = N_("只有中选的一家报价有效")
     question = N_("为什么只有一家有效报价？别的单位是怎样得到通知、为什么落选的？")
     rule = N_(
-        "一次招标比选只有一家报价，或者其余各家都不合格、高于控制价。同一单位的几份报价算一家。竞价，"
+        "一次招标比选只有一家报价，或者其余各家都不合格、高于控制价。同一单位的几份报价算一家。竞价、出租、出售，"
         "和中选价本身高于控制价的，不按控制价排除。别的有效报价都没有写钱数、或者单位名称和中选的相近的，列为没有比对。"
     )
     why = N_("找几家注定落选的来陪，或者不让别人知道，比选就只是走过场。")
@@ -61,6 +61,7 @@ class SoleValidOffer(RedFlag):
             price, ceiling = tender.number("中选价") or ZERO, tender.number("控制价")
             # Where the highest offer wins, 控制价 is a floor.
             is_capped = tender.text("方式") != "竞价" and ceiling and price <= ceiling
+            is_capped = is_capped and not side_of(books, tender).is_let
             valid = [
                 offer
                 for offer in offers
@@ -195,7 +196,7 @@ class BuilderNotWinner(RedFlag):
         "工程表里的施工单位，不是这项工程任何一次招标的中选单位。空格和「有限公司」之类不算不同；"
         "字号相同的劳务、装饰、建材公司是另一家。写法不全一样、只是像同一家的，列为没有比对。"
         "施工单位写着自建、村集体或待定的不查；招过标、又付了款的，列为没有比对。"
-        "招标记录按项目号、开标日或名称对到工程上；对不上的列为没有比对（竞价除外），没有写施工单位的不查。"
+        "招标记录按项目号、开标日或名称对到工程上；对不上的列为没有比对（竞价和写明是出租、出售的除外），没有写施工单位的不查。"
     )
     why = N_("借别人的资质中标，或者中标以后转手，真正做的人没有经过比选。")
     innocent = N_(
@@ -210,6 +211,7 @@ class BuilderNotWinner(RedFlag):
         """Yield a flag for each project whose builder won none of its tenders."""
         joined = {tender for project in books.once(projects_of) for tender in project.tenders}
         loose = (one for one in books.rows("tenders") if one not in joined and one.text("方式") != "竞价")
+        loose = (one for one in loose if side_of(books, one) != Side(is_let=True))
         reason = _("有的招标记录对不到工程表里的哪一项，施工单位、开工日和价款没有和它比对。")
         yield from self.unproved(books, reason, [(one, one.number("中选价")) for one in loose])
         for project in books.once(projects_of):
