@@ -94,3 +94,25 @@ def test_a_correction_that_names_no_matter_concerns_the_notice_before_it(county:
     said = titles(county, date(2026, 10, 20))
 
     assert [title.partition("（")[0] for title in said if "日子可能变了" in title] == [marked]
+
+
+@pytest.mark.parametrize(
+    ("decided", "yes", "after"),
+    [
+        ("仍按 2 元收。", 12, "（同意的没有过半）"),
+        ("未获通过，仍按 2 元收。", 30, "（没有通过）"),
+        ("同意涨价。免交的提议未通过。", 30, ""),
+    ],
+)
+def test_a_rejected_proposal_is_passed_on_with_its_result(county: SmallCounty, decided, yes, after):
+    notice(county, "10-05", "医保缴费", "请交。", "截止日: '2026-10-29'")
+    vote = (
+        f"会议: 村民代表会议, 日期: '2026-10-18', 应到: '40', 实到: '36', 同意: '{yes}', 反对: '{36 - yes}'"
+    )
+    county.put(
+        "meeting/2026-10-18.yaml",
+        "议题: 水价涨到 3 元\n类别: 公益事业\n会议日: '2026-10-18'\n公布日: '2026-10-18'\n主持: 村主任\n"
+        f"决议: {decided}\n表决:\n  - {{{vote}, 弃权: '0'}}\n",
+    )
+
+    assert titles(county, date(2026, 10, 20))[1] == f"讨论「水价涨到 3 元」{after}"

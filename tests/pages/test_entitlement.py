@@ -121,3 +121,12 @@ def test_a_new_year_s_standards_name_what_only_the_last_year_has(county: SmallCo
     text = county_page(county, _2025=OLD, _2026=OLD.replace("地力补贴", "种粮补贴")).text
 
     assert "只在 2025年的表里的" in text and "2026年的表里没有：地力补贴。" in text
+
+
+def test_a_least_area_is_marked_only_where_it_is_the_one_condition(county: SmallCounty):
+    whom = ("种粮 50 亩以上的", "不少于30亩", "50 亩以上或脱贫户", "10 亩以下", "农户")
+    rows = "".join(f"B{number},补贴{number},{who},230,亩,,\n" for number, who in enumerate(whom))
+
+    page = county_page(county, y2026=f"编号,项目,对象,标准,单位,文件,咨询\n{rows}")
+
+    assert page.values("data-least") == ["50", "30"]

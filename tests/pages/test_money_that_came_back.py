@@ -9,6 +9,7 @@ import pytest
 from generator._internal.site.answers.ledger_payments import payments_of
 from generator._internal.site.answers.named_persons import names_somebody
 from generator._internal.site.answers.village_answers import year_answers
+from generator._internal.site.search.ledger_cells import ledger_cells
 from generator._internal.site.year.passing_money import money_of
 from tests.support.pages.answers import answers, put, text_of
 from tests.support.pages.drawing import LEDGER, SmallCounty
@@ -235,3 +236,28 @@ def test_words_and_the_entity_outweigh_an_equal_amount(county: SmallCounty, refu
 
     assert [one.label for one in payments_of(book, book.items["finance"]) if one.caution] == marked
     assert {name for name, one in sums.items() if "退回" in one.in_short} == warned
+
+
+def test_search_is_told_which_row_a_reversal_cites_by_its_voucher(county: SmallCounty):
+    rows = {
+        "2026-04": ("9000,", "记-001,付路灯款,村集体,银行,工程建设,,1200,7800,"),
+        "2026-05": ("7800,", "记-001,冲销4月记-001,村集体,银行,工程建设,,-1200,9000,"),
+    }
+    for month, (opening, row) in rows.items():
+        first = f"001,{month}-01,,上月结转,村集体,银行,上月结转,,,{opening}"
+        county.put(f"finance/{month}.csv", f"{LEDGER}{first}\n002,{month}-10,{row}\n")
+
+    cells = ledger_cells(county.book(), of_year(county)["year"])
+
+    assert [page[6] for page in cells["pages"]] == [{}, {"1": (0, 1)}]
+
+
+def test_a_debt_whose_words_say_that_it_was_lent_is_doubted(county: SmallCounty):
+    debt = "{},村集体,借款,{},{},500,0,0,500,,".format
+    put(county, "debts/2026Q3", debt("Z1", "合作社", "借给合作社周转金"), debt("Z2", "砖厂", "借给村里修路"))
+
+    said = {name: one.in_short for name, one in answers(county, "debts").items()}
+
+    for name in ("owed", "loans", "creditor/合作社"):
+        assert "其中 500 元的事由写的是借出去，可能是别人欠我们的。" in said[name], name
+    assert "借出去" not in said["creditor/砖厂"]

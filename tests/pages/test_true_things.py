@@ -131,7 +131,8 @@ def test_a_blank_cell_a_rate_and_a_missing_entity_are_told_for_what_they_are(cou
         "contracts/2026.csv",
         "合同号,主体,标的,承包方,关系,决议,签订日,开始日,到期日,数量,计量单位,单价,年租金,年租金大写,"
         "本年应收,已收,欠收,约定付款日,状态,合同类型,备注\n"
-        "4,村集体,茶园,某公司,无,,2026-01-01,2026-01-01,2035-12-31,,,,7000,,7000,,,,执行中,,\n",
+        "4,村集体,茶园,某公司,无,,2026-01-01,2026-01-01,2035-12-31,,,,7000,,7000,,,,执行中,,\n"
+        "5,村集体,砂场,某公司,无,,2026-01-01,2026-01-01,2035-12-31,,,,7000,,,,0,,执行中,,\n",
     )
     land = "{},村集体,水库,{},2,{},80000,0,80000,0,4,20000,成员大会,600,500,".format
     rows = land(1, "青苗费", 40000), land(2, "土地补偿费", 40000), land(3, "土地补偿费", "")
@@ -142,6 +143,7 @@ def test_a_blank_cell_a_rate_and_a_missing_entity_are_told_for_what_they_are(cou
     rates, arrears = answers(county, "land_compensation"), answers(county, "contracts")["arrears"]
 
     assert "从表里还说不准。「茶园」没有写「欠收」。" in arrears.sentence and arrears.value is None
+    assert "「本年应收」没有写，「已收」没有写。" in answers(county, "contracts")["contract/5"].sentence
     assert (rates["rate/青苗费"].value, rates["rate/土地补偿费"].value) == (40_000, None)
     assert "那一期村集体的是「文书」。" in answers(county, "cadre_pay")["post/文书"].in_short
 

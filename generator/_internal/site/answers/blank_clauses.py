@@ -7,18 +7,24 @@ import re
 from generator._internal.messages import _, translate_term
 from generator._internal.model.answer_rule import pieces_of
 from generator._internal.site.answers.figures import Rows
+from generator._internal.site.answers.remainders import due_columns
 
 _BETWEEN_CLAUSES = re.compile(r"(，|, |[。.]$)")
 
 
 def with_blanks_named(wording: str, rows: Rows) -> str:
-    """Return ``wording`` with each clause on a blank number saying so; "" unless another is written."""
+    """Return ``wording`` with each clause on a blank number saying so; "" unless another is written.
+
+    That neither what is due nor what is paid is written is said too: it is what people ask of such a table.
+    """
     numbers = {field.name for field in rows.schema.fields if field.is_numeric}
-    clauses, has_blank, has_figure = _BETWEEN_CLAUSES.split(wording), False, False
+    clauses, blanks, has_figure = _BETWEEN_CLAUSES.split(wording), 0, False
     for place, clause in enumerate(clauses):
         names = [name for _words, name, _form in pieces_of(clause) if name]
         if len(names) == 1 and names[0] in numbers and set(rows.cells(names[0])) == {None}:
-            clauses[place], has_blank = _("「{column}」没有写").format(column=translate_term(names[0])), True
+            clauses[place] = _("「{column}」没有写").format(column=translate_term(names[0]))
+            blanks += 1
         elif numbers.intersection(names):
             has_figure = True
-    return "".join(clauses) if has_blank and has_figure else ""
+    is_told = has_figure or (blanks > 1 and due_columns(rows.schema) is not None)
+    return "".join(clauses) if blanks and is_told else ""

@@ -62,7 +62,7 @@ from generator._internal.site.answers.remarks.later_documents import later_remar
 from generator._internal.site.answers.remarks.later_notices import deadline_remarks, doubt_of, lapse_of
 from generator._internal.site.answers.remarks.other_arrears import other_arrears, overpaid_rows
 from generator._internal.site.answers.remarks.other_claims import other_claims, tells_of_claims
-from generator._internal.site.answers.remarks.other_kinds import other_kinds
+from generator._internal.site.answers.remarks.other_kinds import lent_rows, other_kinds
 from generator._internal.site.answers.remarks.other_records import other_records, record_name, some_of
 from generator._internal.site.answers.remarks.other_rows import (
     earlier_others,
@@ -199,6 +199,7 @@ class DeclaredAnswer:
         self._remarks += earlier_others(first, rows) if not is_of_each_row(rule, first, rows) else ()
         if first.rows.where and (table := self._rows.groups(resource, first.rows).get(key)):
             self._remarks += other_kinds(resource, rule, table, has_rows=bool(rows.rows))
+        self._remarks[:0] = lent_rows(resource, rows)
         self._remarks += self._earlier_rates(first, rows)
         if self._tells_of_flows:
             self._remarks += earlier_rows(self._earlier(first.rows, rows), *of_year)

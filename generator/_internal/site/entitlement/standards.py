@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
@@ -25,6 +26,11 @@ from generator._internal.site.village_data import VillageData
 
 SHARES, AGE, AREA, LISTED = "shares", "age", "area", ""
 _Facts = tuple[tuple[str, str], ...]
+# An area that is the only figure and the only condition of those who get a rate: 种粮 50 亩以上.
+_LEAST = (
+    r"[^\d或、，；]*?(?:(\d+(?:\.\d+)?) ?{unit}(?:（含）|[及或])?以上"
+    r"|(?:不[少低小]于|(?<![不未])(?:满|达到)) ?(\d+(?:\.\d+)?) ?{unit})[^\d或、，；和及]*"
+)
 _Record = Mapping[str, Any]
 
 
@@ -33,6 +39,7 @@ class RateView(NamedTuple):
 
     The rest is for the script, and empty where nothing may be calculated: the rate in 元 (``value``), the
     band of ``ages`` ("80-89", "100-"), and the wording of a result (``yields``) and of its working (``sum``).
+    Below the ``least`` area there is no result, and ``below`` says so.
     """
 
     who: str
@@ -42,6 +49,8 @@ class RateView(NamedTuple):
     ages: str = ""
     sum: str = ""
     yields: str = ""
+    least: str = ""
+    below: str = ""
 
 
 class SchemeView(NamedTuple):
@@ -240,4 +249,7 @@ def _rates(resource: Resource, rule: EntitlementRule, record: _Record, kind: str
         elif kind != LISTED:
             working = _("{number} {unit} × {figure}").format(number="{number}", unit=per, figure=money)
             view = view._replace(value=f"{value:f}", sum=working, yields=in_unit("{total}", YUAN))
+            if kind == AREA and (found := re.fullmatch(_LEAST.format(unit=re.escape(rule.area)), who)):
+                below = _("{number} {unit}不够").format(number="{number}", unit=per)
+                view = view._replace(least=found[1] or found[2], below=below)
         yield view

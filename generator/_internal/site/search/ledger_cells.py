@@ -23,7 +23,8 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
 
     Each of ``pages`` has its address, the cell of its entity, the rows that are no income or spending, those
     that may have been given back, and by row the kind of money that only passes, such as a loan, and the
-    first and the last month that the summary names, if those are not the ledger's own.
+    first and the last month that the summary names, if those are not the ledger's own. Last come
+    the negative rows that cite another's voucher, each with that row's page and index.
     The page adds nothing up unless all its rows give ``fen``.
     ``gaps`` is the remark on months without a ledger, and ``short`` says that the year is not whole.
     ``others`` are the other years that have a ledger.
@@ -31,6 +32,13 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
     counted, held = ledgers_of_year(village_data, year.item, year.end.year)
     kinds, refunds = money_of(village_data, year.item)
     refunded = {place for refund in refunds for place in refund.shares}
+    numbers = {resource.path: number for number, resource in enumerate(counted)}
+    cited = {
+        refund.place: (numbers[path], row)
+        for refund in refunds
+        for path, row in (refund.shares if refund.is_vouched and not refund.is_opposite else ())
+        if path in numbers
+    }
     pages, sums = [], [ZERO, ZERO]
     for resource in counted:
         table = village_data.tables.get(resource.path)
@@ -49,6 +57,7 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
                 sorted(row for path, row in refunded if path == resource.path),
                 {str(row): _(kind) for (path, row), kind in kinds.items() if kind and path == resource.path},
                 {str(entry.row.index): named for entry in entries if (named := _other_months(entry))},
+                {str(row): place for (path, row), place in cited.items() if path == resource.path},
             )
         )
     years = {resource.period.end.year for resource in village_data.items[year.item]}
@@ -94,6 +103,7 @@ def _total_words() -> dict[str, str]:
         "near": _("摘要里用相近的词写的{side}另有 {count} 笔、{amount}，不在内。"),
         "gross": _("这是收到的钱，没有减去成本，不是净赚的。"),
         "negative": _("其中 {count} 笔是负数（冲销或退回），已经减去。"),
+        "cited": _("其中 {count} 笔是按凭证号对上的冲销，已经减去。"),
         "refunded": _(
             "其中 {count} 笔（共 {amount}）后来可能有冲销或退回；记在另一栏、别的月份，"
             "或者摘要不这样写的，没有减去。"

@@ -38,6 +38,7 @@ from generator._internal.site.answers.remarks.later_notices import (
     named_days,
     notice_title,
     outage_start,
+    rejection_of,
 )
 from generator._internal.site.answers.remarks.written_days import has_unread_day
 from generator._internal.site.answers.time_spans import document_name, months_of, months_text
@@ -512,6 +513,8 @@ def _without_day(village_data: VillageData, notice: Resource, title: str, last: 
     if notice.item.name != NOTICE:
         # The title is what was put to the vote, and need not be what was decided.
         title = _("讨论「{title}」").format(title=title)
+        if result := rejection_of(notice):
+            title = _("{text}（{qualifiers}）").format(text=title, qualifiers=result)
         hint = _("{day}开的会").format(day=_near_day(village_data, posted))
         return HomeDay(ListLink(title, _("另有会议"), None, url, posted, last), hint, has_day=False)
     note, hint = _("另有通知"), _("{day}的通知").format(day=_near_day(village_data, posted))

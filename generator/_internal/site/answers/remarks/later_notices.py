@@ -8,6 +8,8 @@ from contextlib import suppress
 from datetime import date, timedelta
 from typing import NamedTuple
 
+from generator._internal.checks.books.decisions import lacks_majority
+from generator._internal.checks.books.rows import Row
 from generator._internal.messages import _
 from generator._internal.model.answer_rule import pieces_of
 from generator._internal.model.resource import Resource
@@ -35,6 +37,7 @@ CHANGE = re.compile(
 # 更正 in the title, which a space ends, or words for an earlier notice.
 _CORRECTION = re.compile(r"^\S*更正|(?:[昨前][天日]|刚才|[此之]前|上[一次份条]+|原)发?的?通知")
 _MEETING = re.compile("会议|大会|开会|召开|(?:代表|座谈|听证|议事|院坝)会|选举|投票")
+_REJECTED = re.compile("(?:会议|经?表决|[该此本]?[议提方]案)?，?(?:[未没不][有能获予]?通过|被?否决)[，。；]")
 _OUTAGE = re.compile("停[水电气]|断[水电]|封[路闭]|禁止通行|放假")
 _APPLYING = re.compile("截止|报名|登记|[日号]之?前")
 _FROM_DAY = re.compile(r"(\d\d?) ?月 ?(\d\d?) ?[日号][^，。；月日]{0,10}?[起至到—~～]")
@@ -287,6 +290,15 @@ def dated_title(village_data: VillageData, document: Resource, names: Iterable[s
     is_told = title and not names_somebody(title) and not any(name in title for name in names)
     wording = _("{day}「{title}」") if is_told else _("{day}的记录")
     return wording.format(day=day(document.period.start), title=title)
+
+
+def rejection_of(meeting: Resource) -> str:
+    """Return the few words which say that a meeting's proposal failed; "" unless its record shows that."""
+    votes = meeting.parts.get("表决")
+    if votes is not None and len(votes) and lacks_majority(Row(meeting, votes, len(votes) - 1)):
+        return _("同意的没有过半")
+    decided = meeting.table.texts.get(meeting.item.schema.name_of("text") or "", ())
+    return _("没有通过") if any(map(_REJECTED.match, decided)) else ""
 
 
 def notice_title(resource: Resource) -> str:

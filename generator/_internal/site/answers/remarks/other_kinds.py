@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
@@ -12,6 +13,10 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.figures import Rows, figure_of, listed
 from generator._internal.site.answers.named_persons import lists_persons, names_somebody
+from generator._internal.site.answers.time_spans import DEBTS
+
+_LENT = re.compile("借给(?!本?村(?!民)|集体|我|居委|社区)|^(?:借出|出借)")
+_OWED_KINDS = {"借款", "应付款", "其他债务"}
 
 
 def other_kinds(resource: Resource, rule: AnswerRule, table: Rows, *, has_rows: bool) -> Iterator[str]:
@@ -37,6 +42,17 @@ def other_kinds(resource: Resource, rule: AnswerRule, table: Rows, *, has_rows: 
                     text=_("{text}（{qualifiers}）").format(text=text.rstrip("。."), qualifiers=names)
                 )
             yield text
+
+
+def lent_rows(resource: Resource, rows: Rows) -> Iterator[str]:
+    """Yield a remark if ``rows`` are classed as debts, and the words of some say that the money was lent."""
+    kind, lead, closing = map(rows.schema.name_of, ("category", "lead", "closing"))
+    if resource.item.name != DEBTS or not (kind and lead and closing):
+        return
+    cells = zip(rows.rows, rows.cells(kind), rows.cells(lead), strict=True)
+    lent = [row for row, own, words in cells if own in _OWED_KINDS and _LENT.search(words or "")]
+    if lent and (figure := figure_of(Rows(rows.schema, lent), closing, "sum")) and figure.value:
+        yield _("其中 {amount}的事由写的是借出去，可能是别人欠我们的。").format(amount=figure.text)
 
 
 def _is_sum(item: DisclosureItem, rule: AnswerRule) -> bool:

@@ -92,6 +92,7 @@
       if (!rates.length && outside) say(status, "", [name, outside.replace("{number}", number)]);
       rates.forEach(function (rate) {
         var data = rate.dataset, total = times(number, data.rate), figure = data.yields.replace("{total}", total.text);
+        if (Number(number) < Number(data.least)) return say(status, "", [name, data.who, data.below.replace("{number}", number)]);
         if (!total.isExact && !data.ages) figure = card.dataset.about.replace("{figure}", figure);
         var working = data.sum.replace("{number}", number), only = card.dataset["if"];
         if (only) say(status, figure, [" " + working], [name, data.who, only]); // the number typed does not prove a claim

@@ -363,7 +363,13 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
 
   // Several cards only for like things of several groups: other answers that fit equally are offered.
   function fitting(question, today) {
-    var found = (bySense.get(senseOf(question)) || []).filter(function (wording) { return explainsSpare(wording, question) && covers(wording, question, today); });
+    var same = (bySense.get(senseOf(question)) || []).filter(function (wording) { return explainsSpare(wording, question); });
+    var found = same.filter(function (wording) { return covers(wording, question, today); });
+    // The plans of one year stand together, though only a group's is paid this year.
+    found = same.filter(function (wording) {
+      var own = wording.answer;
+      return found.some(function (one) { return one === wording || own.standard && own.year && own.year === one.answer.year && own.asked[0] === one.answer.asked[0]; });
+    });
     [function (one) { return !one.isPartial; }, function (one) { return question.time || !one.time; }].forEach(function (isCloser) {
       if (found.some(isCloser)) found = found.filter(isCloser);
     });

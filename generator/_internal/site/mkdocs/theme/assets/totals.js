@@ -43,6 +43,11 @@ self.cunwuTotals = function (tables, say) {
   // A year's entries; none unless they give the sums of its books, as they do once the whole index is there.
   function entriesOf(books, pageAt) {
     var entries = [], sums = [0, 0];
+    // A reversal that cites a voucher goes by the words of that row too.
+    function citedLabel(place) {
+      var page = place && pageAt(books.pages[place[0]][0]);
+      return page && (page.rows[place[1]] || "").split("\t")[1] || "";
+    }
     books.pages.forEach(function (own) {
       var page = pageAt(own[0]);
       (page ? page.rows : []).forEach(function (line, n) {
@@ -50,7 +55,7 @@ self.cunwuTotals = function (tables, say) {
         if (own[2].indexOf(n) < 0) [INCOME, SPENDING].forEach(function (side) {
           var amount = / (-?[\d,.]+) 元$/.exec(cells[2 + side]), fen = amount ? Math.round(100 * amount[1].replace(/,/g, "")) : 0;
           sums[side] += fen;
-          if (fen) entries.push({ day: cells[0], label: cells[1], entity: cells[own[1]] || "", others: cells.slice(4), side: side, fen: fen, period: page.period, url: own[0] + "#r" + (n + 1), isRefunded: own[3].indexOf(n) >= 0, kind: own[4][n], named: own[5][n] });
+          if (fen) entries.push({ day: cells[0], label: cells[1], entity: cells[own[1]] || "", others: cells.slice(4), side: side, fen: fen, period: page.period, url: own[0] + "#r" + (n + 1), isRefunded: own[3].indexOf(n) >= 0, kind: own[4][n], named: own[5][n], cited: citedLabel((own[6] || {})[n]) });
         });
       });
     });
@@ -92,7 +97,7 @@ self.cunwuTotals = function (tables, say) {
   }
 
   function having(entries, pieces) {
-    return entries.filter(function (entry) { return pieces.every(function (piece) { return standsIn(entry.label, piece); }); });
+    return entries.filter(function (entry) { return pieces.every(function (piece) { return standsIn(entry.label, piece) || standsIn(entry.cited, piece); }); });
   }
 
   function on(entries, side) {
@@ -153,13 +158,14 @@ self.cunwuTotals = function (tables, say) {
     var negative = own.filter(function (entry) { return entry.fen < 0; });
     // 茶园和鱼塘承包费 is not all for the pond.
     function isMixed(entry) { return /、|[^参涉付][及和与][^时平]/.test(entry.label); }
+    function isWorded(entry) { return pieces.every(function (piece) { return standsIn(entry.label, piece); }); }
     function isNear(entry) { return own.indexOf(entry) < 0 && subject.near.some(function (near) { return having([entry], near).length; }); }
     function sumsBy(key) {
       return Array.from(new Set(own.map(function (entry) { return entry[key]; }))).filter(Boolean).map(function (name) {
         return name + " " + yuan(own.filter(function (entry) { return entry[key] === name; }));
       });
     }
-    var crossed = own.filter(function (entry) { return crossing(entry.label, pieces, subject).length; });
+    var crossed = own.filter(function (entry) { return isWorded(entry) && crossing(entry.label, pieces, subject).length; });
     var others = new Set(crossed.map(function (entry) { return say(words.quoted, { word: crossing(entry.label, pieces, subject)[0] }); }));
     var entities = sumsBy("entity"), passing = sumsBy("kind"), rest = own.slice(MOST_LINES);
     var lines = own.slice(0, MOST_LINES).map(function (entry) { return [entry.label, yuan([entry]), entry.day + " " + entry.entity, entry.url]; });
@@ -172,7 +178,8 @@ self.cunwuTotals = function (tables, say) {
         remark(words.near, on(span.entries, side).filter(isNear)),
         passing.length ? say(side ? words.passingOut : words.passingIn, { parts: passing.join(words.and) }) : [],
         span.time ? [words.byBooking].concat(remark(words.bookedElsewhere, elsewhere)) : years.concat(untold.length ? say(words.otherYears, { years: untold.join(words.and) }) : []),
-        remark(words.namesOther, own.filter(namesOther)), remark(words.otherSide, on(all, 1 - side)), remark(words.mixed, own.filter(isMixed)), remark(words.negative, negative),
+        remark(words.namesOther, own.filter(namesOther)), remark(words.otherSide, on(all, 1 - side)), remark(words.mixed, own.filter(isMixed)), remark(words.negative, negative.filter(isWorded)),
+        remark(words.cited, negative.filter(function (entry) { return !isWorded(entry); })),
         remark(negative.length ? words.refundedToo : words.refunded, own.filter(function (entry) { return entry.isRefunded; })),
         entities.length > 1 ? say(words.shares, { total: yuan(own), parts: entities.join(words.comma) }) : [], span.remarks
       )
