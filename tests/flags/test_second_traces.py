@@ -11,6 +11,7 @@ from generator._internal.flags.land.missing_contracts import LetWithoutContract
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.lists.listed_twice import ListedTwice
 from generator._internal.flags.officers.own_interest import OfficerTenant
+from generator._internal.flags.payments.held_money import OpenAdvance
 from generator._internal.flags.works.split_works import SplitWorks
 from generator._internal.flags.works.tenders import StartBeforeTender
 from tests.support.flags.books import books_of
@@ -189,3 +190,24 @@ def test_a_project_that_is_paid_in_small_instalments_needs_its_meeting(
 
     assert said(NoMeetingNamed(), books) == unnamed
     assert [one for one in said(MeetingOnOtherMatter(), books) if "flag" in one] == exceeded
+
+
+@pytest.mark.parametrize("loan_day", ["02-01", "05-25"])
+@pytest.mark.parametrize("cells", [",-35", "35,"])
+@pytest.mark.parametrize(
+    ("advance", "rest"),
+    [
+        ("预支外出学习差旅费", "陈某兰退回预支差旅费余款"),
+        ("预支外出学习差旅费", "陈某兰退回预支余款"),
+        ("陈某兰预支", "陈某兰交回预支余款"),
+    ],
+)
+def test_a_small_advance_that_is_settled_does_not_write_off_a_loan(tmp_path, loan_day, cells, advance, rest):
+    books = booked(
+        tmp_path,
+        {},
+        f"2026-{loan_day},陈某兰借款,其他支出,,9600,陈某兰",
+        f"2026-05-18,{advance},其他支出,,400,陈某兰",
+        f"2026-06-02,{rest},{'其他支出' if '-' in cells else '其他收入'},{cells},陈某兰",
+    )
+    assert said(OpenAdvance(), books) == ["flag 9600", "note 365"]

@@ -163,7 +163,7 @@ class OpenAdvance(RedFlag):
         "付出的往来款也算，此前收过对方这么多往来款、或者表里写着欠对方钱的除外。"
         "替人垫付的，和备注写着待归还、待收回的，也算借出；写明还的是更早的借款的，不算还这一笔。"
         "备注写着借条、欠条的，摘要只说支款、领款就算借出，否则列为没有比对；哪里都没有这类字眼的借款，查不出来。"
-        "冲销了的还款、利息和别的借款人还的钱，不算还。看不出还的是哪一笔的，几笔合在一起算，都列出。"
+        "冲销了的还款、利息和别的借款人还的钱，不算还。看不出还的是哪一笔的，几笔合在一起算，都列出；写着结清的，只当作结清了最小的一笔。"
         "收款人不是同一个、写的人或事又不完全一样的还款（王某和李某也是两个人），先按金额减去，并列为没有比对。"
         "摘要写明这一笔是付利息、还款、报销或结算的，只凭字面就不当作预支；写着未还、月底归还或已还的，照样查。"
         "只写「借款」、看不出谁借给谁的：写着本息，或者债权债务表里对方的债减了这一笔的，是还款；"
@@ -421,7 +421,9 @@ def _returned(books: Books, entry: LedgerEntry, advances: Sequence[Advance]) -> 
             is_doubtful = (
                 party < 0 or are_apart(taken.summary, entry.summary) or not (is_ours or matter == other)
             )
-            found.append((_Fit(party, is_dated, matter == other and not is_doubtful, is_doubtful), one))
+            # A name alone does not say which of that person's advances is settled in full.
+            is_told = matter == other and bool(matter or not _IN_FULL.search(entry.summary))
+            found.append((_Fit(party, is_dated, is_told and not is_doubtful, is_doubtful), one))
     return sorted(found, key=lambda x: (x[0][:3], x[1].left == entry.booked, x[1].left > 0), reverse=True)
 
 
@@ -449,6 +451,9 @@ def _settle(entry: LedgerEntry, meant: Sequence[tuple[_Fit, Advance]], recent: S
             for moved in few:
                 moved.together = many
     is_in_full = bool(_IN_FULL.search(entry.summary)) and entry.amount == entry.booked
+    if is_in_full:
+        # Where the words leave it open, the least is written off.
+        tied.sort(key=lambda one: (one.left < rest, one.left))
     doubts = dict.fromkeys(
         (*tied, *(one for one in recent if one.together is first.together)), best.is_doubtful
     )
