@@ -45,9 +45,9 @@ def test_shares_are_read_as_people_write_them(calculator: Page):
     }
 
 
-def test_persons_count_as_shares_only_under_a_stated_condition(calculator: Page):
-    assert results(calculator, SHARES, "四口") == results(calculator, SHARES, "4个人") == ["200 元"]
-    assert calculator.get_by_text("按一人一份算的话").is_visible()
+def test_persons_are_not_taken_for_shares(calculator: Page):
+    assert results(calculator, SHARES, "四口") == results(calculator, SHARES, "4个人") == []
+    assert calculator.get_by_text("一人不一定是一份").is_visible()
 
 
 def test_what_is_no_number_yields_no_figure(calculator: Page):

@@ -6,6 +6,7 @@ from datetime import date
 
 import pytest
 
+from generator._internal.site.answers.remarks.later_notices import coming_sentence, later_changes, named_days
 from generator._internal.site.answers.remarks.written_days import days_in, has_unread_day
 from generator._internal.site.village.home_page import week_lines
 from tests.support.pages.drawing import SmallCounty
@@ -45,6 +46,7 @@ def titles(county: SmallCounty, day: date) -> list[str]:
         ("12月30日，2组、3号楼", "12-30"),
         ("12月30日、8点到", "12-30"),
         ("农历十二月二十日", ""),
+        ("古历12月30日，旧历2026年12月20日至12月22日", ""),
         ("每月底交 50元月租，上月底、去年底的", ""),
     ],
 )
@@ -67,7 +69,39 @@ def test_a_time_that_is_not_read_is_noticed(text: str, is_unread: bool):
     assert has_unread_day(text, POSTED) is is_unread
 
 
-def test_a_notice_stays_while_its_day_may_be_coming_and_is_passed_on_with_it(county: SmallCounty):
+@pytest.mark.parametrize(
+    ("text", "days", "quoted"),
+    [
+        ("1946年12月31日以前出生的老人，请明天申报。", "", ""),
+        ("租期到二〇二九年十二月三十一日。", "", ""),
+        ("去年1月8日、今年1月9日领过的也可以领。", "", ""),
+        ("2025年12月1日至12月31日的，2025.12.30 的，2029年年底的。", "", ""),
+        ("请于2027年12月31日前交。", "", ""),
+        ("请备水。明天停水，12月30日前交水费。", "2026-12-30", "明天停水，12月30日前交水费"),
+        ("2026年12月28日至1月3日封路。", "2026-12-28 2027-01-03", "2026年12月28日至1月3日封路"),
+        ("去年12月30日起欠的，明年1月5日交。", "2027-01-05", "去年12月30日起欠的，明年1月5日交"),
+        ("12月29日停电。现已取消。", "2026-12-29", ""),
+        ("12月29日一组停电。12月30日二组停电。", "2026-12-29 2026-12-30", ""),
+    ],
+)
+def test_a_day_keeps_its_year_and_its_sentence(county: SmallCounty, text: str, days: str, quoted: str):
+    notice(county, "12-01", "告知", text)
+
+    [posted] = county.book(POSTED).items["notice"]
+
+    assert ([str(one) for one in named_days(posted)], coming_sentence(posted)) == (days.split(), quoted)
+
+
+@pytest.mark.parametrize(("year", "count"), [("2026年", 1), ("", 1), ("2025年", 0), ("去年", 0)])
+def test_a_change_to_another_year_s_day_moves_no_deadline(county: SmallCounty, year: str, count: int):
+    notice(county, "10-05", "医保缴费", "请交。", "截止日: '2026-10-29'")
+    notice(county, "10-10", "告知", f"{year}10月29日的安排作废。")
+    book = county.book(date(2026, 10, 20))
+
+    assert len(later_changes(book, book.items["notice"][0])) == count
+
+
+def test_a_notice_stays_while_its_day_may_be_coming_and_is_passed_on_without_it(county: SmallCounty):
     notice(county, "10-01", "交水费", "10月10日至31日到村部交。")
     notice(county, "10-02", "体检", "10月下旬体检。")
     notice(county, "10-03", "防火", "请留意。")
@@ -76,9 +110,9 @@ def test_a_notice_stays_while_its_day_may_be_coming_and_is_passed_on_with_it(cou
     lines = week_lines(county.book(date(2026, 10, 28)))
 
     assert [(line.note, line.title) for line in lines if line.day] == [
-        ("写着 10 月 29 日", "停电"),
+        ("另有通知", "停电"),
         ("另有通知", "体检"),
-        ("写着 10月10日至31日", "交水费"),
+        ("另有通知", "交水费"),
     ]
     assert titles(county, date(2026, 12, 1)) == []
 

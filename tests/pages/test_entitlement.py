@@ -123,10 +123,21 @@ def test_a_new_year_s_standards_name_what_only_the_last_year_has(county: SmallCo
     assert "只在 2025年的表里的" in text and "2026年的表里没有：地力补贴。" in text
 
 
-def test_a_least_area_is_marked_only_where_it_is_the_one_condition(county: SmallCounty):
-    whom = ("种粮 50 亩以上的", "不少于30亩", "50 亩以上或脱贫户", "10 亩以下", "农户")
-    rows = "".join(f"B{number},补贴{number},{who},230,亩,,\n" for number, who in enumerate(whom))
+@pytest.mark.parametrize(
+    ("who", "how", "quoted"),
+    [
+        ("普通农户及种植50亩以上的大户", "", "「普通农户及种植50亩以上的大户」"),
+        ("不足五十亩的散户", "", "「不足五十亩的散户」"),
+        ("农户，每户最多补10亩", "", "「农户，每户最多补10亩」"),
+        ("3 人以上的户", "每户 500 元封顶", "「3 人以上的户」、「每户 500 元封顶」"),
+        ("一组农户", "11 月底前报面积", ""),
+    ],
+)
+def test_a_limit_in_words_is_quoted_and_never_applied(county: SmallCounty, who, how, quoted):
+    page = county_page(
+        county, y2026=f"编号,项目,对象,标准,单位,文件,咨询,怎样申请\nB1,补贴,{who},230,亩,,,{how}\n"
+    )
 
-    page = county_page(county, y2026=f"编号,项目,对象,标准,单位,文件,咨询\n{rows}")
-
-    assert page.values("data-least") == ["50", "30"]
+    said = f"这一项写着{quoted}，合不合、算几亩，要问村里。{{number}} 亩都能算的话："
+    assert page.values("data-limit") == ([said] if quoted else [])
+    assert page.values("data-rate") == ["230"]

@@ -39,6 +39,17 @@ def test_debts_between_the_village_s_own_bodies_are_told_on_both_sides(county: S
     )
 
 
+def test_a_debt_to_a_group_is_the_village_s_own_where_the_groups_books_are_counted(county: SmallCounty):
+    debt = "{0},{1},{2},{3},山林款,{4},0,0,{4},,".format
+    rows = debt("Z1", "村集体", "应付款", "一组", 40), debt("Z2", "村集体", "借款", "信用社", 100)
+    put(county, "debts/2026Q3", *rows, debt("Z3", "组级集体", "应收款", "村集体", 40))
+
+    assert answers(county, "debts")["owed"].omissions == (
+        "「一共欠别人 140 元」里，有 40 元是村里自己的几本账之间欠的，不是和外人的账。",
+        "「别人还欠我们 40 元」都是村里自己的几本账之间欠的，不是和外人的账。",
+    )
+
+
 def test_a_deposit_and_a_loan_are_told_wherever_balance_and_income_are(county: SmallCounty):
     county.put(
         "finance/2026-08.csv",

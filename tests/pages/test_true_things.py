@@ -316,6 +316,16 @@ def test_only_a_usual_rate_is_made_into_a_year_s_pay(county: SmallCounty, rate: 
     assert told in said.sentence and ("补发" in said.heading) == bool(note)
 
 
+@pytest.mark.parametrize("paid", ["0,0", "1,800"])
+def test_a_post_that_was_not_paid_throughout_has_no_year_s_pay(county: SmallCounty, paid: str):
+    put(county, "cadre_pay/2026Q2", f"1,村委会,护林员,1,800,月,{paid},,")
+    put(county, "cadre_pay/2026Q3", "1,村委会,护林员,1,800,月,3,2400,,")
+
+    said = answers(county, "cadre_pay")["post/护林员"].sentence
+
+    assert "每人每月 800 元。2026年第二季度的表里不是每个月都发了，不折算成一年。" in said
+
+
 def test_a_day_that_has_passed_since_the_table_excuses_no_arrears(county: SmallCounty):
     put(county, "contracts/2025", f"1,村集体,果园,农户{',' * 11}900,0,900,2025-12-31,,,")
 
@@ -337,4 +347,4 @@ def test_a_missing_entity_is_told_once_and_only_of_the_posts_that_it_paid(county
     assert "没有村集体的" not in said["post/会计"].in_short
     for name in ("pay", "post/文书"):
         assert said[name].in_short.count("没有村集体的") == 1
-        assert "「文书」。2026年第二季度也是这样。" in said[name].in_short
+        assert "「文书」。2026年第二季度的表也有这个问题。" in said[name].in_short

@@ -42,6 +42,7 @@ from generator._internal.site.answers.remarks.caveats import (
     About,
     RowNote,
     can_compare,
+    entities_of,
     is_complete,
     notes_remark,
     quoted_note,
@@ -70,6 +71,7 @@ from generator._internal.site.answers.remarks.other_rows import (
     is_of_each_row,
     of_one_row,
     rate_doubts,
+    short_periods,
     told_apart,
     unpaid_periods,
     with_their_rows,
@@ -112,6 +114,7 @@ class DeclaredAnswer:
         self._row_keys: Sequence[str] = ()
         self._source = village_data.once(source_of, resource)
         self._tables = files or [resource]
+        self._entities = entities_of(self._tables)
         self._other_files = tuple(other_files(village_data, resource)) if self._is_part else ()
         self._is_by_name = rule.each == resource.item.schema.name_of("lead")
         self._span = self._period_span()
@@ -387,7 +390,7 @@ class DeclaredAnswer:
             reason = _("{reasons}，不折算成一年。").format(reasons=_("；").join(doubts))
             text = reason if ":yearly}" in wording else join_sentences(text, reason)
         self._count(rows)
-        if own_debts := own_debts_remark(rows, wording, text, self._village.village.name):
+        if own_debts := own_debts_remark(rows, wording, text, self._village.village.name, self._entities):
             self._remarks.append(own_debts)
         if rows.unsure and any(name == COUNT or form for _words, name, form in pieces_of(wording)):
             for name, count in rows.unsure:
@@ -420,7 +423,12 @@ class DeclaredAnswer:
             and all(map(self._rows.is_comparable, files_of(self._village, one)))
         ]
         doubts = rate_doubts(rows, column, self._back_pay, earlier)
-        return [*doubts, *unpaid_periods(earlier, resource.period.end.year)]
+        year = resource.period.end.year
+        return [
+            *doubts,
+            *unpaid_periods(earlier, year),
+            *short_periods([(resource.period, rows), *earlier], year),
+        ]
 
     def _earlier_rates(self, sentence: Sentence, rows: Rows) -> Iterator[str]:
         """Yield the year's other rates, if ``sentence`` tells a rate that is not made into a year's."""

@@ -26,11 +26,12 @@ from generator._internal.site.village_data import VillageData
 
 SHARES, AGE, AREA, LISTED = "shares", "age", "area", ""
 _Facts = tuple[tuple[str, str], ...]
-# An area that is the only figure and the only condition of those who get a rate: 种粮 50 亩以上.
-_LEAST = (
-    r"[^\d或、，；]*?(?:(\d+(?:\.\d+)?) ?{unit}(?:（含）|[及或])?以上"
-    r"|(?:不[少低小]于|(?<![不未])(?:满|达到)) ?(\d+(?:\.\d+)?) ?{unit})[^\d或、，；和及]*"
+# An area, a number of persons or a cap. Whom it binds, and how, is not read from the words.
+_LIMIT = re.compile(
+    r"[\d一二两三四五六七八九十百千万半] ?[多余个]?(?:亩|分地|公顷|平方|[人口户元])"
+    r"|最[多高少低]|[上下为]限|限额|封顶"
 )
+_NOTE = "备注"
 _Record = Mapping[str, Any]
 
 
@@ -39,7 +40,7 @@ class RateView(NamedTuple):
 
     The rest is for the script, and empty where nothing may be calculated: the rate in 元 (``value``), the
     band of ``ages`` ("80-89", "100-"), and the wording of a result (``yields``) and of its working (``sum``).
-    Below the ``least`` area there is no result, and ``below`` says so.
+    ``limit`` stands before a result in place of ``who``, and quotes the words that may bound it.
     """
 
     who: str
@@ -49,8 +50,7 @@ class RateView(NamedTuple):
     ages: str = ""
     sum: str = ""
     yields: str = ""
-    least: str = ""
-    below: str = ""
+    limit: str = ""
 
 
 class SchemeView(NamedTuple):
@@ -249,7 +249,19 @@ def _rates(resource: Resource, rule: EntitlementRule, record: _Record, kind: str
         elif kind != LISTED:
             working = _("{number} {unit} × {figure}").format(number="{number}", unit=per, figure=money)
             view = view._replace(value=f"{value:f}", sum=working, yields=in_unit("{total}", YUAN))
-            if kind == AREA and (found := re.fullmatch(_LEAST.format(unit=re.escape(rule.area)), who)):
-                below = _("{number} {unit}不够").format(number="{number}", unit=per)
-                view = view._replace(least=found[1] or found[2], below=below)
+        if kind in (AGE, AREA):
+            view = view._replace(limit=_limit(rule, record, per if kind == AREA else ""))
         yield view
+
+
+def _limit(rule: EntitlementRule, record: _Record, area: str) -> str:
+    """Return the condition of a result if a rate's words name a limit; ``area`` is "" for a rate by age."""
+    who, *others = (str(record.get(name) or "") for name in dict.fromkeys((rule.who, _NOTE, *rule.show)))
+    limits = [text for text in others if _LIMIT.search(text)]
+    if not limits and not _LIMIT.search(who):
+        return ""
+    words = _("、").join(_("「{label}」").format(label=text) for text in (who, *limits) if text)
+    if not area:
+        return _("这一项写着{words}，合不合，要问村里。符合条件的话：").format(words=words)
+    wording = _("这一项写着{words}，合不合、算几{unit}，要问村里。{number} {unit}都能算的话：")
+    return wording.format(words=words, unit=area, number="{number}")

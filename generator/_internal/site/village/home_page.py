@@ -28,7 +28,7 @@ from generator._internal.site.answers.remarks.later_documents import later_notes
 from generator._internal.site.answers.remarks.later_notices import (
     NOTICE,
     caution_of,
-    coming_day,
+    coming_sentence,
     deadline_of,
     document_text,
     documents_since,
@@ -517,14 +517,12 @@ def _without_day(village_data: VillageData, notice: Resource, title: str, last: 
             title = _("{text}（{qualifiers}）").format(text=title, qualifiers=result)
         hint = _("{day}开的会").format(day=_near_day(village_data, posted))
         return HomeDay(ListLink(title, _("另有会议"), None, url, posted, last), hint, has_day=False)
-    note, hint = _("另有通知"), _("{day}的通知").format(day=_near_day(village_data, posted))
-    if coming := coming_day(notice):
-        words = _near_day(village_data, coming) if isinstance(coming, date) else coming
-        hint = _("{notice}，写着 {day}").format(notice=hint, day=words)
-        # The note is passed on, and so has no day that a deadline or a later notice may overrule.
-        if not deadline_of(village_data, notice) and not later_changes(village_data, notice):
-            note = _("写着 {day}").format(day=words)
-    return HomeDay(ListLink(title, note, None, url, posted, last), hint, has_day=False)
+    # Only the hint quotes: what is passed on lacks the notice's date, which a 明天 in it needs.
+    hint, sentence = _("{day}的通知").format(day=_near_day(village_data, posted)), coming_sentence(notice)
+    # A deadline or a later notice may overrule the sentence.
+    if sentence and not deadline_of(village_data, notice) and not later_changes(village_data, notice):
+        hint = _("{notice}：「{sentence}」").format(notice=hint, sentence=sentence)
+    return HomeDay(ListLink(title, _("另有通知"), None, url, posted, last), hint, has_day=False)
 
 
 def _later_days(village_data: VillageData, resource: Resource, reminder: HomeDay) -> Iterator[HomeDay]:

@@ -104,7 +104,9 @@ def with_earlier(
     """Return ``remarks`` and those on a year's ``earlier`` tables; what holds for both is said once."""
     said = list(remarks)
     for text, own in _periods_by_remark(village_data, earlier, about).items():
-        both = join_sentences(text, _("{periods}也是这样。").format(periods=_named(own))) if own else ""
+        both = (
+            join_sentences(text, _("{periods}的表也有这个问题。").format(periods=_named(own))) if own else ""
+        )
         if both and text in said:
             said[said.index(text)] = both
         elif both not in said:

@@ -14,7 +14,7 @@ from generator._internal.messages import _
 from generator._internal.model.answer_rule import pieces_of
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.named_persons import names_somebody
-from generator._internal.site.answers.remarks.written_days import days_in, written_days
+from generator._internal.site.answers.remarks.written_days import Written, written_days
 from generator._internal.site.parts.number_text import day
 from generator._internal.site.village_data import VillageData
 
@@ -22,7 +22,8 @@ NOTICE, MEETING = "notice", "meeting"
 # A deadline is sometimes extended after it has passed.
 _GRACE = timedelta(days=30)
 _AHEAD = timedelta(days=90)
-_MOST_QUOTED = 14
+_MOST_QUOTED = 30
+_SENTENCE_END = re.compile("[。！!]")
 # What any notice may say, and so is no subject.
 _COMMON = re.compile(
     r"关于|通知|公告|公示|公开|通告|告知|提[醒示]|温馨|紧急|重要|更正|补充|开展|做好|有关|事项|工作|时间|安排|活动"
@@ -98,7 +99,9 @@ def outage_start(village_data: VillageData, resource: Resource) -> date | None:
     if last is None or len(starts) != 1:
         return None
     days = (date.fromordinal(max(1, last.toordinal() - back)) for back in range(1, _AHEAD.days))
-    return next((one for one in days if (one.month, one.day) in starts), None)
+    start = next((one for one in days if (one.month, one.day) in starts), None)
+    written = written_days(document_text(resource), resource.period.start)
+    return start if start and any(one.may_be(start) for one in written) else None
 
 
 def documents_since(village_data: VillageData, resource: Resource) -> list[Resource]:
@@ -113,8 +116,9 @@ def later_changes(village_data: VillageData, resource: Resource) -> list[Resourc
         return [one.resource for one in later if _concerns_record(one, resource)]
     deadline, posted = deadline_of(village_data, resource), resource.period.start
     # A notice ends with the day on which it was written.
-    days = days_in(document_text(resource), posted)
-    if deadline is None and not days - {(posted.month, posted.day)}:
+    written = written_days(document_text(resource), posted)
+    days = [one for one in written if one.year in (None, posted.year) or _ahead(posted, [one])]
+    if deadline is None and all(one.may_be(posted) for one in days):
         return []
     words = subject_words(notice_title(resource).replace(village_data.village.name, " "))
     last = deadline or max(named_days(resource), default=posted)
@@ -151,34 +155,35 @@ def _corrects(village_data: VillageData, later: Issued, posted: date) -> bool:
 def named_days(resource: Resource) -> list[date]:
     """Return the days that a notice's text names in the half year after it was issued."""
     posted = resource.period.start
-    return _ahead(posted, days_in(document_text(resource), posted))
+    return _ahead(posted, written_days(document_text(resource), posted))
 
 
-def coming_day(resource: Resource) -> date | str | None:
-    """Return the only coming day of a notice's text, or its words for the only range or list."""
-    posted, text = resource.period.start, document_text(resource)
-    coming = {
-        one.days: one.words
-        for one in written_days(text, posted)
-        if max(_ahead(posted, one.days), default=posted) > posted
-    }
+def coming_sentence(resource: Resource) -> str:
+    """Return, whole, the only sentence of a notice that names a coming day; "" unless it is short.
+
+    A day is never told without its words: they alone say what it is the day of.
+    """
+    posted = resource.period.start
+    body = resource.table.texts.get(resource.item.schema.name_of("text") or "", ())
+    coming = [
+        " ".join(sentence.split())
+        for sentence in _SENTENCE_END.split(" ".join(body))
+        if max(_ahead(posted, written_days(sentence, posted)), default=posted) > posted
+    ]
     # The day in a notice of a change may be the one that no longer holds.
-    if len(coming) != 1 or CHANGE.search(text):
-        return None
-    [(days, words)] = coming.items()
-    if len(days) == 1:
-        return _ahead(posted, days)[0]
-    # Speech would take a dash for a minus.
-    words = re.sub(" ?[-—–~]+ ?", "至", words).replace(" ", "") if "月" in words else words
-    return words if len(words) <= _MOST_QUOTED else None
+    if len(coming) != 1 or len(coming[0]) > _MOST_QUOTED or CHANGE.search(document_text(resource)):
+        return ""
+    return "" if names_somebody(coming[0]) else coming[0]
 
 
-def _ahead(posted: date, named: Iterable[tuple[int, int]]) -> list[date]:
-    days = []
-    for month, number in named:
+def _ahead(posted: date, named: Iterable[Written]) -> list[date]:
+    days = set()
+    for year, month, number in named:
         with suppress(ValueError):
-            days.append(date(posted.year + ((month, number) < (posted.month, posted.day)), month, number))
-    return sorted(one for one in days if one - posted <= 2 * _AHEAD)
+            days.add(
+                date(year or posted.year + ((month, number) < (posted.month, posted.day)), month, number)
+            )
+    return sorted(one for one in days if timedelta(0) <= one - posted <= 2 * _AHEAD)
 
 
 def decided_on(resource: Resource) -> date:
@@ -220,7 +225,8 @@ def _is_outcome(later: Issued, due: date) -> bool:
 
 def _changes_day(later: Issued, due: date) -> bool:
     """Return whether a document names a day and speaks of a change, whatever it calls the matter."""
-    return bool(CHANGE.search(later.text)) and (due.month, due.day) in days_in(later.text, later.posted)
+    days = written_days(later.text, later.posted) if CHANGE.search(later.text) else ()
+    return any(one.may_be(due) for one in days)
 
 
 def _concerns_record(later: Issued, resource: Resource) -> bool:

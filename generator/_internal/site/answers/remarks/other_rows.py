@@ -6,6 +6,7 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
+from decimal import Decimal
 
 from generator._internal.messages import _, translate_term
 from generator._internal.model.answer_rule import EACH_ROW, AnswerRule, Sentence, pieces_of
@@ -130,3 +131,17 @@ def unpaid_periods(earlier: Sequence[tuple[Period, Rows]], year: int) -> Iterato
     paid = {period for period, own in earlier if own.rows}
     if unpaid := sorted({period for period, _own in earlier if period.end.year == year} - paid):
         yield _("{periods}的表里没有这样写的一项").format(periods=some_of([one.title for one in unpaid]))
+
+
+def short_periods(tables: Sequence[tuple[Period, Rows]], year: int) -> Iterator[str]:
+    """Yield the periods of ``year`` in which a monthly post was paid for fewer months than they have."""
+    months: dict[Period, list[Decimal | None]] = {}
+    for period, own in tables:
+        if period.end.year == year and own.rows and (name := own.schema.name_of("quantity")):
+            months[period] = list(own.cells(name))
+    if short := sorted(
+        period
+        for period, cells in months.items()
+        if None not in cells and sum(filter(None, cells)) <= period.end.month - period.start.month
+    ):
+        yield _("{periods}的表里不是每个月都发了").format(periods=some_of([one.title for one in short]))

@@ -14,7 +14,7 @@ from generator._internal.model.resource import Resource
 from generator._internal.privacy.detectors.person_names import is_person_heading
 from generator._internal.site.answers.figures import Rows, figure_of
 
-_DEPUTY, _PARTY = "副", "对方"
+_DEPUTY, _PARTY, _GROUPS = "副", "对方", "组级集体"
 _THE_REST = re.compile("^其[他它余]的?(?=..)")
 # A body of the village, as it is called without the village's name.
 _BODY = re.compile(
@@ -22,7 +22,7 @@ _BODY = re.compile(
     r"|(?:集体)?(?:股份)?(?:经济(?:合作|联合)社|经联社)|股份合作社"
     r"|(?:第?[\d一二三四五六七八九十]+(?:村民)?小?组|村民小组)(?:集体)?)$"
 )
-# A group owns its money apart from the village.
+# A group owns its money apart from the village, and is one of its books only where the tables keep that.
 _GROUP = re.compile(r"组(?:集体)?\s*(?:[(（].*)?$")
 # What a question may say of the whole village, or of all things of a kind.
 _GENERAL = re.compile(
@@ -90,17 +90,18 @@ def restate_each_other(resources: Sequence[Resource]) -> bool:
     return False
 
 
-def own_debts_remark(rows: Rows, wording: str, said: str, village: str) -> str:
+def own_debts_remark(rows: Rows, wording: str, said: str, village: str, entities: set[str]) -> str:
     """Return how much of the debts that ``wording`` adds up is between the village's own bodies.
 
     ``said`` is the filled wording. Its clause is quoted, since one answer may tell of both sides.
+    ``entities`` are those whose books the period's tables hold.
     """
     if not rows.rows or _PARTY not in rows.rows[0][0].values:
         return ""
     stocks = (rows.schema.name_of("closing"), rows.schema.name_of("balance"))
     name = next((name for _words, name, form in pieces_of(wording) if form == "sum" and name in stocks), None)
     cells = zip(rows.rows, rows.cells(_PARTY), strict=True)
-    parties = [(row, party) for row, party in cells if not _GROUP.search(party or "")]
+    parties = [(row, party) for row, party in cells if _GROUPS in entities or not _GROUP.search(party or "")]
     own = Rows(rows.schema, [row for row, party in parties if name and _is_own(party or "", village)])
     if not name or not own.rows:
         return ""

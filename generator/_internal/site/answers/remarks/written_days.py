@@ -18,17 +18,26 @@ _MONTH = rf"(?<![\d{_NUMERALS}百千万])(?:{_NUMBER}|元)|(?<![上下每])(?:[�
 _LINK = r"(?: ?\([^()]{1,8}\))? ?(?:起?[至到]|[-—–~]+|[、,和及与或]) ?"
 # 2 in 「30日，2组」 is no day, nor 3 in 「3号楼」.
 _MORE = rf"(?:{_LINK}{_NUMBER})+ ?(?:日(?!内)|号(?![楼门路院房线]))"
+_LUNAR = "[农阴古旧]历"
 _DAYS = lazy_regex(
-    rf"(?P<lunar>[农阴]历 ?)?(?P<month>{_MONTH}) ?月份?\s?"
+    rf"(?P<month>{_MONTH}) ?月份?\s?"
     rf"(?:[底末]|(?P<days>{_NUMBER}(?: ?[日号])?(?:{_MORE})*))"
     r"|(?<!\d)(?P<figure>\d\d?) ?[-/.](?P<day>\d\d?)(?![-/.\d元])"
     r"|(?<![\d每上去前明下个历])(?<!\d )(?<![上下]半)(?P<end>[月年])[底末]"
 )
 _ANY_NUMBER = lazy_regex(_NUMBER)
-_BETWEEN = lazy_regex(rf"{_LINK}(?:(?:20\d\d ?|[今明次])年 ?)?")
+_YEARS_AWAY = {"前": -2, "去": -1, "上": -1, "今": 0, "本": 0, "明": 1, "后": 2}
+_DIGITS = str.maketrans("〇零○一二三四五六七八九", "000123456789")
+# What stands right before a day and tells its calendar or its year.
+_BEFORE = lazy_regex(
+    rf"(?P<lunar>{_LUNAR}[ :]?)?(?:(?P<year>\d{{4}}|\d\d(?= ?年)|[〇零○{_NUMERALS[:-1]}]{{4}}) ?[年./-]"
+    rf"|(?P<away>[{''.join(_YEARS_AWAY)}])年|次年)?[的 ]?(?P<lunar_too>{_LUNAR} ?)?$"
+)
+_BEFORE_LETTERS = 14
+_BETWEEN = lazy_regex(_LINK)
 _ASIDE = lazy_regex(r"\([^()]*\)")
 _UNREAD = lazy_regex(
-    rf"[农阴]历|[腊正冬]月|[上中下]旬|月[初中]|下个?月|(?:元旦|春节|过年|清明|端午|中秋|国庆|重阳)节?[以之]?[前后期当]"
+    rf"{_LUNAR}|[腊正冬]月|[上中下]旬|月[初中]|下个?月|(?:元旦|春节|过年|清明|端午|中秋|国庆|重阳)节?[以之]?[前后期当]"
     rf"|\d\d ?[日天]内|{_NUMBER} ?(?:日(?!内)|号[以之]?[前起上下晚早])"
 )
 _BARE_MONTH = lazy_regex(rf"(?<!\d)({_NUMBER}) ?月")
@@ -36,42 +45,57 @@ _MONTHS = 12
 
 
 class Written(NamedTuple):
-    """The ``words`` for a day, a range or a list, and its ``days`` as month and day; of a range, the ends."""
+    """A day as a text names it; ``year`` is None unless the text tells it."""
 
-    words: str
-    days: tuple[tuple[int, int], ...]
+    year: int | None
+    month: int
+    day: int
+
+    def may_be(self, day: date) -> bool:
+        """Return whether nothing that is written differs from ``day``."""
+        return (self.month, self.day) == (day.month, day.day) and self.year in (None, day.year)
 
 
 def days_in(text: str, written_on: date | None = None) -> set[tuple[int, int]]:
     """Return the days that a text names, each as month and day; 本月 and 月底 need ``written_on``."""
-    return {day for one in written_days(text, written_on) for day in one.days}
+    return {(one.month, one.day) for one in written_days(text, written_on)}
 
 
 @lru_cache(maxsize=2_048)
 def written_days(text: str, written_on: date | None) -> tuple[Written, ...]:
-    """Return where a text names days. Those of the lunar calendar are not read."""
+    """Return the days that a text names; of a range, the ends. Those of the lunar calendar are not read."""
     text, found = unicodedata.normalize("NFKC", text), list[Written]()
-    start = end = 0
+    end, year, is_lunar, last = 0, None, False, (0, 0)
     for match in _DAYS.finditer(text):
         if match["figure"]:
             days: tuple[tuple[int, int], ...] = ((int(match["figure"]), int(match["day"])),)
         else:
             month = "12" if match["end"] == "年" else match["month"] or "本"
-            days = () if match["lunar"] else tuple(_days_of(month, match["days"], written_on))
-        if not days:
+            days = tuple(_days_of(month, match["days"], written_on))
+        before = _BEFORE.search(text, max(end, match.start() - _BEFORE_LETTERS), match.start())
+        if not days or before is None:
             continue
-        if found and _BETWEEN.fullmatch(text, end, match.start()):
-            days = found.pop().days + days
-        else:
-            start = match.start()
-        end = match.end()
-        found.append(Written(text[start:end], days))
+        # The rest of a range or a list has the calendar and the year of its start.
+        if not _BETWEEN.fullmatch(text, end, before.start()):
+            year, is_lunar = None, False
+        if before["year"] or before["away"]:
+            year, last = _year(before["year"], before["away"], written_on), (0, 0)
+        end, is_lunar = match.end(), is_lunar or bool(before["lunar"] or before["lunar_too"])
+        for day in () if is_lunar else days:
+            year, last = year and year + (day[0] < last[0]), day
+            found.append(Written(year, *day))
     return tuple(found)
+
+
+def _year(figures: str | None, away: str, written_on: date | None) -> int | None:
+    if figures:
+        return int(figures.translate(_DIGITS).rjust(3, "0").rjust(4, "2"))
+    return written_on.year + _YEARS_AWAY[away] if written_on else None
 
 
 def has_unread_day(text: str, written_on: date) -> bool:
     """Return whether a text seems to name a coming time besides its ``written_days``."""
-    rest = _DAYS.sub(lambda match: match["lunar"] or "。", unicodedata.normalize("NFKC", text))
+    rest = _DAYS.sub("。", unicodedata.normalize("NFKC", text))
     months = (_value(month) for month in _BARE_MONTH.findall(rest))
     return bool(_UNREAD.search(rest)) or any((month - written_on.month) % _MONTHS < 2 for month in months)
 

@@ -85,17 +85,17 @@
     var status = card.querySelector("[role=status]"), number = numberOf(typed, card.dataset.typed);
     status.textContent = "";
     if (!number) return typed.trim() && say(status, "", [card.dataset.wrong]);
-    if (/[口人]/.test(typed)) say(status, "", [card.dataset.persons]); // persons are not shares
+    if (/[口人]/.test(typed)) return say(status, "", [card.dataset.persons]); // persons are not shares
     all(card, "[data-scheme]").forEach(function (scheme) {
       var rates = all(scheme, "[data-rate]").filter(function (rate) { return holds(rate, number); });
       var name = scheme.dataset.scheme, outside = scheme.dataset.outside;
       if (!rates.length && outside) say(status, "", [name, outside.replace("{number}", number)]);
       rates.forEach(function (rate) {
         var data = rate.dataset, total = times(number, data.rate), figure = data.yields.replace("{total}", total.text);
-        if (Number(number) < Number(data.least)) return say(status, "", [name, data.who, data.below.replace("{number}", number)]);
         if (!total.isExact && !data.ages) figure = card.dataset.about.replace("{figure}", figure);
         var working = data.sum.replace("{number}", number), only = card.dataset["if"];
-        if (only) say(status, figure, [" " + working], [name, data.who, only]); // the number typed does not prove a claim
+        if (data.limit) say(status, figure, [" " + working], [name, data.limit.replace("{number}", number)]);
+        else if (only) say(status, figure, [" " + working], [name, data.who, only]); // the number typed does not prove a claim
         else say(status, figure, [name, data.who, working]);
       });
     });
