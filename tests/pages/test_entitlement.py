@@ -39,6 +39,14 @@ def test_the_dividend_is_readable_with_its_day_and_source_and_is_no_promise(site
     assert "往年" not in page.text
 
 
+def test_a_cap_in_a_plan_s_words_stands_before_the_dividend(county: SmallCounty):
+    capped = village_page(county, PLAN.replace("分红转入", "每户最多算 6 份。分红转入"))
+
+    said = "这一项写着「每户最多算 6 份」，合不合、算几份，要问村里。{number} 份都能算的话："
+    assert capped.values("data-limit") == [said]
+    assert village_page(county, PLAN).values("data-limit") == []
+
+
 def test_the_plan_s_own_page_calculates_and_prints_its_text_once(sites):
     page = Parsed(page_at(sites["qingshi"], "distribution/2025/").content)
 

@@ -56,6 +56,27 @@ def test_a_dividend_names_what_may_have_cancelled_it_wherever_it_is_announced(
     assert found["later"][0][3] == f"{item}/{day}/"
 
 
+@pytest.mark.parametrize(
+    ("day", "text", "is_marked"),
+    [
+        ("2026-10-19", "原定25日发的钱推迟到春节前。", True),
+        ("2026-09-28", "二十五号那天不发了。", True),
+        ("2026-10-19", "原定本周日的事取消。", True),
+        ("2026-10-19", "原定星期天的事取消。", True),
+        ("2026-10-19", "原定26日的事推迟。", False),
+        ("2026-10-19", "原定周三的事取消。", False),
+        ("2026-10-19", "原定11月25日的事推迟。", False),
+        ("2026-10-19", "25号楼的改造暂停，25日内不再施工。", False),
+        ("2026-08-19", "原定25日的事推迟。", False),
+    ],
+)
+def test_a_notice_of_a_change_may_name_the_day_without_its_month(county: SmallCounty, day, text, is_marked):
+    county.put("distribution/2025.yaml", PLAN)
+    later(county, "notice", day, "告全体村民", text)
+
+    assert (DOUBT in answers(county, "distribution")["dividend"].heading) == is_marked
+
+
 def test_a_notice_without_a_word_of_change_does_not_suggest_that_a_dividend_is_cancelled(county: SmallCounty):
     county.put("distribution/2025.yaml", PLAN)
     later(county, "notice", "2026-10-12", "领股金", "请带身份证。")

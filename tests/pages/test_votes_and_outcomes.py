@@ -29,13 +29,18 @@ def meeting(county: SmallCounty, resolution: str, *ayes: int) -> str:
     return answers(county, "meeting")["summary"].sentence
 
 
+def test_a_refusal_that_is_not_quoted_does_not_read_as_the_vote_s_approval(county: SmallCounty):
+    assert "决议：里面写着「不同意」，请看原文" in meeting(county, "经过讨论，" * 30 + "不同意涨价", 30)
+    assert "决议：请看原文" in meeting(county, "经过讨论，" * 30 + "同意涨价", 30)
+
+
 def test_a_meeting_gives_each_vote_with_its_day_and_the_resolution(county: SmallCounty):
     said = meeting(county, "同意涨价", 30, 25)
     assert "决议：同意涨价。2026 年 9 月 1 日，村民小组会议实到 40 人，同意 30 人" in said
     assert "2026 年 9 月 2 日，村民小组会议实到 40 人，同意 25 人" in said
 
     said = meeting(county, "经过讨论，" * 30 + "未通过", 15)
-    assert "决议：请看原文" in said and "同意的没有过半" in said
+    assert "「未通过」，请看原文" in said and "同意的没有过半" in said
 
     assert "王建国" not in meeting(county, "同意给村民王建国发补助", 30)
 

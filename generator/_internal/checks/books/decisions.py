@@ -42,7 +42,7 @@ _AND = lazy_regex("[和与及、]")
 _STAGE = lazy_regex(r"(?<![分\d])(\d+|[一二三四五六七八九十]+)([期批]|标段)")
 _TOTAL = lazy_regex("不超过|以内|预算|总投资|总[价额]|合计|共|元结算|结算[价为]")
 _EACH = lazy_regex(r"每(\w)[^,\d]*(\d+(?:\.\d+)?)元")
-_REFUSAL = lazy_regex(
+REFUSAL = lazy_regex(
     r"不同意(?!的|\d)|否决|驳回|不通过|[未没][有能获得到予被表决审议]{0,4}(?:通过|批准|同意|采纳)|暂不|不予|暂缓(?![交缴收])|再议|搁置"
 )
 _APPROVAL = lazy_regex(r"\s*(?:会议|一致)?(?:同意|批准)(?!的|\s*\d+\s*[人票户名])")
@@ -266,7 +266,7 @@ def meetings_of(books: Books) -> Sequence[Meeting]:
             if item == "distribution":
                 texts.append("成员分红 股东分红 收益分配")
             passed = _passed(texts)
-            is_refused = _REFUSAL.match(row.text(columns[-1])) and not any(map(_APPROVAL.match, passed))
+            is_refused = REFUSAL.match(row.text(columns[-1])) and not any(map(_APPROVAL.match, passed))
             last = own[-1] if own else row
             if has_failed(last) or is_refused:
                 passed = []
@@ -287,7 +287,7 @@ def _passed(texts: Sequence[str]) -> list[str]:
         [one for text in some for one in re.split("[。；;\n]", text) if one]
         for some in (texts[:1], texts[1:])
     )
-    kept = [_FORBIDDEN.sub("", one) for one in said if not _REFUSAL.search(one)]
+    kept = [_FORBIDDEN.sub("", one) for one in said if not REFUSAL.search(one)]
     refused = [one for one in said if one not in kept]
 
     def stands(matter: str) -> bool:
@@ -298,7 +298,7 @@ def _passed(texts: Sequence[str]) -> list[str]:
     return [
         _FORBIDDEN.sub("", "、".join(filter(stands, _AND.split(topic))) if refused else topic)
         for topic in topics
-        if not _REFUSAL.search(topic) and stands(topic)
+        if not REFUSAL.search(topic) and stands(topic)
     ] + kept
 
 

@@ -27,9 +27,9 @@ from generator._internal.site.village_data import VillageData
 SHARES, AGE, AREA, LISTED = "shares", "age", "area", ""
 _Facts = tuple[tuple[str, str], ...]
 # An area, a number of persons or a cap. Whom it binds, and how, is not read from the words.
+_CAP = re.compile("最[多高少低]|[上下为]限|限额|封顶|不[得能]?超过")
 _LIMIT = re.compile(
-    r"[\d一二两三四五六七八九十百千万半] ?[多余个]?(?:亩|分地|公顷|平方|[人口户元])"
-    r"|最[多高少低]|[上下为]限|限额|封顶"
+    rf"[\d一二两三四五六七八九十百千万半] ?[多余个]?(?:亩|分地|公顷|平方|[人口户元])|{_CAP.pattern}"
 )
 _NOTE = "备注"
 _Record = Mapping[str, Any]
@@ -251,6 +251,8 @@ def _rates(resource: Resource, rule: EntitlementRule, record: _Record, kind: str
             view = view._replace(value=f"{value:f}", sum=working, yields=in_unit("{total}", YUAN))
         if kind in (AGE, AREA):
             view = view._replace(limit=_limit(rule, record, per if kind == AREA else ""))
+        elif kind == SHARES and (caps := _caps(rule, record)):
+            view = view._replace(limit=" ".join(filter(None, (who, _condition(caps, per)))))
         yield view
 
 
@@ -260,8 +262,18 @@ def _limit(rule: EntitlementRule, record: _Record, area: str) -> str:
     limits = [text for text in others if _LIMIT.search(text)]
     if not limits and not _LIMIT.search(who):
         return ""
-    words = _("、").join(_("「{label}」").format(label=text) for text in (who, *limits) if text)
-    if not area:
+    return _condition((who, *limits), area)
+
+
+def _caps(rule: EntitlementRule, record: _Record) -> list[str]:
+    """Return the sentences of a plan that name a cap; its other sums are no condition."""
+    texts = (str(record.get(name) or "") for name in rule.show)
+    return [one.strip() for text in texts for one in re.split("[。；]", text) if _CAP.search(one)]
+
+
+def _condition(texts: Sequence[str], unit: str) -> str:
+    words = _("、").join(_("「{label}」").format(label=text) for text in texts if text)
+    if not unit:
         return _("这一项写着{words}，合不合，要问村里。符合条件的话：").format(words=words)
     wording = _("这一项写着{words}，合不合、算几{unit}，要问村里。{number} {unit}都能算的话：")
-    return wording.format(words=words, unit=area, number="{number}")
+    return wording.format(words=words, unit=unit, number="{number}")

@@ -14,7 +14,7 @@ from generator._internal.messages import _
 from generator._internal.model.answer_rule import pieces_of
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.named_persons import names_somebody
-from generator._internal.site.answers.remarks.written_days import Written, written_days
+from generator._internal.site.answers.remarks.written_days import Written, names_in_short, written_days
 from generator._internal.site.parts.number_text import day
 from generator._internal.site.village_data import VillageData
 
@@ -225,8 +225,10 @@ def _is_outcome(later: Issued, due: date) -> bool:
 
 def _changes_day(later: Issued, due: date) -> bool:
     """Return whether a document names a day and speaks of a change, whatever it calls the matter."""
-    days = written_days(later.text, later.posted) if CHANGE.search(later.text) else ()
-    return any(one.may_be(due) for one in days)
+    return bool(CHANGE.search(later.text)) and (
+        any(one.may_be(due) for one in written_days(later.text, later.posted))
+        or names_in_short(later.text, later.posted, due)
+    )
 
 
 def _concerns_record(later: Issued, resource: Resource) -> bool:

@@ -41,7 +41,10 @@ _UNREAD = lazy_regex(
     rf"|\d\d ?[日天]内|{_NUMBER} ?(?:日(?!内)|号[以之]?[前起上下晚早])"
 )
 _BARE_MONTH = lazy_regex(rf"(?<!\d)({_NUMBER}) ?月")
-_MONTHS = 12
+_BARE_DAY = lazy_regex(rf"(?<![\d{_NUMERALS}])({_NUMBER}) ?(?:日(?!内)|号(?![楼门路院房线]))")
+_WEEKDAY = lazy_regex("(?<!每)(?:周|星期|礼拜)([一二三四五六日天])")
+_DAYS_AWAY = ("今[天日晚]", "明[天日晚早]", "后天")
+_MONTHS, _MONTH_DAYS, _TWO_WEEKS = 12, 31, 14
 
 
 class Written(NamedTuple):
@@ -91,6 +94,17 @@ def _year(figures: str | None, away: str, written_on: date | None) -> int | None
     if figures:
         return int(figures.translate(_DIGITS).rjust(3, "0").rjust(4, "2"))
     return written_on.year + _YEARS_AWAY[away] if written_on else None
+
+
+def names_in_short(text: str, written_on: date, day: date) -> bool:
+    """Return whether a text may name a near ``day`` without its month: 30日, 周三, 明天."""
+    rest, ahead = _DAYS.sub("。", unicodedata.normalize("NFKC", text)), (day - written_on).days
+    weekdays = ("一二三四五六日".index(one.replace("天", "日")) for one in _WEEKDAY.findall(rest))
+    return ahead >= 0 and (
+        (ahead < _MONTH_DAYS and day.day in map(_value, _BARE_DAY.findall(rest)))
+        or (ahead < _TWO_WEEKS and day.weekday() in weekdays)
+        or (ahead < len(_DAYS_AWAY) and bool(lazy_regex(_DAYS_AWAY[ahead]).search(rest)))
+    )
 
 
 def has_unread_day(text: str, written_on: date) -> bool:
