@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from generator._internal.checks.books.wording import places_of, subject_of
 from generator._internal.flags.income.overpaid import ProjectOverpaid
 from generator._internal.flags.income.unbooked import FundNotBooked
 from generator._internal.flags.income.undecided import MeetingOnOtherMatter, NoMeetingNamed
@@ -211,3 +212,19 @@ def test_a_small_advance_that_is_settled_does_not_write_off_a_loan(tmp_path, loa
         f"2026-06-02,{rest},{'其他支出' if '-' in cells else '其他收入'},{cells},陈某兰",
     )
     assert said(OpenAdvance(), books) == ["flag 9600", "note 365"]
+
+
+@pytest.mark.parametrize(
+    ("short", "full"),
+    [
+        ("三、四组道路硬化", "三组、四组道路硬化"),
+        ("3、4组道路硬化", "三组和四组道路硬化"),
+        ("第九至十一村民小组水渠", "九组十组十一组水渠"),
+        ("1-3组水渠", "一二三组水渠"),
+        ("收1、2号门面租金", "收1号、2号门面租金"),
+        ("水泥8000、2组运费", "水泥2组运费"),
+        ("合同2024-03号", "合同03号"),
+    ],
+)
+def test_places_under_one_word_are_read_as_if_each_were_written_out(short, full):
+    assert (places_of(short), subject_of(short)) == (places_of(full), subject_of(full))

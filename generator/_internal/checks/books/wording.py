@@ -16,6 +16,12 @@ _YEAR = lazy_regex(r"(?:19|20)\d\d")
 _BRACKETS = lazy_regex(r"\([^()]*\)")
 _GROUP = "(?:[村居]民)?小?组|社"
 _PLACE = lazy_regex(rf"(\d+|[一二三四五六七八九十]+)({_GROUP}|号)")
+_SMALL = r"(?:\d\d?|[一二三四五六七八九十]{1,3})"
+# Several places under one word: 三、四组, 1和2号, 三至五组.
+_SHORTENED = lazy_regex(
+    rf"(?<![\d.一二三四五六七八九十-])({_SMALL}(?:[、和及与至到~—-]第?{_SMALL}){{1,20}})({_GROUP}|号(?<!-\d号)(?<!-\d\d号))"
+)
+_MEMBER = lazy_regex(rf"([至到~—-]?)第?({_SMALL})")
 # Places, figures, times, and the words for paying that any two entries may share.
 _NO_SUBJECT = lazy_regex(
     rf"第?[一二三四五六七八九十两首\d.]+(?:{_GROUP}|号|期|次|批|笔|季度|年度?|月份?|日|公斤|平方米|个工|万?元|[个人户份只台套盏米吨亩])"
@@ -41,10 +47,28 @@ def plain(text: str) -> str:
     return "".join(unicodedata.normalize("NFKC", text).split()).casefold()
 
 
+def _places_in_full(text: str) -> str:
+    """Return the plain text with 三、四组 as 三组四组, and 三至五组 as 三组4组五组."""
+    return _SHORTENED.sub(_spelt_out, plain(text))
+
+
+def _spelt_out(match: re.Match[str]) -> str:
+    numbers: list[str] = []
+    for is_range, number in _MEMBER.findall(match[1]):
+        if (
+            is_range
+            and (first := in_figures(numbers[-1])).isdigit()
+            and (last := in_figures(number)).isdigit()
+        ):
+            numbers += map(str, range(int(first) + 1, min(int(last), 100)))
+        numbers.append(number)
+    return "".join(number + match[2] for number in numbers)
+
+
 @lru_cache(maxsize=8_192)
 def subject_of(text: str) -> str:
     """Return what ``text`` is about: 「付三组道路硬化工程尾款（项目 2026-02）」 gives 道路硬化."""
-    return _NO_SUBJECT.sub("", _BRACKETS.sub("", plain(text)))
+    return _NO_SUBJECT.sub("", _BRACKETS.sub("", _places_in_full(text)))
 
 
 @lru_cache(maxsize=8_192)
@@ -65,7 +89,7 @@ def places_of(text: str) -> frozenset[tuple[str, str]]:
     """Return the groups and house numbers that ``text`` names, each as its kind and its number."""
     return frozenset(
         ("号" if kind == "号" else "组", in_figures(number))
-        for run, kind in _PLACE.findall(plain(text))
+        for run, kind in _PLACE.findall(_places_in_full(text))
         # 一二组 is two groups, 十二组 one.
         for number in ((run,) if run.isdigit() or "十" in run or kind == "号" else run)
     )
