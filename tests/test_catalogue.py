@@ -54,6 +54,7 @@ _DATA_MODULES = {
     "site/answers/remarks/written_days.py",
     "site/year/refunds.py",
     "site/answers/remarks/later_notices.py",
+    "site/answers/remarks/notices.py",
     "site/answers/remarks/later_documents.py",
     "site/answers/remarks/later_amendments.py",
     "site/answers/remarks/in_force.py",

@@ -6,7 +6,8 @@ from datetime import date
 
 import pytest
 
-from generator._internal.site.answers.remarks.later_notices import coming_sentence, later_changes, named_days
+from generator._internal.site.answers.remarks.later_notices import later_changes
+from generator._internal.site.answers.remarks.notices import coming_sentence, named_days
 from generator._internal.site.answers.remarks.written_days import days_in, has_unread_day
 from generator._internal.site.village.home_page import week_lines
 from tests.support.pages.drawing import SmallCounty

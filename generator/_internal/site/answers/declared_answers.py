@@ -60,7 +60,8 @@ from generator._internal.site.answers.remarks.group_rates import as_average, ave
 from generator._internal.site.answers.remarks.in_force import shared_standing, standing_remarks
 from generator._internal.site.answers.remarks.later_amendments import amendment_remarks
 from generator._internal.site.answers.remarks.later_documents import later_remarks
-from generator._internal.site.answers.remarks.later_notices import deadline_remarks, doubt_of, lapse_of
+from generator._internal.site.answers.remarks.later_notices import deadline_remarks, doubt_of
+from generator._internal.site.answers.remarks.notices import lapse_of
 from generator._internal.site.answers.remarks.other_arrears import other_arrears, overpaid_rows
 from generator._internal.site.answers.remarks.other_claims import other_claims, tells_of_claims
 from generator._internal.site.answers.remarks.other_kinds import lent_rows, other_kinds

@@ -13,7 +13,8 @@ from generator._internal.model.site import File, NavEntry, Page
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.answers.remarks.later_documents import later_notes
-from generator._internal.site.answers.remarks.later_notices import caution_of, lapse_of
+from generator._internal.site.answers.remarks.later_notices import caution_of
+from generator._internal.site.answers.remarks.notices import lapse_of
 from generator._internal.site.guides.whom_to_ask import whom_to_ask_url
 from generator._internal.site.parts.links import PUNCTUALITY, ListLink, punctuality_url
 from generator._internal.site.parts.pinyin import letter_of, order_of

@@ -25,16 +25,14 @@ from generator._internal.model.village import Village
 from generator._internal.site.answers.ledger_answers import entity_sentence
 from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
 from generator._internal.site.answers.remarks.later_documents import later_notes
-from generator._internal.site.answers.remarks.later_notices import (
+from generator._internal.site.answers.remarks.later_notices import caution_of, documents_since, later_changes
+from generator._internal.site.answers.remarks.notices import (
     NOTICE,
-    caution_of,
     coming_sentence,
     deadline_of,
     document_text,
-    documents_since,
     is_meeting,
     is_outage,
-    later_changes,
     named_days,
     notice_title,
     outage_start,

@@ -9,7 +9,8 @@ from datetime import date
 from generator._internal.messages import _
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.figures import Rows
-from generator._internal.site.answers.remarks.later_notices import CHANGE, dated_title, decided_on, issued
+from generator._internal.site.answers.remarks.later_notices import issued
+from generator._internal.site.answers.remarks.notices import CHANGE, dated_title, decided_on
 from generator._internal.site.answers.remarks.other_records import some_of
 from generator._internal.site.village_data import VillageData
 

@@ -13,14 +13,13 @@ from generator._internal.checks.elections.quorum import SHORT_VOTES
 from generator._internal.messages import _, ngettext
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.remarks.later_amendments import amendments
-from generator._internal.site.answers.remarks.later_notices import (
+from generator._internal.site.answers.remarks.later_notices import documents_since, later_changes
+from generator._internal.site.answers.remarks.notices import (
     MEETING,
     NOTICE,
     dated_title,
     decided_on,
     document_text,
-    documents_since,
-    later_changes,
 )
 from generator._internal.site.answers.remarks.written_days import days_in
 from generator._internal.site.parts.number_text import join_sentences

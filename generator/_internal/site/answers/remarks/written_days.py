@@ -17,7 +17,8 @@ _NUMBER = rf"(?:\d\d?(?!\d)|[{_NUMERALS}]{{1,3}}+)"
 _MONTH = rf"(?<![\d{_NUMERALS}百千万])(?:{_NUMBER}|元)|(?<![上下每])(?:[本当下]|这)个?"
 _LINK = r"(?: ?\([^()]{1,8}\))? ?(?:起?[至到]|[-—–~]+|[、,和及与或]) ?"
 # 2 in 「30日，2组」 is no day, nor 3 in 「3号楼」.
-_MORE = rf"(?:{_LINK}{_NUMBER})+ ?(?:日(?!内)|号(?![楼门路院房线]))"
+_DAY_WORD = "(?:日(?!内)|号(?![楼门路院房线]))"
+_MORE = rf"(?:{_LINK}{_NUMBER})+ ?{_DAY_WORD}"
 _LUNAR = "[农阴古旧]历"
 _DAYS = lazy_regex(
     rf"(?P<month>{_MONTH}) ?月份?\s?"
@@ -41,7 +42,7 @@ _UNREAD = lazy_regex(
     rf"|\d\d ?[日天]内|{_NUMBER} ?(?:日(?!内)|号[以之]?[前起上下晚早])"
 )
 _BARE_MONTH = lazy_regex(rf"(?<!\d)({_NUMBER}) ?月")
-_BARE_DAY = lazy_regex(rf"(?<![\d{_NUMERALS}])({_NUMBER}) ?(?:日(?!内)|号(?![楼门路院房线]))")
+_BARE_DAY = lazy_regex(rf"(?<![\d{_NUMERALS}])({_NUMBER}) ?{_DAY_WORD}")
 _WEEKDAY = lazy_regex("(?<!每)(?:周|星期|礼拜)([一二三四五六日天])")
 _DAYS_AWAY = ("今[天日晚]", "明[天日晚早]", "后天")
 _MONTHS, _MONTH_DAYS, _TWO_WEEKS = 12, 31, 14

@@ -25,7 +25,7 @@ from generator._internal.model.table import Table
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.page_answers import card_of
 from generator._internal.site.answers.remarks.later_documents import linked_documents
-from generator._internal.site.answers.remarks.later_notices import MEETING, NOTICE
+from generator._internal.site.answers.remarks.notices import MEETING, NOTICE
 from generator._internal.site.answers.time_spans import begun
 from generator._internal.site.answers.village_answers import lead_answer
 from generator._internal.site.downloads.data_package import ResourceFiles, download_link
