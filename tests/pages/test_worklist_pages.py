@@ -9,7 +9,7 @@ from decimal import Decimal
 from pathlib import Path
 
 from generator._internal.flags.find_flags import VillageFlags, red_flags_of
-from generator._internal.flags.flag_log import FlagLog, GoneFlag, Step, StepKind
+from generator._internal.flags.flag_log import FlagLog, GoneFlag, Step, StepKind, parse_flag_log, with_step
 from generator._internal.flags.lot_seed import lot_seed
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared
 from generator._internal.model.village import Township, Village
@@ -164,3 +164,17 @@ def test_the_first_tab_counts_a_vanished_flag_as_the_headline_does():
 
     assert page.texts("h1") == ["全县 1 件事还没问清"] and page.texts("b")[0] == "1"
     assert "这一栏里现在没有事" not in page.text
+
+
+def test_the_list_of_rules_counts_closed_flags_whose_rows_were_put_right():
+    worklist = large_worklist()
+    flag = worklist.questions[0].flag
+    content = with_step(b"", Step.on(flag, StepKind.CLOSE, DAY, "审计", "已退回"))
+    content = with_step(content, Step("abc", StepKind.CLOSE, DAY, text="已补记"))
+    pages = pages_of(replace(worklist, questions=[], gone={"v2": parse_flag_log(content).gone([])}))
+
+    listed = Parsed(pages.rule().content)
+
+    assert listed.texts("td")[1:4] == ["1", "1", "1"]
+    assert "另有 1 件问过、现在没有列出，其中已了结 1 件；没有记下是哪条规则" in listed.text
+    assert "其中已了结 1 件" in Parsed(pages.rule(flag.name).content).text

@@ -25,7 +25,7 @@ from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.detect_personal_data import detect_row
 from generator._internal.records.find_files import FLAG_LOG
 
-COLUMNS = ("编号", "步骤", "日期", "经办", "内容", "校验值", "疑点")
+COLUMNS = ("编号", "步骤", "日期", "经办", "内容", "校验值", "疑点", "规则")
 _REQUIRED = COLUMNS[:3]
 # In place of a digest: the flag was not raised when it was answered or closed.
 _GONE = "gone"
@@ -81,7 +81,7 @@ class Step:
     """One line: who (``by``, a role or an account) did what about the flag ``id``.
 
     ``digest`` is the flag's at that time, "" if a person left it out. ``matter`` is its message at that time.
-    ``turn`` is its place among the flag's steps.
+    ``turn`` is its place among the flag's steps. ``rule`` names the red flag, which an id does not tell.
     """
 
     id: str
@@ -93,11 +93,12 @@ class Step:
     matter: str = ""
     line: int = 0
     turn: int = 0
+    rule: str = ""
 
     @classmethod
     def on(cls, flag: Flag, kind: StepKind, day: date, by: str, text: str = "") -> Step:
         """Return a step about ``flag`` as it is now."""
-        return cls(flag.id, kind, day, by, text, flag.digest, flag.message)
+        return cls(flag.id, kind, day, by, text, flag.digest, flag.message, rule=flag.name)
 
     @classmethod
     def on_gone(cls, name: str, kind: StepKind, day: date, by: str, text: str = "") -> Step:
@@ -167,6 +168,11 @@ class GoneFlag(NamedTuple):
     def matter(self) -> str:
         """Return what it asked, if a line has kept that."""
         return next((step.matter for step in reversed(self.steps) if step.matter), "")
+
+    @property
+    def rule(self) -> str:
+        """Return the name of its red flag, if a line has kept that."""
+        return next((step.rule for step in reversed(self.steps) if step.rule), "")
 
     @property
     def sentence(self) -> str:
@@ -335,7 +341,7 @@ def with_step(content: bytes, step: Step) -> bytes:
     rows, head = _rows(content, FLAG_LOG)
     rows[head] += [name for name in COLUMNS if name not in rows[head]]
     texts = (step.id, step.kind.value, step.day.isoformat(), step.by, step.text, step.digest, step.matter)
-    cells = dict(zip(COLUMNS, map(spreadsheet_text, texts), strict=True))
+    cells = dict(zip(COLUMNS, map(spreadsheet_text, (*texts, step.rule)), strict=True))
     padded = (row + [""] * (len(rows[head]) - len(row)) for row in rows)
     return format_csv([*padded, (cells.get(name, "") for name in rows[head])]).encode("utf-8-sig")
 
@@ -357,7 +363,7 @@ def _as_typed(cell: str) -> str:
 
 def _step(cells: Mapping[str, str], line: int, *, is_too_long: bool) -> Step | Sequence[str]:
     """Return a line's step, or the column that is wrong and what to write there."""
-    name, word, written, by, text, digest, matter = (cells.get(column, "") for column in COLUMNS)
+    name, word, written, by, text, digest, matter, rule = (cells.get(column, "") for column in COLUMNS)
     kind = _KINDS.get(normalise_label(word))
     if is_too_long:
         return "内容", _("格子比表头多；有逗号的话要放在一对引号里")
@@ -372,4 +378,4 @@ def _step(cells: Mapping[str, str], line: int, *, is_too_long: bool) -> Step | S
     except ValueError:
         return "日期", _("日期应写成 2026-01-31")
     name, by, text, matter = map(without_leaks, (normalise_label(name).lower(), by, text, matter))
-    return Step(name, kind, day, by, text, normalise_label(digest).lower(), matter, line)
+    return Step(name, kind, day, by, text, normalise_label(digest).lower(), matter, line, rule=rule)

@@ -64,7 +64,7 @@ class WorklistGroups:
         rules = (
             self._lazy(to.rule(name), partial(pages.rule, name), to.rule()) for name in ("", *worklist.rules)
         )
-        yield self._group("rules", pages.rule_views, lambda: rules)
+        yield self._group("rules", (pages.rule_views, pages.gone_by_rule), lambda: rules)
         numbers = range(1, len(pages.coverage_rows) + 1)
         coverage = (self._lazy(to.coverage(number), partial(pages.coverage, number)) for number in numbers)
         yield self._group("coverage", pages.coverage_rows, lambda: coverage)

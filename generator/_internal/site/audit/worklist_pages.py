@@ -256,6 +256,16 @@ class WorklistPages:
         return self._page("worklist_village.html.j2", self._to.village(village.slug), view.heading, view=view)
 
     @cached_property
+    def gone_by_rule(self) -> dict[str, list[bool]]:
+        """Return whether each flag that is gone is closed, by its red flag; under "" if that is unknown."""
+        found: dict[str, list[bool]] = {"": []}
+        for gone in (one for own in self._worklist.gone.values() for one in own):
+            found.setdefault(gone.rule if gone.rule in self._worklist.rules else "", []).append(
+                gone.is_closed
+            )
+        return found
+
+    @cached_property
     def rule_views(self) -> dict[str, RuleView]:
         """Return each red flag with its counts, by name."""
         notes = self._worklist.not_compared.values()
@@ -264,6 +274,7 @@ class WorklistPages:
         for name, rule in self._worklist.rules.items():
             raised = self.within(Selection(rule=name))
             states = Counter(question.state for question in raised)
+            gone = self.gone_by_rule.get(name, ())
             views[name] = RuleView(
                 _(rule.title),
                 self._to.rule(name),
@@ -278,6 +289,8 @@ class WorklistPages:
                 None if states[FlagState.UNKNOWN] else states[FlagState.CLOSED],
                 lacking[name],
                 self._to.listing(Selection(rule=name)) if raised else "",
+                len(gone),
+                sum(gone),
             )
         return views
 
@@ -289,7 +302,11 @@ class WorklistPages:
                 "worklist_rule.html.j2", url, self.rule_views[name].title, rule=self.rule_views[name]
             )
         return self._page(
-            "worklist_rules.html.j2", url, _("规则和误报"), rules=list(self.rule_views.values())
+            "worklist_rules.html.j2",
+            url,
+            _("规则和误报"),
+            rules=list(self.rule_views.values()),
+            unplaced=self.gone_by_rule[""],
         )
 
     @cached_property

@@ -137,7 +137,8 @@ class VillageView(NamedTuple):
 class RuleView(NamedTuple):
     """A red flag, with how often it is raised and closed, and in how many villages it lacked something.
 
-    ``closed`` is None while some states are unknown.
+    ``closed`` is None while some states are unknown. ``gone`` were asked about and are not raised now;
+    they are in neither ``raised`` nor ``closed``, and ``gone_closed`` of them are closed.
     """
 
     title: str
@@ -148,6 +149,8 @@ class RuleView(NamedTuple):
     closed: int | None
     not_compared: int
     list_url: str
+    gone: int = 0
+    gone_closed: int = 0
 
 
 class CoverageRow(NamedTuple):
