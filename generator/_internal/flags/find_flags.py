@@ -23,8 +23,13 @@ from generator._internal.flags.income.undecided import (
     NoMeetingNamed,
 )
 from generator._internal.flags.lists.areas import CollectiveFieldArea, LargeArea
-from generator._internal.flags.officers.own_interest import OfficerBuilder
+from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerTenant
 from generator._internal.flags.officers.taken_money import OfficerDebtor
+from generator._internal.flags.payee_notes import (
+    with_officer_as_party,
+    with_others_returns,
+    with_payees_compared,
+)
 from generator._internal.flags.payments.amounts import RoundSum, SplitSpending
 from generator._internal.flags.payments.held_money import OpenAdvance
 from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
@@ -33,6 +38,7 @@ from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
 from generator._internal.flags.private_facts import with_private_facts
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.flags.registry import RED_FLAGS
+from generator._internal.flags.sequels import with_meetings, with_refunds
 from generator._internal.flags.unseen_records import (
     Unseen,
     missing_tables,
@@ -61,6 +67,15 @@ _JOINS: tuple[tuple[type[RedFlag], tuple[type[RedFlag], ...]], ...] = (
     (OfficerBuilder, (OfficerDebtor,)),
     (LargeArea, (CollectiveFieldArea,)),
     *((kind, kind.yields_to) for kind in CORRECTION_FLAGS),
+)
+_ON_DECISIONS = (*_UNDECIDED, SplitSpending, RoundSum, FestivalPayouts)
+# What is added to a flag once it is joined, each with the red flags that get it.
+_ADDITIONS: tuple[tuple[Callable[[Flag, Books], Flag], tuple[type[RedFlag], ...]], ...] = (
+    (with_refunds, (*_ON_DECISIONS, Hospitality, NoReceipt, PaidTwice, PaidAgain)),
+    (with_payees_compared, (PaidTwice, PaidAgain, MeetingOnOtherMatter, OpenAdvance)),
+    (with_others_returns, (OpenAdvance, OfficerDebtor)),
+    (with_officer_as_party, (OfficerDebtor, OfficerBuilder, OfficerTenant, FestivalPayouts)),
+    (with_meetings, _ON_DECISIONS),
 )
 _SENTENCE = lazy_regex(r"(?:「[^」]*」|[^。])+?(?:。|\. |$)")
 # What the items that red flags need are called, for a county that has no schema for one.
@@ -189,6 +204,9 @@ def _of_county(flag: Flag, unseen: Unseen | None) -> Flag:
 
 
 def _completed(flag: Flag, red_flag: RedFlag, books: Books) -> Flag:
+    for add, kinds in _ADDITIONS:
+        if any(kind.name in (flag.name, *flag.joined) for kind in kinds):
+            flag = add(flag, books)
     return without_officers(with_private_facts(with_unseen(flag, red_flag, books), red_flag, books), books)
 
 

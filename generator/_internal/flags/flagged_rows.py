@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from generator._internal.checks.books.newest_rows import lasting_key
 from generator._internal.checks.books.officers import officers_of
-from generator._internal.checks.books.rows import Row
+from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.config.county_config import mask_digits
 from generator._internal.diff.redaction import HIDDEN, redact_text
@@ -137,6 +137,16 @@ def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
         tuple(receipt.sha256 for receipt in row.receipts),
         short_digest("", *entered) if resource.salt else "",
     )
+
+
+def flagged_entries(flag: Flag, books: Books) -> list[LedgerEntry]:
+    """Return the net entries among the rows of ``flag``, in their order."""
+    places = ((row.stem, row.line) for row in flag.rows if row.item == LEDGER)
+    return [entry for place in places if (entry := books.once(_entries_by_place).get(place))]
+
+
+def _entries_by_place(books: Books) -> dict[tuple[str, int], LedgerEntry]:
+    return {(one.row.resource.stem, one.row.line): one for one in books.net_entries}
 
 
 def without_names_of(rows: Iterable[Row], message: str) -> str:

@@ -21,7 +21,7 @@ from itertools import islice
 from operator import attrgetter
 
 from generator._internal.checks.books import stated_sums as kinds
-from generator._internal.checks.books.other_money import FEES, is_mixed, most_towards, other_part
+from generator._internal.checks.books.other_money import FEES, INPUTS, is_mixed, most_towards, other_part
 from generator._internal.checks.books.paid_periods import (
     LATE,
     Whose,
@@ -44,6 +44,7 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import (
     are_apart,
     firm_of,
+    is_description,
     names_matter,
     pairs_of,
     party_of,
@@ -438,11 +439,20 @@ class _Linker:
         )
 
     def _is_unrelated(self, stated: StatedSum, entry: LedgerEntry) -> bool:
-        """Return whether an entry has a subject of its own, and neither the row's kind nor its matter."""
-        if stated.is_income or _is_of(stated.kind, entry):
-            return not _may_be(stated, entry)
-        self._payees.setdefault(entry, self._payee(entry))
-        is_ours = _share(stated, entry) or _INPUTS.search(entry.summary) or self._names_party(stated, entry)
+        """Return whether an entry has a subject of its own, whatever its category says."""
+        payee = self._payees.setdefault(entry, self._payee(entry))
+        has_words = stated.kind.words.search(entry.summary)
+        if stated.is_income:
+            if not _is_of(stated.kind, entry) or len(self._cited[entry]) > 1:
+                return not _may_be(stated, entry)
+            # A rent may be that of another thing; a tenant who is only described may go by any name.
+            is_rent = stated.kind is kinds.RENT and not is_description(stated.party)
+            known = f"{stated.name}{stated.party}{stated.row.text('指定用途')}{payee}"
+            is_strange = len(set(_core(entry.summary)).difference(known)) > 1
+            return is_strange and (not has_words or (is_rent and not _share(stated, entry)))
+        inputs = INPUTS if entry.category in stated.kind.categories else _INPUTS
+        is_ours = has_words or _share(stated, entry) or inputs.search(entry.summary)
+        is_ours = is_ours or self._names_party(stated, entry)
         return not is_ours and len(_core(entry.summary)) > 1
 
     def _is_other_matter(self, stated: StatedSum, entry: LedgerEntry) -> bool:

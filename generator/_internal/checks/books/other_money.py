@@ -28,6 +28,10 @@ _BESIDE_GIVEN = lazy_regex(f"{_BESIDE_INCOME.pattern}|(?:租金|租赁费|承包
 # What was kept back of a price is called a 保证金 too.
 _BESIDE_PRICE = lazy_regex("押金|(?:履约|投标|工资)保证金|利息|违约金|滞纳金|罚[款金息]")
 FEES = "设计|监理|审计|勘[测察]|测绘|代理"
+# What a village may well pay to others on a builder's behalf, or beside the price.
+INPUTS = lazy_regex(
+    f"工资|民工|[人用务]工|劳务[费款]|材料|水泥|砂石|钢[材筋]|混凝土|机械|运费|税|检测|{FEES}"
+)
 # 设计变更 and 按审计结果 speak of the price itself.
 _FEE = rf"(?:{FEES})(?=(?:服务|咨询|[及和与、]\w\w)*[费款])|(?:设计|监理)(?=$|\()"
 _OTHER = {

@@ -55,7 +55,7 @@ def sharing_note(link: Link) -> str:
         (link.read, _("{rows}里不止一项钱，是按它自己写的分项算的，可能读错。")),
         (link.mixed, _("{rows}里还有别的钱，看不出各是多少，可能算多了。")),
         (link.outside, _("{rows}记在这一期以外，看不出是哪一期的钱，可能算多了。")),
-        (link.unrelated, _("{rows}只是写了编号，摘要和类别都像是别的钱，可能算多了。")),
+        (link.unrelated, _("{rows}只是写了编号，摘要像是别的钱，可能算多了。")),
         (link.contrary, _("{rows}写的对方或地点和表里的不一样，可能不是这笔钱。")),
     ):
         if entries:

@@ -6,6 +6,7 @@ from collections.abc import Callable, Collection, Container, Iterator, Sequence
 from decimal import Decimal
 
 from generator._internal.checks.books import stated_sums as kinds
+from generator._internal.checks.books.netting import DEPOSIT, REFUND, has_bounced
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.sameness import party_groups
@@ -25,6 +26,9 @@ from generator._internal.flags.payments.nearby import between
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import _
 from generator._internal.model.flag import NotCompared
+from generator._internal.system.lazy_regex import lazy_regex
+
+_GIVEN_BACK = lazy_regex(f"{REFUND.pattern}|退[给付赔]|返[还回给]|[交缴]回")
 
 
 def loose_money(
@@ -41,6 +45,22 @@ def loose_money(
             if kind in sums and entry.amount >= least and entry not in named
         ]
         yield from red_flag.unproved(books, reason, rows)
+
+
+def loose_refunds(books: Books) -> list[LedgerEntry]:
+    """Return what reads like money given back, other than a deposit, and is neither netted nor linked."""
+    found = [
+        entry
+        for entry in books.net_entries
+        if entry.amount
+        and (_GIVEN_BACK.search(entry.summary) or has_bounced(entry))
+        and not DEPOSIT.search(entry.summary)
+    ]
+    if not found:
+        return []
+    taken = {(id(one.row.table), one.row.index) for e in books.net_entries for one in e.row.reversals}
+    linked = books.once(linked_entries)
+    return [e for e in found if e not in linked and (id(e.row.table), e.row.index) not in taken]
 
 
 def _with_matters(books: Books) -> list[tuple[LedgerEntry, kinds.Kind]]:

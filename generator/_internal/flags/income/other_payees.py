@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.named_party import is_another, is_go_between, payees_named
-from generator._internal.checks.books.other_money import FEES
+from generator._internal.checks.books.other_money import INPUTS
 from generator._internal.checks.books.parties import is_ours, parties_of
 from generator._internal.checks.books.phrases.other_names import has_party, party_in
 from generator._internal.checks.books.rows import LedgerEntry
@@ -19,12 +19,6 @@ from generator._internal.flags.payments.likeness import total_of
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
-from generator._internal.system.lazy_regex import lazy_regex
-
-# What a village may well pay to others on a builder's behalf, or beside the price.
-_INPUTS = lazy_regex(
-    f"工资|民工|[人用务]工|劳务[费款]|材料|水泥|砂石|钢[材筋]|混凝土|机械|运费|税|检测|{FEES}"
-)
 
 
 class PaidToOther(RedFlag):
@@ -63,7 +57,7 @@ class PaidToOther(RedFlag):
                     continue
                 is_plain = fit is Sameness.OTHER and all(is_another(payee, one) for one in builders)
                 is_passed_on = is_go_between(payee) or is_ours(books, payee) or party_of(payee) in notes
-                is_input = any(word not in "".join(names) for word in _INPUTS.findall(entry.summary))
+                is_input = any(word not in "".join(names) for word in INPUTS.findall(entry.summary))
                 is_weak = entry in link.likely and (link.is_weak or entry not in link.entries)
                 is_asked = is_plain and payees_named(payee) and not (is_passed_on or is_input or is_weak)
                 # Two characters of a summary are too few to be sure of a name.

@@ -14,7 +14,6 @@ from typing import ClassVar
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.links import Link
 from generator._internal.checks.books.negation import affirmed
-from generator._internal.checks.books.netting import DEPOSIT, REFUND, has_bounced
 from generator._internal.checks.books.newest_rows import current_rows
 from generator._internal.checks.books.other_money import most_towards, other_nature
 from generator._internal.checks.books.paid_periods import LATE, Whose, whose_period
@@ -35,7 +34,7 @@ from generator._internal.flags.income.linked import (
     sharing_note,
     subject_of_row,
 )
-from generator._internal.flags.income.loose_money import loose_money, spent_unstated
+from generator._internal.flags.income.loose_money import loose_money, loose_refunds, spent_unstated
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -43,7 +42,6 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _OF_HOUSEHOLDS = lazy_regex("[^，；。]*[到农各]户[^，；。]*")
 _WRITTEN_OFF = affirmed("核销|减免|免除|免收|抵[扣顶销]|冲抵")
-_GIVEN_BACK = lazy_regex(f"{REFUND.pattern}|退[给付]|返[还回给]|[交缴]回")
 _MOST_ENTRIES, _MOST_READ = 12, 1000
 # The columns that say when the money moved.
 _DAYS = ("收到日", "接收日")
@@ -77,7 +75,9 @@ class Unbooked(RedFlag):
             "没有编号、也没有写表里的对方，而地点相反（东街和西街），或者交款人和事由都不一样的，不算；"
             "其余交款人或地点不一样的，算进去，并列为没有比对。"
         )
-        keyed = _("写了编号、而摘要和类别都像是别的钱的，算进去，并列为没有比对。")
+        keyed = _(
+            "写了编号、而摘要像是别的钱的，不论记在哪个类别，算进去，并列为没有比对；摘要也照着表写的，看不出来。"
+        )
         return super().stated_rule + reach + outside + loose + fees + other + keyed + again
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
@@ -127,7 +127,7 @@ class Unbooked(RedFlag):
 
     def _refunds(self, books: Books) -> Iterator[NotCompared]:
         """Yield a note on refunds that name the matter or party of a sum, and were taken off no entry."""
-        refunds = books.once(_loose_refunds)
+        refunds = books.once(loose_refunds)
         links = [one for one in books.once(all_links) if one.stated.kind in self.sums] if refunds else []
         rows = [
             (entry.row, entry.amount)
@@ -140,7 +140,7 @@ class Unbooked(RedFlag):
     def _loose_money(self, books: Books, short: Iterable[Link]) -> Iterator[NotCompared]:
         """Yield a note on the parties' other money. That of builders is named with what was overpaid."""
         named = {
-            *books.once(_loose_refunds),
+            *books.once(loose_refunds),
             *(entry for one in short for entry in (*_set_aside(books, one), *one.refused)),
         }
         sums = [kind for kind in self.sums if kind is not kinds.WORKS]
@@ -220,22 +220,6 @@ def _dividends_owed(books: Books, year: int | None) -> Decimal:
             ):
                 total += row.number("期末余额") or 0
     return total
-
-
-def _loose_refunds(books: Books) -> list[LedgerEntry]:
-    """Return what reads like money given back, other than a deposit, and is neither netted nor linked."""
-    found = [
-        entry
-        for entry in books.net_entries
-        if entry.amount
-        and (_GIVEN_BACK.search(entry.summary) or has_bounced(entry))
-        and not DEPOSIT.search(entry.summary)
-    ]
-    if not found:
-        return []
-    taken = {(id(one.row.table), one.row.index) for e in books.net_entries for one in e.row.reversals}
-    linked = books.once(linked_entries)
-    return [e for e in found if e not in linked and (id(e.row.table), e.row.index) not in taken]
 
 
 def _may_undo(books: Books, refund: LedgerEntry, link: Link) -> bool:

@@ -30,6 +30,7 @@ from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import subject_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import quoted
+from generator._internal.flags.income.beyond_sums import readings_beyond_sums
 from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.uncounted_meetings import lost_vote, undecided
@@ -128,6 +129,8 @@ class _Undecided(RedFlag):
                 words = quoted(books, decision.text, rows)
                 message += _("{day} 的会议原话：「{words}」").format(day=decision.day, words=words)
             yield self.flag(rows, total, message + line.format(line=money(self.large_expense)))
+        if self.state is DecisionState.OTHER_MATTER:
+            books.once(readings_of).extend(readings_beyond_sums(books, asked))
         if self.state is DecisionState.NONE_NAMED:
             reason = _(
                 "有的大额支出没有找到决定它的会议，只凭摘要里的字或当期新记的欠款，当作了不用开会的开支。"
@@ -372,6 +375,9 @@ class MeetingOnOtherMatter(_Undecided):
         "会议没有通过这件事的，摘要和写到的会议都相同的几笔也合在一起算，工资和日常开支除外。"
         "不超过这条线的支出，写了这次会议的，不论摘要都算进去（会议定了几个钱数的，看收款方；看不出的只列出来）；"
         "没有写会议的，会后付的、前后一年内摘要相同或者收款方相同而摘要相近的，也算，日常开支和后来另有会议提到的除外。"
+        "其余摘要像是这件事的支出（会后一年内；会后没有按它付大额的，连同会前四个月），不论付给谁，"
+        "加起来比同意的数多一成以上的，只列出来，工程表里有的事按工程表比；"
+        "摘要里没有这件事的名称、又没有写会议的，查不出来。"
         "同一天有几份记录的，按把这件事的名称、地点和期次写得最全的那一份。"
         "只有「人员」「补贴」「设备」这类词相同的，不是同一件事；名称只有一部分相同、会议又没有定钱数的，列为没有比对。"
     )

@@ -33,6 +33,7 @@ _TITLE = lazy_regex(
     "(?:主任|书记|支书|会计|出纳|文书|报账员|理事长|委员)|同意|已审|代签"
 )
 _BETWEEN = lazy_regex("[、，,；;/／]")
+_MOST_TOLD = 8
 _Debt = tuple[Mention, Row, Decimal]
 
 
@@ -50,7 +51,7 @@ class OfficerDebtor(RedFlag):
         "两个字的姓名夹在更长的名称里、看不出是不是姓名的，列为没有比对。"
         "还清后 7 天内又借给同一个人、钱数不少于一半的，当作同一笔，从头一次算起。"
         "此后的账不全的，也是这么大的才问。欠款只看最近一期的表，本期新欠、不久到约定日的小额欠款不算。"
-        "预支算还没有还的部分，过期才还清的算全数。几种表里都有的，分别写出，金额取最大的一项。"
+        "预支算还没有还的部分，过期才还清的算全数，并写明是哪天结清的。几种表里都有的，分别写出，金额取最大的一项。"
     )
     why = N_("干部自己借村里的钱，批的人和用的人是同一个。")
     innocent = N_("同名的另一个人；为村里办事预支，不久就报了账。")
@@ -78,6 +79,7 @@ class OfficerDebtor(RedFlag):
                 rows = [row for _mention, row, _amount in debts]
                 own = [advances[row] for row in rows if row in advances]
                 rows += (row for one in own for row in one.further_rows)
+                message += "".join(one.said_if_late(self.days) for one in own[:_MOST_TOLD])
                 message += next(filter(None, (one.caveat for one in own)), "")
                 yield self.flag(list(dict.fromkeys(rows)), total, message, is_likely=True)
         yield from within_names(self, books, within, self.least)

@@ -27,6 +27,7 @@ from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.income.linked import all_links, linked_entries
 from generator._internal.flags.income.uncounted_meetings import undecided
 from generator._internal.flags.payments.held_money import repaid_advances
+from generator._internal.flags.payments.in_parts import undone_with_parts
 from generator._internal.flags.payments.likeness import (
     NEIGHBOURS,
     PAY,
@@ -98,6 +99,8 @@ class SplitSpending(RedFlag):
         "其余列为没有比对。收款方和摘要都不同的，查不出来。已经还清的借款不算。"
         "按上面不查的，14 天内付给同一个收款方三笔以上、加起来超过 {large_expense} 元，"
         "又没有写不同月份、对不上别的表的，列为没有比对。"
+        "一笔支出冲销或退回了 1000 元以上（只看最大的 48 笔），一年内同一收款方或摘要相近的几笔较小的支出"
+        "加起来正好是这个数，或者两个数都超过限额的，也列为没有比对。"
         "两笔相差不超过 1 元、像是重复报销的，两条规则都问。"
         "名称只差空格、括号、开头的地名或结尾的「店」「经营部」「公司」的，算同一个收款方；"
         "字号只差一个字的，当作不知道收款方。"
@@ -134,6 +137,19 @@ class SplitSpending(RedFlag):
         yield from self.unproved(
             books, reason, [(one.row, one.amount) for one in self._bunched(books, asked)]
         )
+        reason = _(
+            "{row}冲销或退回了 {amount} 元；此后同一收款方或摘要相近的 {count} 笔支出共 {total} 元，"
+            "看不出是不是把它拆开重记的。"
+        )
+        for whole, parts in undone_with_parts(books, self.large_expense if is_set else self.lower_line):
+            if not asked.issuperset((one.row.resource.stem, one.row.line) for one in parts):
+                said = reason.format(
+                    row=title_of_rows([whole.row]),
+                    amount=money(whole.booked - whole.amount),
+                    count=len(parts),
+                    total=money(total_of(parts)),
+                )
+                yield from self.unproved(books, said, [(one.row, one.amount) for one in parts])
 
     def _bunched(self, books: Books, asked: set[tuple[str, int]]) -> Iterator[LedgerEntry]:
         """Yield one payee's payments that pass the line within days, and that nothing else accounts for."""

@@ -140,6 +140,14 @@ class Advance:
             again.format(day=self.since) if self.renews else ""
         )
 
+    def said_if_late(self, days: int) -> str:
+        """Return the sentence that it was settled after more than ``days``; "" if in time, or not yet."""
+        took = (self.last - self.since).days
+        if took <= days or any(one.left > 0 for one in (self, *self.rivals)):
+            return ""
+        said = _("{day} 预支或借出的钱，按账上算到 {last} 已经结清，隔了 {took} 天，超过 {days} 天。")
+        return said.format(day=self.since, last=self.last, took=took, days=days)
+
 
 def _rows_of(advances: Sequence[Advance]) -> list[Row]:
     advances = [*advances, *(earlier for one in advances for earlier in one.renews)]
@@ -171,6 +179,7 @@ class OpenAdvance(RedFlag):
         "「垫付」村里自己的开支、钱付给个人的，可能是报销，也列为没有比对。"
         "借款担保费这类借款的费用不算预支，列为没有比对。"
         "还清后 7 天内又借给同一个人、钱数不少于一半的，当作同一笔，从头一次算起。"
+        "过了 {days} 天才结清的，不提出，列为没有比对；只在债权债务表里、已经没有余额的，不列。"
         "同一个人几次借款都按时还了、合起来超过 {days} 天的两倍的，列为没有比对。"
         "账上没有还、债权债务表里却没有余额的，也列为没有比对。"
         "一笔还款只和此前最近的 48 笔预支比；预付货款的下文只在此后的 240 笔支出以内找；"
@@ -205,6 +214,9 @@ class OpenAdvance(RedFlag):
             )
             debt = debts.pop(key) if key else None
             if advance.left <= 0:
+                if late := advance.said_if_late(self.days):
+                    rows = [(entry.row, entry.booked), *((row, None) for row in advance.further_rows)]
+                    yield from self.unproved(books, late + advance.caveat, rows)
                 continue
             if due > books.as_of:
                 if any((books.as_of - one.entry.day).days >= self.days for one in advance.rivals):

@@ -225,6 +225,11 @@ class FestivalPayouts(RedFlag):
         yield from self.unproved(books, reason, by_total)
 
 
+def is_hospitality(books: Books, entry: LedgerEntry) -> bool:
+    """Return whether an entry has a word for guests, meals, tobacco or drink."""
+    return bool(_hospitality_in(entry.summary, entry.remark, parties_of(books, entry).payee)[1])
+
+
 @lru_cache(maxsize=8_192)
 def _hospitality_in(*texts: str) -> tuple[str, tuple[re.Match[str], ...]]:
     words = plain("/".join(texts))
