@@ -105,6 +105,14 @@ def test_every_kind_of_page_passes_on_its_own_answer(page: Page, address: str):
         assert figure.replace(" ", "") in picture.words, url
 
 
+def test_a_township_passes_on_each_village_s_balance_with_its_day(page: Page, address: str):
+    page.goto(address + "households/qingxi/")
+    picture, text = shared(page)
+
+    assert picture.misfits == [] and "青石村" in picture.words and "66.9万元" in picture.words
+    assert "青石村（到 2026 年 9 月 30 日" in text and "账上还有 66.9 万元" in text and "不排名次" in text
+
+
 def test_the_newest_bill_passes_on_the_address_that_its_year_keeps(page: Page, address: str):
     page.goto(address + "qingshi/year/")
     picture, text = shared(page)

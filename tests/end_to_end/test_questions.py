@@ -318,6 +318,27 @@ def test_the_allowance_for_the_old_is_told_for_every_age_from_the_countys_table(
     assert link.evaluate("link => link.href") == address + "county/subsidy_standard/2026/"
 
 
+def test_two_lists_on_display_both_answer_and_the_earlier_leads(village: Page, address: str):
+    def doubled(route: Route) -> None:
+        answers = route.fetch().json()
+        later = next(one for one in answers if "低保有几户" in one["asked"])
+        route.fulfill(json=[*answers, {**later, "end": "2026-01-05", "sentence": "早的一份。"}])
+
+    with village.context.new_page() as page:
+        page.route("**/qingshi/search/answers.json*", doubled)
+        page.goto(address + "qingshi/search/")
+        ask(page, "低保有几户")
+        first, second = page.locator("[data-sentence]").all_text_contents()
+
+    assert first == "早的一份。" and "低保有 5 户" in second
+
+
+def test_a_question_about_one_group_is_not_offered_another_s_road(village: Page):
+    ask(village, "二组道路硬化花了多少钱")
+
+    assert "三组" not in "".join(village.locator("[data-offers], [data-answer]").all_inner_texts())
+
+
 def test_a_kept_index_gives_no_sums_of_a_list_after_its_display(village: Page):
     assert replies(village, ["低保有几户"])["低保有几户"]["cards"]
     village.evaluate(

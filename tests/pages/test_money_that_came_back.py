@@ -261,3 +261,14 @@ def test_a_debt_whose_words_say_that_it_was_lent_is_doubted(county: SmallCounty)
     for name in ("owed", "loans", "creditor/合作社"):
         assert "其中 500 元的事由写的是借出去，可能是别人欠我们的。" in said[name], name
     assert "借出去" not in said["creditor/砖厂"]
+
+
+def test_a_total_by_words_ties_no_refund_to_a_row_by_its_amount(county: SmallCounty):
+    write(
+        county,
+        {"2026-01": ["付一组水渠维修,维修养护,,3000"], "2026-02": ["收施工队退回多付款,其他收入,3000,"]},
+    )
+
+    january = ledger_cells(county.book(), of_year(county, 2026)["year"])["pages"][0]
+
+    assert (january[3], january[7]) == ([], [1])

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 from dataclasses import replace
 from functools import reduce
 from typing import Any
@@ -30,7 +30,9 @@ from generator._internal.site.answers.answer import Answer, AnswerLine
 from generator._internal.site.answers.answer_rows import ALL, AnswerRows, has_doubtful_total
 from generator._internal.site.answers.blank_clauses import with_blanks_named
 from generator._internal.site.answers.figures import Figure, Rows, change, figure_of, number
+from generator._internal.site.answers.longer_lists import shortness_remark
 from generator._internal.site.answers.named_persons import lists_persons
+from generator._internal.site.answers.post_names import plain_name, tells_of_pay, under_other_names
 from generator._internal.site.answers.remainders import (
     UNPAID,
     due_columns,
@@ -133,6 +135,7 @@ class DeclaredAnswer:
         self._tells_of_flows = bool(rule.sentences) and tells_of_flows(resource, rule)
         self._names: Counter[str] | None = None
         self._alike: dict[str, list[str]] | None = None
+        self._is_outdated = False
 
     def can_add_files(self) -> bool:
         """Return whether the ``files`` are public tables of one form that do not repeat each other."""
@@ -141,12 +144,19 @@ class DeclaredAnswer:
             return False
         return not restate_each_other(self._files)
 
-    def answers(self) -> Iterator[Answer]:
+    def outdated_answers(self, later_posts: Container[str]) -> Iterator[Answer]:
+        """Yield the ``answers`` of a table that is not the newest, but none on the ``later_posts``."""
+        self._is_outdated = True
+        return self.answers(later_posts)
+
+    def answers(self, told_posts: Container[str] = ()) -> Iterator[Answer]:
         """Yield the rule's answer, or one for each value of its column; none that the rows do not prove."""
         if not self._can_say(self._rule.sentences[0].rows):
             return
         groups = self._rows.groups(self._resource, self._rule.sentences[0].rows)
         for key in sorted(groups, key=lambda key: bool(self._ended(groups[key]))):
+            if told_posts and isinstance(key, str) and plain_name(key) in told_posts:
+                continue
             if key is not None and (answer := self._answer(key)) is not None:
                 yield answer
 
@@ -183,6 +193,8 @@ class DeclaredAnswer:
             self._remarks += [claims] if claims else []
             aside = claims if rule.lines and rule.lines.is_outgoing else ""
         figure = self._main_figure(rows) if rule.figure and rows.rows else None
+        if short := shortness_remark(self._village, resource):
+            figure, self._remarks = None, [short, *self._remarks]
         heading = self._filled(translate_term(rule.heading), rows, first.rows) if figure else None
         if heading and rule.figure == f"{{{self._average}}}":
             heading = as_average(heading)
@@ -333,8 +345,10 @@ class DeclaredAnswer:
         groups = self._rows.groups(resource, choice)
         if self._alike is None:
             self._alike = like_labels(filter(None, groups))
-        others = []
-        for label in self._alike.get(self._key, ()):
+        labels, others = list(self._alike.get(self._key, ())), []
+        if tells_of_pay(resource.item, rule):
+            labels += under_other_names(self._key, filter(None, groups))
+        for label in dict.fromkeys(labels):
             rows = groups[label].chosen(choice, resource.period.end.year)
             if rows.rows and (figure := figure_of(rows, name or "", "sum")):
                 others.append(_("「{label}」{amount}").format(label=label, amount=figure.text))
@@ -427,6 +441,7 @@ class DeclaredAnswer:
         year = resource.period.end.year
         return [
             *doubts,
+            *([_("这不是最新一期的表")] if self._is_outdated else ()),
             *unpaid_periods(earlier, year),
             *short_periods([(resource.period, rows), *earlier], year),
         ]

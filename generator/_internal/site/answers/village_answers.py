@@ -30,6 +30,7 @@ from generator._internal.site.answers.ledger_answers import (
     month_answer,
     parts_of_year,
 )
+from generator._internal.site.answers.longer_lists import length_of, lists_recipients
 from generator._internal.site.answers.plain_answers import (
     CLOSED,
     ROWS,
@@ -37,9 +38,10 @@ from generator._internal.site.answers.plain_answers import (
     nil_answer,
     rows_answer,
 )
+from generator._internal.site.answers.post_names import names_of, tells_of_pay
 from generator._internal.site.answers.remarks.in_force import not_yet_remark
 from generator._internal.site.answers.remarks.newer_ledger import ledger_goes_on, loans_since, tells_a_balance
-from generator._internal.site.answers.remarks.other_records import is_overtaken, is_paid_yearly
+from generator._internal.site.answers.remarks.other_records import is_overtaken
 from generator._internal.site.answers.time_spans import DEBTS, begun, events_of, files_of, is_part, series_of
 from generator._internal.site.guides.guide_answers import guide_answers
 from generator._internal.site.parts.number_text import join_sentences
@@ -335,7 +337,7 @@ def _of_village(village_data: VillageData) -> Iterator[Answer]:
             earlier = _earlier_events(village_data, item.name, now)
             yield from (one._replace(url=url) for one in earlier) if item.is_private else earlier
         elif now and not item.is_private:
-            yield from _earlier_yearly(village_data, item.name, now)
+            yield from _earlier_pay(village_data, item.name, now)
             if item.entitlement is not None and item.entitlement.per_share:
                 yield from _earlier_dividend(village_data, item.name, now[0])
     yield from guide_answers(village_data)
@@ -359,18 +361,19 @@ def _earlier_ledgers(village_data: VillageData, item_name: str) -> Iterator[Answ
                 yield _dated(answer, str(year))
 
 
-def _earlier_yearly(village_data: VillageData, item_name: str, now: list[Answer]) -> Iterator[Answer]:
-    """Yield the answers of the last twelve months on what is paid by the year, if no later table has it."""
-    item = village_data.latest_item(item_name)
-    for rule in (one for one in item.answers if is_paid_yearly(item, one)):
-        questions = {answer.asked[0] for answer in now}
-        for resource in reversed(village_data.items.get(item_name, ())):
-            is_recent = timedelta(0) < now[0].end - resource.period.end < _A_YEAR
-            if is_recent and resource.path in village_data.tables and rule in resource.item.answers:
-                for answer in DeclaredAnswer(village_data, resource, rule).answers():
-                    if answer.asked[0] not in questions:
-                        questions.add(answer.asked[0])
-                        yield _dated(answer, resource.stem)
+def _earlier_pay(village_data: VillageData, item_name: str, now: list[Answer]) -> Iterator[Answer]:
+    """Yield what the last twelve months paid to posts that later tables lack, each from its last table."""
+    told = {answer.name.partition("@")[0] for answer in now}
+    for resource in reversed(village_data.items.get(item_name, ())):
+        rules = [rule for rule in resource.item.answers if tells_of_pay(resource.item, rule)]
+        is_recent = timedelta(0) < now[0].end - resource.period.end < _A_YEAR
+        if not (rules and is_recent and resource.path in village_data.tables):
+            continue
+        posts = {post for name in told for post in names_of(name.partition("/")[2])}
+        for rule in (one for one in rules if one.name not in told):
+            for answer in DeclaredAnswer(village_data, resource, rule).outdated_answers(posts):
+                told.add(answer.name)
+                yield _dated(answer, resource.stem)
 
 
 def _earlier_dividend(village_data: VillageData, item_name: str, now: Answer) -> Iterator[Answer]:
@@ -383,12 +386,29 @@ def _earlier_dividend(village_data: VillageData, item_name: str, now: Answer) ->
 
 
 def _earlier_events(village_data: VillageData, item_name: str, now: list[Answer]) -> Iterator[Answer]:
-    """Yield the answers of earlier events to the questions that no later one answers."""
+    """Yield the answers of earlier events to the questions that no later one answers.
+
+    A list of recipients answers too if it is longer than the later ones, which may only add to it.
+    """
     questions = {question for answer in now for question in answer.asked}
-    current = {resource.path for resource in _current(village_data, item_name)}
+    current = _current(village_data, item_name)
+    paths = {resource.path for resource in current}
+    lengths = {
+        answer.name: length_of(village_data, one)
+        for one in filter(lists_recipients, current)
+        for answer in resource_answers(village_data, one)
+    }
     for resource in reversed(village_data.items.get(item_name, ())[-_EVENTS:]):
-        for answer in _still_true(village_data, resource) if resource.path not in current else ():
-            if answer.name not in (ROWS, CLOSED) and answer.asked[0] not in questions:
+        for answer in _still_true(village_data, resource) if resource.path not in paths else ():
+            if answer.name in (ROWS, CLOSED):
+                continue
+            length = length_of(village_data, resource) if lists_recipients(resource) else 0
+            if answer.asked[0] not in questions:
                 asked = tuple(question for question in answer.asked if question not in questions)
-                questions.update(asked)
-                yield answer._replace(name=f"{answer.name}@{resource.stem}", asked=asked)
+            elif length > lengths.get(answer.name, length):
+                asked = answer.asked
+            else:
+                continue
+            questions.update(asked)
+            lengths[answer.name] = length
+            yield _dated(answer, resource.stem)._replace(asked=asked)

@@ -35,13 +35,24 @@ _REGISTERED = (ObligationStatus.ON_TIME, ObligationStatus.POSTED, ObligationStat
 
 
 class VillageCard(NamedTuple):
-    """One village: its size or that it is dissolved (``note``), its balance, and sentences on its books."""
+    """One village: its size or that it is dissolved (``note``), its balance, and sentences on its books.
+
+    ``cautions`` are those without which the balance, or the lack of one, would mislead.
+    """
 
     name: str
     url: str
     note: str
     balance: str = ""
     lines: tuple[str, ...] = ()
+    cautions: tuple[str, ...] = ()
+
+    @property
+    def label(self) -> str:
+        """Return what stands before the balance in a picture, a copied text and speech."""
+        qualifiers = _("；").join(one.rstrip("。.") for one in self.cautions)
+        name = _("{text}（{qualifiers}）").format(text=self.name, qualifiers=qualifiers)
+        return _("{village}账上还有").format(village=name) if self.balance else name
 
 
 def newest_books(village_data: VillageData) -> list[NewestBooks]:
@@ -92,7 +103,8 @@ def township_pages(
     for village in villages:
         card = _card(village)
         if village.slug in unbuilt:
-            card = card._replace(lines=(*card.lines, doubts[village.slug][1]))
+            stale = doubts[village.slug][1]
+            card = card._replace(lines=(*card.lines, stale), cautions=(*card.cautions, stale))
         elif doubt := _doubt(village):
             doubts[village.slug] = village.name, doubt
         cards.append(card)
@@ -159,12 +171,14 @@ def _card(village: VillageSummary) -> VillageCard:
     url, books, count = f"{village.slug}/", village.details.books, village.households
     if village.is_closed:
         # Its money has gone to its successors.
-        return VillageCard(village.name, url, _("已撤销"))
+        return VillageCard(village.name, url, _("已撤销"), cautions=(_("已撤销"),))
     note = ngettext("{count} 户", count).format(count=count) if count else ""
     if not books:
-        return VillageCard(village.name, url, note, lines=(_("还没有公开的账"),))
+        lines = (_("还没有公开的账"),)
+        return VillageCard(village.name, url, note, lines=lines, cautions=lines)
+    balance, told = rounded_amount(total_of(books, "closing")), tuple(book_lines(books))
     return VillageCard(
-        village.name, url, note, rounded_amount(total_of(books, "closing")), tuple(book_lines(books))
+        village.name, url, note, balance, told, (told[0], *_omissions(books), *told_passing(books[0].passing))
     )
 
 
@@ -175,6 +189,13 @@ def book_lines(books: Sequence[NewestBooks]) -> Iterator[str]:
     if len(books) > 1:
         parts = (f"{translate_term(one.entity)} {rounded_amount(Decimal(one.closing))}" for one in books)
         yield _("，").join(parts)
+    yield from _omissions(books)
+    income, expense = (rounded_amount(total_of(books, figure)) for figure in ("income", "expense"))
+    yield _("{period}收入 {income}，支出 {expense}").format(period=period, income=income, expense=expense)
+    yield from told_passing(books[0].passing)
+
+
+def _omissions(books: Sequence[NewestBooks]) -> Iterator[str]:
     if books[0].is_partial:
         yield _("这一期还有别的表，没有算在里面。")
     if books[0].left_out:
@@ -184,6 +205,3 @@ def book_lines(books: Sequence[NewestBooks]) -> Iterator[str]:
         yield _("这一期的账有要说明的地方，见村里的网页。")
     if books[0].is_outdated:
         yield _("后来的账待更正，这里是在它以前的情况。")
-    income, expense = (rounded_amount(total_of(books, figure)) for figure in ("income", "expense"))
-    yield _("{period}收入 {income}，支出 {expense}").format(period=period, income=income, expense=expense)
-    yield from told_passing(books[0].passing)

@@ -23,6 +23,7 @@ from generator._internal.site.search.ledger_cells import ledger_cells
 from generator._internal.site.search.search_text import names_officials
 from generator._internal.site.search.village_search import compact, search_url, township_path
 from generator._internal.site.search.word_answers import ASKED_OF_HOUSEHOLDS, word_answers
+from generator._internal.site.search.yearly_lists import yearly_lists
 from generator._internal.site.village.home_page import resource_title
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.payment_pages import GUESTS
@@ -68,6 +69,7 @@ def _searchable(village_data: VillageData) -> Iterator[tuple[Answer, date | None
             yield kept, None
         elif (until := displayed.get((answer.source, answer.start))) is not None:
             yield kept._replace(lines=tuple(line._replace(url="") for line in kept.lines)), until
+    yield from yearly_lists(village_data, displayed)
     for resources in village_data.items.values():
         if closed_remarks(resources[-1]):
             # The lists of other schemes do not answer the item's first question.

@@ -24,14 +24,16 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
     Each of ``pages`` has its address, the cell of its entity, the rows that are no income or spending, those
     that may have been given back, and by row the kind of money that only passes, such as a loan, and the
     first and the last month that the summary names, if those are not the ledger's own. Last come
-    the negative rows that cite another's voucher, each with that row's page and index.
+    the negative rows that cite another's voucher, each with that row's page and index, and the rows
+    that a refund may concern which does not say what it is for.
     The page adds nothing up unless all its rows give ``fen``.
     ``gaps`` is the remark on months without a ledger, and ``short`` says that the year is not whole.
     ``others`` are the other years that have a ledger.
     """
     counted, held = ledgers_of_year(village_data, year.item, year.end.year)
     kinds, refunds = money_of(village_data, year.item)
-    refunded = {place for refund in refunds for place in refund.shares}
+    refunded = {place for refund in refunds if not refund.is_loose for place in refund.shares}
+    loose = {place for refund in refunds if refund.is_loose for place in refund.shares}
     numbers = {resource.path: number for number, resource in enumerate(counted)}
     cited = {
         refund.place: (numbers[path], row)
@@ -58,6 +60,7 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
                 {str(row): _(kind) for (path, row), kind in kinds.items() if kind and path == resource.path},
                 {str(entry.row.index): named for entry in entries if (named := _other_months(entry))},
                 {str(row): place for (path, row), place in cited.items() if path == resource.path},
+                sorted(row for path, row in loose if path == resource.path),
             )
         )
     years = {resource.period.end.year for resource in village_data.items[year.item]}
@@ -108,6 +111,7 @@ def _total_words() -> dict[str, str]:
             "其中 {count} 笔（共 {amount}）后来可能有冲销或退回；记在另一栏、别的月份，"
             "或者摘要不这样写的，没有减去。"
         ),
+        "loose": _("账上另有退回的钱，看不出退的是哪一笔，没有减去。"),
         "refundedToo": _("别处如果还记着冲销或退回，没有减去。"),
         "passingIn": _(PASSING[0]),
         "passingOut": _(PASSING[1]),

@@ -8,11 +8,11 @@ from pathlib import Path
 
 from generator._internal.model.site import File
 from generator._internal.site.parts.pinyin import common_characters
+from generator._internal.site.parts.synonyms import synonym_lines
 from generator._internal.site.search.village_search import compact, search_url
 
 WORDS = "words.json"
 _SOURCE = Path(__file__).with_name("vocabulary.txt")
-_SYNONYMS = Path(__file__).with_name("synonyms.txt")
 _KINDS = ("-", "+", "?", "~")
 _SUBJECTS, _COMMENT, _RELATED = "@", "#", ">"
 
@@ -50,7 +50,6 @@ def words_file(everyday_words: Mapping[str, Sequence[str]]) -> File:
         concept = by_word[word]
         concept.related.extend(one for one in meant if one not in (*concept.words, *concept.related))
     rows = [(one.kind, " ".join(one.words), " ".join(one.related)) for one in concepts]
-    synonyms = [line for line in _SYNONYMS.read_text(encoding="utf-8").splitlines() if line[0] != _COMMENT]
     sounds = common_characters("".join(by_word))
-    tables = {"concepts": rows, "synonyms": synonyms, "subjects": subjects, "sounds": sounds}
+    tables = {"concepts": rows, "synonyms": synonym_lines(), "subjects": subjects, "sounds": sounds}
     return File(f"{search_url('')}{WORDS}", compact(tables))

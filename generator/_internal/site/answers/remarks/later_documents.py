@@ -13,7 +13,11 @@ from generator._internal.checks.elections.quorum import SHORT_VOTES
 from generator._internal.messages import _, ngettext
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.remarks.later_amendments import amendments
-from generator._internal.site.answers.remarks.later_notices import documents_since, later_changes
+from generator._internal.site.answers.remarks.later_notices import (
+    documents_since,
+    later_changes,
+    subject_words,
+)
 from generator._internal.site.answers.remarks.notices import (
     MEETING,
     NOTICE,
@@ -37,11 +41,15 @@ _YEAR_DAYS = 365
 
 
 class _Wording(NamedTuple):
-    """A document's ``pieces`` of text with their weights, the numbers that it cites, the days it names."""
+    """A document's ``pieces`` of text with their weights, the numbers that it cites, the days it names.
+
+    ``subjects`` are its words other than groups, days and what any notice may say.
+    """
 
     pieces: dict[str, float]
     cited: set[str]
     days: set[tuple[int, int]]
+    subjects: set[str]
 
 
 def later_documents(village_data: VillageData, resource: Resource) -> list[Resource]:
@@ -133,6 +141,8 @@ def _likeness(village_data: VillageData, resource: Resource, later: Resource) ->
     is_dated = held == resource.period.end and (later.period.start - held).days < _YEAR_DAYS
     if own.cited & other.cited or (is_dated and (held.month, held.day) in other.days):
         return 1
+    if own.subjects.isdisjoint(other.subjects):
+        return 0
     return fsum(own.pieces[piece] * other.pieces[piece] for piece in own.pieces.keys() & other.pieces.keys())
 
 
@@ -142,7 +152,7 @@ def _wording(village_data: VillageData, document: Resource) -> _Wording:
     weights = {piece: sqrt(len(piece)) * log(total / (counts[piece] or 1)) for piece in _pieces(text)}
     length = sqrt(fsum(weight**2 for weight in weights.values()))
     pieces = {piece: weight / length for piece, weight in weights.items()}
-    return _Wording(pieces, set(_CITED.findall(text)), days_in(text))
+    return _Wording(pieces, set(_CITED.findall(text)), days_in(text), subject_words(text))
 
 
 def _documents(village_data: VillageData) -> list[Resource]:

@@ -26,6 +26,7 @@ from generator._internal.site.answers.remarks.notices import (
 )
 from generator._internal.site.answers.remarks.written_days import names_in_short, written_days
 from generator._internal.site.parts.number_text import day
+from generator._internal.site.parts.synonyms import other_names
 from generator._internal.site.village_data import VillageData
 
 # A deadline is sometimes extended after it has passed.
@@ -214,5 +215,7 @@ def _held_on(document: Resource) -> date:
 
 
 def subject_words(title: str) -> set[str]:
-    """Return the pairs of characters in a title, without those that any notice may have."""
-    return {piece[at : at + 2] for piece in _COMMON.split(title) for at in range(len(piece) - 1)}
+    """Return the pairs of characters in a title, without those that any notice may have, and its synonyms."""
+    pieces = _COMMON.split(title)
+    pairs = {piece[at : at + 2] for piece in pieces for at in range(len(piece) - 1)}
+    return pairs | other_names(" ".join(pieces))

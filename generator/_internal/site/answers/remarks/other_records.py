@@ -6,7 +6,6 @@ from collections.abc import Iterator, Sequence
 
 from generator._internal.messages import _, translate_term
 from generator._internal.model.answer_rule import SPAN, AnswerRule
-from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.time_spans import events_of_year, files_of, series_of
 from generator._internal.site.village.thing_states import state_of
@@ -15,7 +14,6 @@ from generator._internal.site.village_data import VillageData
 _ELECTION, _ROSTER = "election", "roster"
 _FAILED_RECALL = "罢免未通过"
 _MOST_NAMED = 4
-_YEAR = "年"
 
 
 def other_records(village_data: VillageData, resource: Resource, rule: AnswerRule) -> Iterator[str]:
@@ -37,13 +35,6 @@ def other_records(village_data: VillageData, resource: Resource, rule: AnswerRul
                 yield _("另有 {records}的记录，没有算在里面。").format(records=days)
     elif not rule.each and (rule.time == "to_date" or item.things is not None):
         yield from _dropped(village_data, resource, is_cumulative=rule.time == "to_date")
-
-
-def is_paid_yearly(item: DisclosureItem, rule: AnswerRule) -> bool:
-    """Return whether ``rule`` answers for each row that is paid by the year, and so stands in few tables."""
-    return bool(rule.each) and _YEAR in rule.sentences[0].rows.where.get(
-        item.schema.name_of("measure") or "", ()
-    )
 
 
 def record_name(resource: Resource) -> str:

@@ -38,7 +38,7 @@
     return {
       title: !lines.length ? "" : box === card ? wordsIn(card, "h3") : _("最大的几笔支出"),
       lines: lines.map(function (line) {
-        return { label: isShared && line.dataset.line || wordsIn(line, ".head > span"), figure: wordsIn(line, ".head > b") };
+        return { label: isShared && line.dataset.line || line.dataset.label || wordsIn(line, ".head > span"), figure: wordsIn(line, ".head > b") };
       })
     };
   }

@@ -301,6 +301,10 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     return function (key) { return list.indexOf(key) >= 0; };
   }
 
+  function isGroup(key) {
+    return /^\d+组$/.test(key);
+  }
+
   // What must be the same in a question and a way of asking. 村里有多少钱 has nothing but words that can be spared.
   function senseOf(reading) {
     var sense = reading.words.join(" ") + "|" + reading.free.join(" ");
@@ -316,7 +320,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
   // Whoever is 书记兼主任 is asked about as either, and a thing may be named without its group or its brackets.
   function addAnswers(list, today) {
     function addWording(answer, reading, words, isPartial) {
-      var wording = Object.assign({}, reading, { answer: answer, words: words, isPartial: isPartial }), sense = senseOf(wording);
+      var wording = Object.assign({}, reading, { answer: answer, words: words, groups: reading.words.filter(isGroup), isPartial: isPartial }), sense = senseOf(wording);
       wordings.push(wording);
       if (sense) bySense.set(sense, (bySense.get(sense) || []).concat([wording]));
     }
@@ -327,7 +331,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
           var reading = reader.readExactly(text, today), words = reading.words, at = words.indexOf("兼");
           addWording(answer, reading, words, text !== way);
           if (at > 0) [at - 1, at].forEach(function (from) { addWording(answer, reading, words.slice(0, from).concat(words.slice(from + 2)), true); });
-          if (/^\d+组$/.test(words[0]) && words.length > 1) addWording(answer, reading, words.slice(words[1] === "集体" ? 2 : 1), true);
+          if (isGroup(words[0]) && words.length > 1) addWording(answer, reading, words.slice(words[1] === "集体" ? 2 : 1), true);
         });
       });
     });
@@ -355,10 +359,16 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
   }
 
   // The answers of `found`, each once; of one question at several times only the newest.
+  // Lists on display stand together, the earlier first: it is in the index only if it is the longer.
   function answersOf(found) {
     function bare(answer) { return answer.asked[0].replace(/^\d{4} ?年(?:\d+(?=月))?/, ""); }
     var all = Array.from(new Set(found.map(function (wording) { return wording.answer; })));
-    return all.filter(function (answer) { return !all.some(function (other) { return other.end > answer.end && bare(other) === bare(answer); }); });
+    all = all.filter(function (answer) { return !all.some(function (other) { return other.end > answer.end && bare(other) === bare(answer) && !areLists([answer, other]); }); });
+    return areLists(all) ? all.sort(function (one, other) { return one.end.localeCompare(other.end); }) : all;
+  }
+
+  function areLists(answers) {
+    return answers.every(function (answer) { return answer.until && answer.asked[0] === answers[0].asked[0]; });
   }
 
   // Several cards only for like things of several groups: other answers that fit equally are offered.
@@ -373,17 +383,19 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     [function (one) { return !one.isPartial; }, function (one) { return question.time || !one.time; }].forEach(function (isCloser) {
       if (found.some(isCloser)) found = found.filter(isCloser);
     });
-    var answers = answersOf(found), isSure = answers.length === 1 || answers.length <= MOST_CARDS && found.every(function (one) { return one.isPartial; });
+    var answers = answersOf(found), isSure = answers.length === 1 || answers.length <= MOST_CARDS && (areLists(answers) || found.every(function (one) { return one.isPartial; }));
     return { cards: isSure ? answers : [], alike: isSure ? [] : answers };
   }
 
   // Whose it is names no subject (村委会电话), and a word before a title makes another post (妇女主任).
+  // What is named after one group is not another's, even in a way of asking that leaves the group out.
   function isOtherSubject(question, wording) {
     var keys = question.words.concat(question.free), isOwn = has(wording.words.concat(wording.free));
     function isOtherPost(words, isShared) {
       return words.some(function (key, n) { return n > 0 && /^副?主任$/.test(key) && isShared(key) && !isShared(words[n - 1]); });
     }
     if (isOtherPost(wording.words, has(keys))) return true;
+    if (keys.some(isGroup) && wording.groups.length && !wording.groups.some(has(keys))) return true;
     if (["最大", "收入"].every(has(keys)) && !has(keys)("支出") && wording.answer.out) return true;
     if (question.words.every(isOwn)) return false;
     return !question.time && keys.filter(isOwn).every(has(["村委会"])) || isOtherPost(question.words, isOwn);
@@ -468,7 +480,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
       if (followed.some(has(shown))) return;
       if (!question.time && time) Object.assign(question, { time: time.time, isRelative: time.isRelative, isUnsure: time.isUnsure });
       // A later part stands alone only with a subject of its own: 修路花了多少，还剩多少 asks for no balance.
-      var isOwn = !n || isClear && question.words.some(function (key) { return !/^(结余|欠|欠账|借|赚|账|谁|最大|一笔|还|没|要|拿|工资)$/.test(key); }) && !/^\d+组$/.test(before[0]) && !before.some(has(["集体", "村委会"]));
+      var isOwn = !n || isClear && question.words.some(function (key) { return !/^(结余|欠|欠账|借|赚|账|谁|最大|一笔|还|没|要|拿|工资)$/.test(key); }) && !isGroup(before[0]) && !before.some(has(["集体", "村委会"]));
       var found = followed.length === 1 ? { cards: followed } : isOwn ? fitting(question, today) : { cards: [], alike: [] };
       found.cards.forEach(function (answer) {
         if (!has(shown)(answer)) reply.cards.push(fitted(answer, question));

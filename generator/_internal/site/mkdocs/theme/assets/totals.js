@@ -55,7 +55,7 @@ self.cunwuTotals = function (tables, say) {
         if (own[2].indexOf(n) < 0) [INCOME, SPENDING].forEach(function (side) {
           var amount = / (-?[\d,.]+) 元$/.exec(cells[2 + side]), fen = amount ? Math.round(100 * amount[1].replace(/,/g, "")) : 0;
           sums[side] += fen;
-          if (fen) entries.push({ day: cells[0], label: cells[1], entity: cells[own[1]] || "", others: cells.slice(4), side: side, fen: fen, period: page.period, url: own[0] + "#r" + (n + 1), isRefunded: own[3].indexOf(n) >= 0, kind: own[4][n], named: own[5][n], cited: citedLabel((own[6] || {})[n]) });
+          if (fen) entries.push({ day: cells[0], label: cells[1], entity: cells[own[1]] || "", others: cells.slice(4), side: side, fen: fen, period: page.period, url: own[0] + "#r" + (n + 1), isRefunded: own[3].indexOf(n) >= 0, isLoose: (own[7] || []).indexOf(n) >= 0, kind: own[4][n], named: own[5][n], cited: citedLabel((own[6] || {})[n]) });
         });
       });
     });
@@ -181,6 +181,7 @@ self.cunwuTotals = function (tables, say) {
         remark(words.namesOther, own.filter(namesOther)), remark(words.otherSide, on(all, 1 - side)), remark(words.mixed, own.filter(isMixed)), remark(words.negative, negative.filter(isWorded)),
         remark(words.cited, negative.filter(function (entry) { return !isWorded(entry); })),
         remark(negative.length ? words.refundedToo : words.refunded, own.filter(function (entry) { return entry.isRefunded; })),
+        remark(words.loose, own.filter(function (entry) { return entry.isLoose; })),
         entities.length > 1 ? say(words.shares, { total: yuan(own), parts: entities.join(words.comma) }) : [], span.remarks
       )
     };

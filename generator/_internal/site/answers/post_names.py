@@ -1,0 +1,36 @@
+"""Knows a post under its other names: 村支书 is 党支部书记, and one of the posts of 书记兼主任."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+
+from generator._internal.model.answer_rule import AnswerRule
+from generator._internal.model.item import DisclosureItem
+from generator._internal.site.parts.synonyms import in_plain_words
+
+_JOINS = re.compile("兼任?|[、/（(）)]")
+
+
+def tells_of_pay(item: DisclosureItem, rule: AnswerRule) -> bool:
+    """Return whether ``rule`` tells what a period paid to each post, or to the posts of one measure."""
+    measure, post = item.schema.name_of("measure"), item.schema.name_of("lead")
+    if not measure or not rule.sentences or rule.time != "during" or item.period_kind is None:
+        return False
+    return rule.each == post or measure in rule.sentences[0].rows.where
+
+
+def names_of(post: str) -> set[str]:
+    """Return the plain name of a post, and those of the posts that it joins."""
+    return {plain_name(one) for one in (post, *_JOINS.split(post))} - {""}
+
+
+def plain_name(post: str) -> str:
+    """Return what all the names of one post have in common."""
+    return in_plain_words(post).removeprefix("村")
+
+
+def under_other_names(post: str, labels: Iterable[str]) -> list[str]:
+    """Return the ``labels`` that may pay the same post, as 党支部书记年终绩效 may pay 村支书."""
+    own = tuple(names_of(post.replace("(", "（").partition("（")[0]))
+    return [one for one in labels if one != post and any(name.startswith(own) for name in names_of(one))]

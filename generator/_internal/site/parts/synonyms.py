@@ -1,0 +1,41 @@
+"""The words that stand for each other in any sentence, as search has them."""
+
+from __future__ import annotations
+
+import re
+from functools import cache
+from pathlib import Path
+
+_SOURCE = Path(__file__).parents[1] / "search" / "synonyms.txt"
+_COMMENT = "#"
+# Two characters are often part of another word, or name a whole kind: 补贴, 补助.
+_TELLING = 3
+
+
+def synonym_lines() -> list[str]:
+    """Return the lines of the list, with their marks."""
+    return [line for line in _SOURCE.read_text(encoding="utf-8").splitlines() if line[0] != _COMMENT]
+
+
+@cache
+def _names() -> tuple[dict[str, list[str]], re.Pattern[str]]:
+    """Return by word its line, without marked lines and single characters, and what finds the words."""
+    lines = (
+        [word for word in line.split() if len(word) > 1] for line in synonym_lines() if line[0].isalpha()
+    )
+    names = {word: words for words in lines for word in words}
+    return names, re.compile("|".join(sorted(names, key=len, reverse=True)))
+
+
+def other_names(text: str) -> set[str]:
+    """Return what else the matters in ``text`` are called: 医保 for 新农合."""
+    names, pattern = _names()
+    return {
+        one for word in pattern.findall(text) for one in names[word] if max(len(word), len(one)) >= _TELLING
+    }
+
+
+def in_plain_words(text: str) -> str:
+    """Return ``text`` with the first word of each line for its others: 书记 for 村支书."""
+    names, pattern = _names()
+    return pattern.sub(lambda found: names[found[0]][0], text)
