@@ -55,6 +55,8 @@ _DATA_MODULES = {
     "site/year/refunds.py",
     "site/answers/remarks/later_notices.py",
     "site/answers/remarks/notices.py",
+    "site/answers/post_names.py",
+    "site/search/yearly_lists.py",
     "site/answers/remarks/later_documents.py",
     "site/answers/remarks/later_amendments.py",
     "site/answers/remarks/in_force.py",

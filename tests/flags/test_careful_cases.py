@@ -16,7 +16,7 @@ from generator._internal.flags.lists.listed_twice import ListedTwice
 from generator._internal.flags.officers.head_count import MoreOfficersPaid
 from generator._internal.flags.officers.own_interest import OfficerBuilder
 from generator._internal.flags.payments.amounts import SplitSpending
-from generator._internal.flags.payments.held_money import OpenAdvance
+from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
 from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
 from generator._internal.flags.works.overruns import SettlementAboveContract

@@ -13,7 +13,7 @@ from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBo
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.officers.taken_money import OfficerDebtor
 from generator._internal.flags.payments.amounts import RoundSum
-from generator._internal.flags.payments.held_money import OpenAdvance
+from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import Hospitality
 from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
 from generator._internal.model.flag import Flag

@@ -6,7 +6,7 @@ import pytest
 
 from generator._internal.flags.income.pay import PayAboveTable
 from generator._internal.flags.payments.amounts import SplitSpending
-from generator._internal.flags.payments.held_money import OpenAdvance
+from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import Hospitality
 from generator._internal.flags.payments.receipts import NoReceipt
 from generator._internal.flags.payments.repeats import PaidAgain

@@ -8,7 +8,7 @@ from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.lists.areas import GrowingArea
 from generator._internal.flags.payments.amounts import RoundSum, SplitSpending
-from generator._internal.flags.payments.held_money import OpenAdvance
+from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.registers import meeting, table

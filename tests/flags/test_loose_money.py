@@ -9,7 +9,7 @@ from generator._internal.flags.income.overpaid import DebtDiffers, ProjectOverpa
 from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked
 from generator._internal.flags.officers.own_interest import OfficerTenant
 from generator._internal.flags.officers.taken_money import OfficerDebtor
-from generator._internal.flags.payments.held_money import OpenAdvance
+from generator._internal.flags.payments.open_advances import OpenAdvance
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import contracts, fund, loan, meeting, project

@@ -8,7 +8,7 @@ from generator._internal.flags.income.overpaid import DebtDiffers, DividendDiffe
 from generator._internal.flags.income.unbooked import CompensationNotBooked, FundNotBooked
 from generator._internal.flags.land.cheap_leases import LongCheapLease
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.payments.held_money import OpenAdvance
+from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import Hospitality
 from tests.support.flags.books import raised
 from tests.support.flags.entries import booked, said

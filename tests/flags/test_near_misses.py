@@ -8,7 +8,7 @@ from generator._internal.flags.income.overpaid import DebtDiffers
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerTenant
 from generator._internal.flags.officers.taken_money import OfficerDebtor
-from generator._internal.flags.payments.held_money import OpenAdvance
+from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.receipts import NoReceipt
 from generator._internal.flags.works.better_offers import BetterOfferLost
 from generator._internal.flags.works.overruns import SettlementAboveContract

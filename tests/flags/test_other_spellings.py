@@ -11,7 +11,7 @@ from generator._internal.flags.income.pay import PayAboveTable
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerTenant
 from generator._internal.flags.payments.amounts import SplitSpending
-from generator._internal.flags.payments.held_money import OpenAdvance
+from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
 from generator._internal.flags.works.split_works import SplitWorks
 from generator._internal.model.flag import NotCompared

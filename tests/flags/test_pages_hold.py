@@ -27,7 +27,7 @@ from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.lists.areas import LargeArea
 from generator._internal.flags.lists.listed_twice import ListedTwice
 from generator._internal.flags.officers.head_count import MoreOfficersPaid
-from generator._internal.flags.payments.held_money import CashAboveLimit
+from generator._internal.flags.payments.cash import CashAboveLimit
 from generator._internal.flags.payments.perks import FestivalPayouts
 from generator._internal.flags.payments.shared_payees import SharedPayee
 from generator._internal.flags.works.overruns import ContractAboveOffer, SettlementAboveContract

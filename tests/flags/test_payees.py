@@ -9,7 +9,7 @@ from generator._internal.flags.income.overpaid import ProjectOverpaid
 from generator._internal.flags.income.unbooked import IncomeNotBooked
 from generator._internal.flags.income.undecided import MeetingOnOtherMatter
 from generator._internal.flags.payments.amounts import RoundSum, SplitSpending
-from generator._internal.flags.payments.held_money import OpenAdvance
+from generator._internal.flags.payments.open_advances import OpenAdvance
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import compensation, contracts, meeting, project
 

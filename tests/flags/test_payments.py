@@ -8,7 +8,8 @@ from decimal import Decimal
 import pytest
 
 from generator._internal.flags.payments.amounts import RoundSum, SplitSpending
-from generator._internal.flags.payments.held_money import CashAboveLimit, OpenAdvance
+from generator._internal.flags.payments.cash import CashAboveLimit
+from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
 from generator._internal.flags.payments.receipts import NoReceipt, ReceiptTwice
 from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice

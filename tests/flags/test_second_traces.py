@@ -12,7 +12,7 @@ from generator._internal.flags.land.missing_contracts import LetWithoutContract
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.lists.listed_twice import ListedTwice
 from generator._internal.flags.officers.own_interest import OfficerTenant
-from generator._internal.flags.payments.held_money import OpenAdvance
+from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.works.split_works import SplitWorks
 from generator._internal.flags.works.tenders import StartBeforeTender
 from tests.support.flags.books import books_of

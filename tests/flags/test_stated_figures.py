@@ -9,7 +9,7 @@ from generator._internal.flags.lists.short_rates import RateBelowStandard, Stand
 from generator._internal.flags.officers.head_count import MoreOfficersPaid
 from generator._internal.flags.officers.own_interest import OfficerBuilder
 from generator._internal.flags.officers.taken_money import OfficerDebtor
-from generator._internal.flags.payments.held_money import OpenAdvance
+from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import FestivalPayouts
 from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
 from generator._internal.model.flag import Flag

@@ -7,7 +7,8 @@ import pytest
 from generator._internal.flags.lists.areas import LargeArea
 from generator._internal.flags.officers.own_interest import OfficerBuilder
 from generator._internal.flags.payments.amounts import SplitSpending
-from generator._internal.flags.payments.held_money import CashAboveLimit, OpenAdvance
+from generator._internal.flags.payments.cash import CashAboveLimit
+from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.repeats import PaidAgain
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.entries import booked, said

@@ -8,7 +8,7 @@ from generator._internal.flags.income.undecided import MeetingOnOtherMatter
 from generator._internal.flags.land.cheap_leases import LongCheapLease, LowRent
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.officers.taken_money import OfficerDebtor
-from generator._internal.flags.payments.held_money import OpenAdvance
+from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.money_tables import project

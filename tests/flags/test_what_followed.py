@@ -8,7 +8,7 @@ from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.income.undecided import MeetingOnOtherMatter
 from generator._internal.flags.officers.taken_money import OfficerDebtor
 from generator._internal.flags.payments.amounts import SplitSpending
-from generator._internal.flags.payments.held_money import OpenAdvance
+from generator._internal.flags.payments.open_advances import OpenAdvance
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import meeting
 from tests.support.flags.officers import roster

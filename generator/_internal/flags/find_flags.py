@@ -31,7 +31,7 @@ from generator._internal.flags.payee_notes import (
     with_payees_compared,
 )
 from generator._internal.flags.payments.amounts import RoundSum, SplitSpending
-from generator._internal.flags.payments.held_money import OpenAdvance
+from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
 from generator._internal.flags.payments.receipts import NoReceipt, ReceiptTwice
 from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice

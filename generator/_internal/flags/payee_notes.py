@@ -11,7 +11,7 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.flags.flagged_rows import flagged_entries
 from generator._internal.flags.income.linked import linked_entries
 from generator._internal.flags.officers.taken_money import OfficerDebtor
-from generator._internal.flags.payments.held_money import advances_of
+from generator._internal.flags.payments.advances import advances_of
 from generator._internal.flags.payments.likeness import NEIGHBOURS, same_payee, spelling_note
 from generator._internal.flags.payments.nearby import between
 from generator._internal.flags.red_flag import title_of_rows

@@ -18,7 +18,8 @@ from generator._internal.flags.officers.head_count import MoreOfficersPaid
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerOnWelfare, OfficerTenant
 from generator._internal.flags.officers.taken_money import HandlerApproves, OfficerDebtor
 from generator._internal.flags.payments.amounts import RoundSum, SplitSpending
-from generator._internal.flags.payments.held_money import CashAboveLimit, OpenAdvance
+from generator._internal.flags.payments.cash import CashAboveLimit
+from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
 from generator._internal.flags.payments.receipts import NoReceipt, ReceiptTwice
 from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice

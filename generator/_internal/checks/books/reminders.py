@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from generator._internal.checks.books.links import Link, links_of, together
+from generator._internal.checks.books.linking.linker import links_of
+from generator._internal.checks.books.linking.links import Link, together
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.stated_sums import READERS, bypasses_ledger, said_to_bypass
 from generator._internal.checks.books.village_books import LEDGER, Books

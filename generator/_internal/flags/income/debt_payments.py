@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from decimal import Decimal
 
 from generator._internal.checks.books import stated_sums as kinds
-from generator._internal.checks.books.links import Link
+from generator._internal.checks.books.linking.links import Link
 from generator._internal.checks.books.other_money import is_other_nature
 from generator._internal.checks.books.parties import is_ours, parties_of
 from generator._internal.checks.books.phrases.other_names import is_plainly_other, other_party

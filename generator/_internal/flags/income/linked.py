@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
-from generator._internal.checks.books.links import Link, links_of, together
+from generator._internal.checks.books.linking.linker import links_of
+from generator._internal.checks.books.linking.links import Link, together
 from generator._internal.checks.books.other_money import years_in
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry, Row

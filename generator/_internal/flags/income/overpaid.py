@@ -9,7 +9,7 @@ from dataclasses import replace
 from decimal import Decimal
 
 from generator._internal.checks.books import stated_sums as kinds
-from generator._internal.checks.books.links import Link
+from generator._internal.checks.books.linking.links import Link
 from generator._internal.checks.books.other_money import is_other_nature
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.phrases.written_sums import sums_in

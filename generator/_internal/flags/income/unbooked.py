@@ -12,7 +12,7 @@ from operator import attrgetter
 from typing import ClassVar
 
 from generator._internal.checks.books import stated_sums as kinds
-from generator._internal.checks.books.links import Link
+from generator._internal.checks.books.linking.links import Link
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.newest_rows import current_rows
 from generator._internal.checks.books.other_money import most_towards, other_nature

@@ -27,8 +27,8 @@ from generator._internal.flags.officers.mentions import (
     sum_by_table,
     within_names,
 )
-from generator._internal.flags.payments.held_money import ADVANCE
 from generator._internal.flags.payments.likeness import PAY
+from generator._internal.flags.payments.loan_words import ADVANCE
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared

@@ -20,7 +20,7 @@ from generator._internal.flags.officers.mentions import (
     sum_by_table,
     within_names,
 )
-from generator._internal.flags.payments.held_money import advances_of
+from generator._internal.flags.payments.advances import advances_of
 from generator._internal.flags.payments.likeness import total_of
 from generator._internal.flags.payments.paid_back import OWED_TO_US
 from generator._internal.flags.red_flag import RedFlag

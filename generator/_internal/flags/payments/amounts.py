@@ -26,7 +26,7 @@ from generator._internal.checks.figures import money
 from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.income.linked import all_links, linked_entries
 from generator._internal.flags.income.uncounted_meetings import undecided
-from generator._internal.flags.payments.held_money import repaid_advances
+from generator._internal.flags.payments.advances import repaid_advances
 from generator._internal.flags.payments.in_parts import undone_with_parts
 from generator._internal.flags.payments.likeness import (
     NEIGHBOURS,

@@ -17,7 +17,7 @@ from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike, are_apart, plain
 from generator._internal.checks.figures import money
 from generator._internal.flags.evidence.invoices import paid_in_parts
-from generator._internal.flags.payments.held_money import repaid_advances
+from generator._internal.flags.payments.advances import repaid_advances
 from generator._internal.flags.payments.in_parts import wholes_with_parts
 from generator._internal.flags.payments.likeness import (
     NEIGHBOURS,

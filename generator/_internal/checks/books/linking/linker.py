@@ -1,27 +1,29 @@
-"""Links the sums that tables state with the ledger's entries: by key, or else by name, party and amount.
-
-A *stated sum* is money that a table says came in or went out, such as a contract's 已收. Its *link* is the
-ledger's entries that were taken for that money. An entry is *declared* if it cites the row's key, as in
-「（合同 2024-03）」, and else only *likely*. A row's *matter* is the thing that it is about: a pond.
-
-How an entry is shared out among rows is a guess, unless its own words give the parts. So figures are told
-only of the links that ``together`` returns, in which the rows that share an entry are one.
-"""
+"""Shares the ledger's entries out among stated sums: by key, or else by name, party and amount."""
 
 from __future__ import annotations
 
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass, field, replace
-from datetime import date
 from decimal import Decimal
-from functools import lru_cache
 from itertools import islice
 from operator import attrgetter
 
 from generator._internal.checks.books import stated_sums as kinds
-from generator._internal.checks.books.other_money import FEES, INPUTS, is_mixed, most_towards, other_part
+from generator._internal.checks.books.linking.entry_fit import (
+    core_of,
+    distinct_core,
+    has_name,
+    is_entity,
+    is_filed_as,
+    is_of_kind,
+    is_side_cost,
+    may_be,
+    name_share,
+    share_a_word,
+)
+from generator._internal.checks.books.linking.links import Link, claim_of
+from generator._internal.checks.books.other_money import INPUTS, is_mixed, most_towards, other_part
 from generator._internal.checks.books.paid_periods import (
     LATE,
     Whose,
@@ -31,13 +33,12 @@ from generator._internal.checks.books.paid_periods import (
     years_paid_for,
 )
 from generator._internal.checks.books.phrases.other_names import (
-    begins_otherwise,
     is_opposite,
     is_plainly_other,
     other_party,
 )
 from generator._internal.checks.books.phrases.written_sums import parts_in
-from generator._internal.checks.books.rows import LedgerEntry, Row
+from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.stated_sums import READERS, ZERO, StatedSum
 from generator._internal.checks.books.village_books import Books
@@ -57,118 +58,20 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 # These tables show money again that another may show too, so each has the whole ledger to itself.
 _REPEATING = frozenset({"relief_funds", "operating_funds", "assist_government", "receivables", "debts"})
-# Words that say what kind of money it is, and not for what.
-_MONEY_WORDS = lazy_regex(
-    r"承包金?|发包|租[金赁]?|流转|补[助贴偿]|奖补|转移支付|财政[所局]?|政府|上级|下?拨[付入来]?|[县镇乡]里?|捐[赠助]?|收[入回]"
-    r"|(?:[交缴]|(?<!运)转)[来纳入]?|各[户组]|农户|部分|剩余|结算|[归偿]?还|[借贷]入?|本金|征地|土地|留用|工作|一次性|预收|处置"
-)
-# Words that the names of unrelated matters share.
-_GENERIC = lazy_regex(
-    "村?干部|产业|发展|高速|公路|[征占]地|农[村业]|乡村|振兴|经济|基本|人员|服务|运转|组织|保障"
-)
 # Keys as clerks write them by hand: 合同2025-01、2025-02两户合交.
 _KEY = "[A-Za-z0-9]++(?:-[A-Za-z0-9]++)++"
 _LOOSE_KEYS = lazy_regex(rf"(\w\w)(?:编?号)?[:： ]*({_KEY}(?: *[、，,和及/] *{_KEY})*)")
 # The ledger has many other incomes in the categories of these.
 _OFTEN_ALIKE = (kinds.RENT, kinds.GRANT, kinds.SALE, kinds.RECEIVABLE)
-_SIDE_COSTS = lazy_regex(f"{FEES}|误工|误餐|会议|验收费|维修|养护|清淤|电费")
 _BALANCE = lazy_regex("[尾余]款|进度款|结算款")
 _INPUTS = lazy_regex("(?:材料|[人施]工|劳务|机械)[费款]")
 _TOWN = lazy_regex(r"^\w{0,6}?[县镇乡村](?=\w{4})")
 _SEVERAL = lazy_regex("等|[户民]$")
 _MEMBERS = lazy_regex("全体|[成社]员|股[民东]|^补发?")
-_DAY = attrgetter("day")
 # How many entries that share a word or an amount are compared with one row.
 _MOST_CANDIDATES = 40
+_DAY = attrgetter("day")
 _PETTY = Decimal(500)
-
-
-@dataclass(slots=True, eq=False)
-class Link:
-    """The ``entries`` that make up a stated sum, and how much of them is ``booked`` towards it.
-
-    ``surplus`` is what the ledger has for the same matter beyond the stated sum, by entry: a second payment
-    for one road. ``likely`` are the entries and the surplus that cite no key. A link ``is_weak`` if a person
-    has to see whether those are the stated money. ``has_keys`` says that the ledger cites rows of this table.
-    ``rivals`` are entries that went to another row and fit this one as well, each with that row's sum.
-    Of a ``mixed`` entry an unknown part is other money; the part of a ``read`` one was read from its words.
-    The ``outside`` ones are booked before or after the row's time, and do not say that they are for it.
-    The ``shared`` ones are other rows' too. A link for several rows has their links as ``joined``.
-    The ``contrary`` ones name another place or payer. The ``refused`` ones have the missing amount, and are
-    not counted for that reason. The ``unrelated`` ones cite the row's key, and read like other money.
-    """
-
-    stated: StatedSum
-    entries: list[LedgerEntry] = field(default_factory=list)
-    booked: Decimal = ZERO
-    surplus: dict[LedgerEntry, Decimal] = field(default_factory=dict)
-    likely: set[LedgerEntry] = field(default_factory=set)
-    has_keys: bool = False
-    is_weak: bool = False
-    rivals: dict[LedgerEntry, StatedSum] = field(default_factory=dict)
-    mixed: set[LedgerEntry] = field(default_factory=set)
-    read: set[LedgerEntry] = field(default_factory=set)
-    outside: set[LedgerEntry] = field(default_factory=set)
-    shared: set[LedgerEntry] = field(default_factory=set)
-    contrary: set[LedgerEntry] = field(default_factory=set)
-    unrelated: set[LedgerEntry] = field(default_factory=set)
-    refused: list[LedgerEntry] = field(default_factory=list)
-    joined: Sequence[Link] = ()
-
-    @property
-    def sums(self) -> list[StatedSum]:
-        """Return what each of its rows states."""
-        return [link.stated for link in self.joined or (self,)]
-
-    @property
-    def rows(self) -> list[Row]:
-        """Return the rows that state the sum."""
-        return [stated.row for stated in self.sums]
-
-    @property
-    def is_likely(self) -> bool:
-        """Return whether its figures rest on more than keys and the ledger's amounts."""
-        return bool(self.likely or self.mixed or self.read or self.outside)
-
-    @property
-    def missing(self) -> Decimal:
-        """Return what the table states and the ledger lacks."""
-        return self.stated.amount - self.booked
-
-    @property
-    def total(self) -> Decimal:
-        """Return all that the ledger has for the matter."""
-        return sum(self.surplus.values(), self.booked)
-
-    @property
-    def all_entries(self) -> list[LedgerEntry]:
-        """Return the entries and the surplus, by day."""
-        return sorted(dict.fromkeys((*self.entries, *self.surplus)), key=lambda entry: entry.day)
-
-    @property
-    def is_outdated(self) -> bool:
-        """Return whether all the surplus came after the table was drawn up."""
-        day = min(self.stated.stated_on or date.max, self.stated.row.resource.period.end)
-        return all(entry.day > day for entry in self.surplus)
-
-    def is_comparable(self, books: Books) -> bool:
-        """Return whether the ledger is known wherever the missing money could stand."""
-        return all(
-            books.covers(*link.stated.needed) and not kinds.may_come_later(books, link.stated, link.booked)
-            for link in self.joined or (self,)
-        )
-
-    def has_stopped(self, books: Books) -> bool:
-        """Return whether nothing but its size suggests that the missing money came after the ledger's end."""
-        if not self.entries or not all(
-            books.covers(*one.needed) and not kinds.may_come_later(books, one, ZERO) for one in self.sums
-        ):
-            return False
-        last = max(self.entries, key=_DAY)
-        is_running = last.day >= books.last_day.replace(day=1) or any(
-            not self.missing % entry.amount for entry in self.entries
-        )
-        return not is_running or sum(entry.booked - entry.amount for entry in self.entries) >= self.missing
 
 
 def links_of(
@@ -184,57 +87,6 @@ def links_of(
         if own := [link for link in links if link.stated.is_income == is_income]:
             _Linker(books, books.incomes if is_income else books.payments, own, payee).run(by_key_only)
     return links
-
-
-def together(links: Sequence[Link]) -> list[Link]:
-    """Return ``links`` with one joint link in place of those that share entries."""
-    groups = {link: [link] for link in links}
-    first: dict[object, Link] = {}
-    for link in links:
-        for entry in link.shared:
-            ours, theirs = groups[link], groups[first.setdefault(_claim(link, entry), link)]
-            if ours is not theirs:
-                small, large = sorted((ours, theirs), key=len)
-                large += small
-                groups.update(dict.fromkeys(small, large))
-    ordered: dict[Link, list[Link]] = {}
-    for link in links:
-        ordered.setdefault(groups[link][0], []).append(link)
-    return [_joint(group) if len(group) > 1 else group[0] for group in ordered.values()]
-
-
-def _claim(link: Link, entry: LedgerEntry) -> object:
-    """Return what is equal for the links of one column of one table that take ``entry``."""
-    stated = link.stated
-    return entry, stated.item, stated.column, "" if stated.kind is kinds.WORKS else stated.row.resource.stem
-
-
-def _joint(links: Sequence[Link]) -> Link:
-    stated = replace(links[0].stated, amount=sum((link.stated.amount for link in links), ZERO))
-    joint = Link(stated, joined=links, has_keys=links[0].has_keys, is_weak=any(one.is_weak for one in links))
-    joint.booked = sum((link.booked for link in links), ZERO)
-    rows = set(joint.rows)
-    for link in links:
-        joint.entries += link.entries
-        joint.likely |= link.likely
-        joint.mixed |= link.mixed
-        joint.read |= link.read
-        joint.outside |= link.outside
-        joint.unrelated |= link.unrelated
-        joint.refused += link.refused
-        joint.rivals |= {entry: one for entry, one in link.rivals.items() if one.row not in rows}
-        for entry, left in link.surplus.items():
-            # What one row leaves of a shared entry may be what another lacks.
-            if moved := min(left, joint.missing) if entry in link.shared else ZERO:
-                joint.booked += moved
-                joint.entries.append(entry)
-            if left > moved:
-                joint.surplus[entry] = joint.surplus.get(entry, ZERO) + left - moved
-    joint.entries = list(dict.fromkeys(joint.entries))
-    # One party may hand in the money of several.
-    fitting = {entry for link in links for entry in link.all_entries if entry not in link.contrary}
-    joint.contrary = set(joint.all_entries) - fitting
-    return joint
 
 
 def _parts(entry: LedgerEntry, cited: Sequence[StatedSum]) -> dict[object, Decimal]:
@@ -254,24 +106,6 @@ def _parts(entry: LedgerEntry, cited: Sequence[StatedSum]) -> dict[object, Decim
         key = meant.pop()
         parts[key] = parts.get(key, ZERO) + amount
     return parts if len(parts) == len(cited) else {}
-
-
-@lru_cache(maxsize=8_192)
-def _core(text: str) -> str:
-    """Return the subject of ``text`` without the words for kinds of money; "" if it has no other."""
-    return _MONEY_WORDS.sub("", subject_of(text))
-
-
-@lru_cache(maxsize=8_192)
-def _distinct(text: str) -> str:
-    """Return the core of ``text`` without generic words: 培训 of 村干部培训经费."""
-    return _GENERIC.sub("", _core(text))
-
-
-def _share_a_word(first: str, second: str) -> bool:
-    """Return whether two texts share more than generic words, or have the same core."""
-    is_same = _core(first) == _core(second) != ""
-    return is_same or not pairs_of(_distinct(first)).isdisjoint(pairs_of(_distinct(second)))
 
 
 class _Linker:
@@ -364,7 +198,7 @@ class _Linker:
             )
             for entry in dict.fromkeys((*link.entries, *link.surplus, *cited)):
                 if self._part(link, entry) is None:
-                    claims.setdefault(_claim(link, entry), []).append((link, entry))
+                    claims.setdefault(claim_of(link, entry), []).append((link, entry))
         for own in claims.values():
             for link, entry in own if len(own) > 1 else ():
                 link.shared.add(entry)
@@ -386,8 +220,8 @@ class _Linker:
         total = sum(entry.amount for entry in link.entries)
         whole = stated.row.number("收到") if stated.kind is kinds.COMPENSATION else None
         return any(one and abs(total - one) < 1 for one in (stated.amount, whole)) and all(
-            _is_filed_as(stated.kind, entry)
-            and (_has_name(stated, entry) or self._names_own_party(stated, entry))
+            is_filed_as(stated.kind, entry)
+            and (has_name(stated, entry) or self._names_own_party(stated, entry))
             and largest.get(entry, stated).amount <= stated.amount
             for entry in likely
         )
@@ -397,7 +231,7 @@ class _Linker:
         parties = [self._payees[entry] for entry in entries if self._payees[entry]]
         if stated.kind is kinds.DIVIDEND and len(parties) < len(entries):
             # A dividend has no name to hold them against, so their words say whom they went to.
-            said = (stated.kind.words.sub("", _MEMBERS.sub("", _core(one.summary))) for one in entries)
+            said = (stated.kind.words.sub("", _MEMBERS.sub("", core_of(one.summary))) for one in entries)
             parties += [] if len(own := set(said)) == 1 else own
         return len({entry.category for entry in entries}) == 1 and all(
             subject_of(one) == subject_of(parties[0]) or same_party(one, parties[0]) for one in parties
@@ -405,7 +239,7 @@ class _Linker:
 
     def _names_own_party(self, stated: StatedSum, entry: LedgerEntry) -> bool:
         """Return whether an entry names the row's party, unless that is an office, which grants much."""
-        is_short_name = len(said := _distinct(entry.summary)) > 2 and said in stated.party
+        is_short_name = len(said := distinct_core(entry.summary)) > 2 and said in stated.party
         return stated.kind is not kinds.GRANT and (is_short_name or self._names_party(stated, entry))
 
     def _is_rival(self, link: Link, entry: LedgerEntry) -> bool:
@@ -414,9 +248,9 @@ class _Linker:
             taker.row is not stated.row
             and taker.row.resource is stated.row.resource
             and taker.kind is stated.kind
-            and _is_of(stated.kind, entry)
-            and (_share(stated, entry) > 0 or self._is_lump(link, entry))
-            and _share(stated, entry) >= _share(taker, entry)
+            and is_of_kind(stated.kind, entry)
+            and (name_share(stated, entry) > 0 or self._is_lump(link, entry))
+            and name_share(stated, entry) >= name_share(taker, entry)
             and self._names_party(stated, entry) >= self._names_party(taker, entry)
             and self._most(stated, entry) > 0
         )
@@ -429,7 +263,7 @@ class _Linker:
             text = plain(entry.summary + self._payees[entry])
             parts = (text[at : at + length] for length in self._lengths for at in range(len(text)))
             self._named[entry] = [self._tenants[part] for part in parts if part in self._tenants]
-        is_theirs = any(_share(one, entry) >= _share(stated, entry) for one in self._named[entry])
+        is_theirs = any(name_share(one, entry) >= name_share(stated, entry) for one in self._named[entry])
         return is_theirs and not self._names_party(stated, entry)
 
     def _is_contrary(self, stated: StatedSum, entry: LedgerEntry) -> bool:
@@ -443,17 +277,17 @@ class _Linker:
         payee = self._payees.setdefault(entry, self._payee(entry))
         has_words = stated.kind.words.search(entry.summary)
         if stated.is_income:
-            if not _is_of(stated.kind, entry) or len(self._cited[entry]) > 1:
-                return not _may_be(stated, entry)
+            if not is_of_kind(stated.kind, entry) or len(self._cited[entry]) > 1:
+                return not may_be(stated, entry)
             # A rent may be that of another thing; a tenant who is only described may go by any name.
             is_rent = stated.kind is kinds.RENT and not is_description(stated.party)
             known = f"{stated.name}{stated.party}{stated.row.text('指定用途')}{payee}"
-            is_strange = len(set(_core(entry.summary)).difference(known)) > 1
-            return is_strange and (not has_words or (is_rent and not _share(stated, entry)))
+            is_strange = len(set(core_of(entry.summary)).difference(known)) > 1
+            return is_strange and (not has_words or (is_rent and not name_share(stated, entry)))
         inputs = INPUTS if entry.category in stated.kind.categories else _INPUTS
-        is_ours = has_words or _share(stated, entry) or inputs.search(entry.summary)
+        is_ours = has_words or name_share(stated, entry) or inputs.search(entry.summary)
         is_ours = is_ours or self._names_party(stated, entry)
-        return not is_ours and len(_core(entry.summary)) > 1
+        return not is_ours and len(core_of(entry.summary)) > 1
 
     def _is_other_matter(self, stated: StatedSum, entry: LedgerEntry) -> bool:
         """Return whether an entry is without the row's party, and names another place, or payer and thing."""
@@ -462,10 +296,10 @@ class _Linker:
         payer = self._payees[entry]
         if not payer or not stated.is_income or stated.kind is kinds.GRANT or "等" in payer + entry.summary:
             return False
-        said = _distinct(plain(entry.summary).replace(plain(payer), "").replace(party_of(payer), ""))
+        said = distinct_core(plain(entry.summary).replace(plain(payer), "").replace(party_of(payer), ""))
         return (
             len(set(said) - set(stated.name)) > 1
-            and not _has_name(stated, entry)
+            and not has_name(stated, entry)
             and not self._names_own_party(stated, entry)
             and bool(other_party(stated, entry.summary, payer))
             and is_plainly_other(stated, payer)
@@ -544,7 +378,7 @@ class _Linker:
         if not self._index:
             self._make_index()
         stated, is_whole = link.stated, True
-        pairs = sorted(pairs_of(_core(stated.name)) | pairs_of(stated.party))
+        pairs = sorted(pairs_of(core_of(stated.name)) | pairs_of(stated.party))
         tokens = [round(link.missing), *pairs, *sorted(places_of(stated.name)), stated.kind, ""]
         near: dict[LedgerEntry, None] = {}
         for token in sorted(filter(self._index.get, tokens), key=lambda token: len(self._index[token])):
@@ -579,10 +413,10 @@ class _Linker:
             # Most payments are petty, and of the sums that tables state only a dividend is paid in such.
             if entry.is_income or entry.amount >= least or "分" in entry.summary:
                 self._payees[entry] = payee = self._payee(entry)
-                core = _core(entry.summary)
+                core = core_of(entry.summary)
                 tokens: list[object] = [round(entry.amount), *pairs_of(core), *pairs_of(payee)]
                 tokens += places_of(entry.summary)
-                tokens += [kind for kind in used if _is_of(kind, entry)]
+                tokens += [kind for kind in used if is_of_kind(kind, entry)]
                 for token in set(tokens if core else [*tokens, ""]):
                     self._index.setdefault(token, []).append(entry)
 
@@ -598,28 +432,30 @@ class _Linker:
 
     def _says_only_party(self, stated: StatedSum, entry: LedgerEntry) -> bool:
         rest = plain(entry.summary).replace(plain(stated.party), "").replace(party_of(stated.party), "")
-        return self._names_party(stated, entry) and len(_core(rest)) < 2
+        return self._names_party(stated, entry) and len(core_of(rest)) < 2
 
     def _is_same(self, link: Link, entry: LedgerEntry) -> bool:
         stated = link.stated
-        return abs(entry.amount - link.missing) < 1 and _share(stated, entry) == 1 and _may_be(stated, entry)
+        return (
+            abs(entry.amount - link.missing) < 1 and name_share(stated, entry) == 1 and may_be(stated, entry)
+        )
 
     def _is_part(self, link: Link, entry: LedgerEntry) -> bool:
         stated = link.stated
-        is_named = _is_of(stated.kind, entry) and _share(stated, entry) == 1
-        return is_named and _share_a_word(stated.name, entry.summary) and not _is_side_cost(stated, entry)
+        is_named = is_of_kind(stated.kind, entry) and name_share(stated, entry) == 1
+        return is_named and share_a_word(stated.name, entry.summary) and not is_side_cost(stated, entry)
 
     def _is_similar_part(self, link: Link, entry: LedgerEntry) -> bool:
         stated = link.stated
-        if not _is_of(stated.kind, entry) or not self._is_unclaimed(stated, entry):
+        if not is_of_kind(stated.kind, entry) or not self._is_unclaimed(stated, entry):
             return False
         if stated.kind is kinds.DIVIDEND:
-            return _is_entity(stated, entry)
-        core, name = _core(entry.summary), _core(stated.name + "，" + stated.row.text("指定用途"))
-        is_named = _share(stated, entry) > 0.5 or share_named(core, name) > 0.7
-        is_named = is_named and (not _distinct(stated.name) or _share_a_word(name, entry.summary))
+            return is_entity(stated, entry)
+        core, name = core_of(entry.summary), core_of(stated.name + "，" + stated.row.text("指定用途"))
+        is_named = name_share(stated, entry) > 0.5 or share_named(core, name) > 0.7
+        is_named = is_named and (not distinct_core(stated.name) or share_a_word(name, entry.summary))
         is_tenant = stated.kind in (kinds.RENT, kinds.LOAN, kinds.GIFT) and self._names_party(stated, entry)
-        return (is_named or is_tenant or self._says_only_party(stated, entry)) and not _is_side_cost(
+        return (is_named or is_tenant or self._says_only_party(stated, entry)) and not is_side_cost(
             stated, entry
         )
 
@@ -630,38 +466,36 @@ class _Linker:
             stated, entry
         ):
             return False
-        core, name = _core(entry.summary), _core(stated.name + "，" + stated.row.text("指定用途"))
-        if self._names_party(stated, entry) or (
-            _share_a_word(name, entry.summary) and _may_be(stated, entry)
-        ):
+        core, name = core_of(entry.summary), core_of(stated.name + "，" + stated.row.text("指定用途"))
+        if self._names_party(stated, entry) or (share_a_word(name, entry.summary) and may_be(stated, entry)):
             return True
         is_hinted = (
-            not _distinct(core)
-            or set(_distinct(core)) & set(_distinct(name))
+            not distinct_core(core)
+            or set(distinct_core(core)) & set(distinct_core(name))
             or stated.kind not in _OFTEN_ALIKE
             or (stated.kind is kinds.RECEIVABLE and stated.kind.words.search(entry.summary))
         )
-        return bool(is_hinted) and _is_of(stated.kind, entry) and _is_entity(stated, entry)
+        return bool(is_hinted) and is_of_kind(stated.kind, entry) and is_entity(stated, entry)
 
     def _is_lump(self, link: Link, entry: LedgerEntry) -> bool:
         """Return whether an entry is of the row's kind and says no more, such as 「收各户承包费」."""
         stated = link.stated
-        if not _is_of(stated.kind, entry) or not _is_entity(stated, entry):
+        if not is_of_kind(stated.kind, entry) or not is_entity(stated, entry):
             return False
         if stated.kind is kinds.RUNNING_COSTS:
             return stated.start <= entry.day <= stated.end and self._is_unclaimed(stated, entry)
-        return len(_core(entry.summary)) < 2 and self._is_unclaimed(stated, entry)
+        return len(core_of(entry.summary)) < 2 and self._is_unclaimed(stated, entry)
 
     def _is_of_series(self, link: Link, entry: LedgerEntry) -> bool:
         """Return whether payments on one subject, which recalls a project's name, add up to what it lacks."""
-        stated, core = link.stated, _core(entry.summary)
+        stated, core = link.stated, core_of(entry.summary)
         if (
             stated.kind is not kinds.WORKS
-            or not _is_of(stated.kind, entry)
+            or not is_of_kind(stated.kind, entry)
             or set(core).isdisjoint(stated.name)
         ):
             return False
-        series = (self._left(link, one) for one in self._candidates(link) if _core(one.summary) == core)
+        series = (self._left(link, one) for one in self._candidates(link) if core_of(one.summary) == core)
         return sum(series) == link.missing
 
     def _is_unclaimed(self, stated: StatedSum, entry: LedgerEntry) -> bool:
@@ -673,27 +507,27 @@ class _Linker:
             or taker.amount == stated.amount
             or stated.item in ("debts", "receivables")
             # Running costs under a generic name may be the total of several grants.
-            or (stated.item == "operating_funds" and not _distinct(stated.name))
-            or _share_a_word(taker.name, stated.name)
+            or (stated.item == "operating_funds" and not distinct_core(stated.name))
+            or share_a_word(taker.name, stated.name)
         )
 
     def _is_further(self, link: Link, entry: LedgerEntry) -> bool:
         """Return whether an entry is clearly of the row's matter, although the row's sum is made up."""
         stated, text = link.stated, entry.summary
         if stated.kind is kinds.DIVIDEND:
-            return _is_of(stated.kind, entry) and _is_entity(stated, entry)
+            return is_of_kind(stated.kind, entry) and is_entity(stated, entry)
         if stated.kind is kinds.LOAN:
             return (
-                _is_of(stated.kind, entry)
+                is_of_kind(stated.kind, entry)
                 and self._names_party(stated, entry)
-                and not _is_side_cost(stated, entry)
+                and not is_side_cost(stated, entry)
             )
-        share, is_works = _share(stated, entry), _is_of(stated.kind, entry)
+        share, is_works = name_share(stated, entry), is_of_kind(stated.kind, entry)
         is_at_place = bool(places_of(stated.name) & places_of(text))
         is_builder = self._names_party(stated, entry)
         meeting = plain(stated.row.text("决议"))
         is_cited = bool(re.search(r"\d", meeting)) and meeting in plain(entry.remark)
-        is_price = not _is_side_cost(stated, entry)
+        is_price = not is_side_cost(stated, entry)
         if self._is_unclaimed(stated, entry) and (
             (is_builder and (is_cited or (is_price and (is_at_place or _BALANCE.search(text)))))
             or (is_cited and is_works and is_price and (is_at_place or share > 0.3))
@@ -701,7 +535,7 @@ class _Linker:
             return True
         if any(abs(entry.amount - paid.amount) * 100 <= paid.amount for paid in islice(link.entries, 50)):
             return share > 0.5 or (is_works + is_builder + is_at_place + (share > 0) >= 2)
-        if _is_side_cost(stated, entry):
+        if is_side_cost(stated, entry):
             return False
         if share == 1 and _INPUTS.search(text) and self._is_unclaimed(stated, entry):
             return True
@@ -711,48 +545,3 @@ class _Linker:
 
 def _pool(link: Link) -> str:
     return link.stated.item if link.stated.item in _REPEATING else ""
-
-
-def _is_of(kind: kinds.Kind, entry: LedgerEntry) -> bool:
-    return entry.category in kind.categories or kind.words.search(entry.summary) is not None
-
-
-def _is_filed_as(kind: kinds.Kind, entry: LedgerEntry) -> bool:
-    """Return whether an entry has a category of ``kind``, or its words and no category of another."""
-    is_taken = kind.categories or entry.category in (*kinds.RENT.categories, *kinds.GIFT.categories)
-    is_free = entry.category.startswith("其他") or not is_taken
-    return entry.category in kind.categories or (is_free and kind.words.search(entry.summary) is not None)
-
-
-def _has_name(stated: StatedSum, entry: LedgerEntry) -> bool:
-    """Return whether an entry repeats what tells the row's matter from others. A dividend has no name."""
-    said = _distinct(entry.summary)
-    names = map(_distinct, (stated.name, stated.row.text("指定用途")))
-    share = max((share_named(name, said) for name in names if not begins_otherwise(name, said)), default=0)
-    return stated.kind is kinds.DIVIDEND or share > 0.7 or _share(stated, entry) == 1
-
-
-def _may_be(stated: StatedSum, entry: LedgerEntry) -> bool:
-    """Return False for an income of another kind that says so: 茶园保险赔款 is no rent for 茶园."""
-    core = _core(entry.summary)
-    known = f"{stated.name}，{stated.party}，{stated.row.text('指定用途')}"
-    return not stated.is_income or _is_of(stated.kind, entry) or len(set(core) - set(known)) < 2
-
-
-def _is_side_cost(stated: StatedSum, entry: LedgerEntry) -> bool:
-    """Return whether an entry is a loan's interest, or a cost beside a project's price."""
-    if stated.kind is kinds.LOAN:
-        return entry.category == "利息" or "利息" in entry.summary
-    return stated.kind is kinds.WORKS and any(
-        w not in stated.name for w in _SIDE_COSTS.findall(entry.summary)
-    )
-
-
-def _is_entity(stated: StatedSum, entry: LedgerEntry) -> bool:
-    return stated.row.role("entity") in ("", entry.entity) or not entry.entity
-
-
-def _share(stated: StatedSum, entry: LedgerEntry) -> float:
-    """Return how much of the row's name the entry repeats; less than all if it leaves out the row's place."""
-    share = share_named(_core(stated.name), _core(entry.summary))
-    return share if places_of(stated.name) <= places_of(entry.summary) else share * 0.9

@@ -1,0 +1,1 @@
+"""Links the sums that tables state with the ledger's entries."""

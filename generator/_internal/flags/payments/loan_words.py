@@ -1,0 +1,98 @@
+"""Tells from an entry's words whether it lends money, or pays it ahead."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import lru_cache
+
+from generator._internal.checks.books.negation import accomplished
+from generator._internal.checks.books.phrases.named_fees import fees_in
+from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.books.wording import are_alike, plain, subject_of
+from generator._internal.flags.payments.likeness import NEIGHBOURS
+from generator._internal.system.lazy_regex import lazy_regex
+
+# Any 借 is a loan, unless it is part of another word, or what is paid is the hire of a thing.
+_LENT = (
+    "(?<!租)借(?![调阅读道鉴助宿方入]|记卡|(?![支款给出予])[^,;]*(?:租金|使用费|场地|台班|补偿)"
+    "|用(?![^,;]*(?:经费|差旅|[资现]金))[^,;]*(?:费|工资|补[贴助]))[支款给出用予]?"
+)
+ADVANCE = lazy_regex(
+    f"[预暂出挪]借|{_LENT}|贷[给予]|预[支领]|暂[付支领]|周转|往来款|备用[金款]|回来再?报[销账]"
+    "|^垫[付支缴交资]|代垫|^[为替代帮给](?!村[里上委集]|集体)[^,;]{1,12}垫(?:[付支缴交资]|\\w+[费款])"
+    "|(?<![优首率])先(?:[支领](?![付持援出导])|行?[支付拨].*(?:结算|报[销账]|多退))"
+    "|(?:预[付拨]|先[付拨])[^,;]*(?:经费|考察|学习|差旅|活动|招商)"
+)
+# A remark tells of a loan where it says what the payment is, not where the money for it came from.
+_NOTED = lazy_regex(
+    "(?:^|[,;。])(?![^,;。]*(?:来源|[向从由]|支付|列支|本[金息]))"
+    "(?:(?:此款)?[系属为]?(?:个人|临时)?[续再又]?借|[^,;。]*(?:[暂续出]借|借[支给]|预支))"
+)
+_AWAITED = lazy_regex(r"待\w{0,4}(?:归还|收回|扣回)")
+# Either side may have signed for a debt; money that is only drawn, for nothing named, is the payee's.
+SIGNED_FOR = lazy_regex("[借欠][条据]")
+_DRAWN = lazy_regex("[支领取拿用](?:款|钱|现金?)$")
+# The noun for a loan, and then a fee with no verb between: 借款担保费, not 借款交学费.
+_LOAN_AS_TOPIC = lazy_regex("(?<![暂预出挪])借款(?!.*(?:用于|[交缴付作给垫借支]|差旅))")
+_PREPAID = lazy_regex("预[付拨]|(?<![优首率])先[付拨]")
+# A settlement that is only promised.
+_LATER = lazy_regex(
+    "(?:[,;(]|先行?[支付拨领])[^,;]*?(?:后|待|再|回来|届时|下月|[年月]底|约定|据实|凭票|多退)[^;]*"
+)
+# What a payment says of its own return, which only another entry can show.
+_CAME_BACK = lazy_regex(r"(?:已|[\d一二两三四五六十半]+个?[月日天号年][内前后])[^,;()]*")
+RETURN = lazy_regex("还(?![没未不欠要需有])|偿|[退收交缴转]回|退|冲|核销|结[算清]|报[销账]|抵扣|扣回")
+NO_ADVANCE = accomplished(f"利息|付息|周转[箱筐房]|{RETURN.pattern}")
+_LENDING = lazy_regex(
+    "预[支借领付拨]|[暂出挪续再又转拆]?借[支给出用予]?|暂[付支领]|周转金?|往来款|备用[金款]|[归偿退]?还|[退收交缴转]?回|[退冲]|核销|结[算清余]|报[销账]|剩余"
+)
+
+
+@lru_cache(maxsize=8_192)
+def own_words(summary: str) -> str:
+    """Return whom or what a summary names, without the words for lending and returning."""
+    return _LENDING.sub("", subject_of(summary))
+
+
+def prepayments(books: Books) -> Iterator[LedgerEntry]:
+    """Yield what was paid ahead for goods or works, and has neither a receipt nor a later payment."""
+    payments = books.payments
+    for at, entry in enumerate(payments):
+        if _PREPAID.search(entry.summary) and not (is_lent(entry) or entry.row.receipts):
+            later = payments[at + 1 : at + 20 * NEIGHBOURS]
+            if not any(are_alike(entry.summary, one.summary) for one in later):
+                yield entry
+
+
+def is_lent(entry: LedgerEntry) -> bool:
+    """Return whether a payment's summary makes it an advance, or its remark does and the summary lets it."""
+    if is_advance(entry.summary) and not _is_fee_on_loan(entry.summary):
+        return True
+    is_said = bool(entry.remark) and (
+        is_noted(entry.remark) or bool(SIGNED_FOR.search(entry.remark) and _DRAWN.search(entry.summary))
+    )
+    return is_said and not NO_ADVANCE.search(plain(entry.summary))
+
+
+@lru_cache(maxsize=8_192)
+def is_noted(remark: str) -> bool:
+    """Return whether a remark says that the payment is lent, or is to come back."""
+    text = plain(remark)
+    return bool(_AWAITED.search(text) or (is_advance(remark) and _NOTED.search(text)))
+
+
+def _is_fee_on_loan(summary: str) -> bool:
+    """Return whether a summary speaks of lending only to say what a fee is for."""
+    fees, clauses = fees_in(summary)
+    rest = [*clauses, *(_LOAN_AS_TOPIC.sub("", fee.before) + fee.ending for fee in fees)]
+    return any(_LOAN_AS_TOPIC.search(fee.before) for fee in fees) and not any(map(ADVANCE.search, rest))
+
+
+@lru_cache(maxsize=8_192)
+def is_advance(summary: str) -> bool:
+    """Return whether a text speaks of an advance, and not of its return or interest."""
+    text = _LATER.sub("", plain(summary))
+    if lent := ADVANCE.search(text):
+        text = text[: lent.end()] + _CAME_BACK.sub("", text[lent.end() :])
+    return bool(ADVANCE.search(plain(summary))) and not NO_ADVANCE.search(text)
