@@ -59,7 +59,7 @@ disclosure:
       say: "征地补偿分到户的有 {count}，共 {分配到户:sum}。"
       also:
         - {having: 分配到户, rows: several, say: 各项涉及的户不一定相同，户均不能相加。}
-      remark: 户均是平均数，不是哪一户实际领的。
+      remark: 户均是平均数，不一定是哪一户实际领的。
       lines: {title: 每一项的户均, by: 编号, having: 分配到户, label: "{补偿种类}", figure: 户均, qualifiers: [{say: "{涉及户数}"}], note: "{项目}，分到户 {分配到户:sum}"}
   laws:
     sums: {rules: [{is: 收到, of: [集体留用, 分配到户, 未分配]}]}

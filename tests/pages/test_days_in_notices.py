@@ -9,6 +9,7 @@ import pytest
 from generator._internal.site.answers.remarks.later_notices import later_changes
 from generator._internal.site.answers.remarks.notices import coming_sentence, named_days
 from generator._internal.site.answers.remarks.written_days import days_in, has_unread_day
+from generator._internal.site.answers.village_answers import resource_answers
 from generator._internal.site.village.home_page import week_lines
 from tests.support.pages.drawing import SmallCounty
 
@@ -102,7 +103,7 @@ def test_a_change_to_another_year_s_day_moves_no_deadline(county: SmallCounty, y
     assert len(later_changes(book, book.items["notice"][0])) == count
 
 
-def test_a_notice_stays_while_its_day_may_be_coming_and_is_passed_on_without_it(county: SmallCounty):
+def test_a_notice_stays_while_its_day_may_be_coming_and_is_passed_on_with_its_sentence(county: SmallCounty):
     notice(county, "10-01", "交水费", "10月10日至31日到村部交。")
     notice(county, "10-02", "体检", "10月下旬体检。")
     notice(county, "10-03", "防火", "请留意。")
@@ -111,9 +112,9 @@ def test_a_notice_stays_while_its_day_may_be_coming_and_is_passed_on_without_it(
     lines = week_lines(county.book(date(2026, 10, 28)))
 
     assert [(line.note, line.title) for line in lines if line.day] == [
-        ("另有通知", "停电"),
+        ("10 月 4 日的通知", "停电：「十月二十九日停电」"),
         ("另有通知", "体检"),
-        ("另有通知", "交水费"),
+        ("10 月 1 日的通知", "交水费：「10月10日至31日到村部交」"),
     ]
     assert titles(county, date(2026, 12, 1)) == []
 
@@ -151,3 +152,56 @@ def test_a_rejected_proposal_is_passed_on_with_its_result(county: SmallCounty, d
     )
 
     assert titles(county, date(2026, 10, 20))[1] == f"讨论「水价涨到 3 元」{after}"
+
+
+@pytest.mark.parametrize(
+    ("path", "cells"),
+    [
+        (
+            "notice/2026-10-18.yaml",
+            "标题: 秘密\n日期: '2026-10-18'\n发布: 村委会\n正文: 秘密\n截止日: 元月六号\n",
+        ),
+        ("notice/2026-10-18.yaml", "标题: [秘密\n"),
+        ("meeting/2026-10-18.yaml", "议题: 秘密\n"),
+    ],
+)
+def test_a_later_document_that_is_held_back_is_told_beside_a_day(county: SmallCounty, path, cells):
+    notice(county, "10-05", "医保缴费", "请交。", "截止日: '2026-10-29'")
+    county.put(path, cells)
+    book = county.book(date(2026, 10, 20))
+
+    said = [line.title for line in week_lines(book) if line.last]
+    answer = resource_answers(book, book.items["notice"][0])[0]
+
+    assert said[0] == f"医保缴费（后来的{'通知' if 'notice' in path else '会议记录'}待更正，可能有变）"
+    assert len(said) == 2 and "待更正" in said[1]
+    assert "待更正" in answer.remarks[0] and "秘密" not in f"{said}{answer}"
+
+
+def test_a_held_back_notice_casts_no_doubt_on_a_later_one(county: SmallCounty):
+    notice(county, "10-15", "秘密", "秘密", "截止日: 元月六号")
+    notice(county, "10-18", "医保缴费", "请交。", "截止日: '2026-10-29'")
+
+    assert titles(county, date(2026, 10, 20)) == ["医保缴费", "10 月 15 日的通知待更正，内容请问村里"]
+
+
+def test_a_call_not_to_come_marks_the_notice_of_that_day(county: SmallCounty):
+    notice(county, "10-05", "分红发放通知", "10月30日发。", "截止日: '2026-10-30'")
+    notice(county, "10-18", "温馨提示", "银行结账，请大家30日不要来村委会。")
+
+    assert "分红发放通知（后来另有通知，日子可能变了）" in titles(county, date(2026, 10, 20))
+
+
+@pytest.mark.parametrize(
+    ("text", "when"),
+    [
+        ("10月30日上午在村委会发。", "10 月 30 日"),
+        ("10月30日前来领。", "10 月 30 日截止"),
+        ("即日起至10月30日。", "10 月 30 日截止"),
+        ("请来领。", "10 月 30 日截止"),
+    ],
+)
+def test_a_single_payday_is_no_deadline(county: SmallCounty, text, when):
+    notice(county, "10-05", "分红发放通知", text, "截止日: '2026-10-30'")
+
+    assert week_lines(county.book(date(2026, 10, 20)))[0].note == when

@@ -8,9 +8,10 @@ from decimal import Decimal
 import pytest
 
 from generator._internal.checks.books.reversals import reversals_in
+from generator._internal.config.county_config import load_config
 from generator._internal.site.answers.village_answers import item_answers, village_answers, year_answers
 from tests.support.pages.answers import PLAN, answers, put, text_of
-from tests.support.pages.drawing import LEDGER, SmallCounty, page_at
+from tests.support.pages.drawing import LEDGER, SmallCounty, open_village, page_at
 
 
 def test_the_average_of_unequal_groups_is_called_an_average(county: SmallCounty):
@@ -160,7 +161,7 @@ def test_a_post_s_pay_names_the_rows_of_a_like_name_and_yearly_pay_is_still_foun
     said = {one.name: one.in_short for one in village_answers(county.book())}
 
     assert "另有名称相近的「党支部书记绩效奖」7,000 元，没有算在里面。" in said["post/支书"]
-    assert "名称相近" not in said["post/副支书"] and "另列的奖金" in said["post/副支书"]
+    assert "名称相近" not in said["post/副支书"] and "只算岗位写作这个名称的行" in said["post/副支书"]
     assert said["yearly_post/组长@2025Q4"].startswith("2025年第四季度，组长每人每年 2,400 元。")
 
 
@@ -247,3 +248,48 @@ def test_a_meeting_that_a_remark_denies_or_only_awaits_is_not_counted_as_held(co
         "有6笔，2笔的备注提到了会议。没有写，不等于没有开会。另有3笔的备注像是说会没有开，或者没有通过。"
         in text
     )
+
+
+def test_a_post_s_total_does_not_deny_the_bonus_that_it_counts(county: SmallCounty):
+    monthly = "B1,村委会,书记,1,3000,月,3,9000,,"
+    put(county, "cadre_pay/2026Q1", monthly, "B2,村委会,书记,1,12000,年,1,12000,,2025年绩效")
+    put(county, "cadre_pay/2026Q2", monthly)
+
+    said = answers(county, "cadre_pay")["post/书记"].in_short
+
+    assert "共领 30,000 元" in said and "不在里面" not in said
+
+
+@pytest.mark.parametrize(
+    ("last", "said"),
+    [
+        ("每月", "80 岁、90 岁，发放时间：每季度末。100 岁，发放时间：每月。"),
+        ("", "80 岁、90 岁，发放时间：每季度末。100 岁，「发放时间」没有写。"),
+        ("每季度末", "元。发放时间：每季度末。"),
+    ],
+)
+def test_tiers_that_are_paid_at_different_times_tell_each_time(county: SmallCounty, last: str, said: str):
+    tiers = zip((80, 90, 100), ("每季度末", "每季度末", last), strict=True)
+    rows = "".join(f"B{age},高龄津贴,{age} 岁,{age},月,县民 1 号,县民政局,{when}\n" for age, when in tiers)
+    county.write(
+        "content/_county/subsidy_standard/2026.csv", f"编号,项目,对象,标准,单位,文件,咨询,发放时间\n{rows}"
+    )
+
+    book = open_village(load_config(county.root), "county", date(2026, 10, 1))
+
+    assert said in item_answers(book, "subsidy_standard")[-1].sentence
+
+
+def test_a_transfer_between_two_bodies_is_told_in_the_answers_of_both(county: SmallCounty):
+    rows = (
+        "1,2026-01-01,,上月结转,村委会,银行,上月结转,,,0.00,",
+        "2,2026-01-01,,上月结转,村集体,银行,上月结转,,,900.00,",
+        "3,2026-01-05,记-1,转给村委会,村集体,银行,内部转账,,200.00,700.00,",
+        "4,2026-01-05,记-1,村集体转来,村委会,银行,内部转账,200.00,,200.00,",
+    )
+    county.put("finance/2026-01.csv", LEDGER + "\n".join(rows) + "\n")
+
+    said = answers(county, "finance")
+
+    assert "内部转账净转入 200 元" in said["entity_income/村委会"].in_short
+    assert "内部转账净转出 200 元" in said["entity_spending/村集体"].in_short

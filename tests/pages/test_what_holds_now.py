@@ -241,7 +241,7 @@ def test_a_notice_without_deadline_is_on_the_home_page_while_it_is_new_or_its_da
         f"notice/2026-{posted}.yaml", f"标题: 告知\n日期: '2026-{posted}'\n发布: 村委会\n正文: {text}\n"
     )
 
-    assert ("告知" in [line.title for line in week_lines(county.book(date(2026, 10, 15)))]) == is_shown
+    assert any("告知" in line.title for line in week_lines(county.book(date(2026, 10, 15)))) == is_shown
 
 
 def test_a_notice_on_the_home_page_quotes_the_sentence_with_its_day_and_has_no_calendar_leaf(
@@ -253,7 +253,7 @@ def test_a_notice_on_the_home_page_quotes_the_sentence_with_its_day_and_has_no_c
 
     line = next(text for text in Parsed(page_at(county.site(), "").content).texts("li") if "停水" in text)
 
-    assert line.replace(" ", "") == "停水10月12日的通知：「10月22日停水」"
+    assert line.replace(" ", "") == "停水：「10月22日停水」10月12日的通知"
 
 
 def test_a_document_among_very_many_still_counts_all_that_follow_it(county: SmallCounty):

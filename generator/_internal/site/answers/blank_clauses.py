@@ -1,4 +1,4 @@
-"""Keeps one blank cell from silencing the other figures of its sentence."""
+"""Keeps one blank or differing cell from silencing its sentence."""
 
 from __future__ import annotations
 
@@ -10,6 +10,14 @@ from generator._internal.site.answers.figures import Rows
 from generator._internal.site.answers.remainders import due_columns
 
 _BETWEEN_CLAUSES = re.compile(r"(，|, |[。.]$)")
+
+
+def differing_columns(wording: str, rows: Rows) -> list[str]:
+    """Return the columns of which ``wording`` tells one value, although ``rows`` have several."""
+    if len(rows.rows) < 2:
+        return []
+    told = {name for _words, name, form in pieces_of(wording) if not form}
+    return [one.name for one in rows.schema.fields if one.name in told and len(set(rows.cells(one.name))) > 1]
 
 
 def with_blanks_named(wording: str, rows: Rows) -> str:

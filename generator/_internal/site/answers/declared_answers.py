@@ -28,7 +28,7 @@ from generator._internal.model.table import ZERO
 from generator._internal.privacy.detectors.person_names import is_person_heading
 from generator._internal.site.answers.answer import Answer, AnswerLine
 from generator._internal.site.answers.answer_rows import ALL, AnswerRows, has_doubtful_total
-from generator._internal.site.answers.blank_clauses import with_blanks_named
+from generator._internal.site.answers.blank_clauses import differing_columns, with_blanks_named
 from generator._internal.site.answers.figures import Figure, Rows, change, figure_of, number
 from generator._internal.site.answers.longer_lists import shortness_remark
 from generator._internal.site.answers.named_persons import lists_persons
@@ -397,6 +397,8 @@ class DeclaredAnswer:
         wording = without_year(wording) if doubts else wording
         text = fill(wording, rows, choice) if wording else None
         if text is None and not is_first and fill == self._filled:
+            text = self._of_each_value(wording, rows, choice)
+        if text is None and not is_first and fill == self._filled:
             wording = with_blanks_named(wording, rows)
             text = fill(wording, rows, choice) if wording else None
         if text is None:
@@ -497,6 +499,29 @@ class DeclaredAnswer:
         if len(texts) < len(rows.rows):
             table = self._about.label or translate_term(choice.part or self._resource.item.title)
             return _("「{table}」有 {count} 条，请逐条看原表。").format(table=table, count=len(rows.rows))
+        return reduce(join_sentences, texts)
+
+    def _of_each_value(self, wording: str, rows: Rows, choice: RowChoice) -> str | None:
+        """Return a sentence for each value of a column in which the rows differ, or only that they do."""
+        if not (columns := differing_columns(wording, rows)):
+            return None
+        column, lines, groups = translate_term(columns[0]), self._rule.lines, rows.grouped(columns[0])
+        # Rows are called only what the answer's sentences call them anyway.
+        label = lines.label if lines and any(lines.label in one.say for one in self._rule.sentences) else ""
+        names = [
+            [self._filled(translate_term(label), Rows(rows.schema, [row]), choice) for row in own.rows]
+            for own in (groups.values() if label and len(rows.rows) <= _MOST_TOLD else ())
+        ]
+        if len(columns) > 1 or not names or not all(map(all, names)):
+            return _("「{column}」各行写的不一样，请看原表。").format(column=column)
+        blank = _("{note}。").format(note=_("「{column}」没有写").format(column=column))
+        texts = (
+            _("{span}，{text}").format(
+                span=_("、").join(dict.fromkeys(filter(None, own_names))),
+                text=self._filled(wording, own, choice) or blank,
+            )
+            for own_names, own in zip(names, groups.values(), strict=True)
+        )
         return reduce(join_sentences, texts)
 
     def _standing(self, choice: RowChoice) -> list[Resource]:

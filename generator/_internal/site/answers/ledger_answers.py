@@ -216,6 +216,10 @@ class _Wording:
         remark = _("{entity}只有 {months}的账。").format(
             entity=translate_term(entity), months=months_text(months)
         )
+        return self.remarking(remark)
+
+    def remarking(self, remark: str) -> _Wording:
+        """Return this wording with one more remark."""
         return _Wording(self.books, self.base._replace(remarks=(*self.base.remarks, remark)), self._when)
 
     def flows(self, name: str, title: str) -> Answer:
@@ -546,10 +550,17 @@ def _surplus(income: Decimal, expense: Decimal) -> str:
 
 def _entities(wording: _Wording, title: str) -> Iterator[Answer]:
     """Yield what each of several entities received, and what it spent."""
-    income, expense = (wording.books.by_entity(side) for side in ("income", "expense"))
+    income, expense, moved = (wording.books.by_entity(side) for side in ("income", "expense", "moved"))
     for entity in income if len(income) > 1 else ():
         words = {"period": title, "entity": translate_term(entity)}
         own = wording.of_entity(entity)
+        if net := moved[entity]:
+            text = (
+                _("{entity}另有内部转账净转入 {amount}，不算收支。")
+                if net > 0
+                else _("{entity}另有内部转账净转出 {amount}，不算收支。")
+            )
+            own = own.remarking(text.format(amount=_yuan(abs(net)), **words))
         text = _("{entity}收入 {amount}。").format(amount=_yuan(income[entity]), **words)
         yield own.answer(
             f"entity_income/{entity}",

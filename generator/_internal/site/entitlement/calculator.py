@@ -11,7 +11,7 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.site import File
-from generator._internal.site.answers.remarks.later_notices import later_changes
+from generator._internal.site.answers.remarks.later_notices import held_changes, later_changes
 from generator._internal.site.entitlement.standards import StandardsCard, dropped_cards, standards_cards
 from generator._internal.site.mkdocs.theme_folder import PACKAGE_THEME, compact, with_digest
 from generator._internal.site.village_data import VillageData
@@ -111,5 +111,6 @@ def _may_be_unpaid(village_data: VillageData, plan: Resource) -> bool:
     days = [cell for cell in table.values.get(rule.paid, ()) if isinstance(cell, date)]
     this_year = village_data.now("year").start
     return not all(map(village_data.is_past, days)) or any(
-        notice.period.start >= this_year for notice in later_changes(village_data, plan)
+        notice.period.start >= this_year
+        for notice in (*later_changes(village_data, plan), *held_changes(village_data, plan))
     )

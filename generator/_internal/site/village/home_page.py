@@ -31,8 +31,10 @@ from generator._internal.site.answers.remarks.notices import (
     coming_sentence,
     deadline_of,
     document_text,
+    held_documents,
     is_meeting,
     is_outage,
+    is_payday,
     named_days,
     notice_title,
     outage_start,
@@ -465,10 +467,27 @@ def _days(village_data: VillageData) -> tuple[HomeDay, ...]:
                 line = replace(line, url=village_data.item_url(item))
             last = max(filter(None, (line.last, entry.line.last)), default=None)
             days[key] = entry._replace(line=replace(line, last=last))
-    for entry in _current_notices(village_data):
+    for entry in (*_held_notices(village_data), *_current_notices(village_data)):
         if entry.line.url not in shown:
             days.setdefault((entry.line.day, entry.line.title), entry)
     return tuple(days.values())
+
+
+def _held_notices(village_data: VillageData) -> Iterator[HomeDay]:
+    """Yield the held-back notices and meetings of the last weeks, without a word of theirs."""
+    for held in reversed(village_data.once(held_documents)):
+        posted, is_notice = held.period.start, held.item.name == NOTICE
+        # A notice may name a day that nobody can read.
+        stays = _UNREAD_STAYS if is_notice else _NOTICE_BEFORE
+        if village_data.has_come(posted) and not village_data.is_past(last := posted + stays):
+            wording = (
+                _("{day}的通知待更正，内容请问村里")
+                if is_notice
+                else _("{day}的会议记录待更正，内容请问村里")
+            )
+            title, url = wording.format(day=_near_day(village_data, posted)), village_data.resource_url(held)
+            note = _("另有通知") if is_notice else _("另有会议")
+            yield HomeDay(ListLink(title, note, None, url, posted, last), note, has_day=False)
 
 
 def _current_notices(village_data: VillageData) -> Iterator[HomeDay]:
@@ -515,11 +534,12 @@ def _without_day(village_data: VillageData, notice: Resource, title: str, last: 
             title = _("{text}（{qualifiers}）").format(text=title, qualifiers=result)
         hint = _("{day}开的会").format(day=_near_day(village_data, posted))
         return HomeDay(ListLink(title, _("另有会议"), None, url, posted, last), hint, has_day=False)
-    # Only the hint quotes: what is passed on lacks the notice's date, which a 明天 in it needs.
     hint, sentence = _("{day}的通知").format(day=_near_day(village_data, posted)), coming_sentence(notice)
     # A deadline or a later notice may overrule the sentence.
-    if sentence and not deadline_of(village_data, notice) and not later_changes(village_data, notice):
-        hint = _("{notice}：「{sentence}」").format(notice=hint, sentence=sentence)
+    if sentence and not deadline_of(village_data, notice) and not caution_of(village_data, notice):
+        title = _("{notice}：「{sentence}」").format(notice=title, sentence=sentence)
+        # The quotation is passed on with the notice's date, which a 明天 in it needs.
+        return HomeDay(ListLink(title, hint, None, url, posted, last), hint, has_day=False)
     return HomeDay(ListLink(title, _("另有通知"), None, url, posted, last), hint, has_day=False)
 
 
@@ -624,7 +644,8 @@ def _when(kind: str, day: str, resource: Resource) -> str:
         return _("{day}起").format(day=day)
     if kind == "until" and is_outage(resource):
         return _("到 {day}").format(day=day)
-    return _("{day}截止").format(day=day) if kind == "until" and not is_meeting(resource) else day
+    is_deadline = kind == "until" and not is_meeting(resource) and not is_payday(resource)
+    return _("{day}截止").format(day=day) if is_deadline else day
 
 
 def _corrections(village_data: VillageData) -> Iterator[ListLink]:

@@ -10,7 +10,13 @@ from generator._internal.messages import _
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.figures import Rows
 from generator._internal.site.answers.remarks.later_notices import issued
-from generator._internal.site.answers.remarks.notices import CHANGE, dated_title, decided_on
+from generator._internal.site.answers.remarks.notices import (
+    CHANGE,
+    dated_title,
+    decided_on,
+    held_documents,
+    held_remarks,
+)
 from generator._internal.site.answers.remarks.other_records import some_of
 from generator._internal.site.village_data import VillageData
 
@@ -32,7 +38,7 @@ def amendments(village_data: VillageData, resource: Resource) -> list[Resource]:
 def amendment_remarks(
     village_data: VillageData, resource: Resource, rows: Rows | None = None
 ) -> Iterator[str]:
-    """Yield a remark that names the ``amendments`` of a record or of its ``rows``."""
+    """Yield a remark that names the ``amendments`` of a record or of its ``rows``, and one on held ones."""
     if found := _found(village_data, resource, rows):
         wording = (
             _("{records}说到「{word}」，任职的人可能已经变了。")
@@ -44,19 +50,32 @@ def amendment_remarks(
         names = [dated_title(village_data, one, officers) for one, _word in reversed(found)]
         words = dict.fromkeys(word for _one, word in reversed(found))
         yield wording.format(records=some_of(names), word=some_of(list(words)))
+    if (held := village_data.once(held_documents)) and (span := _open_to_change(village_data, resource)):
+        yield from held_remarks([one for one in held if span[0] < one.period.start <= span[1]])
 
 
 def _has_officers(resource: Resource) -> bool:
     return any(part.name_of("post") for part in resource.item.parts.values())
 
 
-def _found(village_data: VillageData, resource: Resource, rows: Rows | None) -> list[tuple[Resource, str]]:
-    item, has_officers = resource.item, _has_officers(resource)
-    is_standard = item.entitlement is not None and not item.is_document
-    if not (has_officers or is_standard or item.name == _BUDGET) or resource.path not in village_data.tables:
-        return []
+def _is_standard(resource: Resource) -> bool:
+    return resource.item.entitlement is not None and not resource.item.is_document
+
+
+def _open_to_change(village_data: VillageData, resource: Resource) -> tuple[date, date] | None:
+    """Return after which day and until which a document may amend a record; None if none may."""
+    item = resource.item
+    is_amended = _has_officers(resource) or _is_standard(resource) or item.name == _BUDGET
+    if not is_amended or resource.path not in village_data.tables:
+        return None
     first = decided_on(resource) if item.is_document else resource.period.start
-    last = resource.period.end if item.name == _BUDGET else date.max
+    return first, resource.period.end if item.name == _BUDGET else date.max
+
+
+def _found(village_data: VillageData, resource: Resource, rows: Rows | None) -> list[tuple[Resource, str]]:
+    if (span := _open_to_change(village_data, resource)) is None:
+        return []
+    (first, last), has_officers, is_standard = span, _has_officers(resource), _is_standard(resource)
     change = _LEAVING if has_officers else _AMENDING
     later = [
         (one, word[0])

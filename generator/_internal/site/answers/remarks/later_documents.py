@@ -15,6 +15,7 @@ from generator._internal.model.resource import Resource
 from generator._internal.site.answers.remarks.later_amendments import amendments
 from generator._internal.site.answers.remarks.later_notices import (
     documents_since,
+    held_changes,
     later_changes,
     subject_words,
 )
@@ -24,6 +25,7 @@ from generator._internal.site.answers.remarks.notices import (
     dated_title,
     decided_on,
     document_text,
+    held_remarks,
 )
 from generator._internal.site.answers.remarks.written_days import days_in
 from generator._internal.site.parts.number_text import join_sentences
@@ -62,7 +64,9 @@ def later_documents(village_data: VillageData, resource: Resource) -> list[Resou
 
 def linked_documents(village_data: VillageData, resource: Resource) -> list[Resource]:
     """Return the meetings and notices to which a record leads, first those that its remarks name."""
-    found = (find(village_data, resource) for find in (later_changes, amendments, later_documents))
+    found = (
+        find(village_data, resource) for find in (later_changes, held_changes, amendments, later_documents)
+    )
     return list({one.path: one for own in found for one in own}.values())
 
 
@@ -98,6 +102,9 @@ def later_remarks(village_data: VillageData, resource: Resource) -> Iterator[str
         if names
         else count
     )
+    # Those that may move a day have been told before.
+    if not held_changes(village_data, resource):
+        yield from held_remarks([one for one in reversed(later) if one.is_held_back])
 
 
 def _alike(village_data: VillageData, resource: Resource) -> list[Resource]:

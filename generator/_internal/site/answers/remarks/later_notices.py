@@ -21,6 +21,8 @@ from generator._internal.site.answers.remarks.notices import (
     deadline_of,
     decided_on,
     document_text,
+    held_documents,
+    held_remarks,
     named_days,
     notice_title,
 )
@@ -82,6 +84,28 @@ def later_changes(village_data: VillageData, resource: Resource) -> list[Resourc
     ]
 
 
+def held_changes(village_data: VillageData, resource: Resource) -> list[Resource]:
+    """Return the held-back notices and meetings that may move a day which a document announces."""
+    held, item = village_data.once(held_documents), resource.item
+    if not held or not item.is_document or resource.path not in village_data.tables:
+        return []
+    cells = (cell for one in item.reminders for cell in resource.table.values.get(one.column, ()))
+    days = [cell for cell in cells if isinstance(cell, date)]
+    days += named_days(resource) if item.name == NOTICE else ()
+    if not days:
+        return []
+    first = min(_first_known(village_data, resource), decided_on(resource))
+    return [one for one in held if first <= one.period.start and one.period.start - max(days) <= _GRACE]
+
+
+def _first_known(village_data: VillageData, resource: Resource) -> date:
+    """Return the day of a notice; of another document, that on which it was first posted."""
+    obligation = village_data.obligations.get(resource.path) if resource.item.name != NOTICE else None
+    return (obligation.first_posted_on if obligation and obligation.is_posted else None) or decided_on(
+        resource
+    )
+
+
 def _corrects(village_data: VillageData, later: Issued, posted: date) -> bool:
     """Return whether a notice corrects one that it does not name, and the last before it was ``posted``."""
     if later.resource.item.name != NOTICE or not _CORRECTION.search(later.text):
@@ -103,10 +127,7 @@ def _since(village_data: VillageData, resource: Resource) -> list[Issued]:
     item = resource.item
     if not item.reminders or not item.is_document or resource.path not in village_data.tables:
         return []
-    first = decided = decided_on(resource)
-    if item.name != NOTICE:
-        obligation = village_data.obligations.get(resource.path)
-        first = (obligation.first_posted_on if obligation and obligation.is_posted else None) or first
+    first, decided = _first_known(village_data, resource), decided_on(resource)
     # Nothing tells which of one day's notices came first, so each with a deadline has the others beside it.
     has_own_day = item.name != NOTICE or deadline_of(village_data, resource) is not None
     # An event is announced before its day; a year's plan holds from the meeting that has decided it.
@@ -162,9 +183,9 @@ def _concerns_record(later: Issued, resource: Resource) -> bool:
 
 
 def doubt_of(village_data: VillageData, resource: Resource) -> str:
-    """Return what the ``later_changes`` may have done; "" if there is none."""
+    """Return what the ``later_changes`` or ``held_changes`` may have done; "" if there is none."""
     if not (later := later_changes(village_data, resource)):
-        return ""
+        return _("可能有变") if held_changes(village_data, resource) else ""
     if resource.item.entitlement is None and all(one.item.name == NOTICE for one in later):
         return _("日子可能变了")
     # Without a word of change it may just as well confirm a plan.
@@ -173,16 +194,19 @@ def doubt_of(village_data: VillageData, resource: Resource) -> str:
 
 
 def caution_of(village_data: VillageData, resource: Resource) -> str:
-    """Return the few words on the ``later_changes`` that stand beside a title; "" if there is none."""
+    """Return the few words on ``later_changes`` or ``held_changes`` that stand beside a title, or ""."""
     if not (later := later_changes(village_data, resource)):
-        return ""
+        held = {one.item.name for one in held_changes(village_data, resource)}
+        if NOTICE in held:
+            return _("后来的通知待更正，可能有变")
+        return _("后来的会议记录待更正，可能有变") if held else ""
     has_met = any(one.item.name == MEETING for one in later)
     wording = _("后来又开过会，{doubt}") if has_met else _("后来另有通知，{doubt}")
     return wording.format(doubt=doubt_of(village_data, resource))
 
 
 def deadline_remarks(village_data: VillageData, resource: Resource) -> Iterator[str]:
-    """Yield a remark that names all ``later_changes``."""
+    """Yield a remark that names all ``later_changes``, and one on the ``held_changes``."""
     later = later_changes(village_data, resource)
     if len(later) == 1 and not names_somebody(title := notice_title(later[0])):
         wording = (
@@ -196,6 +220,7 @@ def deadline_remarks(village_data: VillageData, resource: Resource) -> Iterator[
     elif later:
         named = _("、").join(dated_title(village_data, one) for one in later)
         yield _("{caution}：{records}。").format(caution=caution_of(village_data, resource), records=named)
+    yield from held_remarks(held_changes(village_data, resource))
 
 
 def issued(village_data: VillageData) -> list[Issued]:

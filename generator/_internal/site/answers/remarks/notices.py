@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from datetime import date, timedelta
 
@@ -12,6 +12,7 @@ from generator._internal.checks.books.rows import Row
 from generator._internal.messages import _
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.named_persons import names_somebody
+from generator._internal.site.answers.remarks.other_records import some_of
 from generator._internal.site.answers.remarks.written_days import Written, written_days
 from generator._internal.site.parts.number_text import day
 from generator._internal.site.village_data import VillageData
@@ -21,12 +22,14 @@ AHEAD = timedelta(days=90)
 _MOST_QUOTED = 30
 _SENTENCE_END = re.compile("[。！!]")
 CHANGE = re.compile(
-    "原定|取消|撤销|作废|暂[缓停]|推[迟后]|延[期长后迟]|调整|改[期到为在]|不再|不[^，。；]{1,4}了"
+    "原定|取消|撤销|作废|暂[缓停]|推[迟后]|延[期长后迟]|调整|改[期到为在]|不再|不[^，。；]{1,4}了|不[要用必]再?来"
 )
 _MEETING = re.compile("会议|大会|开会|召开|(?:代表|座谈|听证|议事|院坝)会|选举|投票")
 _REJECTED = re.compile("(?:会议|经?表决|[该此本]?[议提方]案)?，?(?:[未没不][有能获予]?通过|被?否决)[，。；]")
 _OUTAGE = re.compile("停[水电气]|断[水电]|封[路闭]|禁止通行|放假")
 _APPLYING = re.compile("截止|报名|登记|[日号]之?前")
+_PAYING = re.compile("发[放钱]|发分红")
+_UNTIL = re.compile(r"[至止起]|[到于] ?\d|[过逾]期|最[迟晚]|以前")
 _FROM_DAY = re.compile(r"(\d\d?) ?月 ?(\d\d?) ?[日号][^，。；月日]{0,10}?[起至到—~～]")
 
 
@@ -45,7 +48,8 @@ def lapse_of(village_data: VillageData, resource: Resource) -> list[str]:
     if deadline := deadline_of(village_data, resource):
         if not village_data.is_past(deadline):
             return []
-        return [_("日子已过") if is_meeting(resource) or is_outage(resource) else _("已过截止日")]
+        is_event = is_meeting(resource) or is_payday(resource) or is_outage(resource)
+        return [_("日子已过") if is_event else _("已过截止日")]
     return [_("往年的通知")] if resource.period.end < village_data.now("year").start else []
 
 
@@ -54,6 +58,15 @@ def is_meeting(resource: Resource) -> bool:
     if resource.item.name != NOTICE:
         return False
     return bool(_MEETING.search(notice_title(resource))) and not _APPLYING.search(document_text(resource))
+
+
+def is_payday(resource: Resource) -> bool:
+    """Return whether a notice hands something out on the one day that it names, which is no deadline."""
+    if resource.item.name != NOTICE or not _PAYING.search(notice_title(resource)):
+        return False
+    text, days = document_text(resource), named_days(resource)
+    is_due = any(days == [*resource.table.values.get(one.column, ())] for one in resource.item.reminders)
+    return is_due and not _APPLYING.search(text) and not _UNTIL.search(text)
 
 
 def is_outage(resource: Resource) -> bool:
@@ -130,6 +143,20 @@ def dated_title(village_data: VillageData, document: Resource, names: Iterable[s
     is_told = title and not names_somebody(title) and not any(name in title for name in names)
     wording = _("{day}「{title}」") if is_told else _("{day}的记录")
     return wording.format(day=day(document.period.start), title=title)
+
+
+def held_documents(village_data: VillageData) -> list[Resource]:
+    """Return the notices and meetings that are held back, the oldest first: they may say anything."""
+    documents = (one for name in (NOTICE, MEETING) for one in village_data.items.get(name, ()))
+    return sorted((one for one in documents if one.is_held_back), key=lambda one: one.period.start)
+
+
+def held_remarks(held: Sequence[Resource]) -> Iterator[str]:
+    """Yield that what ``held`` documents say is not known."""
+    if held:
+        yield _("{days}的通知或会议记录待更正，还看不到内容；这里说的有没有变，请问村里。").format(
+            days=some_of(list(dict.fromkeys(day(one.period.start) for one in reversed(held))))
+        )
 
 
 def rejection_of(meeting: Resource) -> str:
