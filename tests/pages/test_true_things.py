@@ -102,11 +102,11 @@ def test_any_later_notice_is_shown_and_one_on_the_same_subject_marks_the_day(
     county.put("notice/2026-10-06.yaml", notice("医保缴费", "06", "请交。", "截止日: '2026-10-30'"))
     county.put("notice/2026-10-18.yaml", notice("告知", "18", text, ""))
 
-    lines = [line for line in week_lines(county.book()) if line.day and line.title != "告知"]
+    lines = [line for line in week_lines(county.book()) if line.day and not line.title.startswith("告知")]
 
     assert [line.title.partition("（")[0] for line in lines if "日子可能变了" in line.title] == marked
     assert [line.note for line in lines] == ["10 月 29 日", "10 月 30 日截止"]
-    assert "告知" in [line.title for line in week_lines(county.book())]
+    assert any(line.title.startswith("告知") for line in week_lines(county.book()))
 
 
 def test_every_later_notice_is_linked_and_an_outage_has_its_start(county: SmallCounty):
