@@ -48,7 +48,7 @@ from generator._internal.flags.unseen_records import (
     with_unseen,
 )
 from generator._internal.messages import _, translate_term
-from generator._internal.model.flag import Flag, FlaggedRow, NotCompared
+from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, id_of_subject
 from generator._internal.system.lazy_regex import lazy_regex
 
 _Found = TypeVar("_Found")
@@ -102,7 +102,7 @@ class VillageFlags:
 
     ``facts`` are what the county's red flags compare, by their names, and what they could not see.
     ``left_out`` names the tables that no red flag could see, as sentences. ``failures`` are the tracebacks of
-    red flags that broke.
+    red flags that broke. ``standing`` says by a flag's id what the records still show if it is gone.
     """
 
     flags: tuple[Flag, ...] = ()
@@ -110,6 +110,7 @@ class VillageFlags:
     facts: Mapping[str, tuple[object, ...]] = field(default_factory=dict)
     left_out: tuple[str, ...] = ()
     failures: tuple[str, ...] = ()
+    standing: Mapping[str, str] = field(default_factory=dict)
 
 
 def red_flags_of(config: CountyConfig) -> dict[str, RedFlag]:
@@ -130,6 +131,7 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
     found: list[Flag | NotCompared] = []
     facts: dict[str, tuple[object, ...]] = {}
     failures: list[str] = []
+    standing: dict[str, str] = {}
     slug, red_flags = books.village.slug, red_flags_of(books.config)
     held_back = {resource.item.name for resource in books.package.resources if resource.is_held_back}
     overdue = {} if only_facts else missing_tables(books, red_flags.values())
@@ -148,6 +150,8 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
             found.append(NotCompared(name, slug, _("这里没有不公开的目录，涉及个人的不比对")))
         else:
             found += _attempt(name, partial(red_flag.examine, books), failures)
+            for subject, said in _attempt(name, partial(red_flag.standing, books), failures):
+                standing.setdefault(id_of_subject(name, slug, subject), said)
             items = (*red_flag.needs, *red_flag.also_reads)
             found += (NotCompared(name, slug, _why_missing(one, books)) for one in items if one in held_back)
             found += (NotCompared(name, slug, overdue[one]) for one in items if one in overdue)
@@ -168,6 +172,7 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
         _finished(found, failures),
         facts={name: stated for name, stated in facts.items() if stated},
         left_out=left_out,
+        standing=standing,
     )
 
 

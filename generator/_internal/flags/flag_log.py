@@ -146,12 +146,14 @@ class FlagStatus(NamedTuple):
 class GoneFlag(NamedTuple):
     """A flag that has steps and is no longer raised. Unless it ``is_closed``, it still wants a look.
 
-    It ``is_unsure`` while some of the village's tables cannot be compared.
+    It ``is_unsure`` while some of the village's tables cannot be compared. ``standing`` says what the
+    records still show of its matter.
     """
 
     id: str
     steps: tuple[Step, ...]
     is_unsure: bool = False
+    standing: str = ""
 
     @property
     def state(self) -> FlagState:
@@ -177,6 +179,14 @@ class GoneFlag(NamedTuple):
     @property
     def sentence(self) -> str:
         """Return what became of it, as far as that is known."""
+        return (
+            _("{said}。{standing}").format(said=self._said_of_state, standing=self.standing)
+            if self.standing
+            else self._said_of_state
+        )
+
+    @property
+    def _said_of_state(self) -> str:
         if self.is_unsure:
             return _(
                 "疑点 {id} {state}。这个村有的表有错或者还缺，没有比对，不知道它现在还在不在；"
@@ -251,10 +261,16 @@ class FlagLog:
             return text.format(file=FLAG_LOG, line=added.line, day=added.day)
         return ""
 
-    def gone(self, flags: Iterable[Flag], *, is_unsure: bool = False) -> list[GoneFlag]:
+    def gone(
+        self, flags: Iterable[Flag], *, is_unsure: bool = False, standing: Mapping[str, str] | None = None
+    ) -> list[GoneFlag]:
         """Return those with steps that are not among all of the village's ``flags``, the county's too."""
         raised = {flag.id for flag in flags}
-        return [GoneFlag(name, steps, is_unsure) for name, steps in self.steps.items() if name not in raised]
+        return [
+            GoneFlag(name, steps, is_unsure, (standing or {}).get(name, ""))
+            for name, steps in self.steps.items()
+            if name not in raised
+        ]
 
 
 def _why_open_again(flag: Flag, reply: Step) -> str:

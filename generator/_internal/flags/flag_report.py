@@ -165,6 +165,9 @@ class FlagReport:
             else _("看了 {villages} 个村和社区，列出疑点 {count} 个")
         ).format(villages=villages, offices=offices, count=states.total())
         yield f"{summary}{counts and '：'}{counts}\n"
+        if gone := sum(not one.is_closed for _slug, one in self.found.gone):
+            said = _("另有 {count} 个问过、现在不再出现、还没有了结；审计网站把它们也算作没了结的。")
+            yield said.format(count=gone) + "\n"
         yield _("疑点是要问的问题，不是结论。回扣一类的事在记录里不留痕迹，列不出疑点也不能当作证明。") + "\n"
 
     def warnings(self) -> Iterator[str]:

@@ -90,7 +90,9 @@ class CountyFlags:
         flags = log.named((*own.flags, *others.flags))
         self._flags += ((by_money(flag), _packed((flag, log.status(flag)))) for flag in flags)
         self._rest[slug] = _packed(VillageFlags((), own.not_compared + others.not_compared, {}, own.left_out))
-        self.gone += ((slug, gone) for gone in log.gone(flags, is_unsure=bool(own.left_out)))
+        self.gone += (
+            (slug, gone) for gone in log.gone(flags, is_unsure=bool(own.left_out), standing=own.standing)
+        )
         self.problems += log.problems
 
 

@@ -140,6 +140,10 @@ class RedFlag(ABC):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield the flags that one village's records raise, and what in them could not be compared."""
 
+    def standing(self, books: Books) -> Iterator[tuple[str, str]]:
+        """Yield subjects, each with the sentence on what the records still show if its flag is gone."""
+        return iter(())
+
     def flag(
         self,
         rows: Sequence[Row],

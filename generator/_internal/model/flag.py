@@ -72,7 +72,7 @@ class Flag:
     @property
     def subject_id(self) -> str:
         """Return the id that it has while no other shares its subject."""
-        return short_digest(self.name, self.village, self.subject)
+        return id_of_subject(self.name, self.village, self.subject)
 
     @property
     def id(self) -> str:
@@ -100,6 +100,11 @@ class Flag:
             for row in self.rows
         )
         return short_digest(amount, *sorted(filter(None, rows)), *self.joined)
+
+
+def id_of_subject(name: str, village: str, subject: str) -> str:
+    """Return the id of the red flag's only flag on ``subject``, whether it is raised or not."""
+    return short_digest(name, village, subject)
 
 
 def without_covered(flags: Iterable[Flag]) -> Iterator[Flag]:

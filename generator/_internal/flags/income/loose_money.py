@@ -63,6 +63,15 @@ def loose_refunds(books: Books) -> list[LedgerEntry]:
     return [e for e in found if e not in linked and (id(e.row.table), e.row.index) not in taken]
 
 
+def _not_netted(books: Books) -> list[LedgerEntry]:
+    """Return the entries with money, less the refunds that were taken off others in full."""
+    taken: dict[tuple[int, int], Decimal] = {}
+    for one in (one for entry in books.net_entries for one in entry.row.reversals):
+        place = id(one.row.table), one.row.index
+        taken[place] = taken.get(place, kinds.ZERO) + one.amount
+    return [e for e in books.net_entries if abs(e.amount) > taken.get((id(e.row.table), e.row.index), 0)]
+
+
 def _with_matters(books: Books) -> list[tuple[LedgerEntry, kinds.Kind]]:
     """Return each other entry that no row took, and that has a row's name and goes its money's way."""
     matters: dict[str, dict[object, kinds.StatedSum]] = {}
@@ -75,7 +84,7 @@ def _with_matters(books: Books) -> list[tuple[LedgerEntry, kinds.Kind]]:
     known = books.once(linked_entries).union(entry for entry, _kind in books.once(_with_parties))
     names_in = _finder(matters)
     found = []
-    for entry in (one for one in books.net_entries if one.amount and one not in known):
+    for entry in (one for one in _not_netted(books) if one not in known):
         said = (one for name in names_in(subject_of(entry.summary)) for one in matters[name].values())
         for stated in said:
             if stated.is_income == entry.is_income and _has_name(stated, entry):
@@ -124,7 +133,7 @@ def _with_parties(books: Books) -> list[tuple[LedgerEntry, kinds.Kind]]:
     if not parties:
         return []
     linked = books.once(linked_entries)
-    payees = {e: parties_of(books, e).payee for e in books.net_entries if e.amount and e not in linked}
+    payees = {e: parties_of(books, e).payee for e in _not_netted(books) if e not in linked}
     heads = party_groups((*parties, *filter(None, payees.values())))
     by_head = {heads[party]: kind for party, kind in parties.items()}
     by_name = {name: kind for party, kind in parties.items() for name in _names(party)}

@@ -183,12 +183,15 @@ class Unbooked(RedFlag):
         rivals = sorted(link.rivals, key=lambda entry: -entry.amount)
         others = list(dict.fromkeys(link.rivals[entry].row for entry in rivals))
         if others:
-            message += _("账上有的钱看不出是哪一行的，少的也可能是{rows}的。").format(
-                rows=title_of_rows(others)
+            message += _("{entries}看不出是哪一行的，少的也可能是{rows}的。").format(
+                entries=title_of_rows([entry.row for entry in rivals]), rows=title_of_rows(others)
             )
+        message += _said_of_elsewhere(link, [*rivals, *(entry for own in aside.values() for entry in own)])
         beside = (entry for own in (*aside.values(), link.refused, rivals) for entry in own[:_MOST_ENTRIES])
         entries = dict.fromkeys((*link.entries, *beside))
-        lacks_keys = bool(link.likely or rivals) or not link.has_keys
+        # An entry that was given back in full is no longer among the link's.
+        is_cited = any(stated.key in books.citations(one.summary + one.remark) for one in entries)
+        lacks_keys = bool(link.likely or rivals) or not (link.has_keys or is_cited)
         moved = next(filter(None, map(stated.row.day, _DAYS)), None)
         return self.flag(
             [
@@ -261,6 +264,16 @@ def _shortfall(link: Link) -> str:
 def _said_of_refused(link: Link) -> str:
     said = _("{rows}金额相同，但写的对方或地点和表里的不一样，没有算。")
     return said.format(rows=title_of_rows([entry.row for entry in link.refused])) if link.refused else ""
+
+
+def _said_of_elsewhere(link: Link, told: Sequence[LedgerEntry]) -> str:
+    """Return which entries that name a sum went to other rows, less those that are ``told`` of already."""
+    if not (own := {e: one for e, one in link.elsewhere.items() if e not in told and e not in link.entries}):
+        return ""
+    return _("{entries}也写着这件事或它的对方，已经算给了{rows}。").format(
+        entries=title_of_rows([entry.row for entry in sorted(own, key=attrgetter("day", "row.index"))]),
+        rows=title_of_rows(list(dict.fromkeys(one.row for one in own.values()))),
+    )
 
 
 def _why_unknown(books: Books, link: Link) -> str:

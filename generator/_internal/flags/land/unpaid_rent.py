@@ -24,12 +24,21 @@ from generator._internal.checks.books.phrases.own_sums import clauses_of, parts_
 from generator._internal.checks.books.phrases.references import with_digits
 from generator._internal.checks.books.phrases.revised_sums import as_share_of
 from generator._internal.checks.books.phrases.written_sums import sums_in
+from generator._internal.checks.books.readings import readings_of
 from generator._internal.checks.books.resolutions import excused, said_on
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.stated_sums import RENT
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import WHEN, are_alike, are_apart, party_of, plain, subject_of
+from generator._internal.checks.books.wording import (
+    WHEN,
+    are_alike,
+    are_apart,
+    pairs_of,
+    party_of,
+    plain,
+    subject_of,
+)
 from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import lasting_name
@@ -61,6 +70,9 @@ _PAYING = lazy_regex(
 _REST = lazy_regex("[余剩已]")
 _YEAR = lazy_regex(r"20\d\d ?年")
 _TERMS = lazy_regex(r"^(?!.*[已催]).*[交付缴]")
+_UNPAID_OR_IN_PARTS = lazy_regex(
+    "[未没欠催拖拒]|不[肯愿]?[交付缴给]|[按每逐][个一]?[月季]|季度|半年|[月季][交付缴结]|分.{0,3}[期次批笔]|[首一二三四两]期"
+)
 _YEAR_OWED = lazy_regex(
     rf"(?:(20\d\d)年|[去上往]年|[旧陈](?=欠)){WHEN}[^,;。已]{{0,6}}"
     r"(?:欠|租|承包[费款金]|未[交付缴])(?![^,;。]*已)"
@@ -136,7 +148,7 @@ class UnpaidRent(RedFlag):
         "写了备注的、可能是预收或还没有到期的，列为没有比对。"
         "不满一年的按天数折算：只差 31 天以内、付款日又在这一年的照样问，其余满 92 天的列为没有比对。"
         "付款日还没有到，却写在合同表的下一年，或者和备注、欠款的年份、合同的期限对不上的，也列为没有比对。"
-        "还没有过期、备注却写着已经交了的，同样列出；这只能凭字面，换了说法就看不出来。"
+        "还没有过期、备注却写着已经交了的，或者提到没有交、分期交的，同样列出；这只能凭字面，换了说法就看不出来。"
     )
     why = N_("该收的不收，等于白给人用；也可能已经收了，没有入账。")
     innocent = N_(
@@ -167,6 +179,10 @@ class UnpaidRent(RedFlag):
         reason = _("有的租金表里还欠着，备注却像是说已经交了，不知道哪个对，也不知道钱在哪里。")
         paid = [(one.row, one.amount) for one, _doubt in books.once(_all_debts) if _is_said_paid(books, one)]
         yield from self.unproved(books, reason, paid)
+        reason = _("有的欠款的付款日还没有到，备注却提到没有交或者分期交，不知道有没有已经过期的部分。")
+        listed = {row for row, _amount in (*put_off, *moved, *paid)}
+        early = (one for one, _doubt in books.once(_all_debts) if _may_be_partly_due(books, one))
+        yield from self.unproved(books, reason, [(d.row, d.amount) for d in early if d.row not in listed])
         debts: list[_Debt] = []
         matters: dict[object, list[_Debt]] = {}
         for debt, doubt in books.once(_all_debts):
@@ -200,7 +216,7 @@ class UnpaidRent(RedFlag):
                 continue
             # A waiver does not run out, so the meetings of the year in which the rent was due always count.
             first = min(since, date((debt.due or since).year, 1, 1))
-            said = said_on(books, debt.row, debt.amount, partial(_words_on, deferred, same, since), first)
+            said = _said_of(books, same, partial(_words_on, deferred, same, since), first)
             if all(sums_in(words, with_rates=False) for words in said):
                 asked[debt] = same
                 for words in "。".join(said).split("。"):
@@ -211,6 +227,16 @@ class UnpaidRent(RedFlag):
             if allowed < _total(own):
                 rivals = {e: payers[e] for one in own for e in _arrears(books, one) if e in payers}
                 yield self._of_debts(books, [asked[one] for one in own], allowed, rivals, is_unread=is_unread)
+
+    def standing(self, books: Books) -> Iterator[tuple[str, str]]:
+        """Yield what the newest tables show as owed."""
+        for debt in (one for one, _doubt in books.once(_all_debts) if not one.is_old):
+            said = _("{row}仍写着欠 {amount} 元。").format(
+                row=title_of_rows([debt.row]), amount=money(debt.amount)
+            )
+            if debt.due and debt.due >= books.as_of:
+                said += _("现在写的付款日是 {day}，还没有到。").format(day=debt.due)
+            yield _subject(debt), said
 
     def _of_debts(
         self,
@@ -269,14 +295,12 @@ class UnpaidRent(RedFlag):
                 if later
                 else _("制表以后的账上，也没有找到这笔钱。")
             )
-        # A contract's row owes its own year's rent; a receivable is one debt in every table.
-        year = f"/{debt.row.resource.period.text}" if _is_contract(debt.row) else ""
         return self.flag(
             [*(one.row for same in matters for one in same), *others, *(one.row for one in (*paid, *rivals))],
             _total(own) - allowed,
             message,
             day=debt.due if debt.is_stated else reporting_day(debt.row.resource, books.as_of),
-            subject=lasting_name(debt.row) + year,
+            subject=_subject(debt),
             is_likely=is_inferred or is_unread or is_old or is_joint or bool(rivals or aside),
             is_dated=debt.is_stated,
         )
@@ -305,6 +329,40 @@ class UnpaidRent(RedFlag):
             return _("没有读到同意缓交这一笔")
 
         return uncounted(books, debt.row, names, why, is_about)
+
+
+def _subject(debt: _Debt) -> str:
+    # A contract's row owes its own year's rent; a receivable is one debt in every table.
+    return lasting_name(debt.row) + (f"/{debt.row.resource.period.text}" if _is_contract(debt.row) else "")
+
+
+def _said_of(books: Books, same: Sequence[_Debt], pick: Callable[[Meeting], str], since: date) -> list[str]:
+    """Return the words that let a debt off; the reader is told of minutes that do not say whose it is."""
+    readings = books.once(readings_of)
+    before = len(readings)
+    said = said_on(books, same[0].row, same[0].amount, pick, since)
+    for at, one in enumerate(readings[before:], before):
+        if not (_EVERYBODY.search(one.text) or any(debt.is_cited_in(one.text) for debt in same)):
+            doubt = _("原话里没有找到{row}的欠款人或合同号，说的也可能是别人。")
+            readings[at] = one._replace(aside=one.aside + doubt.format(row=title_of_rows([one.row])))
+    return said
+
+
+def _named_in(debts: Sequence[_Debt], text: str) -> set[_Debt]:
+    """Return the debts that ``text`` names; the words for a cited tenant's thing name no other's."""
+    named = {debt for debt in debts if debt.is_named_in(text)}
+    cited = {debt for debt in named if debt.is_cited_in(text)}
+    if not cited or "等" in text or _EVERYBODY.search(text):
+        return named
+    free = pairs_of(text).difference(*(pairs_of(debt.name) for debt in cited))
+    keys = {debt.row.text("合同号") for debt in cited} - {""}
+    return cited | {
+        debt
+        for debt in named
+        if free & pairs_of(_ANY_RENT.sub("", debt.name))
+        or debt.row.text("合同号") in keys
+        or any(same_party(debt.party, one.party) for one in cited)
+    }
 
 
 def _until(meeting: Meeting, words: str) -> date:
@@ -365,11 +423,12 @@ def _deferred(books: Books, debts: Sequence[_Debt], meeting: Meeting) -> dict[_D
             # 旧欠 900 元，同意缓交.
             owed = (one for one in clauses_of(sentence) if _ANY_RENT.search(one) and not _REST.search(one))
             clauses[sentence] = "，".join([*filter(sums_in, owed), words])
-    named = {sentence: {debt for debt in debts if debt.is_named_in(sentence)} for sentence in clauses}
+    named = {sentence: _named_in(debts, sentence) for sentence in clauses}
     for sentence, own in named.items():
         if len(own) == 1 and len(sums_in(clauses[sentence])) > 1:
             clauses[sentence] = "，".join(parts_on(clauses[sentence], next(iter(own)).is_named_in))
-    meant = [debt for debt in debts if _EVERYBODY.search(passed) or debt.is_named_in(text)]
+    in_text = _named_in(debts, text).union(*(named[one] for one, words in clauses.items() if words))
+    meant = [debt for debt in debts if _EVERYBODY.search(passed) or debt in in_text]
     if not meant and sums_in("。".join(clauses.values()), with_rates=False):
         meant = [debt for debt in debts if not are_apart(debt.name, text)]
     return {
@@ -540,6 +599,12 @@ def _is_said_paid(books: Books, debt: _Debt) -> bool:
         return False
     said = (_SAID_PAID.search(one) for one in clauses_of(debt.row.text("备注")) if not DEPOSIT.search(one))
     return any(match and (match[1] or not debt.row.number("已收")) for match in said)
+
+
+def _may_be_partly_due(books: Books, debt: _Debt) -> bool:
+    """Return whether the words on a debt that is not yet due speak of arrears or instalments at all."""
+    is_waiting = debt.due is not None and debt.due >= books.as_of
+    return is_waiting and bool(_UNPAID_OR_IN_PARTS.search(debt.row.text("备注")))
 
 
 def _is_shown_overdue(books: Books, debt: _Debt) -> bool:

@@ -11,6 +11,7 @@ from itertools import pairwise
 
 from generator._internal.checks.books.decisions import DecisionState, decision_of
 from generator._internal.checks.books.netting import DEPOSIT
+from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.readings import readings_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -36,6 +37,7 @@ from generator._internal.flags.payments.likeness import (
     is_running_cost,
     marked_apart,
     overlap,
+    payee_groups,
     same_payee,
     spelling_note,
     total_of,
@@ -58,7 +60,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 # The shares of the line from which a payment counts, and from which it is just under it.
 _COUNTS, _JUST_UNDER = Decimal("0.4"), Decimal("0.8")
-_SOON, _AT_ONCE = 14, 3
+_YEAR, _SOON, _AT_ONCE = 365, 14, 3
 # So many payments to one payee are listed whatever their size and words.
 _BUNCH = 3
 # From this many 元 a smaller payment to the same payee may be the rest of a price.
@@ -99,6 +101,8 @@ class SplitSpending(RedFlag):
         "其余列为没有比对。收款方和摘要都不同的，查不出来。已经还清的借款不算。"
         "按上面不查的，14 天内付给同一个收款方三笔以上、加起来超过 {large_expense} 元，"
         "又没有写不同月份、对不上别的表的，列为没有比对。"
+        "一年内付给同一个收款方（不知道的，看摘要是否相同）三笔以上、每笔都在限额的八成到十成之间的，"
+        "不论相隔多久，同样列出；报酬和按月的开支除外。"
         "一笔支出冲销或退回了 1000 元以上（只看最大的 48 笔），一年内同一收款方或摘要相近的几笔较小的支出"
         "加起来正好是这个数，或者两个数都超过限额的，也列为没有比对。"
         "两笔相差不超过 1 元、像是重复报销的，两条规则都问。"
@@ -120,10 +124,11 @@ class SplitSpending(RedFlag):
         """Yield a flag for each such set of payments, unless it is part of a set under the other line."""
         is_set = "large_expense" in books.config.settings.thresholds
         unsure: dict[Row, Decimal] = {}
+        lines = (self.large_expense,) if is_set else (self.lower_line, self.large_expense)
         flags = list(
             without_covered(
                 flag
-                for line in ((self.large_expense,) if is_set else (self.lower_line, self.large_expense))
+                for line in lines
                 for flag in type(self)(**vars(self) | {"large_expense": line})._under_line(books, unsure)
             )
         )
@@ -134,9 +139,17 @@ class SplitSpending(RedFlag):
         yield from self.unproved(books, reason, list(unsure.items()))
         asked = {(row.stem, row.line) for flag in flags for row in flag.rows}
         reason = _("有的收款方半个月内收了三笔以上，加起来超过限额，看不出是不是一件事拆开付的。")
-        yield from self.unproved(
-            books, reason, [(one.row, one.amount) for one in self._bunched(books, asked)]
+        bunched = list(self._bunched(books, asked))
+        yield from self.unproved(books, reason, [(one.row, one.amount) for one in bunched])
+        reason = _(
+            "一年内有三笔以上收款方或摘要相同的支出，每笔都略低于 {line} 元，看不出是不是一件事分次付的。"
         )
+        told = asked | {(row.resource.stem, row.line) for row in (*unsure, *(one.row for one in bunched))}
+        for line in lines:
+            rest = (e for e in _spread(books, line) if (e.row.resource.stem, e.row.line) not in told)
+            yield from self.unproved(
+                books, reason.format(line=money(line)), [(e.row, e.amount) for e in rest]
+            )
         reason = _(
             "{row}冲销或退回了 {amount} 元；此后同一收款方或摘要相近的 {count} 笔支出共 {total} 元，"
             "看不出是不是把它拆开重记的。"
@@ -332,6 +345,29 @@ class SplitSpending(RedFlag):
             if (is_apart and not is_close) or is_in_series(books, first, last):
                 return False
         return not any(is_on_a_project(books, e, total) or is_decided(books, e, group) for e in (first, last))
+
+
+def _spread(books: Books, line: Decimal) -> Iterator[LedgerEntry]:
+    """Yield the payments just under ``line`` that come three in a year, to one payee or on one subject."""
+    series: dict[object, list[LedgerEntry]] = {}
+    for one in books.payments:
+        if line * _JUST_UNDER <= one.amount <= line and one.category not in PAY and not is_running_cost(one):
+            payee = parties_of(books, one).payee
+            key = books.once(payee_groups).get(payee, payee) if payee else (subject_of(one.summary),)
+            series.setdefault(key, []).append(one)
+    read = {one.row for one in books.once(readings_of)}
+    for own in (own for key, own in series.items() if len(own) >= _BUNCH and key != ("",)):
+        known = (books.once(linked_entries), books.once(repaid_advances), books.once(household_payouts))
+        left = [one for one in own if not any(one in entries for entries in known)]
+        found: dict[LedgerEntry, None] = {}
+        for group in (left[at : at + _BUNCH] for at in range(len(left) - _BUNCH + 1)):
+            if (group[-1].day - group[0].day).days <= _YEAR and all(
+                marked_apart(a.summary, b.summary) <= {"part", "day"} for a, b in pairwise(group)
+            ):
+                found |= dict.fromkeys(group)
+        rest = [one for one in found if one.row not in read]
+        if rest and not is_decided(books, rest[0], list(found)):
+            yield from rest
 
 
 class RoundSum(RedFlag):

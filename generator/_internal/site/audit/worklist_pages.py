@@ -101,7 +101,8 @@ class WorklistPages:
         page, first = min(max(selection.page, 1), numbers[-1]), replace(selection, page=1)
         selected, everything = self._selected(selection), self.within(selection)
         counts = Counter[str](question.state for question in everything)
-        counts.update(gone.state for _slug, gone in self.unclosed_gone(replace(selection, state="")))
+        unlisted = self.unclosed_gone(replace(selection, state=""))
+        counts.update(gone.state for _slug, gone in unlisted)
         counts[""] = counts.total() - counts[FlagState.CLOSED]
         gone = self.unclosed_gone(selection) if page == 1 else []
         titles = {"": _("没了结的"), **{state.value: _(label) for state, label in STATE_LABELS.items()}}
@@ -142,6 +143,7 @@ class WorklistPages:
             visits_url=to.visits(selection.township),
             coverage_url=to.coverage(1),
             rules_url=to.rule(),
+            unlisted=len(unlisted),
         )
         words = (worklist.townships.get(first.township), rule, first.state and titles[first.state])
         title = " · ".join(filter(None, (_("要问的事"), *words, str(page) if page > 1 else "")))

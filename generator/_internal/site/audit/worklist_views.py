@@ -70,7 +70,10 @@ class VisitView(NamedTuple):
 
 
 class WorklistView(NamedTuple):
-    """One page of the worklist; ``left_out`` counts the flags beyond its last page."""
+    """One page of the worklist; ``left_out`` counts the flags beyond its last page.
+
+    ``unlisted`` of those that the heading counts were asked about and are not raised now.
+    """
 
     heading: str
     as_of: date
@@ -90,6 +93,7 @@ class WorklistView(NamedTuple):
     visits_url: str
     coverage_url: str
     rules_url: str
+    unlisted: int = 0
 
 
 @dataclass(frozen=True, slots=True)

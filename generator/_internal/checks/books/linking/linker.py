@@ -175,7 +175,7 @@ class _Linker:
             if not by_key_only and link.stated.kind in (kinds.WORKS, kinds.DIVIDEND, kinds.LOAN):
                 self._add_surplus(link, [e for e in self._candidates(link) if self._is_further(link, e)])
             if link.missing and not by_key_only:
-                link.rivals = {e: self._takers[e] for e in self._candidates(link) if self._is_rival(link, e)}
+                self._add_taken(link)
         largest: dict[LedgerEntry, StatedSum] = {}
         for link in sorted(self._links, key=lambda link: link.stated.amount):
             if link.stated.kind in (kinds.GRANT, kinds.RUNNING_COSTS):
@@ -186,6 +186,27 @@ class _Linker:
             refused = (e for e in self._refused.get(link, ()) if self._left(link, e) == link.missing != 0)
             link.refused = sorted(refused, key=attrgetter("day", "row.index"))
         self._mark_shared()
+
+    def _add_taken(self, link: Link) -> None:
+        """Give a short link the entries that went to other rows, and fit it as well or at least name it."""
+        stated, open_to = link.stated, self._candidates(link)
+        near: dict[LedgerEntry, None] = {}
+        for token in self._tokens(link):
+            entries = self._index[token]
+            home = bisect_left(entries, stated.start, key=_DAY)
+            near.update(dict.fromkeys(entries[home : home + _MOST_CANDIDATES]))
+        # Candidates leave out what was spent before the row's turn.
+        taken = [e for e in near if e in self._takers and is_in_time(stated, e)]
+        fitting = (e for e in taken if self._is_open_to(stated, e) and not self._is_other_matter(stated, e))
+        link.rivals = {e: self._takers[e] for e in (*open_to, *fitting) if self._is_rival(link, e)}
+        own = {*link.entries, *link.surplus, *link.rivals}
+        link.elsewhere = {
+            e: self._takers[e]
+            for e in taken
+            if e not in own
+            and self._takers[e].row is not stated.row
+            and (names_matter(e.summary, stated.name) or self._names_own_party(stated, e))
+        }
 
     def _mark_shared(self) -> None:
         """Mark the entries that several rows of a table took or are cited by, with no parts given."""
@@ -378,10 +399,8 @@ class _Linker:
         if not self._index:
             self._make_index()
         stated, is_whole = link.stated, True
-        pairs = sorted(pairs_of(core_of(stated.name)) | pairs_of(stated.party))
-        tokens = [round(link.missing), *pairs, *sorted(places_of(stated.name)), stated.kind, ""]
         near: dict[LedgerEntry, None] = {}
-        for token in sorted(filter(self._index.get, tokens), key=lambda token: len(self._index[token])):
+        for token in self._tokens(link):
             entries, mark = self._index[token], (_pool(link), token, stated.start)
             first = bisect_left(entries, stated.start - stated.leeway, key=_DAY)
             home = bisect_left(entries, stated.start, key=_DAY)
@@ -392,18 +411,25 @@ class _Linker:
             self._skipped[mark], is_whole = at, is_whole and end - at <= _MOST_CANDIDATES
             near.update(dict.fromkeys(entries[at : min(end, at + _MOST_CANDIDATES)]))
             near.update(dict.fromkeys(entries[max(first, home - _MOST_CANDIDATES) : home]))
-        bound = () if stated.item in _REPEATING else self._cited
-        found = [
-            e
-            for e in near
-            if e not in bound and not are_apart(stated.name, e.summary) and not self._is_anothers(stated, e)
-        ]
+        found = [e for e in near if self._is_open_to(stated, e)]
         if refused := {e for e in found if self._is_other_matter(stated, e)}:
             self._refused.setdefault(link, set()).update(refused)
             found = [e for e in found if e not in refused]
         if is_whole:
             self._offered[link] = found
         return found
+
+    def _tokens(self, link: Link) -> list[object]:
+        """Return what the index has of a row, the rarest first."""
+        stated = link.stated
+        pairs = sorted(pairs_of(core_of(stated.name)) | pairs_of(stated.party))
+        tokens = [round(link.missing), *pairs, *sorted(places_of(stated.name)), stated.kind, ""]
+        return sorted(filter(self._index.get, tokens), key=lambda token: len(self._index[token]))
+
+    def _is_open_to(self, stated: StatedSum, entry: LedgerEntry) -> bool:
+        """Return whether an entry cites no other row, and names no other place or tenant."""
+        is_bound = stated.item not in _REPEATING and entry in self._cited
+        return not (is_bound or are_apart(stated.name, entry.summary) or self._is_anothers(stated, entry))
 
     def _make_index(self) -> None:
         used = list(dict.fromkeys(link.stated.kind for link in self._links))

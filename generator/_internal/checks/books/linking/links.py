@@ -32,6 +32,7 @@ class Link:
     for one road. ``likely`` are the entries and the surplus that cite no key. A link ``is_weak`` if a person
     has to see whether those are the stated money. ``has_keys`` says that the ledger cites rows of this table.
     ``rivals`` are entries that went to another row and fit this one as well, each with that row's sum.
+    Those that went ``elsewhere`` fit it less well, and name its matter or its party.
     Of a ``mixed`` entry an unknown part is other money; the part of a ``read`` one was read from its words.
     The ``outside`` ones are booked before or after the row's time, and do not say that they are for it.
     The ``shared`` ones are other rows' too. A link for several rows has their links as ``joined``.
@@ -47,6 +48,7 @@ class Link:
     has_keys: bool = False
     is_weak: bool = False
     rivals: dict[LedgerEntry, StatedSum] = field(default_factory=dict)
+    elsewhere: dict[LedgerEntry, StatedSum] = field(default_factory=dict)
     mixed: set[LedgerEntry] = field(default_factory=set)
     read: set[LedgerEntry] = field(default_factory=set)
     outside: set[LedgerEntry] = field(default_factory=set)
@@ -149,6 +151,7 @@ def _joint(links: Sequence[Link]) -> Link:
         joint.unrelated |= link.unrelated
         joint.refused += link.refused
         joint.rivals |= {entry: one for entry, one in link.rivals.items() if one.row not in rows}
+        joint.elsewhere |= {entry: one for entry, one in link.elsewhere.items() if one.row not in rows}
         for entry, left in link.surplus.items():
             # What one row leaves of a shared entry may be what another lacks.
             if moved := min(left, joint.missing) if entry in link.shared else ZERO:
