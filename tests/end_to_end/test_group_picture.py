@@ -105,8 +105,10 @@ def test_every_kind_of_page_passes_on_its_own_answer(page: Page, address: str):
         assert figure.replace(" ", "") in picture.words, url
 
 
-def test_a_township_passes_on_each_village_s_balance_with_its_day(page: Page, address: str):
-    page.goto(address + "households/qingxi/")
+@pytest.mark.parametrize("url", ["households/qingxi/", "qingxi/"])
+def test_a_township_passes_on_each_village_s_balance_with_its_day(page: Page, address: str, url: str):
+    page.goto(address + url)
+    page.wait_for_selector(".villages")
     picture, text = shared(page)
 
     assert picture.misfits == [] and "青石村" in picture.words and "66.9万元" in picture.words

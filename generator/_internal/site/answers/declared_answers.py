@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import reduce
 from typing import Any
@@ -32,7 +32,13 @@ from generator._internal.site.answers.blank_clauses import differing_columns, wi
 from generator._internal.site.answers.figures import Figure, Rows, change, figure_of, number
 from generator._internal.site.answers.longer_lists import shortness_remark
 from generator._internal.site.answers.named_persons import lists_persons
-from generator._internal.site.answers.post_names import plain_name, tells_of_pay, under_other_names
+from generator._internal.site.answers.other_days import other_days_remarks
+from generator._internal.site.answers.post_names import (
+    noted_rows,
+    plain_name,
+    tells_of_pay,
+    under_other_names,
+)
 from generator._internal.site.answers.remainders import (
     UNPAID,
     due_columns,
@@ -67,7 +73,12 @@ from generator._internal.site.answers.remarks.notices import lapse_of
 from generator._internal.site.answers.remarks.other_arrears import other_arrears, overpaid_rows
 from generator._internal.site.answers.remarks.other_claims import other_claims, tells_of_claims
 from generator._internal.site.answers.remarks.other_kinds import lent_rows, other_kinds
-from generator._internal.site.answers.remarks.other_records import other_records, record_name, some_of
+from generator._internal.site.answers.remarks.other_records import (
+    other_lists,
+    other_records,
+    record_name,
+    some_of,
+)
 from generator._internal.site.answers.remarks.other_rows import (
     earlier_others,
     earlier_rates,
@@ -226,6 +237,7 @@ class DeclaredAnswer:
         sentence = reduce(join_sentences, overpaid_rows(resource, rule, rows), sentence)
         self._remarks += other_events(self._village, resource)
         self._remarks += other_records(self._village, resource, rule)
+        self._remarks[:0] = other_days_remarks(self._village, resource, rule)
         self._remarks[:0] = amendment_remarks(self._village, resource, rows)
         self._remarks[:0] = deadline_remarks(self._village, resource)
         self._remarks += later_remarks(self._village, resource)
@@ -345,16 +357,30 @@ class DeclaredAnswer:
         groups = self._rows.groups(resource, choice)
         if self._alike is None:
             self._alike = like_labels(filter(None, groups))
-        labels, others = list(self._alike.get(self._key, ())), []
+        labels, noted = list(self._alike.get(self._key, ())), {}
         if tells_of_pay(resource.item, rule):
             labels += under_other_names(self._key, filter(None, groups))
-        for label in dict.fromkeys(labels):
-            rows = groups[label].chosen(choice, resource.period.end.year)
-            if rows.rows and (figure := figure_of(rows, name or "", "sum")):
-                others.append(_("「{label}」{amount}").format(label=label, amount=figure.text))
-        if others:
+            noted = noted_rows(self._key, groups, self._rows.notes)
+        alike = self._sums({label: groups[label] for label in labels}, choice, name or "")
+        others = self._sums({one: own for one, own in noted.items() if one not in labels}, choice, name or "")
+        if alike or others:
             span = year_span(self._village, self._rows.year(resource)) if choice.is_over_year else self._span
-            yield _("{span}，另有名称相近的{rows}，没有算在里面。").format(span=span, rows=some_of(others))
+            if alike:
+                yield _("{span}，另有名称相近的{rows}，没有算在里面。").format(span=span, rows=alike)
+            if others:
+                wording = _(
+                    "{span}，另有{rows}，备注里像是说到这个岗位；没有算在里面，也不一定都是这个岗位领的。"
+                )
+                yield wording.format(span=span, rows=others)
+
+    def _sums(self, groups: Mapping[str, Rows], choice: RowChoice, name: str) -> str:
+        """Return each label with its sum of the column ``name``."""
+        sums = []
+        for label, own in groups.items():
+            rows = own.chosen(choice, self._resource.period.end.year)
+            if rows.rows and (figure := figure_of(rows, name, "sum")):
+                sums.append(_("「{label}」{amount}").format(label=label, amount=figure.text))
+        return some_of(sums)
 
     def _scope(self) -> list[str]:
         """Return the words that keep a main figure from passing for the whole, the usual or the certain."""
@@ -364,7 +390,7 @@ class DeclaredAnswer:
         is_rate = item.entitlement is not None and self._rule.figure == f"{{{item.entitlement.rate}}}"
         if is_rate and (doubt := doubt_of(self._village, self._resource)):
             return [doubt]
-        if events and item.is_private:
+        if item.is_private and (events or other_lists(self._village, self._resource)):
             # Even the only list may add to one that was never published here.
             return [_("只算这份名单")]
         # The first answer gives way to the list of all events.

@@ -540,6 +540,8 @@ def _sides(wording: _Wording, title: str) -> Iterator[Answer]:
 
 def _surplus(income: Decimal, expense: Decimal) -> str:
     """Return what was spent of an income, lest it be taken for profit."""
+    if income == expense:
+        return _("同期支出也是 {expense}。").format(expense=_yuan(expense))
     wording = (
         _("同期支出 {expense}，收的比花的多 {difference}。")
         if income >= expense

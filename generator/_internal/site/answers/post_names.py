@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from generator._internal.model.answer_rule import AnswerRule
 from generator._internal.model.item import DisclosureItem
+from generator._internal.site.answers.figures import Rows
+from generator._internal.site.answers.remarks.caveats import RowNote
 from generator._internal.site.parts.synonyms import in_plain_words
 
 _JOINS = re.compile("兼任?|[、/（(）)]")
@@ -34,3 +36,27 @@ def under_other_names(post: str, labels: Iterable[str]) -> list[str]:
     """Return the ``labels`` that may pay the same post, as 党支部书记年终绩效 may pay 村支书."""
     own = tuple(names_of(post.replace("(", "（").partition("（")[0]))
     return [one for one in labels if one != post and any(name.startswith(own) for name in names_of(one))]
+
+
+def noted_rows(
+    post: str, groups: Mapping[str, Rows], notes: Mapping[int, Mapping[int, RowNote]]
+) -> dict[str, Rows]:
+    """Return by label the other rows whose notes name a post; ``notes`` go by their table's identity."""
+    own = {name for name in names_of(post) if len(name) > 1} if any(notes.values()) else set()
+    if not own:
+        return {}
+    # 主任 in 妇女主任 or 副主任 is another post.
+    others = {name for label in groups if label for name in names_of(label)} | {f"副{name}" for name in own}
+    words = own | {name for name in others if name.endswith(tuple(own))}
+    named = re.compile("|".join(map(re.escape, sorted(words, key=len, reverse=True))))
+    found = {}
+    for label, rows in groups.items():
+        noted = [
+            (table, index)
+            for table, index in (rows.rows if label and label != post else ())
+            if (note := notes[id(table)].get(index))
+            and own.intersection(named.findall(in_plain_words(note.text)))
+        ]
+        if noted:
+            found[label] = Rows(rows.schema, noted)
+    return found

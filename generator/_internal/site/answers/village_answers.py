@@ -31,6 +31,7 @@ from generator._internal.site.answers.ledger_answers import (
     parts_of_year,
 )
 from generator._internal.site.answers.longer_lists import length_of, lists_recipients
+from generator._internal.site.answers.other_days import whole_notice_remark
 from generator._internal.site.answers.plain_answers import (
     CLOSED,
     ROWS,
@@ -62,6 +63,17 @@ def resource_answers(village_data: VillageData, resource: Resource) -> tuple[Ans
 def lead_answer(village_data: VillageData, resource: Resource) -> Answer | None:
     """Return the first of ``resource_answers``, without computing the others."""
     return village_data.once(_first_lead, resource)
+
+
+def page_lead(village_data: VillageData, resource: Resource) -> Answer | None:
+    """Return the ``lead_answer`` for its own page; the newest public balance says what has come since."""
+    answer = lead_answer(village_data, resource)
+    if answer is not None and (whole := whole_notice_remark(resource)):
+        return answer._replace(remarks=tuple(one for one in answer.remarks if one != whole))
+    if answer is None or not tells_a_balance(resource.item, answer.name):
+        return answer
+    later = (one for one in series_of(village_data, resource) if one.period > resource.period)
+    return _with_later(village_data, resource, answer) if all(one.is_held_back for one in later) else answer
 
 
 def period_lead(village_data: VillageData, resource: Resource) -> Answer | None:

@@ -10,7 +10,8 @@ from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.event_answers import EVENTS
 from generator._internal.site.answers.figures import number
-from generator._internal.site.answers.time_spans import source_of
+from generator._internal.site.answers.remarks.other_records import other_lists
+from generator._internal.site.answers.time_spans import series_of, source_of
 from generator._internal.site.answers.village_answers import lead_answer
 from generator._internal.site.parts.number_text import YUAN, join_sentences
 from generator._internal.site.village_data import VillageData
@@ -42,7 +43,7 @@ def yearly_lists(
             if until is None:
                 yield answer, None
             elif newest.path in village_data.tables:
-                yield _with_sum(answer, lead_answer(village_data, newest)), until
+                yield _with_sum(village_data, answer, newest), until
 
 
 def _answer(village_data: VillageData, lists: Sequence[Resource]) -> Answer:
@@ -65,10 +66,15 @@ def _answer(village_data: VillageData, lists: Sequence[Resource]) -> Answer:
     )
 
 
-def _with_sum(answer: Answer, lead: Answer | None) -> Answer:
+def _with_sum(village_data: VillageData, answer: Answer, newest: Resource) -> Answer:
+    lead = lead_answer(village_data, newest)
     if lead is None or lead.value is None or lead.unit != YUAN:
         return answer
     told = _("正在公示的 {span}名单合计 {amount}。").format(
         span=lead.span, amount=number(lead.value, YUAN).text
     )
-    return answer._replace(sentence=join_sentences(told, answer.sentence), remarks=lead.omissions)
+    # The sentence names the other lists itself, unless one is held back.
+    is_named = not any(one.is_held_back for one in series_of(village_data, newest))
+    named = other_lists(village_data, newest) if is_named else ()
+    remarks = tuple(one for one in lead.omissions if one not in named)
+    return answer._replace(sentence=join_sentences(told, answer.sentence), remarks=remarks)

@@ -10,7 +10,7 @@ from generator._internal.messages import _, translate_term
 from generator._internal.model.item import DisclosureItem
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.plain_answers import NIL, ROWS
-from generator._internal.site.answers.village_answers import item_lead, lead_answer
+from generator._internal.site.answers.village_answers import item_lead, lead_answer, page_lead
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.status_badges import Badge, Tone, badge_of
 from generator._internal.site.village.home_page import category_icon, obligation_line, resource_title
@@ -80,7 +80,7 @@ def _row(
     title, name = translate_term(item.title), obligation.period.title
     if resource is not None and not is_alone:
         title = resource.subject if item.schemes else resource_title(resource)
-        answer = lead_answer(village_data, resource)
+        answer = (lead_answer if item.is_document else page_lead)(village_data, resource)
     else:
         answer = item_lead(village_data, item.name)
     if resource is not None and item.is_document and not resource.is_held_back:

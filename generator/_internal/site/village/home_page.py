@@ -23,6 +23,7 @@ from generator._internal.model.site import Page
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 from generator._internal.site.answers.ledger_answers import entity_sentence
+from generator._internal.site.answers.other_days import coming_days, with_other_days
 from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
 from generator._internal.site.answers.remarks.later_documents import later_notes
 from generator._internal.site.answers.remarks.later_notices import caution_of, documents_since, later_changes
@@ -449,7 +450,7 @@ def week_lines(village_data: VillageData) -> tuple[ListLink, ...]:
 def _days(village_data: VillageData) -> tuple[HomeDay, ...]:
     """Return the coming dates; later notices on a date's subject stand before it, other new ones after."""
     days: dict[tuple[date | None, str], HomeDay] = {}
-    reminders = sorted(_reminders(village_data), key=lambda pair: (pair[1].line.day, pair[1].line.title))
+    reminders = sorted(_reminders(village_data), key=lambda pair: _first_day(village_data, *pair))
     leading = [(one, (*_later_days(village_data, one, reminder), reminder)) for one, reminder in reminders]
     listed = {entry.line.url for _resource, entries in leading for entry in entries}
     shown = set(listed)
@@ -471,6 +472,11 @@ def _days(village_data: VillageData) -> tuple[HomeDay, ...]:
         if entry.line.url not in shown:
             days.setdefault((entry.line.day, entry.line.title), entry)
     return tuple(days.values())
+
+
+def _first_day(village_data: VillageData, resource: Resource, reminder: HomeDay) -> tuple[date, str]:
+    """Return a reminder's place in the list: its day, or an earlier one that its text names."""
+    return min([reminder.line.day or date.max, *coming_days(village_data, resource)]), reminder.line.title
 
 
 def _held_notices(village_data: VillageData) -> Iterator[HomeDay]:
@@ -521,7 +527,8 @@ def _new_notices(village_data: VillageData, resource: Resource, reminder: HomeDa
     for notice in documents_since(village_data, resource):
         posted = notice.period.start
         if village_data.has_come(posted) and not village_data.is_past(posted + _NOTICE_BEFORE):
-            yield _without_day(village_data, notice, notice_title(notice), reminder.line.last)
+            title = with_other_days(village_data, notice, notice_title(notice))
+            yield _without_day(village_data, notice, title, reminder.line.last)
 
 
 def _without_day(village_data: VillageData, notice: Resource, title: str, last: date | None) -> HomeDay:
@@ -559,6 +566,7 @@ def _with_caution(village_data: VillageData, resource: Resource, text: str) -> s
         text = _("{name}（{unit}）").format(
             name=text, unit=_("{day}起").format(day=_near_day(village_data, start))
         )
+    text = with_other_days(village_data, resource, text)
     if caution := caution_of(village_data, resource):
         return _("{text}（{qualifiers}）").format(text=text, qualifiers=caution)
     return text
@@ -572,18 +580,34 @@ def _reminders(village_data: VillageData) -> Iterator[tuple[Resource, HomeDay]]:
             candidate for candidate in resource.item.reminders if has_public_table or not candidate.column
         ):
             for due, table, record in _reminder_days(village_data, resource, reminder):
-                if _is_current(village_data, reminder.kind, due):
+                is_near = _is_current(village_data, reminder.kind, due)
+                if is_near or _stays_for_its_text(village_data, resource, reminder.kind, due):
                     text = _with_caution(
                         village_data,
                         resource,
                         _reminder_text(village_data, resource, reminder, table, record),
                     )
                     url, kind = village_data.resource_url(resource), reminder.kind
-                    last = due + _NOTICE_AFTER if kind == "from" else due
+                    last = due
+                    if kind == "from":
+                        last = max([due + _NOTICE_AFTER, *coming_days(village_data, resource)])
                     line = ListLink(
                         text, _when(kind, _near_day(village_data, due), resource), None, url, due, last
                     )
-                    yield resource, HomeDay(line, _when(kind, weekday(due), resource))
+                    yield (
+                        resource,
+                        HomeDay(line, _when(kind, weekday(due), resource) if is_near else line.note),
+                    )
+
+
+def _stays_for_its_text(village_data: VillageData, resource: Resource, kind: str, due: date) -> bool:
+    """Return whether a far day is shown for another one in its text; notices have their own line."""
+    others = coming_days(village_data, resource) if resource.item.name != NOTICE else []
+    if not others or due > date.max - _NOTICE_AFTER:
+        return False
+    if village_data.is_past(due):
+        return kind == "from"
+    return any(_is_current(village_data, "on", one) for one in others)
 
 
 def _reminder_days(

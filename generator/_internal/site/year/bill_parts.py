@@ -119,10 +119,11 @@ def equation_of(village_data: VillageData, summaries: Sequence[LedgerSummary]) -
     opening = in_yuan(summary).closing if summary is not None and summary.accounts else totals[0].opening
     joined += totals[0].opening - opening
     change = _("＋ 期初多出的（如并入的账）") if joined > 0 else _("－ 期初少了的（如没有再列的账）")
+    surplus = _("＋ 收的比花的多") if net > 0 else _("－ 花的比收的多")
     return (
         (_("{day}账上有").format(day=since), yuan(opening)),
         *([(change, yuan(abs(joined)))] if joined else []),
-        (_("＋ 收的比花的多") if net >= 0 else _("－ 花的比收的多"), yuan(abs(net))),
+        (surplus if net else _("＋ 收支相抵"), yuan(abs(net))),
         *([(_("＋ 内部转账净额"), yuan(moved))] if moved else []),
         (_("＝ {what}").format(what=closing), yuan(totals[-1].closing)),
     )

@@ -107,16 +107,28 @@ def coming_sentence(resource: Resource) -> str:
     A day is never told without its words: they alone say what it is the day of.
     """
     posted = resource.period.start
-    body = resource.table.texts.get(resource.item.schema.name_of("text") or "", ())
     coming = [
-        " ".join(sentence.split())
-        for sentence in _SENTENCE_END.split(" ".join(body))
+        sentence
+        for sentence in sentences_of(resource)
         if max(days_ahead(posted, written_days(sentence, posted)), default=posted) > posted
     ]
+    return coming[0] if len(coming) == 1 and is_quotable(resource, coming[0]) else ""
+
+
+def sentences_of(resource: Resource) -> list[str]:
+    """Return the sentences of a public document's body."""
+    body = resource.table.texts.get(resource.item.schema.name_of("text") or "", ())
+    return [" ".join(one.split()) for one in _SENTENCE_END.split(" ".join(body)) if one.strip()]
+
+
+def is_quotable(resource: Resource, words: str) -> bool:
+    """Return whether a document's ``words`` on a day are short, name nobody and can stand alone."""
     # The day in a notice of a change may be the one that no longer holds.
-    if len(coming) != 1 or len(coming[0]) > _MOST_QUOTED or CHANGE.search(document_text(resource)):
-        return ""
-    return "" if names_somebody(coming[0]) else coming[0]
+    return (
+        len(words) <= _MOST_QUOTED
+        and not CHANGE.search(document_text(resource))
+        and not names_somebody(words)
+    )
 
 
 def days_ahead(posted: date, named: Iterable[Written]) -> list[date]:

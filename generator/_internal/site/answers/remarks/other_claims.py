@@ -23,10 +23,12 @@ class _Columns(NamedTuple):
     debtor: str
     amount: str
     where: dict[str, tuple[str, ...]]
+    # A debtor may go by the name of what it has leased: 砖厂.
+    also_called: str = ""
 
 
 _TABLES = {
-    "contracts": _Columns("承包方", "欠收", {}),
+    "contracts": _Columns("承包方", "欠收", {}, "标的"),
     "debts": _Columns("对方", "期末余额", {"种类": ("应收款", "其他债权")}),
     "receivables": _Columns("对方", "尚欠", {}),
 }
@@ -47,12 +49,12 @@ def other_claims(village_data: VillageData, resource: Resource, only: Rows | Non
     column = _TABLES[resource.item.name].debtor
     if only is not None and column not in only.rows[0][0].values:
         return ""
-    debtors = None if only is None else set(only.cells(column))
+    debtors = None if only is None else _names(resource, only)
     parts = []
-    for other, by_debtor in village_data.once(_open_rows, resource):
-        if by_debtor is None:
+    for other, named in village_data.once(_open_rows, resource):
+        if named is None:
             parts += [_("{title}待更正").format(title=other.title)] if debtors is None else []
-        elif found := [own for name, own in by_debtor.items() if debtors is None or name in debtors]:
+        elif found := [own for names, own in named if debtors is None or names & debtors]:
             parts.append(_told(other, Rows(found[0].schema, [row for own in found for row in own.rows])))
     wording = (
         _("别的表里记着没有收到的：{tables}。可能有同一笔，不能相加。")
@@ -60,6 +62,13 @@ def other_claims(village_data: VillageData, resource: Resource, only: Rows | Non
         else _("别的表里，同一个名字下记着没有收到的：{tables}。可能有同一笔，不能相加。")
     )
     return wording.format(tables=_("；").join(parts)) if parts else ""
+
+
+def _names(resource: Resource, rows: Rows) -> set[object]:
+    """Return what the debtors of ``rows`` are called."""
+    columns, table = _TABLES[resource.item.name], rows.rows[0][0]
+    own = (name for name in (columns.debtor, columns.also_called) if name in table.values)
+    return {cell for name in own for cell in rows.cells(name) if cell}
 
 
 def _told(other: Resource, rows: Rows) -> str:
@@ -76,9 +85,9 @@ def _told(other: Resource, rows: Rows) -> str:
 
 def _open_rows(
     village_data: VillageData, resource: Resource
-) -> list[tuple[Resource, dict[object, Rows] | None]]:
-    """Return the other tables with their open rows by debtor; None for one that is held back."""
-    found: list[tuple[Resource, dict[object, Rows] | None]] = []
+) -> list[tuple[Resource, list[tuple[set[object], Rows]] | None]]:
+    """Return the other tables with their open rows and their debtors; None for one that is held back."""
+    found: list[tuple[Resource, list[tuple[set[object], Rows]] | None]] = []
     for other in _other_tables(village_data, resource):
         columns = _TABLES[other.item.name]
         if other.is_held_back:
@@ -90,7 +99,8 @@ def _open_rows(
                 rows = rows.chosen(
                     RowChoice(where=columns.where, having=columns.amount), other.period.end.year
                 )
-                found.append((other, rows.grouped(columns.debtor)))
+                singles = (Rows(rows.schema, [row]) for row in rows.rows)
+                found.append((other, [(_names(other, one), one) for one in singles]))
     return found
 
 

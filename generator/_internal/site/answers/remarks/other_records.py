@@ -8,6 +8,7 @@ from generator._internal.messages import _, translate_term
 from generator._internal.model.answer_rule import SPAN, AnswerRule
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.time_spans import events_of_year, files_of, series_of
+from generator._internal.site.village.thing_finder import Entry
 from generator._internal.site.village.thing_states import state_of
 from generator._internal.site.village_data import VillageData
 
@@ -20,8 +21,8 @@ def other_records(village_data: VillageData, resource: Resource, rule: AnswerRul
     """Yield remarks on the records that an answer of ``rule`` does not count."""
     item = resource.item
     if item.is_private:
-        return
-    if item.layout == _ELECTION:
+        yield from other_lists(village_data, resource)
+    elif item.layout == _ELECTION:
         yield from _other_votes(village_data, resource)
     elif item.name == _ROSTER:
         votes = village_data.items.get(_ELECTION, ())
@@ -34,7 +35,16 @@ def other_records(village_data: VillageData, resource: Resource, rule: AnswerRul
                 days = some_of([one.as_part(one.period.title) for one in others])
                 yield _("另有 {records}的记录，没有算在里面。").format(records=days)
     elif not rule.each and (rule.time == "to_date" or item.things is not None):
-        yield from _dropped(village_data, resource, is_cumulative=rule.time == "to_date")
+        yield from _dropped(village_data, resource, rule)
+
+
+def other_lists(village_data: VillageData, resource: Resource) -> tuple[str, ...]:
+    """Return a remark on the year's other periods that have a list of the same scheme, without their sums."""
+    period = resource.period
+    lists = series_of(village_data, resource) if resource.item.period_kind is not None else ()
+    others = sorted({one.period for one in lists if one.period.end.year == period.end.year} - {period})
+    wording = _("同一年另有 {periods}的名单，没有算在里面。")
+    return (wording.format(periods=some_of([one.title for one in others])),) if others else ()
 
 
 def record_name(resource: Resource) -> str:
@@ -89,14 +99,14 @@ def _since(votes: Sequence[Resource]) -> Iterator[str]:
         yield _("在这以后还有 {records}的记录，任职的人可能已经变了。").format(records=names)
 
 
-def _dropped(village_data: VillageData, resource: Resource, *, is_cumulative: bool) -> Iterator[str]:
+def _dropped(village_data: VillageData, resource: Resource, rule: AnswerRule) -> Iterator[str]:
     """Yield remarks on the rows of earlier tables that the period of ``resource`` lacks."""
     item, period, files = resource.item, resource.period, files_of(village_data, resource)
     earlier = [one for one in series_of(village_data, resource) if one.period < period]
     if not earlier:
         return
     gone = [one for one in earlier if one.path not in village_data.tables]
-    left_open = []
+    left_open: list[tuple[bool, str]] = []
     if item.things is None:
         name = resource.table.schema.name_of("lead") or ""
         labels = {label for one in files for label in one.table.texts.get(name, ())}
@@ -110,18 +120,35 @@ def _dropped(village_data: VillageData, resource: Resource, *, is_cumulative: bo
                     if village_data.things.has_namesake(thing):
                         cited = translate_term(thing.rule.cited or thing.rule.key)
                         where = _("{period}的{cited} {key}").format(period=where, cited=cited, key=thing.key)
-                    left_open.append(
-                        _("{name}（{period}：{state}）").format(
-                            name=last.text("lead") or thing.key,
-                            period=where,
-                            state=translate_term(state_of(thing.rule, last)),
-                        )
+                    state = state_of(thing.rule, last)
+                    asked = _cells_asked_for(rule, last, state)
+                    text = _("{name}（{period}：{state}）").format(
+                        name=last.text("lead") or thing.key,
+                        period=where,
+                        state=_("，").join((translate_term(state), *asked)),
                     )
-    if gone and is_cumulative:
+                    left_open.append((bool(asked), text))
+    if gone and rule.time == "to_date":
         periods = some_of([one.title for one in sorted({one.period for one in gone})])
         yield _("只写在 {periods}的表里的，没有算在里面。").format(periods=periods)
     if left_open:
-        yield _("以前的表里还没有结束、这张表里没有的：{names}。").format(names=some_of(left_open))
+        # The last few are named, so those that the question is about go last.
+        names = [text for _is_asked, text in sorted(left_open, key=lambda pair: pair[0])]
+        yield _("以前的表里还没有结束、这张表里没有的：{names}。").format(names=some_of(names))
+
+
+def _cells_asked_for(rule: AnswerRule, entry: Entry, state: str) -> list[str]:
+    """Return the cells of a row, other than its ``state``, by which ``rule`` would choose it."""
+    cells = {
+        name: cell
+        for sentence in rule.sentences
+        for name, words in sentence.rows.where.items()
+        if (cell := entry.cell(name)) in words and cell != state
+    }
+    wording = _("{row}：{request}")
+    return [
+        wording.format(row=translate_term(name), request=translate_term(cell)) for name, cell in cells.items()
+    ]
 
 
 def some_of(names: Sequence[str]) -> str:

@@ -45,6 +45,7 @@ _BARE_MONTH = lazy_regex(rf"(?<!\d)({_NUMBER}) ?月")
 _BARE_DAY = lazy_regex(rf"(?<![\d{_NUMERALS}])({_NUMBER}) ?{_DAY_WORD}")
 _WEEKDAY = lazy_regex("(?<!每)(?:周|星期|礼拜)([一二三四五六日天])")
 _DAYS_AWAY = ("今[天日晚]", "明[天日晚早]", "后天")
+_RELATIVE = lazy_regex("|".join((*_DAYS_AWAY, "[本这下]个?(?:周|星期)|下个?月")))
 _MONTHS, _MONTH_DAYS, _TWO_WEEKS = 12, 31, 14
 
 
@@ -106,6 +107,11 @@ def names_in_short(text: str, written_on: date, day: date) -> bool:
         or (ahead < _TWO_WEEKS and day.weekday() in weekdays)
         or (ahead < len(_DAYS_AWAY) and bool(lazy_regex(_DAYS_AWAY[ahead]).search(rest)))
     )
+
+
+def is_relative(text: str) -> bool:
+    """Return whether a text, quoted on another day, would mean another day: 明天, 下周."""
+    return bool(_RELATIVE.search(text))
 
 
 def has_unread_day(text: str, written_on: date) -> bool:

@@ -27,7 +27,7 @@ from generator._internal.site.answers.page_answers import card_of
 from generator._internal.site.answers.remarks.later_documents import linked_documents
 from generator._internal.site.answers.remarks.notices import MEETING, NOTICE
 from generator._internal.site.answers.time_spans import begun
-from generator._internal.site.answers.village_answers import lead_answer
+from generator._internal.site.answers.village_answers import page_lead
 from generator._internal.site.downloads.data_package import ResourceFiles, download_link
 from generator._internal.site.entitlement.calculator import CalculatorView, period_calculator
 from generator._internal.site.guides.guide_views import GuideView, item_guides
@@ -193,7 +193,7 @@ def period_page(
     content = f"{until_notice(village_data, resource)}{content}"
     title = view.title
     description = view.sentences[0] if view.sentences else f"{village_data.village.name} {title}"
-    if (answer := lead_answer(village_data, resource)) is not None:
+    if (answer := page_lead(village_data, resource)) is not None:
         description = answer.in_short
     is_passing = resource.item.is_private and resource.path in village_data.tables
     return Page(url, title, description, content, village_data.item_url(resource.item.name), is_passing)
@@ -311,14 +311,14 @@ def _reconciled_note(village_data: VillageData, resource: Resource) -> str:
 
 def _lead(village_data: VillageData, resource: Resource) -> Answer | None:
     """Return the opening answer; an election's own page names the winners right below it."""
-    answer = lead_answer(village_data, resource)
+    answer = page_lead(village_data, resource)
     if answer is not None and resource.item.layout == "election":
         return answer._replace(lines=(), lines_title="")
     return answer
 
 
 def _sentences(village_data: VillageData, resource: Resource) -> tuple[str, ...]:
-    answer = lead_answer(village_data, resource)
+    answer = page_lead(village_data, resource)
     sentences = (answer.sentence, *answer.remarks) if answer is not None else ()
     return (*sentences, *closed_sentences(village_data, resource)[1:])
 

@@ -1,0 +1,100 @@
+"""Finds the days that a document's text names besides those of its columns; only its words tell their use."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date
+from typing import NamedTuple
+
+from generator._internal.messages import _
+from generator._internal.model.answer_rule import AnswerRule, pieces_of
+from generator._internal.model.resource import Resource
+from generator._internal.site.answers.remarks.later_notices import caution_of
+from generator._internal.site.answers.remarks.notices import (
+    NOTICE,
+    days_ahead,
+    deadline_of,
+    decided_on,
+    is_quotable,
+    outage_start,
+    sentences_of,
+)
+from generator._internal.site.answers.remarks.written_days import is_relative, written_days
+from generator._internal.site.village_data import VillageData
+
+
+class _OtherDays(NamedTuple):
+    """The days, in order, and the words that name them; "" if those cannot be quoted."""
+
+    days: tuple[date, ...] = ()
+    quote: str = ""
+
+
+def coming_days(village_data: VillageData, resource: Resource) -> list[date]:
+    """Return the days, not yet over, that only the text of a document with a reminder names."""
+    found = village_data.once(_other_days, resource) if _has_text(village_data, resource) else _OtherDays()
+    return [one for one in found.days if not village_data.is_past(one)]
+
+
+def with_other_days(village_data: VillageData, resource: Resource, title: str) -> str:
+    """Return a title with the words on its ``coming_days``, quoted unless a notice may undo them."""
+    if not (days := coming_days(village_data, resource)):
+        return title
+    quote = "" if caution_of(village_data, resource) else village_data.once(_other_days, resource).quote
+    # Who keeps a deadline misses no later day, and the notice stays for that one.
+    deadline = deadline_of(village_data, resource)
+    if not quote and deadline and deadline < days[0] and not village_data.is_past(deadline):
+        return title
+    return _("{text}（{qualifiers}）").format(text=title, qualifiers=_words(quote))
+
+
+def other_days_remarks(village_data: VillageData, resource: Resource, rule: AnswerRule) -> Iterator[str]:
+    """Yield the words on the other days, if ``rule`` tells a reminder's day and not the text."""
+    if not _has_text(village_data, resource):
+        return
+    item, told = resource.item, {name for one in rule.sentences for _w, name, _form in pieces_of(one.say)}
+    if item.schema.name_of("text") not in told and any(one.column in told for one in item.reminders):
+        days, quote = village_data.once(_other_days, resource)
+        if days:
+            yield _("{text}。").format(text=_words(quote))
+
+
+def whole_notice_remark(resource: Resource) -> str:
+    """Return the remark that quotes all of a notice, whose own page has that text anyway; else ""."""
+    text = "。".join(sentences_of(resource)) if resource.item.name == NOTICE else ""
+    return _("{text}。").format(text=_words(text)) if text else ""
+
+
+def _words(quote: str) -> str:
+    return _("原文：「{sentence}」").format(sentence=quote) if quote else _("原文还写着别的日子")
+
+
+def _has_text(village_data: VillageData, resource: Resource) -> bool:
+    item = resource.item
+    return bool(item.reminders) and item.is_document and resource.path in village_data.tables
+
+
+def _other_days(village_data: VillageData, resource: Resource) -> _OtherDays:
+    cells = (cell for one in resource.item.reminders for cell in resource.table.values.get(one.column, ()))
+    announced, decided = sorted(cell for cell in cells if isinstance(cell, date)), decided_on(resource)
+    # A notice without a deadline announces no day that could hide another.
+    if resource.item.name == NOTICE and not announced:
+        return _OtherDays()
+    known, sentences = {decided, outage_start(village_data, resource), *announced}, sentences_of(resource)
+    found = {one: own for one in sentences if (own := _days_in(one, decided, announced) - known)}
+    if not found:
+        return _OtherDays()
+    quotes = ("。".join(sentences), *(found if len(found) == 1 else ()))
+    return _OtherDays(
+        tuple(sorted({day for own in found.values() for day in own})),
+        next((one for one in quotes if is_quotable(resource, one) and not is_relative(one)), ""),
+    )
+
+
+def _days_in(sentence: str, decided: date, announced: list[date]) -> set[date]:
+    """Return the days in the half year after a decision or else, since pay may follow late, after its day."""
+    return {
+        day
+        for one in written_days(sentence, decided)
+        for day in days_ahead(decided, [one]) or days_ahead(max(announced, default=decided), [one])
+    }
