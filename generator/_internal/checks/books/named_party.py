@@ -7,7 +7,7 @@ from difflib import SequenceMatcher
 from functools import lru_cache
 from typing import NamedTuple
 
-from generator._internal.checks.books.wording import party_of, plain
+from generator._internal.checks.books.wording import legal_person, party_of, plain
 from generator._internal.system.lazy_regex import lazy_regex
 
 _FORM = "公司|(?<!经济)合作社|商行|商店|经营部|门市部|事务所|超市|酒店|饭店|厂(?![房区])|店(?![面铺])"
@@ -126,6 +126,10 @@ def names_another(summary: str, payee: str, name: str) -> bool:
 @lru_cache(maxsize=8_192)
 def is_another(named: str, name: str) -> bool:
     """Return whether ``name`` is plainly not the party ``named``, which a clerk may have shortened."""
+    return all(_is_another(*pair) for pair in {(named, name), (legal_person(named), legal_person(name))})
+
+
+def _is_another(named: str, name: str) -> bool:
     if not named or not name or is_go_between(name):
         return False
     if _UNREAD.search(name):
@@ -224,6 +228,9 @@ def is_unlike_seller(summary: str, payee: str, seller: str) -> bool:
     def fits(named: str) -> bool:
         # Other words of a summary may stand before a name.
         starts = range(1, len(named) - 3) if named not in plain(payee) and not _parts(named).places else ()
-        return may_be(named, seller) or any(is_same(named[at:], seller) for at in starts)
+        return any(
+            may_be(ours, theirs) or any(is_same(ours[at:], theirs) for at in starts)
+            for ours, theirs in {(named, seller), (legal_person(named), legal_person(seller))}
+        )
 
     return any(not any(map(fits, names)) for names in _sources(summary, payee if is_firm(payee) else ""))

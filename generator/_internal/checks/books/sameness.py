@@ -13,6 +13,7 @@ from generator._internal.checks.books.wording import (
     TRADE,
     are_apart,
     firm_of,
+    legal_person,
     party_of,
     plain,
     short_name,
@@ -41,7 +42,15 @@ class Sameness(IntEnum):
 
 @lru_cache(maxsize=8_192)
 def sameness(first: str, second: str) -> Sameness:
-    """Return how surely two names mean one party; only what a name omits leaves it certain."""
+    """Return how surely two names mean one party; only what a name omits leaves it certain.
+
+    A branch is its firm, and may also be called by the end of its own name.
+    """
+    pairs = {(first, second), (legal_person(first), legal_person(second))}
+    return max(_as_written(*pair) for pair in pairs)
+
+
+def _as_written(first: str, second: str) -> Sameness:
     if not party_of(first) or not party_of(second) or are_apart(first, second):
         return Sameness.OTHER
     if plain(first) == plain(second) or is_same(first, second):
@@ -69,15 +78,20 @@ def party_groups(names: Iterable[str]) -> dict[str, str]:
         return name
 
     for name in order:
-        bare = _bare(name)
-        keys = (firm_of(bare)[1][:2], firm_of(short_name(bare))[1][-2:])
-        for key in dict.fromkeys((f"={bare}",) if _KIND.fullmatch(bare) else (f"={bare}", *keys)):
+        for key in dict.fromkeys((*_keys(name), *_keys(legal_person(name)))):
             for other in seen.setdefault(key, [])[-_REACH:]:
                 if head(other) != head(name) and same_party(name, other):
                     earlier, later = sorted((head(name), head(other)), key=order.__getitem__)
                     heads[later] = earlier
             seen[key].append(name)
     return {name: head(name) for name in order}
+
+
+def _keys(name: str) -> tuple[str, ...]:
+    """Return the letters by which other spellings of ``name`` are found."""
+    if _KIND.fullmatch(bare := _bare(name)):
+        return (f"={bare}",)
+    return f"={bare}", firm_of(bare)[1][:2], firm_of(short_name(bare))[1][-2:]
 
 
 @lru_cache(maxsize=8_192)

@@ -39,6 +39,12 @@ _KEYS = lazy_regex("[A-Za-z0-9-]++(?: *[、，,和及] *[A-Za-z0-9-]++)+")
 BUILDING = "建筑|建设|工程|施工"
 TRADE = f"{BUILDING}|安装|劳务|市政|水利|装饰|建材|队"
 _FIRM = lazy_regex(rf"((?:.{{2,}}(?:[省县区镇乡]|市(?![政场])))?)(.{{2,}}?)((?:{TRADE})*)")
+_UNIT = r"(?:[分支]公司|项目(?:经理)?部|办事处|分[厂店社]|工程处|(?:施工|工程)队)(?:\([^()]*\))?"
+# The firm's own name ends with its legal form; lacking that, with its trade or before the unit's number.
+_BRANCH = lazy_regex(
+    rf"(.{{2,}}?(?:(?<![分支])公司|合作社))\w*?{_UNIT}"
+    rf"|(?=.*(?:分公司|项目部))(.{{2,}}?(?:{TRADE}|集团)++|.{{4,}}?(?=第))\w*?{_UNIT}"
+)
 
 
 @lru_cache(maxsize=8_192)
@@ -132,6 +138,13 @@ def party_of(name: str) -> str:
     """Return a person's or firm's name without spaces, brackets, legal form and title."""
     bare = re.sub(r"\W", "", _BRACKETS.sub("", plain(name)))
     return _LEGAL_FORM.sub("", bare) or bare
+
+
+@lru_cache(maxsize=8_192)
+def legal_person(name: str) -> str:
+    """Return the firm whose branch or project office ``name`` is; any other name as it is."""
+    match = _BRANCH.fullmatch(plain(name))
+    return match[1] or match[2] if match else name
 
 
 def is_description(party: str) -> bool:

@@ -8,13 +8,12 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import party_of
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.flags.flagged_rows import flagged_row, row_without_officers
 from generator._internal.flags.payments.likeness import NEIGHBOURS
 from generator._internal.flags.red_flag import CountyRedFlag
-from generator._internal.flags.works.projects import firms_of, projects_of, spelling_note
+from generator._internal.flags.works.projects import firm_name, firms_of, projects_of, spelling_note
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, FlaggedRow, short_digest
 from generator._internal.system.lazy_regex import lazy_regex
@@ -47,7 +46,7 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
         "cunwu export 写出的 shared_payees.sql 列出全部承接了不止一项的单位。"
         "施工单位写着本村、村集体、自建、村民投工或待定的，只凭字面就不算。"
         "没有写合同价或施工单位的，比不了。金额是其中本村的合同价；比例舍去小数。"
-        "单位名称只差开头的地名或公司、队这类字的，算同一家。"
+        "单位名称只差开头的地名或公司、队这类字的，算同一家；分公司、项目部算作它的公司。"
     )
     why = N_("每一项都小到不用比选，在一个村里看不出什么；几个村都找同一家，可能是有人打了招呼。")
     innocent = N_("附近只有这一家能做；乡镇统一比选过，村里没有写。")
@@ -64,7 +63,7 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
         days = {row.day("开标日") for row in books.rows("tenders")}
         for project in books.once(projects_of):
             row = project.row
-            price, builder = row.number("合同价"), party_of(project.builder)
+            price, builder = row.number("合同价"), firm_name(project.builder)
             is_tendered = project.tenders or (row.day("开标日") and (not days or row.day("开标日") in days))
             if price and builder and not is_tendered and not _OWN_PEOPLE.search(builder):
                 day = row.day("开工日") or row.resource.period.end

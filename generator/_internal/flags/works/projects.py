@@ -12,7 +12,14 @@ from generator._internal.checks.books.phrases.tender_sides import BOUGHT, hints_
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.sameness import party_groups
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import are_alike, are_apart, party_of, share_named, subject_of
+from generator._internal.checks.books.wording import (
+    are_alike,
+    are_apart,
+    legal_person,
+    party_of,
+    share_named,
+    subject_of,
+)
 from generator._internal.messages import _
 from generator._internal.model.table import ZERO
 
@@ -92,9 +99,14 @@ def projects_of(books: Books) -> Sequence[Project]:
     return projects
 
 
+def firm_name(name: str) -> str:
+    """Return a builder's or bidder's name as it is compared: without its branch and legal form."""
+    return party_of(legal_person(name))
+
+
 def firms_of(builders: Iterable[str]) -> dict[str, str]:
     """Return for each spelling of a builder the firm that it means, as that was first written."""
-    parties = {builder: party_of(builder) for builder in builders}
+    parties = {builder: firm_name(builder) for builder in builders}
     firms = party_groups(parties.values())
     return {builder: firms[party] for builder, party in parties.items()}
 

@@ -12,11 +12,11 @@ from generator._internal.checks.books.resolutions import resolved_on
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.sameness import Sameness, same_party, sameness
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import party_of, plain
+from generator._internal.checks.books.wording import plain
 from generator._internal.flags.income.linked import all_links, likely_note, linked_entries
 from generator._internal.flags.payments.nearby import between
 from generator._internal.flags.red_flag import RedFlag
-from generator._internal.flags.works.projects import Project, Side, offers_of, projects_of, side_of
+from generator._internal.flags.works.projects import Project, Side, firm_name, offers_of, projects_of, side_of
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
@@ -69,7 +69,7 @@ class SoleValidOffer(RedFlag):
                 and not (is_capped and ceiling and (offer.number("报价") or ZERO) > ceiling)
             ]
             count = len(offers) or int(tender.number("报价家数") or 0)
-            if (len({party_of(one.text("单位")) for one in valid}) if offers else count) > 1:
+            if (len({firm_name(one.text("单位")) for one in valid}) if offers else count) > 1:
                 if offers and not any(_is_rival(tender, one) for one in valid):
                     doubtful.append((tender, price))
                 continue
@@ -247,13 +247,13 @@ class BuilderNotWinner(RedFlag):
 
 def _is_one_firm(builder: str, winner: str) -> bool:
     """Return whether two names mean one company: 天宇建筑劳务 is only a relative of 天宇建筑."""
-    ours, theirs = (set(_OWN_TRADE.findall(party_of(name))) for name in (builder, winner))
+    ours, theirs = (set(_OWN_TRADE.findall(firm_name(name))) for name in (builder, winner))
     return ours == theirs and same_party(builder, winner)
 
 
 def _is_change_explained(books: Books, project: Project) -> bool | None:
     """Return whether the records say that the winner withdrew or has a new name; None if only in part."""
-    tender, builder = project.tenders[-1], party_of(project.builder)
+    tender, builder = project.tenders[-1], firm_name(project.builder)
     offers = books.once(offers_of).get(tender.resource.path, [])
     recorded = "。".join([tender.text("说明"), *(offer.text("原因") for offer in offers)])
     if _REPLACED.search(recorded) and builder in plain(recorded):
@@ -265,7 +265,7 @@ def _is_change_explained(books: Books, project: Project) -> bool | None:
         offer.text("是否合格") == "合格" and same_party(builder, offer.text("单位")) for offer in offers
     ):
         return None
-    winner = party_of(tender.text("中选单位"))
+    winner = firm_name(tender.text("中选单位"))
     return (
         None if _RENAMED.search(said) and _TOWN.sub("", builder)[:2] == _TOWN.sub("", winner)[:2] else False
     )
