@@ -226,6 +226,22 @@ def test_the_build_s_cache_of_the_history_is_brought_up_to_date(root: Path):
     assert [flag["amount"] for flag in listed(root)] == ["1120.00", "90.00"]
 
 
+@pytest.mark.parametrize(
+    ("amounts", "expected"),
+    [
+        (("12",), [("large-correction", "1198.00")]),
+        (("3210", "8210"), [("repeated-correction", "5000.00"), ("large-correction", "2000.00")]),
+    ],
+)
+def test_a_large_change_during_the_posting_is_asked_about_and_the_first_is_no_repeat(
+    root: Path, amounts: tuple[str, ...], expected: object
+):
+    for day, amount in zip(("2026-10-12", "2026-10-13"), amounts, strict=False):
+        correct(root, PAPER, PIPES.replace("1210", amount), message=REASON, day=day)
+
+    assert [(flag["flag"], flag["amount"]) for flag in api.flags(root)] == expected
+
+
 def test_small_corrections_of_one_record_are_added_up(root: Path):
     for day, amount in (("2026-10-16", "1810"), ("2026-10-17", "2410")):
         correct(root, PAPER, PIPES.replace("1210", amount), message=REASON, day=day)

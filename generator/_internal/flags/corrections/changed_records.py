@@ -7,7 +7,7 @@ from decimal import Decimal
 from generator._internal.checks.figures import money
 from generator._internal.flags.corrections.correction_cases import CorrectionCase
 from generator._internal.flags.corrections.correction_flag import CorrectionFlag
-from generator._internal.history.corrections.correction_kinds import CorrectionKind
+from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind
 from generator._internal.history.corrections.moved_money import moved_money
 from generator._internal.messages import N_, _
 
@@ -98,7 +98,7 @@ class RepeatedCorrection(CorrectionFlag):
     title = N_("同一份改了几次")
     question = N_("同一份内容公开以后改过 2 次或更多。前一次更正为什么没有改全？")
     rule = N_(
-        "一份记录改过 {times} 次以上，这一次涉及金额。写了原因的，牵动 {least:,} 元以上才列。"
+        "一份记录的第 {times} 次或以后的更正，而且涉及金额。写了原因的，牵动 {least:,} 元以上才列。"
         "不到这个数的几次加起来算，从够数的那一次起列出。"
     )
     why = N_("一笔大的改动可以分成几次，每次都不显眼。")
@@ -107,8 +107,8 @@ class RepeatedCorrection(CorrectionFlag):
     times: int = 2
 
     def marks(self, case: CorrectionCase) -> bool:
-        """Return whether it is one of several corrections of its file."""
-        return case.times >= self.times and case.correction.shown is None and not case.correction.is_update
+        """Return whether its file had been corrected before; the first correction repeats nothing."""
+        return _is_edit(case.correction) and 1 + sum(map(_is_edit, case.earlier)) >= self.times
 
     def raises(self, case: CorrectionCase) -> bool:
         """Return whether it is worth a question, alone or with the small corrections before it."""
@@ -123,7 +123,7 @@ class RepeatedCorrection(CorrectionFlag):
     def _small_total(self, case: CorrectionCase) -> Decimal:
         if not (self.marks(case) and moved_money(case.correction)):
             return Decimal(0)
-        own = (one for one in (case.correction, *case.earlier) if one.shown is None and not one.is_update)
+        own = (one for one in (case.correction, *case.earlier) if _is_edit(one))
         return sum((amount for one in own if (amount := abs(moved_money(one))) < self.least), Decimal(0))
 
 
@@ -143,6 +143,26 @@ class UnexplainedCorrection(CorrectionFlag):
         return case.correction.shown is None and not case.correction.reason
 
 
+class LargeCorrection(CorrectionFlag):
+    """A change moved much money, and has no other mark."""
+
+    name, key = "large-correction", "large"
+    title = N_("改动的金额较大")
+    question = N_("公开过的内容改了，牵动的钱不少。改后的数和原始凭证对得上吗？")
+    rule = N_("公开以后的改动牵动 {least:,} 元以上，又不属于别的几条。还在张贴期内、写了原因的也列。")
+    why = N_("把一笔收入改得很小，和删去它差不多；先看过表的村民不一定再看一遍。")
+    innocent = N_("多写或少写了一位数；小数点点错了")
+
+    def marks(self, case: CorrectionCase) -> bool:
+        """Return whether a file was changed by much, and no weightier rule asks about it."""
+        others = (*UnexplainedCorrection.yields_to, UnexplainedCorrection)
+        return (
+            _is_edit(case.correction)
+            and not any(kind().marks(case) for kind in others)
+            and abs(moved_money(case.correction)) >= self.least
+        )
+
+
 class IndirectChange(CorrectionFlag):
     """A published page changed although its file did not."""
 
@@ -158,6 +178,11 @@ class IndirectChange(CorrectionFlag):
         return case.correction.shown is not None
 
 
+def _is_edit(correction: Correction) -> bool:
+    """Return whether the record's own file was corrected, and not only brought up to date."""
+    return correction.shown is None and not correction.is_update
+
+
 # In the order of the audit site's page of corrections.
 CORRECTION_FLAGS: tuple[type[CorrectionFlag], ...] = (
     LateCorrection,
@@ -166,5 +191,6 @@ CORRECTION_FLAGS: tuple[type[CorrectionFlag], ...] = (
     RepeatedCorrection,
     VanishedRows,
     UnexplainedCorrection,
+    LargeCorrection,
     IndirectChange,
 )
