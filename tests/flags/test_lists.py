@@ -91,6 +91,31 @@ def test_a_household_stands_once_on_the_lists_of_a_scheme_and_period(tmp_path, l
     assert "某" not in repr(list(ListedTwice().find(books)))
 
 
+MOVED = years(40) | farmland("一组,向某子,4", "一组,向某丑,36", stem="2025Q1--farmland")
+ALL_GROWN = subsidies("2025Q1--farmland", *(f"一组,向某{name},2" for name in "子丑寅卯辰"))
+ALL_GROWN |= subsidies("2026Q1--farmland", *(f"一组,向某{name},4" for name in "子丑寅卯辰"))
+PLOT = table("resources/2026", {"名称": "机动地", "种类": "耕地", "面积": "6.30"})
+
+
+@pytest.mark.parametrize(
+    ("kind", "lists", "public", "said"),
+    [
+        (LargeArea, MOVED, {}, "别的户"),
+        (GrowingArea, MOVED, {}, "别的户"),
+        (LargeArea, years(4, 40), RENTED, "合同"),
+        (GrowingArea, years(4, 40), RENTED, "合同"),
+        (CollectiveFieldArea, farmland("一组,向某子,36.40"), FIELD | RENTED, "合同"),
+        (CollectiveFieldArea, farmland("一组,向某子,6.30", "一组,向某丑,6.30"), PLOT, "碰巧"),
+        (GrowingArea, ALL_GROWN, {}, "普遍"),
+        (LargeArea, subsidies("2026Q1--farmland", "一组,向某子,60", *OTHERS[:3]), {}, "不满五户"),
+        (ListedTwice, farmland() | subsidies("2026Q1--farmland-2", OTHERS[0], rate="30"), {}, "补发"),
+    ],
+)
+def test_a_row_that_an_exemption_lets_pass_is_listed(tmp_path, kind, lists, public, said):
+    [note] = kind().examine(books_of(tmp_path, public, private=lists))
+    assert said in note.reason and "第 2" in note.reason and "向某" not in note.reason and note.amount
+
+
 def test_a_flag_on_a_household_keeps_its_id_when_the_next_list_comes(tmp_path):
     [before] = LargeArea().find(
         books_of(tmp_path, {}, private=farmland("一组,向某子,60", stem="2025Q1--farmland"))

@@ -24,6 +24,10 @@ _NO_FIELD = lazy_regex("水面|建设用地|(?:[鱼堰水池山]塘|水库)(?!.*
 _AREAS = ("面积", "发包", "自用", "闲置")
 _FEWEST = 5
 _NEAR = Decimal("0.05")
+# Why an area that would be asked about is only listed.
+_RENTED = N_("合同表里有和这一户同名的承包方，面积也大致够，没有提出；是不是这一户、这块地，无法核对。")
+_MOVED = N_("一户的面积变大了，别的户合起来相应减少，当作了流转；那些户是不是真的转出了地，无法核对。")
+_Passed = dict[str, list[tuple[Row, Decimal]]]
 
 
 class _Year:
@@ -42,7 +46,16 @@ class _Year:
         return [] if entry is None else [entry, *(self.before.history(household) if self.before else ())]
 
 
-class CollectiveFieldArea(RedFlag):
+class _AreaFlag(RedFlag):
+    """A red flag on areas, which lists the rows that it lets pass."""
+
+    def notes(self, books: Books, passed: _Passed) -> Iterator[NotCompared]:
+        """Yield a note for each reason, which is not translated yet, with its rows."""
+        for reason, rows in passed.items():
+            yield from self.unproved(books, _(reason), rows)
+
+
+class CollectiveFieldArea(_AreaFlag):
     """A household's area is that of a field of the collective."""
 
     name = "collective-field-area"
@@ -51,21 +64,25 @@ class CollectiveFieldArea(RedFlag):
     question = N_("这一户报的是不是集体的地？补贴归了谁？")
     rule = N_(
         "名单上一户的面积，等于资源表里一块地的面积，或者它发包、自用、闲置的面积。"
-        "在常见范围里的面积容易碰巧相同，只和耕地比，而且要大于中位数、名单上只有这一户。"
+        "在常见范围里的面积容易碰巧相同，只和耕地比，而且要大于中位数；不止一户是这个面积的，列为没有比对。"
         "水面和建设用地不比；耕地的补贴不和林地比。"
         "特别大的面积，相差 0.05 亩以内也算。只比每种补贴最近一年按亩写了数量的行，"
         "一户有几行的取最大的一行。承包合同够八成面积就算有，水面的合同不算。金额是这一行的全部补贴。"
         "「特别大」是指超过九成农户的面积的 1.2 倍（最大的三户不算在这九成里），其余是常见范围。"
     )
     why = N_("把集体的地报在个人名下，补贴就进了个人的账户。")
-    innocent = N_("这一户承包了这块地，或者只是碰巧。合同表里有这一户的承包合同的，不提出。")
+    innocent = N_("这一户承包了这块地，或者只是碰巧。合同表里有这一户的承包合同的，列为没有比对。")
     look_at = N_("看这一户的承包地确权证，问这块地是谁在种。")
     needs = ("subsidy", "resources")
     names_persons = True
 
-    def find(self, books: Books) -> Iterator[Flag]:
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such household."""
-        for year, entry, field in books.once(_collective_fields):
+        passed: _Passed = {}
+        for year, entry, field, excuse in _collective_fields(books):
+            if excuse:
+                passed.setdefault(excuse, []).append((entry.row, entry.amount))
+                continue
             areas = filter(None, map(field.number, _AREAS))
             _gap, nearest = min((abs(one - entry.quantity), one) for one in areas)
             message = (
@@ -89,9 +106,10 @@ class CollectiveFieldArea(RedFlag):
                 known_by=year.history(entry.household)[-1].row,
                 is_likely=True,
             )
+        yield from self.notes(books, passed)
 
 
-class GrowingArea(RedFlag):
+class GrowingArea(_AreaFlag):
     """A household's area grows from year to year, and nobody's shrinks."""
 
     name = "growing-area"
@@ -100,14 +118,14 @@ class GrowingArea(RedFlag):
     question = N_("多出来的地是从哪里来的？")
     rule = N_(
         "同一种补贴，一户的面积连续两年增加、一共多了 {percent}% 以上，或者一年就多了 {jump_percent}% 以上，"
-        "而且至少多 {least} 亩。全村普遍增加的部分不算。"
+        "而且至少多 {least} 亩。全村普遍增加的部分不算，因此没有过线的，列为没有比对。"
         "名称是合作社、农场或公司的，列为没有比对。"
         "只比每种补贴最近一年按亩写了数量的行，一户有几行的取最大的一行。承包合同够八成面积就算有，"
         "水面的合同不算。金额是增加的面积领到的补贴。"
         "同组或全村别的户减少的够八成，就算相应减少。上一年名单上没有的户，和换了组、改了名的，不比。"
     )
     why = N_("每年多报一点，单看哪一年都不显眼。")
-    innocent = N_("种了别人的地。别的户相应减少了，或者合同表里有这一户的承包合同的，不提出。")
+    innocent = N_("种了别人的地。别的户相应减少了，或者合同表里有这一户的承包合同的，列为没有比对。")
     look_at = N_("看流转协议，问转出的农户，到地里量一量。")
     needs = ("subsidy",)
     names_persons = True
@@ -120,12 +138,12 @@ class GrowingArea(RedFlag):
         """Yield a flag for each such household."""
         if any(year.before is None for year in books.once(_newest_years)):
             yield self.not_compared(books, _("按亩发的补贴只有一年的名单，没有往年的可比"))
-        for year, run in self.runs(books):
+        passed: _Passed = {}
+        for year, run, excuse in self.runs(books):
             entry = run[0]
             more = round(entry.amount * (1 - run[-1].quantity / entry.quantity), 2)
-            if entry.is_firm:
-                reason = _("一户的面积变大了；只有名称说它是合作社、农场或公司，无法核对。")
-                yield from self.unproved(books, reason, [(entry.row, more)])
+            if excuse:
+                passed.setdefault(excuse, []).append((entry.row, more))
                 continue
             message = _(
                 "名单第 {line} 行这一户的面积，从 {year} 年的 {first} 亩增加到 {area} 亩，多了 "
@@ -144,28 +162,44 @@ class GrowingArea(RedFlag):
                 known_by=year.history(entry.household)[-1].row,
                 is_likely=True,
             )
+        yield from self.notes(books, passed)
 
-    def runs(self, books: Books) -> Iterator[tuple[_Year, list[ListEntry]]]:
-        """Yield each household's entries that grew without a reason on record, newest first."""
+    def runs(self, books: Books) -> Iterator[tuple[_Year, list[ListEntry], str]]:
+        """Yield each household's entries that grew, newest first, with what excuses that, if anything."""
         for year in books.once(_newest_years):
             steps = _Steps(year)
             for household in year.entries if year.before else ():
                 history = year.history(household)
-                run, expected = history[:1], Decimal(1)
-                for at, earlier in enumerate(history[1:]):
-                    if run[-1].quantity <= earlier.quantity * steps.ratios[at]:
-                        break
-                    run.append(earlier)
-                    expected *= steps.ratios[at]
-                usual = run[-1].quantity * expected
-                more, percent = run[0].quantity - usual, self.percent if len(run) > 2 else self.jump_percent
-                if more < self.least or more * 100 < usual * percent:
-                    continue
-                if not steps.is_transfer(household, len(run) - 1, more) and not _rents(books, run[0], more):
-                    yield year, run
+                run, more = self._growth(history, steps.ratios)
+                excuse = ""
+                if not run:
+                    run, more = self._growth(history, [Decimal(1)] * len(history))
+                    excuse = N_(
+                        "一户的面积变大了，名单上的面积普遍都在变大，没有提出；为什么变大，看不出来。"
+                    )
+                elif steps.is_transfer(household, len(run) - 1, more):
+                    excuse = _MOVED
+                elif _rents(books, run[0], more):
+                    excuse = _RENTED
+                elif run[0].is_firm:
+                    excuse = N_("一户的面积变大了；只有名称说它是合作社、农场或公司，无法核对。")
+                if run:
+                    yield year, run, excuse
+
+    def _growth(self, history: list[ListEntry], ratios: Sequence[Decimal]) -> tuple[list[ListEntry], Decimal]:
+        """Return the entries that grew faster than ``ratios`` and by how many 亩; none below the line."""
+        run, expected = history[:1], Decimal(1)
+        for earlier, ratio in zip(history[1:], ratios, strict=False):
+            if run[-1].quantity <= earlier.quantity * ratio:
+                break
+            run.append(earlier)
+            expected *= ratio
+        usual = run[-1].quantity * expected
+        more, percent = run[0].quantity - usual, self.percent if len(run) > 2 else self.jump_percent
+        return [] if more < self.least or more * 100 < usual * percent else run, more
 
 
-class LargeArea(RedFlag):
+class LargeArea(_AreaFlag):
     """A household's area is far above the usual."""
 
     name = "large-area"
@@ -174,14 +208,14 @@ class LargeArea(RedFlag):
     question = N_("这一户真的种了这么多地吗？")
     rule = N_(
         "一户的面积超过同一名单中位数的 {times} 倍，也超过九成农户的面积的 {times_high} 倍。"
-        "不满五户的名单不比。只比每种补贴最近一年按亩写了数量的行，一户有几行的取最大的一行。"
+        "不满五户的名单，过了线的列为没有比对。只比每种补贴最近一年按亩写了数量的行，一户有几行的取最大的一行。"
         "承包合同够八成面积就算有，水面的合同不算。金额是这一行的全部补贴。"
         "合同的面积，和别的户减少的面积，只和超出这条线的部分比，不和全部面积比。"
         "大户多、没有过第二条线，却超过第一条线的两倍的，列为没有比对。"
     )
     why = N_("补贴按亩发，多报一亩就多领一亩的钱。")
     innocent = N_(
-        "种了别人的地。合同表里有这一户的承包合同、别的户相应减少了的，不提出；"
+        "种了别人的地。合同表里有这一户的承包合同、别的户相应减少了的，"
         "别的户写明转给了这一户的，以及合作社、农场，列为没有比对；只在自己的备注里写「代耕」不算。"
     )
     look_at = N_("看确权证和流转协议，问转出的农户，到地里量一量。")
@@ -193,19 +227,19 @@ class LargeArea(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such household."""
+        passed: _Passed = {}
         for year in books.once(_newest_years):
             line = max(year.usual * self.times, year.high * self.times_high)
             large = [entry for entry in year.entries.values() if entry.quantity > line]
             if len(year.entries) < _FEWEST:
+                reason = N_("一户的面积比别人大得多；名单不满五户，比不出一般的户有多少地。")
+                passed.setdefault(reason, []).extend((one.row, one.amount) for one in large)
                 continue
             hidden = (
                 one for one in year.entries.values() if 2 * year.usual * self.times < one.quantity <= line
             )
-            reason = _("有几户的面积都比一般的户大得多，互相比不出来，没有提出。")
-            rows = [
-                (one.row, one.amount) for one in hidden if not _rents(books, one, one.quantity - year.usual)
-            ]
-            yield from self.unproved(books, reason, rows)
+            reason = N_("有几户的面积都比一般的户大得多，互相比不出来，没有提出。")
+            passed.setdefault(reason, []).extend((one.row, one.amount) for one in hidden)
             if not large:
                 continue
             steps, remarks = _Steps(year), [one for one in year.entries.values() if one.remark]
@@ -215,12 +249,15 @@ class LargeArea(RedFlag):
                     one is not entry and entry.household[1] in plain(one.remark) for one in remarks
                 )
                 grown = entry.quantity - history[-1].quantity
-                is_moved = grown >= more and steps.is_transfer(entry.household, len(history) - 1, grown)
-                if is_moved or _rents(books, entry, more):
-                    continue
-                if is_named or entry.is_firm:
-                    reason = _("一户的面积比别人大得多；只有名称或别户的备注说它种了别人的地，无法核对。")
-                    yield from self.unproved(books, reason, [(entry.row, entry.amount)])
+                excuse = ""
+                if grown >= more and steps.is_transfer(entry.household, len(history) - 1, grown):
+                    excuse = _MOVED
+                elif _rents(books, entry, more):
+                    excuse = _RENTED
+                elif is_named or entry.is_firm:
+                    excuse = N_("一户的面积比别人大得多；只有名称或别户的备注说它种了别人的地，无法核对。")
+                if excuse:
+                    passed.setdefault(excuse, []).append((entry.row, entry.amount))
                     continue
                 message = _(
                     "名单第 {line} 行的面积是 {area} 亩，是名单中位数 {usual} 亩的 {times} 倍（同类相比）。"
@@ -236,6 +273,7 @@ class LargeArea(RedFlag):
                     ),
                     known_by=history[-1].row,
                 )
+        yield from self.notes(books, passed)
 
 
 class _Steps:
@@ -276,8 +314,8 @@ def _newest_years(books: Books) -> list[_Year]:
     return list(newest.values())
 
 
-def _collective_fields(books: Books) -> list[tuple[_Year, ListEntry, Row]]:
-    """Return each entry whose area is that of a field of the collective, with the field's row."""
+def _collective_fields(books: Books) -> list[tuple[_Year, ListEntry, Row, str]]:
+    """Return each entry whose area is that of a field of the collective, the field's row, and any excuse."""
     fields: dict[Decimal, Row] = {}
     for row in sorted(current_rows(books, "resources"), key=lambda row: row.text("种类") == "耕地"):
         if not _NO_FIELD.search(row.text("种类").replace("其他", "") or row.text("名称")):
@@ -296,10 +334,11 @@ def _collective_fields(books: Books) -> list[tuple[_Year, ListEntry, Row]]:
             ):
                 same.setdefault(area, []).append(entry)
         for area, entries in same.items():
-            is_telling = area > unusual or (len(entries) == 1 and fields[area].text("种类") == "耕地")
-            found += [
-                (year, one, fields[area]) for one in entries if is_telling and not _rents(books, one, area)
-            ]
+            for one in entries if area > unusual or fields[area].text("种类") == "耕地" else ():
+                excuse = _RENTED if _rents(books, one, area) else ""
+                if area <= unusual and len(entries) > 1:
+                    excuse = N_("有几户的面积都和集体的一块耕地相同；这个面积常见，可能是碰巧。")
+                found.append((year, one, fields[area], excuse))
     return found
 
 

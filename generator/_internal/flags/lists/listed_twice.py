@@ -35,15 +35,15 @@ class ListedTwice(RedFlag):
         "救助名单里，组不同而姓名、金额和起始年月都相同的也问；别的名单里不同组的同名户，看不出是不是一户。"
         "按月发的救助，同一户的两份名单相隔比发的月数短的，列为没有比对。"
         "一份名单里超过 {most} 户的，合成一条。"
-        "两行的「类别」不同的不算。"
+        "两行的「类别」不同的，列为没有比对。"
         "两份名单里数量相同、钱数不同的，当作补发差额；过半的户又出现在后一期名单里的，当作下一批，"
-        "都不提出；其中后一次的钱数超过前一次的一半的，列为没有比对。"
+        "都列为没有比对。"
         "半亩不算零头：组不同、姓名相同、面积又是同样的整亩或半亩的，列为没有比对。"
         "姓名空着或已经删除的行不比。"
     )
     why = N_("同一户写两次，就领两份。用亲属的名字再领一份的，这里看不出来。")
     innocent = N_(
-        "同名的两户，或者一户的两块地。两行的钱数不同、备注又写明了的，列为没有比对；分两次发、补发差额的不提出。"
+        "同名的两户，或者一户的两块地。两行的钱数不同、备注又写明了的，列为没有比对；分两次发、补发差额的也是这样。"
     )
     look_at = N_("核对两行的户口簿和收款账户。")
     needs = ()
@@ -61,9 +61,10 @@ class ListedTwice(RedFlag):
         remarked: list[tuple[Row, Decimal]] = []
         rounded: list[tuple[Row, Decimal]] = []
         further: list[tuple[Row, Decimal]] = []
+        classed: list[tuple[Row, Decimal]] = []
         for first, again, is_further in _repeats(lists):
             if is_further:
-                further += [(again.row, again.amount)] if 2 * again.amount > first.amount else []
+                (further if _is_one_class(first, again) else classed).append((again.row, again.amount))
                 continue
             if first.household != again.household and again.unit == "亩" and not again.quantity % _HALF:
                 rounded.append((again.row, again.amount))
@@ -80,6 +81,8 @@ class ListedTwice(RedFlag):
         yield from self.unproved(books, reason, rounded)
         reason = _("有的户在同一年的两份名单里都领了，当作了下一批或补发的差额，无法核对。")
         yield from self.unproved(books, reason, further)
+        reason = _("有的户在同一期领了两类救助；能不能同时领，没有比对。")
+        yield from self.unproved(books, reason, classed)
         reason = _("有的户在相隔不久的两份救助名单上都按月领了；名单没有写是哪几个月的，不知道有没有重复。")
         yield from self.unproved(books, reason, list(_overlapping(lists)))
         by_list: dict[str, list[list[tuple[ListEntry, ListEntry]]]] = {}
@@ -135,8 +138,7 @@ def _repeats(lists: _Lists) -> Iterator[tuple[ListEntry, ListEntry, bool]]:
             elif first is entry and is_welfare and (since := entry.row.text("起始年月")):
                 first = seen.setdefault((entry.household[1], entry.amount, since), entry)
             if first is not entry and _is_explained(first, entry):
-                if _is_one_class(first, entry):
-                    yield first, entry, True
+                yield first, entry, True
                 # What is paid beside the first row may itself stand twice.
                 first = seen.setdefault((entry.household, entry.row.text("类别"), resource.path), entry)
             if first is not entry and not _is_explained(first, entry):
