@@ -69,6 +69,7 @@ def test_each_source_gives_what_it_has_and_no_more():
     older_code = code_picture("01,10,033002100211,12345678,100,20260211,12345678901234567890,A1B2,")
 
     assert read(a_pdf=invoice_pdf()) == read(a_xml=invoice_xml()) == read(a_xml=in_gbk) == ([WHOLE], [])
+    assert read(a_xml=invoice_xml(words="叁佰贰拾圆伍角整")) == ([WHOLE], [])
     assert read(a_png=code_picture()) == ([Invoice(NUMBER, DAY, TOTAL)], [])
     assert read(a_png=older_code) == ([Invoice(OLDER, DAY, None, Decimal(100))], [])
     assert read(a_pdf=older_pdf()) == ([Invoice(OLDER, DAY, Decimal(113), Decimal(100), BUYER, SELLER)], [])
@@ -81,7 +82,11 @@ def test_sources_that_disagree_leave_the_amount_unknown():
     page.pages[0].merge_page(PdfReader(io.BytesIO(code)).pages[0])
     page.write(altered := io.BytesIO())
 
-    for files in ({"a_pdf": altered.getvalue()}, {"a_pdf": older_pdf("壹拾叁圆整")}):
+    for files in (
+        {"a_pdf": altered.getvalue()},
+        {"a_pdf": older_pdf("壹拾叁圆整")},
+        {"a_xml": invoice_xml(words="贰拾圆伍角")},
+    ):
         (invoice,), _findings = read(**files)
         assert (invoice.total, invoice.most, invoice.doubts) == (None, None, ("total",))
 

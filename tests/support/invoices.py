@@ -60,7 +60,7 @@ def older_pdf(words: str = "壹佰壹拾叁圆整") -> bytes:
 
 
 def invoice_xml(
-    number: str = NUMBER, total: str = "320.50", day: str = "2026-02-11", blue: str = "Y"
+    number: str = NUMBER, total: str = "320.50", day: str = "2026-02-11", blue: str = "Y", words: str = ""
 ) -> bytes:
     """Return a digital invoice's XML, with a telephone number that must go nowhere."""
     return (
@@ -68,7 +68,8 @@ def invoice_xml(
         f"<InIssuType><LabelCode>{blue}</LabelCode></InIssuType></InherentLabel></Header><EInvoiceData>"
         f"<SellerInformation><SellerName>{SELLER}</SellerName><SellerTelNum>000-5550123</SellerTelNum>"
         f"</SellerInformation><BuyerInformation><BuyerName>{BUYER}</BuyerName></BuyerInformation>"
-        f"<BasicInformation><TotalTax-includedAmount>{total}</TotalTax-includedAmount></BasicInformation>"
+        f"<BasicInformation><TotalTax-includedAmount>{total}</TotalTax-includedAmount>"
+        f"<TotalTax-includedAmountInChinese>{words}</TotalTax-includedAmountInChinese></BasicInformation>"
         f"</EInvoiceData><TaxSupervisionInfo><InvoiceNumber>{number}</InvoiceNumber>"
         f"<IssueTime>{day} 10:30:00</IssueTime></TaxSupervisionInfo></EInvoice>"
     ).encode()

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
+from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.invoices.invoice import FIELDS, Invoice, joined
 from generator._internal.formats.invoices.invoice_text import PlacedText, amount_in, day_in, name_in
@@ -67,8 +68,14 @@ def invoice_of_xml(content: bytes) -> Invoice:
     parties = name_in(first("BuyerName")), name_in(first("SellerName"))
     day, is_red = day_in(first("IssueTime", "RequestTime")), first("InIssuType") == "N"
     added = None if net is None or tax is None else net + tax
+    words = first("TotalTax-includedAmountInChinese")
+    # A red invoice spells its sign in many ways.
+    spelt = read_sum(words) if words and not is_red and (total or 0) >= 0 else None
     return joined(
-        [Invoice(numbers[0], day, total, net, *parties, (), is_red), Invoice(numbers[-1], None, added, net)]
+        [
+            Invoice(numbers[0], day, total, net, *parties, (), is_red),
+            *(Invoice(numbers[-1], None, other, net) for other in (added, spelt)),
+        ]
     )
 
 
