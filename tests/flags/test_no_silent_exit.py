@@ -292,3 +292,20 @@ def test_a_flag_quotes_the_minutes_that_were_read_for_its_row_without_a_sum(tmp_
 
     [flag] = ReadAndRaised().examine(books_of(tmp_path, RENT | meeting(DAY, "村务", "同意缓交。")))
     assert "同意缓交。" in flag.message
+
+
+@pytest.mark.parametrize(
+    ("topic", "words", "is_flag"),
+    [
+        ("购健身器材", "供货商报价 48000 元，同意按一半的数量购买，控制在 24000 元以内。", True),
+        ("购健身器材", "同意，总价不超过两万元。", True),
+        ("购健身器材", "同意，控制在 50000 元以内。", False),
+        ("购健身器材", "同意，运费控制在 500 元以内。", False),
+        ("购健身器材", "同意，运费另计，不超过 500 元。", False),
+        ("购健身器材", "同意，并修路灯，不超过 500 元。", False),
+        ("购健身器材和路灯", "同意，后一项从简，不超过 500 元。", False),
+    ],
+)
+def test_a_bare_ceiling_under_a_single_topic_is_that_topics(tmp_path, topic, words, is_flag):
+    [found] = MeetingOnOtherMatter().examine(books_of(tmp_path, GEAR | meeting(DAY, topic, words)))
+    assert isinstance(found, Flag) == is_flag

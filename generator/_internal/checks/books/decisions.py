@@ -41,6 +41,10 @@ _SHORT_DAY = lazy_regex(r"(?<![\d.\-/])(\d\d?)[./](\d\d?)(?=\s?[^\W\d万元亩]{
 _AND = lazy_regex("[和与及、]")
 _STAGE = lazy_regex(r"(?<![分\d])(\d+|[一二三四五六七八九十]+)([期批]|标段)")
 _TOTAL = lazy_regex("不超过|以内|预算|总投资|总[价额]|合计|共|元结算|结算[价为]")
+_CEILING = lazy_regex(
+    r"(?<=,)(?:总?[价额]|总?金额|总?费用)?(?:控制在|不得?超过)[\d.]+元(?:[以之][内下])?(?=[,。]|$)"
+)
+_BESIDES = lazy_regex("[另每各并再]|其[中余他]|同时")
 _EACH = lazy_regex(r"每(\w)[^,\d]*(\d+(?:\.\d+)?)元")
 REFUSAL = lazy_regex(
     r"不同意(?!的|\d)|否决|驳回|不通过|[未没][有能获得到予被表决审议]{0,4}(?:通过|批准|同意|采纳)|暂不|不予|暂缓(?![交缴收])|再议|搁置"
@@ -383,7 +387,7 @@ def _has_decided(
 
 def limit_of(meeting: Meeting, about: str) -> tuple[Decimal | None, str]:
     """Return the most that the meeting allowed for the matter, None for a rate or no sum, and its words."""
-    own = _less_other_matters(meeting, about)
+    own = _less_other_matters(meeting, about) or _bare_ceiling(meeting, about)
     if UNREAD in in_figures(own):
         return None, ""
     sums = sums_in(own, with_rates=False)
@@ -410,6 +414,15 @@ def _less_other_matters(meeting: Meeting, about: str) -> str:
     if is_topic and any(sums_in(one, with_rates=False) for one in said[1:]):
         del said[0]
     return "。".join({tuple(sums_in(one)) or one: one for one in reversed(said) if one}.values())
+
+
+def _bare_ceiling(meeting: Meeting, about: str) -> str:
+    """Return the ceiling in a resolution of one sentence, if its topic is this matter alone."""
+    topic, _mark, resolution = meeting.text.partition(" / ")
+    text = in_figures(resolution).rstrip("。")
+    if not _is_on(about, topic) or _AND.search(topic) or re.search("[。;]", text) or _BESIDES.search(text):
+        return ""
+    return found[0] if len(found := _CEILING.findall(text)) == 1 else ""
 
 
 def _product(sentence: str) -> Decimal | None:
