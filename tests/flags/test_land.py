@@ -260,3 +260,45 @@ def test_land_is_named_if_its_contract_is_of_another_kind_or_has_no_area(tmp_pat
     files = table("resources/2026", land("六组荒坡", 50, 备注="合同 2020-01")) | contracts(row)
     [note] = LetWithoutContract().find(books_of(tmp_path, files))
     assert "第 2 行" in note.reason
+
+
+@pytest.mark.parametrize(
+    ("cells", "count"),
+    [
+        ({"备注": "实有水面 20 亩，按 5 亩计租"}, 1),
+        ({"备注": "水面二十余亩"}, 1),
+        ({"备注": "占地 8000 平方米"}, 1),
+        ({"标的": "六组鱼塘（20 亩）"}, 1),
+        ({"备注": "每亩 800 元，其中 2 亩是浅水"}, 0),
+        ({"备注": "合 3334 平方米；2026 亩产不计"}, 0),
+    ],
+)
+def test_a_contract_that_names_more_land_than_it_charges_for_is_listed(tmp_path, cells, count):
+    found = LowRent().find(books_of(tmp_path, contracts(*PONDS, let("六组鱼塘", 5, 4000) | cells)))
+    assert ["面积比「数量」大" in one.reason and "第 4 行" in one.reason for one in found] == [True] * count
+
+
+def unlet(name, note=""):
+    return table("resources/2026", land(name, 20, 发包=0, 闲置=20, 备注=note))
+
+
+def rent(words):
+    return ledger(f"2026-03-20,{words},发包收入,3000,")
+
+
+@pytest.mark.parametrize(
+    ("files", "count"),
+    [
+        (unlet("五组果园", "由向某子承包经营"), 1),
+        (table("assets/2026", {"名称": "旧仓库", "原值": 9000, "使用状况": "自用", "备注": "租给向某子"}), 1),
+        (unlet("四组鱼塘") | rent("收四组鱼塘承包费"), 1),
+        (table("assets/2026", {"名称": "旧仓库", "原值": 9000, "使用状况": "闲置"}) | rent("收仓库租金"), 1),
+        (unlet("五组果园", "未发包，可出租，拟明年流转"), 0),
+        (unlet("五组果园", "家庭承包到户"), 0),
+        (unlet("二组鱼塘", "由向某子承包") | rent("收二组鱼塘承包费"), 0),
+        (unlet("四组鱼塘") | rent("收鱼塘承包费"), 0),
+    ],
+)
+def test_what_is_let_by_its_remark_or_the_ledger_and_has_no_contract_is_listed(tmp_path, files, count):
+    found = LetWithoutContract().find(books_of(tmp_path, files | contracts(POND)))
+    assert ["没有登记为发包或出租" in one.reason for one in found] == [True] * count

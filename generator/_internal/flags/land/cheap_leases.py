@@ -26,6 +26,7 @@ from generator._internal.flags.land.leases import (
     KINDS,
     Lease,
     kind_of,
+    largest_named,
     leases_of,
     longest_named,
     ranked_by_area,
@@ -190,7 +191,8 @@ class LowRent(CountyRedFlag[Rents]):
         "一个村的一类合同里最便宜的和数量最大的各四份逐份提出，其余偏低的列为没有比对。种类先看资源表，"
         "再看名称；认不出种类、本村也没有叫法相同的，和本村计量单位相同的全部合同比，"
         "不算低的也列为没有比对。最新的合同表那一年以前到期、「状态」写着已终止的，"
-        "和一包几十年、账上另有分成的合同，不查。没有写数量、计量单位或租金的，列为没有比对。"
+        "和一包几十年、账上另有分成的合同，不查。没有写数量、计量单位或租金的，"
+        "和标的、备注里写的面积比数量大的，列为没有比对。"
         "问的是合同定的价，"
         "所以一份合同只问一次，金额是一年少收的钱。按平方米写的土地、水面和大棚，折成亩再比。"
     )
@@ -217,6 +219,12 @@ class LowRent(CountyRedFlag[Rents]):
         )
         odd = [(one[2].row, None) for kind in kinds if self._has_odd_unit(books, kind) for one in kinds[kind]]
         yield from self.unproved(books, _("有的合同和本村同类合同的计量单位不同，租金没有和它们比对。"), odd)
+        # Another unit is rounded.
+        larger = [
+            one for one in _running(books) if one.area and largest_named(one.row) * 100 > one.area * 101
+        ]
+        reason = _("有的合同，标的或备注里写的面积比「数量」大；单价是按「数量」算的，实际可能更低。")
+        yield from self.unproved(books, reason, [(one.row, None) for one in larger])
         for kind, priced in kinds.items():
             prices, is_known = self._beside(books, kind)
             for price, quantity, lease in priced:

@@ -24,6 +24,10 @@ _YEARS = lazy_regex(
     r"(?<![\d.])(\d{1,3}(?:\.\d+)?)(?:周?年|$)|([一二两三四五六七八九十百壹贰叁肆伍陆柒捌玖拾佰]+)年"
 )
 _NO_TERM = lazy_regex("[第前头每满].{1,3}?年|(?<![十限期])一年")
+_AREA = lazy_regex(
+    r"(?<![\d.元每/])(\d+(?:,\d{3})*(?:\.\d+)?|[一二两三四五六七八九十百千][零一二两三四五六七八九十百千]*)"
+    r"[多余来]?(亩(?![产均])|平方米|平米|m2|公顷)"
+)
 _ENDLESS = lazy_regex(r"长期|永久|无限期")
 _RENEWAL = affirmed("(?<!优先)(?:自动)?(?:续[期签租包约]|顺延|延续|延长)")
 _AT_END = lazy_regex("期满|到期|届满|自动")
@@ -175,6 +179,17 @@ def longest_named(row: Row) -> Decimal:
     texts = (row.text("期限"), row.text("备注"))
     years = (one for text in texts for one in years_in(text))
     return ENDLESS if _ENDLESS.search(texts[0]) else max(years, default=Decimal(0))
+
+
+def largest_named(row: Row) -> Decimal:
+    """Return in 亩 the largest area that 标的 or 备注 names, whatever is said of it."""
+    areas = [Decimal(0)]
+    for number, unit in _AREA.findall(plain(f"{row.text('标的')};{row.text('备注')}")):
+        size = (
+            Decimal(number.replace(",", "")) if number[0].isdigit() else read_sum(f"{number}元") or Decimal(0)
+        )
+        areas.append(size if unit == "亩" else size * 15 if unit == "公顷" else size / _SQUARE_METRES_IN_MU)
+    return max(areas)
 
 
 def lease_of(row: Row) -> Lease:

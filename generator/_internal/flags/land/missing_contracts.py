@@ -26,6 +26,7 @@ from generator._internal.checks.books.wording import (
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.figures import money
 from generator._internal.flags.land.leases import BUILDINGS, Lease, kind_of, leases_of, ranked_by_area
+from generator._internal.flags.land.signs_of_letting import said_to_be_let
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -75,6 +76,7 @@ class LetWithoutContract(RedFlag):
         "合同在那一年里到期、又没有续签的，合同没有写面积的，和出租的数量比合同多的，列为没有比对。"
         "备注里写的合同，标的在别的组或者是另一类东西的，"
         "面积够了列为没有比对，不够就不算。"
+        "没有登记为发包或出租，备注却写着有人承包、租用，或者账上收了它的租金，又没有合同的，列为没有比对。"
         "合同多于 40 份时，名称不同的只和字词、坐落或面积相同的前 40 份比。"
     )
     why = N_("没有登记的合同，租金就可以不进账。")
@@ -95,7 +97,8 @@ class LetWithoutContract(RedFlag):
         land, assets = current_rows(books, "resources"), current_rows(books, "assets")
         if not land and not assets and books.village.kind == "village":
             yield self.not_compared(books, _("没有可用的资源表和固定资产表"))
-        for things in (list(_let_land(land)), list(_let_assets(books, assets))):
+        for register, things in ((land, list(_let_land(land))), (assets, list(_let_assets(books, assets)))):
+            yield from self._unregistered(books, register, things)
             if not things:
                 continue
             start = things[0].row.resource.period.start
@@ -129,6 +132,29 @@ class LetWithoutContract(RedFlag):
                 yield from self.unproved(
                     books, reason.format(rows=rows), [(one.row, None) for one in guessed]
                 )
+
+    def _unregistered(
+        self, books: Books, register: Sequence[Row], let: Sequence[_Thing]
+    ) -> Iterator[NotCompared]:
+        """Yield a note on what is let only by its remark or by the ledger, and has no sure contract."""
+        known = {one.row for one in let}
+        rows = [
+            row for row in register if row not in known and row.text("使用状况") not in ("出租", "已处置")
+        ]
+        if not rows:
+            return
+        leases = [one for one in books.once(leases_of) if _runs_on(one, rows[0].resource.period.start)]
+        signs = {_Thing(row, row.text("名称"), None): own for row, own in said_to_be_let(books, rows, leases)}
+        if signs:
+            _cover([*(_Thing(one.row, one.name, one.area) for one in let), *signs], leases)
+        bare = [one for one in signs if one.leases == one.guessed]
+        reason = _("有的资产资源没有登记为发包或出租，备注却像是说有人承包或租用；没有找到能肯定是它的合同。")
+        yield from self.unproved(books, reason, [(one.row, None) for one in bare if not signs[one]])
+        reason = _("有的资产资源没有登记为发包或出租，账上却像是收了它的租金；没有找到能肯定是它的合同。")
+        rents = {entry.row: entry.amount for one in bare for entry in signs[one]}
+        yield from self.unproved(
+            books, reason, [*((one.row, None) for one in bare if signs[one]), *rents.items()]
+        )
 
     def _outlasting(
         self, books: Books, things: Sequence[_Thing], leases: Sequence[Lease]
