@@ -106,11 +106,15 @@ def most_meant(stated: StatedSum, entry: LedgerEntry, *, is_cited: bool) -> Deci
         return min(most, _most_rent(stated, entry, whose))
     if whose is Whose.OTHER:
         return ZERO
-    if stated.kind is kinds.COMPENSATION and most == entry.amount != stated.amount:
-        # The households' part may pass through the ledger, and is not what the collective keeps.
-        passing = stated.row.resource.table.values.get("分配到户", ())
-        return ZERO if entry.amount in (*passing, sum(filter(None, passing))) else most
-    return most
+    return ZERO if most == entry.amount and is_households_part(stated, entry) else most
+
+
+def is_households_part(stated: StatedSum, entry: LedgerEntry) -> bool:
+    """Return whether ``entry`` is as much as passes through to households, and so not the collective's."""
+    if stated.kind is not kinds.COMPENSATION or entry.amount == stated.amount:
+        return False
+    passing = stated.row.resource.table.values.get("分配到户", ())
+    return entry.amount in (*passing, sum(filter(None, passing)))
 
 
 def _most_rent(stated: StatedSum, entry: LedgerEntry, whose: Whose) -> Decimal:

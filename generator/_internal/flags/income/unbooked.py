@@ -16,7 +16,7 @@ from generator._internal.checks.books.linking.links import Link
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.newest_rows import current_rows
 from generator._internal.checks.books.other_money import most_towards, other_nature
-from generator._internal.checks.books.paid_periods import LATE, Whose, whose_period
+from generator._internal.checks.books.paid_periods import LATE, Whose, is_households_part, whose_period
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.resolutions import Passage, covered
 from generator._internal.checks.books.rows import LedgerEntry, Row
@@ -24,6 +24,7 @@ from generator._internal.checks.books.village_books import LEDGER, Books, months
 from generator._internal.checks.books.wording import names_matter, party_of, plain, share_named
 from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
+from generator._internal.flags.income.household_money import shares_against_ledger
 from generator._internal.flags.income.linked import (
     all_links,
     column_title,
@@ -141,7 +142,11 @@ class Unbooked(RedFlag):
         """Yield a note on the parties' other money. That of builders is named with what was overpaid."""
         named = {
             *books.once(loose_refunds),
-            *(entry for one in short for entry in (*_set_aside(books, one), *one.refused)),
+            *(
+                entry
+                for one in short
+                for entry in (*_set_aside(books, one), *_passing(books, one), *one.refused)
+            ),
         }
         sums = [kind for kind in self.sums if kind is not kinds.WORKS]
         yield from loose_money(self, books, sums, self.least, named)
@@ -179,6 +184,9 @@ class Unbooked(RedFlag):
                 else _("{rows}像是提到了它，没有算。")
             )
             message += said.format(rows=title_of_rows([entry.row for entry in own]), word=word)
+        if passing := _passing(books, link):
+            said = _("{rows}和「分配到户」的数相同，当作了农户的钱，没有算。")
+            message += said.format(rows=title_of_rows([entry.row for entry in passing]))
         message += _said_of_refused(link)
         rivals = sorted(link.rivals, key=lambda entry: -entry.amount)
         others = list(dict.fromkeys(link.rivals[entry].row for entry in rivals))
@@ -187,7 +195,9 @@ class Unbooked(RedFlag):
                 entries=title_of_rows([entry.row for entry in rivals]), rows=title_of_rows(others)
             )
         message += _said_of_elsewhere(link, [*rivals, *(entry for own in aside.values() for entry in own)])
-        beside = (entry for own in (*aside.values(), link.refused, rivals) for entry in own[:_MOST_ENTRIES])
+        beside = (
+            entry for own in (*aside.values(), passing, link.refused, rivals) for entry in own[:_MOST_ENTRIES]
+        )
         entries = dict.fromkeys((*link.entries, *beside))
         # An entry that was given back in full is no longer among the link's.
         is_cited = any(stated.key in books.citations(one.summary + one.remark) for one in entries)
@@ -314,6 +324,22 @@ def _set_aside(books: Books, link: Link) -> list[LedgerEntry]:
     return sorted(found, key=lambda entry: -entry.booked)
 
 
+def _passing(books: Books, link: Link) -> list[LedgerEntry]:
+    """Return the receipts of compensation that did not count because they equal the households' part."""
+    return [
+        entry
+        for entry in (books.incomes if link.stated.kind is kinds.COMPENSATION else ())
+        if entry not in books.once(linked_entries)
+        and any(
+            is_households_part(one, entry)
+            and one.start - one.leeway <= entry.day <= one.end + LATE
+            and (one.kind.words.search(entry.summary) or names_matter(entry.summary, one.name))
+            and most_towards(one, entry)
+            for one in link.sums
+        )
+    ]
+
+
 def _fit(books: Books, stated: kinds.StatedSum, entry: LedgerEntry) -> tuple[bool, bool, bool]:
     """Return whether an entry names a sum's key, its party, and all of its matter; the first counts most."""
     party, text = party_of(stated.party), entry.summary + entry.remark
@@ -379,22 +405,31 @@ class IncomeNotBooked(Unbooked):
 
 
 class CompensationNotBooked(Unbooked):
-    """The collective's part of a land compensation is not in the ledger."""
+    """The ledger lacks the collective's part of a land compensation, or keeps some of the households'."""
 
     name = "compensation-not-booked"
     kind = N_("坐收坐支、公款私存")
-    title = N_("集体留用的补偿费，账上没有")
-    question = N_("集体留用的补偿费现在存在哪个账户？")
+    title = N_("补偿费没有入账，或者没有付足给农户")
+    question = N_("少的补偿费现在存在哪个账户，或者付给了谁？")
     rule = N_(
         "征地补偿的「集体留用」，比公布前半年到公布后三个月账上找到的收入多 {least} 元以上。"
         "以后的表里主体、项目、补偿种类和钱数都相同的一行，当作同一笔，不再查。写着由别处代管的，"
         "要有会议记录印证，才不提出。"
+        "「分配到户」的钱如数进了村里的账，最后一次收付两个月以后，付给农户的还少 {least} 元以上的，也要问；"
+        "同一项目的各行合在一起比。没有找到付款、收的数和表对不上、账不全、写着还没有发的，和多付的，"
+        "列为没有比对。不经过村里的账的，看不出来。"
     )
     why = N_("补偿费数目大、不常有，不进账就可以不经审批花掉，或者存进个人的账户。")
-    innocent = N_("在最早的一个月以前已经入账；由乡镇代管；钱还没有拨到。")
-    look_at = N_("征地协议、拨款凭证、银行流水和乡镇的代管账。")
+    innocent = N_("在最早的一个月以前已经入账；由乡镇代管；钱还没有拨到；有的农户还没有领。")
+    look_at = N_("征地协议、拨款凭证、银行流水、乡镇的代管账和农户的签领表。")
     needs = (LEDGER, "land_compensation")
+    also_reads = ("meeting", "debts")
     sums = (kinds.COMPENSATION,)
+
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
+        """Yield what is missing of the collective's part, and of the households'."""
+        yield from super().find(books)
+        yield from shares_against_ledger(self, books, self.least)
 
 
 class FundNotBooked(Unbooked):
