@@ -24,7 +24,7 @@ disclosure:
   basis: {village: [VC18-30, VC25-35]}
   answers:
     summary:
-      asked: [村里有多少集体土地, 集体的山和塘有多少亩, 有多少地闲着, 集体有多少地]
+      asked: [村里有多少集体土地, 集体的山和塘有多少亩, 集体有多少地]
       counts: 处
       time: record
       say: "集体资源登记了 {count}，共 {面积:sum}。"
@@ -33,5 +33,14 @@ disclosure:
       heading: 集体资源
       figure: "面积:sum"
       lines: {title: 按种类, by: 种类, figure: "面积:sum"}
+    idle:
+      question: 集体有多少地闲着？
+      asked: [有多少地闲着, 哪些地没有包出去, 闲置的地有多少亩]
+      time: record
+      say: "集体资源闲置 {闲置:sum}。"
+      also:
+        - {say: "登记的一共 {面积:sum}。"}
+      heading: 闲置
+      figure: "闲置:sum"
   laws:
     sums: {rules: [{is: 面积, of: [发包, 自用, 闲置]}]}

@@ -6,7 +6,7 @@ from datetime import date
 
 from generator._internal.config.county_config import load_config
 from generator._internal.site.answers.village_answers import item_answers
-from tests.support.pages.answers import PLAN, answers, put
+from tests.support.pages.answers import PLAN, PROJECTS, answers, put
 from tests.support.pages.drawing import LEDGER, SmallCounty, open_village
 
 LOAN = "Z1,村集体,借款,信用社,光伏,900,0,0,900,,"
@@ -93,3 +93,62 @@ def test_a_balance_says_that_the_ledger_goes_on_after_its_day(county: SmallCount
     said = answers(county, "debts")
     assert [said[name].omissions.count(remark) for name in ("owed", "creditor/信用社")] == [1, 1]
     assert remark not in answers(county, "cadre_pay")["pay"].omissions
+
+
+def posted(county: SmallCounty, title: str, note: str = "") -> None:
+    county.put(
+        "publications.csv",
+        "项目,期间,次,类型,编制,审核,审核日,张贴起,张贴止,地点,说明\n"
+        f"{title},2026,1,公开,报账员,村务监督委员会,2026-04-01,2026-04-01,2026-04-21,公开栏,{note}\n",
+    )
+
+
+def test_a_running_figure_has_its_day_and_the_later_entries_about_its_row(county: SmallCounty):
+    rows = ("1,村集体,文化广场,900,,,,,,,0,,,,施工中,", "2,村集体,水渠,900,,,,,,,0,,,,施工中,")
+    county.put("projects/2026.csv", PROJECTS + "\n".join((*rows, "")))
+    county.put(
+        "finance/2026-08.csv",
+        LEDGER + "001,2026-08-01,,收租金,村集体,银行,租赁收入,500,,500,\n"
+        "002,2026-08-03,,付文化广场工程款,村集体,银行,工程建设,,300,200,\n"
+        "003,2026-08-04,,付文化广场旁的工钱（项目 2）,村集体,银行,工程建设,,70,130,\n",
+    )
+    county.put("finance/2026-09.csv", LEDGER + "001,2026-09-01,,上月结转,村集体,银行,上月结转,,,130,\n")
+    posted(county, "工程项目")
+    square, ditch = (answers(county, "projects")[f"project/{key}"].in_short for key in "12")
+
+    assert square.startswith("截至 2026 年 4 月 1 日的记录") and "累计已付 0 元" in square
+    assert "账已经记到 2026 年 9 月，2026 年 4 月 1 日以后的收付没有算在这里" in square
+    assert "8 月 3 日支出 300 元" in square and "70 元" not in square
+    assert "8 月 4 日支出 70 元" in ditch and "300 元" not in ditch
+
+    posted(county, "工程项目", "截至 3 月 31 日")
+    assert answers(county, "projects")["all"].span == "2026 年 3 月 31 日的表里"
+
+
+def test_an_old_claim_names_the_later_table_in_which_it_is_settled(county: SmallCounty):
+    put(county, "receivables/2026", "Y1,村集体,砖厂,租金,,800,0,800,,", "Y2,村集体,茶场,租金,,50,0,50,,")
+    put(county, "debts/2026Q3", "Z2,村集体,应收款,砖厂,租金,800,0,800,0,,")
+    posted(county, "应收款")
+    said = answers(county, "receivables")
+
+    assert "砖厂名下的余额是 0 元" in said["summary"].in_short
+    assert "余额是 0 元" not in said["debtor/茶场"].in_short
+
+
+def test_a_sum_of_money_names_the_money_that_has_another_unit(county: SmallCounty):
+    relief = "编号,接收日,种类,名称,来源,单位,上期结存,接收,使用,结存,折合金额,用途,发放日,保管,核对\n"
+    county.put(
+        "relief_funds/2026Q3.csv",
+        relief + "JZ-01,2026-07-08,资金,救灾款,县里,万元,0,3,2,1,30000,清淤,,,\n"
+        "JZ-02,2026-07-09,资金,倒房补助,县里,户,0,4,4,0,20000,修房,,,\n",
+    )
+    county.put(
+        "donations/2026Q3.csv",
+        "编号,主体,收到日,捐赠方,款物,计量单位,上期结存,收到,使用,结存,折价,用在哪里\n"
+        "J1,村委会,2026-07-02,某企业,现金,元,0,3000,0,3000,,\nJ2,村委会,2026-07-02,商会,捐款,笔,0,1,0,1,8000,\n"
+        "J3,村委会,2026-07-02,商会,大米,袋,0,1,0,1,90,\n",
+    )
+    said = answers(county, "relief_funds")["summary"].in_short
+
+    assert "资金收到 3 万元" in said and "另有「倒房补助」（折合金额 20,000 元）不是按元记的" in said
+    assert "另有「捐款」（折价 8,000 元）不是按元记的" in answers(county, "donations")["summary"].in_short

@@ -221,7 +221,7 @@ def test_a_book_that_is_no_longer_listed_has_no_part_in_the_balance_s_change(
 def test_cumulative_payments_and_this_year_s_rents_say_what_they_are(books, sites):
     projects, contracts = (item_answers(books["qingshi"], item) for item in ("projects", "contracts"))
 
-    assert projects[0].span == "2026年的表里" and "往年付的" in projects[0].in_short
+    assert projects[0].span == "2026 年 9 月 30 日的表里" and "往年付的" in projects[0].in_short
     assert all("旧欠" in one.in_short for one in contracts if one.name != "relatives")
     assert "它的备注写着：钱由县残联直接付给工匠，不进村账。" in text_of(sites["qingshi"], "year/")
 

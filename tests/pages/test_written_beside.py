@@ -173,3 +173,19 @@ def test_a_notice_is_not_related_to_a_dividend_by_where_and_how(county: SmallCou
     notice(county, "残疾证", text)
 
     assert "可能有关" not in answers(county, "distribution")["dividend"].in_short
+
+
+@pytest.mark.parametrize(
+    ("text", "is_told"),
+    [
+        ("一组10月20日前交，三组、四组下周五前交。", True),
+        ("一组10月20日前交，三组春节前交。", True),
+        ("10月20日（下周二）前交。", False),
+    ],
+)
+def test_a_deadline_says_that_its_notice_names_a_time_that_cannot_be_read(county: SmallCounty, text, is_told):
+    notice(county, "交水费", text, "截止日: '2026-10-20'")
+
+    titles = "".join(one.title for one in week_lines(county.book(date(2026, 10, 12))))
+
+    assert "交水费" in titles and (OTHER_DAYS in titles) == is_told

@@ -33,6 +33,7 @@ from generator._internal.site.answers.figures import Figure, Rows, change, figur
 from generator._internal.site.answers.longer_lists import shortness_remark
 from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.answers.other_days import other_days_remarks
+from generator._internal.site.answers.other_units import like_money, not_in_money, split_by_unit, sums_by_unit
 from generator._internal.site.answers.post_names import (
     noted_rows,
     plain_name,
@@ -98,6 +99,7 @@ from generator._internal.site.answers.remarks.repeats import (
     repeats_a_person,
     restate_each_other,
 )
+from generator._internal.site.answers.running_figures import is_running, table_day
 from generator._internal.site.answers.time_spans import (
     events_of,
     files_of,
@@ -421,6 +423,8 @@ class DeclaredAnswer:
         fill = self._of_each_row if rows.rows and is_of_each_row(self._rule, sentence, rows) else self._filled
         doubts = self._rate_doubts(wording, rows, choice) if ":yearly}" in wording else []
         wording = without_year(wording) if doubts else wording
+        if fill == self._filled and sums_by_unit(translate_term(sentence.say), rows):
+            rows = self._in_money(rows, choice)
         text = fill(wording, rows, choice) if wording else None
         if text is None and not is_first and fill == self._filled:
             text = self._of_each_value(wording, rows, choice)
@@ -451,6 +455,19 @@ class DeclaredAnswer:
         if f"{{{SPAN}}}" in wording or (has_same_span and not is_first):
             return text
         return self._with_span(text, choice)
+
+    def _in_money(self, rows: Rows, choice: RowChoice) -> Rows:
+        """Return the rows of a sum; if some are money, only those, with a remark on the rest."""
+        money, others = split_by_unit(rows)
+        if (measure := rows.schema.name_of("measure")) in choice.where and not others.rows:
+            where = {name: words for name, words in choice.where.items() if name != measure}
+            others = like_money(self._chosen(self._resource, replace(choice, where=where)))
+        elif not money.rows and len(set(rows.cells(measure or ""))) < 2:
+            return rows
+        elif not money.rows:
+            others = like_money(rows)
+        self._remarks += not_in_money(others)
+        return money if money.rows else rows
 
     def _rate_doubts(self, wording: str, rows: Rows, choice: RowChoice) -> list[str]:
         """Return why twelve times the rate of ``rows`` may not be a year's pay."""
@@ -734,6 +751,14 @@ class DeclaredAnswer:
         resource, village, time = self._resource, self._village, self._rule.time
         period = resource.period
         span = _qualified(record_name(resource), lapse_of(village, resource))
+        if (
+            time in ("record", "to_date")
+            and resource.item.period_kind
+            and is_running(resource.item, self._rule)
+        ):
+            last_day = max(max(filter(None, village.once(table_day, one))) for one in self._tables)
+            if period.start <= last_day < period.end:
+                span = span.replace(period.title, day(last_day), 1)
         if time == "end" and village.is_past(period.end):
             span = _("到 {day}").format(day=day(period.end))
         elif time == "to_date":

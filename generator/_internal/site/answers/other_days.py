@@ -19,7 +19,12 @@ from generator._internal.site.answers.remarks.notices import (
     outage_start,
     sentences_of,
 )
-from generator._internal.site.answers.remarks.written_days import is_relative, written_days
+from generator._internal.site.answers.remarks.written_days import (
+    has_unread_day,
+    is_relative,
+    names_in_short,
+    written_days,
+)
 from generator._internal.site.village_data import VillageData
 
 
@@ -28,6 +33,8 @@ class _OtherDays(NamedTuple):
 
     days: tuple[date, ...] = ()
     quote: str = ""
+    # The text also names a time that is no day of the calendar: 下周五.
+    has_unread: bool = False
 
 
 def coming_days(village_data: VillageData, resource: Resource) -> list[date]:
@@ -39,6 +46,8 @@ def coming_days(village_data: VillageData, resource: Resource) -> list[date]:
 def with_other_days(village_data: VillageData, resource: Resource, title: str) -> str:
     """Return a title with the words on its ``coming_days``, quoted unless a notice may undo them."""
     if not (days := coming_days(village_data, resource)):
+        if _has_text(village_data, resource) and village_data.once(_other_days, resource).has_unread:
+            return _("{text}（{qualifiers}）").format(text=title, qualifiers=_words(""))
         return title
     quote = "" if caution_of(village_data, resource) else village_data.once(_other_days, resource).quote
     # Who keeps a deadline misses no later day, and the notice stays for that one.
@@ -54,8 +63,8 @@ def other_days_remarks(village_data: VillageData, resource: Resource, rule: Answ
         return
     item, told = resource.item, {name for one in rule.sentences for _w, name, _form in pieces_of(one.say)}
     if item.schema.name_of("text") not in told and any(one.column in told for one in item.reminders):
-        days, quote = village_data.once(_other_days, resource)
-        if days:
+        days, quote, has_unread = village_data.once(_other_days, resource)
+        if days or has_unread:
             yield _("{text}。").format(text=_words(quote))
 
 
@@ -83,12 +92,20 @@ def _other_days(village_data: VillageData, resource: Resource) -> _OtherDays:
     known, sentences = {decided, outage_start(village_data, resource), *announced}, sentences_of(resource)
     found = {one: own for one in sentences if (own := _days_in(one, decided, announced) - known)}
     if not found:
-        return _OtherDays()
+        is_notice = resource.item.name == NOTICE
+        return _OtherDays(has_unread=is_notice and _names_unread("。".join(sentences), decided, announced))
     quotes = ("。".join(sentences), *(found if len(found) == 1 else ()))
     return _OtherDays(
         tuple(sorted({day for own in found.values() for day in own})),
         next((one for one in quotes if is_quotable(resource, one) and not is_relative(one)), ""),
     )
+
+
+def _names_unread(text: str, decided: date, announced: list[date]) -> bool:
+    """Return whether a text names a time that cannot be read, and that is not its own word for its day."""
+    if any(names_in_short(text, decided, one) for one in announced):
+        return False
+    return is_relative(text) or (has_unread_day(text, decided) and bool(written_days(text, decided)))
 
 
 def _days_in(sentence: str, decided: date, announced: list[date]) -> set[date]:

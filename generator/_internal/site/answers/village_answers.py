@@ -41,9 +41,10 @@ from generator._internal.site.answers.plain_answers import (
 )
 from generator._internal.site.answers.post_names import names_of, tells_of_pay
 from generator._internal.site.answers.remarks.in_force import not_yet_remark
-from generator._internal.site.answers.remarks.newer_ledger import ledger_goes_on, loans_since, tells_a_balance
+from generator._internal.site.answers.remarks.newer_ledger import since_then
 from generator._internal.site.answers.remarks.other_records import is_overtaken
-from generator._internal.site.answers.time_spans import DEBTS, begun, events_of, files_of, is_part, series_of
+from generator._internal.site.answers.running_figures import is_running, rule_named
+from generator._internal.site.answers.time_spans import begun, events_of, files_of, is_part, series_of
 from generator._internal.site.guides.guide_answers import guide_answers
 from generator._internal.site.parts.number_text import join_sentences
 from generator._internal.site.village.thing_finder import Thing
@@ -70,8 +71,10 @@ def page_lead(village_data: VillageData, resource: Resource) -> Answer | None:
     answer = lead_answer(village_data, resource)
     if answer is not None and (whole := whole_notice_remark(resource)):
         return answer._replace(remarks=tuple(one for one in answer.remarks if one != whole))
-    if answer is None or not tells_a_balance(resource.item, answer.name):
+    if answer is None or not is_running(resource.item, rule_named(resource.item, answer.name)):
         return answer
+    if resource.item.period_kind is None:
+        return _with_since(village_data, resource, answer)
     later = (one for one in series_of(village_data, resource) if one.period > resource.period)
     return _with_later(village_data, resource, answer) if all(one.is_held_back for one in later) else answer
 
@@ -256,7 +259,7 @@ def _with_last_table(village_data: VillageData, nothing: Answer, last: Resource)
     item = last.item
     lead = None if item.is_private or item.period_kind is None else period_lead(village_data, last)
     rule = next((one for one in item.answers if lead is not None and one.name == lead.name), None)
-    if lead is None or rule is None or (rule.time == "during" and not tells_a_balance(item, lead.name)):
+    if lead is None or rule is None or (rule.time == "during" and not is_running(item, rule)):
         return nothing
     sentence = join_sentences(nothing.sentence, _("上一张表：{answer}").format(answer=lead.sentence))
     return nothing._replace(sentence=sentence, remarks=lead.omissions, note=lead.note, aside=lead.aside)
@@ -309,17 +312,20 @@ def _with_later(village_data: VillageData, resource: Resource, answer: Answer) -
     newest = series_of(village_data, resource)[-1]
     if resource.period.kind == "year" and newest.period > resource.period:
         remark = _("另有更新的「{title}」，这里说的不是它。").format(title=newest.title)
+        if not village_data.has_come(newest.period.start):
+            answer = _with_since(village_data, resource, answer)
         return answer._replace(remarks=(remark, *answer.remarks))
     if resource.period != village_data.items[resource.item.name][-1].period:
         return answer
     if (overdue := village_data.once(_first_overdue, resource.item.name)) is not None:
         remark = _("{period}的还没有公开，这里是在它以前的情况。").format(period=overdue.title)
         return answer._replace(remarks=(remark, *answer.remarks))
-    newer = tuple(ledger_goes_on(village_data, resource.period.end))
-    if newer and tells_a_balance(resource.item, answer.name):
-        newer += tuple(loans_since(village_data, resource.period.end) if resource.item.name == DEBTS else ())
-        return answer._replace(remarks=(*newer, *answer.remarks))
-    return answer
+    return _with_since(village_data, resource, answer)
+
+
+def _with_since(village_data: VillageData, resource: Resource, answer: Answer) -> Answer:
+    newer = tuple(since_then(village_data, resource, answer.name))
+    return answer._replace(remarks=(*newer, *answer.remarks)) if newer else answer
 
 
 def _first_overdue(village_data: VillageData, item_name: str) -> Period | None:
@@ -423,4 +429,4 @@ def _earlier_events(village_data: VillageData, item_name: str, now: list[Answer]
                 continue
             questions.update(asked)
             lengths[answer.name] = length
-            yield _dated(answer, resource.stem)._replace(asked=asked)
+            yield _dated(_with_since(village_data, resource, answer), resource.stem)._replace(asked=asked)

@@ -34,7 +34,8 @@ class MonthBill(NamedTuple):
     """One period of a ledger of money, all entities added up, with their ``parts``.
 
     ``equation`` has (label, figure) from the opening to the closing balance. ``categories`` has each side
-    with its categories in words. ``year`` links to the year's bill. ``balance`` is the closing one, rounded.
+    with its categories in words. ``year`` links to the year's bill. ``balance`` is the closing one, rounded;
+    it ``is_earlier`` if the item has a later period.
     """
 
     answer: Answer
@@ -45,6 +46,7 @@ class MonthBill(NamedTuple):
     categories: tuple[tuple[str, str], ...]
     year: ListLink | None
     balance: str
+    is_earlier: bool = False
 
 
 def month_bill(village_data: VillageData, resource: Resource) -> MonthBill | None:
@@ -78,6 +80,7 @@ def month_bill(village_data: VillageData, resource: Resource) -> MonthBill | Non
         ),
         year=ListLink(_("{year} 年的账单").format(year=year), "", None, url) if url else None,
         balance=rounded_amount(total.closing),
+        is_earlier=village_data.items[resource.item.name][-1].period > resource.period,
     )
 
 

@@ -113,7 +113,8 @@ def _lines(
 def _head(answer: Answer | None, bill: MonthBill | None, balance: str) -> dict[str, object]:
     if bill is not None:
         tiles = [{"label": side.label, "figure": side.figure, "tone": side.tone} for side in bill.sides]
-        return {"heading": _("账上还有"), "figure": bill.balance, "below": [balance], "tiles": tiles}
+        heading = _("当时账上有") if bill.is_earlier else _("账上还有")
+        return {"heading": heading, "figure": bill.balance, "below": [balance], "tiles": tiles}
     if answer is None or answer.value is None:
         return {}
     below = list(filter(None, (exact_figure(answer.value, answer.unit), answer.span)))

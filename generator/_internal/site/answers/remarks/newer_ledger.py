@@ -1,4 +1,4 @@
-"""Says that the ledger goes on after the day of a balance, which may so have changed."""
+"""Says that the ledger goes on after the day of a running figure, and which of its entries may change it."""
 
 from __future__ import annotations
 
@@ -6,41 +6,71 @@ from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
 
-from generator._internal.formats.cells.units import money_factor
+from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.wording import (
+    are_apart,
+    citations_in,
+    matter_of,
+    party_of,
+    plain,
+    subject_of,
+)
 from generator._internal.messages import _
-from generator._internal.model.answer_rule import pieces_of
-from generator._internal.model.item import DisclosureItem
-from generator._internal.site.answers.figures import number
+from generator._internal.model.answer_rule import AnswerRule
+from generator._internal.model.resource import Resource
+from generator._internal.site.answers.figures import Rows, number
+from generator._internal.site.answers.named_persons import names_somebody
+from generator._internal.site.answers.remainders import with_remainders
+from generator._internal.site.answers.remarks.other_claims import settled_since
+from generator._internal.site.answers.running_figures import is_running, rule_named, table_day
+from generator._internal.site.answers.time_spans import DEBTS
 from generator._internal.site.parts.number_text import YUAN, day
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.entry_remarks import SIDES, passing_sums
 from generator._internal.site.year.passing_money import LOAN, entries_in
 
-
-def tells_a_balance(item: DisclosureItem, answer_name: str) -> bool:
-    """Return whether an answer of a periodic table says how much money is left or owed."""
-    if item.is_ledger or item.period_kind is None:
-        return False
-    name = answer_name.partition("@")[0].partition("/")[0]
-    balances = {
-        field.name
-        for field in item.schema.fields
-        if field.role in ("closing", "balance") and money_factor(field.unit or "")
-    }
-    sentences = (one for rule in item.answers if rule.name == name for one in rule.sentences)
-    return any(column in balances for one in sentences for _words, column, _form in pieces_of(one.say))
+# Beside this column a row's lead is only a reason, such as 租金, which any entry may give.
+_OTHER_SIDE = "对方"
+_PARTIES = (_OTHER_SIDE, "承包方", "施工单位")
+_MOST_NAMED = 2
 
 
-def ledger_goes_on(village_data: VillageData, end: date) -> Iterator[str]:
-    """Yield a remark if the published ledger has entries after ``end``."""
-    last = village_data.once(_last_booked)
-    if last is not None and last > end:
-        wording = _("村里的账已经记到 {month}，{day}以后的收付没有算在这里。")
-        month = _("{year} 年 {first} 月").format(year=last.year, first=last.month)
-        yield wording.format(month=month, day=day(end))
+def since_then(village_data: VillageData, resource: Resource, answer_name: str) -> Iterator[str]:
+    """Yield what has been published since the day of an answer's running figures; nothing is netted."""
+    item, rule = resource.item, rule_named(resource.item, answer_name)
+    if rule is None or resource.path not in village_data.tables or not is_running(item, rule):
+        return
+    end, changed = village_data.once(table_day, resource)
+    goes_on = list(ledger_goes_on(village_data, end, changed))
+    rows = _rows_of(village_data, resource, rule, answer_name)
+    # An event that has left nothing over is finished.
+    if item.period_kind is None and (left := item.schema.name_of("balance")) and not any(rows.cells(left)):
+        return
+    yield from goes_on
+    if goes_on and item.name == DEBTS:
+        yield from _loans_since(village_data, end)
+    if goes_on and not item.is_private and (rule.each or item.name != DEBTS):
+        yield from _named_since(village_data, resource, rows, end)
+    yield from settled_since(village_data, resource, rows, end)
 
 
-def loans_since(village_data: VillageData, end: date) -> Iterator[str]:
+def ledger_goes_on(village_data: VillageData, end: date, changed: date | None = None) -> Iterator[str]:
+    """Yield a remark if the published ledger has entries after ``end``; a table ``changed`` may have them."""
+    if not (entries := village_data.once(_entries_after, end)):
+        return
+    # A month without entries is booked too.
+    over = (one.period.end for one in village_data.once(_ledgers) if village_data.is_past(one.period.end))
+    last = max([entries[-1].day, *over])
+    wording = (
+        _("村里的账已经记到 {month}，{day}以后的收付没有算在这里。")
+        if changed is None
+        else _("村里的账已经记到 {month}；这张表后来改过，{day}以后的收付不一定都算在这里。")
+    )
+    month = _("{year} 年 {first} 月").format(year=last.year, first=last.month)
+    yield wording.format(month=month, day=day(end))
+
+
+def _loans_since(village_data: VillageData, end: date) -> Iterator[str]:
     """Yield a remark on each side of the ledgers after ``end`` that has money borrowed, lent or paid back."""
     ledgers = (one for own in village_data.items.values() for one in own if one.item.is_ledger)
     for side, kind, value in passing_sums(village_data, [one for one in ledgers if one.period.start > end]):
@@ -50,10 +80,75 @@ def loans_since(village_data: VillageData, end: date) -> Iterator[str]:
             )
 
 
-def _last_booked(village_data: VillageData) -> date | None:
-    ledgers = (one for own in village_data.items.values() for one in own if one.item.is_ledger)
-    for resource in sorted(ledgers, key=lambda one: one.period.end, reverse=True):
-        entries = village_data.once(entries_in, resource)
-        if entries and village_data.has_come(resource.period.start):
-            return max(entry.day for entry in entries)
-    return None
+def _rows_of(village_data: VillageData, resource: Resource, rule: AnswerRule, answer_name: str) -> Rows:
+    """Return the rows of the main table that an answer is about."""
+    table, choice = village_data.once(with_remainders, resource), rule.sentences[0].rows
+    if choice.part:
+        return Rows(table.schema, ())
+    key = answer_name.partition("/")[2].removesuffix(f"@{resource.stem}")
+    cells = table.values[rule.each] if rule.each else [key] * len(table)
+    rows = Rows(table.schema, [(table, index) for index, cell in enumerate(cells) if str(cell) == key])
+    return rows.chosen(choice, resource.period.end.year)
+
+
+def _named_since(village_data: VillageData, resource: Resource, rows: Rows, end: date) -> Iterator[str]:
+    """Yield the newest entries after ``end`` that cite or name one of ``rows``."""
+    own = {index for _table, index in rows.rows}
+    found = [entry for entry, named in village_data.once(_naming, resource, end) if named & own]
+    if found:
+        entries = _("；").join(map(_told, found[-_MOST_NAMED:]))
+        wording = (
+            _("那以后账上像是有关的：{entries}。")
+            if len(found) <= _MOST_NAMED
+            else _("那以后账上像是有关的有 {count} 笔，最近的：{entries}。")
+        )
+        yield wording.format(count=len(found), entries=entries)
+
+
+def _told(entry: LedgerEntry) -> str:
+    text = _("{day}{side} {amount}").format(
+        day=day(entry.day),
+        side=_("收入") if entry.is_income else _("支出"),
+        amount=number(entry.amount, YUAN).text,
+    )
+    if names_somebody(entry.summary):
+        return text
+    return _("{text}（{qualifiers}）").format(text=text, qualifiers=entry.summary)
+
+
+def _naming(village_data: VillageData, resource: Resource, end: date) -> list[tuple[LedgerEntry, set[int]]]:
+    """Return the entries after ``end`` with the rows whose number they cite, or else whose name they have."""
+    table, things = village_data.tables[resource.path], resource.item.things
+    lead = "" if _OTHER_SIDE in table.values else table.schema.name_of("lead") or ""
+    matters = [(row, one, matter_of(one)) for row, one in enumerate(table.texts.get(lead, ())) if one]
+    parties = [(row, party_of(one)) for name in _PARTIES for row, one in enumerate(table.texts.get(name, ()))]
+    found = []
+    for entry in village_data.once(_entries_after, end):
+        if things and things.cited and (cited := citations_in(entry.summary, (things.cited,))):
+            named = {row for row, key in enumerate(table.texts[things.key]) if (things.cited, key) in cited}
+        else:
+            text, subject = plain(entry.summary), subject_of(entry.summary)
+            named = {row for row, party in parties if len(party) > 1 and party in text} | {
+                row
+                for row, name, matter in matters
+                if ((len(matter) > 1 and matter in subject) or (len(name) > 1 and plain(name) in text))
+                and not are_apart(name, text)
+            }
+        if named:
+            found.append((entry, named))
+    return found
+
+
+def _ledgers(village_data: VillageData) -> list[Resource]:
+    return [
+        one
+        for own in village_data.items.values()
+        for one in own
+        if one.item.is_ledger and one.path in village_data.tables and village_data.has_come(one.period.start)
+    ]
+
+
+def _entries_after(village_data: VillageData, end: date) -> list[LedgerEntry]:
+    ledgers = (one for one in village_data.once(_ledgers) if one.period.end > end)
+    entries = (entry for one in ledgers for entry in village_data.once(entries_in, one) if entry.day > end)
+    return sorted(entries, key=lambda entry: entry.day)

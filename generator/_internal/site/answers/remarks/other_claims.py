@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import date
 from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
@@ -13,7 +14,7 @@ from generator._internal.site.answers.answer_rows import has_doubtful_total
 from generator._internal.site.answers.figures import Rows, figure_of
 from generator._internal.site.answers.named_persons import names_somebody
 from generator._internal.site.answers.remainders import with_remainders
-from generator._internal.site.answers.time_spans import files_by_period
+from generator._internal.site.answers.time_spans import DEBTS, files_by_period
 from generator._internal.site.village_data import VillageData
 
 
@@ -62,6 +63,30 @@ def other_claims(village_data: VillageData, resource: Resource, only: Rows | Non
         else _("别的表里，同一个名字下记着没有收到的：{tables}。可能有同一笔，不能相加。")
     )
     return wording.format(tables=_("；").join(parts)) if parts else ""
+
+
+def settled_since(village_data: VillageData, resource: Resource, rows: Rows, end: date) -> Iterator[str]:
+    """Yield a remark if a table of debts after ``end`` has nothing left under the name of one who owes."""
+    own, debts = _TABLES.get(resource.item.name), _TABLES[DEBTS]
+    if own is None or not rows.rows or own.amount not in rows.rows[0][0].values:
+        return
+    owing = rows.chosen(RowChoice(having=own.amount), end.year)
+    for other in _other_tables(village_data, resource) if owing.rows else ():
+        table = village_data.tables.get(other.path) if other.item.name == DEBTS else None
+        if table is None or other.period.end <= end or other.item.is_private:
+            continue
+        if not {debts.debtor, debts.amount, *debts.where} <= table.values.keys():
+            continue
+        claims = Rows(table.schema, [(table, index) for index in entry_rows(other.item, table)])
+        by_name = claims.chosen(RowChoice(where=debts.where), end.year).grouped(debts.debtor)
+        debtors = _names(resource, owing)
+        settled = [one for one in by_name if one in debtors and set(by_name[one].cells(debts.amount)) == {0}]
+        if settled:
+            is_named = len(settled) <= _MOST_NAMED and not any(map(names_somebody, settled))
+            names = (
+                _("、").join(settled) if is_named else _("这里的 {count} 个欠款方").format(count=len(settled))
+            )
+            yield _("后来的「{title}」里，{names}名下的余额是 0 元。").format(title=other.title, names=names)
 
 
 def _names(resource: Resource, rows: Rows) -> set[object]:

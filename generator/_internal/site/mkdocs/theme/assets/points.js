@@ -115,7 +115,7 @@
       }
       // A month's picture leads with what is left; its tiles and lines say all that the sentence does.
       if (balanceOf(card)) {
-        points.heading = _("账上还有");
+        points.heading = card.querySelector("[data-earlier]") ? _("当时账上有") : _("账上还有");
         points.figure = card.querySelector("[data-balance]").dataset.balance;
         points.below = [balanceOf(card)];
         points.sentences = [];

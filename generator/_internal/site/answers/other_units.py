@@ -1,0 +1,60 @@
+"""Keeps a sum of money where some rows are counted in another unit, such as 户 or 笔, and names those."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from generator._internal.formats.cells.units import money_factor
+from generator._internal.messages import _, translate_term
+from generator._internal.model.answer_rule import COUNT, pieces_of
+from generator._internal.site.answers.figures import Rows, figure_of
+from generator._internal.site.answers.named_persons import lists_persons, names_somebody
+
+# A unit or a name that tells money from goods.
+_IS_MONEY = re.compile("^笔$|[款金钱]$")
+_MOST_NAMED = 2
+
+
+def sums_by_unit(wording: str, rows: Rows) -> bool:
+    """Return whether ``wording`` counts no rows, and sums a column whose unit stands in each row."""
+    pieces = [(name, form) for _words, name, form in pieces_of(wording) if name]
+    if not rows.schema.name_of("measure") or any(name == COUNT for name, _form in pieces):
+        return False
+    return any(form == "sum" and not rows.schema.field_named(name).unit for name, form in pieces)
+
+
+def split_by_unit(rows: Rows) -> tuple[Rows, Rows]:
+    """Return the rows whose unit is money, and the others."""
+    pairs = list(zip(rows.rows, rows.cells(rows.schema.name_of("measure") or ""), strict=True))
+    money = [row for row, unit in pairs if money_factor(unit or "")]
+    others = [row for row, unit in pairs if not money_factor(unit or "")]
+    return Rows(rows.schema, money, rows.unsure), Rows(rows.schema, others)
+
+
+def like_money(rows: Rows) -> Rows:
+    """Return the rows that have another unit than money, although it or their name speaks of money."""
+    others, measure = split_by_unit(rows)[1], rows.schema.name_of("measure") or ""
+    cells = zip(
+        others.rows, others.cells(measure), others.cells(rows.schema.name_of("lead") or measure), strict=True
+    )
+    found = [row for row, unit, name in cells if unit and any(map(_IS_MONEY.search, (unit, name or "")))]
+    return Rows(rows.schema, found)
+
+
+def not_in_money(rows: Rows) -> Iterator[str]:
+    """Yield that ``rows`` are not in a sum of money, with what the table says they are worth."""
+    schema, lead = rows.schema, rows.schema.name_of("lead")
+    if not rows.rows:
+        return
+    names = list(dict.fromkeys(rows.cells(lead))) if lead and not lists_persons(schema) else []
+    if 0 < len(names) <= _MOST_NAMED and all(names) and not any(map(names_somebody, names)):
+        text = _("、").join(_("「{label}」").format(label=name) for name in names)
+    else:
+        text = _("{count} 行").format(count=len(rows.rows))
+    columns = [one.name for one in schema.fields if money_factor(one.unit or "") and one.role != "standard"]
+    if len(columns) == 1 and (worth := figure_of(rows, columns[0], "sum")) and not worth.blank:
+        text = _("{text}（{qualifiers}）").format(
+            text=text, qualifiers=f"{translate_term(columns[0])} {worth.text}"
+        )
+    yield _("另有{rows}不是按元记的，没有算在钱数里。").format(rows=text)
