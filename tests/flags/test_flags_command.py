@@ -112,6 +112,14 @@ def test_a_correction_names_all_its_rows_and_none_that_were_only_renumbered(
     assert (flag["flag"], flag["amount"], [row["line"] for row in flag["rows"]]) == expected
 
 
+def test_a_correction_keeps_its_row_when_an_uncommitted_one_moves_it(root: Path):
+    freight = "2026-09-20,运费,维修养护,,420.00"
+    correct(root, PAPER, PIPES, freight)
+    put(root, "2026-09-01,买扫帚,办公费,,45.00", PAPER, PIPES, freight)
+
+    assert [flag["line"] for flag in listed(root) if flag["amount"] == "420.00"] == [6]
+
+
 def test_every_format_and_the_api_give_the_same_most_money_first(root: Path):
     correct(root, PAPER.replace("310", "130"), PIPES)
     correct(root, PAPER.replace("310", "130"), PIPES.replace("1210", "2210"), day="2026-10-17")

@@ -16,6 +16,7 @@ from generator._internal.diff.manual_changes import largest_of
 from generator._internal.diff.table_diff import RowAt
 from generator._internal.flags.corrections.corrected_books import CorrectedBooks
 from generator._internal.flags.corrections.correction_cases import CorrectionCase
+from generator._internal.flags.corrections.renumbered_rows import found_again
 from generator._internal.flags.flagged_rows import flagged_row
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.history.corrections.moved_money import may_hide_money, moved_money
@@ -117,8 +118,8 @@ def _rows(case: CorrectionCase, books: Books) -> list[FlaggedRow]:
     for table in case.correction.changes.tables if case.is_newest else ():
         if resource is not None and table.schema is resource.table.schema:
             largest = largest_of(replace(table.entered, removed=()), table.difference, table.schema)
-            lines = (row.line if isinstance(row, RowAt) else row.after.line for row in largest)
-            at = {line: index for index, line in enumerate(resource.table.lines)}
-            rows = [flagged_row(Row(resource, resource.table, at[line])) for line in lines if line in at]
+            after = [row if isinstance(row, RowAt) else row.after for row in largest]
+            indexes = found_again(after, table, resource.table)
+            rows = [flagged_row(Row(resource, resource.table, index)) for index in indexes]
             return [whole, *rows] if table.entered.removed or not rows else rows
     return [whole]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Hashable, Iterator, Sequence
 from dataclasses import replace
 
 from generator._internal.diff.file_diff import TableChange
@@ -10,12 +10,30 @@ from generator._internal.diff.manual_changes import amount_changes
 from generator._internal.diff.table_diff import CellChange, RowAt, RowChange
 from generator._internal.diff.text_table import normalise_number
 from generator._internal.history.corrections.correction_kinds import Correction
+from generator._internal.model.table import Table
 
 
 def without_renumbering(correction: Correction) -> Correction:
     """Return ``correction`` with its rows matched by what they say, where their numbers have moved."""
     tables = tuple(map(_rematched, correction.changes.tables))
     return replace(correction, changes=replace(correction.changes, tables=tables))
+
+
+def found_again(rows: Sequence[RowAt], change: TableChange, now: Table) -> Iterator[int]:
+    """Yield the index that each of ``rows`` has ``now``, by its day and its lead: lines may have moved."""
+    names = change.difference.columns.names
+    about = [
+        name for name in map(now.schema.name_of, ("date", "lead")) if name in names and name in now.texts
+    ]
+    waiting: dict[Hashable, dict[int, int]] = {}
+    for index, line in enumerate(now.lines):
+        waiting.setdefault(tuple(now.texts[name][index].strip() for name in about), {})[line] = index
+    for row in rows:
+        same = waiting.get(tuple(row.cells[names.index(name)].strip() for name in about), {})
+        if row.line in same:
+            yield same[row.line]
+        elif about and len(same) == 1:
+            yield from same.values()
 
 
 def _rematched(table: TableChange) -> TableChange:
