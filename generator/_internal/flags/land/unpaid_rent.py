@@ -34,6 +34,7 @@ from generator._internal.checks.books.wording import (
     WHEN,
     are_alike,
     are_apart,
+    in_figures,
     pairs_of,
     party_of,
     plain,
@@ -59,6 +60,7 @@ _DEFERRED = affirmed(_DELAY.pattern)
 _LOWERED = affirmed("(?:[减降][低少]?|下调|调整)[为到至]")
 _SAID_PAID = lazy_regex("已[^未催]{0,8}[交缴付收]([清齐讫])?")
 _WAITING = lazy_regex("[缓延迟]")
+_MONTHS = lazy_regex(r"(\d+|[一二两三四五六七八九十]+)个月(?![以之]?[内后前])")
 _ASKED = lazy_regex("申请|请求|要求|提出")
 _AGREED = affirmed("同意|批准|准予|允许|通过")
 _UNTIL = lazy_regex("[缓延迟][交缴期]?[到至]([^,;。]+)")
@@ -142,7 +144,7 @@ class UnpaidRent(RedFlag):
         "「欠收」空着的，按「本年应收」减「已收」算；算不出来、又有租金该收的，列为没有比对。"
         "账上写着别的合同号、或者别的欠款人的钱，不算交了这一笔。"
         "已经算作以后一年「已收」的钱，不再算作补交。补交的钱写的人或标的和表里不全一样的，列为没有比对。"
-        "会议只缓交、减免一半或几成的，按该收的租金折成钱数；把租金减为一个总数的，差额算作减免。"
+        "会议只缓交、减免一半或几成的，和减免几个月的，按该收的租金折成钱数；把租金减为一个总数的，差额算作减免。"
         "会议议了这笔租金、而没有读到缓交或减免的，照表里的数问，并附上原话。"
         "全年有效的合同，「本年应收」比一年的租金少 100 元以上，没有会议减免、往年也没有多收的，也问；"
         "写了备注的、可能是预收或还没有到期的，列为没有比对。"
@@ -461,9 +463,20 @@ def _in_yuan(debt: _Debt, words: str) -> str:
     """Return ``words``; if all that they defer is a share, with the sum that this is of the debt's rent."""
     deferring = [one for one in clauses_of(words) if _DEFERRED.search(one)]
     rent = debt.row.number("本年应收" if _is_contract(debt.row) else "应收") or debt.amount
-    if len(deferring) > 1 or not (said := as_share_of(rent, "".join(deferring))):
+    if len(deferring) > 1:
         return words
-    return _of_row(said, debt.row)
+    clause = "".join(deferring)
+    said = as_share_of(rent, clause) or _as_months_of(debt.row.number("年租金") or rent, clause)
+    return _of_row(said, debt.row) if said else words
+
+
+def _as_months_of(rent: Decimal, clause: str) -> str:
+    """Return words that waive the sum, if ``clause`` waives some months of a year's ``rent``; else ""."""
+    months = _MONTHS.findall(plain(clause))
+    if len(months) != 1 or "免" not in clause or _WAITING.search(clause) or sums_in(clause):
+        return ""
+    count = in_figures(months[0].replace("两", "二"))
+    return f"减免{rent * Decimal(count) / 12:.2f}元" if count.isdigit() else ""
 
 
 def _of_row(words: str, row: Row) -> str:
