@@ -3,18 +3,25 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.netting import has_bounced
+from generator._internal.checks.books.phrases.entry_parts import (
+    AMONG,
+    SET_OFF,
+    adds_interest,
+    parts_of,
+    without_sums,
+)
 from generator._internal.checks.books.phrases.named_fees import Fee, fees_in
 from generator._internal.checks.books.phrases.named_months import with_full_years
-from generator._internal.checks.books.phrases.written_sums import parts_in
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.stated_sums import ZERO, Kind, StatedSum
-from generator._internal.checks.books.wording import WHEN, plain
+from generator._internal.checks.books.wording import plain
 from generator._internal.system.lazy_regex import lazy_regex
 
 FIXED_DEPOSIT = lazy_regex(
@@ -56,9 +63,7 @@ _OWN_FEES = {
     kinds.WORKS: lazy_regex("材料|[人施]工|劳务|机械|安装|建设|运输?"),
     kinds.LOAN: lazy_regex("(?:[预借]支|[暂预]借|垫|[借贷]款?(?:用于|[交缴付作给])).*"),
 }
-_SET_OFF = affirmed("抵|转[为作]|扣")
-_CLAUSE = lazy_regex(f"[及和与含、,;+]|{_SET_OFF.pattern}")
-_INCLUDED = lazy_regex(rf"(?:含|其中){WHEN}[^,;)\d]{{0,4}}(?:{_BESIDE})(\d+(?:\.\d+)?)元")
+_CLAUSE = lazy_regex(f"[及和与含、,;+]|其中|包括|{SET_OFF.pattern}")
 _PRINCIPAL = affirmed("本[金息]|还本")
 _YEARS = lazy_regex(r"(20\d\d)(?:年?[-—~至到、](20\d\d))?[年度](?!\d+月|签|合同|发包|起)")
 _SPANS = lazy_regex(r"(20\d\d)年\d\d?月(?:\d\d?日)?[-—~至到](?:(20\d\d)年)?\d\d?月")
@@ -67,6 +72,12 @@ _RELATIVE = {
     0: lazy_regex("[今本当]年"),
     1: lazy_regex("明年|下一?年"),
 }
+_WITH_ARREARS = lazy_regex(rf"(?:{AMONG}|(?:承包[费款金]|租金|租赁费)[及和与、+])[^,;()未尚还仍]{{0,6}}欠")
+# Another year's money comes on top of what is named before: 承包费及去年欠款.
+_ON_TOP = lazy_regex(
+    rf"(?:{AMONG}|(?:承包[费款金]|租金|租赁费)(?:[及和与、+]|[\d.]+元[及和与、+,;]))"
+    r"(?:补[交缴收]|预[交缴收])?(?=20\d\d年|[去上往历明下]一?年|以前年度|[旧陈]欠)"
+)
 
 
 def is_other_nature(kind: Kind, entry: LedgerEntry, matter: str = "") -> bool:
@@ -125,20 +136,43 @@ def is_mixed(stated: StatedSum, entry: LedgerEntry) -> bool:
     """Return whether ``entry`` says that it holds other money too, and not how much."""
     text = plain(entry.summary)
     fee, _has_own = _other_fee(stated.kind, entry, stated.name + stated.row.text("指定用途"))
-    is_named = bool(fee or _names_other(stated, text)) and not _SET_OFF.search(text) and "不含" not in text
-    return is_named and not other_part(stated, entry)
+    is_named = bool(fee or _names_other(stated, text)) or _has_other_years(stated, entry)
+    is_named = is_named or (stated.kind is kinds.LOAN and adds_interest(entry))
+    return is_named and not SET_OFF.search(text) and "不含" not in text and not other_part(stated, entry)
+
+
+def _has_other_years(stated: StatedSum, entry: LedgerEntry) -> bool:
+    """Return whether a rent has arrears too, or is for several years and too little to be all of each."""
+    if stated.kind is not kinds.RENT:
+        return False
+    if _WITH_ARREARS.search(plain(f"{entry.summary};{entry.remark}")):
+        return True
+    years = _years_of(entry)
+    rent = stated.row.number("年租金") or stated.amount
+    # 2025-2026年度 is one year's rent.
+    count = len(years) - bool(re.search(r"[-—~至到]20\d\d", entry.summary + entry.remark))
+    return count > 1 and entry.booked < rent * count
 
 
 def other_part(stated: StatedSum, entry: LedgerEntry) -> Decimal:
-    """Return how much of ``entry`` is a deposit or the like, by its own words."""
-    if "元" not in entry.summary and "元" not in entry.remark:
-        return ZERO
-    text = plain(f"{entry.summary};{entry.remark}")
-    if stated.kind is not kinds.WORKS and (included := _INCLUDED.findall(text)):
-        return max(map(Decimal, included))
-    parts = parts_in(entry.summary, entry.booked) or parts_in(entry.remark, entry.booked)
-    others = (amount for words, amount in parts if _names_other(stated, words))
-    return ZERO if _SET_OFF.search(text) else sum(others, ZERO)
+    """Return how much of ``entry`` is a deposit, another year's or the like, by the parts that it gives."""
+    return entry.amount - most_towards(stated, entry) if parts_of(entry) else ZERO
+
+
+def own_parts(stated: StatedSum, entry: LedgerEntry) -> list[LedgerEntry]:
+    """Return the parts of ``entry`` that have the stated nature, each as an entry that names its year."""
+    if not (parts := parts_of(entry)):
+        return [entry]
+    found, remark = [], "" if "元" in entry.remark else entry.remark
+    for at, part in enumerate(parts):
+        fee, has_own = _other_fee(stated.kind, replace(entry, summary=part.words), stated.name)
+        if _names_other(stated, part.words) or (fee and not has_own):
+            continue
+        # A year that is named first holds for what follows, unless it is that of arrears.
+        others = [one for n, one in enumerate(parts) if n > at or (n < at and "欠" in one.words)]
+        words = part.words if years_in(part.words, entry.day) else without_sums(entry.summary, others)
+        found.append(replace(entry, amount=part.amount, summary=words, remark=remark))
+    return found
 
 
 def _names_other(stated: StatedSum, text: str) -> bool:
@@ -151,13 +185,22 @@ def most_towards(stated: StatedSum, entry: LedgerEntry) -> Decimal:
     row, kind = stated.row, stated.kind
     if has_bounced(entry) or other_nature(kind, entry, stated.name + row.text("指定用途")):
         return ZERO
-    if other := other_part(stated, entry):
-        return min(entry.amount, max(ZERO, entry.booked - other))
+    return min(entry.amount, sum((most_by_year(stated, one) for one in own_parts(stated, entry)), ZERO))
+
+
+def _years_of(entry: LedgerEntry) -> set[int]:
+    years = years_in(entry.summary, entry.day)
+    if not years and re.search("欠|预[收交缴]|承包费|租金", entry.remark):
+        return years_in(entry.remark, entry.day)
+    return years
+
+
+def most_by_year(stated: StatedSum, entry: LedgerEntry) -> Decimal:
+    """Return how much of an entry of the stated nature can be the stated money, going by its years."""
+    row, kind = stated.row, stated.kind
     if kind not in (kinds.RENT, kinds.DIVIDEND, kinds.RECEIVABLE):
         return entry.amount
-    year, years = row.resource.period.start.year, years_in(entry.summary, entry.day)
-    if not years and re.search("欠|预[收交缴]|承包费|租金", entry.remark):
-        years = years_in(entry.remark, entry.day)
+    year, years = row.resource.period.start.year, _years_of(entry)
     if kind is kinds.RECEIVABLE:
         owed = years_in(stated.name, entry.day)
         return (
@@ -182,4 +225,8 @@ def years_in(text: str, day: date) -> set[int]:
     years = {day.year + step for step, words in _RELATIVE.items() if words.search(text)}
     for first, last in (*_YEARS.findall(text), *_SPANS.findall(text)):
         years.update(range(int(first), int(last or first) + 1))
+    if years and (added := _ON_TOP.search(plain(text))):
+        before = plain(text)[: added.start()]
+        is_all_named = "欠" in before or day.year in years or years_in(before, day)
+        years.update(() if is_all_named else (day.year,))
     return years

@@ -9,7 +9,7 @@ from enum import Enum, auto
 from functools import lru_cache
 
 from generator._internal.checks.books import stated_sums as kinds
-from generator._internal.checks.books.other_money import most_towards, years_in
+from generator._internal.checks.books.other_money import most_by_year, most_towards, own_parts, years_in
 from generator._internal.checks.books.phrases.named_months import months_named, without_meetings
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.stated_sums import ZERO, StatedSum
@@ -103,7 +103,9 @@ def most_meant(stated: StatedSum, entry: LedgerEntry, *, is_cited: bool) -> Deci
         return ZERO
     most, whose = most_towards(stated, entry), whose_period(stated, entry)
     if stated.kind is kinds.RENT:
-        return min(most, _most_rent(stated, entry, whose))
+        parts = own_parts(stated, entry)
+        rents = (min(most_by_year(stated, one), _most_rent(stated, one, whose)) for one in parts)
+        return min(most, sum(rents, ZERO))
     if whose is Whose.OTHER:
         return ZERO
     return ZERO if most == entry.amount and is_households_part(stated, entry) else most

@@ -10,6 +10,7 @@ from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.linking.links import Link
 from generator._internal.checks.books.other_money import is_other_nature
 from generator._internal.checks.books.parties import is_ours, parties_of
+from generator._internal.checks.books.phrases.entry_parts import interest_in
 from generator._internal.checks.books.phrases.other_names import is_plainly_other, other_party
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.sameness import same_party
@@ -25,7 +26,8 @@ _OWED = ("借款", "应付款", "其他债务")
 
 def paid_beyond_debts(books: Books) -> Iterator[tuple[LedgerEntry, Row, Decimal]]:
     """Yield each such payment with the debt's row of that time, and what no table has of the payment."""
-    entries = [e for e in books.payments if _ON_A_DEBT.search(e.summary) and "利息" not in e.summary]
+    on_debts = (e for e in books.payments if _ON_A_DEBT.search(e.summary))
+    entries = [e for e in on_debts if "利息" not in e.summary or interest_in(e)]
     debts: dict[tuple[str, str], list[Row]] = defaultdict(list)
     for row in books.rows("debts") if entries else ():
         if row.text("种类") in _OWED:
@@ -41,7 +43,7 @@ def paid_beyond_debts(books: Books) -> Iterator[tuple[LedgerEntry, Row, Decimal]
             continue
         current = (_row_at(own, entry) for own in debts.values())
         rows = [row for row in current if row and _names(books, entry, row)]
-        excess = entry.amount
+        excess = entry.amount - interest_in(entry)
         # A debt that is still open in its last table may be paid afterwards.
         for row in (row for row in rows if row.resource.period.end < entry.day):
             rest = left.get(row, row.number("期末余额") or kinds.ZERO)
@@ -79,7 +81,7 @@ def _rest_of(entry: LedgerEntry, links: list[Link]) -> Iterator[tuple[LedgerEntr
     """Yield what is left of the last payment that one payable took, if no other row has a part of it."""
     link = links[0]
     if len(links) == 1 and link.stated.kind is kinds.PAYABLE and link.entries[-1:] == [entry]:
-        yield entry, link.stated.row, sum(one.amount for one in link.entries) - link.booked
+        yield entry, link.stated.row, sum(one.amount - interest_in(one) for one in link.entries) - link.booked
 
 
 def _row_at(rows: list[Row], entry: LedgerEntry) -> Row | None:

@@ -12,6 +12,7 @@ from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.linking.links import Link
 from generator._internal.checks.books.other_money import is_other_nature
 from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.phrases.entry_parts import interest_in
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -253,6 +254,7 @@ class DebtDiffers(_Differs):
         "债权债务表里借款的增减和账上相差、应付款的减少比账上付的多 {least} 元以上；"
         "或者账上有借入、归还的借款，"
         "当期的表里没有。摘要写着利息、本息、暂借、预支或备用金的，只凭字面就不当作表里漏列的借款。"
+        "本金和利息记成一笔、写了各是多少的，按本金比，表里没有也要问；没有写的，列为没有比对。"
         "账上写着欠款、尾款、垫资、归还，又写着表里一笔债的事由或对方的付款，表里没有减去的，也要问；"
         "最后一张表以后付的，只问超过它的期末余额的。"
         "还款或借出的钱，收款方是别人、不是表里的对方的，也要问；经财政所、银行或本村转付的，"
@@ -323,16 +325,18 @@ class DebtDiffers(_Differs):
                 continue
             tables = [r for r in books.resources("debts") if r.period.start <= entry.day <= r.period.end]
             text = _FREE_OF_INTEREST.sub("", entry.summary)
-            is_loan = _BORROWING.search(text) and not re.search("(?<!信)息|[暂预]|备用金", text)
+            amount = entry.amount - interest_in(entry)
+            is_loan = _BORROWING.search(text) and not re.search("[暂预]|备用金", text)
+            is_loan = is_loan and (amount < entry.amount or not re.search("(?<!信)息", text))
             is_loan = is_loan and not (_FOR_A_LOAN.search(text) and is_other_nature(kinds.LOAN, entry))
-            is_loan = is_loan and entry.amount >= self.least and entry.category != "利息"
+            is_loan = is_loan and amount >= self.least and entry.category != "利息"
             if is_loan and not tables:
-                unchecked.append((entry.row, entry.amount))
+                unchecked.append((entry.row, amount))
             elif is_loan:
                 message = _("账上 {day} 有一笔 {amount} 元像是借款或还款，「{table}」里没有找到。").format(
-                    day=entry.day, amount=money(entry.amount), table=tables[0].title
+                    day=entry.day, amount=money(amount), table=tables[0].title
                 )
-                yield self.flag([entry.row], entry.amount, message + likely_note(True), is_likely=True)
+                yield self.flag([entry.row], amount, message + likely_note(True), is_likely=True)
             elif entry.amount >= self.least and _REPAYING.search(text) and not entry.is_income:
                 repaid.append((entry.row, entry.amount))
         reason = _("有的支出像是还欠款或垫款，债权债务表里没有找到这笔债，也可能是当期欠、当期还的。")

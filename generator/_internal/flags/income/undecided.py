@@ -23,6 +23,7 @@ from generator._internal.checks.books.decisions import (
     inferred_reading,
 )
 from generator._internal.checks.books.negation import affirmed
+from generator._internal.checks.books.phrases.entry_parts import interest_in
 from generator._internal.checks.books.readings import Reading, readings_of, take_readings
 from generator._internal.checks.books.resolutions import resolved_on
 from generator._internal.checks.books.rows import LedgerEntry, Row
@@ -261,7 +262,9 @@ class _Decisions:
             )
             # Repaying a listed debt, or paying a dividend as planned, was decided before.
             is_owed = stated is not None and stated.kind is not kinds.WORKS and stated.column != "本期增加"
-            is_owed = is_owed and entry.amount - owed.get(entry, entry.amount) <= line
+            is_owed = (
+                is_owed and max(interest_in(entry), entry.amount - owed.get(entry, entry.amount)) <= line
+            )
             is_handed_on = _HANDED_ON.search(text) and (
                 "补" not in text or books.resources("land_compensation")
             )

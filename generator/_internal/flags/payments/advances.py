@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from decimal import Decimal
 from itertools import islice
@@ -13,6 +13,7 @@ from generator._internal.checks.books.negation import accomplished
 from generator._internal.checks.books.netting import REFUND
 from generator._internal.checks.books.other_money import side_money
 from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.phrases.entry_parts import interest_in
 from generator._internal.checks.books.phrases.named_months import months_named
 from generator._internal.checks.books.phrases.references import reference_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
@@ -119,7 +120,7 @@ def rows_of(advances: Sequence[Advance]) -> list[Row]:
     """Return the rows of advances, of those that they renew, and of what came back."""
     advances = [*advances, *(earlier for one in advances for earlier in one.renews)]
     entries = (*(one.entry for one in advances), *(back for one in advances for back in one.returns))
-    return [entry.row for entry in dict.fromkeys(entries)]
+    return list(dict.fromkeys(entry.row for entry in entries))
 
 
 def advances_of(books: Books) -> Sequence[Advance]:
@@ -138,8 +139,9 @@ def advances_of(books: Books) -> Sequence[Advance]:
             renews = [*earlier.renews[:1], *earlier.renews[1:][-NEIGHBOURS:], earlier] if earlier else ()
             found.append(Advance(entry, entry.amount, max(days, default=entry.day), renews=renews))
         elif is_on_account or (found and RETURN.search(f"{plain(entry.summary)}/{entry.remark}")):
-            fits = _returned(books, entry, found[-_RECENT:])
-            _settle(entry, fits, found[-_RECENT:])
+            back = replace(entry, amount=entry.amount - paid) if (paid := interest_in(entry)) else entry
+            fits = _returned(books, back, found[-_RECENT:])
+            _settle(back, fits, found[-_RECENT:])
             if is_on_account and entry.is_income and not fits:
                 held[entry] = entry.amount
     return found

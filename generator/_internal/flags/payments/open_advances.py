@@ -8,6 +8,7 @@ from decimal import Decimal
 
 from generator._internal.checks.books.decisions import DecisionState, decision_of
 from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.phrases.entry_parts import adds_interest, interest_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import party_of, plain
@@ -55,6 +56,7 @@ class OpenAdvance(RedFlag):
         "付出的往来款也算，此前收过对方这么多往来款、或者表里写着欠对方钱的除外。"
         "替人垫付的，和备注写着待归还、待收回的，也算借出；写明还的是更早的借款的，不算还这一笔。"
         "备注写着借条、欠条的，摘要只说支款、领款就算借出，否则列为没有比对；哪里都没有这类字眼的借款，查不出来。"
+        "连本带息还的，写了各是多少就只算本金，没有写的列为没有比对。"
         "冲销了的还款、利息和别的借款人还的钱，不算还。看不出还的是哪一笔的，几笔合在一起算，都列出；写着结清的，只当作结清了最小的一笔。"
         "收款人不是同一个、写的人或事又不完全一样的还款（王某和李某也是两个人），先按金额减去，并列为没有比对。"
         "摘要写明这一笔是付利息、还款、报销或结算的，只凭字面就不当作预支；写着未还、月底归还或已还的，照样查。"
@@ -133,6 +135,10 @@ class OpenAdvance(RedFlag):
         yield from self.unproved(books, reason, said)
         reason = _("有的预支按金额算是还了，但还款写的人或事和它不完全一样，不能肯定是同一笔。")
         yield from self.unproved(books, reason, [(a.entry.row, a.doubtful) for a in advances if a.doubtful])
+        returned = {back.row for one in advances for back in one.returns}
+        mixed = (e for e in books.incomes if e.row in returned and adds_interest(e) and not interest_in(e))
+        reason = _("有的还款连本带息，看不出各是多少，都当作了本金，可能还有没有还的。")
+        yield from self.unproved(books, reason, [(one.row, one.amount) for one in mixed])
         reason = _("有的人借了又还、还了又借，每一次都没有过期，合起来拿着的时间却很长。")
         yield from self.unproved(books, reason, list(self._held_in_turns(books)))
         fees = [e for e in books.payments if is_advance(e.summary) and not is_lent(e)]

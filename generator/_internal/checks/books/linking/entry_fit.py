@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from functools import lru_cache
 
 from generator._internal.checks.books import stated_sums as kinds
-from generator._internal.checks.books.other_money import FEES
+from generator._internal.checks.books.other_money import FEES, is_other_nature
+from generator._internal.checks.books.phrases.entry_parts import AMONG, adds_interest
 from generator._internal.checks.books.phrases.other_names import (
     begins_otherwise,
 )
@@ -14,6 +16,7 @@ from generator._internal.checks.books.stated_sums import StatedSum
 from generator._internal.checks.books.wording import (
     pairs_of,
     places_of,
+    plain,
     share_named,
     subject_of,
 )
@@ -29,6 +32,7 @@ _GENERIC = lazy_regex(
     "村?干部|产业|发展|高速|公路|[征占]地|农[村业]|乡村|振兴|经济|基本|人员|服务|运转|组织|保障"
 )
 _SIDE_COSTS = lazy_regex(f"{FEES}|误工|误餐|会议|验收费|维修|养护|清淤|电费")
+_PRICE_AND_FEE = lazy_regex(rf"款.*(?:[及和与、+]|元,|{AMONG})(?:{FEES})")
 
 
 @lru_cache(maxsize=8_192)
@@ -77,12 +81,15 @@ def may_be(stated: StatedSum, entry: LedgerEntry) -> bool:
 
 
 def is_side_cost(stated: StatedSum, entry: LedgerEntry) -> bool:
-    """Return whether an entry is a loan's interest, or a cost beside a project's price."""
+    """Return whether an entry is only a loan's interest, or a cost beside a project's price."""
     if stated.kind is kinds.LOAN:
-        return entry.category == "利息" or "利息" in entry.summary
-    return stated.kind is kinds.WORKS and any(
-        w not in stated.name for w in _SIDE_COSTS.findall(entry.summary)
-    )
+        return (entry.category == "利息" or "利息" in entry.summary) and not adds_interest(entry)
+    if stated.kind is not kinds.WORKS:
+        return False
+    costs = [word for word in _SIDE_COSTS.findall(entry.summary) if word not in stated.name]
+    if costs and _PRICE_AND_FEE.search(plain(entry.summary)) and not is_other_nature(stated.kind, entry):
+        return not all(re.fullmatch(FEES, word) for word in costs)
+    return bool(costs)
 
 
 def is_entity(stated: StatedSum, entry: LedgerEntry) -> bool:

@@ -122,6 +122,7 @@ class _Linker:
         pools: dict[str, dict[object, Decimal]] = {}
         self._unspent = {link: pools.setdefault(_pool(link), {}) for link in links}
         self._joined: set[tuple[Link, LedgerEntry]] = set()
+        self._taken: dict[object, Decimal] = {}
         self._takers: dict[LedgerEntry, StatedSum] = {}
         self._by_key: dict[object, list[LedgerEntry]] = {}
         self._cited: dict[LedgerEntry, list[tuple[str, str]]] = {}
@@ -238,7 +239,7 @@ class _Linker:
             return True
         if len(likely) > 1 and not self._agree(stated, likely):
             return False
-        total = sum(entry.amount for entry in link.entries)
+        total = sum(_own(stated, entry) for entry in link.entries)
         whole = stated.row.number("收到") if stated.kind is kinds.COMPENSATION else None
         return any(one and abs(total - one) < 1 for one in (stated.amount, whole)) and all(
             is_filed_as(stated.kind, entry)
@@ -337,7 +338,7 @@ class _Linker:
             for entry in offered(link):
                 left = self._left(link, entry)
                 if left and is_in_time(link.stated, entry) == in_time and fits(link, entry):
-                    share = min(link.missing, left, self._most(link.stated, entry))
+                    share = min(link.missing, left, self._most_left(link, entry))
                     if share > 0 and (link, entry) not in self._joined:
                         self._joined.add((link, entry))
                         link.entries.append(entry)
@@ -354,9 +355,11 @@ class _Linker:
             is_ahead = link.stated.kind is kinds.RENT and (
                 len(years_paid_for(entry)) > 1 or re.search("预[收交缴]|一次", entry.summary + entry.remark)
             )
+            # What is left of a mixed entry may be its other money, unless that would be the most of it.
+            is_other = entry in link.mixed and left <= link.booked and is_mixed(link.stated, entry)
             if (
                 left > 0
-                and not is_ahead
+                and not (is_ahead or is_other)
                 and is_in_time(link.stated, entry)
                 and self._most(link.stated, entry)
             ):
@@ -375,6 +378,7 @@ class _Linker:
         stated, part, cited = link.stated, self._part(link, entry), self._cited.get(entry, ())
         self._unspent[link][(entry, stated.key) if part else entry] = self._left(link, entry) - share
         self._takers.setdefault(entry, stated)
+        self._taken[_share_of(link, entry)] = self._taken.get(_share_of(link, entry), ZERO) + share
         if stated.key not in cited:
             link.likely.add(entry)
         elif self._is_unrelated(stated, entry):
@@ -388,6 +392,15 @@ class _Linker:
 
     def _most(self, stated: StatedSum, entry: LedgerEntry) -> Decimal:
         return most_meant(stated, entry, is_cited=entry in self._cited)
+
+    def _most_left(self, link: Link, entry: LedgerEntry) -> Decimal:
+        """Return the most that a row can take, so that the next row is not left with the other money."""
+        stated, most = link.stated, self._most(link.stated, entry)
+        if not (taken := self._taken.get(_share_of(link, entry))):
+            return most
+        if other_part(stated, entry):
+            return most - taken
+        return ZERO if whose_period(stated, entry) is not Whose.OWN and is_mixed(stated, entry) else most
 
     def _declared(self, link: Link) -> Sequence[LedgerEntry]:
         return self._by_key.get(link.stated.key, ())
@@ -463,7 +476,9 @@ class _Linker:
     def _is_same(self, link: Link, entry: LedgerEntry) -> bool:
         stated = link.stated
         return (
-            abs(entry.amount - link.missing) < 1 and name_share(stated, entry) == 1 and may_be(stated, entry)
+            abs(_own(stated, entry) - link.missing) < 1
+            and name_share(stated, entry) == 1
+            and may_be(stated, entry)
         )
 
     def _is_part(self, link: Link, entry: LedgerEntry) -> bool:
@@ -488,7 +503,7 @@ class _Linker:
     def _has_amount(self, link: Link, entry: LedgerEntry) -> bool:
         stated = link.stated
         amounts = (link.missing, stated.row.number("收到") if stated.kind is kinds.COMPENSATION else None)
-        if not any(one and abs(entry.amount - one) < 1 for one in amounts) or not self._is_unclaimed(
+        if not any(one and abs(_own(stated, entry) - one) < 1 for one in amounts) or not self._is_unclaimed(
             stated, entry
         ):
             return False
@@ -567,6 +582,16 @@ class _Linker:
             return True
         is_named = share > 0.7 or (share > 0.3 and (is_at_place or is_builder))
         return (is_works and (is_named or self._says_only_party(stated, entry))) or (is_builder and is_named)
+
+
+def _own(stated: StatedSum, entry: LedgerEntry) -> Decimal:
+    return entry.amount - other_part(stated, entry)
+
+
+def _share_of(link: Link, entry: LedgerEntry) -> object:
+    """Return what is equal for the rows that draw on one part of ``entry``; each year's rent has its own."""
+    stated = link.stated
+    return entry, stated.item, stated.start.year if stated.kind is kinds.RENT else None
 
 
 def _pool(link: Link) -> str:
