@@ -13,7 +13,9 @@ PAYS_A_JOB = re.compile("^付(?=保洁[员费工人]|保安[员费])")
 MEETING = re.compile(
     "会议(?![室厅桌椅费])|两委会|村委会(?:研究|讨论|决定)|大会|代表会|议事会|理事会|开会|四议"
 )
-MEETING_HELD = accomplished(f"(?:{MEETING.pattern})(?![^，,；;。]*(?:{REFUSAL.pattern}|[未没]有?召?开))")
+MEETING_HELD = accomplished(
+    f"(?:{MEETING.pattern})(?![^，,；;。]*(?:{REFUSAL.pattern}|(?:[未没]有?(?:来得及)?|来不及|待)召?开))"
+)
 HOSPITALITY_WORDS = ("招待", "接待", "宴请", "餐", "饭", "烟", "酒")
 HOSPITALITY = re.compile("|".join(HOSPITALITY_WORDS))
 _CATEGORIES_BY_ICON = {
