@@ -155,7 +155,7 @@ def test_a_category_of_work_overrules_the_words_for_compensation(county: SmallCo
 def test_invested_money_is_told_beside_the_balance_until_it_is_back(county: SmallCounty):
     write(county, {"2026-01": ["购买理财产品,其他支出,,200000"], "2026-02": ["赎回理财,其他收入,150000,"]})
 
-    assert "另有 50,000 元拿去理财或投资了" in answers(county, "finance")["balance"].in_short
+    assert "，有 50,000 元拿去理财或投资了" in answers(county, "finance")["balance"].in_short
 
 
 def test_a_large_catch_all_category_is_told_with_its_largest_row_whatever_its_words(county: SmallCounty):

@@ -66,9 +66,33 @@ def test_a_deposit_and_a_loan_are_told_wherever_balance_and_income_are(county: S
     found, site = answers(county, "finance"), county.site()
 
     assert found["income"].omissions[1:] == ("从摘要看，收入里有借款或还款 100 元，不一定是村里挣的。",)
-    assert "另有 250 元转到了" in found["balance"].in_short
-    assert all("另有250元转到了" in text_of(site, url) for url in ("", "year/", "finance/2026-09/"))
+    assert "，有 250 元转到了" in found["balance"].in_short
+    assert all("，有250元转到了" in text_of(site, url) for url in ("", "year/", "finance/2026-09/"))
     assert "借款或还款100元" in text_of(site, "year/")
+
+
+def test_a_deposit_that_is_booked_as_spent_is_not_told_as_a_second_sum(county: SmallCounty):
+    county.put(
+        "finance/2026-09.csv",
+        LEDGER + "001,2026-09-01,,期初,村集体,银行,期初,,,900,\n"
+        "002,2026-09-02,记-1,转存定期,村集体,银行,其他支出,,400,500,\n",
+    )
+
+    text = text_of(county.site(), "year/")
+
+    assert "另有400元" not in text and "已经算在当时的支出里" in text
+
+
+def test_a_dividend_names_another_plan_that_is_paid_in_the_same_year(county: SmallCounty):
+    earlier = PLAN.replace("2025", "2024").replace("2026", "2025")
+    county.put("distribution/2025.yaml", PLAN)
+    county.put("distribution/2024.yaml", earlier)
+    assert "另有一份方案" not in answers(county, "distribution")["dividend"].in_short
+
+    county.put("distribution/2024.yaml", earlier.replace("2025-10-25", "2026-01-10"))
+    said = answers(county, "distribution")["dividend"].in_short
+
+    assert "2024年的收益另有一份方案" in said and "2026 年 1 月 10 日起发放" in said
 
 
 def test_search_has_the_dividend_of_the_year_before_too(county: SmallCounty):

@@ -10,6 +10,7 @@ import pytest
 from generator._internal.checks.books.reversals import reversals_in
 from generator._internal.config.county_config import load_config
 from generator._internal.site.answers.village_answers import item_answers, village_answers, year_answers
+from generator._internal.site.year.ledger_words import MEETING_HELD
 from tests.support.pages.answers import PLAN, answers, put, text_of
 from tests.support.pages.drawing import LEDGER, SmallCounty, open_village, page_at
 
@@ -248,6 +249,38 @@ def test_a_meeting_that_a_remark_denies_or_only_awaits_is_not_counted_as_held(co
         "有6笔，2笔的备注提到了会议。没有写，不等于没有开会。另有3笔的备注像是说会没有开，或者没有通过。"
         in text
     )
+
+
+@pytest.mark.parametrize(
+    ("remark", "is_held"),
+    [
+        ("抢险，没来得及开会", False),
+        ("来不及召开村民代表会议", False),
+        ("待下次代表会议追认", False),
+        ("提交下一次村民代表会议", False),
+        ("代表会议还没来得及开", False),
+        ("没来得及招标，代表会议通过", True),
+        ("上次代表会议通过，余款下次付", True),
+    ],
+)
+def test_a_meeting_that_found_no_time_or_is_the_next_was_not_held(remark: str, is_held: bool):
+    assert (MEETING_HELD.search(remark) is not None) == is_held
+
+
+def test_a_cadre_s_pay_names_the_rows_that_several_share(county: SmallCounty):
+    own = ("B1,村委会,村支书,1,3000,月,3,9000,,", "B2,村委会,保洁员,1,500,月,3,1500,,")
+    labels = ("两委干部绩效", "通讯补贴", "其他村干部", "组长补贴", "防火巡山")
+    put(
+        county,
+        "cadre_pay/2026Q3",
+        *own,
+        *(f"C{n},村委会,{one},4,10,月,3,120,," for n, one in enumerate(labels)),
+    )
+
+    found = answers(county, "cadre_pay")
+
+    assert "另有几个人合领的「两委干部绩效」120 元、「通讯补贴」120 元，" in found["post/村支书"].in_short
+    assert "合领" not in found["post/保洁员"].in_short
 
 
 def test_a_post_s_total_does_not_deny_the_bonus_that_it_counts(county: SmallCounty):

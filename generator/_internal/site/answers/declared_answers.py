@@ -37,6 +37,7 @@ from generator._internal.site.answers.other_units import like_money, not_in_mone
 from generator._internal.site.answers.post_names import (
     noted_rows,
     plain_name,
+    shared_rows,
     tells_of_pay,
     under_other_names,
 )
@@ -359,13 +360,16 @@ class DeclaredAnswer:
         groups = self._rows.groups(resource, choice)
         if self._alike is None:
             self._alike = like_labels(filter(None, groups))
-        labels, noted = list(self._alike.get(self._key, ())), {}
+        labels, noted, shared = list(self._alike.get(self._key, ())), {}, {}
         if tells_of_pay(resource.item, rule):
             labels += under_other_names(self._key, filter(None, groups))
             noted = noted_rows(self._key, groups, self._rows.notes)
+            shared = shared_rows(self._key, groups)
         alike = self._sums({label: groups[label] for label in labels}, choice, name or "")
         others = self._sums({one: own for one, own in noted.items() if one not in labels}, choice, name or "")
-        if alike or others:
+        shared = {one: own for one, own in shared.items() if one not in labels and one not in noted}
+        joint = self._sums(shared, choice, name or "")
+        if alike or others or joint:
             span = year_span(self._village, self._rows.year(resource)) if choice.is_over_year else self._span
             if alike:
                 yield _("{span}，另有名称相近的{rows}，没有算在里面。").format(span=span, rows=alike)
@@ -374,6 +378,9 @@ class DeclaredAnswer:
                     "{span}，另有{rows}，备注里像是说到这个岗位；没有算在里面，也不一定都是这个岗位领的。"
                 )
                 yield wording.format(span=span, rows=others)
+            if joint:
+                wording = _("{span}，另有几个人合领的{rows}，看不出这个岗位有没有份，没有算在里面。")
+                yield wording.format(span=span, rows=joint)
 
     def _sums(self, groups: Mapping[str, Rows], choice: RowChoice, name: str) -> str:
         """Return each label with its sum of the column ``name``."""

@@ -12,6 +12,12 @@ from generator._internal.site.answers.remarks.caveats import RowNote
 from generator._internal.site.parts.synonyms import in_plain_words
 
 _JOINS = re.compile("兼任?|[、/（(）)]")
+_CADRE = re.compile("书记|支书|主任|委员(?!会)|文书|会计|干部")
+# The cadres as a whole, or a kind of pay that names no post.
+_SHARED = re.compile(
+    "(?!.*(?:其[他余它]|[离卸]任|退[休职]|[老组]干部))"
+    "(?:.*(?:干部|两委|班子)|(?!.*(?:[员长生师人]|(?<!误)工|代表|书记|支书|主任|文书|会计)).*(?:[补津]贴|补助|绩效|奖))"
+)
 
 
 def tells_of_pay(item: DisclosureItem, rule: AnswerRule) -> bool:
@@ -36,6 +42,22 @@ def under_other_names(post: str, labels: Iterable[str]) -> list[str]:
     """Return the ``labels`` that may pay the same post, as 党支部书记年终绩效 may pay 村支书."""
     own = tuple(names_of(post.replace("(", "（").partition("（")[0]))
     return [one for one in labels if one != post and any(name.startswith(own) for name in names_of(one))]
+
+
+def shared_rows(post: str, groups: Mapping[str, Rows]) -> dict[str, Rows]:
+    """Return by label the rows that pay several persons, of whom a cadre may be one: 两委干部绩效."""
+    if not _CADRE.search(post):
+        return {}
+    return {
+        label: rows
+        for label, rows in groups.items()
+        if label and label != post and _SHARED.match(label) and _pays_several(rows)
+    }
+
+
+def _pays_several(rows: Rows) -> bool:
+    columns = (field.name for field in rows.schema.fields if field.unit == "人")
+    return any(count and count > 1 for name in columns for count in rows.cells(name))
 
 
 def noted_rows(

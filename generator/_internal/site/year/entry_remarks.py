@@ -20,7 +20,7 @@ from generator._internal.site.answers.named_persons import names_somebody
 from generator._internal.site.answers.remarks.caveats import RowNote, notes_remark, row_notes
 from generator._internal.site.answers.time_spans import files_by_period
 from generator._internal.site.ledger_summary import category_label
-from generator._internal.site.parts.number_text import YUAN, day_beside
+from generator._internal.site.parts.number_text import YUAN, day_beside, join_sentences
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.passing_money import (
     CATCH_ALL,
@@ -200,13 +200,26 @@ def _refund_remarks(
 def moved_remarks(village_data: VillageData, ledger: Resource) -> tuple[str, ...]:
     """Return remarks on what, up to the period of ``ledger``, is invested or in accounts of no ledger."""
     remarks = {
-        DEPOSIT: _("照账上写的，另有 {amount}转到了没有列的账户（比如定期存款），不在结余里，这里无法核对。"),
-        INVESTED: _("从摘要看，另有 {amount}拿去理财或投资了，不在结余里。"),
+        DEPOSIT: _("照账上写的，有 {amount}转到了没有列的账户（比如定期存款），不在结余里，这里无法核对。"),
+        INVESTED: _("从摘要看，有 {amount}拿去理财或投资了，不在结余里。"),
     }
-    return tuple(
-        remark.format(amount=number(away, YUAN).text)
-        for kind, remark in remarks.items()
-        if (away := village_data.once(_moved_away, ledger.item.name, kind).get(ledger.period))
+    told = []
+    for kind, remark in remarks.items():
+        if away := village_data.once(_moved_away, ledger.item.name, kind).get(ledger.period):
+            text = remark.format(amount=number(away, YUAN).text)
+            if _was_spent(village_data, ledger, kind):
+                text = join_sentences(text, _("其中记作支出的，已经算在当时的支出里，不是另一笔。"))
+            told.append(text)
+    return tuple(told)
+
+
+def _was_spent(village_data: VillageData, ledger: Resource, kind: str) -> bool:
+    """Return whether money of a ``kind`` was booked as an expense, up to the period of ``ledger``."""
+    return any(
+        (entry.side, entry.kind) == (SIDES[1], kind)
+        for one in village_data.items[ledger.item.name]
+        if one.period <= ledger.period and one.path in village_data.summaries
+        for entry in village_data.once(_entries, one)
     )
 
 

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from datetime import date
 
 from generator._internal.messages import _, translate_term
 from generator._internal.model.answer_rule import SPAN, AnswerRule
 from generator._internal.model.resource import Resource
+from generator._internal.site.answers.figures import number
 from generator._internal.site.answers.time_spans import events_of_year, files_of, series_of
+from generator._internal.site.parts.number_text import day
 from generator._internal.site.village.thing_finder import Entry
 from generator._internal.site.village.thing_states import state_of
 from generator._internal.site.village_data import VillageData
@@ -20,6 +23,8 @@ _MOST_NAMED = 4
 def other_records(village_data: VillageData, resource: Resource, rule: AnswerRule) -> Iterator[str]:
     """Yield remarks on the records that an answer of ``rule`` does not count."""
     item = resource.item
+    if item.entitlement is not None and rule.figure == f"{{{item.entitlement.rate}}}":
+        yield from _paid_in_the_same_year(village_data, resource)
     if item.is_private:
         yield from other_lists(village_data, resource)
     elif item.layout == _ELECTION:
@@ -36,6 +41,34 @@ def other_records(village_data: VillageData, resource: Resource, rule: AnswerRul
                 yield _("另有 {records}的记录，没有算在里面。").format(records=days)
     elif not rule.each and (rule.time == "to_date" or item.things is not None):
         yield from _dropped(village_data, resource, rule)
+
+
+def _paid_in_the_same_year(village_data: VillageData, resource: Resource) -> Iterator[str]:
+    """Yield a remark on each plan for another period's earnings whose shares are paid in the same year."""
+    if (paid := _payday(resource)) is None:
+        return
+    for other in village_data.items[resource.item.name]:
+        if other.period == resource.period or other.path not in village_data.tables:
+            continue
+        if (rule := other.item.entitlement) and (when := _payday(other)) and when.year == paid.year:
+            table = other.table
+            if rate := table.values[rule.rate][0]:
+                wording = _(
+                    "{period}的收益另有一份方案，{entity}每份分 {rate}，从 {day}起发放，没有算在里面。"
+                )
+                yield wording.format(
+                    period=other.period.title,
+                    entity=translate_term(table.texts.get(table.schema.name_of("entity") or "", ("",))[0]),
+                    rate=number(rate, table.schema.field_named(rule.rate).unit).text,
+                    day=day(when),
+                )
+
+
+def _payday(plan: Resource) -> date | None:
+    rule = plan.item.entitlement
+    if rule is None or not rule.per_share or not plan.item.is_document:
+        return None
+    return next((one for one in plan.table.values.get(rule.paid, ()) if isinstance(one, date)), None)
 
 
 def other_lists(village_data: VillageData, resource: Resource) -> tuple[str, ...]:
