@@ -93,6 +93,15 @@ def test_the_board_says_so_when_nothing_is_late():
     assert "没有逾期或迟公开的。" in board([clean]).text
 
 
+def test_the_board_names_a_village_that_lacks_what_has_no_deadline():
+    counts = {state.value: 0 for state in ObligationStatus}
+    lacking = [{"item": "财务收支", "first": "2026-03", "last": "2026-11"}]
+
+    text = board([packed(slug="a", name="甲村", township="qingxi", counts=counts, unpublished=lacking)]).text
+
+    assert "财务收支（2026年3月至 2026年11月）" in text and "没有逾期" not in text
+
+
 def test_a_second_board_tells_the_newest_period_of_each_item_of_each_village(summaries):
     renderer = Renderer(ROOT / "site_config" / "theme")
     page = draw_audit(TOWNSHIPS, summaries, AS_OF, renderer, {"finance": "财务收支"}).pages[1]

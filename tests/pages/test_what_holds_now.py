@@ -308,6 +308,24 @@ def test_a_township_vouches_for_no_village_of_which_it_does_not_know(fields, unb
     assert doubt in searched.content.decode() and "没有逾期" not in searched.content.decode()
 
 
+def test_a_township_names_a_village_whose_ledger_lacks_and_has_no_deadline():
+    lacking = [{"item": "财务收支", "first": "2026-03", "last": "2026-11"}]
+    villages = [
+        packed(slug="a", name="甲村", counts={"on-time": 3}),
+        packed(slug="b", name="乙村", counts={"posted": 2, "suggested": 9}, unpublished=lacking),
+    ]
+    renderer, township = Renderer(ROOT / "site_config" / "theme"), Township("yunxi", "云溪镇", "")
+
+    [(_url, make), searched] = township_pages(township, villages, renderer, {})
+    [(_url, make_alone), _searched] = township_pages(township, villages[1:], renderer, {})
+    text, answer = Parsed(make().content).text.partition("没有按时公开的")[2], json.loads(searched.content)[0]
+
+    assert "乙村" in text and "2026年3月" in text and "其余的村没有逾期" in text and "9" not in text
+    assert answer["sentence"] == "云溪镇各村里，有该公开、还没公开的是乙村。"
+    assert answer["lines"][0][3] == "../b/calendar/"
+    assert "没有逾期" not in make_alone().content
+
+
 def test_a_coming_lease_s_page_and_a_revoked_decision_s_line_say_so(county: SmallCounty):
     put(county, "contracts/2026", lease("1", "仓库", "2027-01-01,2031-12-31"))
     meeting(county, "2026-03-02", "三组安装路灯", "同意装 30 盏。")

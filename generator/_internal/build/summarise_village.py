@@ -4,16 +4,18 @@ from __future__ import annotations
 
 import hashlib
 import json
+from collections.abc import Sequence
 
 from generator._internal.checks.calendar.obligations import Obligation, ObligationStatus
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.model.site import Site
-from generator._internal.reports.village_summaries import LateRecord, SummaryDetails
+from generator._internal.reports.village_summaries import LateRecord, SummaryDetails, UnpublishedItem
 from generator._internal.site.audit.correction_flags import correction_facts
 from generator._internal.site.feeds.correction_feeds import correction_news
 from generator._internal.site.households.household_comparison import household_facts
 from generator._internal.site.portal.township_page import newest_books
 from generator._internal.site.search.village_search import TITLES, search_url
+from generator._internal.site.village.home_page import expected_items
 from generator._internal.site.village_data import VillageData
 
 
@@ -25,7 +27,26 @@ def summary_details(village_data: VillageData, site: Site) -> SummaryDetails:
         news=correction_news(village_data),
         per_household=household_facts(village_data),
         books=newest_books(village_data),
+        unpublished=_unpublished(village_data),
     )
+
+
+def _unpublished(village_data: VillageData) -> list[UnpublishedItem]:
+    """Return what the village's calendar misses past a suggested day: ledgers first, then the newest."""
+    expected = expected_items(village_data)
+    missing: dict[str, list[Obligation]] = {}
+    for one in sorted(village_data.checked_village.obligations, key=lambda one: not one.item.is_ledger):
+        if one.state is ObligationStatus.SUGGESTED and one.item.name in expected:
+            missing.setdefault(one.item.name, []).append(one)
+    return [_newest_run(own) for own in missing.values()]
+
+
+def _newest_run(missing: Sequence[Obligation]) -> UnpublishedItem:
+    earlier = sorted({one.period for one in missing})
+    first = last = earlier.pop()
+    while earlier and earlier[-1].following == first:
+        first = earlier.pop()
+    return UnpublishedItem(missing[0].item.title, first.text, last.text, bool(earlier))
 
 
 def obligation_details(checked_village: CheckedVillage, corrections: int) -> SummaryDetails:

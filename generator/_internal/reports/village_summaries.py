@@ -32,6 +32,18 @@ class LateRecord(NamedTuple):
     basis: str
 
 
+class UnpublishedItem(NamedTuple):
+    """An item without a deadline that lacks periods past their suggested day.
+
+    ``first`` and ``last`` bound the newest unbroken run of them.
+    """
+
+    item: str
+    first: str
+    last: str
+    lacks_earlier: bool = False
+
+
 class FlaggedCorrection(NamedTuple):
     """A correction that needs an explanation, in words; ``flags`` name the rules that ask for it."""
 
@@ -111,6 +123,7 @@ class SummaryDetails(NamedTuple):
     books: Sequence[NewestBooks] = ()
     # The number of records with a binding due date whose posting is not in the register.
     undated: int = 0
+    unpublished: Sequence[UnpublishedItem] = ()
 
 
 _LISTS = {
@@ -119,6 +132,7 @@ _LISTS = {
     "news": CorrectionNews,
     "per_household": HouseholdFigure,
     "books": NewestBooks,
+    "unpublished": UnpublishedItem,
 }
 
 

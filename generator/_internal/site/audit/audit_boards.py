@@ -14,7 +14,7 @@ from generator._internal.model.site import Page
 from generator._internal.reports.village_summaries import LateRecord, VillageSummary
 from generator._internal.site.parts.number_text import rounded_amount
 from generator._internal.site.parts.status_badges import state_titles
-from generator._internal.site.portal.township_page import total_of
+from generator._internal.site.portal.township_page import total_of, unpublished_items
 from generator._internal.site.renderer import Renderer
 
 BOARD = "items/"
@@ -50,6 +50,7 @@ def timeliness_board(
         as_of=as_of,
         rows=[_village_row(summary, names) for summary in villages],
         late=[_late_row(summary, entry) for summary in villages for entry in summary.details.late],
+        unpublished=[(one.name, items) for one in villages if (items := unpublished_items(one))],
     )
     title = _("公开时效（内部）")
     return Page(place.url, f"{place.title}{title}", title, content, section=place.section)

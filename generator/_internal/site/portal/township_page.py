@@ -98,7 +98,7 @@ def township_pages(
     ``unbuilt`` names by slug those that could not be built now: their summary is an earlier one, or missing.
     """
     url, title = township_figures_url(township.folder), _("{township}各村的账").format(township=township.name)
-    cards, late, corrected = [], [], []
+    cards, late, unpublished, corrected = [], [], [], []
     doubts = {slug: (name, _("网页这次没有更新，不知道现在的情况")) for slug, name in unbuilt.items()}
     for village in villages:
         card = _card(village)
@@ -110,6 +110,8 @@ def township_pages(
         cards.append(card)
         if village.details.late:
             late.append(_late_line(village))
+        if village.details.unpublished:
+            unpublished.append(_unpublished_line(village))
         if village.details.corrected:
             corrected.append(_corrected_line(village))
     content = renderer.content(
@@ -119,12 +121,13 @@ def township_pages(
         cards=cards,
         anchor=PUNCTUALITY,
         late=late,
+        unpublished=unpublished,
         corrected=corrected,
         doubts=list(doubts.values()),
-        has_others=any(village.slug not in doubts for village in villages),
+        has_others=any(one.slug not in doubts and not one.details.unpublished for one in villages),
     )
     yield from made_of([Page(url, title, title, content, section=f"{township.folder}/")])
-    yield township_answers_file(township, late, corrected, doubts, unbuilt)
+    yield township_answers_file(township, late, unpublished, corrected, doubts, unbuilt)
 
 
 def _corrected_line(village: VillageSummary) -> ListLink:
@@ -165,6 +168,25 @@ def _late_text(record: LateRecord) -> str:
     return wording.format(
         item=translate_term(record.item), due=day(date.fromisoformat(record.due)), days=record.days
     )
+
+
+def unpublished_items(village: VillageSummary) -> list[str]:
+    """Return each item that a village lacks although no deadline binds it, with the newest such periods."""
+    items = []
+    for one in village.details.unpublished:
+        first, last = Period.parse(one.first).title, Period.parse(one.last).title
+        span = last if first == last else _("{first}至 {last}").format(first=first, last=last)
+        span = _("{periods}，更早的也有缺").format(periods=span) if one.lacks_earlier else span
+        items.append(_("{text}（{qualifiers}）").format(text=translate_term(one.item), qualifiers=span))
+    return items
+
+
+def _unpublished_line(village: VillageSummary) -> ListLink:
+    items = unpublished_items(village)
+    names = _("、").join(items[:_MOST_TOLD])
+    names = _("{names}等").format(names=names) if items[_MOST_TOLD:] else names
+    note = _("还没公开：{names}").format(names=names)
+    return ListLink(village.name, note, None, f"{village.slug}/calendar/")
 
 
 def _card(village: VillageSummary) -> VillageCard:
