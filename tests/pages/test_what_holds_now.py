@@ -9,6 +9,7 @@ from datetime import date, timedelta
 import pytest
 import yaml
 
+from generator._internal.build.summarise_village import summary_details
 from generator._internal.config.county_config import load_config
 from generator._internal.model.village import Township
 from generator._internal.site.answers.village_answers import item_answers, resource_answers, village_answers
@@ -324,6 +325,17 @@ def test_a_township_names_a_village_whose_ledger_lacks_and_has_no_deadline():
     assert answer["sentence"] == "云溪镇各村里，有该公开、还没公开的是乙村。"
     assert answer["lines"][0][3] == "../b/calendar/"
     assert "没有逾期" not in make_alone().content
+
+
+def test_a_summary_has_the_newest_run_of_missing_months_where_no_deadline_binds(county: SmallCounty):
+    settings = county.root / "site_config" / "county.yaml"
+    settings.write_text(settings.read_text("utf-8").replace("chongqing", '""'), "utf-8")
+    county.put("finance/2026-02.csv", LEDGER + "001,2026-02-01,,期初,村集体,银行,期初,,,100.00,\n")
+    today = date(2026, 6, 30)
+
+    ledger = summary_details(county.book(today), county.site(today)).unpublished[0]
+
+    assert ledger == ("财务收支", "2026-03", "2026-05", True)
 
 
 def test_a_coming_lease_s_page_and_a_revoked_decision_s_line_say_so(county: SmallCounty):
