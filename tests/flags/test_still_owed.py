@@ -59,6 +59,30 @@ def test_a_deferral_for_one_tenant_does_not_cover_anothers_like_thing(tmp_path, 
     assert [one.rows[0].line for one in found if isinstance(one, Flag)] == expected
 
 
+def test_a_topic_does_not_widen_a_deferral_to_another_tenant(tmp_path):
+    other = LATE | {"标的": "二组晒坝仓库", "承包方": "向某丑", "本年应收": 41000, "欠收": 38000}
+    files = table("contracts/2026", LATE, other)
+    files |= meeting("2026-07-15", "晒坝仓库租金缓交", "同意向某子晒坝仓库租金余下6000元缓交。")
+    found = UnpaidRent().examine(books_of(tmp_path, files))
+    assert [one.amount for one in found if isinstance(one, Flag)] == [38000]
+
+
+@pytest.mark.parametrize(
+    ("day", "words", "expected"),
+    [
+        ("07-15", "缓交一个月", "只缓到 2026-08-15"),
+        ("03-15", "延期两个月", "只缓到 2026-08-30"),
+        ("07-15", "减免 1000 元，其余缓交一个月", "只有 1,000.00 元"),
+        ("01-15", "缓交八个月", ""),
+        ("07-15", "缓交半年", ""),
+    ],
+)
+def test_a_deferral_of_months_runs_from_the_meeting_or_the_later_due_day(tmp_path, day, words, expected):
+    files = table("contracts/2026", LATE) | meeting(f"2026-{day}", "租金缓交", f"同意向某子仓库租金{words}。")
+    flags = [one for one in UnpaidRent().examine(books_of(tmp_path, files)) if isinstance(one, Flag)]
+    assert [expected in one.message for one in flags] == ([True] if expected else [])
+
+
 @pytest.mark.parametrize("words", ["河滩地、机动地承包费", "河滩地承包费", "河滩地承包费（合同 2025-01）"])
 def test_a_short_rents_flag_names_the_tenants_entry_that_another_row_took(tmp_path, words):
     lets = {

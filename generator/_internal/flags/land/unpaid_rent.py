@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from calendar import monthrange
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -64,6 +65,10 @@ _MONTHS = lazy_regex(r"(\d+|[一二两三四五六七八九十]+)个月(?![以�
 _ASKED = lazy_regex("申请|请求|要求|提出")
 _AGREED = affirmed("同意|批准|准予|允许|通过")
 _UNTIL = lazy_regex("[缓延迟][交缴期]?[到至]([^,;。]+)")
+# Not 缓交三个月的租金, which is a share of the rent.
+_FOR_MONTHS = lazy_regex(
+    r"(?:[缓延迟][交缴期收]?|展期|宽限)(?:(\d\d?|[一二两三四五六七八九十]{1,2})个月|半年)(?![的租承半])"
+)
 _EVERYBODY = lazy_regex(r"(?:各|所有|全部|全体)(?:承[包租]|租|欠|旧欠)")
 _ARREARS = lazy_regex(r"欠|补[交缴收]|[上去往]年")
 _PAYING = lazy_regex(
@@ -138,7 +143,8 @@ class UnpaidRent(RedFlag):
         "列为没有比对。应收款只查写了合同号，或者事由、对方里有租、承包、流转、占用费这类字的。"
         "没有写付款日的，看备注里的日子；再没有，往年的欠款、已经过去的一年的表和已经到期的合同都算过期，"
         "其余列为没有比对。制表以后才到期的，看账上交了没有；账不全，或者只有一笔金额相同的，列为没有比对。"
-        "会议同意缓交的，{days} 天之内不问；写了缓到哪个月的，过了就问。写了缓交、减免多少钱的，"
+        "会议同意缓交的，{days} 天之内不问；写了缓到哪个月的，过了就问；"
+        "写了缓几个月的，从开会和该交的日子里较晚的一天算起。写了缓交、减免多少钱的，"
         "其余的照样问；一个钱数管着几笔欠款，或者没有写是谁的，几笔合在一起算。会后才签的合同不算在内。"
         "该交的那一年或以后的会议减免的，不会过期。"
         "「欠收」空着的，按「本年应收」减「已收」算；算不出来、又有租金该收的，列为没有比对。"
@@ -321,7 +327,8 @@ class UnpaidRent(RedFlag):
             return bool(is_named or debt.is_cited_in(text) or _EVERYBODY.search(text))
 
         def why(meeting: Meeting) -> str:
-            if (until := _until(meeting, "。".join(meeting.sentences))) < books.as_of:
+            words = "。".join(meeting.sentences)
+            if (until := min(_until(meeting, words), _months_end(meeting, words, debt))) < books.as_of:
                 return _("只缓到 {day}，已经过了").format(day=until)
             is_deferral = any(map(_DEFERRED.search, meeting.sentences))
             if is_deferral and (books.as_of - meeting.days[0]).days > self.days:
@@ -373,6 +380,29 @@ def _until(meeting: Meeting, words: str) -> date:
     return max((end for _start, end in spans), default=date.max)
 
 
+def _months_end(meeting: Meeting, words: str, debt: _Debt) -> date:
+    """Return when the months end for which ``words`` defer a debt; the last day of all if they name none."""
+    counts = [in_figures(one.replace("两", "二") or "6") for one in _FOR_MONTHS.findall(plain(words))]
+    if not counts or not all(map(str.isdigit, counts)):
+        return date.max
+    start = max(*meeting.days, debt.due or date.min)
+    year, month = divmod(start.year * 12 + start.month - 1 + max(map(int, counts)), 12)
+    if year > date.max.year:
+        return date.max
+    return date(year, month + 1, min(start.day, monthrange(year, month + 1)[1]))
+
+
+def _waived(debt: _Debt, said: Iterable[str]) -> Iterator[str]:
+    """Yield the clauses of ``said`` that waive a sum or a share, and so outlast a deferral beside them."""
+    for words in said:
+        if sums_in(own := _in_yuan(debt, "，".join(filter(_is_waiver, clauses_of(words))))):
+            yield own
+
+
+def _is_waiver(words: str) -> bool:
+    return "免" in words and not _WAITING.search(words)
+
+
 def _total(debts: Iterable[_Debt]) -> Decimal:
     return sum((debt.amount for debt in debts), ZERO)
 
@@ -401,7 +431,7 @@ def _words_on(
 ) -> str:
     """Return a meeting's words that let a debt off; of a meeting before ``since``, only a waiver."""
     words = next(filter(None, map(deferred(meeting).get, same)), "")
-    return words if max(meeting.days) >= since or ("免" in words and not _WAITING.search(words)) else ""
+    return words if max(meeting.days) >= since or _is_waiver(words) else ""
 
 
 def _deferred(books: Books, debts: Sequence[_Debt], meeting: Meeting) -> dict[_Debt, str]:
@@ -417,7 +447,8 @@ def _deferred(books: Books, debts: Sequence[_Debt], meeting: Meeting) -> dict[_D
     }
     if not (passed := "。".join(sentence for sentence, own in clauses.items() if own)):
         return {}
-    text = "。".join([meeting.sentences[0], passed])
+    topic = meeting.sentences[0]
+    text = "。".join([topic, passed])
     if not _ANY_RENT.search(text) or _until(meeting, passed) < books.as_of:
         return {}
     for sentence, words in clauses.items():
@@ -429,19 +460,20 @@ def _deferred(books: Books, debts: Sequence[_Debt], meeting: Meeting) -> dict[_D
     for sentence, own in named.items():
         if len(own) == 1 and len(sums_in(clauses[sentence])) > 1:
             clauses[sentence] = "，".join(parts_on(clauses[sentence], next(iter(own)).is_named_in))
-    in_text = _named_in(debts, text).union(*(named[one] for one, words in clauses.items() if words))
+    # The topic is read with the resolution, which may say whose rent it is.
+    granting = (one for one, words in clauses.items() if words and (one != topic or _AGREED.search(one)))
+    in_text = _named_in(debts, text).union(*(named[one] for one in granting))
     meant = [debt for debt in debts if _EVERYBODY.search(passed) or debt in in_text]
     if not meant and sums_in("。".join(clauses.values()), with_rates=False):
         meant = [debt for debt in debts if not are_apart(debt.name, text)]
-    return {
-        debt: "。".join(
-            _in_yuan(debt, words)
-            for one, words in clauses.items()
-            if words and (debt in named[one] or not named[one])
-        )
-        for debt in meant
-        if (debt.row.day("签订日") or date.min) <= max(meeting.days)
-    }
+    found = {}
+    for debt in (one for one in meant if (one.row.day("签订日") or date.min) <= max(meeting.days)):
+        said = [words for one, words in clauses.items() if words and (debt in named[one] or not named[one])]
+        if _months_end(meeting, "。".join(said), debt) >= books.as_of:
+            found[debt] = "。".join(_in_yuan(debt, words) for words in said)
+        elif waived := "。".join(_waived(debt, said)):
+            found[debt] = waived
+    return found
 
 
 def _lowered(debts: Sequence[_Debt], meeting: Meeting) -> dict[_Debt, str]:
