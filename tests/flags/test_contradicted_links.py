@@ -122,8 +122,8 @@ def test_a_refund_leaves_what_was_paid_and_a_correction_does_not(tmp_path, undoi
     assert [f"整整 {paid} 元" in one.message for one in RoundSum().examine(books)] == [True]
 
 
-@pytest.mark.parametrize(("words", "rows"), [("文化广场整修", 2), ("水渠清淤", 1)])
-def test_further_money_for_undecided_work_joins_its_flag(tmp_path, words, rows):
+@pytest.mark.parametrize("words", ["文化广场整修", "水渠清淤"])
+def test_further_money_to_the_builder_of_undecided_work_joins_its_flag(tmp_path, words):
     entries = (
         "2026-09-13,文化广场整修,工程建设,,38500,顺达建筑队",
         f"2026-10-13,{words},工程建设,,9300,顺达建筑队",
@@ -131,4 +131,4 @@ def test_further_money_for_undecided_work_joins_its_flag(tmp_path, words, rows):
 
     [flag] = NoMeetingNamed().examine(booked(tmp_path, MINUTES, *entries))
 
-    assert len(flag.rows) == rows and ("9,300.00" in flag.message) == (rows == 2)
+    assert len(flag.rows) == 2 and "9,300.00" in flag.message

@@ -5,10 +5,12 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.flags.find_flags import village_flags
+from generator._internal.flags.flag_log import Step, StepKind, parse_flag_log, with_step
 from generator._internal.flags.income.undecided import MeetingOnOtherMatter
 from generator._internal.flags.officers.taken_money import OfficerDebtor
 from generator._internal.flags.payments.amounts import SplitSpending
 from generator._internal.flags.payments.open_advances import OpenAdvance
+from tests.support.flags.books import AS_OF
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import meeting
 from tests.support.flags.officers import roster
@@ -34,17 +36,51 @@ def flag_of(name, root, files, *entries):
         ("no-meeting-named", [SOFA], "11-20", "办公家具", "办公家具款 18650 元由经手人退回。", True),
         ("no-meeting-named", [SOFA], "02-20", "购办公家具", "不同意购办公家具。", True),
         ("split-spending", SOFAS, "05-20", "追认购办公家具", "不同意追认购办公家具的支出。", True),
-        ("no-meeting-named", [SOFA], "11-20", "追认购办公家具", "同意办公家具支出 18650 元。", False),
+        ("no-meeting-named", [SOFA], "02-20", "购办公家具", "同意购办公家具，8000 元。", True),
+        ("no-meeting-named", [SOFA], "11-20", "追认购办公家具", "同意办公家具支出 18650 元。", True),
         ("no-meeting-named", [SOFA], "05-20", "修建公厕", "不同意修建公厕。", False),
     ],
 )
-def test_a_meeting_against_a_flagged_payment_reopens_the_flag(
-    tmp_path, name, entries, day, topic, words, reopens
-):
+def test_a_meeting_that_a_flag_quotes_reopens_it(tmp_path, name, entries, day, topic, words, reopens):
     before = flag_of(name, tmp_path / "a", {}, *entries)
     after = flag_of(name, tmp_path / "b", meeting(f"2026-{day}", topic, words), *entries)
     assert (after.id, after.digest != before.digest) == (before.id, reopens)
     assert not reopens or after.message.count(words) == 1
+    log = parse_flag_log(with_step(b"", Step.on(before, StepKind.CLOSE, AS_OF, "审计", "问过了")))
+    assert ("多了会议记录" in log.status(after).note) == reopens
+
+
+@pytest.mark.parametrize(
+    ("name", "cited", "more", "is_named", "reopens"),
+    [
+        ("no-meeting-named", "", "付尾款,办公费,,9400,大力商行", True, True),
+        ("no-meeting-named", "", "付大力商行余款,其他支出,,9400,大力商行", True, True),
+        (
+            "meeting-not-on-record",
+            "（经 2026-02-02 村民代表会议决定）",
+            "付尾款,办公费,,9400,大力商行",
+            True,
+            True,
+        ),
+        (
+            "meeting-on-other-matter",
+            "（经 2026-01-05 村民代表会议决定）",
+            "桌椅,办公费,,9400,大力商行",
+            True,
+            True,
+        ),
+        ("no-meeting-named", "", "付仓库电费,水电费,,9400,大力商行", True, False),
+        ("no-meeting-named", "", "付尾款,办公费,,9400,农资店", False, False),
+    ],
+)
+def test_a_further_payment_to_the_payee_is_named_without_a_meeting_s_sum_too(
+    tmp_path, name, cited, more, is_named, reopens
+):
+    first = f"2026-03-10,购办公家具{cited},办公费,,18650,大力商行"
+    before = flag_of(name, tmp_path / "a", {}, first)
+    after = flag_of(name, tmp_path / "b", {}, first, f"2026-05-20,{more}")
+    assert (after.id, after.amount) == (before.id, before.amount)
+    assert ("9,400.00" in after.message, after.digest != before.digest) == (is_named, reopens)
 
 
 DYKE = meeting("2026-07-25", "追认水毁河堤抢修", "同意追认水毁河堤抢修支出14990元。")

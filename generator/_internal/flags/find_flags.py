@@ -38,7 +38,7 @@ from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
 from generator._internal.flags.private_facts import with_private_facts
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.flags.registry import RED_FLAGS
-from generator._internal.flags.sequels import with_meetings, with_refunds
+from generator._internal.flags.sequels import with_meetings, with_quoted_meetings, with_refunds
 from generator._internal.flags.unseen_records import (
     Unseen,
     missing_tables,
@@ -212,6 +212,7 @@ def _completed(flag: Flag, red_flag: RedFlag, books: Books) -> Flag:
     for add, kinds in _ADDITIONS:
         if any(kind.name in (flag.name, *flag.joined) for kind in kinds):
             flag = add(flag, books)
+    flag = with_quoted_meetings(flag, books)
     return without_officers(with_private_facts(with_unseen(flag, red_flag, books), red_flag, books), books)
 
 

@@ -282,6 +282,10 @@ def _why_open_again(flag: Flag, reply: Step) -> str:
             "它和答复、了结时不一样，可能只是因为有的表现在看不到。"
             "请先补齐那些表：那时各行没有变的话，以前的答复和了结仍然算数"
         )
+    minutes = [row for row in flag.rows if row.item == "meeting"]
+    for added in (minutes, *([row] for row in minutes)):
+        if reply.digest in replace(flag, rows=tuple(row for row in flag.rows if row not in added)).digests:
+            return _("这一条后来多了会议记录，请读原话；以前的答复和了结不再算数")
     return _("有关的行后来改过、多了，或者所附的收款人、经办人、发票改了、删了，以前的答复和了结不再算数")
 
 

@@ -1,14 +1,20 @@
-"""Adds to a flag on payments what the records show beyond its rule: other meetings, and refunds."""
+"""Adds to a flag what the records show beyond its rule: other meetings, and refunds."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import timedelta
+from datetime import date, timedelta
 from decimal import Decimal
 from functools import partial
 
-from generator._internal.checks.books.decisions import REFUSAL, VALID_FOR, Meeting, limit_of, meetings_naming
+from generator._internal.checks.books.decisions import (
+    REFUSAL,
+    VALID_FOR,
+    Meeting,
+    limit_of,
+    meetings_naming,
+)
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
@@ -32,18 +38,43 @@ _MOST_QUOTED = 2
 def with_meetings(flag: Flag, books: Books) -> Flag:
     """Return ``flag`` with the meetings that may be against its payments among its rows, so it reopens."""
     paid, message = _payments(flag, books), flag.message
-    cited = {(row.item, row.stem, row.line) for row in flag.rows}
     meetings = [
         one
         for one in (meetings_naming(books, partial(_names_any, paid)) if paid else ())
-        if (one.row.resource.item.name, one.row.resource.stem, one.row.line) not in cited
-        and _may_be_against(one, paid)
+        if not _is_cited(flag, one) and _may_be_against(one, paid)
     ]
     for one in meetings[-_MOST_QUOTED:]:
         if (words := quoted(books, one.text, [one.row, *(entry.row for entry in paid)])) not in message:
             said = _("{day} 的会议像是也提到了这件事或这个钱数，请读原话：「{words}」")
             message += said.format(day=one.days[0], words=words)
     return replace(flag, message=message, rows=(*flag.rows, *(flagged_row(one.row) for one in meetings)))
+
+
+def with_quoted_meetings(flag: Flag, books: Books) -> Flag:
+    """Return ``flag`` with every meeting that it quotes among its rows, so no closing outlasts new words."""
+    opening = _("{day} 的会议原话：「{words}」").partition("{words}")[0]
+    if opening.partition("{day}")[2] not in flag.message:
+        return flag
+    by_day: dict[date, list[Meeting]] = {}
+    for one in meetings_naming(books, bool):
+        for day in one.days:
+            if opening.format(day=day) in flag.message:
+                by_day.setdefault(day, []).append(one)
+    versions = books.config.catalogue.versions
+    is_listed = any(item.is_private for row in flag.rows for item in versions.get(row.item, ()))
+    rows = dict.fromkeys(
+        flagged_row(one.row, hides_words=is_listed)
+        for own in by_day.values()
+        # Where further names were masked, the words do not tell a day's minutes apart.
+        for one in [one for one in own if quoted(books, one.text, [one.row]) in flag.message] or own
+        if not _is_cited(flag, one)
+    )
+    return replace(flag, rows=(*flag.rows, *rows))
+
+
+def _is_cited(flag: Flag, meeting: Meeting) -> bool:
+    place = (meeting.row.resource.item.name, meeting.row.resource.stem, meeting.row.line)
+    return any((row.item, row.stem, row.line) == place for row in flag.rows)
 
 
 def _names_any(paid: Sequence[LedgerEntry], text: str) -> bool:

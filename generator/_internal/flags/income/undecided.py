@@ -35,7 +35,7 @@ from generator._internal.flags.income.beyond_sums import readings_beyond_sums
 from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.uncounted_meetings import lost_vote, undecided
-from generator._internal.flags.income.under_meetings import AROUND, further_payments, on_same_matter
+from generator._internal.flags.income.under_meetings import AROUND, further_payments, is_routine
 from generator._internal.flags.payments.likeness import PAY, SERVICE, is_running_cost, total_of
 from generator._internal.flags.payments.nearby import in_order, later_than, payments_around, said_of_left_out
 from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag, said_of_inferred
@@ -107,17 +107,15 @@ class _Undecided(RedFlag):
             told = total if decision.limit else sum((entry.paid for entry in entries), kinds.ZERO)
             message = paid.format(day=first.day, count=len(payments), amount=money(told))
             message += self.said(books, first, decision)
+            left_out = payments_around(books, entries, AROUND)
             if decision.limit:
                 message += said_of_inferred([one.row for one in entries if one in decisions.inferred])
-                left_out = payments_around(books, entries, AROUND)
-                message += said_of_left_out(left_out)
                 # One that has a meeting of its own is told under that, with its words.
                 later = [one for one in later_than(entries, left_out) if not decisions.readings.get(one)]
             else:
-                same = on_same_matter(books, entries, self.large_expense)
-                left_out = [one for one in same if one not in asked]
-                message += said_of_left_out(left_out)
-                later = later_than(entries, left_out)
+                left_out = [one for one in left_out if one not in asked]
+                later = [one for one in later_than(entries, left_out) if not is_routine(one)]
+            message += said_of_left_out(left_out)
             # The payment with which the meeting's sum is passed comes first.
             sums = accumulate(entry.amount for entry, _d in payments)
             at = sum(one <= (decision.limit or 0) for one in sums)
@@ -344,7 +342,8 @@ class NoMeetingNamed(_Undecided):
         "不用另有决议的：有当期报酬表可比的报酬；三个月以上都有、不超过平常两倍的日常开支；"
         "按方案发的分红；归还表里列着的债；兑付给农户、合计不超过「分配到户」的征地款。"
         "只是摘要写着工资、水电费、代发或月份的，和当期欠、当期还的，列为没有比对；只看类别不算。"
-        "后来退回一部分的，按当时付的数算。前后一年内为同一件事付的小额支出另外写明，再付一笔，了结的也重新提出。"
+        "后来退回一部分的，按当时付的数算。"
+        "前后一年内收款方或摘要相同的支出另外写明；再付一笔，了结的也重新提出，报酬和日常开支除外。"
     )
     innocent = N_("抢险救灾，来不及开会；开过会，记录还没有公开。")
     state = DecisionState.NONE_NAMED

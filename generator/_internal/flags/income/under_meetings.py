@@ -39,19 +39,13 @@ def further_payments(books: Books, found: _Found, line: Decimal) -> dict[LedgerE
     return dict(_uncited(books, {**found, **citing}, line)) | citing
 
 
-def on_same_matter(books: Books, paid: Sequence[LedgerEntry], line: Decimal) -> list[LedgerEntry]:
-    """Return the other payments up to ``line`` for what ``paid`` are for, by day."""
-    return [
-        e for e in payments_around(books, paid, AROUND) if e.amount <= line and _is_further(books, paid, e)
-    ]
+def is_routine(entry: LedgerEntry) -> bool:
+    """Return whether ``entry`` is pay or a running cost, and so no further part of a purchase."""
+    return entry.category in PAY or is_running_cost(entry)
 
 
 def _is_further(books: Books, paid: Sequence[LedgerEntry], entry: LedgerEntry) -> bool:
-    return (
-        entry.category not in PAY
-        and not is_running_cost(entry)
-        and any(_is_one_matter(books, one, entry) for one in paid[:NEIGHBOURS])
-    )
+    return not is_routine(entry) and any(_is_one_matter(books, one, entry) for one in paid[:NEIGHBOURS])
 
 
 def _by_sum(found: _Found) -> list[list[LedgerEntry]]:
