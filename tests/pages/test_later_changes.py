@@ -8,7 +8,7 @@ from datetime import date
 import pytest
 
 from generator._internal.config.county_config import load_config
-from generator._internal.site.answers.village_answers import item_answers, resource_answers
+from generator._internal.site.answers.village_answers import item_answers, resource_answers, village_answers
 from generator._internal.site.entitlement.calculator import calculator_of
 from generator._internal.site.search.answer_index import answers_file
 from generator._internal.site.village.home_page import week_lines
@@ -247,3 +247,93 @@ def test_a_project_names_an_earlier_job_of_the_same_name(
     said = answers(county, "projects")["project/1"].in_short
 
     assert ("2025年的表里另有同名的项目 2（已付 700 元），没有算在里面。" in said) == is_told
+
+
+@pytest.mark.parametrize(
+    ("summary", "named"),
+    [
+        ("还河西信用社本金", {"河西信用社"}),
+        ("还河西信用社光伏贷款", {"河西信用社"}),
+        ("还光伏贷款", {"河西信用社", "农商银行"}),
+        ("付二组道路硬化尾款", {"宏达建筑队"}),
+        ("付一组道路硬化工程款", set()),
+        ("付村部电费", set()),
+        ("付垃圾清运费", set()),
+        ("付2025年垃圾清运费", {"洁净公司"}),
+    ],
+)
+def test_one_creditor_s_answer_tells_only_of_entries_on_its_party_or_matter(
+    county: SmallCounty, summary: str, named: set[str]
+):
+    debts = [
+        ("借款", "河西信用社", "光伏贷款"),
+        ("借款", "农商银行", "光伏贷款"),
+        ("应付款", "宏达建筑队", "二组道路硬化工程款"),
+        ("应付款", "宏达建筑队", "村部维修款"),
+        ("应付款", "洁净公司", "2025 年垃圾清运费"),
+    ]
+    put(
+        county, "debts/2026Q2", *(f"Z{n},村集体,{','.join(one)},500,0,0,500,," for n, one in enumerate(debts))
+    )
+    rows = "001,2026-07-01,,期初,村集体,银行,期初,,,900,\n"
+    rows += f"002,2026-07-09,记-001,{summary},村集体,银行,其他支出,,321,579,\n"
+    county.put("finance/2026-07.csv", f"序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注\n{rows}")
+
+    said = item_answers(county.book(date(2026, 8, 20)), "debts")
+    own = [one for one in said if one.name.startswith("creditor/")]
+
+    assert {one.name.partition("/")[2] for one in own if "321" in one.in_short} == named
+
+
+@pytest.mark.parametrize(
+    ("day", "text", "named"),
+    [
+        ("2026-02-01", "取消这个项目（项目 2025-02）。", {"2025-02"}),
+        ("2026-02-01", "2025-02 号项目停工。", {"2025-02"}),
+        ("2026-02-01", "文化广场不再修建。", {"2025-02"}),
+        ("2026-02-01", "二组的道路硬化加宽一米。", {"2025-01"}),
+        ("2026-02-01", "十二组道路硬化暂缓。", set()),
+        ("2026-02-01", "取消项目 2025-021。", set()),
+        ("2025-03-01", "同意修建文化广场。", set()),
+    ],
+)
+def test_a_project_s_answer_names_a_later_meeting_that_cites_or_names_it(
+    county: SmallCounty, day: str, text: str, named: set[str]
+):
+    rows = (
+        f"2025-0{n},村集体,{name},500,村集体,代表会议,,待定,,,0,,,,未开工,\n"
+        for n, name in enumerate(("二组道路硬化", "文化广场"), 1)
+    )
+    county.put("projects/2025.csv", PROJECTS + "".join(rows))
+    later(county, "meeting", day, "年中事项", text)
+
+    said = answers(county, "projects")
+
+    assert {name.partition("/")[2] for name in said if "「年中事项」" in said[name].in_short} - {""} == named
+
+
+@pytest.mark.parametrize(
+    ("text", "named"),
+    [
+        ("保洁员工资从下月起是 900 元。", {"post/保洁员"}),
+        ("不再聘用保洁员。", {"post/保洁员"}),
+        ("提高副主任的报酬。", set()),
+        ("垃圾请交给保洁员。", set()),
+    ],
+)
+def test_a_post_s_pay_names_a_later_meeting_on_it(county: SmallCounty, text: str, named: set[str]):
+    put(county, "cadre_pay/2026Q2", "B1,村委会,主任,1,100,月,3,300,,", "B2,村委会,保洁员,1,60,月,3,180,,")
+    later(county, "meeting", "2026-08-01", "年中事项", text)
+
+    assert {name for name, one in answers(county, "cadre_pay").items() if "年中事项" in one.in_short} == named
+
+
+def test_pay_from_an_earlier_table_names_the_newest_and_its_like_named_posts(county: SmallCounty):
+    put(county, "cadre_pay/2026Q1", "B1,村委会,小组长,4,1200,年,1,4800,,", "B2,村委会,保洁员,1,60,月,3,180,,")
+    put(county, "cadre_pay/2026Q2", "B1,村委会,一组组长,1,300,月,3,900,,", "B2,村委会,会计,1,60,月,3,180,,")
+
+    said = {one.name.partition("/")[2]: one.in_short for one in village_answers(county.book())}
+
+    assert "2026年第二季度的表里有名称相近的「一组组长」。" in said["小组长@2026Q1"]
+    assert "另有更新的「2026年第二季度" in said["保洁员@2026Q1"]
+    assert "名称相近" not in said["保洁员@2026Q1"]

@@ -63,12 +63,13 @@ from generator._internal.site.answers.remarks.caveats import (
 from generator._internal.site.answers.remarks.earlier_tables import (
     earlier_namesakes,
     earlier_rows,
+    newer_tables,
     tells_of_flows,
 )
 from generator._internal.site.answers.remarks.fewer_rows import unsaid_conditions, with_conditions
 from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
 from generator._internal.site.answers.remarks.in_force import shared_standing, standing_remarks
-from generator._internal.site.answers.remarks.later_amendments import amendment_remarks
+from generator._internal.site.answers.remarks.later_amendments import amendment_remarks, row_remarks
 from generator._internal.site.answers.remarks.later_documents import later_remarks
 from generator._internal.site.answers.remarks.later_notices import deadline_remarks, doubt_of
 from generator._internal.site.answers.remarks.notices import lapse_of
@@ -242,7 +243,10 @@ class DeclaredAnswer:
         self._remarks += other_records(self._village, resource, rule)
         self._remarks[:0] = other_days_remarks(self._village, resource, rule)
         self._remarks[:0] = amendment_remarks(self._village, resource, rows)
+        self._remarks[:0] = row_remarks(self._village, resource, rule, rows)
         self._remarks[:0] = deadline_remarks(self._village, resource)
+        if self._is_outdated:
+            self._remarks[:0] = newer_tables(self._village, resource, self._about.label)
         self._remarks += later_remarks(self._village, resource)
         if rule.remark:
             self._remarks.append(translate_term(rule.remark))

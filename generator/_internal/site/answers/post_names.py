@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping
 
+from generator._internal.checks.books.wording import are_apart
 from generator._internal.model.answer_rule import AnswerRule
 from generator._internal.model.item import DisclosureItem
 from generator._internal.site.answers.figures import Rows
@@ -42,6 +43,13 @@ def under_other_names(post: str, labels: Iterable[str]) -> list[str]:
     """Return the ``labels`` that may pay the same post, as 党支部书记年终绩效 may pay 村支书."""
     own = tuple(names_of(post.replace("(", "（").partition("（")[0]))
     return [one for one in labels if one != post and any(name.startswith(own) for name in names_of(one))]
+
+
+def are_like_posts(post: str, other: str) -> bool:
+    """Return whether two posts of one rank share two characters in a row, as 小组长 and 一组组长 do."""
+    name, theirs = plain_name(post), plain_name(other)
+    shares = any(pair in theirs for pair in map(str.__add__, name, name[1:]))
+    return shares and ("副" in post) == ("副" in other) and not are_apart(post, other)
 
 
 def shared_rows(post: str, groups: Mapping[str, Rows]) -> dict[str, Rows]:

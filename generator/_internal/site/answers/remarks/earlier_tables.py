@@ -1,4 +1,4 @@
-"""Says what earlier tables hold that an answer about one period does not count."""
+"""Says what earlier or newer tables hold that an answer about one period does not count."""
 
 from __future__ import annotations
 
@@ -10,7 +10,8 @@ from generator._internal.model.answer_rule import AnswerRule, pieces_of
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.figures import Rows, figure_of, number
-from generator._internal.site.answers.named_persons import lists_persons
+from generator._internal.site.answers.named_persons import lists_persons, names_somebody
+from generator._internal.site.answers.post_names import are_like_posts
 from generator._internal.site.answers.remarks.other_records import some_of
 from generator._internal.site.village_data import VillageData
 
@@ -72,3 +73,20 @@ def earlier_namesakes(
         yield _("{period}的表里另有同名的{name}，没有算在里面。").format(
             period=last.resource.period.title, name=name
         )
+
+
+def newer_tables(village_data: VillageData, resource: Resource, post: str) -> Iterator[str]:
+    """Yield the newest table after ``resource``, and the last posts whose names are like ``post``."""
+    own = reversed(village_data.items[resource.item.name])
+    later = [one for one in own if one.period > resource.period and one.path in village_data.tables]
+    if later:
+        yield _("另有更新的「{title}」，这里说的不是它。").format(title=later[0].title)
+    for one in later:
+        table = village_data.tables[one.path]
+        if alike := [
+            _("「{label}」").format(label=label)
+            for label in dict.fromkeys(table.texts.get(table.schema.name_of("lead") or "", ()))
+            if are_like_posts(post, label) and not names_somebody(label)
+        ]:
+            yield _("{period}的表里有名称相近的{rows}。").format(period=one.period.title, rows=some_of(alike))
+            return

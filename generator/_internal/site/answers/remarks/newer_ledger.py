@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
@@ -26,12 +27,13 @@ from generator._internal.site.answers.running_figures import is_running, rule_na
 from generator._internal.site.answers.time_spans import DEBTS
 from generator._internal.site.parts.number_text import YUAN, day
 from generator._internal.site.village_data import VillageData
-from generator._internal.site.year.entry_remarks import SIDES, passing_sums
-from generator._internal.site.year.passing_money import LOAN, entries_in
+from generator._internal.site.year.passing_money import LOAN, entries_in, money_of
+from generator._internal.site.year.refunds import place_of
 
-# Beside this column a row's lead is only a reason, such as 租金, which any entry may give.
-_OTHER_SIDE = "对方"
+# Beside this column a row has only a reason. A short one, such as 租金, is what any entry may give.
+_OTHER_SIDE, _REASON, _SHORT_REASON = "对方", "事由", 2
 _PARTIES = (_OTHER_SIDE, "承包方", "施工单位")
+_YEAR = re.compile(r"(20\d\d) ?年")
 _MOST_NAMED = 2
 
 
@@ -47,8 +49,8 @@ def since_then(village_data: VillageData, resource: Resource, answer_name: str) 
     if item.period_kind is None and (left := item.schema.name_of("balance")) and not any(rows.cells(left)):
         return
     yield from goes_on
-    if goes_on and item.name == DEBTS:
-        yield from _loans_since(village_data, end)
+    if goes_on and item.name == DEBTS and rule.each in ("", item.schema.name_of("entity")):
+        yield from _loans_since(village_data, end, set(rows.cells(rule.each)) if rule.each else None)
     if goes_on and not item.is_private and (rule.each or item.name != DEBTS):
         yield from _named_since(village_data, resource, rows, end)
     yield from settled_since(village_data, resource, rows, end)
@@ -70,13 +72,18 @@ def ledger_goes_on(village_data: VillageData, end: date, changed: date | None = 
     yield wording.format(month=month, day=day(end))
 
 
-def _loans_since(village_data: VillageData, end: date) -> Iterator[str]:
-    """Yield a remark on each side of the ledgers after ``end`` that has money borrowed, lent or paid back."""
-    ledgers = (one for own in village_data.items.values() for one in own if one.item.is_ledger)
-    for side, kind, value in passing_sums(village_data, [one for one in ledgers if one.period.start > end]):
-        if kind == LOAN:
+def _loans_since(village_data: VillageData, end: date, entities: set[str] | None) -> Iterator[str]:
+    """Yield what all ``entities``, or those given, borrowed, lent or paid back after ``end``, by side."""
+    loans = [
+        entry
+        for entry in village_data.once(_entries_after, end)
+        if (entities is None or entry.entity in entities)
+        and money_of(village_data, entry.row.resource.item.name).kinds.get(place_of(entry)) == LOAN
+    ]
+    for side, is_income in ((_("收入"), True), (_("支出"), False)):
+        if (total := sum((one.amount for one in loans if one.is_income == is_income), Decimal(0))) > 0:
             yield _("从摘要看，那以后的{side}里有借款或还款 {amount}。").format(
-                side=_("收入") if side == SIDES[0] else _("支出"), amount=number(Decimal(value), YUAN).text
+                side=side, amount=number(total, YUAN).text
             )
 
 
@@ -122,6 +129,7 @@ def _naming(village_data: VillageData, resource: Resource, end: date) -> list[tu
     lead = "" if _OTHER_SIDE in table.values else table.schema.name_of("lead") or ""
     matters = [(row, one, matter_of(one)) for row, one in enumerate(table.texts.get(lead, ())) if one]
     parties = [(row, party_of(one)) for name in _PARTIES for row, one in enumerate(table.texts.get(name, ()))]
+    reasons = list(enumerate(table.texts.get(_REASON, ())))
     found = []
     for entry in village_data.once(_entries_after, end):
         if things and things.cited and (cited := citations_in(entry.summary, (things.cited,))):
@@ -134,9 +142,22 @@ def _naming(village_data: VillageData, resource: Resource, end: date) -> list[tu
                 if ((len(matter) > 1 and matter in subject) or (len(name) > 1 and plain(name) in text))
                 and not are_apart(name, text)
             }
+            # Two parties may be owed for one reason: an entry that names one is not the other's.
+            named = named or {row for row, one in reasons if _gives_reason(entry.summary, one)}
         if named:
             found.append((entry, named))
     return found
+
+
+def _gives_reason(summary: str, reason: str) -> bool:
+    """Return whether an entry has all of a debt's reason, with its year: a fee comes again every year."""
+    own = subject_of(reason)
+    return (
+        len(own) > _SHORT_REASON
+        and own in subject_of(summary)
+        and all(year in summary for year in _YEAR.findall(reason))
+        and not are_apart(reason, summary)
+    )
 
 
 def _ledgers(village_data: VillageData) -> list[Resource]:
