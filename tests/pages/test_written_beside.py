@@ -123,7 +123,7 @@ def test_a_post_s_pay_names_the_rows_whose_notes_name_it(county: SmallCounty, no
 
     said = answers(county, "cadre_pay")
 
-    assert {post for post in names if "「绩效奖」400 元" in said[f"post/{post}"].in_short} == posts
+    assert {post for post in names if "400 元，备注里" in said[f"post/{post}"].in_short} == posts
     assert "700" not in repr(said["post/村支书"])
 
 
