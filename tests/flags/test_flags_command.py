@@ -23,6 +23,7 @@ VILLAGE = "qingxi/qingshi"
 FILE = f"content/{VILLAGE}/finance/2026-09.csv"
 LOG = f"content_private/{VILLAGE}/flags.csv"
 PAPER, PIPES = "2026-09-03,买纸,办公费,,310.00", "2026-09-10,买水管,维修养护,,1210.00"
+FREIGHT = "2026-09-20,运费,维修养护,,420.00"
 REASON = "改\n\n更正原因: 抄错\n"
 
 
@@ -113,11 +114,57 @@ def test_a_correction_names_all_its_rows_and_none_that_were_only_renumbered(
 
 
 def test_a_correction_keeps_its_row_when_an_uncommitted_one_moves_it(root: Path):
-    freight = "2026-09-20,运费,维修养护,,420.00"
-    correct(root, PAPER, PIPES, freight)
-    put(root, "2026-09-01,买扫帚,办公费,,45.00", PAPER, PIPES, freight)
+    correct(root, PAPER, PIPES, FREIGHT)
+    put(root, "2026-09-01,买扫帚,办公费,,45.00", PAPER, PIPES, FREIGHT)
 
     assert [flag["line"] for flag in listed(root) if flag["amount"] == "420.00"] == [6]
+
+
+@pytest.mark.parametrize(
+    ("later", "lines"),
+    [
+        (("2026-09-01,买扫帚,办公费,,45.00", PAPER, PIPES, FREIGHT), [6]),
+        ((PAPER, PIPES, FREIGHT.replace("420", "45"), FREIGHT), [6]),
+        ((PAPER, PIPES, FREIGHT.replace("420", "425")), [5]),
+        ((PAPER, PIPES, "2026-09-21,买扫帚,办公费,,45.00"), [None]),
+    ],
+)
+def test_an_older_correction_keeps_its_row_id_and_digest_or_says_that_the_row_is_lost(
+    root: Path, later: tuple[str, ...], lines: list[object]
+):
+    correct(root, PAPER, PIPES, FREIGHT)
+    (before,) = api.flags(root)
+    correct(root, *later, day="2026-10-17")
+    (flag,) = (one for one in api.flags(root) if one["id"] == before["id"])
+
+    assert [row["line"] for row in flag["rows"]] == lines and flag["digest"] == before["digest"]
+    assert ("没有找到" in flag["message"]) == (lines == [None])
+
+
+def test_a_deleted_row_is_named_and_an_edited_one_is_not_taken_for_it(root: Path):
+    correct(root, PIPES.replace("1210", "1250"))
+    (flag,) = api.flags(root)
+
+    assert (flag["flag"], flag["amount"]) == ("vanished-rows", "350.00")
+    assert [(row["line"], row["cells"]["摘要"]) for row in flag["rows"]] == [(None, "买纸"), (3, "买水管")]
+    assert "删去的：原第 3 行（2026-09-03，买纸" in flag["message"] and "买水管" not in flag["message"]
+    assert "第 3 行是同时改过或添上的" in flag["message"]
+
+
+def test_a_deleted_row_is_named_without_what_is_personal(root: Path):
+    correct(root, PAPER, PIPES, "2026-09-20,慰问癌症病人张建国,其他支出,,500.00")
+    correct(root, PAPER, PIPES, day="2026-10-17")
+    flags = json.dumps(api.flags(root), ensure_ascii=False)
+
+    assert "删去的" in flags and "张建国" not in flags
+
+
+def test_a_period_has_the_flags_of_tables_that_overlap_it_and_counts_the_others(root: Path):
+    correct(root, PAPER)
+
+    assert len(api.flags(root, period="2026-09-15")) == 1
+    assert "另有 1 个没了结的疑点不在" in said(root, "2026-08")
+    assert "另有 1 个没了结的疑点不在" in cunwu("flags", "2026-08", "--format", "csv", cwd=root).stderr
 
 
 def test_every_format_and_the_api_give_the_same_most_money_first(root: Path):

@@ -94,7 +94,8 @@ class FlagReport:
     def _listed(self) -> Iterator[tuple[FlagDict, FlagStatus]]:
         red_flags, names = red_flags_of(self.found.config), self._names()
         for flag, status in self.found.flags():
-            if not self._is_wanted(flag) or (self.hides_closed and status.state is FlagState.CLOSED):
+            is_hidden = self.hides_closed and status.state is FlagState.CLOSED
+            if is_hidden or not (self._is_then(flag) and self._is_there(flag)):
                 continue
             red_flag = red_flags[flag.name]
             values = FlagDict(
@@ -155,7 +156,7 @@ class FlagReport:
         for flag, status in self._listed():
             states[_("重新打开") if status.reopening else status.title] += 1
             yield without_unseen("\n  ".join(_lines(flag, status.title))) + "\n\n"
-        yield from (f"{note}\n" for note in self.notes())
+        yield from (f"{note}\n" for note in self._unseen())
         counts = "，".join(f"{title} {count}" for title, count in states.items() if count)
         villages = sum(one.kind in ("village", "community") for one in self.found.villages.values())
         offices = len(self.found.villages) - villages
@@ -165,6 +166,7 @@ class FlagReport:
             else _("看了 {villages} 个村和社区，列出疑点 {count} 个")
         ).format(villages=villages, offices=offices, count=states.total())
         yield f"{summary}{counts and '：'}{counts}\n"
+        yield from (f"{note}\n" for note in self._other_times())
         if gone := sum(not one.is_closed for _slug, one in self.found.gone):
             said = _("另有 {count} 个问过、现在不再出现、还没有了结；审计网站把它们也算作没了结的。")
             yield said.format(count=gone) + "\n"
@@ -187,6 +189,19 @@ class FlagReport:
             yield _("程序出错 {count} 次，有的规则没有比对").format(count=len(found.failures))
 
     def notes(self) -> Iterator[str]:
+        """Yield all that the list of flags does not show."""
+        yield from self._unseen()
+        yield from self._other_times()
+
+    def _other_times(self) -> Iterator[str]:
+        """Yield the sentence that counts the flags which are not closed, and which the periods leave out."""
+        flags = self.found.flags() if self.periods else ()
+        unclosed = (flag for flag, status in flags if status.state is not FlagState.CLOSED)
+        if count := sum(self._is_there(flag) and not self._is_then(flag) for flag in unclosed):
+            said = _("另有 {count} 个没了结的疑点不在所写的期间里，没有列出；不写期间可以看到全部。")
+            yield said.format(count=count)
+
+    def _unseen(self) -> Iterator[str]:
         """Yield the flags that are gone, the warnings, and what was not compared: in full for one village."""
         found, names = self.found, self._names()
         for slug, gone in found.gone:
@@ -245,13 +260,17 @@ class FlagReport:
         names = distinct_names(county.villages, county.townships)
         return {village.slug: names[village.folder] for village in county.villages}
 
-    def _is_wanted(self, flag: Flag) -> bool:
-        """Return whether the flag's day or one of its tables lies in a period, and a row below a path."""
-        spans = [Period.holding(flag.day, "day")]
-        spans += (_period_of(row.stem) or spans[0] for row in flag.rows if self.periods)
-        is_then = any(p.start <= span.start and span.end <= p.end for p in self.periods for span in spans)
-        is_there = any(f"{row.file}/".startswith(f"{path}/") for path in self.below for row in flag.rows)
-        return (is_then or not self.periods) and (is_there or not self.below)
+    def _is_then(self, flag: Flag) -> bool:
+        """Return whether the flag's day, or the period of one of its tables, overlaps one of the periods."""
+        if not self.periods:
+            return True
+        spans = [Period.holding(flag.day, "day"), *filter(None, (_period_of(row.stem) for row in flag.rows))]
+        return any(p.start <= span.end and span.start <= p.end for p in self.periods for span in spans)
+
+    def _is_there(self, flag: Flag) -> bool:
+        """Return whether one of the flag's rows is below one of the paths."""
+        files = (f"{row.file}/" for row in flag.rows)
+        return not self.below or any(file.startswith(f"{path}/") for file in files for path in self.below)
 
 
 def _period_of(stem: str) -> Period | None:
@@ -280,9 +299,10 @@ def _lines(flag: FlagDict, state: str) -> Iterator[str]:
     amount = _("{amount} 元").format(amount=money(Decimal(flag["amount"]))) if flag["amount"] else ""
     yield "  ".join(filter(None, (amount, flag["village_name"], flag["title"], f"[{flag['flag']}]")))
     yield flag["message"]
-    yield from map(_place, flag["rows"][:_SHOWN_ROWS])
-    if len(flag["rows"]) > _SHOWN_ROWS:
-        yield _("还有 {count} 行").format(count=len(flag["rows"]) - _SHOWN_ROWS)
+    places = list(dict.fromkeys(map(_place, flag["rows"])))
+    yield from places[:_SHOWN_ROWS]
+    if len(places) > _SHOWN_ROWS:
+        yield _("还有 {count} 行").format(count=len(places) - _SHOWN_ROWS)
     if flag["state"] != FlagState.CLOSED:
         yield _("要问：{question}").format(question=flag["question"])
         yield _("也可能只是：{innocent}").format(innocent=flag["innocent"])

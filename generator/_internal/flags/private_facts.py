@@ -29,6 +29,9 @@ def _facts(row: FlaggedRow, red_flag: RedFlag, books: Books) -> Iterator[str]:
     resource = next((one for one in books.resources(row.item) if one.stem == row.stem), None)
     if resource is None or mask_digits(resource.path) != row.file:
         return
+    # A whole table, or a row that is no longer in it, has no parties.
+    if not (row.line or resource.item.is_document):
+        return
     index = 0 if resource.item.is_document else bisect_left(resource.table.lines, row.line)
     fitted = books.once(party_files).get(resource.path)
     parties = fitted.by_row.get(index, ()) if fitted else ()

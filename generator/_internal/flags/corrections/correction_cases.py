@@ -14,14 +14,13 @@ from generator._internal.history.corrections.correction_kinds import Correction
 class CorrectionCase(NamedTuple):
     """A correction with its record's first posting, and the day on which the next period was posted.
 
-    One that ``is_newest`` has today's line numbers. ``earlier`` are the file's corrections before it.
+    ``earlier`` are the file's corrections before it.
     """
 
     correction: Correction
     posted_from: date | None
     posted_to: date | None
     next_posted: date | None
-    is_newest: bool
     earlier: Sequence[Correction] = ()
 
 
@@ -31,7 +30,6 @@ def correction_cases(
     """Yield the case of each of a village's ``corrections``, which come newest first."""
     if not corrections:
         return
-    newest = {one.path: one for one in reversed(corrections) if one.changes.tables}
     owed = {one.resource.path: one for one in obligations if one.resource is not None}
     postings = {(o.item.name, o.period, o.resource.slug): o.first_posting for o in obligations if o.resource}
     matched = [without_renumbering(one) for one in corrections]
@@ -51,6 +49,5 @@ def correction_cases(
             posting.posted_from if posting else None,
             posting.posted_to if posting else None,
             following.posted_from if following else None,
-            newest.get(correction.path) is correction,
             tuple(waiting[correction.path]),
         )

@@ -4,24 +4,18 @@ from __future__ import annotations
 
 from abc import abstractmethod
 from collections.abc import Iterator
-from dataclasses import replace
 from decimal import Decimal
 from typing import ClassVar
 
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
-from generator._internal.config.county_config import mask_digits
-from generator._internal.diff.manual_changes import largest_of
-from generator._internal.diff.table_diff import RowAt
 from generator._internal.flags.corrections.corrected_books import CorrectedBooks
+from generator._internal.flags.corrections.corrected_rows import corrected_rows
 from generator._internal.flags.corrections.correction_cases import CorrectionCase
-from generator._internal.flags.corrections.renumbered_rows import found_again
-from generator._internal.flags.flagged_rows import flagged_row
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.history.corrections.moved_money import may_hide_money, moved_money
 from generator._internal.messages import N_, _
-from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_digest
+from generator._internal.model.flag import Flag, NotCompared, short_digest
 
 
 class CorrectionFlag(RedFlag):
@@ -72,11 +66,10 @@ class CorrectionFlag(RedFlag):
             yield self.not_compared(books, _("记录没有版本历史（不在 git 仓库里），公开以后的改动没有比对"))
         elif books.corrections.is_shallow:
             yield self.not_compared(books, _("这份克隆只有最近一段历史，更早的改动没有比对"))
-        for case in books.cases if isinstance(books, CorrectedBooks) else ():
-            if self.raises(case):
-                yield self._flag_on(case, books)
+        if isinstance(books, CorrectedBooks):
+            yield from (self._flag_on(case, books) for case in books.cases if self.raises(case))
 
-    def _flag_on(self, case: CorrectionCase, books: Books) -> Flag:
+    def _flag_on(self, case: CorrectionCase, books: CorrectedBooks) -> Flag:
         correction, amount = case.correction, abs(moved_money(case.correction))
         record, before = correction.subject, correction.before
         # What it replaced is known before the correction is published, and stays the same afterwards.
@@ -91,9 +84,10 @@ class CorrectionFlag(RedFlag):
             if correction.reason
             else _("没有说明原因"),
         )
-        message += self.said_beside(case)
+        shown, said = corrected_rows(case, books)
+        message += said + self.said_beside(case)
         # A later change of the rows is a correction of its own, and does not open this one again.
-        first, *others = (row._replace(digest="") for row in _rows(case, books))
+        first, *others = (row._replace(digest="") for row in shown)
         rows = (first._replace(digest=_digest(case)), *others)
         return Flag(self.name, books.village.slug, subject, correction.day, amount or None, message, rows)
 
@@ -106,20 +100,3 @@ def _digest(case: CorrectionCase) -> str:
         edits += (("removed", row.cells) for row in entered.removed)
         edits += ((row.before.cells, row.cells) for row in entered.changed)
     return short_digest(*map(repr, edits))
-
-
-def _rows(case: CorrectionCase, books: Books) -> list[FlaggedRow]:
-    """Return the rows that were changed or added, largest first; the whole table for those not in it now."""
-    path, record = case.correction.path, case.correction.subject
-    whole = FlaggedRow(
-        books.village.slug, record.name, record.stem, mask_digits(path), 0, "", record.title, ""
-    )
-    resource = next((one for one in books.resources(record.name) if one.path == path), None)
-    for table in case.correction.changes.tables if case.is_newest else ():
-        if resource is not None and table.schema is resource.table.schema:
-            largest = largest_of(replace(table.entered, removed=()), table.difference, table.schema)
-            after = [row if isinstance(row, RowAt) else row.after for row in largest]
-            indexes = found_again(after, table, resource.table)
-            rows = [flagged_row(Row(resource, resource.table, index)) for index in indexes]
-            return [whole, *rows] if table.entered.removed or not rows else rows
-    return [whole]

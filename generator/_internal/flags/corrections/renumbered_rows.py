@@ -1,8 +1,8 @@
-"""Tells the rows that a correction changed from those that it only gave another running number."""
+"""Follows the rows of a correction through new running numbers and later edits."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from generator._internal.diff.file_diff import TableChange
@@ -20,20 +20,50 @@ def without_renumbering(correction: Correction) -> Correction:
 
 
 def found_again(rows: Sequence[RowAt], change: TableChange, now: Table) -> Iterator[int]:
-    """Yield the index that each of ``rows`` has ``now``, by its day and its lead: lines may have moved."""
-    names = change.difference.columns.names
-    about = [
-        name for name in map(now.schema.name_of, ("date", "lead")) if name in names and name in now.texts
+    """Yield the index that each of ``rows`` has ``now``: by all it says, its key, or its day and its lead.
+
+    Rows that are alike are told apart by their order. If one of them is gone, none is taken for another.
+    """
+    columns, schema = change.difference.columns, now.schema
+    fields = {one.name: one for one in schema.fields if one.name in columns.after and one.name in now.texts}
+    key = [name for name in change.difference.key if name in fields]
+    serial = key if len(key) == 1 and all(map(str.isdecimal, now.texts[key[0]])) else []
+    said = [
+        n for n, one in fields.items() if n not in serial and not one.is_derived and one.role != "voucher"
     ]
-    waiting: dict[Hashable, dict[int, int]] = {}
-    for index, line in enumerate(now.lines):
-        waiting.setdefault(tuple(now.texts[name][index].strip() for name in about), {})[line] = index
-    for row in rows:
-        same = waiting.get(tuple(row.cells[names.index(name)].strip() for name in about), {})
-        if row.line in same:
-            yield same[row.line]
-        elif about and len(same) == 1:
-            yield from same.values()
+    about = [name for name in map(schema.name_of, ("date", "lead")) if name and name in fields]
+    then = dict(zip(columns.after, zip(*change.after.rows(), strict=True), strict=False))
+
+    def alike(texts: Mapping[str, Sequence[str]], names: Sequence[str]) -> dict[Hashable, list[int]]:
+        groups: dict[Hashable, list[int]] = {}
+        cells = (map(normalise_number if fields[n].is_numeric else str.strip, texts[n]) for n in names)
+        for index, values in enumerate(zip(*cells, strict=True)):
+            groups.setdefault(values, []).append(index)
+        return groups
+
+    found: dict[int, int] = {}
+    for names in filter(None, (said, [] if serial else key, about)):
+        if not then or all(row.line in found for row in rows):
+            break
+        later, taken = alike(now.texts, names), set(found.values())
+        for values, earlier in alike(then, names).items():
+            lines = [line for at in earlier if (line := change.after.lines[at]) not in found]
+            same = [at for at in later.get(values, ()) if at not in taken]
+            if len(same) == len(lines) or (names is said and len(same) > len(lines)):
+                found.update(zip(lines, same, strict=False))
+    return (found[row.line] for row in rows if row.line in found)
+
+
+def not_rewritten(change: TableChange) -> list[RowAt]:
+    """Return the removed rows, less those for which a row with the same day and lead was added."""
+    names = change.difference.columns.names
+    about = [names.index(name) for name in map(change.schema.name_of, ("date", "lead")) if name in names]
+    old = dict.fromkeys(change.entered.removed)
+    if change.schema.name_of("lead") in names:
+        _take_pairs(
+            old, dict.fromkeys(change.entered.added), lambda row: tuple(row.cells[at] for at in about)
+        )
+    return list(old)
 
 
 def _rematched(table: TableChange) -> TableChange:
@@ -57,10 +87,13 @@ def _rematched(table: TableChange) -> TableChange:
     old = dict.fromkeys((*entered.removed, *(row.before for row in moved)))
     new = dict.fromkeys((*entered.added, *(row.after for row in moved)))
     is_counted = all(difference.key_of(row)[0].isdecimal() for row in (*old, *new))
-    if not is_counted or not said or not _take_pairs(old, new, lambda row: tuple(content(row).values())):
+    if not is_counted or not said:
         return table
+    unchanged = _take_pairs(old, new, lambda row: tuple(content(row).values()))
     about = [said[name][0] for name in map(table.schema.name_of, ("date", "lead")) if name and name in said]
     pairs = _take_pairs(old, new, lambda row: tuple(row.cells[at] for at in about)) if about else []
+    if not unchanged and all(difference.key_of(was) == difference.key_of(now) for was, now in pairs):
+        return table
     changed = [row for row in entered.changed if not any(cell.column in said for cell in row.cells)]
     for before, after in (*pairs, *_take_pairs(old, new, difference.key_of)):
         was, now = content(before), content(after)
