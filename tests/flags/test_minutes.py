@@ -130,3 +130,17 @@ def test_minutes_on_welfare_are_quoted_without_a_name_and_a_duty_is_no_declarati
 def test_no_red_flag_reads_the_minutes_past_the_functions_that_keep_each_reading():
     sources = (Path(generator.__file__).parent / "_internal/flags").rglob("*.py")
     assert [path.name for path in sources if "meetings_of" in path.read_text(encoding="utf-8")] == []
+
+
+@pytest.mark.parametrize(
+    ("words", "yes", "count"),
+    [("不同意购买广场音响。", 36, 1), ("同意购买广场音响。", 10, 1), ("同意购买广场音响。", 36, 0)],
+)
+def test_a_small_payment_that_its_meeting_rejected_is_listed_with_the_minutes(tmp_path, words, yes, count):
+    files = paid("购买广场音响", 9300) | meeting(DAY, "购买广场音响", words, yes)
+    found = MeetingOnOtherMatter().examine(books_of(tmp_path, files))
+
+    assert not any(isinstance(one, Flag) for one in found)
+    assert [(one.amount, one.quotes_minutes, words in one.reason) for one in found] == [
+        (9300, True, True)
+    ] * count

@@ -128,3 +128,22 @@ def test_a_series_whose_total_a_meeting_decided_is_listed_with_the_minutes(tmp_p
     files = ledger(*paid) | meeting("2026-02-10", "安装太阳能路灯", "同意安装太阳能路灯，总价 27300 元。")
     [note] = SplitSpending().examine(books_of(tmp_path, files))
     assert note.quotes_minutes
+
+
+@pytest.mark.parametrize(
+    ("words", "expected"),
+    [
+        ("缓交30天", "只缓到 2026-08-14"),
+        ("延期三十日", "只缓到 2026-08-14"),
+        ("缓交到三季度末", "只缓到 2026-09-30"),
+        ("缓交至2026年第3季度", "只缓到 2026-09-30"),
+        ("缓交180天", ""),
+        ("缓交到四季度末", ""),
+        ("缓交到明年三季度末", ""),
+        ("缓交到一季度末", ""),
+    ],
+)
+def test_a_deferral_of_days_or_to_a_quarter_runs_out(tmp_path, words, expected):
+    files = table("contracts/2026", LATE) | meeting("2026-07-15", "租金缓交", f"同意向某子仓库租金{words}。")
+    flags = [one for one in UnpaidRent().examine(books_of(tmp_path, files)) if isinstance(one, Flag)]
+    assert [expected in one.message for one in flags] == ([True] if expected else [])

@@ -7,7 +7,7 @@ ledger's entries for it (see ``checks.books.links``).
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import date, timedelta
 from decimal import Decimal
 from itertools import accumulate
@@ -38,7 +38,7 @@ from generator._internal.flags.income.uncounted_meetings import lost_vote, undec
 from generator._internal.flags.income.under_meetings import AROUND, further_payments, is_routine
 from generator._internal.flags.payments.likeness import PAY, SERVICE, is_running_cost, total_of
 from generator._internal.flags.payments.nearby import in_order, later_than, payments_around, said_of_left_out
-from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag, said_of_inferred
+from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag, said_of_inferred, title_of_rows
 from generator._internal.flags.works.rises import CHANGE, allowed_price
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -130,6 +130,7 @@ class _Undecided(RedFlag):
             yield self.flag(rows, total, message + line.format(line=money(self.large_expense)))
         if self.state is DecisionState.OTHER_MATTER:
             books.once(readings_of).extend(readings_beyond_sums(books, asked))
+            yield from self._small_ones(books, (one for one in decisions.unpassed if one not in asked))
         if self.state is DecisionState.NONE_NAMED:
             reason = _(
                 "有的大额支出没有找到决定它的会议，只凭摘要里的字或当期新记的欠款，当作了不用开会的开支。"
@@ -142,6 +143,15 @@ class _Undecided(RedFlag):
             yield from self.unproved(
                 books, reason.format(count=len(unknown)), [(e.row, e.amount) for e in unknown]
             )
+
+    def _small_ones(self, books: Books, entries: Iterable[LedgerEntry]) -> Iterator[NotCompared]:
+        """Yield a note with the minutes for each payment whose meeting spoke of it and did not pass it."""
+        for entry in entries:
+            if said := undecided(books, entry.row, entry.summary, entry.amount, entry.day):
+                reason = _("{row}（{amount} 元）不到大额的线，写到的会议却没有读到通过了这件事。").format(
+                    row=title_of_rows([entry.row]), amount=money(entry.amount)
+                )
+                yield NotCompared(self.name, books.village.slug, reason + said, entry.amount, True)
 
     def said(self, books: Books, entry: LedgerEntry, decision: Decision) -> str:
         """Return what the records show of the decision."""
@@ -170,6 +180,8 @@ class _Decisions:
         self._books = books
         self.readings: dict[LedgerEntry, list[Reading]] = {}
         self.inferred: set[LedgerEntry] = set()
+        # The payments of any size whose meeting is on record and did not pass their matter.
+        self.unpassed: list[LedgerEntry] = []
         # The payments of a project that are above the line only together, each with the project's row.
         self.instalments: dict[LedgerEntry, Row] = {}
         self._found: dict[Decimal, list[tuple[LedgerEntry, Decision]]] = {}
@@ -185,6 +197,9 @@ class _Decisions:
             by_day = sorted(found.items(), key=lambda one: in_order(one[0]))
             self._found[line] = list(self._held_to_limits(by_day, line))
             self._note_left_out(by_day)
+            self.unpassed = [
+                e for e, one in by_day if one.state is DecisionState.OTHER_MATTER and not one.limit
+            ]
         return self._found[line]
 
     def _note_left_out(self, found: list[tuple[LedgerEntry, Decision]]) -> None:
@@ -382,6 +397,7 @@ class MeetingOnOtherMatter(_Undecided):
         "摘要里没有这件事的名称、又没有写会议的，查不出来。"
         "同一天有几份记录的，按把这件事的名称、地点和期次写得最全的那一份。"
         "只有「人员」「补贴」「设备」这类词相同的，不是同一件事；名称只有一部分相同、会议又没有定钱数的，列为没有比对。"
+        "不超过这条线的支出，写到的会议议了这件事而没有读到通过的，只连同原话列出来。"
     )
     innocent = N_("会上议过，记录里没有写；同一件事，两处的叫法不同。")
     state = DecisionState.OTHER_MATTER

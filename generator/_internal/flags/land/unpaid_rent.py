@@ -66,9 +66,11 @@ _ASKED = lazy_regex("申请|请求|要求|提出")
 _AGREED = affirmed("同意|批准|准予|允许|通过")
 _UNTIL = lazy_regex("[缓延迟][交缴期]?[到至]([^,;。]+)")
 # Not 缓交三个月的租金, which is a share of the rent.
-_FOR_MONTHS = lazy_regex(
-    r"(?:[缓延迟][交缴期收]?|展期|宽限)(?:(\d\d?|[一二两三四五六七八九十]{1,2})个月|半年)(?![的租承半])"
+_FOR_TERM = lazy_regex(
+    r"(?:[缓延迟][交缴期收]?|展期|宽限)(?:(\d\d?|[一二两三四五六七八九十]{1,2})个月|半年"
+    r"|(\d{1,3}|[一二两三四五六七八九十百]{1,5})[天日])(?![的租承半])"
 )
+_QUARTER = lazy_regex(r"(?:^|,)(?:(20\d\d)年|([明次下]一?)年度?|[今本]年)?第?([1-4一二三四])季度")
 _EVERYBODY = lazy_regex(r"(?:各|所有|全部|全体)(?:承[包租]|租|欠|旧欠)")
 _ARREARS = lazy_regex(r"欠|补[交缴收]|[上去往]年")
 _PAYING = lazy_regex(
@@ -143,8 +145,8 @@ class UnpaidRent(RedFlag):
         "列为没有比对。应收款只查写了合同号，或者事由、对方里有租、承包、流转、占用费这类字的。"
         "没有写付款日的，看备注里的日子；再没有，往年的欠款、已经过去的一年的表和已经到期的合同都算过期，"
         "其余列为没有比对。制表以后才到期的，看账上交了没有；账不全，或者只有一笔金额相同的，列为没有比对。"
-        "会议同意缓交的，{days} 天之内不问；写了缓到哪个月的，过了就问；"
-        "写了缓几个月的，从开会和该交的日子里较晚的一天算起。写了缓交、减免多少钱的，"
+        "会议同意缓交的，{days} 天之内不问；写了缓到哪个月、哪个季度的，过了就问；"
+        "写了缓几个月、几天的，从开会和该交的日子里较晚的一天算起。写了缓交、减免多少钱的，"
         "其余的照样问；一个钱数管着几笔欠款，或者没有写是谁的，几笔合在一起算。会后才签的合同不算在内。"
         "该交的那一年或以后的会议减免的，不会过期。"
         "「欠收」空着的，按「本年应收」减「已收」算；算不出来、又有租金该收的，列为没有比对。"
@@ -328,7 +330,7 @@ class UnpaidRent(RedFlag):
 
         def why(meeting: Meeting) -> str:
             words = "。".join(meeting.sentences)
-            if (until := min(_until(meeting, words), _months_end(meeting, words, debt))) < books.as_of:
+            if (until := min(_until(meeting, words), _term_end(meeting, words, debt))) < books.as_of:
                 return _("只缓到 {day}，已经过了").format(day=until)
             is_deferral = any(map(_DEFERRED.search, meeting.sentences))
             if is_deferral and (books.as_of - meeting.days[0]).days > self.days:
@@ -376,20 +378,28 @@ def _named_in(debts: Sequence[_Debt], text: str) -> set[_Debt]:
 
 def _until(meeting: Meeting, words: str) -> date:
     """Return the last day to which a meeting's ``words`` defer; the last of all if they name none."""
-    spans = days_named(",".join(_UNTIL.findall(plain(words))), meeting.days[0] + timedelta(240))
-    return max((end for _start, end in spans), default=date.max)
+    named, day = ",".join(_UNTIL.findall(plain(words))), meeting.days[0]
+    ends = [end for _start, end in days_named(named, day + timedelta(240))]
+    for year, is_next, quarter in _QUARTER.findall(with_digits(named)):
+        month = 3 * int(in_figures(quarter))
+        own = int(year) if year else day.year + bool(is_next or month < day.month)
+        ends.append(date(own, month, monthrange(own, month)[1]))
+    return max(ends, default=date.max)
 
 
-def _months_end(meeting: Meeting, words: str, debt: _Debt) -> date:
-    """Return when the months end for which ``words`` defer a debt; the last day of all if they name none."""
-    counts = [in_figures(one.replace("两", "二") or "6") for one in _FOR_MONTHS.findall(plain(words))]
-    if not counts or not all(map(str.isdigit, counts)):
-        return date.max
-    start = max(*meeting.days, debt.due or date.min)
-    year, month = divmod(start.year * 12 + start.month - 1 + max(map(int, counts)), 12)
-    if year > date.max.year:
-        return date.max
-    return date(year, month + 1, min(start.day, monthrange(year, month + 1)[1]))
+def _term_end(meeting: Meeting, words: str, debt: _Debt) -> date:
+    """Return the end of the months or days for which ``words`` defer a debt, else the last day of all."""
+    start, ends = max(*meeting.days, debt.due or date.min), []
+    for months, days in _FOR_TERM.findall(plain(words)):
+        count = in_figures((months or days).replace("两", "二") or "6")
+        if not count.isdigit() or start.year > date.max.year - 10:
+            return date.max
+        if days:
+            ends.append(start + timedelta(int(count)))
+        else:
+            year, month = divmod(start.year * 12 + start.month - 1 + int(count), 12)
+            ends.append(date(year, month + 1, min(start.day, monthrange(year, month + 1)[1])))
+    return max(ends, default=date.max)
 
 
 def _waived(debt: _Debt, said: Iterable[str]) -> Iterator[str]:
@@ -469,7 +479,7 @@ def _deferred(books: Books, debts: Sequence[_Debt], meeting: Meeting) -> dict[_D
     found = {}
     for debt in (one for one in meant if (one.row.day("签订日") or date.min) <= max(meeting.days)):
         said = [words for one, words in clauses.items() if words and (debt in named[one] or not named[one])]
-        if _months_end(meeting, "。".join(said), debt) >= books.as_of:
+        if _term_end(meeting, "。".join(said), debt) >= books.as_of:
             found[debt] = "。".join(_in_yuan(debt, words) for words in said)
         elif waived := "。".join(_waived(debt, said)):
             found[debt] = waived
