@@ -23,7 +23,7 @@ from generator._internal.checks.books.wording import are_apart, matter_of, names
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import linked_entries
 from generator._internal.flags.income.under_meetings import AROUND
-from generator._internal.flags.payments.likeness import PAY, is_running_cost, total_of
+from generator._internal.flags.payments.likeness import is_routine, total_of
 from generator._internal.flags.red_flag import title_of_rows
 from generator._internal.messages import _
 
@@ -38,7 +38,7 @@ def readings_beyond_sums(books: Books, asked: Mapping[LedgerEntry, Decision]) ->
     sums_for = cache(lambda summary: list(_sums_for(meetings, pairs, summary)))
     groups: dict[tuple[Meeting, Decimal], list[LedgerEntry]] = {}
     for entry in books.payments if meetings else ():
-        if (sums := sums_for(entry.summary)) and entry.category not in PAY and not is_running_cost(entry):
+        if (sums := sums_for(entry.summary)) and not is_routine(entry):
             own = asked[entry].meeting if entry in asked else None
             near = [
                 (one, limit)

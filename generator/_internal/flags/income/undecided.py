@@ -35,8 +35,8 @@ from generator._internal.flags.income.beyond_sums import readings_beyond_sums
 from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.uncounted_meetings import lost_vote, undecided
-from generator._internal.flags.income.under_meetings import AROUND, further_payments, is_routine
-from generator._internal.flags.payments.likeness import PAY, SERVICE, is_running_cost, total_of
+from generator._internal.flags.income.under_meetings import AROUND, further_payments
+from generator._internal.flags.payments.likeness import PAY, SERVICE, is_routine, is_running_cost, total_of
 from generator._internal.flags.payments.nearby import in_order, later_than, payments_around, said_of_left_out
 from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag, said_of_inferred, title_of_rows
 from generator._internal.flags.works.rises import CHANGE, allowed_price

@@ -18,8 +18,7 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, are_apart, names_matter, subject_of
 from generator._internal.flags.payments.likeness import (
     NEIGHBOURS,
-    PAY,
-    is_running_cost,
+    is_routine,
     marked_apart,
     same_payee,
 )
@@ -37,11 +36,6 @@ def further_payments(books: Books, found: _Found, line: Decimal) -> dict[LedgerE
     """
     citing = dict(_citing(books, found, line))
     return dict(_uncited(books, {**found, **citing}, line)) | citing
-
-
-def is_routine(entry: LedgerEntry) -> bool:
-    """Return whether ``entry`` is pay or a running cost, and so no further part of a purchase."""
-    return entry.category in PAY or is_running_cost(entry)
 
 
 def _is_further(books: Books, paid: Sequence[LedgerEntry], entry: LedgerEntry) -> bool:

@@ -34,6 +34,7 @@ from generator._internal.flags.payments.likeness import (
     PAY,
     is_decided,
     is_on_a_project,
+    is_routine,
     is_running_cost,
     marked_apart,
     overlap,
@@ -274,7 +275,7 @@ class SplitSpending(RedFlag):
         )
 
     def _may_be_part(self, entry: LedgerEntry) -> bool:
-        return entry.amount <= self.large_expense and entry.category not in PAY and not is_running_cost(entry)
+        return entry.amount <= self.large_expense and not is_routine(entry)
 
     def _with_rest(self, books: Books, entry: LedgerEntry, taken: set[LedgerEntry]) -> list[LedgerEntry]:
         """Return ``entry`` and its payee's smaller payments of those days, if together they are a split."""
@@ -351,7 +352,7 @@ def _spread(books: Books, line: Decimal) -> Iterator[LedgerEntry]:
     """Yield the payments just under ``line`` that come three in a year, to one payee or on one subject."""
     series: dict[object, list[LedgerEntry]] = {}
     for one in books.payments:
-        if line * _JUST_UNDER <= one.amount <= line and one.category not in PAY and not is_running_cost(one):
+        if line * _JUST_UNDER <= one.amount <= line and not is_routine(one):
             payee = parties_of(books, one).payee
             key = books.once(payee_groups).get(payee, payee) if payee else (subject_of(one.summary),)
             series.setdefault(key, []).append(one)

@@ -74,6 +74,11 @@ def is_running_cost(entry: LedgerEntry) -> bool:
     return bool(_RUNNING.search(entry.summary)) and not _BOUGHT.search(entry.summary)
 
 
+def is_routine(entry: LedgerEntry) -> bool:
+    """Return whether ``entry`` is pay or a running cost, and so no further part of a purchase."""
+    return entry.category in PAY or is_running_cost(entry)
+
+
 def overlap(first: str, second: str) -> float:
     """Return the greater share that one text's subject has in the other's, from 0 to 1."""
     return max(share_named(first, second), share_named(second, first))

@@ -14,8 +14,7 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, are_apart, names_matter
 from generator._internal.flags.payments.likeness import (
     NEIGHBOURS,
-    PAY,
-    is_running_cost,
+    is_routine,
     marks_of,
     overlap,
     same_payee,
@@ -83,7 +82,7 @@ def repeats_of(books: Books, may_be_one: _Test) -> Iterator[Repeat]:
         return (
             max(len(named[first]), len(named[second])) < _YEAR
             and _is_same_cost(first, second)
-            and all(one.category in PAY or is_running_cost(one) for one in (first, second))
+            and all(is_routine(one) for one in (first, second))
             and may_be_one(first, second)
         )
 
