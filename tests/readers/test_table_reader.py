@@ -108,8 +108,11 @@ def test_a_finding_repeats_a_cell_only_when_it_is_nobodys_number(cell: str, show
     assert [finding.message for finding in findings] == [f"「{shown}」不是数字"]
 
 
-def test_a_table_about_persons_is_never_repeated_not_even_its_header():
-    text = "号,日期,田某甲\n冉某乙,冉某乙,冉某乙\n"
+@pytest.mark.parametrize(
+    "name", ["田某甲", "- 田某甲", "田某甲（已故）", "田某甲、冉某乙", "阿某某·买某某", "田某甲补贴"]
+)
+def test_a_table_about_persons_is_never_repeated_not_even_its_header(name: str):
+    text = f"号,日期,{name}\n冉某乙,冉某乙,冉某乙\n"
     _table, findings = read_csv(text.encode(), "a.csv", TableReader(LEDGER, hides_values=True))
     _table, more = read_csv(
         "号,日期,金额\n1,冉某乙,冉某乙\n".encode(), "a.csv", TableReader(LEDGER, hides_values=True)

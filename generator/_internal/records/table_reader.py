@@ -10,7 +10,7 @@ from typing import Any
 
 from generator._internal.formats.cells.damaged_text import FORMULA, UNSEEN, damage_of
 from generator._internal.formats.cells.date_parser import read_day
-from generator._internal.formats.cells.quoting import is_heading, is_long_number, quoted, quoted_heading
+from generator._internal.formats.cells.quoting import is_long_number, quoted, quoted_heading
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TRUE_TEXTS, Field, TableSchema
@@ -86,8 +86,7 @@ class TableReader:
 
     def heading(self, text: str) -> str:
         """Return a heading as a finding may repeat it; in a list of persons it may be a name."""
-        may_be_name = self.hides_values and not is_heading(text, self.schema)
-        return HIDDEN if may_be_name or is_long_number(text) else quoted_heading(text)
+        return HIDDEN if self.hides_values or is_long_number(text) else quoted_heading(text)
 
     def _read_cells(
         self,

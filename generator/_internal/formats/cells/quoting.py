@@ -14,6 +14,8 @@ _PERSONAL_DIGITS = 11
 # A date with a time has as many digits as a telephone number, but begins with a year.
 _DAY = lazy_regex(r"\s*(?:19|20)[0-9]{2}[-/.年]?[01]?[0-9][-/.月]?[0-3]?[0-9]日?[\s:T0-9]{0,10}")
 _NAME_LENGTH = 4
+# A longer name is written in parts, with a dot between them.
+_NAME_DOT = lazy_regex("[·•・‧]")
 _SHELL_SPECIAL = lazy_regex(r"[\s()&|;<>*?!$#~^%'`]")
 _HEADING_WORDS = lazy_regex(
     "姓名|名称|金额|数额|数量|单位|标准|面积|日期|时间|月份|年度|编号|序号|号码|备注|说明|类别|类型|项目|合计|累计|地址|电话"
@@ -51,7 +53,8 @@ def _shortened(text: str, limit: int) -> str:
 
 def is_heading(text: str, schema: TableSchema) -> bool:
     """Return whether a text in the first row is a heading rather than a person's name."""
-    if len(text.strip()) > _NAME_LENGTH or _HEADING_WORDS.search(text):
+    is_long = sum(map(str.isalpha, text)) > _NAME_LENGTH and not _NAME_DOT.search(text)
+    if is_long or _HEADING_WORDS.search(text):
         return True
     schema_bigrams = _bigrams(word for field in schema.fields for word in (field.name, *field.aliases))
     return not schema_bigrams.isdisjoint(_bigrams([text]))
