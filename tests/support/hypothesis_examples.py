@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from hypothesis import settings
+from hypothesis.internal.conjecture.providers import HypothesisProvider
+from hypothesis.internal.constants_ast import Constants
 
 _SOAK, _QUICK = 100, 25
 
@@ -10,9 +12,11 @@ _SOAK, _QUICK = 100, 25
 def load_profiles() -> None:
     """Load the quick profile; ``--hypothesis-profile soak`` chooses the other one."""
     # How long an example takes tells of the machine, not of the code.
-    settings.register_profile("soak", deadline=None, max_examples=_SOAK)
-    settings.register_profile("quick", deadline=None, max_examples=_QUICK)
+    settings.register_profile("soak", deadline=None, max_examples=_SOAK, derandomize=False)
+    settings.register_profile("quick", deadline=None, max_examples=_QUICK, derandomize=True)
     settings.load_profile("quick")
+    # Hypothesis draws constants from the modules imported so far, which depend on the tests run before.
+    HypothesisProvider._local_constants = Constants()
 
 
 def scaled(in_soak: int) -> int:
