@@ -14,7 +14,7 @@ from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer, AnswerLine
-from generator._internal.site.answers.declared_answers import entities_remark
+from generator._internal.site.answers.declared.declared_answers import entities_remark
 from generator._internal.site.answers.figures import change, number, unrounded
 from generator._internal.site.answers.ledger_payments import (
     LARGE,

@@ -19,7 +19,7 @@ from generator._internal.messages import _
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer
-from generator._internal.site.answers.declared_answers import DeclaredAnswer
+from generator._internal.site.answers.declared.declared_answers import DeclaredAnswer
 from generator._internal.site.answers.event_answers import events_answer
 from generator._internal.site.answers.ledger_answers import (
     account_balances,

@@ -1,0 +1,1 @@
+"""Computes an answer from the rule that an item's schema declares."""

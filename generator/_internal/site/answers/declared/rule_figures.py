@@ -1,0 +1,232 @@
+"""Computes the figures that a rule's wording names, from the rows that it chooses."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from generator._internal.messages import N_, _, translate_term
+from generator._internal.model.answer_rule import (
+    COUNT,
+    SPAN,
+    TITLE,
+    YEAR,
+    AnswerRule,
+    RowChoice,
+    Sentence,
+    pieces_of,
+)
+from generator._internal.model.list_commitment import COUNTED_UNITS
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import ZERO
+from generator._internal.site.answers.answer_rows import ALL, AnswerRows, has_doubtful_total
+from generator._internal.site.answers.figures import Figure, Rows, change, figure_of, number
+from generator._internal.site.answers.named_persons import lists_persons
+from generator._internal.site.answers.remainders import (
+    due_columns,
+)
+from generator._internal.site.answers.remarks.caveats import (
+    About,
+    RowNote,
+    can_compare,
+    quoted_note,
+)
+from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
+from generator._internal.site.answers.remarks.notices import lapse_of
+from generator._internal.site.answers.remarks.other_records import (
+    record_name,
+)
+from generator._internal.site.answers.remarks.other_rows import (
+    told_apart,
+    with_their_rows,
+)
+from generator._internal.site.answers.remarks.repeats import (
+    repeats_a_person,
+    restate_each_other,
+)
+from generator._internal.site.answers.running_figures import is_running, table_day
+from generator._internal.site.answers.time_spans import (
+    is_part,
+    previous,
+    year_span,
+)
+from generator._internal.site.parts.number_text import day
+from generator._internal.site.village_data import VillageData
+
+ROW = N_("条")
+
+
+class RuleFigures:
+    """The figures of one rule over one record, or over all ``files`` of its period.
+
+    ``key`` is the value of ``each`` whose answer is being computed. ``remarks`` collects what that answer
+    leaves out, and ``counted`` the notes of the rows that it speaks of.
+    """
+
+    def __init__(
+        self, village_data: VillageData, resource: Resource, rule: AnswerRule, files: Sequence[Resource]
+    ) -> None:
+        self.village, self.resource, self.rule = village_data, resource, rule
+        self.is_part = is_part(resource) and not files
+        self.is_outdated = False
+        self.tables = files or [resource]
+        self.span = self._period_span()
+        self.rows = AnswerRows(village_data, resource, self.tables, rule.each)
+        self.average = averaged_column(resource)
+        self.due = due_columns(resource.item.schema)
+        self._has_doubtful_total = has_doubtful_total(resource)
+        self.key: Any = ALL
+        self.about = About()
+        self.remarks: list[str] = []
+        self.counted: dict[tuple[int, int], RowNote | None] = {}
+
+    def begin(self, key: Any, about: About, remarks: list[str]) -> None:
+        """Turn to the answer for ``key``, with the remarks that are known before any figure."""
+        self.key, self.about, self.remarks, self.counted = key, about, remarks, {}
+
+    def can_say(self, choice: RowChoice) -> bool:
+        """Return False for a year's sum that would be a part's, or could count money twice."""
+        if not choice.is_over_year:
+            return True
+        is_event = self.resource.item.period_kind is None
+        return not (self.is_part or is_event or restate_each_other(self.rows.year(self.resource)))
+
+    def count(self, rows: Rows) -> None:
+        """Remember the rows of which something is said, for the sake of their notes."""
+        for table, index in rows.rows if any(self.rows.notes.values()) else ():
+            self.counted[id(table), index] = self.rows.notes[id(table)].get(index)
+
+    def own_note(self, rows: Rows) -> str:
+        """Return the note of a single row that is not in a list of persons."""
+        if len(rows.rows) != 1 or self.resource.item.is_private or lists_persons(rows.schema):
+            return ""
+        table, index = rows.rows[0]
+        note = self.rows.notes[id(table)].get(index)
+        return quoted_note(note) if note else ""
+
+    def standing(self, choice: RowChoice) -> list[Resource]:
+        """Return the year's tables in which the value of ``each`` stands; others may call it otherwise."""
+        tables, each = self.rows.year(self.resource), self.rule.each
+        return [
+            one for one in tables if not each or self.key in self.rows.table(one, choice.part).values[each]
+        ]
+
+    def filled(self, wording: str, rows: Rows, choice: RowChoice) -> str | None:
+        parts, blanks = [], []
+        for words, name, operation in pieces_of(wording):
+            parts.append(words)
+            if name is None:
+                continue
+            figure = self.figure(rows, choice, name, operation)
+            if figure is None:
+                return None
+            if operation == "list" and name == rows.schema.name_of("lead"):
+                things = self.resource.item.things
+                if things is not None and not choice.part and f"{{{things.key}" not in wording:
+                    figure.text = told_apart(rows, name, things) or figure.text
+            elif operation == "list":
+                figure.text = with_their_rows(rows, name) or figure.text
+            parts.append(as_average(figure.text) if name == self.average else figure.text)
+            if figure.blank:
+                parts.append(_("（另有 {count} 行没有写）").format(count=figure.blank))
+                blanks.append((name, figure.blank))
+        for column, count in blanks:
+            self.note_blank(column, count)
+        return "".join(parts)
+
+    def note_blank(self, name: str, count: int) -> None:
+        self.remarks.append(blank_remark(name, count))
+
+    def figure(self, rows: Rows, choice: RowChoice, name: str, operation: str) -> Figure | None:
+        resource = self.resource
+        if name == SPAN:
+            return Figure(self.span_of(choice))
+        if name in (TITLE, YEAR):
+            return Figure(resource.subject if name == TITLE else str(resource.period.end.year))
+        if operation == "change":
+            return self._change(rows, choice, name)
+        if self._has_doubtful_total and (name == COUNT or operation) and len(rows.rows) > 1:
+            return None
+        is_of_persons = len(rows.rows) > 1 and self._counts_persons(rows, name, operation)
+        if is_of_persons and repeats_a_person(resource, choice):
+            counted = number(len(rows.rows), _(ROW))
+            counted.text = _("{count}（有同名的）").format(count=counted.text)
+            return counted if name == COUNT else None
+        if name == COUNT:
+            return number(len(rows.rows), self.rule.counts or _(ROW))
+        if operation in ("opening", "closing"):
+            summary = self.village.summaries.get(resource.path)
+            if summary is None or len(rows.rows) < len(resource.table):
+                return None
+            return number(
+                sum((getattr(account, operation) for account in summary.accounts), ZERO), summary.unit
+            )
+        return figure_of(rows, name, operation)
+
+    def phrases(self, sentences: Sequence[Sentence], rows: Rows) -> list[str]:
+        """Return those of ``sentences`` that can be said of ``rows``."""
+        year = self.resource.period.end.year
+        chosen = ((one, rows.chosen(one.rows, year)) for one in sentences)
+        texts = (self.filled(translate_term(one.say), own, one.rows) for one, own in chosen if own.rows)
+        return list(filter(None, texts))
+
+    def chosen(self, resource: Resource, choice: RowChoice) -> Rows:
+        return self.rows.chosen(resource, choice, self.key)
+
+    def span_of(self, choice: RowChoice) -> str:
+        tables = self.standing(choice) if choice.is_over_year else ()
+        return year_span(self.village, tables) if tables else self.span
+
+    def _counts_persons(self, rows: Rows, name: str, operation: str) -> bool:
+        """Return whether a figure is true only if each row is another person or household."""
+        if name == COUNT:
+            return self.rule.counts in COUNTED_UNITS
+        field = rows.schema.field_named(name)
+        return operation in ("sum", "range") and (field.unit in COUNTED_UNITS or field.role == "standard")
+
+    def _change(self, rows: Rows, choice: RowChoice, name: str) -> Figure | None:
+        before = previous(self.village, self.resource)
+        if choice.is_over_year or not can_compare(self.village, self.tables, before):
+            return None
+        if not all(map(self.rows.is_comparable, before)) or restate_each_other(before):
+            return None
+        earlier, operation = self.chosen(before[-1], choice), "" if name == COUNT else "sum"
+        if rows.unsure or earlier.unsure:
+            return None
+        return change(*(self.figure(one, choice, name, operation) for one in (rows, earlier)))
+
+    def _period_span(self) -> str:
+        resource, village, time = self.resource, self.village, self.rule.time
+        period = resource.period
+        span = qualified(record_name(resource), lapse_of(village, resource))
+        if (
+            time in ("record", "to_date")
+            and resource.item.period_kind
+            and is_running(resource.item, self.rule)
+        ):
+            last_day = max(max(filter(None, village.once(table_day, one))) for one in self.tables)
+            if period.start <= last_day < period.end:
+                span = span.replace(period.title, day(last_day), 1)
+        if time == "end" and village.is_past(period.end):
+            span = _("到 {day}").format(day=day(period.end))
+        elif time == "to_date":
+            # A row's figures run from its start, but a table need not list all that there ever was.
+            span = (_("截至 {span}的记录") if self.rule.each else _("{span}的表里")).format(span=span)
+        elif time != "record" and village.has_come(period.start) and not village.is_past(period.end):
+            last = village.covered_until(resource) if "in_period" in resource.item.check_names else None
+            is_dated = last is not None and period.start <= last and village.has_come(last)
+            wording = _("{period}（记到 {day}）") if is_dated else _("{period}（还没有过完）")
+            span = wording.format(period=span, day=day(last))
+        return resource.as_part(span) if self.is_part else span
+
+
+def blank_remark(name: str, count: int) -> str:
+    return _("有 {count} 行没有写「{column}」，没有算在里面。").format(
+        count=count, column=translate_term(name)
+    )
+
+
+def qualified(text: str, phrases: Sequence[str]) -> str:
+    return (
+        _("{text}（{qualifiers}）").format(text=text, qualifiers=_("，").join(phrases)) if phrases else text
+    )
