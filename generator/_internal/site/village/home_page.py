@@ -3,55 +3,40 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from datetime import date, timedelta
-from decimal import Decimal
-from typing import NamedTuple
+from datetime import date
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.calendar.obligations import Obligation, ObligationStatus
-from generator._internal.config.catalogue.reminders import TITLE
 from generator._internal.config.settings import BASIC_ITEMS
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.history.corrections.correction_kinds import CorrectionKind
 from generator._internal.history.corrections.correction_phrases import record_title
 from generator._internal.messages import _, ngettext, translate_term
-from generator._internal.model.item import DisclosureItem, Reminder
+from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 from generator._internal.model.site import Page
-from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 from generator._internal.site.answers.ledger_answers import entity_sentence
-from generator._internal.site.answers.other_days import coming_days, with_other_days
-from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
 from generator._internal.site.answers.remarks.later_documents import later_notes
-from generator._internal.site.answers.remarks.later_notices import caution_of, documents_since, later_changes
-from generator._internal.site.answers.remarks.notices import (
-    NOTICE,
-    coming_sentence,
-    deadline_of,
-    document_text,
-    held_documents,
-    is_meeting,
-    is_outage,
-    is_payday,
-    named_days,
-    notice_title,
-    outage_start,
-    rejection_of,
-)
-from generator._internal.site.answers.remarks.written_days import has_unread_day
-from generator._internal.site.answers.time_spans import document_name, months_of, months_text
+from generator._internal.site.answers.time_spans import months_of, months_text
 from generator._internal.site.downloads.data_zip import NAME as ZIP
 from generator._internal.site.guides.whom_to_ask import ReplyNote, reply_note
 from generator._internal.site.households.comparison_url import comparison_url
 from generator._internal.site.ledger_summary import LedgerSummary, sum_periods
-from generator._internal.site.parts.html_tables import format_cell
 from generator._internal.site.parts.links import ListLink, MenuEntry, punctuality_url, township_figures_url
-from generator._internal.site.parts.number_text import amount, day, in_unit, month_day, size_text, weekday
+from generator._internal.site.parts.number_text import amount, day, in_unit, size_text
 from generator._internal.site.parts.status_badges import badge_of, note_of
 from generator._internal.site.renderer import Renderer
+from generator._internal.site.village.home_days import (
+    DAYS_IN_VIEW,
+    NOTICE_BEFORE,
+    HomeDay,
+    home_days,
+    in_view,
+    near_day,
+)
 from generator._internal.site.village.home_money import HomeMoney, example_questions, home_money
 from generator._internal.site.village.thing_links import item_things
 from generator._internal.site.village_data import VillageData
@@ -64,11 +49,6 @@ _CATEGORY_ICONS = {
     "finance": "book", "welfare": "care", "election": "vote", "rules": "rules", "projects": "road",
     "assets": "field", "services": "stamp", "supervision": "find", "community": "people", "affairs": "bell",
 }  # fmt: skip
-# A date is announced two weeks ahead; a start date stays for one week after.
-_DAYS_IN_VIEW = 3
-_NOTICE_BEFORE, _NOTICE_AFTER = timedelta(days=14), timedelta(days=7)
-# How long a notice stays that seems to name a day which was not read.
-_UNREAD_STAYS = timedelta(days=45)
 # This many corrections and overdue periods are named; a last line counts the others.
 _MAX_NAMED = 3
 
@@ -82,15 +62,6 @@ class MoneyCard:
     expense: str
     closing: str
     sentence: str
-
-
-class HomeDay(NamedTuple):
-    """A coming date; ``hint`` says what it means by the day of the week: 到周一为止."""
-
-    line: ListLink
-    hint: str
-    # False for a notice without a deadline: ``line`` then has the day on which it was posted.
-    has_day: bool = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -133,7 +104,7 @@ class HomeView:
     money: HomeMoney | None = None
     days: tuple[HomeDay, ...] = ()
     # How many of ``days`` stand outside the fold.
-    days_in_view: int = _DAYS_IN_VIEW
+    days_in_view: int = DAYS_IN_VIEW
     questions: tuple[ListLink, ...] = ()
     shortcuts: tuple[MenuEntry, ...] = ()
     projects: tuple[ListLink, ...] = ()
@@ -207,8 +178,8 @@ def home_view(
         and not checked_village.package.publications,
         names_missing=not cards and not held_back and not _has_overdue(village_data),
         money=money,
-        days=(days := _days(village_data)),
-        days_in_view=_in_view(village_data, days),
+        days=(days := home_days(village_data)),
+        days_in_view=in_view(village_data, days),
         questions=tuple(example_questions(village_data)),
         shortcuts=tuple(_shortcuts(village_data, has_money=money is not None)),
         projects=item_things(village_data, "projects")[:_MAX_NAMED],
@@ -443,245 +414,20 @@ def dissolved_village_notice(village_data: VillageData) -> str:
 
 def week_lines(village_data: VillageData) -> tuple[ListLink, ...]:
     """Return the home page's notices: upcoming dates, then overdue disclosures, then recent corrections."""
-    days = (entry.line for entry in _days(village_data))
+    days = (entry.line for entry in home_days(village_data))
     return (*days, *_overdue(village_data), *_corrections(village_data))
-
-
-def _days(village_data: VillageData) -> tuple[HomeDay, ...]:
-    """Return the coming dates; later notices on a date's subject stand before it, other new ones after."""
-    days: dict[tuple[date | None, str], HomeDay] = {}
-    reminders = sorted(_reminders(village_data), key=lambda pair: _first_day(village_data, *pair))
-    leading = [(one, (*_later_days(village_data, one, reminder), reminder)) for one, reminder in reminders]
-    listed = {entry.line.url for _resource, entries in leading for entry in entries}
-    shown = set(listed)
-    for resource, entries in leading:
-        news = [
-            one for one in _new_notices(village_data, resource, entries[-1]) if one.line.url not in listed
-        ]
-        shown.update(one.line.url for one in news)
-        for entry in (*entries, *news):
-            key = (entry.line.day, entry.line.title)
-            line = days.setdefault(key, entry).line
-            # The lists of one day share a line, which leads to them all.
-            if line.url != entry.line.url:
-                item = resource.item.name if entry is entries[-1] else NOTICE
-                line = replace(line, url=village_data.item_url(item))
-            last = max(filter(None, (line.last, entry.line.last)), default=None)
-            days[key] = entry._replace(line=replace(line, last=last))
-    for entry in (*_held_notices(village_data), *_current_notices(village_data)):
-        if entry.line.url not in shown:
-            days.setdefault((entry.line.day, entry.line.title), entry)
-    return tuple(days.values())
-
-
-def _first_day(village_data: VillageData, resource: Resource, reminder: HomeDay) -> tuple[date, str]:
-    """Return a reminder's place in the list: its day, or an earlier one that its text names."""
-    return min([reminder.line.day or date.max, *coming_days(village_data, resource)]), reminder.line.title
-
-
-def _held_notices(village_data: VillageData) -> Iterator[HomeDay]:
-    """Yield the held-back notices and meetings of the last weeks, without a word of theirs."""
-    for held in reversed(village_data.once(held_documents)):
-        posted, is_notice = held.period.start, held.item.name == NOTICE
-        # A notice may name a day that nobody can read.
-        stays = _UNREAD_STAYS if is_notice else _NOTICE_BEFORE
-        if village_data.has_come(posted) and not village_data.is_past(last := posted + stays):
-            wording = (
-                _("{day}的通知待更正，内容请问村里")
-                if is_notice
-                else _("{day}的会议记录待更正，内容请问村里")
-            )
-            title, url = wording.format(day=_near_day(village_data, posted)), village_data.resource_url(held)
-            note = _("另有通知") if is_notice else _("另有会议")
-            yield HomeDay(ListLink(title, note, None, url, posted, last), note, has_day=False)
-
-
-def _current_notices(village_data: VillageData) -> Iterator[HomeDay]:
-    """Yield the notices that are new or name a coming day, the newest first."""
-    for notice in reversed(village_data.items.get(NOTICE, ())):
-        posted = notice.period.start
-        if notice.path not in village_data.tables or not village_data.has_come(posted):
-            continue
-        deadline, days = deadline_of(village_data, notice), named_days(notice)
-        # A deadline that has passed ends the news, but not a later day of the text.
-        lasts = [min(posted + _NOTICE_BEFORE, deadline or date.max)]
-        lasts += (one for one in days if _is_current(village_data, "on", one))
-        may_stay = deadline is None and not village_data.is_past(posted + _UNREAD_STAYS)
-        if may_stay and has_unread_day(document_text(notice), posted):
-            lasts.append(posted + _UNREAD_STAYS)
-        if not village_data.is_past(last := max(lasts)):
-            title = _with_caution(village_data, notice, notice_title(notice))
-            yield _without_day(village_data, notice, title, last)
-
-
-def _in_view(village_data: VillageData, days: Sequence[HomeDay]) -> int:
-    """Return how many lines it takes to show the nearest coming days. A single line is never folded."""
-    dated = sorted((one.line.day, at) for at, one in enumerate(days, 1) if one.has_day and one.line.day)
-    coming = [at for day, at in dated if len(days) > _DAYS_IN_VIEW + 1 and not village_data.is_past(day)]
-    count = max([_DAYS_IN_VIEW, *coming[:_DAYS_IN_VIEW]])
-    return count + 1 if len(days) == count + 1 else count
-
-
-def _new_notices(village_data: VillageData, resource: Resource, reminder: HomeDay) -> Iterator[HomeDay]:
-    """Yield the notices and meetings of the last days that follow ``resource``, whatever they say."""
-    for notice in documents_since(village_data, resource):
-        posted = notice.period.start
-        if village_data.has_come(posted) and not village_data.is_past(posted + _NOTICE_BEFORE):
-            title = with_other_days(village_data, notice, notice_title(notice))
-            yield _without_day(village_data, notice, title, reminder.line.last)
-
-
-def _without_day(village_data: VillageData, notice: Resource, title: str, last: date | None) -> HomeDay:
-    """Return a notice or meeting shown until ``last``. Its own date is no day to remember or to pass on."""
-    posted, url = notice.period.start, village_data.resource_url(notice)
-    if notice.item.name != NOTICE:
-        # The title is what was put to the vote, and need not be what was decided.
-        title = _("讨论「{title}」").format(title=title)
-        if result := rejection_of(notice):
-            title = _("{text}（{qualifiers}）").format(text=title, qualifiers=result)
-        hint = _("{day}开的会").format(day=_near_day(village_data, posted))
-        return HomeDay(ListLink(title, _("另有会议"), None, url, posted, last), hint, has_day=False)
-    hint, sentence = _("{day}的通知").format(day=_near_day(village_data, posted)), coming_sentence(notice)
-    # A deadline or a later notice may overrule the sentence.
-    if sentence and not deadline_of(village_data, notice) and not caution_of(village_data, notice):
-        title = _("{notice}：「{sentence}」").format(notice=title, sentence=sentence)
-        # The quotation is passed on with the notice's date, which a 明天 in it needs.
-        return HomeDay(ListLink(title, hint, None, url, posted, last), hint, has_day=False)
-    return HomeDay(ListLink(title, _("另有通知"), None, url, posted, last), hint, has_day=False)
-
-
-def _later_days(village_data: VillageData, resource: Resource, reminder: HomeDay) -> Iterator[HomeDay]:
-    for later in later_changes(village_data, resource):
-        due, last = deadline_of(village_data, later), reminder.line.last
-        title = _with_caution(village_data, later, notice_title(later))
-        if due is None:
-            yield _without_day(village_data, later, title, last)
-        else:
-            when, url = _when("until", _near_day(village_data, due), later), village_data.resource_url(later)
-            yield HomeDay(ListLink(title, when, None, url, due, last and max(due, last)), when)
-
-
-def _with_caution(village_data: VillageData, resource: Resource, text: str) -> str:
-    if start := outage_start(village_data, resource):
-        text = _("{name}（{unit}）").format(
-            name=text, unit=_("{day}起").format(day=_near_day(village_data, start))
-        )
-    text = with_other_days(village_data, resource, text)
-    if caution := caution_of(village_data, resource):
-        return _("{text}（{qualifiers}）").format(text=text, qualifiers=caution)
-    return text
-
-
-def _reminders(village_data: VillageData) -> Iterator[tuple[Resource, HomeDay]]:
-    for resource in village_data.checked_village.package.resources:
-        # The display period of a hidden list is public, but the dates in its rows are not.
-        has_public_table = resource.path in village_data.tables
-        for reminder in (
-            candidate for candidate in resource.item.reminders if has_public_table or not candidate.column
-        ):
-            for due, table, record in _reminder_days(village_data, resource, reminder):
-                is_near = _is_current(village_data, reminder.kind, due)
-                if is_near or _stays_for_its_text(village_data, resource, reminder.kind, due):
-                    text = _with_caution(
-                        village_data,
-                        resource,
-                        _reminder_text(village_data, resource, reminder, table, record),
-                    )
-                    url, kind = village_data.resource_url(resource), reminder.kind
-                    last = due
-                    if kind == "from":
-                        last = max([due + _NOTICE_AFTER, *coming_days(village_data, resource)])
-                    line = ListLink(
-                        text, _when(kind, _near_day(village_data, due), resource), None, url, due, last
-                    )
-                    yield (
-                        resource,
-                        HomeDay(line, _when(kind, weekday(due), resource) if is_near else line.note),
-                    )
-
-
-def _stays_for_its_text(village_data: VillageData, resource: Resource, kind: str, due: date) -> bool:
-    """Return whether a far day is shown for another one in its text; notices have their own line."""
-    others = coming_days(village_data, resource) if resource.item.name != NOTICE else []
-    if not others or due > date.max - _NOTICE_AFTER:
-        return False
-    if village_data.is_past(due):
-        return kind == "from"
-    return any(_is_current(village_data, "on", one) for one in others)
-
-
-def _reminder_days(
-    village_data: VillageData, resource: Resource, reminder: Reminder
-) -> Iterator[tuple[date, Table, Mapping[str, object]]]:
-    """Yield each day of a reminder with its row; without a column it is the last day of display."""
-    if not reminder.column:
-        obligation = village_data.obligations.get(resource.path)
-        if obligation is not None and obligation.display is not None and obligation.display.is_running:
-            yield obligation.display.end, resource.table, {}
-        return
-    table = resource.parts[reminder.part] if reminder.part else resource.table
-    for record in table.records():
-        day = record[reminder.column]
-        # A payment of nothing is no event.
-        is_nil = any(value == 0 and f"{{{name}}}" in reminder.text for name, value in record.items())
-        if day is not None and not is_nil:
-            yield day, table, record
-
-
-def _reminder_text(
-    village_data: VillageData,
-    resource: Resource,
-    reminder: Reminder,
-    table: Table,
-    record: Mapping[str, object],
-) -> str:
-    cells = {name: format_cell(table.schema.field_named(name), value) for name, value in record.items()}
-    cells |= {
-        name: text.removesuffix(".00") for name, text in cells.items() if isinstance(record[name], Decimal)
-    }
-    text = translate_term(reminder.text).format_map({**cells, TITLE: resource.subject})
-    rate = averaged_column(resource) if record else ""
-    if rate and f"{{{rate}}}" in reminder.text:
-        text = as_average(text)
-    if own_name := document_name(village_data, resource):
-        return _("{name}（{unit}）").format(name=text, unit=own_name)
-    return resource.as_part(text) if resource.item.period_kind is not None else text
-
-
-def _is_current(village_data: VillageData, kind: str, day: date) -> bool:
-    if not date.min + _NOTICE_BEFORE <= day <= date.max - _NOTICE_AFTER:
-        return False
-    last = day + _NOTICE_AFTER if kind == "from" else day
-    return village_data.has_come(day - _NOTICE_BEFORE) and not village_data.is_past(last)
-
-
-def _near_day(village_data: VillageData, value: date) -> str:
-    """Return a day as the home page prints it: without its year only during that year."""
-    has_begun = village_data.has_come(date(value.year, 1, 1))
-    return (
-        month_day(value) if has_begun and not village_data.is_past(date(value.year, 12, 31)) else day(value)
-    )
-
-
-def _when(kind: str, day: str, resource: Resource) -> str:
-    if kind == "from":
-        return _("{day}起").format(day=day)
-    if kind == "until" and is_outage(resource):
-        return _("到 {day}").format(day=day)
-    is_deadline = kind == "until" and not is_meeting(resource) and not is_payday(resource)
-    return _("{day}截止").format(day=day) if is_deadline else day
 
 
 def _corrections(village_data: VillageData) -> Iterator[ListLink]:
     entries = village_data.corrections.entries
-    recent = [entry for entry in entries if not village_data.is_past(entry.since + _NOTICE_BEFORE)]
+    recent = [entry for entry in entries if not village_data.is_past(entry.since + NOTICE_BEFORE)]
     url = f"{village_data.url}corrections/"
     for correction in recent[:_MAX_NAMED]:
         wording = _("更新了{title}") if correction.is_update else _("更正了{title}")
         if correction.kind == CorrectionKind.REMOVED:
             wording = _("撤下了{title}")
         title = wording.format(title=record_title(correction))
-        yield ListLink(title, _near_day(village_data, correction.since), None, url)
+        yield ListLink(title, near_day(village_data, correction.since), None, url)
     if len(recent) > _MAX_NAMED:
         more = len(recent) - _MAX_NAMED
         has_updates = any(correction.is_update for correction in recent[_MAX_NAMED:])
