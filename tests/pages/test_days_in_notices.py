@@ -113,8 +113,8 @@ def test_a_notice_stays_while_its_day_may_be_coming_and_is_passed_on_with_its_se
 
     assert [(line.note, line.title) for line in lines if line.day] == [
         ("10 月 4 日的通知", "停电：「十月二十九日停电」"),
-        ("另有通知", "体检"),
-        ("10 月 1 日的通知", "交水费：「10月10日至31日到村部交」"),
+        ("10 月 2 日的通知", "体检：「10月下旬体检」（此后还有通知）"),
+        ("10 月 1 日的通知", "交水费：「10月10日至31日到村部交」（此后还有通知）"),
     ]
     assert titles(county, date(2026, 12, 1)) == []
 
@@ -205,3 +205,30 @@ def test_a_single_payday_is_no_deadline(county: SmallCounty, text, when):
     notice(county, "10-05", "分红发放通知", text, "截止日: '2026-10-30'")
 
     assert week_lines(county.book(date(2026, 10, 20)))[0].note == when
+
+
+@pytest.mark.parametrize(
+    ("title", "text"),
+    [("供水公告", "管道已经提前修好，29号照常供水"), ("紧急通知", "车来不了，慰问品推迟一周再发")],
+)
+def test_a_day_says_that_a_notice_follows_whatever_its_words_and_that_one_is_quoted(
+    county: SmallCounty, title: str, text: str
+):
+    notice(county, "10-20", "停水通知", "10月29日全天停水。")
+    notice(county, "10-21", "领米油", "到村部领。", "截止日: '2026-11-02'")
+    notice(county, "10-25", title, f"{text}。")
+
+    assert {
+        "停水通知：「10月29日全天停水」（此后还有通知）",
+        "领米油（此后还有通知）",
+        f"{title}：「{text}」",
+    } <= set(titles(county, date(2026, 10, 28)))
+
+
+def test_a_notice_keeps_its_days_and_its_caution_wherever_it_is_listed(county: SmallCounty):
+    notice(county, "10-19", "领米油", "到村部领。", "截止日: '2026-11-02'")
+    notice(county, "10-20", "体检", "11月6日空腹到卫生室。")
+    notice(county, "10-25", "告知", "体检的人多，请排队。")
+
+    expected = "体检：「11月6日空腹到卫生室」（后来另有通知，日子可能变了）"
+    assert expected in titles(county, date(2026, 10, 28))

@@ -77,7 +77,7 @@ def test_a_deadline_stands_below_the_later_notice_that_may_have_moved_it(county:
     assert [(line.note, line.title) for line in week_lines(county.book()) if line.day] == [
         ("12 月 20 日截止", "医保缴费延期通知"),
         ("10 月 25 日截止", "医保缴费通知（后来另有通知，日子可能变了）"),
-        ("另有通知", "停水通知"),
+        ("10 月 12 日的通知", "停水通知：「请留意」"),
     ]
     assert "另有通知「医保缴费延期通知」" in text_of(county.site(), "notice/2026-10-05/")
 

@@ -285,7 +285,7 @@ def test_a_notice_s_own_date_is_no_day_to_remember(county: SmallCounty):
 
     home = county.site(date(2026, 10, 15)).pages[0].content
 
-    assert re.findall('data-when="(.*?)"', home) == ["10 月 20 日截止", "另有通知"]
+    assert re.findall('data-when="(.*?)"', home) == ["10 月 20 日截止", "10 月 12 日的通知"]
 
 
 @pytest.mark.parametrize(

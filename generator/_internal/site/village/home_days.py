@@ -29,6 +29,7 @@ from generator._internal.site.answers.remarks.notices import (
     notice_title,
     outage_start,
     rejection_of,
+    short_text,
 )
 from generator._internal.site.answers.remarks.written_days import has_unread_day
 from generator._internal.site.answers.time_spans import document_name
@@ -116,8 +117,7 @@ def _current_notices(village_data: VillageData) -> Iterator[HomeDay]:
         if may_stay and has_unread_day(document_text(notice), posted):
             lasts.append(posted + _UNREAD_STAYS)
         if not village_data.is_past(last := max(lasts)):
-            title = _with_caution(village_data, notice, notice_title(notice))
-            yield _without_day(village_data, notice, title, last)
+            yield _without_day(village_data, notice, last)
 
 
 def in_view(village_data: VillageData, days: Sequence[HomeDay]) -> int:
@@ -133,13 +133,12 @@ def _new_notices(village_data: VillageData, resource: Resource, reminder: HomeDa
     for notice in documents_since(village_data, resource):
         posted = notice.period.start
         if village_data.has_come(posted) and not village_data.is_past(posted + NOTICE_BEFORE):
-            title = with_other_days(village_data, notice, notice_title(notice))
-            yield _without_day(village_data, notice, title, reminder.line.last)
+            yield _without_day(village_data, notice, reminder.line.last)
 
 
-def _without_day(village_data: VillageData, notice: Resource, title: str, last: date | None) -> HomeDay:
+def _without_day(village_data: VillageData, notice: Resource, last: date | None) -> HomeDay:
     """Return a notice or meeting shown until ``last``. Its own date is no day to remember or to pass on."""
-    posted, url = notice.period.start, village_data.resource_url(notice)
+    posted, url, title = notice.period.start, village_data.resource_url(notice), notice_title(notice)
     if notice.item.name != NOTICE:
         # The title is what was put to the vote, and need not be what was decided.
         title = _("讨论「{title}」").format(title=title)
@@ -147,22 +146,22 @@ def _without_day(village_data: VillageData, notice: Resource, title: str, last: 
             title = _("{text}（{qualifiers}）").format(text=title, qualifiers=result)
         hint = _("{day}开的会").format(day=near_day(village_data, posted))
         return HomeDay(ListLink(title, _("另有会议"), None, url, posted, last), hint, has_day=False)
-    hint, sentence = _("{day}的通知").format(day=near_day(village_data, posted)), coming_sentence(notice)
-    # A deadline or a later notice may overrule the sentence.
-    if sentence and not deadline_of(village_data, notice) and not caution_of(village_data, notice):
-        title = _("{notice}：「{sentence}」").format(notice=title, sentence=sentence)
+    hint, note = _("{day}的通知").format(day=near_day(village_data, posted)), _("另有通知")
+    # A deadline may overrule the text.
+    if not deadline_of(village_data, notice) and (quote := short_text(notice) or coming_sentence(notice)):
         # The quotation is passed on with the notice's date, which a 明天 in it needs.
-        return HomeDay(ListLink(title, hint, None, url, posted, last), hint, has_day=False)
-    return HomeDay(ListLink(title, _("另有通知"), None, url, posted, last), hint, has_day=False)
+        title, note = _("{notice}：「{sentence}」").format(notice=title, sentence=quote), hint
+    line = ListLink(_with_caution(village_data, notice, title), note, None, url, posted, last)
+    return HomeDay(line, hint, has_day=False)
 
 
 def _later_days(village_data: VillageData, resource: Resource, reminder: HomeDay) -> Iterator[HomeDay]:
     for later in later_changes(village_data, resource):
         due, last = deadline_of(village_data, later), reminder.line.last
-        title = _with_caution(village_data, later, notice_title(later))
         if due is None:
-            yield _without_day(village_data, later, title, last)
+            yield _without_day(village_data, later, last)
         else:
+            title = _with_caution(village_data, later, notice_title(later))
             when, url = _when("until", near_day(village_data, due), later), village_data.resource_url(later)
             yield HomeDay(ListLink(title, when, None, url, due, last and max(due, last)), when)
 
@@ -173,9 +172,22 @@ def _with_caution(village_data: VillageData, resource: Resource, text: str) -> s
             name=text, unit=_("{day}起").format(day=near_day(village_data, start))
         )
     text = with_other_days(village_data, resource, text)
-    if caution := caution_of(village_data, resource):
+    if caution := caution_of(village_data, resource) or _followed(village_data, resource):
         return _("{text}（{qualifiers}）").format(text=text, qualifiers=caution)
     return text
+
+
+def _followed(village_data: VillageData, resource: Resource) -> str:
+    """Return that notices follow an announced day: one may undo it without a word in common."""
+    if resource.item.name == NOTICE and not (
+        deadline_of(village_data, resource)
+        or named_days(resource)
+        or has_unread_day(document_text(resource), resource.period.start)
+    ):
+        return ""
+    later = (one.period.start for one in documents_since(village_data, resource) if one.item.name == NOTICE)
+    is_followed = any(posted > resource.period.start and village_data.has_come(posted) for posted in later)
+    return _("此后还有通知") if is_followed else ""
 
 
 def _reminders(village_data: VillageData) -> Iterator[tuple[Resource, HomeDay]]:

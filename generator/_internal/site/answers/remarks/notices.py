@@ -115,6 +115,12 @@ def coming_sentence(resource: Resource) -> str:
     return coming[0] if len(coming) == 1 and is_quotable(resource, coming[0]) else ""
 
 
+def short_text(resource: Resource) -> str:
+    """Return all of a public notice's body, if it is short and names nobody; else ""."""
+    text = "。".join(sentences_of(resource))
+    return text if len(text) <= _MOST_QUOTED and not names_somebody(text) else ""
+
+
 def sentences_of(resource: Resource) -> list[str]:
     """Return the sentences of a public document's body."""
     body = resource.table.texts.get(resource.item.schema.name_of("text") or "", ())
