@@ -52,7 +52,10 @@ def test_a_dividend_names_what_may_have_cancelled_it_wherever_it_is_announced(
 
     assert DOUBT in said.heading and f"「{title}」，{DOUBT}" in said.remarks[0]
     assert f"「{title}」，{DOUBT}" in card.warning
-    assert named == (f"{title}：「{text[:-1]}」" if item == "notice" else f"讨论「{title}」") and DOUBT in dividend
+    assert (
+        named == (f"{title}：「{text[:-1]}」" if item == "notice" else f"讨论「{title}」")
+        and DOUBT in dividend
+    )
     assert found["later"][0][3] == f"{item}/{day}/"
 
 

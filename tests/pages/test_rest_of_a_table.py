@@ -152,3 +152,18 @@ def test_a_sum_of_money_names_the_money_that_has_another_unit(county: SmallCount
 
     assert "资金收到 3 万元" in said and "另有「倒房补助」（折合金额 20,000 元）不是按元记的" in said
     assert "另有「捐款」（折价 8,000 元）不是按元记的" in answers(county, "donations")["summary"].in_short
+
+
+def test_a_later_entry_is_named_if_it_shortens_the_creditor_but_not_if_it_names_another(county: SmallCounty):
+    put(county, "debts/2026Q3", LOAN.replace("信用社", "河口信用社"))
+    county.put(
+        "finance/2026-10.csv",
+        LEDGER + "001,2026-10-02,,收租金,村集体,银行,租赁收入,500,,500,\n"
+        "002,2026-10-03,,还信用社,村集体,银行,其他支出,,200,300,\n"
+        "003,2026-10-04,,还东山信用社,村集体,银行,其他支出,,70,230,\n",
+    )
+
+    said = answers(county, "debts")
+
+    assert "支出 200 元" in (own := said["creditor/河口信用社"].in_short) and "70 元" not in own
+    assert "支出里有借款或还款 270 元" in said["owed"].in_short

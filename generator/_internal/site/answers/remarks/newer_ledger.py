@@ -34,6 +34,7 @@ from generator._internal.site.year.refunds import place_of
 _OTHER_SIDE, _REASON, _SHORT_REASON = "对方", "事由", 2
 _PARTIES = (_OTHER_SIDE, "承包方", "施工单位")
 _YEAR = re.compile(r"(20\d\d) ?年")
+_REPAYING, _SHORT_NAME = re.compile("^[归偿]?还"), 3
 _MOST_NAMED = 2
 
 
@@ -142,11 +143,19 @@ def _naming(village_data: VillageData, resource: Resource, end: date) -> list[tu
                 if ((len(matter) > 1 and matter in subject) or (len(name) > 1 and plain(name) in text))
                 and not are_apart(name, text)
             }
+            named = named or {row for row, party in parties if _shortens(subject, party)}
             # Two parties may be owed for one reason: an entry that names one is not the other's.
             named = named or {row for row, one in reasons if _gives_reason(entry.summary, one)}
         if named:
             found.append((entry, named))
     return found
+
+
+def _shortens(subject: str, party: str) -> bool:
+    """Return whether an entry begins with the end of a party's name, or is its beginning: 还信用社."""
+    rest = _REPAYING.sub("", subject)
+    is_end = len(party) > _SHORT_NAME and rest.startswith(party[-_SHORT_NAME:])
+    return is_end or (len(rest) > _SHORT_NAME and party.startswith(rest))
 
 
 def _gives_reason(summary: str, reason: str) -> bool:
