@@ -17,9 +17,11 @@ from generator._internal.site.answers.other_days import coming_days, with_other_
 from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
 from generator._internal.site.answers.remarks.later_notices import caution_of, documents_since, later_changes
 from generator._internal.site.answers.remarks.notices import (
+    CHANGE,
     NOTICE,
     coming_sentence,
     deadline_of,
+    decided_on,
     document_text,
     held_documents,
     is_meeting,
@@ -43,6 +45,7 @@ DAYS_IN_VIEW = 3
 NOTICE_BEFORE, _NOTICE_AFTER = timedelta(days=14), timedelta(days=7)
 # How long a notice stays that seems to name a day which was not read.
 _UNREAD_STAYS = timedelta(days=45)
+_UNDERSTOOD = timedelta(days=30)
 
 
 class HomeDay(NamedTuple):
@@ -185,9 +188,17 @@ def _followed(village_data: VillageData, resource: Resource) -> str:
         or has_unread_day(document_text(resource), resource.period.start)
     ):
         return ""
-    later = (one.period.start for one in documents_since(village_data, resource) if one.item.name == NOTICE)
-    is_followed = any(posted > resource.period.start and village_data.has_come(posted) for posted in later)
-    return _("此后还有通知") if is_followed else ""
+    decided = decided_on(resource)
+    for later in documents_since(village_data, resource):
+        posted = later.period.start
+        if later.item.name != NOTICE or posted <= decided or not village_data.has_come(posted):
+            continue
+        # A notice that does not say what it is about is understood only soon after, or shortly before.
+        is_near = posted - decided <= _UNDERSTOOD or not village_data.is_past(posted + _UNDERSTOOD)
+        # One with a deadline has a line and a matter of its own.
+        if is_near and (not deadline_of(village_data, later) or CHANGE.search(document_text(later))):
+            return _("此后还有通知")
+    return ""
 
 
 def _reminders(village_data: VillageData) -> Iterator[tuple[Resource, HomeDay]]:
