@@ -100,6 +100,23 @@ def test_an_answer_stays_with_its_payment_among_those_of_the_same_day_and_words(
     assert standing(closing(old), new) == expected
 
 
+@pytest.mark.parametrize("turns", [((1, 3),), ((2, 3),), ((2, 4),), ((1, 3), (2, 4)), ((1, 3), (3, 5))])
+def test_a_closing_stays_with_its_row_among_equal_ones(tmp_path: Path, turns: tuple[tuple[int, int], ...]):
+    def meals(count: int) -> list[Flag]:
+        return flags_of(
+            "hospitality", books_of(tmp_path, march(*["2026-03-03,招待费,办公费,,700.00"] * count))
+        )
+
+    closed: list[Flag] = []
+    for count, line in turns:
+        closed += (flag for flag in closing(closed).named(meals(count)) if flag.rows[0].line == line)
+    log, flags = closing(closed), meals(3)
+
+    for given in (flags, flags[::-1]):
+        lines = {flag.rows[0].line for flag in log.named(given) if log.status(flag).state == "closed"}
+        assert lines == {line for _count, line in turns}
+
+
 @pytest.mark.parametrize(
     ("salts", "heads", "state"),
     [
