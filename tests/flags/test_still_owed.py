@@ -44,6 +44,26 @@ def test_a_closed_flag_whose_day_is_moved_says_what_is_still_owed(tmp_path):
     assert "6,000.00" in gone.sentence and "2026-12-31" in gone.sentence
 
 
+@pytest.mark.parametrize(
+    ("row", "is_closed_again", "state"),
+    [
+        (NOT_DUE, False, "open"),
+        (NOT_DUE, True, "closed"),
+        (LATE | {"已收": 9000, "欠收": 0}, False, "closed"),
+    ],
+)
+def test_a_closed_flag_opens_if_it_goes_while_the_money_is_owed(tmp_path, row, is_closed_again, state):
+    [flag] = UnpaidRent().examine(books_of(tmp_path, table("contracts/2026", LATE)))
+    content = with_step(b"", Step.on(flag, StepKind.CLOSE, AS_OF, "审计", "问过了"))
+    if is_closed_again:
+        content = with_step(content, Step.on_gone(flag.id, StepKind.CLOSE, AS_OF, "审计", "有补充协议"))
+    found = village_flags(books_of(tmp_path, table("contracts/2026", row)))
+
+    [gone] = parse_flag_log(content).gone(found.flags, standing=found.standing)
+
+    assert gone.state == state
+
+
 @pytest.mark.parametrize(("who", "is_doubted"), [("向某丑", True), ("向某子", False)])
 def test_a_deferral_without_the_tenants_name_is_listed_with_that_doubt(tmp_path, who, is_doubted):
     files = table("contracts/2026", LATE) | meeting("2026-07-15", "村务", f"同意{who}所欠仓库租金缓交。")

@@ -7,7 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.desk.web.flags.village_questions import is_for_village
+from generator._internal.desk.web.flags.village_questions import is_for_village, may_name_others
+from generator._internal.flags.find_flags import red_flags_of
 from generator._internal.flags.flag_log import (
     FlagState,
     FlagStatus,
@@ -17,6 +18,7 @@ from generator._internal.flags.flag_log import (
     with_step,
 )
 from generator._internal.site.audit.worklist import Question
+from tests.support.counties import sample_config
 from tests.support.desk.accounts import Desk
 from tests.support.desk.clerks import NOW, Clerk, Page, git
 from tests.support.desk.publishing import new_publishing
@@ -64,6 +66,47 @@ def test_a_clerk_sees_only_what_was_asked_and_keeps_her_text_when_the_rows_chang
     village = desk.context.whole_county().county.village_named("qingshi")
     shared = replace(flag, rows=(*flag.rows, flag.rows[0]._replace(village="shiqiao")))
     assert not is_for_village(Question(shared, village, FlagStatus(FlagState.ASKED, AS_OF)))
+    logs = (parse_flag_log(with_step(b"", Step.on(one, StepKind.ASK, AS_OF, ""))) for one in (flag, shared))
+    assert [log.steps[flag.id][0].names_others for log in logs] == [False, True]
+
+
+def test_a_question_stays_with_the_village_until_it_is_closed_though_its_rows_go(clerk: Clerk, county: Path):
+    flag = planted_flag(pay_twice(county))
+    own, asked = f"/questions/qingshi/{flag.id}", f"/flags/of/qingshi/{flag.id}"
+    send(clerk, asked, step="ASK", text="请拿出台班单")
+    before = clerk.get(own)
+    (county / LEDGER).unlink()
+
+    assert own in clerk.get("/").html
+    assert send(clerk, asked, step="REMIND").status == 302
+    form = send(clerk, own, before, text="记重了")
+    assert (form.status, "记重了</textarea>" in form.html) == (409, True)
+    assert all(words in form.text for words in (flag.message, "请拿出台班单", "催了答复", "问的时候"))
+    assert send(clerk, own, form, text="记重了").status == 302
+    send(clerk, f"{asked}/close", text="看过退款单")
+    assert clerk.get(own).status == 404
+    send(clerk, asked, step="ASK", text="退到哪个账户")
+    again = clerk.get(own).text
+    assert "退到哪个账户" in again and "看过退款单" not in again
+
+
+@pytest.mark.parametrize(
+    ("rule", "others", "expected"),
+    [
+        ("receipt-twice", "没有", False),
+        ("receipt-twice", "有", True),
+        ("receipt-twice", "", True),
+        ("paid-twice", "", False),
+        ("", "", True),
+    ],
+)
+def test_a_flag_that_is_gone_is_kept_from_the_village_if_it_may_name_another(
+    rule: str, others: str, expected: bool
+):
+    content = f"编号,步骤,日期,规则,别的村\nabc,询问,2026-11-02,{rule},{others}\n".encode()
+    [gone] = parse_flag_log(with_step(content, Step.on_gone("abc", StepKind.REMIND, AS_OF, "审计"))).gone(())
+
+    assert may_name_others(gone, red_flags_of(sample_config())) is expected
 
 
 def test_a_flag_that_goes_after_the_question_stays_listed_until_it_is_closed_with_a_reason(

@@ -25,10 +25,11 @@ from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.detect_personal_data import detect_row
 from generator._internal.records.find_files import FLAG_LOG
 
-COLUMNS = ("编号", "步骤", "日期", "经办", "内容", "校验值", "疑点", "规则")
+COLUMNS = ("编号", "步骤", "日期", "经办", "内容", "校验值", "疑点", "规则", "别的村")
 _REQUIRED = COLUMNS[:3]
 # In place of a digest: the flag was not raised when it was answered or closed.
 _GONE = "gone"
+_OTHERS: dict[bool | None, str] = {True: "有", False: "没有", None: ""}
 
 
 class StepKind(StrEnum):
@@ -82,6 +83,7 @@ class Step:
 
     ``digest`` is the flag's at that time, "" if a person left it out. ``matter`` is its message at that time.
     ``turn`` is its place among the flag's steps. ``rule`` names the red flag, which an id does not tell.
+    ``names_others`` is whether it had rows of another village then; None if the line does not say.
     """
 
     id: str
@@ -94,11 +96,13 @@ class Step:
     line: int = 0
     turn: int = 0
     rule: str = ""
+    names_others: bool | None = None
 
     @classmethod
     def on(cls, flag: Flag, kind: StepKind, day: date, by: str, text: str = "") -> Step:
         """Return a step about ``flag`` as it is now."""
-        return cls(flag.id, kind, day, by, text, flag.digest, flag.message, rule=flag.name)
+        step = cls(flag.id, kind, day, by, text, flag.digest, flag.message)
+        return replace(step, rule=flag.name, names_others=flag.names_others)
 
     @classmethod
     def on_gone(cls, name: str, kind: StepKind, day: date, by: str, text: str = "") -> Step:
@@ -157,13 +161,32 @@ class GoneFlag(NamedTuple):
 
     @property
     def state(self) -> FlagState:
-        """Return whose turn it is, by the last step."""
-        states = {StepKind.CLOSE: FlagState.CLOSED, StepKind.ANSWER: FlagState.ANSWERED}
-        return states.get(self.steps[-1].kind, FlagState.ASKED)
+        """Return whose turn it is, by the last step.
+
+        It is open again if it was closed while it was raised, and went although its matter stands.
+        """
+        last = self.steps[-1]
+        if last.kind is StepKind.CLOSE:
+            return FlagState.OPEN if self.standing and last.digest not in ("", _GONE) else FlagState.CLOSED
+        return FlagState.ANSWERED if last.kind is StepKind.ANSWER else FlagState.ASKED
+
+    @property
+    def asked_on(self) -> date | None:
+        """Return the day of the question that waits or was answered; None if there is none."""
+        day, is_waiting = None, False
+        for step in self.steps:
+            if step.kind is StepKind.CLOSE:
+                day = None
+            elif step.kind is not StepKind.ANSWER and (
+                day is None or (step.kind is StepKind.ASK and not is_waiting)
+            ):
+                day = step.day
+            is_waiting = step.kind not in _REPLIES
+        return day
 
     @property
     def is_closed(self) -> bool:
-        """Return whether the auditor had the last word."""
+        """Return whether the auditor had the last word, and that holds."""
         return self.state is FlagState.CLOSED
 
     @property
@@ -187,6 +210,10 @@ class GoneFlag(NamedTuple):
 
     @property
     def _said_of_state(self) -> str:
+        if self.state is FlagState.OPEN:
+            return _(
+                "疑点 {id} 了结过，重新打开：它现在不再出现，记录里这件事却还在。请看过再问，或者再了结"
+            ).format(id=self.id)
         if self.is_unsure:
             return _(
                 "疑点 {id} {state}。这个村有的表有错或者还缺，没有比对，不知道它现在还在不在；"
@@ -361,7 +388,9 @@ def with_step(content: bytes, step: Step) -> bytes:
     rows, head = _rows(content, FLAG_LOG)
     rows[head] += [name for name in COLUMNS if name not in rows[head]]
     texts = (step.id, step.kind.value, step.day.isoformat(), step.by, step.text, step.digest, step.matter)
-    cells = dict(zip(COLUMNS, map(spreadsheet_text, (*texts, step.rule)), strict=True))
+    cells = dict(
+        zip(COLUMNS, map(spreadsheet_text, (*texts, step.rule, _OTHERS[step.names_others])), strict=True)
+    )
     padded = (row + [""] * (len(rows[head]) - len(row)) for row in rows)
     return format_csv([*padded, (cells.get(name, "") for name in rows[head])]).encode("utf-8-sig")
 
@@ -383,7 +412,9 @@ def _as_typed(cell: str) -> str:
 
 def _step(cells: Mapping[str, str], line: int, *, is_too_long: bool) -> Step | Sequence[str]:
     """Return a line's step, or the column that is wrong and what to write there."""
-    name, word, written, by, text, digest, matter, rule = (cells.get(column, "") for column in COLUMNS)
+    name, word, written, by, text, digest, matter, rule, others = (
+        cells.get(column, "") for column in COLUMNS
+    )
     kind = _KINDS.get(normalise_label(word))
     if is_too_long:
         return "内容", _("格子比表头多；有逗号的话要放在一对引号里")
@@ -398,4 +429,5 @@ def _step(cells: Mapping[str, str], line: int, *, is_too_long: bool) -> Step | S
     except ValueError:
         return "日期", _("日期应写成 2026-01-31")
     name, by, text, matter = map(without_leaks, (normalise_label(name).lower(), by, text, matter))
-    return Step(name, kind, day, by, text, normalise_label(digest).lower(), matter, line, rule=rule)
+    step = Step(name, kind, day, by, text, normalise_label(digest).lower(), matter, line)
+    return replace(step, rule=rule, names_others=others != _OTHERS[False] if others else None)

@@ -70,6 +70,11 @@ class Flag:
         return (self.amount or 0) >= (other.amount or 0) and set(self.rows).issuperset(other.rows)
 
     @property
+    def names_others(self) -> bool:
+        """Return whether one of its rows is another village's."""
+        return any(row.village != self.village for row in self.rows)
+
+    @property
     def subject_id(self) -> str:
         """Return the id that it has while no other shares its subject."""
         return id_of_subject(self.name, self.village, self.subject)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from generator._internal.flags.flag_log import FlagState, GoneFlag, Step, StepKind
+from generator._internal.flags.flag_log import FlagState, FlagStatus, GoneFlag, Step, StepKind
 from generator._internal.flags.unseen_records import months_named
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.flag import FlaggedRow
@@ -78,8 +78,7 @@ class QuestionViews:
             state=status.state.value,
             state_title=status.reopening or _(STATE_LABELS[status.state]),
             age=self._age(question),
-            is_overdue=status.state is FlagState.ASKED
-            and (status.age(self._worklist.as_of) or 0) > _ANSWER_DAYS,
+            is_overdue=_is_overdue(status.state, status.age(self._worklist.as_of)),
             note=status.note,
             last=_step(status.steps[-1]) if is_replied else None,
             button=self._to.button(question),
@@ -106,9 +105,7 @@ class QuestionViews:
             since = question.flag.day
             text = _("事情过去 {days} 天") if question.flag.is_dated else _("记录截至{day}，至今 {days} 天")
             return text.format(days=(today - since).days, day=day(since)) if since < today else ""
-        if status.state is FlagState.ASKED and days > _ANSWER_DAYS:
-            return _("问了 {days} 天，超过 {limit} 天").format(days=days, limit=_ANSWER_DAYS)
-        return _("问了 {days} 天").format(days=days) if days else _("今天问的")
+        return _since_asked(status.state, days)
 
     def detail(self, question: Question, *, is_for_village: bool = False) -> DetailView:
         """Return a flag in full; the village is shown no more than it needs to answer."""
@@ -144,17 +141,48 @@ class QuestionViews:
 
     def gone(self, slug: str, flags: Iterable[GoneFlag]) -> list[GoneView]:
         """Return flags of a village that are no longer raised."""
-        return [
-            GoneView(
-                gone.id,
-                Link(self._worklist.names[slug], f"{self._to.village(slug)}#{gone.id}"),
-                gone.sentence,
-                gone.matter,
-                [_step(step) for step in gone.steps],
-                None if gone.is_closed else self._to.closing(slug, gone),
-            )
-            for gone in flags
-        ]
+        return [self._gone(slug, gone) for gone in flags]
+
+    def _gone(self, slug: str, gone: GoneFlag) -> GoneView:
+        days = FlagStatus(gone.state, gone.asked_on).age(self._worklist.as_of)
+        return GoneView(
+            gone.id,
+            Link(self._worklist.names[slug], self._to.gone(slug, gone)),
+            gone.sentence,
+            gone.matter,
+            [_step(step) for step in gone.steps],
+            self._to.gone_button(slug, gone),
+            heading=_("问过、这次没有列出的"),
+            state=gone.state.value,
+            state_title=_("了结过，重新打开")
+            if gone.state is FlagState.OPEN
+            else _(STATE_LABELS[gone.state]),
+            age="" if days is None else _since_asked(gone.state, days),
+            is_overdue=_is_overdue(gone.state, days),
+        )
+
+    def gone_for_village(self, slug: str, gone: GoneFlag) -> GoneView:
+        """Return a question whose flag is gone, with no more than the village needs to answer it."""
+        rule = self._worklist.rules.get(gone.rule)
+        return self._gone(slug, gone)._replace(
+            heading=_(rule.question) if rule else _("问过、这次没有列出的"),
+            matter=gone.matter and _("问的时候是：{matter}").format(matter=gone.matter),
+            sentence=_(
+                "有关的行后来改了、删了，或者现在看不到。这件事还没有了结；改过的话，请在答复里写明改了什么、为什么改。"
+            ),
+            steps=[_step(step) for step in gone.steps if step.kind is not StepKind.CLOSE],
+            button=None,
+        )
+
+
+def _is_overdue(state: FlagState, days: int | None) -> bool:
+    return state is FlagState.ASKED and (days or 0) > _ANSWER_DAYS
+
+
+def _since_asked(state: FlagState, days: int) -> str:
+    if _is_overdue(state, days):
+        return _("问了 {days} 天，超过 {limit} 天").format(days=days, limit=_ANSWER_DAYS)
+    return _("问了 {days} 天").format(days=days) if days else _("今天问的")
 
 
 def _step(step: Step, *, is_old: bool = False) -> StepView:

@@ -58,7 +58,7 @@ class Question(NamedTuple):
     @property
     def names_others(self) -> bool:
         """Return whether one of its rows is another village's."""
-        return any(row.village != self.village.slug for row in self.flag.rows)
+        return self.flag.names_others
 
 
 @dataclass(frozen=True, slots=True)

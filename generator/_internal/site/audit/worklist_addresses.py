@@ -51,8 +51,12 @@ class Addresses:
         """Return what can be done about a flag; on the audit site nothing can."""
         return None
 
-    def closing(self, slug: str, gone: GoneFlag) -> Link | None:
-        """Return where a flag that is gone can be closed."""
+    def gone(self, slug: str, gone: GoneFlag) -> str:
+        """Return the address of a flag that is gone."""
+        return f"{self.village(slug)}#{gone.id}"
+
+    def gone_button(self, slug: str, gone: GoneFlag) -> Link | None:
+        """Return what can be done about a flag that is gone; on the audit site nothing can."""
         return None
 
     def rule(self, name: str = "") -> str:

@@ -106,7 +106,9 @@ class WorklistPages:
         counts[""] = counts.total() - counts[FlagState.CLOSED]
         gone = self.unclosed_gone(selection) if page == 1 else []
         titles = {"": _("没了结的"), **{state.value: _(label) for state, label in STATE_LABELS.items()}}
-        if any(question.status.reopening for question in everything):
+        if any(one.status.reopening for one in everything) or any(
+            gone.state is FlagState.OPEN for _slug, gone in unlisted
+        ):
             titles[FlagState.OPEN] = _("还没问或重新打开")
         unknown = counts[FlagState.UNKNOWN]
         if not unknown and selection.state != FlagState.UNKNOWN:
@@ -251,10 +253,13 @@ class WorklistPages:
         view = VillageView(heading.format(village=question.village.name), [detail])
         return self._page("worklist_village.html.j2", self._to.flag(question), view.heading, view=view)
 
-    def gone(self, village: Village, flag: GoneFlag) -> Page:
+    def gone(self, village: Village, flag: GoneFlag, *, is_for_village: bool = False) -> Page:
         """Return one flag that is no longer raised."""
-        gone = [one._replace(button=None) for one in self._views.gone(village.slug, [flag])]
-        view = VillageView(_("{village}要问的事").format(village=village.name), (), gone=gone)
+        if is_for_village:
+            heading, gone = _("问{village}的事"), self._views.gone_for_village(village.slug, flag)
+        else:
+            heading, gone = _("{village}要问的事"), self._views.gone(village.slug, [flag])[0]
+        view = VillageView(heading.format(village=village.name), (), gone=[gone._replace(button=None)])
         return self._page("worklist_village.html.j2", self._to.village(village.slug), view.heading, view=view)
 
     @cached_property

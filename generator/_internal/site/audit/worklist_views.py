@@ -55,6 +55,11 @@ class GoneView(NamedTuple):
     matter: str
     steps: Sequence[StepView]
     button: Link | None
+    heading: str
+    state: str
+    state_title: str
+    age: str
+    is_overdue: bool
 
 
 class VisitView(NamedTuple):

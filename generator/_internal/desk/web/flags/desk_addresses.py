@@ -41,19 +41,26 @@ class DeskAddresses(Addresses):
 
     def button(self, question: Question) -> Link | None:
         """Return the next step."""
+        return self._next_step(question.state, self.flag(question), is_again=bool(question.status.reopening))
+
+    def gone_button(self, slug: str, gone: GoneFlag) -> Link | None:
+        """Return the next step about a flag that is gone."""
+        if self._may_close and not gone.is_closed:
+            title = _("催答复或了结") if gone.state is FlagState.ASKED else _("了结或追问")
+            return Link(title, f"{self.gone(slug, gone)}#step")
+        return self._next_step(gone.state, self.gone(slug, gone), is_again=True)
+
+    def _next_step(self, state: FlagState, url: str, *, is_again: bool) -> Link | None:
         titles = {
-            FlagState.OPEN: _("再问村里") if question.status.reopening else _("去问村里"),
+            FlagState.OPEN: _("再问村里") if is_again else _("去问村里"),
             FlagState.ASKED: _("催或记答复"),
             FlagState.ANSWERED: _("了结或追问") if self._may_close else _("追问"),
         }
-        title = titles.get(question.state)
-        return Link(title, f"{self.flag(question)}#step") if title else None
+        return Link(titles[state], f"{url}#step") if state in titles else None
 
-    def closing(self, slug: str, gone: GoneFlag) -> Link | None:
-        """Return where a flag that is gone can be closed."""
-        return (
-            Link(_("去了结"), url_for("flags.one", village=slug, flag=gone.id)) if self._may_close else None
-        )
+    def gone(self, slug: str, gone: GoneFlag) -> str:
+        """Return the address of the own page of a flag that is gone."""
+        return url_for("flags.one", village=slug, flag=gone.id)
 
     def rule(self, name: str = "") -> str:
         """Return the address of a red flag's page, or of the list of all."""
@@ -86,3 +93,7 @@ class VillageAddresses(DeskAddresses):
     def flag(self, question: Question) -> str:
         """Return the address at which a question is answered."""
         return url_for("flags.question", village=question.village.slug, flag=question.flag.id)
+
+    def gone(self, slug: str, gone: GoneFlag) -> str:
+        """Return the address at which a question is answered whose flag is gone."""
+        return url_for("flags.question", village=slug, flag=gone.id)

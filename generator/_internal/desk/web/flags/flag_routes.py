@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
 
-from flask import Blueprint, Response, abort, current_app, flash, redirect, render_template, request
+from flask import Blueprint, Response, abort, current_app, flash, redirect, render_template, request, url_for
 from markupsafe import Markup
 from werkzeug.wrappers import Response as AnyResponse
 
@@ -14,20 +14,25 @@ from generator._internal.desk.accounts.rights import Action
 from generator._internal.desk.submissions.submission_service import GitRefusedError
 from generator._internal.desk.web.app_context import AppContext, current_context
 from generator._internal.desk.web.flags.desk_addresses import DeskAddresses, VillageAddresses
-from generator._internal.desk.web.flags.village_questions import asked_worklist, is_for_village
+from generator._internal.desk.web.flags.village_questions import (
+    BoardQuestion,
+    asked_worklist,
+    board_questions,
+    gone_for_village,
+    is_for_village,
+    may_name_others,
+)
 from generator._internal.desk.web.form_input import BadFormError, text_field
 from generator._internal.desk.web.views.choices import place_titles
-from generator._internal.flags.flag_log import FlagLogError, FlagState, Step, StepKind, log_path
+from generator._internal.flags.flag_log import FlagLogError, FlagState, GoneFlag, Step, StepKind, log_path
 from generator._internal.flags.lot_seed import lot_seed
 from generator._internal.messages import _
 from generator._internal.model.flag import short_digest
 from generator._internal.model.site import Page
 from generator._internal.model.village import Village
-from generator._internal.site.audit.question_views import QuestionViews
 from generator._internal.site.audit.worklist import Question, Worklist
 from generator._internal.site.audit.worklist_addresses import Selection
 from generator._internal.site.audit.worklist_pages import SCRIPT, STYLES, WorklistPages, asset_content
-from generator._internal.site.audit.worklist_views import EntryView
 from generator._internal.site.renderer import TEMPLATES, Renderer
 
 flags = Blueprint("flags", __name__)
@@ -159,13 +164,13 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
     kinds: Sequence[StepKind]
     if question is not None:
         page, kinds, version = pages.question(question), _NEXT_STEPS[question.state], _version(question)
+        is_hidden = question.names_others
     elif gone is not None:
-        page, version = pages.gone(village, gone), f"gone-{len(gone.steps)}"
-        kinds = () if gone.is_closed else (StepKind.CLOSE, StepKind.ANSWER)
+        page, kinds, version = pages.gone(village, gone), _NEXT_STEPS[gone.state], _version(gone)
+        is_hidden = may_name_others(gone, worklist.rules)
     else:
         return _no_longer_asked()
     kinds = [one for one in kinds if one is not StepKind.CLOSE or context.may(Action.CLOSE)]
-    is_hidden = question is not None and question.names_others
     done = {
         StepKind.ASK: _("记下了。请另外告诉村里。") if is_hidden else _("问了。村里在「本月的事」里看得到。"),
         StepKind.REMIND: _("记下了：催过答复。"),
@@ -188,7 +193,8 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
         note,
         action=f"{to.village(village.slug)}/{flag}",
         is_hidden=is_hidden,
-        is_asked=question is not None and bool(question.status.all_steps),
+        is_gone=question is None,
+        is_asked=question is None or bool(question.status.all_steps),
     )
 
 
@@ -198,9 +204,16 @@ def question(village: str, flag: str) -> AnyResponse | tuple[str, int]:
     context, to = current_context(), VillageAddresses()
     chosen = _village(context, village)
     worklist = asked_worklist(context, [chosen])
-    questions = filter(is_for_village, worklist.questions if worklist else ())
-    asked = next((one for one in questions if one.flag.id == flag), None)
-    if worklist is None or asked is None:
+    if worklist is None:
+        return _no_longer_asked()
+    pages = WorklistPages(worklist, to, _renderer())
+    if asked := next(
+        (one for one in worklist.questions if one.flag.id == flag and is_for_village(one)), None
+    ):
+        page, version = pages.question(asked, is_for_village=True), _version(asked)
+    elif gone := next((one for _slug, one in gone_for_village(worklist) if one.id == flag), None):
+        page, version = pages.gone(chosen, gone, is_for_village=True), _version(gone)
+    else:
         return _no_longer_asked()
 
     def note(kind: StepKind) -> AnyResponse:
@@ -208,27 +221,22 @@ def question(village: str, flag: str) -> AnyResponse | tuple[str, int]:
         flash(_("答复交上去了，不会公开。审计人员看过以后了结，或者再问。"))
         return redirect("/")
 
-    page = WorklistPages(worklist, to, _renderer()).question(asked, is_for_village=True)
-    kinds = (StepKind.ANSWER,)
-    return _form(page, _version(asked), kinds, kinds[0], note, action=to.flag(asked), is_village=True)
+    kinds, action = (StepKind.ANSWER,), url_for("flags.question", village=chosen.slug, flag=flag)
+    return _form(page, version, kinds, kinds[0], note, action=action, is_village=True)
 
 
-def questions_on_board(context: AppContext) -> list[EntryView]:
+def questions_on_board(context: AppContext) -> list[BoardQuestion]:
     """Return the questions that were put to the villages whose records the account prepares."""
     villages = (
         one for one in context.snapshot().county.villages if context.may(Action.PREPARE, [one.folder])
     )
     worklist = asked_worklist(context, villages)
-    if worklist is None:
-        return []
-    views = QuestionViews(worklist, VillageAddresses())
-    asked = sorted(
-        filter(is_for_village, worklist.questions), key=lambda one: one.state is not FlagState.ASKED
-    )
-    return list(map(views.entry, asked))
+    return [] if worklist is None else board_questions(worklist)
 
 
-def _version(question: Question) -> str:
+def _version(question: Question | GoneFlag) -> str:
+    if isinstance(question, GoneFlag):
+        return f"gone-{len(question.steps)}"
     # The village gets this too, and must not be able to try names against it.
     rows = short_digest(str(current_app.secret_key), question.flag.digest)
     return f"{rows}-{len(question.status.all_steps)}"

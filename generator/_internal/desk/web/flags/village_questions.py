@@ -2,18 +2,63 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+from typing import NamedTuple
 
 from generator._internal.desk.web.app_context import AppContext
-from generator._internal.flags.flag_log import FlagState, StepKind, read_flag_log
+from generator._internal.desk.web.flags.desk_addresses import VillageAddresses
+from generator._internal.flags.flag_log import FlagState, GoneFlag, StepKind, read_flag_log
+from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
+from generator._internal.messages import _
 from generator._internal.model.village import Village
+from generator._internal.site.audit.question_views import QuestionViews
 from generator._internal.site.audit.worklist import Question, Worklist
+
+
+class BoardQuestion(NamedTuple):
+    """A question as a line of the month board; ``facts`` stand below it."""
+
+    url: str
+    question: str
+    facts: tuple[str, ...]
+    state: str
+    state_title: str
 
 
 def is_for_village(question: Question) -> bool:
     """Return whether a flag was asked, is not closed, and has no row of another village."""
     is_unclosed = question.state in (FlagState.ASKED, FlagState.ANSWERED)
     return is_unclosed and question.status.asked_on is not None and not question.names_others
+
+
+def may_name_others(gone: GoneFlag, rules: Mapping[str, RedFlag]) -> bool:
+    """Return whether a flag had rows of another village; if its lines do not say, whether it can have had."""
+    last = next((step for step in reversed(gone.steps) if step.matter or step.names_others is not None), None)
+    if last is not None and last.names_others is not None:
+        return last.names_others
+    return gone.rule not in rules or isinstance(rules[gone.rule], CountyRedFlag)
+
+
+def gone_for_village(worklist: Worklist) -> list[tuple[str, GoneFlag]]:
+    """Return the questions that still stand though their flags are gone, each with its village's slug."""
+    return [
+        (slug, gone)
+        for slug, own in worklist.gone.items()
+        for gone in own
+        if gone.asked_on and not may_name_others(gone, worklist.rules)
+    ]
+
+
+def board_questions(worklist: Worklist) -> list[BoardQuestion]:
+    """Return all that the villages see of ``worklist``, first what waits for their answer."""
+    views, lines = QuestionViews(worklist, VillageAddresses()), []
+    for one in map(views.entry, filter(is_for_village, worklist.questions)):
+        facts = (one.village.title, one.amount and _("{figure} 元").format(figure=one.amount), one.age)
+        lines.append(BoardQuestion(one.url, one.question, facts, one.state, one.state_title))
+    for gone in (views.gone_for_village(slug, flag) for slug, flag in gone_for_village(worklist)):
+        facts = (gone.village.title, _("有关的行改过或看不到"), gone.age)
+        lines.append(BoardQuestion(gone.village.url, gone.heading, facts, gone.state, gone.state_title))
+    return sorted(lines, key=lambda line: line.state != FlagState.ASKED)
 
 
 def asked_worklist(context: AppContext, villages: Iterable[Village]) -> Worklist | None:
