@@ -11,6 +11,7 @@ from generator._internal.checks.books.decisions import (
     OVERRUN,
     RATIFIED_WITHIN,
     Decision,
+    DecisionState,
     Meeting,
     limit_of,
     meetings_naming,
@@ -22,14 +23,45 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_apart, matter_of, names_matter, pairs_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import linked_entries
-from generator._internal.flags.income.under_meetings import AROUND
-from generator._internal.flags.payments.likeness import is_routine, total_of
+from generator._internal.flags.income.under_meetings import AROUND, is_one_matter
+from generator._internal.flags.payments.likeness import NEIGHBOURS, is_routine, total_of
 from generator._internal.flags.red_flag import title_of_rows
 from generator._internal.messages import _
 
 
+def instalments_beyond_sums(
+    books: Books, found: Mapping[LedgerEntry, Decision], line: Decimal
+) -> Iterator[tuple[LedgerEntry, Decision]]:
+    """Yield the payments up to ``line`` on one purchase that pass a meeting's sum and ``line``.
+
+    They follow the meeting, and none of them was ``found`` under one.
+    """
+    for meeting, limit, paid in _beyond_sums(books, found):
+        after = [one for one in paid if one.day >= meeting.days[0]]
+        if any(one.amount > line or (one in found and found[one].meeting) for one in after):
+            continue
+        parts = ([one for one in after if is_one_matter(books, first, one)] for first in after[:NEIGHBOURS])
+        own: list[LedgerEntry] = max(parts, key=total_of, default=[])
+        if total_of(own) > max(line, limit * OVERRUN):
+            words = limit_of(meeting, own[0].summary)[1]
+            decision = Decision(DecisionState.LIKELY, meeting.row, meeting.days[0], limit, words)
+            yield from ((one, decision) for one in own)
+
+
 def readings_beyond_sums(books: Books, asked: Mapping[LedgerEntry, Decision]) -> Iterator[Reading]:
-    """Yield a reading for each such payment that is not ``asked`` about.
+    """Yield a reading for each such payment that is not ``asked`` about."""
+    said = _("摘要像是这件事的支出有 {count} 笔，共 {amount} 元，比这个数多：{rows}。不能肯定都是这件事。")
+    for meeting, limit, paid in _beyond_sums(books, asked):
+        rows = title_of_rows([one.row for one in paid])
+        aside = said.format(count=len(paid), amount=money(total_of(paid)), rows=rows)
+        minutes = meeting.row, meeting.days[0], meeting.text, (limit,)
+        yield from (Reading(e.row, e.amount, *minutes, aside=aside) for e in paid if e not in asked)
+
+
+def _beyond_sums(
+    books: Books, asked: Mapping[LedgerEntry, Decision]
+) -> Iterator[tuple[Meeting, Decimal, list[LedgerEntry]]]:
+    """Yield each meeting with its sum and the payments that pass it.
 
     A matter whose money a table states is left to the red flags on that table.
     """
@@ -50,16 +82,12 @@ def readings_beyond_sums(books: Books, asked: Mapping[LedgerEntry, Decision]) ->
             before = [one for one in near if one[0].days[0] <= entry.day]
             for key in before[-1:] or near[:1]:
                 groups.setdefault(key, []).append(entry)
-    said = _("摘要像是这件事的支出有 {count} 笔，共 {amount} 元，比这个数多：{rows}。不能肯定都是这件事。")
     for (meeting, limit), like in groups.items():
         # A meeting that a large payment follows did not ratify what went before.
         after = [one for one in like if one.day >= meeting.days[0]]
         paid = after if any(one in asked and asked[one].meeting for one in after) else like
-        if (total := total_of(paid)) > limit * OVERRUN and books.once(linked_entries).isdisjoint(paid):
-            rows = title_of_rows([one.row for one in paid])
-            aside = said.format(count=len(paid), amount=money(total), rows=rows)
-            minutes = meeting.row, meeting.days[0], meeting.text, (limit,)
-            yield from (Reading(e.row, e.amount, *minutes, aside=aside) for e in paid if e not in asked)
+        if total_of(paid) > limit * OVERRUN and books.once(linked_entries).isdisjoint(paid):
+            yield meeting, limit, paid
 
 
 def _sums_for(

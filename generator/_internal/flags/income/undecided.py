@@ -31,7 +31,7 @@ from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import subject_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import quoted
-from generator._internal.flags.income.beyond_sums import readings_beyond_sums
+from generator._internal.flags.income.beyond_sums import instalments_beyond_sums, readings_beyond_sums
 from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.uncounted_meetings import lost_vote, undecided
@@ -190,7 +190,9 @@ class _Decisions:
         """Return the payments above ``line`` that need a decision of their own, each with it."""
         if line not in self._found:
             found = dict(self._look_up(line))
-            for entry, decision in further_payments(self._books, found, line).items():
+            further = further_payments(self._books, found, line)
+            further |= instalments_beyond_sums(self._books, found | further, line)
+            for entry, decision in further.items():
                 found[entry] = decision
                 self.readings[entry] = [inferred_reading(self._books, decision, entry.row, entry.amount)]
                 self.inferred.add(entry)
@@ -392,6 +394,7 @@ class MeetingOnOtherMatter(_Undecided):
         "会议没有通过这件事的，摘要和写到的会议都相同的几笔也合在一起算，工资和日常开支除外。"
         "不超过这条线的支出，写了这次会议的，不论摘要都算进去（会议定了几个钱数的，看收款方；看不出的只列出来）；"
         "没有写会议的，会后付的、前后一年内摘要相同或者收款方相同而摘要相近的，也算，日常开支和后来另有会议提到的除外。"
+        "每笔都不超过这条线、又都没有写会议的，会后一年内摘要相同（或者收款方相同而摘要相近）的几笔，同样合在一起算。"
         "其余摘要像是这件事的支出（会后一年内；会后没有按它付大额的，连同会前四个月），不论付给谁，"
         "加起来比同意的数多一成以上的，只列出来，工程表里有的事按工程表比；"
         "摘要里没有这件事的名称、又没有写会议的，查不出来。"

@@ -39,7 +39,7 @@ def further_payments(books: Books, found: _Found, line: Decimal) -> dict[LedgerE
 
 
 def _is_further(books: Books, paid: Sequence[LedgerEntry], entry: LedgerEntry) -> bool:
-    return not is_routine(entry) and any(_is_one_matter(books, one, entry) for one in paid[:NEIGHBOURS])
+    return not is_routine(entry) and any(is_one_matter(books, one, entry) for one in paid[:NEIGHBOURS])
 
 
 def _by_sum(found: _Found) -> list[list[LedgerEntry]]:
@@ -80,7 +80,8 @@ def _uncited(books: Books, found: _Found, line: Decimal) -> Iterator[tuple[Ledge
                 yield entry, _last_on(books, decision, decision.day, entry)
 
 
-def _is_one_matter(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
+def is_one_matter(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
+    """Return whether two payments have one subject, or one payee and subjects that are alike."""
     ours, theirs = first.summary, second.summary
     if are_apart(ours, theirs) or marked_apart(ours, theirs) - {"part", "day"}:
         return False
