@@ -177,11 +177,18 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
 
 
 def _unsure_reversals(books: Books) -> Iterator[NotCompared]:
-    """Yield a note on reversals that fit no entry or several; one rule of each side says it for all."""
+    """Yield notes on reversals that fit no entry or several, and on rebookings; one rule says it for all."""
     reason = _("有的冲销或退款看不出冲的是哪一笔，没有减去，或者只是暂从最像的一笔里减去，不能肯定。")
     for is_income, kind in ((True, IncomeNotBooked), (False, PaidTwice)):
         own = (one for one in books.netting.unsure if (one.is_income == (one.amount < 0)) == is_income)
         yield from kind().unproved(books, reason, [(one.row, abs(one.amount)) for one in own])
+    reason = _("有的账冲销后换了摘要，又记了同样多的钱，当作了同一笔的重记；哪个摘要对，要看票据。")
+    rows = [
+        (row, amount if row is one.first else None)
+        for one, amount in books.netting.reworded
+        for row in (one.first, *one.again)
+    ]
+    yield from PaidTwice().unproved(books, reason, rows)
 
 
 def county_flags(results: Iterable[VillageFlags], config: CountyConfig) -> VillageFlags:

@@ -170,7 +170,7 @@ class RedFlag(ABC):
             day = day or (None if column in _DUE_DAYS else first.day(column))
             stated = (row.day(name) for row in rows for name in row.table.values if name not in _DUE_DAYS)
             is_dated = day is not None and day in stated
-        if any(row.reversals for row in rows):
+        if any(row.reversals or row.rebookings for row in rows):
             rows, message = _with_reversals(rows), message + _said_of_reversals(rows)
             is_likely = is_likely or any(one.rival for row in rows for one in row.reversals)
         return Flag(
@@ -232,7 +232,10 @@ def _with_words(books: Books, flag: Flag, read: Mapping[tuple[str, str, int], Se
 
 def _with_reversals(rows: Sequence[Row]) -> list[Row]:
     more = (other for row in rows for one in row.reversals for other in (one.rival, one.row) if other)
-    return list({(id(row.table), row.index): row for row in (*rows, *more)}.values())
+    cited = {(id(row.table), row.index): row for row in (*rows, *more)}
+    for other in (other for row in rows for one in row.rebookings for other in one.rows):
+        cited.setdefault((id(other.table), other.index), other)
+    return list(cited.values())
 
 
 def _said_of_reversals(rows: Sequence[Row]) -> str:
@@ -245,6 +248,10 @@ def _said_of_reversals(rows: Sequence[Row]) -> str:
         )
     if doubtful := [one.row for one in reversals if one.rival]:
         said += _("{rows}看不出冲的是哪一笔，也可能是这里的一笔。").format(rows=title_of_rows(doubtful))
+    for one in dict.fromkeys(one for row in rows for one in row.rebookings):
+        said += _("{first}冲销后，{again}又记了同样多的钱，当作同一笔的重记，按原来的日子算。").format(
+            first=title_of_rows([one.first]), again=title_of_rows(one.again)
+        )
     return said
 
 

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from generator._internal.checks.books.negation import accomplished, affirmed
 from generator._internal.checks.books.phrases.named_fees import fees_in
 from generator._internal.checks.books.phrases.references import Reference, reference_in, voucher_number
-from generator._internal.checks.books.rows import LedgerEntry, Reversal
+from generator._internal.checks.books.rows import LedgerEntry, Rebooking, Reversal
 from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.wording import (
     are_apart,
@@ -37,8 +37,8 @@ _UNDELIVERED = lazy_regex(
 )
 _CAME_BACK = lazy_regex("[退回]|失败|成功")
 # An advance is accounted for, or what is left of a grant goes back: the first entry stays true.
-_SETTLES = accomplished("报[销账]|[结剩]余|余款")
-_LENT = lazy_regex("[借贷垫]|预[支领]|暂[付支领]|先[支领]|备用金|周转|[预先][付拨].*(?:经费|差旅|考察)")
+SETTLES = accomplished("报[销账]|[结剩]余|余款")
+LENT = lazy_regex("[借贷垫]|预[支领]|暂[付支领]|先[支领]|备用金|周转|[预先][付拨].*(?:经费|差旅|考察)")
 _RETURNED = accomplished("[还退]|收回")
 _NO_SUBJECT = lazy_regex(
     "红[字冲]|冲[销减回正账]?|退[回还票货]?|[收追]回|更正|作废|调[整账减]|[多错误][记付收发账交缴]|记[账错重]|重复|支付|金额|凭证"
@@ -51,10 +51,14 @@ _Keys = Callable[[str], Sequence[tuple[str, str]]]
 
 
 class Netting(NamedTuple):
-    """The net ``entries``, and the reversals of which it is ``unsure`` what they take back."""
+    """The net ``entries``, and the reversals of which it is ``unsure`` what they take back.
+
+    What is ``reworded`` was booked again in other words; each has its sum.
+    """
 
     entries: Sequence[LedgerEntry]
     unsure: Sequence[LedgerEntry]
+    reworded: Sequence[tuple[Rebooking, Decimal]] = ()
 
 
 def net_entries(entries: Sequence[LedgerEntry], keys: _Keys, payee: Callable[[LedgerEntry], str]) -> Netting:
@@ -111,7 +115,7 @@ def _is_correction(undo: LedgerEntry) -> bool:
 @lru_cache(maxsize=8_192)
 def _says_undone(summary: str) -> bool:
     is_refund = REFUND.search(summary) and not DEPOSIT.search(summary)
-    return bool(is_refund or _CORRECTS.search(summary)) and not _SETTLES.search(summary)
+    return bool(is_refund or _CORRECTS.search(summary)) and not SETTLES.search(summary)
 
 
 def _meant(
@@ -224,9 +228,9 @@ def _take_off(undo: LedgerEntry, meant: list[tuple[float, LedgerEntry]]) -> tupl
         return False, False
     first = meant[0][1].summary
     # Lent money that comes back was lent all the same.
-    if _LENT.search(first) and not _RETURNED.search(first) and not _MISTAKE.search(undo.summary):
+    if LENT.search(first) and not _RETURNED.search(first) and not _MISTAKE.search(undo.summary):
         return False, True
-    notes: list[tuple[LedgerEntry, Reversal]] = []
+    notes: list[tuple[LedgerEntry, Rebooking, Reversal]] = []
     last, rival = meant[0], None
     is_refund = bool(REFUND.search(undo.summary)) and not _OVERPAID.search(undo.summary)
     for likeness, one in meant:

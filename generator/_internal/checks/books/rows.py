@@ -37,12 +37,26 @@ class Reversal(NamedTuple):
     is_refund: bool = False
 
 
+class Rebooking(NamedTuple):
+    """The ledger's row ``first`` was taken back by ``reversal``, and the same money booked ``again``."""
+
+    first: Row
+    reversal: Row
+    again: tuple[Row, ...]
+
+    @property
+    def rows(self) -> tuple[Row, ...]:
+        """Return all of them, in that order."""
+        return self.first, self.reversal, *self.again
+
+
 # Not frozen: one is made for each row, and a frozen one takes four times as long.
 @dataclass(slots=True, eq=False)
 class Row:
     """A row of ``table``, which is the table of ``resource``, a document's head, or the list ``part``.
 
-    A column that a county's schema lacks reads as empty. The row of a net entry has its ``reversals``.
+    A column that a county's schema lacks reads as empty.
+    The row of a net entry has its ``reversals`` and ``rebookings``.
     """
 
     resource: Resource
@@ -50,6 +64,7 @@ class Row:
     index: int
     part: str = ""
     reversals: tuple[Reversal, ...] = ()
+    rebookings: tuple[Rebooking, ...] = ()
 
     @property
     def line(self) -> int:

@@ -12,6 +12,7 @@ from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.checks.books.fitted_parties import fitted_parties
 from generator._internal.checks.books.netting import Netting, net_entries
+from generator._internal.checks.books.rebookings import with_rebookings
 from generator._internal.checks.books.rows import LedgerEntry, Row, notes_of
 from generator._internal.checks.books.wording import citation_pattern, citations_in
 from generator._internal.checks.calendar.obligations import nil_lines
@@ -93,7 +94,7 @@ class Books:
             parties = files().get(entry.row.resource.path, {}).get(entry.row.index)
             return parties.payee if parties else ""
 
-        return net_entries(self.entries, self.citations, payee)
+        return with_rebookings(net_entries(self.entries, self.citations, payee), self.citations, payee)
 
     @cached_property
     def payments(self) -> Sequence[LedgerEntry]:
