@@ -230,7 +230,7 @@ def _take_off(undo: LedgerEntry, meant: list[tuple[float, LedgerEntry]]) -> tupl
     # Lent money that comes back was lent all the same.
     if LENT.search(first) and not _RETURNED.search(first) and not _MISTAKE.search(undo.summary):
         return False, True
-    notes: list[tuple[LedgerEntry, Rebooking, Reversal]] = []
+    notes: list[tuple[LedgerEntry, Reversal]] = []
     last, rival = meant[0], None
     is_refund = bool(REFUND.search(undo.summary)) and not _OVERPAID.search(undo.summary)
     for likeness, one in meant:

@@ -23,6 +23,7 @@ from generator._internal.checks.books.wording import (
     in_figures,
     pairs_of,
     plain,
+    share_named,
 )
 from generator._internal.flags.land.rent_debts import ANY_RENT, Debt, is_contract, total_owed
 from generator._internal.flags.red_flag import title_of_rows
@@ -45,6 +46,11 @@ _FOR_TERM = lazy_regex(
 )
 _QUARTER = lazy_regex(r"(?:^|,)(?:(20\d\d)年|([明次下]一?)年度?|[今本]年)?第?([1-4一二三四])季度")
 EVERYBODY = lazy_regex(r"(?:各|所有|全部|全体)(?:承[包租]|租|欠|旧欠)")
+_BETWEEN = lazy_regex(
+    rf"{ANY_RENT.pattern}|{DELAY.pattern}|{_AGREED.pattern}|关于|[今本去上]年度?|\d{{4}}年度?|[\W和及与等]"
+)
+# 三户承包户的旧欠, with no names before it.
+_SEVERAL = lazy_regex(r"(?:^|[，,。]|同意)\s*(?:[两二三四五六七八九十]+|[2-9]|\d\d)\s*户")
 _REST = lazy_regex("[余剩已]")
 
 
@@ -60,9 +66,18 @@ def said_of(books: Books, same: Sequence[Debt], pick: Callable[[Meeting], str], 
     return said
 
 
+def _is_meant(debt: Debt, text: str) -> bool:
+    """Return whether ``text`` cites a debt or names its thing: 林地 may be 北岭林地, 南岭林地 is not."""
+    if debt.is_cited_in(text) or not debt.is_named_in(text):
+        return debt.is_cited_in(text)
+    name = plain(ANY_RENT.sub("", debt.name))
+    phrases = _BETWEEN.split(plain(text).replace("的", ""))
+    return share_named(name, text) == 1 or any(len(one) > 1 and one in name for one in phrases)
+
+
 def _named_in(debts: Sequence[Debt], text: str) -> set[Debt]:
     """Return the debts that ``text`` names; the words for a cited tenant's thing name no other's."""
-    named = {debt for debt in debts if debt.is_named_in(text)}
+    named = {debt for debt in debts if _is_meant(debt, text)}
     cited = {debt for debt in named if debt.is_cited_in(text)}
     if not cited or "等" in text or EVERYBODY.search(text):
         return named
@@ -142,7 +157,7 @@ def words_on(
 
 
 def deferrals(books: Books, debts: Sequence[Debt], meeting: Meeting) -> dict[Debt, str]:
-    """Return the clauses that defer each debt: by name, all of them, or by a sum that names none."""
+    """Return the clauses that defer each debt: by name, all of them, or by one sum for so many households."""
     is_agreed = any(map(_AGREED.search, meeting.sentences))
     clauses = {
         sentence: "，".join(
@@ -171,11 +186,15 @@ def deferrals(books: Books, debts: Sequence[Debt], meeting: Meeting) -> dict[Deb
     granting = (one for one, words in clauses.items() if words and (one != topic or _AGREED.search(one)))
     in_text = _named_in(debts, text).union(*(named[one] for one in granting))
     meant = [debt for debt in debts if EVERYBODY.search(passed) or debt in in_text]
-    if not meant and sums_in("。".join(clauses.values()), with_rates=False):
+    if not meant and _SEVERAL.search(passed) and sums_in("。".join(clauses.values()), with_rates=False):
         meant = [debt for debt in debts if not are_apart(debt.name, text)]
     found = {}
     for debt in (one for one in meant if (one.row.day("签订日") or date.min) <= max(meeting.days)):
         said = [words for one, words in clauses.items() if words and (debt in named[one] or not named[one])]
+        # Beside a sum in the debt's name, one that names no debt may be anybody's.
+        own_words = [words for one, words in clauses.items() if debt in named[one] and one != topic]
+        if any(map(sums_in, own_words)):
+            said = [words for words in said if words in own_words or not sums_in(words)]
         if term_end(meeting, "。".join(said), debt) >= books.as_of:
             found[debt] = "。".join(_in_yuan(debt, words) for words in said)
         elif waived := "。".join(_waived(debt, said)):
@@ -189,7 +208,7 @@ def reductions(debts: Sequence[Debt], meeting: Meeting) -> dict[Debt, str]:
     for sentence in meeting.sentences:
         if (match := _LOWERED.search(sentence)) and ANY_RENT.search(sentence, 0, match.start()):
             rents = sums_in(sentence[match.end() :], with_rates=False)
-            own = [debt for debt in debts if is_contract(debt.row) and debt.is_named_in(sentence)]
+            own = [debt for debt in debts if is_contract(debt.row) and _is_meant(debt, sentence)]
             is_granted = _AGREED.search(sentence) or not _ASKED.search(sentence)
             if is_granted and len(rents) == len(own) == 1:
                 row = own[0].row

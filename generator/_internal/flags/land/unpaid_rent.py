@@ -11,6 +11,7 @@ from generator._internal.checks.books.decisions import Meeting, lacks_minutes
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.books.wording import are_apart
 from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import lasting_name
@@ -72,7 +73,7 @@ class UnpaidRent(RedFlag):
         "其余列为没有比对。制表以后才到期的，看账上交了没有；账不全，或者只有一笔金额相同的，列为没有比对。"
         "会议同意缓交的，{days} 天之内不问；写了缓到哪个月、哪个季度的，过了就问；"
         "写了缓几个月、几天的，从开会和该交的日子里较晚的一天算起。写了缓交、减免多少钱的，"
-        "其余的照样问；一个钱数管着几笔欠款，或者没有写是谁的，几笔合在一起算。会后才签的合同不算在内。"
+        "其余的照样问；一个钱数管着几笔欠款，或者只写了几户的，合在一起算；此外没有写这一笔的合同、欠款人或标的，又不是对所有人的，不算。会后才签的合同不算在内。"
         "该交的那一年或以后的会议减免的，不会过期。"
         "「欠收」空着的，按「本年应收」减「已收」算；算不出来、又有租金该收的，列为没有比对。"
         "账上写着别的合同号、或者别的欠款人的钱，不算交了这一笔。"
@@ -245,6 +246,8 @@ class UnpaidRent(RedFlag):
         since = max(debt.row.day("签订日") or date.min, (debt.due or books.as_of) - timedelta(self.days))
 
         def is_about(meeting: Meeting) -> bool:
+            if (debt.row.day("签订日") or date.min) > max(meeting.days) and not names(meeting.text):
+                return False
             # The meeting that let the thing speaks of its rent too.
             is_later = meeting.days[0] > since
             return bool(DELAY.search(meeting.text) or (is_later and ANY_RENT.search(meeting.text)))
@@ -252,6 +255,10 @@ class UnpaidRent(RedFlag):
         def names(text: str) -> bool:
             is_named = debt.is_named_in(text) and not books.once(citing_any)(text)
             return bool(is_named or debt.is_cited_in(text) or EVERYBODY.search(text))
+
+        def may_name(text: str) -> bool:
+            is_anybody = DELAY.search(text) and ANY_RENT.search(text) and not are_apart(debt.name, text)
+            return names(text) or bool(is_anybody and not books.once(citing_any)(text))
 
         def why(meeting: Meeting) -> str:
             words = "。".join(meeting.sentences)
@@ -264,7 +271,7 @@ class UnpaidRent(RedFlag):
                 return _("合同是会后才签的")
             return _("没有读到同意缓交这一笔")
 
-        return uncounted(books, debt.row, names, why, is_about)
+        return uncounted(books, debt.row, may_name, why, is_about)
 
 
 def _subject(debt: Debt) -> str:
