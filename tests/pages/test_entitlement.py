@@ -47,6 +47,15 @@ def test_a_cap_in_a_plan_s_words_stands_before_the_dividend(county: SmallCounty)
     assert village_page(county, PLAN).values("data-limit") == []
 
 
+@pytest.mark.parametrize(
+    "words", ["新迁入的减半发放", "欠承包费的先抵扣", "外嫁的不参加分红", "死亡的按八折发"]
+)
+def test_words_that_lessen_a_dividend_stand_before_it(county: SmallCounty, words: str):
+    [limit] = village_page(county, PLAN.replace("分红转入", f"{words}。分红转入")).values("data-limit")
+
+    assert limit.startswith(f"这一项写着「{words}」")
+
+
 def test_the_plan_s_own_page_calculates_and_prints_its_text_once(sites):
     page = Parsed(page_at(sites["qingshi"], "distribution/2025/").content)
 

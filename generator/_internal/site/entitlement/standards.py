@@ -27,7 +27,10 @@ from generator._internal.site.village_data import VillageData
 SHARES, AGE, AREA, LISTED = "shares", "age", "area", ""
 _Facts = tuple[tuple[str, str], ...]
 # An area, a number of persons or a cap. Whom it binds, and how, is not read from the words.
-_CAP = re.compile("最[多高少低]|[上下为]限|限额|封顶|不[得能]?超过")
+_CAP = re.compile(
+    "最[多高少低]|[上下为]限|限额|封顶|不[得能]?超过"
+    "|[减折一]半|[一二三四五六七八九]折|抵扣|扣[除回发减]|不(?:参[加与]|享[受有])|除外"
+)
 _LIMIT = re.compile(
     rf"[\d一二两三四五六七八九十百千万半] ?[多余个]?(?:亩|分地|公顷|平方|[人口户元])|{_CAP.pattern}"
 )
