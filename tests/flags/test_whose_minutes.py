@@ -39,6 +39,19 @@ def test_minutes_let_off_only_the_debt_that_they_name_and_are_quoted(tmp_path, w
     assert [(one.amount, words in one.message) for one in flags] == ([(owed, True)] if owed else [])
 
 
+@pytest.mark.parametrize(("place", "expected"), [("北岭林地", []), ("南岭林地", [4000])])
+def test_minutes_on_the_other_side_of_a_place_do_not_lower_its_rent(tmp_path, place, expected):
+    lowered = OWING | {"年租金": 16000, "本年应收": 12000, "欠收": 0}
+    files = table(
+        "contracts/2026", lowered, 开始日="2025-01-01", 到期日="2029-12-31", 约定付款日="2026-05-31"
+    )
+    minutes = meeting("2026-07-28", "减免受灾承包费", f"{place}受灾，同意减免今年承包费 4000 元。")
+
+    found = UnpaidRent().examine(books_of(tmp_path, files | minutes))
+
+    assert [one.amount for one in found if isinstance(one, Flag)] == expected
+
+
 @pytest.mark.parametrize(
     ("parts", "expected"), [("一二三", []), ("一二三四", ["36000.00"]), ("一二三三", ["36000.00"])]
 )

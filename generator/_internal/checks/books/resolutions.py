@@ -13,7 +13,7 @@ from generator._internal.checks.books.phrases.own_sums import parts_on
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import are_apart, names_matter
+from generator._internal.checks.books.wording import are_apart, is_opposite, names_matter
 from generator._internal.system.lazy_regex import lazy_regex
 
 _ONCE_MORE = lazy_regex("[再又]|第[二三]次")
@@ -54,7 +54,7 @@ def resolved_on(
     key, name = (word, row.text(next(iter(row.table.schema.primary_key), None))), row.role("lead")
 
     def names(text: str) -> bool:
-        return key in books.citations(text) or names_matter(text, name)
+        return key in books.citations(text) or (names_matter(text, name) and not is_opposite(name, text))
 
     def pick(meeting: Meeting) -> str:
         if not any(map(words.search, meeting.sentences)):

@@ -12,6 +12,8 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 # Months, days and quarters, which may stand between any two words that belong together.
 WHEN = r"(?:\d\d?(?!\d)|[一二三四五六七八九十第、至到~月日份季度上下半的 -])*"
+# Characters that tell like things apart: 东街 and 西街, 上湾 and 下湾.
+_SIDES = ("东西南北", "上中下", "前后", "左右", "内外", "里外", "大小", "新老", "新旧")
 _YEAR = lazy_regex(r"(?:19|20)\d\d")
 _BRACKETS = lazy_regex(r"\([^()]*\)")
 _GROUP = "(?:[村居]民)?小?组|社"
@@ -107,6 +109,26 @@ def are_apart(first: str, second: str) -> bool:
     if not ours or not theirs:
         return False
     return bool(({kind for kind, _n in ours} & {kind for kind, _n in theirs}) - dict(ours & theirs).keys())
+
+
+@lru_cache(maxsize=8_192)
+def _opposites(name: str) -> tuple[tuple[str, str], ...]:
+    """Return each side in ``name`` with three characters around it on another side: 东 and 西街门."""
+    text = subject_of(name)
+    return tuple(
+        (side, (text[:at] + other + text[at + 1 :])[start : start + 3])
+        for at, side in enumerate(text if len(text) > 1 else "")
+        for other in "".join(one for one in _SIDES if side in one)
+        if other not in text
+        for start in range(max(0, at - 2), min(at, max(0, len(text) - 3)) + 1)
+    )
+
+
+def is_opposite(name: str, summary: str) -> bool:
+    """Return whether ``summary`` speaks of the like of ``name`` on another side, and not of both."""
+    return any(
+        words in subject_of(summary) and side not in subject_of(summary) for side, words in _opposites(name)
+    )
 
 
 def are_alike(first: str, second: str) -> bool:

@@ -33,7 +33,6 @@ from generator._internal.checks.books.paid_periods import (
     years_paid_for,
 )
 from generator._internal.checks.books.phrases.other_names import (
-    is_opposite,
     is_plainly_other,
     other_party,
 )
@@ -46,6 +45,7 @@ from generator._internal.checks.books.wording import (
     are_apart,
     firm_of,
     is_description,
+    is_opposite,
     names_matter,
     pairs_of,
     party_of,

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from functools import lru_cache
-
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.named_party import is_another, is_firm, is_go_between, payees_named
 from generator._internal.checks.books.newest_rows import NO_PARTY
@@ -15,13 +13,10 @@ from generator._internal.checks.books.wording import (
     pairs_of,
     party_of,
     plain,
-    subject_of,
 )
 from generator._internal.model.surnames import SURNAMES
 from generator._internal.system.lazy_regex import lazy_regex
 
-# Characters that tell like things apart: 东街 and 西街, 上湾 and 下湾.
-_SIDES = ("东西南北", "上中下", "前后", "左右", "内外", "里外", "大小", "新老", "新旧")
 _TO_OR_FROM = lazy_regex(r"(?:^[支预拨]?付给?|^收[到取回]?|^[归偿]?还给?|^向|给)(\w+)")
 _MONEY = lazy_regex("交来|[借贷欠捐]款|承包|租金|本金")
 _FIRM = lazy_regex(rf"\w{{2,}}?(?:公司|合作社|(?:{TRADE}|工)队)")
@@ -31,26 +26,6 @@ _PERSON = lazy_regex(
     f"(?!余[下款额]|高标准|[陈全][欠部额]|季度)[{SURNAMES}](?:\\w(?![村组社路的年期沟湾坝])\\w|[^村组社路的年期沟湾坝])"
 )
 _ONLY_SURNAME = lazy_regex(f"[{SURNAMES}](?:[某*]+\\w?|大户|老板)")
-
-
-@lru_cache(maxsize=8_192)
-def _opposites(name: str) -> tuple[tuple[str, str], ...]:
-    """Return each side in ``name`` with three characters around it on another side: 东 and 西街门."""
-    text = subject_of(name)
-    return tuple(
-        (side, (text[:at] + other + text[at + 1 :])[start : start + 3])
-        for at, side in enumerate(text if len(text) > 1 else "")
-        for other in "".join(one for one in _SIDES if side in one)
-        if other not in text
-        for start in range(max(0, at - 2), min(at, max(0, len(text) - 3)) + 1)
-    )
-
-
-def is_opposite(name: str, summary: str) -> bool:
-    """Return whether ``summary`` speaks of the like of ``name`` on another side, and not of both."""
-    return any(
-        words in subject_of(summary) and side not in subject_of(summary) for side, words in _opposites(name)
-    )
 
 
 def begins_otherwise(name: str, text: str) -> bool:
