@@ -23,12 +23,10 @@ from generator._internal.site.answers.declared.declared_answers import DeclaredA
 from generator._internal.site.answers.event_answers import events_answer
 from generator._internal.site.answers.ledger_answers import (
     account_balances,
-    answers_of_year,
     balance_answer,
     entity_balances,
     largest_answers,
     month_answer,
-    parts_of_year,
 )
 from generator._internal.site.answers.longer_lists import length_of, lists_recipients
 from generator._internal.site.answers.other_days import whole_notice_remark
@@ -45,6 +43,7 @@ from generator._internal.site.answers.remarks.newer_ledger import since_then
 from generator._internal.site.answers.remarks.other_records import is_overtaken
 from generator._internal.site.answers.running_figures import is_running, rule_named
 from generator._internal.site.answers.time_spans import begun, events_of, files_of, is_part, series_of
+from generator._internal.site.answers.year_answers import answers_of_year, parts_of_year
 from generator._internal.site.guides.guide_answers import guide_answers
 from generator._internal.site.parts.number_text import join_sentences
 from generator._internal.site.village.thing_finder import Thing

@@ -7,8 +7,8 @@ from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.messages import _
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
-from generator._internal.site.answers.ledger_answers import ledgers_of_year, year_remarks
 from generator._internal.site.answers.time_spans import months_of, year_gaps
+from generator._internal.site.answers.year_answers import ledgers_of_year, year_remarks
 from generator._internal.site.search.search_text import cell_roles
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.entry_remarks import PASSING

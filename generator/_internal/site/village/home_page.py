@@ -18,9 +18,9 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 from generator._internal.model.site import Page
 from generator._internal.model.village import Village
-from generator._internal.site.answers.ledger_answers import entity_sentence
 from generator._internal.site.answers.remarks.later_documents import later_notes
 from generator._internal.site.answers.time_spans import months_of, months_text
+from generator._internal.site.answers.year_answers import entity_sentence
 from generator._internal.site.downloads.data_zip import NAME as ZIP
 from generator._internal.site.guides.whom_to_ask import ReplyNote, reply_note
 from generator._internal.site.households.comparison_url import comparison_url

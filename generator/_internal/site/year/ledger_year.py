@@ -12,7 +12,6 @@ from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
-from generator._internal.site.answers.ledger_answers import year_remarks
 from generator._internal.site.answers.time_spans import (
     STATEMENTS,
     bill_url,
@@ -20,6 +19,7 @@ from generator._internal.site.answers.time_spans import (
     months_text,
     year_span,
 )
+from generator._internal.site.answers.year_answers import year_remarks
 from generator._internal.site.ledger_summary import LedgerSummary, unit_of
 from generator._internal.site.village.home_page import main_ledger_item
 from generator._internal.site.village_data import VillageData

@@ -13,11 +13,12 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.site import NavEntry, Page
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
-from generator._internal.site.answers.ledger_answers import negative_remarks, not_compared, passing_before
+from generator._internal.site.answers.ledger_wording import negative_remarks
 from generator._internal.site.answers.remarks.caveats import can_compare, is_complete, partial_periods
 from generator._internal.site.answers.remarks.newer_ledger import ledger_goes_on
 from generator._internal.site.answers.time_spans import DEBTS, begun, months_of, months_text
 from generator._internal.site.answers.village_answers import period_lead, year_answers
+from generator._internal.site.answers.year_answers import not_compared, passing_before
 from generator._internal.site.households.comparison_url import comparison_url
 from generator._internal.site.ledger_summary import LedgerSummary, by_period
 from generator._internal.site.parts.links import ListLink

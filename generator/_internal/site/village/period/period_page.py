@@ -2,23 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import date, timedelta
-from decimal import Decimal
+from datetime import timedelta
 from typing import Any
 
-from markupsafe import Markup, escape
+from markupsafe import Markup
 
-from generator._internal.checks.arithmetic.totals import total_row
-from generator._internal.checks.calendar.obligations import Obligation, legal_basis_of
+from generator._internal.checks.calendar.obligations import legal_basis_of
 from generator._internal.checks.elections.ballots import Ballots
 from generator._internal.messages import _, translate_term
-from generator._internal.messages.translate import cached_per_language, current_language
 from generator._internal.model.finding import Finding
-from generator._internal.model.item import TableSchema
-from generator._internal.model.receipt import ROLE
-from generator._internal.model.resource import UNSTATED, Resource, postings_of
+from generator._internal.model.resource import Resource
 from generator._internal.model.site import Page
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import Table
@@ -34,9 +29,7 @@ from generator._internal.site.guides.guide_views import GuideView, item_guides
 from generator._internal.site.ledger_summary import LedgerSummary
 from generator._internal.site.parts.charts import BarChart
 from generator._internal.site.parts.html_tables import (
-    TableLayout,
     format_cell,
-    format_column,
     heading,
     paragraphs,
     rows_html,
@@ -46,7 +39,6 @@ from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import amount, day, day_beside, month_day, month_of
 from generator._internal.site.parts.status_badges import Badge, badge_of
 from generator._internal.site.renderer import Renderer
-from generator._internal.site.templating.escaping import escape_html
 from generator._internal.site.village.correction_pages import CorrectionsView, period_corrections
 from generator._internal.site.village.correction_reasons import is_newest_an_update, newest_reason
 from generator._internal.site.village.home_page import dissolved_village_notice, resource_title
@@ -55,22 +47,24 @@ from generator._internal.site.village.period.election_result import ElectionRoun
 from generator._internal.site.village.period.expired_list import closed_sentences, until_notice
 from generator._internal.site.village.period.group_filter import GroupsView, list_groups
 from generator._internal.site.village.period.period_charts import period_charts
+from generator._internal.site.village.period.period_tables import (
+    MAX_UNFOLDED,
+    layout_of,
+    statement_html,
+    table_html,
+)
 from generator._internal.site.village.period.question_panel import AskingView, period_asking
 from generator._internal.site.village.period.receipt_list import (
-    drawn_receipts,
-    hidden_columns,
     period_receipts,
 )
+from generator._internal.site.village.period.sign_off_lines import (
+    sign_off_lines,
+)
 from generator._internal.site.village.period.table_warnings import notes_of
-from generator._internal.site.village.thing_links import linked_cells, things_named
+from generator._internal.site.village.thing_links import things_named
 from generator._internal.site.village_data import VillageData
-from generator._internal.site.year.month_bill import MonthBill, month_bill, row_icons
+from generator._internal.site.year.month_bill import MonthBill, month_bill
 
-# Tables up to this many rows are not folded; more with receipts, which need a tap of their own.
-_MAX_UNFOLDED, _MAX_UNFOLDED_WITH_RECEIPTS = 3, 8
-_LAYOUTS: dict[tuple[int, tuple[str, ...], str, bool], tuple[TableSchema, TableLayout]] = {}
-# More columns of money do not fit on a phone.
-_MOST_ENTITIES = 3
 _MOST_LATER = 3
 
 
@@ -238,9 +232,9 @@ def period_view(
         texts=_texts(resource) if has_public_table else (),
         rounds=rounds_of(resource, village_data.config.law) if has_public_table else (),
         blocks=tuple(_blocks(village_data, resource)) if has_public_table else (),
-        table=_rows(village_data, resource, table, keys) if table is not None and is_rows else None,
+        table=table_html(village_data, resource, table, keys) if table is not None and is_rows else None,
         statement=statement_html(resource, table) if table is not None and is_rows else None,
-        sign_off=_sign_off(obligation),
+        sign_off=sign_off_lines(obligation),
         basis=tuple(
             article.citation
             for article in legal_basis_of(
@@ -323,16 +317,6 @@ def _sentences(village_data: VillageData, resource: Resource) -> tuple[str, ...]
     return (*sentences, *closed_sentences(village_data, resource)[1:])
 
 
-def _layout(schema: TableSchema, hidden: tuple[str, ...] = (), *, folded: bool = False) -> TableLayout:
-    # Keyed by identity, with the schema kept alive beside it: schemas live as long as the process.
-    language = current_language()
-    key = (id(schema), hidden, language.code if language is not None else "", folded)
-    cached = _LAYOUTS.get(key)
-    if cached is None or cached[0] is not schema:
-        cached = _LAYOUTS[key] = (schema, TableLayout.of(schema, hidden, folded=folded))
-    return cached[1]
-
-
 def _neighbours(village_data: VillageData, resource: Resource) -> tuple[Resource | None, Resource | None]:
     """Return what was disclosed before ``resource`` and after it."""
     resources, item = village_data.items[resource.item.name], resource.item
@@ -376,19 +360,6 @@ def _remark(village_data: VillageData, resource: Resource) -> str:
     if siblings[-1].period <= resource.period or siblings[-1].is_held_back:
         return ""
     return _("这是以前的版本，现在的是「{title}」").format(title=resource_title(siblings[-1]))
-
-
-def _rows(village_data: VillageData, resource: Resource, table: Table, keys: Sequence[str]) -> Markup:
-    total = total_row(resource.item)
-    hidden = hidden_columns(table)
-    max_unfolded = (
-        _MAX_UNFOLDED if table.schema.name_of(ROLE) in (None, *hidden) else _MAX_UNFOLDED_WITH_RECEIPTS
-    )
-    layout = _layout(table.schema, hidden, folded=len(table) > max_unfolded)
-    linked = linked_cells(village_data, resource, table, folded=layout.is_folded)
-    html_columns = {**linked, **drawn_receipts(village_data, resource, table)}
-    drawn = {**html_columns, **named_openings(table, html_columns)}
-    return rows_html(table, layout, total=total, drawn=drawn, keys=keys, icons=row_icons(resource, table))
 
 
 def _equations(
@@ -443,7 +414,7 @@ def _blocks(village_data: VillageData, resource: Resource) -> Iterator[DocumentB
         else:
             hidden = unfilled_columns(table) if resource.item.has_check(Ballots) else ()
             yield DocumentBlock(
-                title, rows_html(table, _layout(table.schema, hidden, folded=len(table) > _MAX_UNFOLDED))
+                title, rows_html(table, layout_of(table.schema, hidden, folded=len(table) > MAX_UNFOLDED))
             )
 
 
@@ -477,47 +448,6 @@ def _held_line(finding: Finding) -> tuple[str, str, str]:
     return " ".join(where), *finding.translated()
 
 
-def _sign_off(obligation: Obligation | None) -> tuple[str, ...]:
-    if obligation is None or not obligation.lines:
-        return (_("没有登记审核和张贴。"),)
-    line = obligation.lines[0]
-    phrases = _sign_off_lines(
-        line.prepared_by, line.reviewed_by, line.reviewed_on, line.posted_from, line.posted_to, line.location
-    )
-    again = (
-        _("更正后 {posting}").format(posting=posting_text(later.posted_from, later.posted_to, later.location))
-        for later in postings_of(obligation.lines[1:])
-    )
-    return (*phrases, *again)
-
-
-@cached_per_language(4_096)
-def _sign_off_lines(
-    prepared_by: str,
-    reviewed_by: str,
-    reviewed_on: date | None,
-    posted_from: date | None,
-    posted_to: date | None,
-    location: str,
-) -> tuple[str, ...]:
-    phrases = [] if prepared_by == UNSTATED else [_("{role}编制").format(role=translate_term(prepared_by))]
-    if reviewed_by == UNSTATED:
-        phrases.append(_("补录的旧表，原表没有写谁审核"))
-    else:
-        phrases.append(_("{role} {day}审核").format(role=translate_term(reviewed_by), day=day(reviewed_on)))
-    if posted_from is not None:
-        phrases.append(posting_text(posted_from, posted_to, location))
-    return tuple(phrases)
-
-
-def posting_text(posted_from: date | None, posted_to: date | None, location: str) -> str:
-    """Return when and where something is posted."""
-    posted = _("{start}张贴").format(start=day(posted_from))
-    if posted_to is not None:
-        posted = _("{start}至 {end}张贴").format(start=day(posted_from), end=day(posted_to))
-    return posted + (_("（{place}）").format(place=location) if location else "")
-
-
 def _source_reference(village_data: VillageData, resource: Resource, digest: str) -> SourceReference:
     version = None if resource.item.is_private else village_data.versions.of(resource.path)
     return SourceReference(
@@ -526,86 +456,3 @@ def _source_reference(village_data: VillageData, resource: Resource, digest: str
         day=day(version.day) if version else "",
         sha256=digest,
     )
-
-
-def named_openings(table: Table, drawn: Mapping[str, Sequence[str]]) -> Mapping[str, Sequence[str]]:
-    """Return the label column as HTML, with entity and account added to identical opening-balance rows.
-
-    A ledger of several accounts begins with 上月结转 (brought forward) for each of them. ``drawn`` holds the
-    columns that are already HTML.
-    """
-    label_column, category = map(table.schema.name_of, ("lead", "category"))
-    if label_column is None or category is None:
-        return {}
-    names, kinds = table.column(label_column), table.column(category)
-    openings = [row for row, (name, kind) in enumerate(zip(names, kinds, strict=True)) if name == kind]
-    accounts = [table.column(name) for role in ("entity", "account") if (name := table.schema.name_of(role))]
-    differing = [column for column in accounts if len({column[row] for row in openings}) > 1]
-    if not differing:
-        return {}
-    cells = (
-        list(drawn[label_column])
-        if label_column in drawn
-        else format_column(table.schema.field_named(label_column), names)
-    )
-    for row in openings:
-        owner = " ".join(escape_html(translate_term(column[row])) for column in differing if column[row])
-        cells[row] = _("{name}（{unit}）").format(name=cells[row], unit=owner) if owner else cells[row]
-    return {label_column: cells}
-
-
-def statement_html(resource: Resource, table: Table) -> Markup | None:
-    """Return a statement with a column for each entity; None for a table that is laid out otherwise."""
-    schema = table.schema
-    roles = [schema.name_of(role) for role in ("entity", "kind", "lead", "amount")]
-    if resource.item.layout != "statement" or None in roles or not len(table):
-        return None
-    sums: dict[tuple[str, str], dict[str, Decimal]] = {}
-    for entity, kind, label, value in zip(*(table.column(name) for name in roles if name), strict=True):
-        line = sums.setdefault((kind or "", label or ""), {})
-        if entity in line or value is None:
-            return None
-        line[entity or ""] = value
-    entities = list(dict.fromkeys(entity for line in sums.values() for entity in line))
-    if len(entities) > _MOST_ENTITIES:
-        return None
-    _label, total = total_row(resource.item)
-    return Markup("").join(_statement_rows(sums, entities, total))
-
-
-def _statement_rows(
-    sums: dict[tuple[str, str], dict[str, Decimal]], entities: list[str], total: str
-) -> list[Markup]:
-    heads = Markup("").join(
-        Markup('<th scope="col" class="num">{}</th>').format(translate_term(name)) for name in entities
-    )
-    lines = [
-        Markup('<table class="sheet"><thead><tr><th scope="col">{}</th>{}</tr></thead>').format(
-            _("元"), heads
-        )
-    ]
-    for kind in dict.fromkeys(kind for kind, _label in sums):
-        title = escape(translate_term(kind))
-        lines.append(
-            Markup('<tbody><tr><th colspan="{}" scope="rowgroup">{}</th></tr>').format(
-                len(entities) + 1, title
-            )
-        )
-        # The total row comes last.
-        labels = sorted(
-            (label for row_kind, label in sums if row_kind == kind), key=lambda label: label == total
-        )
-        for label in labels:
-            cells = Markup("").join(_cell(entity, sums[kind, label].get(entity)) for entity in entities)
-            opening = Markup('<tr class="sum">') if label == total else Markup("<tr>")
-            lines.append(
-                opening + Markup('<th scope="row">{}</th>{}</tr>').format(translate_term(label), cells)
-            )
-        lines.append(Markup("</tbody>"))
-    lines.append(Markup("</table>"))
-    return lines
-
-
-def _cell(entity: str, value: Decimal | None) -> Markup:
-    text = "" if value is None else amount(value)
-    return Markup('<td class="num" data-label="{}">{}</td>').format(translate_term(entity), text)

@@ -1,0 +1,249 @@
+"""Adds up published ledgers, and words the answers about one span of time."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from decimal import Decimal
+from functools import cached_property
+
+from generator._internal.formats.cells.units import money_factor
+from generator._internal.messages import _, translate_term
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import ZERO
+from generator._internal.site.answers.answer import Answer, AnswerLine
+from generator._internal.site.answers.declared.declared_answers import entities_remark
+from generator._internal.site.answers.figures import unrounded
+from generator._internal.site.answers.ledger_payments import (
+    Payment,
+    decision_on,
+    payments_of,
+    standing,
+)
+from generator._internal.site.answers.remarks.caveats import (
+    notes_remark,
+    row_notes,
+)
+from generator._internal.site.answers.time_spans import (
+    months_of,
+    months_text,
+)
+from generator._internal.site.parts.number_text import YUAN, in_unit, join_sentences
+from generator._internal.site.village_data import VillageData
+from generator._internal.site.year.entry_remarks import (
+    SIDES,
+    entry_remarks,
+    moved_remarks,
+    payment_remarks,
+)
+
+_LARGEST = 5
+# The answers that add up entries, with the sides that their sentences tell of.
+_SUMS: dict[str, Sequence[str]] = {
+    **dict.fromkeys(("month", "year", "part_of_year", "income", "entity_income"), SIDES),
+    **dict.fromkeys(("spending", "spending_on", "entity_spending"), SIDES[1:]),
+    "income_of": SIDES[:1],
+}
+
+
+def yuan(value: Decimal) -> str:
+    return in_unit(unrounded(value), YUAN)
+
+
+def money_line(label: str, value: Decimal, note: str = "", url: str = "") -> AnswerLine:
+    return AnswerLine(label, yuan(value), value, note, url)
+
+
+def negative_remarks(sums: Iterable[tuple[str, Decimal]]) -> tuple[str, ...]:
+    """Return a remark on each category below zero, which makes the total smaller than its other parts."""
+    remark = _("{category}是负数（{amount}）：冲销或退回的更多，可能是以前记的钱；合计里已经减去。")
+    return tuple(
+        remark.format(category=translate_term(category) or _("没有写类别"), amount=yuan(value))
+        for category, value in sums
+        if value < 0
+    )
+
+
+class Ledgers:
+    """Published ledgers of one item, oldest first, added up in 元."""
+
+    def __init__(self, village_data: VillageData, resources: Sequence[Resource]) -> None:
+        self.village, self.resources = village_data, resources
+        summaries = [village_data.summaries[resource.path] for resource in resources]
+        self._summaries = [(summary, money_factor(summary.unit) or 1) for summary in summaries]
+
+    def by_entity(self, figure: str) -> dict[str, Decimal]:
+        """Return each entity's sum of one figure of ``EntityTotals``."""
+        sums: dict[str, Decimal] = {}
+        for summary, factor in self._summaries:
+            for account in summary.accounts:
+                sums[account.entity] = sums.get(account.entity, ZERO) + factor * getattr(account, figure)
+        return sums
+
+    def total(self, figure: str) -> Decimal:
+        """Return the sum of one figure over all entities."""
+        return sum(self.by_entity(figure).values(), ZERO)
+
+    def flows(self) -> str:
+        """Return the sentence on what came in and what went out."""
+        income, expense = (yuan(self.total(side)) for side in ("income", "expense"))
+        return _("收入 {income}，支出 {expense}。").format(income=income, expense=expense)
+
+    def by_category(self, side: str) -> list[tuple[str, Decimal, dict[str, Decimal]]]:
+        """Return the categories of income or expense, largest first, each with its sum and entities."""
+        sums: dict[str, dict[str, Decimal]] = {}
+        for summary, factor in self._summaries:
+            for (entity, category), value in getattr(summary, f"{side}_by").items():
+                shares = sums.setdefault(category, {})
+                shares[entity] = shares.get(entity, ZERO) + factor * value
+        rows = [(category, sum(shares.values(), ZERO), shares) for category, shares in sums.items()]
+        return sorted(rows, key=lambda row: (-row[1], row[0]))
+
+    def negative(self, side: str) -> tuple[str, ...]:
+        """Return a remark on the categories of one side whose sum is below zero."""
+        if all(
+            value >= 0
+            for summary, _factor in self._summaries
+            for value in getattr(summary, f"{side}_by").values()
+        ):
+            return ()
+        return negative_remarks((category, value) for category, value, _shares in self.by_category(side))
+
+    @cached_property
+    def payments(self) -> list[Payment]:
+        """Return the payments, largest first."""
+        return standing(payments_of(self.village, self.resources))
+
+    def label(self, payment: Payment) -> str:
+        """Return what a payment was for, without the number of its project or contract."""
+        label = payment.label or payment.category
+        return self.village.things.label_and_thing(label)[0] or label
+
+    def payment_lines(
+        self, payments: Iterable[Payment], *, has_remarks: bool = False
+    ) -> Iterator[AnswerLine]:
+        """Yield a line for each payment, which leads to its row."""
+        for payment in payments:
+            notes = [payment.day_text, translate_term(payment.entity)]
+            if has_remarks:
+                notes += (payment.note, decision_on(self.village, payment))
+            url = f"{self.village.url}{payment.url}"
+            yield money_line(
+                payment.marked(self.label(payment)), payment.amount, _("，").join(filter(None, notes)), url
+            )
+
+    def notes_on(self, payments: Sequence[Payment]) -> tuple[str, ...]:
+        """Return the remarks on what of ``payments`` passed through or came back, and on their notes."""
+        public = (one for one in payments if one.resource.path in self.village.tables)
+        notes = (self.village.once(row_notes, one.resource, "").get(one.row) for one in public)
+        first, last = self.resources[0].period, self.resources[-1].period
+        money = payment_remarks(self.village, self.resources, {one.place for one in payments})
+        return (*money, *filter(None, [notes_remark(filter(None, notes), first if first == last else None)]))
+
+    def entity_lines(self) -> tuple[AnswerLine, ...]:
+        """Return each entity's expense and income, where there are several."""
+        income, expense = self.by_entity("income"), self.by_entity("expense")
+        return tuple(
+            money_line(translate_term(entity), spent, _("收入 {amount}").format(amount=yuan(income[entity])))
+            for entity, spent in expense.items()
+            if len(expense) > 1
+        )
+
+
+class LedgerWording:
+    """Makes the answers about one span of time; ``when`` is what people call it today."""
+
+    def __init__(self, books: Ledgers, base: Answer, when: str) -> None:
+        self.books, self.base, self._when = books, base, when
+        self._asked = {rule.name: rule.asked for rule in books.resources[-1].item.answers}
+
+    def answer(self, name: str, question: str, text: str, heading: str, value: Decimal | None) -> Answer:
+        """Return an answer that begins with the span; ``name`` may end in "/" and a category or entity."""
+        rule, _slash, category = name.partition("/")
+        asked = (
+            words.format(when=self._when, category=category, entity=category, account=category)
+            for words in self._asked.get(rule, ())
+        )
+        base, books, remarks = self.base, self.books, self.base.remarks
+        if rule in _SUMS:
+            is_part = category and rule != "part_of_year"
+            own = {"entity" if rule.startswith("entity") else "category": category} if is_part else {}
+            remarks += entry_remarks(books.village, books.resources, _SUMS[rule], **own)
+        return Answer(
+            base.item,
+            name,
+            (question, *asked),
+            _("{span}，{text}").format(span=base.span, text=text),
+            *(base.span, base.start, base.end, base.source, base.url),
+            heading if value is not None else "",
+            value,
+            YUAN if value is not None else "",
+            remarks=remarks,
+            is_outgoing="balance" not in rule and "income" not in rule,
+        )
+
+    def of_entity(self, entity: str) -> LedgerWording:
+        """Return the wording for one entity, with a remark if its books cover only some of the months."""
+        resources, summaries = self.books.resources, self.books.village.summaries
+        months = months_of(
+            one.period
+            for one in resources
+            if any(own.entity == entity for own in summaries[one.path].accounts)
+        )
+        if months == months_of(one.period for one in resources):
+            return self
+        remark = _("{entity}只有 {months}的账。").format(
+            entity=translate_term(entity), months=months_text(months)
+        )
+        return self.remarking(remark)
+
+    def remarking(self, remark: str) -> LedgerWording:
+        """Return this wording with one more remark."""
+        return LedgerWording(self.books, self.base._replace(remarks=(*self.base.remarks, remark)), self._when)
+
+    def flows(self, name: str, title: str) -> Answer:
+        """Return what came in and what went out."""
+        question = _("{period}收了多少，花了多少？").format(period=title)
+        answer = self.answer(name, question, self.books.flows(), _("一共支出"), self.books.total("expense"))
+        lines = self.books.entity_lines()
+        remarks = (*answer.remarks, *self.books.negative("expense"), *self.books.negative("income"))
+        # Its page, picture and loudspeaker text have the balance too.
+        remarks += moved_remarks(self.books.village, self.books.resources[-1])
+        return answer._replace(lines=lines, lines_title=_("各本账的支出") if lines else "", remarks=remarks)
+
+    def largest_sentence(self) -> str:
+        """Return the sentence on the largest payment, "" if there was none."""
+        if not self.books.payments:
+            return ""
+        first = self.books.payments[0]
+        wording = (
+            _("最大一笔支出是 {day}「{label}」{amount}。")
+            if first.day
+            else _("最大一笔支出是「{label}」{amount}。")
+        )
+        text = wording.format(day=first.day_text, label=self.books.label(first), amount=yuan(first.amount))
+        return joined(text, first.caution and _("{text}。").format(text=first.caution))
+
+    def largest(self, name: str, title: str) -> Iterator[Answer]:
+        """Yield the largest payments, if there was any."""
+        if payments := self.books.payments:
+            question = _("{period}最大的几笔支出是什么？").format(period=title)
+            answer = self.answer(
+                name, question, self.largest_sentence(), _("最大一笔支出"), payments[0].amount
+            )
+            lines = tuple(self.books.payment_lines(payments[:_LARGEST]))
+            remarks = (*answer.remarks, *self.books.notes_on(payments[:_LARGEST]))
+            yield answer._replace(lines=lines, lines_title=_("最大的几笔"), remarks=remarks)
+
+
+def with_shares(answer: Answer, shares: Mapping[str, Decimal]) -> Answer:
+    parts = [(entity, yuan(value)) for entity, value in shares.items() if value]
+    if len(parts) < 2:
+        return answer
+    remark = entities_remark(yuan(sum(shares.values(), ZERO)), parts)
+    return answer._replace(remarks=(*answer.remarks, remark), shares=remark)
+
+
+def joined(first: str, *others: str) -> str:
+    for text in filter(None, others):
+        first = join_sentences(first, text)
+    return first

@@ -1,0 +1,308 @@
+"""Computes a year's answers from its ledgers: totals, categories, entities and large payments."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+from decimal import Decimal
+
+from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.model.period import Period
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import ZERO
+from generator._internal.site.answers.answer import Answer
+from generator._internal.site.answers.figures import number
+from generator._internal.site.answers.ledger_payments import (
+    LARGE,
+    questioned_sentence,
+)
+from generator._internal.site.answers.ledger_wording import (
+    Ledgers,
+    LedgerWording,
+    joined,
+    money_line,
+    negative_remarks,
+    with_shares,
+    yuan,
+)
+from generator._internal.site.answers.remarks.caveats import (
+    can_compare,
+    entities_of,
+    is_complete,
+    remarks_on,
+)
+from generator._internal.site.answers.remarks.other_categories import other_categories
+from generator._internal.site.answers.time_spans import (
+    STATEMENTS,
+    bill_url,
+    months_of,
+    months_text,
+    year_gaps,
+    year_span,
+)
+from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary
+from generator._internal.site.parts.number_text import YUAN, join_sentences
+from generator._internal.site.village_data import VillageData
+from generator._internal.site.year.entry_remarks import (
+    passing_remarks,
+)
+
+_MOST_LINES = 12
+
+
+def parts_of_year(village_data: VillageData, item: str, year: int) -> Iterator[Answer]:
+    """Yield income and expense of each quarter and half year that is over and wholly published."""
+    counted, held = ledgers_of_year(village_data, item, year)
+    stated = {one.period for one in village_data.items.get(STATEMENTS, ()) if not one.is_held_back}
+    periods = [Period.holding(date(year, month, 1), "quarter") for month in (1, 4, 7, 10)]
+    for period in (*periods, *(Period.holding(date(year, month, 1), "half") for month in (1, 7))):
+        months = months_of([period])
+        own = [one for one in counted if months_of([one.period]) < months]
+        is_whole = months_of(one.period for one in own) - months_of(one.period for one in held) == months
+        if is_whole and village_data.is_past(period.end) and period not in stated:
+            source = _("{period} {what}").format(period=period.title, what=translate_term(own[-1].item.title))
+            url, remarks = village_data.item_url(item), tuple(remarks_on(village_data, own, is_year=True))
+            base = Answer(
+                item, "", (), "", period.title, period.start, period.end, source, url, remarks=remarks
+            )
+            wording = LedgerWording(Ledgers(village_data, own), base, period.title)
+            yield wording.flows(f"part_of_year/{period.text}", period.title)
+
+
+def year_remarks(
+    village_data: VillageData, counted: Sequence[Resource], held: Sequence[Resource]
+) -> list[str]:
+    """Return what the sums of a year's ledgers leave out, and what is doubtful in them."""
+    return list(dict.fromkeys((*year_gaps(counted, held), *remarks_on(village_data, counted, is_year=True))))
+
+
+def answers_of_year(village_data: VillageData, item: str, year: int) -> Iterator[Answer]:
+    """Yield the answers about the months of a year that are published, its income and expense first."""
+    counted, held = ledgers_of_year(village_data, item, year)
+    if not counted:
+        return
+    books, age = Ledgers(village_data, counted), village_data.now("year").start.year - year
+    span, title = year_span(village_data, counted), Period.holding(date(year, 1, 1), "year").title
+    end = village_data.covered_until(counted[-1]) or counted[-1].period.end
+    source = _("{period} {what}").format(period=span, what=translate_term(counted[-1].item.title))
+    url, remarks = bill_url(village_data, item, year), tuple(year_remarks(village_data, counted, held))
+    base = Answer(item, "", (), "", span, counted[0].period.start, end, source, url, remarks=remarks)
+    wording = LedgerWording(books, base, {0: _("今年"), 1: _("去年")}.get(age, title))
+    lead = wording.flows("year", title)
+    compared, remark = _against_last_year(books, item, is_whole=not held and end == counted[-1].period.end)
+    earlier = passing_before(village_data, _same_months(books, item)) if compared else ()
+    yield lead._replace(
+        sentence=joined(lead.sentence, compared),
+        remarks=(*lead.remarks, *earlier, *filter(None, [remark])),
+        uncompared=remark,
+    )
+    yield from _sides(wording, title)
+    yield from wording.largest("year_largest", title)
+    yield _large(wording, title)
+    yield from _categories(wording, title)
+    yield from _entities(wording, title)
+
+
+def entity_sentence(year: int, account: EntityTotals, summaries: Sequence[LedgerSummary]) -> str:
+    """Return what one entity received and spent in the months of a year that ``summaries`` cover."""
+    months = months_text(months_of(summary.resource.period for summary in summaries))
+    income, expense = (
+        number(value, summaries[-1].unit or YUAN).text for value in (account.income, account.expense)
+    )
+    span = _("{name}（{unit}）").format(
+        name=_("{year} 年 {months}").format(year=year, months=months), unit=translate_term(account.entity)
+    )
+    return _("{span}，{text}").format(
+        span=span, text=_("收入 {income}，支出 {expense}。").format(income=income, expense=expense)
+    )
+
+
+def ledgers_of_year(village_data: VillageData, item: str, year: int) -> tuple[list[Resource], list[Resource]]:
+    """Return a year's published ledgers, and those that are held back."""
+    resources = [
+        resource for resource in village_data.items.get(item, ()) if resource.period.end.year == year
+    ]
+    counted = [resource for resource in resources if resource.path in village_data.summaries]
+    return counted, [resource for resource in resources if resource.is_held_back]
+
+
+def _same_months(books: Ledgers, item: str) -> list[Resource]:
+    """Return the published ledgers of the year before, as far as ``books`` have their months."""
+    counted, _held = ledgers_of_year(books.village, item, books.resources[-1].period.end.year - 1)
+    months = months_of(resource.period for resource in books.resources)
+    return [resource for resource in counted if months_of([resource.period]) <= months]
+
+
+def passing_before(village_data: VillageData, resources: Sequence[Resource]) -> tuple[str, ...]:
+    """Return what only passed through the ledgers of an earlier year with which a year is compared."""
+    months = months_text(months_of(one.period for one in resources))
+    span = _("{year} 年 {months}").format(year=resources[-1].period.end.year, months=months)
+    return passing_remarks(village_data, resources, span)
+
+
+def _against_last_year(books: Ledgers, item: str, *, is_whole: bool) -> tuple[str, str]:
+    """Return the comparison with the same months of the year before, or a remark on why there is none."""
+    year = books.resources[-1].period.end.year - 1
+    counted, held = ledgers_of_year(books.village, item, year)
+    months = months_of(resource.period for resource in books.resources)
+    same = _same_months(books, item)
+    has_all = months_of(one.period for one in same) == months and not months & months_of(
+        r.period for r in held
+    )
+    if not has_all:
+        remark = _("没有 {year} 年同样几个月的完整的账，不作比较。").format(year=year)
+        # What last year's books do have is told, unless it would need remarks of its own.
+        if held or not counted or remarks_on(books.village, counted):
+            return "", remark
+        span = year_span(books.village, counted)
+        flows = _("{span}，{text}").format(span=span, text=Ledgers(books.village, counted).flows())
+        return "", joined(remark, flows, *passing_remarks(books.village, counted))
+    if not is_whole:
+        return "", ""
+    pairs = (
+        [[one for one in own if month in months_of([one.period])] for own in (books.resources, same)]
+        for month in months
+    )
+    if not all(can_compare(books.village, now, then) for now, then in pairs):
+        return "", not_compared(books.resources, same)
+    before, phrases = Ledgers(books.village, same), {}
+    for side in ("income", "expense"):
+        difference = books.total(side) - before.total(side)
+        wording = (
+            _("多 {difference}") if difference > 0 else _("少 {difference}") if difference else _("一样")
+        )
+        phrases[side] = wording.format(difference=yuan(abs(difference)))
+    return _("和 {year} 年同期比，收入{income}，支出{expense}。").format(year=year, **phrases), ""
+
+
+def not_compared(now: Sequence[Resource], before: Sequence[Resource]) -> str:
+    """Return why the ledgers of the same months of two years are not compared."""
+    if changed := sorted(entities_of(now) ^ entities_of(before)):
+        return _("{entities}的账只有一年有，不作比较。").format(
+            entities=_("、").join(map(translate_term, changed))
+        )
+    return _("两年的账有不全或要核对的地方，不作比较。")
+
+
+def _sides(wording: LedgerWording, title: str) -> Iterator[Answer]:
+    """Yield where the money came from, and where it went."""
+    books = wording.books
+    for name, side, question, text, heading in (
+        ("income", "income", _("{period}的钱从哪里来？"), _("一共收入 {amount}。"), _("一共收入")),
+        ("spending", "expense", _("{period}的钱花到哪里去了？"), _("一共支出 {amount}。"), _("一共支出")),
+    ):
+        total = books.total(side)
+        lines = tuple(
+            money_line(translate_term(category) or _("没有写"), value)
+            for category, value, _shares in books.by_category(side)
+            if value
+        )
+        said = text.format(amount=yuan(total))
+        if len(lines) > 1 and total >= (lines[0].value or ZERO) > max(ZERO, lines[1].value or ZERO):
+            most = _("最多的是{category}，{amount}。").format(category=lines[0].label, amount=lines[0].figure)
+            said = join_sentences(said, most)
+        if side == "income":
+            said = join_sentences(said, _surplus(total, books.total("expense")))
+        answer = wording.answer(name, question.format(period=title), said, heading, total)
+        remarks = (*answer.remarks, *books.negative(side))
+        answer = answer._replace(lines=lines, lines_title=_("按类别") if lines else "", remarks=remarks)
+        yield with_shares(answer, books.by_entity(side))
+
+
+def _surplus(income: Decimal, expense: Decimal) -> str:
+    """Return what was spent of an income, lest it be taken for profit."""
+    if income == expense:
+        return _("同期支出也是 {expense}。").format(expense=yuan(expense))
+    wording = (
+        _("同期支出 {expense}，收的比花的多 {difference}。")
+        if income >= expense
+        else _("同期支出 {expense}，花的比收的多 {difference}。")
+    )
+    return wording.format(expense=yuan(expense), difference=yuan(abs(income - expense)))
+
+
+def _entities(wording: LedgerWording, title: str) -> Iterator[Answer]:
+    """Yield what each of several entities received, and what it spent."""
+    income, expense, moved = (wording.books.by_entity(side) for side in ("income", "expense", "moved"))
+    for entity in income if len(income) > 1 else ():
+        words = {"period": title, "entity": translate_term(entity)}
+        own = wording.of_entity(entity)
+        if net := moved[entity]:
+            text = (
+                _("{entity}另有内部转账净转入 {amount}，不算收支。")
+                if net > 0
+                else _("{entity}另有内部转账净转出 {amount}，不算收支。")
+            )
+            own = own.remarking(text.format(amount=yuan(abs(net)), **words))
+        text = _("{entity}收入 {amount}。").format(amount=yuan(income[entity]), **words)
+        yield own.answer(
+            f"entity_income/{entity}",
+            _("{period}{entity}收入多少？").format(**words),
+            joined(text, _surplus(income[entity], expense[entity])),
+            _("{entity}的收入").format(**words),
+            income[entity],
+        )
+        yield own.answer(
+            f"entity_spending/{entity}",
+            _("{period}{entity}支出多少？").format(**words),
+            _("{entity}支出 {amount}。").format(amount=yuan(expense[entity]), **words),
+            _("{entity}的支出").format(**words),
+            expense[entity],
+        )
+
+
+def _categories(wording: LedgerWording, title: str) -> Iterator[Answer]:
+    """Yield the sum of each category."""
+    books = wording.books
+    for name, side, question, text in (
+        (
+            "income_of",
+            "income",
+            _("{period}{category}收了多少？"),
+            _("按账上记的类别，{category}一共收了 {amount}。"),
+        ),
+        (
+            "spending_on",
+            "expense",
+            _("{period}{category}花了多少？"),
+            _("按账上记的类别，{category}一共花了 {amount}。"),
+        ),
+    ):
+        for category, value, shares in books.by_category(side):
+            if category:
+                label = translate_term(category)
+                said = text.format(category=label, amount=yuan(value))
+                asked = question.format(period=title, category=label)
+                answer = wording.answer(f"{name}/{category}", asked, said, label, value)
+                others = other_categories(
+                    books.village, books.resources, category, is_income=side == "income"
+                )
+                remarks = (*others, *answer.remarks, *negative_remarks([(category, value)]))
+                yield with_shares(answer._replace(remarks=remarks), shares)
+
+
+def _large(wording: LedgerWording, title: str) -> Answer:
+    """Return the payments from ``LARGE`` up, each with its remark."""
+    large = [payment for payment in wording.books.payments if payment.amount >= LARGE]
+    total, size = sum((payment.amount for payment in large), ZERO), yuan(LARGE)
+    text = _("没有 {size}以上的支出。")
+    if not is_complete(wording.books.village, wording.books.resources):
+        text = _("有没有 {size}以上的支出，账不全，还说不准。")
+    if large:
+        text = ngettext("{size}以上的支出有 {count} 笔，共 {amount}。", len(large))
+    question = _("{period}有哪些过万的支出？").format(period=title)
+    said = text.format(size=size, count=len(large), amount=yuan(total))
+    if count := sum(payment.is_questioned for payment in large):
+        said = joined(said, questioned_sentence(count))
+    answer = wording.answer("large", question, said, _("过万的支出合计"), total if large else None)
+    lines = list(wording.books.payment_lines(large[:_MOST_LINES], has_remarks=True))
+    if rest := large[_MOST_LINES:]:
+        lines.append(
+            money_line(_("其余 {count} 项").format(count=len(rest)), sum((one.amount for one in rest), ZERO))
+        )
+    return answer._replace(
+        lines=tuple(lines),
+        lines_title=_("每一笔") if lines else "",
+        may_name_persons=True,
+        remarks=(*answer.remarks, *wording.books.notes_on(large)),
+    )

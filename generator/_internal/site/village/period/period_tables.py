@@ -1,0 +1,142 @@
+"""Draws the table of a period's page, as rows or as a statement with a column for each entity."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
+
+from markupsafe import Markup, escape
+
+from generator._internal.checks.arithmetic.totals import total_row
+from generator._internal.messages import _, translate_term
+from generator._internal.messages.translate import current_language
+from generator._internal.model.item import TableSchema
+from generator._internal.model.receipt import ROLE
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import Table
+from generator._internal.site.parts.html_tables import (
+    TableLayout,
+    format_column,
+    rows_html,
+)
+from generator._internal.site.parts.number_text import amount
+from generator._internal.site.templating.escaping import escape_html
+from generator._internal.site.village.period.receipt_list import (
+    drawn_receipts,
+    hidden_columns,
+)
+from generator._internal.site.village.thing_links import linked_cells
+from generator._internal.site.village_data import VillageData
+from generator._internal.site.year.month_bill import row_icons
+
+# Tables up to this many rows are not folded; more with receipts, which need a tap of their own.
+MAX_UNFOLDED, _MAX_UNFOLDED_WITH_RECEIPTS = 3, 8
+_LAYOUTS: dict[tuple[int, tuple[str, ...], str, bool], tuple[TableSchema, TableLayout]] = {}
+# More columns of money do not fit on a phone.
+_MOST_ENTITIES = 3
+
+
+def layout_of(schema: TableSchema, hidden: tuple[str, ...] = (), *, folded: bool = False) -> TableLayout:
+    # Keyed by identity, with the schema kept alive beside it: schemas live as long as the process.
+    language = current_language()
+    key = (id(schema), hidden, language.code if language is not None else "", folded)
+    cached = _LAYOUTS.get(key)
+    if cached is None or cached[0] is not schema:
+        cached = _LAYOUTS[key] = (schema, TableLayout.of(schema, hidden, folded=folded))
+    return cached[1]
+
+
+def table_html(village_data: VillageData, resource: Resource, table: Table, keys: Sequence[str]) -> Markup:
+    total = total_row(resource.item)
+    hidden = hidden_columns(table)
+    max_unfolded = (
+        MAX_UNFOLDED if table.schema.name_of(ROLE) in (None, *hidden) else _MAX_UNFOLDED_WITH_RECEIPTS
+    )
+    layout = layout_of(table.schema, hidden, folded=len(table) > max_unfolded)
+    linked = linked_cells(village_data, resource, table, folded=layout.is_folded)
+    html_columns = {**linked, **drawn_receipts(village_data, resource, table)}
+    drawn = {**html_columns, **named_openings(table, html_columns)}
+    return rows_html(table, layout, total=total, drawn=drawn, keys=keys, icons=row_icons(resource, table))
+
+
+def named_openings(table: Table, drawn: Mapping[str, Sequence[str]]) -> Mapping[str, Sequence[str]]:
+    """Return the label column as HTML, with entity and account added to identical opening-balance rows.
+
+    A ledger of several accounts begins with 上月结转 (brought forward) for each of them. ``drawn`` holds the
+    columns that are already HTML.
+    """
+    label_column, category = map(table.schema.name_of, ("lead", "category"))
+    if label_column is None or category is None:
+        return {}
+    names, kinds = table.column(label_column), table.column(category)
+    openings = [row for row, (name, kind) in enumerate(zip(names, kinds, strict=True)) if name == kind]
+    accounts = [table.column(name) for role in ("entity", "account") if (name := table.schema.name_of(role))]
+    differing = [column for column in accounts if len({column[row] for row in openings}) > 1]
+    if not differing:
+        return {}
+    cells = (
+        list(drawn[label_column])
+        if label_column in drawn
+        else format_column(table.schema.field_named(label_column), names)
+    )
+    for row in openings:
+        owner = " ".join(escape_html(translate_term(column[row])) for column in differing if column[row])
+        cells[row] = _("{name}（{unit}）").format(name=cells[row], unit=owner) if owner else cells[row]
+    return {label_column: cells}
+
+
+def statement_html(resource: Resource, table: Table) -> Markup | None:
+    """Return a statement with a column for each entity; None for a table that is laid out otherwise."""
+    schema = table.schema
+    roles = [schema.name_of(role) for role in ("entity", "kind", "lead", "amount")]
+    if resource.item.layout != "statement" or None in roles or not len(table):
+        return None
+    sums: dict[tuple[str, str], dict[str, Decimal]] = {}
+    for entity, kind, label, value in zip(*(table.column(name) for name in roles if name), strict=True):
+        line = sums.setdefault((kind or "", label or ""), {})
+        if entity in line or value is None:
+            return None
+        line[entity or ""] = value
+    entities = list(dict.fromkeys(entity for line in sums.values() for entity in line))
+    if len(entities) > _MOST_ENTITIES:
+        return None
+    _label, total = total_row(resource.item)
+    return Markup("").join(_statement_rows(sums, entities, total))
+
+
+def _statement_rows(
+    sums: dict[tuple[str, str], dict[str, Decimal]], entities: list[str], total: str
+) -> list[Markup]:
+    heads = Markup("").join(
+        Markup('<th scope="col" class="num">{}</th>').format(translate_term(name)) for name in entities
+    )
+    lines = [
+        Markup('<table class="sheet"><thead><tr><th scope="col">{}</th>{}</tr></thead>').format(
+            _("元"), heads
+        )
+    ]
+    for kind in dict.fromkeys(kind for kind, _label in sums):
+        title = escape(translate_term(kind))
+        lines.append(
+            Markup('<tbody><tr><th colspan="{}" scope="rowgroup">{}</th></tr>').format(
+                len(entities) + 1, title
+            )
+        )
+        # The total row comes last.
+        labels = sorted(
+            (label for row_kind, label in sums if row_kind == kind), key=lambda label: label == total
+        )
+        for label in labels:
+            cells = Markup("").join(_cell(entity, sums[kind, label].get(entity)) for entity in entities)
+            opening = Markup('<tr class="sum">') if label == total else Markup("<tr>")
+            lines.append(
+                opening + Markup('<th scope="row">{}</th>{}</tr>').format(translate_term(label), cells)
+            )
+        lines.append(Markup("</tbody>"))
+    lines.append(Markup("</table>"))
+    return lines
+
+
+def _cell(entity: str, value: Decimal | None) -> Markup:
+    text = "" if value is None else amount(value)
+    return Markup('<td class="num" data-label="{}">{}</td>').format(translate_term(entity), text)

@@ -1,0 +1,52 @@
+"""Says who made and reviewed a record, and when and where it was posted."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from generator._internal.checks.calendar.obligations import Obligation
+from generator._internal.messages import _, translate_term
+from generator._internal.messages.translate import cached_per_language
+from generator._internal.model.resource import UNSTATED, postings_of
+from generator._internal.site.parts.number_text import day
+
+
+def sign_off_lines(obligation: Obligation | None) -> tuple[str, ...]:
+    if obligation is None or not obligation.lines:
+        return (_("没有登记审核和张贴。"),)
+    line = obligation.lines[0]
+    phrases = _sign_off_lines(
+        line.prepared_by, line.reviewed_by, line.reviewed_on, line.posted_from, line.posted_to, line.location
+    )
+    again = (
+        _("更正后 {posting}").format(posting=posting_text(later.posted_from, later.posted_to, later.location))
+        for later in postings_of(obligation.lines[1:])
+    )
+    return (*phrases, *again)
+
+
+@cached_per_language(4_096)
+def _sign_off_lines(
+    prepared_by: str,
+    reviewed_by: str,
+    reviewed_on: date | None,
+    posted_from: date | None,
+    posted_to: date | None,
+    location: str,
+) -> tuple[str, ...]:
+    phrases = [] if prepared_by == UNSTATED else [_("{role}编制").format(role=translate_term(prepared_by))]
+    if reviewed_by == UNSTATED:
+        phrases.append(_("补录的旧表，原表没有写谁审核"))
+    else:
+        phrases.append(_("{role} {day}审核").format(role=translate_term(reviewed_by), day=day(reviewed_on)))
+    if posted_from is not None:
+        phrases.append(posting_text(posted_from, posted_to, location))
+    return tuple(phrases)
+
+
+def posting_text(posted_from: date | None, posted_to: date | None, location: str) -> str:
+    """Return when and where something is posted."""
+    posted = _("{start}张贴").format(start=day(posted_from))
+    if posted_to is not None:
+        posted = _("{start}至 {end}张贴").format(start=day(posted_from), end=day(posted_to))
+    return posted + (_("（{place}）").format(place=location) if location else "")
