@@ -136,10 +136,10 @@ def test_a_list_on_display_is_passed_on_without_any_name(page: Page, address: st
 
 def test_a_day_that_has_passed_is_in_no_picture(page: Page, address: str):
     page.goto(address + LEDGER)
-    page.evaluate("document.querySelector('[data-today]').setAttribute('datetime', '2026-10-27')")
+    page.evaluate("document.querySelector('[data-today]').setAttribute('datetime', '2026-10-31')")
     words = shared(page)[0].words
 
-    assert ("10月26日" in words, "10月29日" in words, "10月27日制图" in words) == (False, True, True)
+    assert ("10月26日" in words, "10月25日起" in words, "10月31日制图" in words) == (False, True, True)
 
 
 def test_a_phone_without_clipboard_copies_and_one_that_can_pass_on_gets_the_picture(page: Page, address: str):

@@ -10,6 +10,7 @@ from generator._internal.site.answers.remarks.later_notices import later_changes
 from generator._internal.site.answers.remarks.notices import coming_sentence, named_days
 from generator._internal.site.answers.remarks.written_days import days_in, has_unread_day
 from generator._internal.site.answers.village_answers import resource_answers
+from generator._internal.site.parts.links import ListLink
 from generator._internal.site.village.home_page import week_lines
 from tests.support.pages.drawing import SmallCounty
 
@@ -232,3 +233,58 @@ def test_a_notice_keeps_its_days_and_its_caution_wherever_it_is_listed(county: S
 
     expected = "体检：「11月6日空腹到卫生室」（后来另有通知，日子可能变了）"
     assert expected in titles(county, date(2026, 10, 28))
+
+
+CHECK_UP = "65岁以上老人2027年1月5日上午空腹到村卫生室体检"
+
+
+def new_year(county: SmallCounty) -> dict[str, ListLink]:
+    """Return, by their titles' first two characters, the lines of a home page built on 29 December."""
+    notice(county, "12-22", "停水通知", "因管道维修，12月30日8点至18点一组、二组停水。")
+    notice(county, "12-24", "体检通知", f"{CHECK_UP}。12月31日前向组长报名。", "截止日: '2026-12-31'")
+    notice(county, "12-26", "更正", "原定12月30日的管道维修改到1月3日，30日照常供水。")
+    return {line.title[:2]: line for line in week_lines(county.book(date(2026, 12, 29))) if line.last}
+
+
+def test_a_correction_stays_into_the_new_year_with_the_notice_that_it_corrects(county: SmallCounty):
+    lines = new_year(county)
+
+    assert lines["更正"].last >= max(lines["停水"].last, date(2027, 1, 3))
+
+
+def test_a_notice_quotes_the_day_after_its_deadline_and_stays_for_it(county: SmallCounty):
+    line = new_year(county)["体检"]
+
+    assert CHECK_UP in line.title and line.last == date(2027, 1, 5)
+
+
+def test_a_correction_of_another_notice_s_day_does_not_mark_the_notice_before_it(county: SmallCounty):
+    assert [name for name, line in new_year(county).items() if "日子可能变了" in line.title] == ["停水"]
+
+
+@pytest.mark.parametrize("more", ["", "截止日: '2026-10-10'"])
+@pytest.mark.parametrize("built", [date(2026, 10, 6), date(2026, 10, 28)])
+def test_a_cancellation_stays_as_long_as_the_day_that_it_names_no_more(county: SmallCounty, more, built):
+    notice(county, "10-01", "体检", "10月30日到卫生室。", more)
+    notice(county, "10-05", "告知", "体检取消。")
+
+    lasts = {line.title[:2]: line.last for line in week_lines(county.book(built)) if line.last}
+
+    assert lasts == {"体检": date(2026, 10, 30), "告知": date(2026, 10, 30)}
+
+
+def test_a_change_to_any_day_of_a_notice_marks_it_and_its_sentences_are_still_quoted(county: SmallCounty):
+    days = "一组、二组的老人11月3日上午空腹到卫生室。三组、四组的老人11月4日上午空腹到卫生室"
+    notice(county, "10-10", "体检", f"{days}。", "截止日: '2026-10-30'")
+    notice(county, "10-15", "告知", "医生来不了，11月3日的取消。")
+
+    assert f"体检（原文：「{days}」）（后来另有通知，日子可能变了）" in titles(county, date(2026, 10, 20))
+
+
+@pytest.mark.parametrize(("named", "last"), [("12月14日", "2026-12-14"), ("12月15日", "2026-10-30")])
+def test_a_passed_deadline_stays_only_for_a_day_within_45_days(county: SmallCounty, named: str, last: str):
+    notice(county, "10-10", "招租", f"{named}交房。", "截止日: '2026-10-30'")
+
+    [line] = (one for one in week_lines(county.book(date(2026, 10, 20))) if one.last)
+
+    assert str(line.last) == last and named in line.title

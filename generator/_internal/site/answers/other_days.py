@@ -9,15 +9,14 @@ from typing import NamedTuple
 from generator._internal.messages import _
 from generator._internal.model.answer_rule import AnswerRule, pieces_of
 from generator._internal.model.resource import Resource
-from generator._internal.site.answers.remarks.later_notices import caution_of
 from generator._internal.site.answers.remarks.notices import (
     NOTICE,
     days_ahead,
-    deadline_of,
     decided_on,
     is_quotable,
     outage_start,
     sentences_of,
+    within_reach,
 )
 from generator._internal.site.answers.remarks.written_days import (
     has_unread_day,
@@ -26,6 +25,8 @@ from generator._internal.site.answers.remarks.written_days import (
     written_days,
 )
 from generator._internal.site.village_data import VillageData
+
+_MOST_SENTENCES = 3
 
 
 class _OtherDays(NamedTuple):
@@ -39,22 +40,15 @@ class _OtherDays(NamedTuple):
 
 def coming_days(village_data: VillageData, resource: Resource) -> list[date]:
     """Return the days, not yet over, that only the text of a document with a reminder names."""
-    found = village_data.once(_other_days, resource) if _has_text(village_data, resource) else _OtherDays()
-    return [one for one in found.days if not village_data.is_past(one)]
+    return [one for one in _found(village_data, resource).days if not village_data.is_past(one)]
 
 
 def with_other_days(village_data: VillageData, resource: Resource, title: str) -> str:
-    """Return a title with the words on its ``coming_days``, quoted unless a notice may undo them."""
-    if not (days := coming_days(village_data, resource)):
-        if _has_text(village_data, resource) and village_data.once(_other_days, resource).has_unread:
-            return _("{text}（{qualifiers}）").format(text=title, qualifiers=_words(""))
+    """Return a title with the words on its ``coming_days``, or on a time that was not read."""
+    found, days = _found(village_data, resource), coming_days(village_data, resource)
+    if not found.has_unread and not (days if found.quote else within_reach(village_data, resource, days)):
         return title
-    quote = "" if caution_of(village_data, resource) else village_data.once(_other_days, resource).quote
-    # Who keeps a deadline misses no later day, and the notice stays for that one.
-    deadline = deadline_of(village_data, resource)
-    if not quote and deadline and deadline < days[0] and not village_data.is_past(deadline):
-        return title
-    return _("{text}（{qualifiers}）").format(text=title, qualifiers=_words(quote))
+    return _("{text}（{qualifiers}）").format(text=title, qualifiers=_words(found.quote))
 
 
 def other_days_remarks(village_data: VillageData, resource: Resource, rule: AnswerRule) -> Iterator[str]:
@@ -83,6 +77,10 @@ def _has_text(village_data: VillageData, resource: Resource) -> bool:
     return bool(item.reminders) and item.is_document and resource.path in village_data.tables
 
 
+def _found(village_data: VillageData, resource: Resource) -> _OtherDays:
+    return village_data.once(_other_days, resource) if _has_text(village_data, resource) else _OtherDays()
+
+
 def _other_days(village_data: VillageData, resource: Resource) -> _OtherDays:
     cells = (cell for one in resource.item.reminders for cell in resource.table.values.get(one.column, ()))
     announced, decided = sorted(cell for cell in cells if isinstance(cell, date)), decided_on(resource)
@@ -94,11 +92,14 @@ def _other_days(village_data: VillageData, resource: Resource) -> _OtherDays:
     if not found:
         is_notice = resource.item.name == NOTICE
         return _OtherDays(has_unread=is_notice and _names_unread("。".join(sentences), decided, announced))
-    quotes = ("。".join(sentences), *(found if len(found) == 1 else ()))
-    return _OtherDays(
-        tuple(sorted({day for own in found.values() for day in own})),
-        next((one for one in quotes if is_quotable(resource, one) and not is_relative(one)), ""),
+    # All of a short text, or else every sentence with another day: a part of them would hide the rest.
+    quotes = (
+        "。".join(parts)
+        for parts in (["。".join(sentences)], list(found))
+        if len(parts) <= _MOST_SENTENCES
+        and all(is_quotable(resource, one) and not is_relative(one) for one in parts)
     )
+    return _OtherDays(tuple(sorted({day for own in found.values() for day in own})), next(quotes, ""))
 
 
 def _names_unread(text: str, decided: date, announced: list[date]) -> bool:

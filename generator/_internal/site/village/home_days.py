@@ -19,6 +19,7 @@ from generator._internal.site.answers.remarks.later_notices import caution_of, d
 from generator._internal.site.answers.remarks.notices import (
     CHANGE,
     NOTICE,
+    announced_days,
     coming_sentence,
     deadline_of,
     decided_on,
@@ -32,6 +33,7 @@ from generator._internal.site.answers.remarks.notices import (
     outage_start,
     rejection_of,
     short_text,
+    within_reach,
 )
 from generator._internal.site.answers.remarks.written_days import has_unread_day
 from generator._internal.site.answers.time_spans import document_name
@@ -63,7 +65,8 @@ def home_days(village_data: VillageData) -> tuple[HomeDay, ...]:
     reminders = sorted(_reminders(village_data), key=lambda pair: _first_day(village_data, *pair))
     leading = [(one, (*_later_days(village_data, one, reminder), reminder)) for one, reminder in reminders]
     listed = {entry.line.url for _resource, entries in leading for entry in entries}
-    shown = set(listed)
+    shown, current = set(listed), _current_notices(village_data)
+    stays = {entry.line.url: entry.line.last for entry in current}
     for resource, entries in leading:
         news = [
             one for one in _new_notices(village_data, resource, entries[-1]) if one.line.url not in listed
@@ -76,9 +79,9 @@ def home_days(village_data: VillageData) -> tuple[HomeDay, ...]:
             if line.url != entry.line.url:
                 item = resource.item.name if entry is entries[-1] else NOTICE
                 line = replace(line, url=village_data.item_url(item))
-            last = max(filter(None, (line.last, entry.line.last)), default=None)
+            last = max(filter(None, (line.last, entry.line.last, stays.get(entry.line.url))), default=None)
             days[key] = entry._replace(line=replace(line, last=last))
-    for entry in (*_held_notices(village_data), *_current_notices(village_data)):
+    for entry in (*_held_notices(village_data), *current):
         if entry.line.url not in shown:
             days.setdefault((entry.line.day, entry.line.title), entry)
     return tuple(days.values())
@@ -106,21 +109,38 @@ def _held_notices(village_data: VillageData) -> Iterator[HomeDay]:
             yield HomeDay(ListLink(title, note, None, url, posted, last), note, has_day=False)
 
 
-def _current_notices(village_data: VillageData) -> Iterator[HomeDay]:
-    """Yield the notices that are new or name a coming day, the newest first."""
-    for notice in reversed(village_data.items.get(NOTICE, ())):
+def _current_notices(village_data: VillageData) -> list[HomeDay]:
+    """Return the notices that are new or name a coming day, the newest first.
+
+    Whatever may correct one of them stays at least as long.
+    """
+    documents: dict[str, Resource] = {}
+    stays: dict[str, date] = {}
+    for notice in village_data.items.get(NOTICE, ()):
         posted = notice.period.start
         if notice.path not in village_data.tables or not village_data.has_come(posted):
             continue
         deadline, days = deadline_of(village_data, notice), named_days(notice)
         # A deadline that has passed ends the news, but not a later day of the text.
-        lasts = [min(posted + NOTICE_BEFORE, deadline or date.max)]
+        lasts = [min(posted + NOTICE_BEFORE, deadline or date.max), stays.get(notice.path, posted)]
         lasts += (one for one in days if _is_current(village_data, "on", one))
         may_stay = deadline is None and not village_data.is_past(posted + _UNREAD_STAYS)
         if may_stay and has_unread_day(document_text(notice), posted):
             lasts.append(posted + _UNREAD_STAYS)
-        if not village_data.is_past(last := max(lasts)):
-            yield _without_day(village_data, notice, last)
+        if village_data.is_past(max(lasts)):
+            continue
+        last = _last_day(village_data, notice, max(lasts))
+        for one in (notice, *later_changes(village_data, notice)):
+            if village_data.has_come(one.period.start):
+                documents[one.path], stays[one.path] = one, max(last, stays.get(one.path, last))
+    ordered = sorted(documents.values(), key=lambda one: (one.period.start, one.path), reverse=True)
+    return [_without_day(village_data, one, stays[one.path]) for one in ordered]
+
+
+def _last_day(village_data: VillageData, resource: Resource, least: date) -> date:
+    """Return until when a document's line stays: ``least``, or the last day that the document names."""
+    days_of = announced_days if resource.item.name == NOTICE else coming_days
+    return max([least, *within_reach(village_data, resource, days_of(village_data, resource))])
 
 
 def in_view(village_data: VillageData, days: Sequence[HomeDay]) -> int:
@@ -150,6 +170,7 @@ def _without_day(village_data: VillageData, notice: Resource, last: date | None)
         hint = _("{day}开的会").format(day=near_day(village_data, posted))
         return HomeDay(ListLink(title, _("另有会议"), None, url, posted, last), hint, has_day=False)
     hint, note = _("{day}的通知").format(day=near_day(village_data, posted)), _("另有通知")
+    last = last and _last_day(village_data, notice, last)
     # A deadline may overrule the text.
     if not deadline_of(village_data, notice) and (quote := short_text(notice) or coming_sentence(notice)):
         # The quotation is passed on with the notice's date, which a 明天 in it needs.
@@ -166,7 +187,8 @@ def _later_days(village_data: VillageData, resource: Resource, reminder: HomeDay
         else:
             title = _with_caution(village_data, later, notice_title(later))
             when, url = _when("until", near_day(village_data, due), later), village_data.resource_url(later)
-            yield HomeDay(ListLink(title, when, None, url, due, last and max(due, last)), when)
+            last = last and _last_day(village_data, later, last)
+            yield HomeDay(ListLink(title, when, None, url, due, last), when)
 
 
 def _with_caution(village_data: VillageData, resource: Resource, text: str) -> str:
@@ -217,16 +239,14 @@ def _reminders(village_data: VillageData) -> Iterator[tuple[Resource, HomeDay]]:
                         _reminder_text(village_data, resource, reminder, table, record),
                     )
                     url, kind = village_data.resource_url(resource), reminder.kind
-                    last = due
-                    if kind == "from":
-                        last = max([due + _NOTICE_AFTER, *coming_days(village_data, resource)])
+                    own_last = due + _NOTICE_AFTER if kind == "from" else due
+                    last = _last_day(village_data, resource, own_last)
                     line = ListLink(
                         text, _when(kind, near_day(village_data, due), resource), None, url, due, last
                     )
-                    yield (
-                        resource,
-                        HomeDay(line, _when(kind, weekday(due), resource) if is_near else line.note),
-                    )
+                    # On a line that outlasts its day, 周四 would be taken for the next one.
+                    hint = _when(kind, weekday(due), resource) if is_near and last == own_last else line.note
+                    yield resource, HomeDay(line, hint)
 
 
 def _stays_for_its_text(village_data: VillageData, resource: Resource, kind: str, due: date) -> bool:

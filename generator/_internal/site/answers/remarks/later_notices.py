@@ -16,6 +16,7 @@ from generator._internal.site.answers.remarks.notices import (
     CHANGE,
     MEETING,
     NOTICE,
+    announced_days,
     dated_title,
     days_ahead,
     deadline_of,
@@ -43,6 +44,8 @@ _PLAN_YEAR = re.compile(r"(20\d\d) ?年度?的?[^\W\d]{0,6}?(?:分红|收益)")
 _DIVIDEND = re.compile("分红|红利|股[利金息]|每股|收益分配|分钱")
 # 更正 in the title, which a space ends, or words for an earlier notice.
 _CORRECTION = re.compile(r"^\S*更正|(?:[昨前][天日]|刚才|[此之]前|上[一次份条]+|原)发?的?通知")
+# The words for the day that no longer holds, which tell the notice that is meant.
+_FORMER = re.compile("原定[^，。；改推延调提]*")
 
 
 class Issued(NamedTuple):
@@ -70,17 +73,17 @@ def later_changes(village_data: VillageData, resource: Resource) -> list[Resourc
     if deadline is None and all(one.may_be(posted) for one in days):
         return []
     words = subject_words(notice_title(resource).replace(village_data.village.name, " "))
-    last = deadline or max(named_days(resource), default=posted)
+    announced = announced_days(village_data, resource) or [posted]
     return [
         one.resource
         for one in later
-        if one.posted - (deadline or posted) <= _GRACE
+        if one.posted - max(announced) <= _GRACE
         and (
             any(word in one.text for word in words)
-            or _changes_day(one, last)
+            or any(_changes_day(one, due) for due in announced)
             or _corrects(village_data, one, posted)
         )
-        and not _is_outcome(one, last)
+        and not _is_outcome(one, max(announced))
     ]
 
 
@@ -119,6 +122,10 @@ def _corrects(village_data: VillageData, later: Issued, posted: date) -> bool:
     ]
     titles = (notice_title(one.resource).replace(village_data.village.name, " ") for one in before)
     if any(word in later.text for title in titles for word in subject_words(title)):
+        return False
+    former = [one for words in _FORMER.findall(later.text) for one in written_days(words, later.posted)]
+    days = (due for one in before for due in announced_days(village_data, one.resource))
+    if any(one.may_be(due) for due in days for one in former):
         return False
     return posted >= max((one.posted for one in before if one.posted < later.posted), default=posted)
 

@@ -19,6 +19,7 @@ from generator._internal.site.village_data import VillageData
 
 NOTICE, MEETING = "notice", "meeting"
 AHEAD = timedelta(days=90)
+_FAR = timedelta(days=45)
 _MOST_QUOTED = 30
 _SENTENCE_END = re.compile("[。！!]")
 CHANGE = re.compile(
@@ -99,6 +100,18 @@ def named_days(resource: Resource) -> list[date]:
     """Return the days that a notice's text names in the half year after it was issued."""
     posted = resource.period.start
     return days_ahead(posted, written_days(document_text(resource), posted))
+
+
+def announced_days(village_data: VillageData, notice: Resource) -> list[date]:
+    """Return a notice's deadline and the days after its own that its text names."""
+    named = (one for one in named_days(notice) if one > notice.period.start)
+    return [*filter(None, [deadline_of(village_data, notice)]), *named]
+
+
+def within_reach(village_data: VillageData, resource: Resource, days: Iterable[date]) -> list[date]:
+    """Return ``days`` without those long after a deadline that is still to come, such as a lease's end."""
+    deadline = deadline_of(village_data, resource)
+    return [one for one in days if not deadline or village_data.is_past(deadline) or one - deadline <= _FAR]
 
 
 def coming_sentence(resource: Resource) -> str:
