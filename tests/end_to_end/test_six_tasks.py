@@ -53,7 +53,6 @@ class Villager:
     swipes: int = 0
     seconds: float = 0.0
     is_timed: bool = True
-    most_seconds: int = 30
 
     def swipe_to(self, what: Locator) -> None:
         """Swipe until ``what`` stands whole between the bars."""
@@ -112,7 +111,7 @@ def villager(browser: Browser, address: str) -> Iterator[Villager]:
         cost = f"{villager.taps} taps, {villager.swipes} swipes, {villager.seconds:.0f} seconds"
         print(cost)
         assert villager.taps <= 2 and villager.swipes <= 2, cost
-        assert villager.seconds <= villager.most_seconds or not villager.is_timed, cost
+        assert villager.seconds <= 30 or not villager.is_timed, cost
 
 
 def test_a_reader_finds_how_much_money_there_is_and_whose_it_is(villager: Villager):
@@ -133,8 +132,6 @@ def test_a_reader_finds_who_got_the_farmland_subsidy_and_how_one_checks_one_s_ow
 
 
 def test_a_reader_finds_how_many_votes_the_head_had_and_whether_that_was_enough(villager: Villager):
-    # The longest way: it passes the home page's days, where the tender says that it names another.
-    villager.most_seconds = 31
     villager.open_topic("选举与班子")
     villager.tap(villager.page.get_by_role("link", name=re.compile("换届选举")).first)
     page = villager.page
