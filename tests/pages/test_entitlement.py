@@ -8,6 +8,7 @@ import pytest
 
 from generator._internal.config.county_config import load_config
 from generator._internal.model.finding import SetupError
+from generator._internal.site.entitlement.calculator import calculator_script
 from tests.support.pages.drawing import SmallCounty, draw, open_village, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.sample import ROOT
@@ -158,3 +159,23 @@ def test_a_limit_in_words_is_quoted_and_never_applied(county: SmallCounty, who, 
     said = f"这一项写着{quoted}，合不合、算几亩，要问村里。{{number}} 亩都能算的话："
     assert page.values("data-limit") == ([said] if quoted else [])
     assert page.values("data-rate") == ["230"]
+
+
+def test_two_standards_of_one_name_that_both_fit_are_not_left_to_be_added(county: SmallCounty, browser):
+    county.write(
+        "content/_county/subsidy_standard/2026.csv",
+        "编号,项目,对象,标准,单位,文件,咨询,年龄起,年龄止\n"
+        "B1,基础养老金,居民,163,月,,,60,\nB2,基础养老金,居民,168,月,,,65,\n",
+    )
+    content = page_at(draw(open_village(load_config(county.root), "county")), "entitlement/").content
+    said = {}
+    with browser.new_context() as context:
+        page = context.new_page()
+        page.set_content(content)
+        page.add_script_tag(content=calculator_script().content.decode())
+        for age in ("64", "66"):
+            page.get_by_label("多少周岁？").fill(age)
+            said[age] = page.locator("[role=status] p").all_inner_texts()
+
+    assert len(said["64"]) == 1 and "163" in said["64"][0]
+    assert len(said["66"]) == 3 and "有 2 条标准都对得上，不要直接相加" in said["66"][0]

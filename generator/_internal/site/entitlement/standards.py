@@ -57,12 +57,16 @@ class RateView(NamedTuple):
 
 
 class SchemeView(NamedTuple):
-    """The rates of one name; ``outside`` is said to an age that lies in none of their bands."""
+    """The rates of one name; ``outside`` is said to an age that lies in none of their bands.
+
+    ``several`` stands before the results if more than one rate fits what was typed.
+    """
 
     title: str
     rates: tuple[RateView, ...]
     facts: _Facts
     outside: str = ""
+    several: str = ""
 
 
 class StandardsCard(NamedTuple):
@@ -216,7 +220,9 @@ def _schemes(
             for rate in _rates(resource, rule, row, kind)
         )
         outside = _("{number} 周岁不在下面列出的年龄段里") if kind == AGE else ""
-        yield SchemeView(title, rates, shared, outside)
+        several = _("有 {count} 条标准都对得上，不要直接相加；按哪一条算，要问村里。")
+        can_compete = kind in (AGE, AREA) and len(rates) > 1
+        yield SchemeView(title, rates, shared, outside, several if can_compete else "")
 
 
 def _facts(resource: Resource, rule: EntitlementRule, record: _Record) -> _Facts:

@@ -88,8 +88,9 @@
     if (/[口人]/.test(typed)) return say(status, "", [card.dataset.persons]); // persons are not shares
     all(card, "[data-scheme]").forEach(function (scheme) {
       var rates = all(scheme, "[data-rate]").filter(function (rate) { return holds(rate, number); });
-      var name = scheme.dataset.scheme, outside = scheme.dataset.outside;
+      var name = scheme.dataset.scheme, outside = scheme.dataset.outside, several = scheme.dataset.several;
       if (!rates.length && outside) say(status, "", [name, outside.replace("{number}", number)]);
+      if (rates.length > 1 && several) say(status, "", [name, several.replace("{count}", rates.length)]);
       rates.forEach(function (rate) {
         var data = rate.dataset, total = times(number, data.rate), figure = data.yields.replace("{total}", total.text);
         if (!total.isExact && !data.ages) figure = card.dataset.about.replace("{figure}", figure);
