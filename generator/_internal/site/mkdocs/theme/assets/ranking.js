@@ -255,10 +255,12 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
       if (holds !== null) score *= !holds ? OUT_OF_BAND : unit.kind ? IN_BAND : 1;
       hits.push({ unit: unit, score: score * weights.get(page) * (isLine ? 1 : page.isTop === !question.time ? 1.16 : 1.04), isWhole: isWhole && holds !== false });
     });
-    return spread(hits).map(function (hit) {
-      var unit = hit.unit, page = unit.page, line = unit.line === page.note ? undefined : unit.line;
-      return { url: page.url + (unit.kind ? "#" + unit.kind + unit.place : ""), title: page.title, note: page.note, office: page.office, isTop: page.isTop, line: line, year: page.period && page.period.end.slice(0, 4), isWhole: hit.isWhole, terms: terms };
-    });
+    return spread(hits).map(function (hit) { return hitOf(hit, terms); });
+  }
+
+  function hitOf(hit, terms) {
+    var unit = hit.unit, page = unit.page, line = unit.line === page.note ? undefined : unit.line;
+    return { url: page.url + (unit.kind ? "#" + unit.kind + unit.place : ""), title: page.title, note: page.note, office: page.office, isTop: page.isTop, line: line, year: page.period && page.period.end.slice(0, 4), isWhole: hit.isWhole, terms: terms };
   }
 
   // Best first, but a folder's further hits step back, so that twelve ledgers do not hide one contract.
@@ -500,15 +502,28 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     return reply;
   }
 
+  // The lines of documents that say what each is to pay, and name `fee` or stand below a title that does. Newest first.
+  function linesOnFee(fee, question) {
+    return units.filter(function (unit) {
+      return unit.line && !unit.kind && unit.page.period && (unit.page.title + "|" + unit.line).indexOf(fee) >= 0 && isTimely(unit, question) && /每[户人亩吨方][^\t。；]{0,12}\d ?元/.test(unit.line);
+    }).sort(function (one, other) { return other.page.period.end.localeCompare(one.page.period.end); }).map(function (unit) {
+      return hitOf({ unit: unit, isWhole: true }, []);
+    });
+  }
+
   function ask(words, today) {
-    var folded = fold(words), reply = answersTo(folded, today);
+    var folded = fold(words), reply = answersTo(folded, today), hits = rank(reader.read(folded, today, corpus), needsOf(folded));
     if (totals && !reply.cards.length && !reply.isAlike && reply.open.length === 1) {
-      var added = totals(reader.readExactly(folded, today, /[a-z]/.test(folded) && NO_CORPUS), years, function (path) { return pages.get("../" + path); }, function (subject) {
+      var question = reader.readExactly(folded, today, /[a-z]/.test(folded) && NO_CORPUS);
+      var added = totals(question, years, function (path) { return pages.get("../" + path); }, function (subject) {
         return reader.read(subject, today, corpus).terms;
       }, today);
+      var fee = !/一共|总共|合计/.test(folded) && (added.cards[0] || added.offers[0] || {}).fee, fees = fee ? linesOnFee(fee, question) : [];
+      var isListed = has(fees.map(function (hit) { return hit.url; }));
+      if (fees.length) return Object.assign(reply, { hits: fees.concat(hits.filter(function (hit) { return !isListed(hit.url); })) });
       Object.assign(reply, { cards: added.cards, offers: added.offers.concat(reply.offers), open: added.cards.length ? [] : reply.open });
     }
-    return Object.assign(reply, { hits: rank(reader.read(folded, today, corpus), needsOf(folded)) });
+    return Object.assign(reply, { hits: hits });
   }
 
   return { add: add, addAnswers: addAnswers, ask: ask, marksIn: marksIn, knows: reader.knows };

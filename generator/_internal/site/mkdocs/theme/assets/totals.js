@@ -173,6 +173,8 @@ self.cunwuTotals = function (tables, say) {
     return {
       asked: [say(words.totalAsked, facts(own))], sentence: [say(words.total, facts(own)), span.short, subject.verb === "赚" ? words.gross : ""].join(" ").trim(), span: say(words.totalShort, facts(own)),
       source: span.year.source, url: own[0].period === own[own.length - 1].period ? own[0].url : own[0].url.split("/")[0] + "/", lines: lines, out: side, "private": 1,
+      // 卫生费交多少 may ask what a household pays, and not what all paid together.
+      fee: (subject.verb === "交" || !subject.verb && side === INCOME) && subject.text,
       remarks: [].concat(
         crossed.length ? say(words.crossed, Object.assign(facts(crossed), { words: Array.from(others).join(words.and) })) : [],
         remark(words.near, on(span.entries, side).filter(isNear)),
