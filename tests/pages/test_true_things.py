@@ -248,7 +248,10 @@ def test_a_label_says_for_how_many_persons_its_pay_is(county: SmallCounty):
 
     lines = answers(county, "cadre_pay")["pay"].lines
 
-    assert [line.label for line in lines] == ["委员（3 人）", "书记（2 条合计）"]
+    assert [line.label for line in lines] == [
+        "委员（3 人，每人 3 个月）",
+        "书记（2 条合计，按月的一条最多 3 个月）",
+    ]
 
 
 def test_an_ended_lease_says_so_and_comes_after_the_running_one(county: SmallCounty):

@@ -31,7 +31,7 @@ from generator._internal.site.answers.remarks.caveats import (
     is_complete,
     remarks_on,
 )
-from generator._internal.site.answers.remarks.other_categories import other_categories
+from generator._internal.site.answers.remarks.other_categories import other_categories, other_side
 from generator._internal.site.answers.time_spans import (
     STATEMENTS,
     bill_url,
@@ -277,7 +277,8 @@ def _categories(wording: LedgerWording, title: str) -> Iterator[Answer]:
                 others = other_categories(
                     books.village, books.resources, category, is_income=side == "income"
                 )
-                remarks = (*others, *answer.remarks, *negative_remarks([(category, value)]))
+                opposite = other_side(books.village, books.resources, category, is_income=side == "income")
+                remarks = (*opposite, *others, *answer.remarks, *negative_remarks([(category, value)]))
                 yield with_shares(answer._replace(remarks=remarks), shares)
 
 

@@ -20,19 +20,21 @@ def differing_columns(wording: str, rows: Rows) -> list[str]:
     return [one.name for one in rows.schema.fields if one.name in told and len(set(rows.cells(one.name))) > 1]
 
 
-def with_blanks_named(wording: str, rows: Rows) -> str:
+def with_blanks_named(wording: str, rows: Rows, main_figure: str) -> str:
     """Return ``wording`` with each clause on a blank number saying so; "" unless another is written.
 
-    That neither what is due nor what is paid is written is said too: it is what people ask of such a table.
+    That neither what is due nor what is paid is written is said too, and so is a blank ``main_figure``:
+    these are what people ask of such a table.
     """
     numbers = {field.name for field in rows.schema.fields if field.is_numeric}
-    clauses, blanks, has_figure = _BETWEEN_CLAUSES.split(wording), 0, False
+    clauses, blanks, has_figure, is_main = _BETWEEN_CLAUSES.split(wording), 0, False, False
     for place, clause in enumerate(clauses):
         names = [name for _words, name, _form in pieces_of(clause) if name]
         if len(names) == 1 and names[0] in numbers and set(rows.cells(names[0])) == {None}:
             clauses[place] = _("「{column}」没有写").format(column=translate_term(names[0]))
             blanks += 1
+            is_main = is_main or main_figure == f"{{{names[0]}}}"
         elif numbers.intersection(names):
             has_figure = True
-    is_told = has_figure or (blanks > 1 and due_columns(rows.schema) is not None)
+    is_told = has_figure or is_main or (blanks > 1 and due_columns(rows.schema) is not None)
     return "".join(clauses) if blanks and is_told else ""

@@ -96,7 +96,7 @@ class RuleSentences:
         if text is None and not is_first and fill == self._figures.filled:
             text = self._of_each_value(wording, rows, choice)
         if text is None and not is_first and fill == self._figures.filled:
-            wording = with_blanks_named(wording, rows)
+            wording = with_blanks_named(wording, rows, self._rule.figure)
             text = fill(wording, rows, choice) if wording else None
         if text is None:
             return None

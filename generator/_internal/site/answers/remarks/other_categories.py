@@ -1,4 +1,4 @@
-"""Finds the ledger's entries that read like one category and are booked under another."""
+"""Finds the ledger's entries that read like one category and are booked under another, on either side."""
 
 from __future__ import annotations
 
@@ -34,6 +34,26 @@ def other_categories(
         yield _("别的类别里另有 {count} 笔、{amount}写着{words}，没有算在里面。").format(
             count=len(found), amount=number(total, YUAN).text, words=_("、").join(quoted)
         )
+
+
+def other_side(
+    village_data: VillageData, resources: Sequence[Resource], category: str, *, is_income: bool
+) -> Iterator[str]:
+    """Yield what went the other way under the name of ``category``: a question may have meant either."""
+    amounts = [
+        entry.amount
+        for resource in resources
+        if category in village_data.once(_summaries, resource)
+        for entry in village_data.once(entries_in, resource)
+        if entry.is_income != is_income and category in entry.summary
+    ]
+    if (total := sum(amounts, ZERO)) > 0:
+        wording = (
+            _("另有 {count} 笔支出写着「{word}」，共 {amount}，没有相抵。")
+            if is_income
+            else _("另有 {count} 笔收入写着「{word}」，共 {amount}，没有相抵。")
+        )
+        yield wording.format(count=len(amounts), word=category, amount=number(total, YUAN).text)
 
 
 def _summaries(village_data: VillageData, resource: Resource) -> str:

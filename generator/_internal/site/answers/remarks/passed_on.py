@@ -64,7 +64,11 @@ def _text(resource: Resource, finding: Finding) -> str:
     item, message = resource.item, finding.translated()[0]
     if item.is_private or (not item.is_document and lists_persons(item.schema)):
         return ""
-    text = _("{text}。").format(text=message) if item.is_document else note_of(resource, finding)
+    if finding.code == "overlap":
+        wording = _("{thing}表里有两条写的期限有重叠；是不是有一条提前结束了，请看原表。")
+        text = wording.format(thing=finding.facts["thing"])
+    else:
+        text = _("{text}。").format(text=message) if item.is_document else note_of(resource, finding)
     return "" if names_somebody(text) and finding.code not in SHORT_VOTES else text
 
 
