@@ -127,6 +127,21 @@ def test_two_spellings_are_one_party_as_surely_as_they_show(other, expected):
     assert sameness("鑫源五金店", other) is sameness(other, "鑫源五金店") is expected
 
 
+@pytest.mark.parametrize(
+    ("first", "second", "groups"),
+    [
+        ("永固工程队", "柳河永固工程有限公司", 1),
+        ("柳河镇永固工程队", "柳河永固建筑有限公司", 1),
+        ("青山镇永固工程队", "柳河永固工程有限公司", 2),
+        ("永固工程队", "新永固工程有限公司", 2),
+        ("永固工程队", "柳河永固建材有限公司", 2),
+        ("建国", "欧阳建国", 2),
+    ],
+)
+def test_a_town_without_its_suffix_makes_no_other_firm(first, second, groups):
+    assert len(set(party_groups([first, second]).values())) == groups
+
+
 def test_a_kind_of_firm_joins_no_two_firms():
     assert len(set(party_groups(["顺发建筑工程队", "建筑工程队", "天宇建筑工程队"]).values())) == 3
 

@@ -11,6 +11,7 @@ from generator._internal.flags.works.split_works import SplitWorks
 from generator._internal.flags.works.tenders import BuilderNotWinner, SoleValidOffer, StartBeforeTender
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, raised
+from tests.support.flags.entries import said
 from tests.support.flags.registers import meeting, table, tender
 
 ROAD = {"项目": "三组道路硬化", "预算": 132000, "合同价": 126000, "施工单位": "川水建筑队"}
@@ -194,3 +195,23 @@ def test_a_better_offer_that_lost_is_asked_about_or_listed_if_words_explain_it(
     found = list(BetterOfferLost().find(books_of(tmp_path, files)))
     assert [one.amount for one in found if isinstance(one, Flag)] == asked
     assert [one.amount for one in found if not isinstance(one, Flag)] == listed
+
+
+@pytest.mark.parametrize(
+    ("work", "builder", "price", "expected"),
+    [
+        ("四组产业路路面", "柳河永固工程有限公司", 95000, ["flag 187000"]),
+        ("四组产业路路面", "柳河永固建筑公司", 95000, ["flag 187000"]),
+        ("四组产业路路面", "永固劳务有限公司", 95000, ["note 187000"]),
+        ("四组产业路路面", "河口施工队", 95000, ["note 187000"]),
+        ("四组产业路路面", "河口施工队", 8000, []),
+        ("五组产业路路面", "河口施工队", 95000, []),
+        ("四组堰塘", "河口施工队", 95000, []),
+    ],
+)
+def test_two_parts_of_one_work_are_asked_or_named_whoever_builds_them(
+    tmp_path, work, builder, price, expected
+):
+    first = PART | {"项目": "四组产业路路基", "施工单位": "永固工程队", "预算": 92000}
+    files = table("projects/2026", first, PART | {"项目": work, "施工单位": builder, "预算": price})
+    assert said(SplitWorks(), books_of(tmp_path, files)) == expected

@@ -110,7 +110,17 @@ def _fit(first: str, second: str) -> bool:
     (town, own, trade), (other_town, other, other_trade) = firm_of(first), firm_of(second)
     less, more = sorted((trade.removesuffix("队"), other_trade.removesuffix("队")), key=len)
     is_one_trade = less in more or bool(_BUILDING.fullmatch(less) and _BUILDING.fullmatch(more))
-    return own == other and is_one_trade and (town in other_town or other_town in town)
+    if own == other:
+        return is_one_trade and (town in other_town or other_town in town)
+    return bool(less) and is_one_trade and (_has_bare_town(first, second) or _has_bare_town(second, first))
+
+
+def _has_bare_town(name: str, other: str) -> bool:
+    """Return whether ``name`` has a town without its suffix before the other's own part: 柳河永固, 永固."""
+    (town, own, _trade), (other_town, theirs, _other_trade) = firm_of(name), firm_of(other)
+    before = own.removesuffix(theirs)
+    is_town = before != own and len(before) in (2, 3) and not (town or _KIND.fullmatch(theirs))
+    return is_town and (not other_town or before in other_town)
 
 
 def _are_near(first: str, second: str) -> bool:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from datetime import date
 from decimal import Decimal
 from math import ceil
@@ -50,7 +50,9 @@ class SplitWorks(RedFlag):
         "每一项只和这家单位此前最近的 30 组工程比，每组看最后 10 项。"
         "单位名称只差镇、乡、县或公司、队这类字的，算同一家；分公司、项目部算作它的公司。"
         "项目名称里有相同的组别或字眼、又没有写着不同组别的，就当作可能在同一地点。"
-        "名称只差一标段、东段、二期这类字的，施工单位不同也问；施工单位不同、名称又没有这样写的，看不出是同一项。"
+        "名称只差一标段、东段、二期这类字的，施工单位不同也问；"
+        "施工单位看不出是同一家、组别相同、名称有一半以上相同的（某条路的路基和路面），列为没有比对；"
+        "名称也不像的，看不出是同一项。"
     )
     why = N_("把一项工程拆成几项，就可以不招标，直接交给选好的人。")
     innocent = N_(
@@ -70,17 +72,22 @@ class SplitWorks(RedFlag):
             yield from self._large_untendered(books)
         builders: dict[str, list[Project]] = {}
         sections: dict[object, list[Project]] = {}
+        places: dict[object, list[Project]] = {}
         firms = firms_of(project.builder for project in books.once(projects_of))
         for project in books.once(projects_of):
             is_small = _price(project) and (county_line is None or _price(project) <= county_line)
             if is_small and project.builder and (project.is_by_day_alone or not project.tenders):
                 builders.setdefault(firms[project.builder], []).append(project)
+                places.setdefault(places_of(project.name), []).append(project)
                 if (work := _SECTION.sub("", plain(project.name))) != plain(project.name):
                     sections.setdefault((subject_of(work), places_of(work)), []).append(project)
         shared = (own for own in sections.values() if len({firms[one.builder] for one in own}) > 1)
         seen: set[Project] = set()
         for whole in (
-            job for own in (*builders.values(), *shared) if len(own) > 1 for job in self._jobs(own)
+            job
+            for own in (*builders.values(), *shared)
+            if len(own) > 1
+            for job in self._jobs(own, _are_in_one_place)
         ):
             if self._line(whole, county_line) is None or seen.issuperset(whole):
                 continue
@@ -91,7 +98,7 @@ class SplitWorks(RedFlag):
             ]
             jobs = [
                 (job, line)
-                for job in self._jobs(untendered, by_grant=True)
+                for job in self._jobs(untendered, _are_in_one_place, by_grant=True)
                 if (line := self._line(job, county_line))
             ]
             if not jobs and (untendered != whole or not all(_is_granted(books, one) for one in whole)):
@@ -127,6 +134,14 @@ class SplitWorks(RedFlag):
                 rows = [project.row for project in job]
                 day = job[-1].row.day("开工日")
                 yield self.flag(rows, total, message, day=day, is_likely=True, is_dated=bool(day))
+        reason = _(
+            "几项工程按名称像是同一项工程的几部分，合起来超过招标线；"
+            "施工单位看不出是同一家，不知道是不是拆开的。"
+        )
+        for job in (job for own in places.values() for job in self._jobs(own, _are_one_work)):
+            is_shared = len({firms[one.builder] for one in job}) > 1
+            if is_shared and self._line(job, county_line) and not seen.issuperset(job):
+                yield from self.unproved(books, reason, [(one.row, _price(one)) for one in job])
 
     def _large_untendered(self, books: Books) -> Iterator[NotCompared]:
         """Yield a note on the projects that pass the default line alone, which no check then sees."""
@@ -141,14 +156,16 @@ class SplitWorks(RedFlag):
         line = self.tender * ceil(max(prices) / self.tender) if county_line is None else county_line
         return line if sum(prices, ZERO) > line else None
 
-    def _jobs(self, projects: Sequence[Project], *, by_grant: bool = False) -> Iterator[list[Project]]:
-        """Yield the sets of projects in which each follows another of its place."""
+    def _jobs(
+        self, projects: Sequence[Project], fit: Callable[[str, str], bool], *, by_grant: bool = False
+    ) -> Iterator[list[Project]]:
+        """Yield the sets of projects in which each follows another, and their names ``fit``."""
         jobs: list[list[Project]] = []
         for project in sorted(projects, key=_start):
             recent = (
                 job
                 for job in reversed(jobs[-30:])
-                if any(self._joins(p, project, by_grant) for p in job[-10:])
+                if any(self._follows(p, project, by_grant) and fit(p.name, project.name) for p in job[-10:])
             )
             if job := next(recent, None):
                 job.append(project)
@@ -156,18 +173,14 @@ class SplitWorks(RedFlag):
                 jobs.append([project])
         return (job for job in jobs if len(job) > 1)
 
-    def _joins(self, first: Project, second: Project, by_grant: bool) -> bool:
+    def _follows(self, first: Project, second: Project, by_grant: bool) -> bool:
         end = first.row.day("完工日") or _start(first)
         is_undated = not (first.row.day("开工日") and second.row.day("开工日"))
         is_near = (_start(second) - end).days <= self.days or (
             is_undated and _start(first).year == _start(second).year
         )
         grants = _grants(first), _grants(second)
-        return (
-            is_near
-            and _are_in_one_place(first.name, second.name)
-            and not (by_grant and all(grants) and not are_alike(*grants))
-        )
+        return is_near and not (by_grant and all(grants) and not are_alike(*grants))
 
 
 def _price(project: Project) -> Decimal:
@@ -198,3 +211,9 @@ def _are_in_one_place(first: str, second: str) -> bool:
     if places_of(first) & places_of(second) or subject_of(first) == subject_of(second):
         return True
     return are_alike(_ANY_WORK.sub("", first), _ANY_WORK.sub("", second))
+
+
+def _are_one_work(first: str, second: str) -> bool:
+    """Return whether each name has at least half of the other's matter: 产业路路基 and 产业路路面."""
+    ours, theirs = _ANY_WORK.sub("", first), _ANY_WORK.sub("", second)
+    return names_matter(ours, theirs) and names_matter(theirs, ours)
