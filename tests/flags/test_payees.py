@@ -104,3 +104,24 @@ def test_further_payments_to_the_payee_of_a_capped_purchase_stand_beside_the_rea
     )
     [note] = MeetingOnOtherMatter().examine(books)
     assert "请读原话" in note.reason and "共 9,300.00 元，没有算在内" in note.reason
+
+
+@pytest.mark.parametrize(
+    ("parts", "payee", "expected"),
+    [
+        ([60_000], "川水建筑队", []),
+        ([30_000, 30_000], "川水建筑队", []),
+        ([60_000], "马大海", ["flag 60000"]),
+    ],
+)
+def test_an_instalment_to_a_projects_builder_is_no_baseless_round_sum(tmp_path, parts, payee, expected):
+    files = {"projects/2026.csv": project(87_400, 87_400)} | meeting("2026-01-05", "村规", "通过村规。")
+    paid = (f"2026-0{7 + at}-02,付三组修路进度款,工程建设,,{part},{payee}" for at, part in enumerate(parts))
+    books = booked(tmp_path, files, *paid, "2026-09-20,付三组道路硬化结算款,工程建设,,27400,川水建筑队")
+    assert said(RoundSum(), books) == expected
+
+
+def test_a_round_sum_says_what_the_program_did_not_match(tmp_path):
+    books = booked(tmp_path, meeting("2026-01-05", "村规", "通过村规。"), "2026-07-02,协调费,其他支出,,8000,")
+    [flag] = RoundSum().examine(books)
+    assert "程序没有" in flag.message and "记录里找不到" not in flag.message

@@ -14,6 +14,8 @@ from generator._internal.checks.books.netting import DEPOSIT
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.readings import readings_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
+from generator._internal.checks.books.sameness import same_party
+from generator._internal.checks.books.stated_sums import WORKS
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import (
     are_alike,
@@ -381,7 +383,8 @@ class RoundSum(RedFlag):
     rule = N_(
         "一笔不少于 {least} 元、正好是整千元的支出，没有票据，没有会议决定，不在工程项目表和债权债务表里，"
         "也没有写出数量乘单价。报酬、退还账上收过的押金不算。"
-        "别的表里写着这个数的，和兑付给农户、合计不超过「分配到户」的征地款，也不算。"
+        "别的表里写着这个数的，付给施工单位、算在一项工程「已付」里的，和兑付给农户、"
+        "合计不超过「分配到户」的征地款，也不算。"
         "已经作为拆开付的支出、没有会议决定的大额支出提出的，并在那一条里问。"
         "cunwu export 写出的 round_sums.sql 列出全部这样的整数，不看有没有依据。"
         "只凭字面就不查的：摘要写着工资、租金、利息、水电、保洁、清运、分期或还贷的，"
@@ -414,9 +417,9 @@ class RoundSum(RedFlag):
             elif state not in (DecisionState.DECIDED, DecisionState.LIKELY):
                 aside = undecided(books, entry.row, entry.summary, amount, entry.day)
                 message = (
-                    _("{day} 付了整整 {amount} 元，记录里找不到票据、工程项目或单价。")
+                    _("{day} 付了整整 {amount} 元，程序没有把它和票据、工程项目或单价对上。")
                     if aside
-                    else _("{day} 付了整整 {amount} 元，记录里找不到票据、决议、工程项目或单价。")
+                    else _("{day} 付了整整 {amount} 元，程序没有把它和票据、决议、工程项目或单价对上。")
                 )
                 yield self.flag(
                     [entry.row], amount, message.format(day=entry.day, amount=money(entry.paid)) + aside
@@ -442,6 +445,17 @@ def _stated_payments(books: Books) -> set[LedgerEntry]:
     return {entry for link in links for entry in link.entries if entry.amount == link.stated.amount}
 
 
+def _instalments(books: Books) -> set[LedgerEntry]:
+    """Return the payments to a project's builder that are counted in what the project was paid."""
+    return {
+        entry
+        for link in books.once(all_links)
+        if link.stated.kind is WORKS
+        for entry in link.entries
+        if same_party(link.stated.party, parties_of(books, entry).payee)
+    }
+
+
 def _has_basis(books: Books, entry: LedgerEntry) -> bool:
     if (
         entry.category in PAY
@@ -461,6 +475,7 @@ def _has_basis(books: Books, entry: LedgerEntry) -> bool:
             if 1 not in (a, b)
         )
         or is_on_a_project(books, entry, entry.amount)
+        or entry in books.once(_instalments)
         or entry in books.once(household_payouts)
         or entry in books.once(_stated_payments)
         or any(
