@@ -28,7 +28,7 @@ from generator._internal.flags.officers.mentions import (
     within_names,
 )
 from generator._internal.flags.payments.likeness import PAY
-from generator._internal.flags.payments.loan_words import ADVANCE
+from generator._internal.flags.payments.loan_words import ADVANCE, is_drawn
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -163,7 +163,10 @@ class OfficerBuilder(RedFlag):
                 if may_name_officer(books, payee, entry.day):
                     within.append((entry.row, entry.amount))
                 continue
-            if (is_advance := ADVANCE.search(entry.summary.removeprefix("垫"))) and not is_works:
+            is_advance = ADVANCE.search(entry.summary.removeprefix("垫")) or is_drawn(
+                entry.summary, entry.remark
+            )
+            if is_advance and not is_works:
                 continue
             is_firm = mention.person in party_of(payee) != mention.person
             if not (is_works or is_firm) and _BONUS.search(entry.summary):

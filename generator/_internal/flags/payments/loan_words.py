@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from functools import lru_cache
 
+from generator._internal.checks.books.named_party import is_for_many
 from generator._internal.checks.books.negation import accomplished
 from generator._internal.checks.books.phrases.named_fees import fees_in
 from generator._internal.checks.books.rows import LedgerEntry
@@ -44,6 +46,18 @@ _LATER = lazy_regex(
 _CAME_BACK = lazy_regex(r"(?:已|[\d一二两三四五六十半]+个?[月日天号年][内前后])[^,;()]*")
 RETURN = lazy_regex("还(?![没未不欠要需有])|偿|[退收交缴转]回|退|冲|核销|结[算清]|报[销账]|抵扣|扣回")
 NO_ADVANCE = accomplished(f"利息|付息|周转[箱筐房]|{RETURN.pattern}")
+_DRAWS = lazy_regex("(?<![认招引带本首率要])领(?![导域队])[取用]?|支取|[提取]现金?|拿")
+_ACCOUNT = "(?:报[销账帐]|核销|销账)"
+# An account that is still to be given.
+_UNACCOUNTED = lazy_regex(
+    f"多退少补|(?:后|再|(?<![接招])待|未|没有?|回来)\\w{{0,4}}?{_ACCOUNT}|(?:票据?|单据)[后待]补|[后待]补发?票"
+)
+# Works are settled later too, so 结算 and 凭票 tell only of money that was drawn.
+_TO_ACCOUNT = lazy_regex(
+    f"(?:事(?=后)|[尚暂还](?=[未没]))?(?:(?:后|再|待|[年月]底|凭发?票据?|据实)\\w{{0,2}}?(?:{_ACCOUNT}|结算)"
+    f"|{_UNACCOUNTED.pattern})"
+)
+_ACCOUNTED = lazy_regex(f"已\\w{{0,6}}?(?:{_ACCOUNT}|结[算清]|多退少补)")
 _LENDING = lazy_regex(
     "预[支借领付拨]|[暂出挪续再又转拆]?借[支给出用予]?|暂[付支领]|周转金?|往来款|备用[金款]|[归偿退]?还|[退收交缴转]?回|[退冲]|核销|结[算清余]|报[销账]|剩余"
 )
@@ -52,7 +66,12 @@ _LENDING = lazy_regex(
 @lru_cache(maxsize=8_192)
 def own_words(summary: str) -> str:
     """Return whom or what a summary names, without the words for lending and returning."""
-    return _LENDING.sub("", subject_of(summary))
+    return _LENDING.sub("", subject_of(_without_drawing(summary)))
+
+
+def _without_drawing(summary: str) -> str:
+    rest, count = _TO_ACCOUNT.subn("", summary)
+    return _DRAWS.sub("", rest) if count else summary
 
 
 def prepayments(books: Books) -> Iterator[LedgerEntry]:
@@ -69,10 +88,32 @@ def is_lent(entry: LedgerEntry) -> bool:
     """Return whether a payment's summary makes it an advance, or its remark does and the summary lets it."""
     if is_advance(entry.summary) and not _is_fee_on_loan(entry.summary):
         return True
+    if is_drawn(entry.summary, entry.remark):
+        return True
     is_said = bool(entry.remark) and (
         is_noted(entry.remark) or bool(SIGNED_FOR.search(entry.remark) and _DRAWN.search(entry.summary))
     )
     return is_said and not NO_ADVANCE.search(plain(entry.summary))
+
+
+@lru_cache(maxsize=8_192)
+def is_drawn(summary: str, remark: str) -> bool:
+    """Return whether somebody draws money, and is to account for it later."""
+    return bool(_DRAWS.search(summary)) and _awaits(_TO_ACCOUNT, summary, remark)
+
+
+@lru_cache(maxsize=8_192)
+def is_unaccounted(summary: str, remark: str) -> bool:
+    """Return whether a payment, whoever got it, is still to be accounted for."""
+    return _awaits(_UNACCOUNTED, summary, remark)
+
+
+def _awaits(account: re.Pattern[str], summary: str, remark: str) -> bool:
+    """Return whether the words promise an ``account``, and are not of pay or of one that was given."""
+    text = plain(f"{summary};{remark}")
+    if not account.search(text) or is_for_many(summary):
+        return False
+    return not (_ACCOUNTED.search(text) or NO_ADVANCE.search(_TO_ACCOUNT.sub("", text)))
 
 
 @lru_cache(maxsize=8_192)
