@@ -102,3 +102,8 @@ def test_returns_paid_to_shareholders_count_as_a_dividend(tmp_path):
     rows = paid("04-20,发分红,50000", "05-20,发股民收益款,9000")
     books = books_of(tmp_path, {"distribution/2025.yaml": dividend(50_000)} | rows)
     assert raised(DividendDiffers(), books) == ["finance/2026-05:3 9000.00"]
+
+
+def test_an_overpaid_debt_is_known_by_its_creditor_and_matter(tmp_path):
+    files = {"debts/2026Q2.csv": owed("水泵款", 6000, 6000)} | paid("04-06,付兴农公司水泵款,9500")
+    assert raised(DebtDiffers(), books_of(tmp_path, files)) == ["finance/2026-04:3 3500.00"]

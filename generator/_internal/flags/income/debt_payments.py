@@ -26,10 +26,8 @@ _OWED = ("借款", "应付款", "其他债务")
 
 def paid_beyond_debts(books: Books) -> Iterator[tuple[LedgerEntry, Row, Decimal]]:
     """Yield each such payment with the debt's row of that time, and what no table has of the payment."""
-    on_debts = (e for e in books.payments if _ON_A_DEBT.search(e.summary))
-    entries = [e for e in on_debts if "利息" not in e.summary or interest_in(e)]
     debts: dict[tuple[str, str], list[Row]] = defaultdict(list)
-    for row in books.rows("debts") if entries else ():
+    for row in books.rows("debts"):
         if row.text("种类") in _OWED:
             debts[party_of(row.text("对方")), row.role("lead")].append(row)
     takers: dict[LedgerEntry, list[Link]] = defaultdict(list)
@@ -37,9 +35,13 @@ def paid_beyond_debts(books: Books) -> Iterator[tuple[LedgerEntry, Row, Decimal]
         for entry in link.all_entries:
             takers[entry].append(link)
     left: dict[Row, Decimal] = {}
-    for entry in entries if debts else ():
+    for entry in books.payments if debts else ():
+        if "利息" in entry.summary and not interest_in(entry):
+            continue
         if entry in takers:
             yield from _rest_of(entry, takers[entry])
+            continue
+        if not _ON_A_DEBT.search(entry.summary):
             continue
         current = (_row_at(own, entry) for own in debts.values())
         rows = [row for row in current if row and _names(books, entry, row)]

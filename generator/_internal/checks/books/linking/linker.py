@@ -483,7 +483,9 @@ class _Linker:
 
     def _is_part(self, link: Link, entry: LedgerEntry) -> bool:
         stated = link.stated
-        is_named = is_of_kind(stated.kind, entry) and name_share(stated, entry) == 1
+        # A bill is paid under its creditor and matter, often with no word for a debt.
+        is_bill = stated.kind is kinds.PAYABLE and self._names_party(stated, entry)
+        is_named = (is_bill or is_of_kind(stated.kind, entry)) and name_share(stated, entry) == 1
         return is_named and share_a_word(stated.name, entry.summary) and not is_side_cost(stated, entry)
 
     def _is_similar_part(self, link: Link, entry: LedgerEntry) -> bool:
