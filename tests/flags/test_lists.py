@@ -176,3 +176,9 @@ def test_an_empty_cell_for_the_carried_box_is_listed_if_many_votes_are_left_over
     text = text.replace('"408", 投票站: "262", 流动票箱: "32"', f'"{centre}", 投票站: "262"')
     found = VotesOutOfSight().find(books_of(tmp_path, {name: text}))
     assert [type(one) for one in found] == [NotCompared] * count
+
+
+def test_two_rows_of_one_list_are_named_under_one_title(tmp_path):
+    books = books_of(tmp_path, {}, private=farmland("一组,向某子,4.15", "一组,向某子,4.15"))
+    [flag] = (one for one in ListedTwice().find(books) if not isinstance(one, NotCompared))
+    assert "」第 2、3 行的户主同名" in flag.message

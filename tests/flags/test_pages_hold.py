@@ -241,7 +241,7 @@ CASES = {
     "twice after another kind of help": (
         ListedTwice,
         table("welfare_list/2026-03", *WELFARE, 组="一组", 户主="向某子"),
-        [("note", 1000, "两类救助"), ("flag", 500, "第 4 行")],
+        [("note", 1000, "两类救助"), ("flag", 500, "第 3、4 行")],
     ),
     "cash on the last day of the ledger": (
         CashAboveLimit,

@@ -11,7 +11,7 @@ from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
 from generator._internal.flags.lists.list_entries import ListEntry, entries_of, scheme_of, subsidy_lists
-from generator._internal.flags.red_flag import RedFlag
+from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.resource import Resource
@@ -97,9 +97,7 @@ class ListedTwice(RedFlag):
     def _ask(self, pairs: Sequence[tuple[ListEntry, ListEntry]], households: int) -> Flag:
         first, again = pairs[-1]
         total = sum((later.amount for _first, later in pairs), ZERO)
-        message = _("名单第 {line} 行和{title}第 {other} 行的户主同名，可能是同一户。").format(
-            line=again.row.line, title=first.resource.title, other=first.row.line
-        )
+        message = _("{rows}的户主同名，可能是同一户。").format(rows=title_of_rows([first.row, again.row]))
         if households > 1:
             message += _("这份名单里这样的共有 {count} 户。").format(count=households)
         lists = len({later.resource.path for _first, later in pairs})
