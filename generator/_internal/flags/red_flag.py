@@ -11,7 +11,7 @@ from functools import cache
 from inspect import get_annotations
 from typing import ClassVar, Generic, Self, TypeVar
 
-from generator._internal.checks.books.readings import Reading, take_readings
+from generator._internal.checks.books.readings import LaterMeeting, Reading, last_change, take_readings
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
@@ -111,9 +111,11 @@ class RedFlag(ABC):
         merged: dict[object, Reading] = {}
         for one in readings:
             before = merged.get(key := (one.meeting, _place(one.row)), one)
-            merged[key] = one._replace(sums=tuple(sorted({*before.sums, *one.sums})))
+            merged[key] = one._replace(
+                sums=tuple(sorted({*before.sums, *one.sums})), later=before.later + one.later
+            )
         for one in merged.values():
-            meetings.setdefault((one.meeting, one.sums), {})[_place(one.row)] = one
+            meetings.setdefault((one.meeting, one.sums, one.stating), {})[_place(one.row)] = one
         for own in (list(by_row.values()) for by_row in meetings.values()):
             first, totals, places = own[0], dict[str, Decimal](), []
             for row, amount, *_rest in own:
@@ -134,6 +136,11 @@ class RedFlag(ABC):
             reason += read.format(sums=_("、").join(map(money, first.sums)))
             reason += said_of_inferred([one.row for one in own if one.is_inferred])
             reason += "".join(dict.fromkeys(one.aside for one in own))
+            for later in _later_than(own):
+                reason += _("后来 {day} 的会议像是又提到了这件事或这次会议：「{words}」").format(
+                    day=later.day, words=quoted(books, later.text, [later.meeting, *(one.row for one in own)])
+                )
+                reason += _said_of_vote(later)
             yield NotCompared(self.name, books.village.slug, reason, max(totals.values()) or None, True)
 
     @abstractmethod
@@ -227,7 +234,31 @@ def _with_words(books: Books, flag: Flag, read: Mapping[tuple[str, str, int], Se
         if one.sums or words not in message:
             message += _("{day} 的会议原话：「{words}」").format(day=one.day, words=words)
             message += said_as_read(one.sums) if one.sums else ""
-    return replace(flag, message=message, is_likely=flag.is_likely or any(one.sums for one in own))
+    changes = {(one.day, change): None for one in own if (change := last_change(one.later))}
+    for day, change in changes:
+        said = (
+            _("{later} 的会议像是把 {day} 同意的钱数减到了 {amount} 元，所以按这个数算。")
+            if change.left
+            else _("{later} 的会议像是把 {day} 的决议撤销或否决了，所以那次同意没有算。")
+        )
+        message += said.format(later=change.day, day=day, amount=money(change.left or Decimal(0)))
+    for later in _later_than(own):
+        words = quoted(books, later.text, [later.meeting, *(one.row for one in own)])
+        if (said := _("{day} 的会议原话：「{words}」").format(day=later.day, words=words)) not in message:
+            message += said + _said_of_vote(later)
+    is_read = bool(changes) or any(one.sums for one in own)
+    return replace(flag, message=message, is_likely=flag.is_likely or is_read)
+
+
+def _said_of_vote(later: LaterMeeting) -> str:
+    return _("这一次表决没有通过。") if later.is_lost else ""
+
+
+def _later_than(readings: Sequence[Reading]) -> list[LaterMeeting]:
+    """Return each meeting that speaks again of what the ``readings`` approved, once and oldest first."""
+    return sorted(
+        {later.meeting: later for one in readings for later in one.later}.values(), key=lambda one: one.day
+    )
 
 
 def _with_reversals(rows: Sequence[Row]) -> list[Row]:

@@ -8,13 +8,8 @@ from datetime import date, timedelta
 from decimal import Decimal
 from functools import partial
 
-from generator._internal.checks.books.decisions import (
-    REFUSAL,
-    VALID_FOR,
-    Meeting,
-    limit_of,
-    meetings_naming,
-)
+from generator._internal.checks.books.decisions import limit_of
+from generator._internal.checks.books.minutes.meetings import REFUSAL, VALID_FOR, Meeting, meetings_naming
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books

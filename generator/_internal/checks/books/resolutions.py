@@ -7,16 +7,21 @@ from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
-from generator._internal.checks.books.decisions import Meeting, meetings_of
+from generator._internal.checks.books.minutes.later_meetings import Matter, later_on
+from generator._internal.checks.books.minutes.meetings import Meeting, meetings_of
 from generator._internal.checks.books.negation import Affirmed
 from generator._internal.checks.books.phrases.own_sums import parts_on
-from generator._internal.checks.books.phrases.written_sums import sums_in
+from generator._internal.checks.books.phrases.written_sums import in_figures, sums_in
+from generator._internal.checks.books.readings import Reading, last_change, readings_of
 from generator._internal.checks.books.rows import Row
-from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_apart, is_opposite, names_matter
 from generator._internal.system.lazy_regex import lazy_regex
 
 _ONCE_MORE = lazy_regex("[再又]|第[二三]次")
+_SUM = lazy_regex(r"[\d.]+元")
+# Beside the lead, minutes may call a row by these.
+_NAMING = ("对方", "承包方", "事由")
 
 
 class Passage(NamedTuple):
@@ -28,15 +33,49 @@ class Passage(NamedTuple):
 
 
 def passages_on(
-    books: Books, row: Row, amount: Decimal | None, pick: Callable[[Meeting], str], since: date | None = None
+    books: Books,
+    row: Row,
+    amount: Decimal | None,
+    pick: Callable[[Meeting], str],
+    since: date | None = None,
+    *,
+    act: str = "",
+    day: date | None = None,
 ) -> list[Passage]:
-    """Return what ``pick`` finds for ``row`` in each meeting from ``since`` on, and keep the readings."""
-    found = []
+    """Return what ``pick`` finds for ``row`` in each meeting from ``since`` on, and keep the readings.
+
+    ``act`` is the pattern of what is allowed. What a later meeting took back before ``day`` is left out:
+    unless given, that is an entry's day, or the end of a table's period.
+    """
+    found: list[Passage] = []
+    lowering: set[Row] = set()
     for meeting in books.once(meetings_of):
         if (since or date.min) <= meeting.days[0] <= books.as_of and (words := pick(meeting)):
-            meeting.read_for(books, row, amount, sums_in(words, with_rates=False))
-            found.append(Passage(meeting.row, meeting.days[0], words))
+            if meeting.row in lowering:
+                continue
+            sums = tuple(sums_in(words, with_rates=False))
+            limit = sums[0] if len(set(sums)) == 1 else None
+            names = [one for one in (row.role("lead"), *map(row.text, _NAMING)) if one]
+            matter = Matter(names, frozenset([_key_of(books, row)]), words, limit, act)
+            later = later_on(books, meeting, matter, day or _day_of(row))
+            reading = Reading(row, amount, meeting.row, meeting.days[0], meeting.text, sums, later=later)
+            books.once(readings_of).append(reading)
+            if change := last_change(later):
+                lowering.update(one.meeting for one in later if one.left)
+                words = _SUM.sub(f"{change.left}元", in_figures(words)) if change.left else ""
+            if words:
+                found.append(Passage(meeting.row, meeting.days[0], words))
     return found
+
+
+def _key_of(books: Books, row: Row) -> tuple[str, str]:
+    word = books.cited_as.get(row.resource.item.name, "")
+    return word, row.text(next(iter(row.table.schema.primary_key), None))
+
+
+def _day_of(row: Row) -> date:
+    booked = row.day(row.table.schema.name_of("date")) if row.resource.item.name == LEDGER else None
+    return booked or row.resource.period.end
 
 
 def said_on(
@@ -47,11 +86,16 @@ def said_on(
 
 
 def resolved_on(
-    books: Books, row: Row, amount: Decimal | None, words: Affirmed, since: date | None = None
+    books: Books,
+    row: Row,
+    amount: Decimal | None,
+    words: Affirmed,
+    since: date | None = None,
+    *,
+    day: date | None = None,
 ) -> list[Passage]:
     """Return each meeting's sentences with ``words`` on the thing of ``row``, by its key or its name."""
-    word = books.cited_as.get(row.resource.item.name, "")
-    key, name = (word, row.text(next(iter(row.table.schema.primary_key), None))), row.role("lead")
+    key, name = _key_of(books, row), row.role("lead")
 
     def names(text: str) -> bool:
         return key in books.citations(text) or (names_matter(text, name) and not is_opposite(name, text))
@@ -59,7 +103,7 @@ def resolved_on(
     def pick(meeting: Meeting) -> str:
         if not any(map(words.search, meeting.sentences)):
             return ""
-        if word in dict(meeting.keys):
+        if key[0] in dict(meeting.keys):
             is_only = meeting.keys == {key}
             own = meeting.sentences if is_only else meeting.on(names) if key in meeting.keys else ()
         elif are_apart(name, "，".join(meeting.sentences)):
@@ -68,7 +112,7 @@ def resolved_on(
             own = meeting.on(names)
         return own_words(row, filter(words.search, own), names)
 
-    return passages_on(books, row, amount, pick, since)
+    return passages_on(books, row, amount, pick, since, act=words.pattern, day=day)
 
 
 def own_words(row: Row, sentences: Iterable[str], names: Callable[[str], bool]) -> str:

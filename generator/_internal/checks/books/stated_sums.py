@@ -9,7 +9,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 from itertools import groupby
 
-from generator._internal.checks.books.decisions import Meeting, days_named
+from generator._internal.checks.books.minutes.meetings import Meeting, days_named
 from generator._internal.checks.books.negation import Affirmed, accomplished, affirmed
 from generator._internal.checks.books.netting import DIVIDEND_WORDS
 from generator._internal.checks.books.phrases.own_sums import clauses_of
@@ -333,7 +333,7 @@ def said_of(books: Books, stated: StatedSum, amount: Decimal, words: Affirmed) -
         own = meeting.on(names) if any(map(words.search, meeting.sentences)) else ()
         return own_words(stated.row, filter(words.search, own), names) if own else ""
 
-    return passages_on(books, stated.row, amount, pick, stated.start - _YEAR)
+    return passages_on(books, stated.row, amount, pick, stated.start - _YEAR, act=words.pattern)
 
 
 def paid_before_ledger(books: Books, stated: StatedSum) -> Decimal:

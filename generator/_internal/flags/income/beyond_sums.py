@@ -7,15 +7,9 @@ from datetime import timedelta
 from decimal import Decimal
 from functools import cache
 
-from generator._internal.checks.books.decisions import (
-    OVERRUN,
-    RATIFIED_WITHIN,
-    Decision,
-    DecisionState,
-    Meeting,
-    limit_of,
-    meetings_naming,
-)
+from generator._internal.checks.books.decisions import OVERRUN, Decision, DecisionState, limit_of
+from generator._internal.checks.books.minutes.later_meetings import Matter, later_on
+from generator._internal.checks.books.minutes.meetings import RATIFIED_WITHIN, Meeting, meetings_naming
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.readings import Reading
 from generator._internal.checks.books.rows import LedgerEntry
@@ -55,7 +49,10 @@ def readings_beyond_sums(books: Books, asked: Mapping[LedgerEntry, Decision]) ->
         rows = title_of_rows([one.row for one in paid])
         aside = said.format(count=len(paid), amount=money(total_of(paid)), rows=rows)
         minutes = meeting.row, meeting.days[0], meeting.text, (limit,)
-        yield from (Reading(e.row, e.amount, *minutes, aside=aside) for e in paid if e not in asked)
+        stating = limit_of(meeting, paid[0].summary)[1]
+        later = later_on(books, meeting, Matter([paid[0].summary], frozenset()))
+        for entry in (one for one in paid if one not in asked):
+            yield Reading(entry.row, entry.amount, *minutes, aside=aside, stating=stating, later=later)
 
 
 def _beyond_sums(

@@ -6,19 +6,18 @@ from collections.abc import Callable
 from datetime import date
 from decimal import Decimal
 
-from generator._internal.checks.books.decisions import (
-    OVERRUN,
+from generator._internal.checks.books.decisions import OVERRUN, limit_of
+from generator._internal.checks.books.minutes.meetings import (
     RATIFIED_WITHIN,
     VALID_FOR,
     Meeting,
     has_failed,
     is_in_time,
     lacks_majority,
-    limit_of,
     meetings_naming,
     shortfalls,
 )
-from generator._internal.checks.books.readings import readings_of
+from generator._internal.checks.books.readings import last_change, readings_of
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter
@@ -38,8 +37,12 @@ def uncounted(
     fits: Callable[[Meeting], bool] | None = None,
 ) -> str:
     """Return the last meetings that ``names`` and ``fits`` accept, each with ``why`` it does not count."""
-    said = ""
-    for meeting in list(filter(fits, meetings_naming(books, names)))[-_MOST_QUOTED:]:
+    # An approval that was taken back is quoted with its reading, and so is what followed it.
+    undone = [one for one in books.once(readings_of) if one.row is row and last_change(one.later)]
+    told = {one.meeting for one in undone} | {other.meeting for one in undone for other in one.later}
+    said = _("会议同意过，决议后来像是改了。") if undone else ""
+    others = [one for one in filter(fits, meetings_naming(books, names)) if one.row not in told]
+    for meeting in others[-_MOST_QUOTED:]:
         is_passed = names("。".join(meeting.sentences))
         said += _("{day} 的会议像是提到了这件事，没有算：{why}。").format(
             day=meeting.days[0], why=why(meeting) if is_passed else _("没有读到同意这样办")

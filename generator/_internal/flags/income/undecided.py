@@ -24,7 +24,7 @@ from generator._internal.checks.books.decisions import (
 )
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.phrases.entry_parts import interest_in
-from generator._internal.checks.books.readings import Reading, readings_of, take_readings
+from generator._internal.checks.books.readings import Reading, last_change, readings_of, take_readings
 from generator._internal.checks.books.resolutions import resolved_on
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -81,6 +81,10 @@ class _Undecided(RedFlag):
                 claimed.append((entry.row, entry.amount))
             elif (decision.limit or decision.state in _PASSED) and self.state is DecisionState.OTHER_MATTER:
                 books.once(readings_of).extend(decisions.readings[entry])
+            elif decision.state is self.state:
+                books.once(readings_of).extend(
+                    one for one in decisions.readings[entry] if last_change(one.later)
+                )
             if decision.state is self.state:
                 keys = tuple(books.citations(entry.summary + entry.remark))
                 thing = (
@@ -147,7 +151,9 @@ class _Undecided(RedFlag):
     def _small_ones(self, books: Books, entries: Iterable[LedgerEntry]) -> Iterator[NotCompared]:
         """Yield a note with the minutes for each payment whose meeting spoke of it and did not pass it."""
         for entry in entries:
-            if said := undecided(books, entry.row, entry.summary, entry.amount, entry.day):
+            if any(last_change(one.later) for one in books.once(_Decisions).readings[entry]):
+                books.once(readings_of).extend(books.once(_Decisions).readings[entry])
+            elif said := undecided(books, entry.row, entry.summary, entry.amount, entry.day):
                 reason = _("{row}（{amount} 元）不到大额的线，写到的会议却没有读到通过了这件事。").format(
                     row=title_of_rows([entry.row]), amount=money(entry.amount)
                 )
@@ -166,6 +172,8 @@ class _Undecided(RedFlag):
             return _("写着开过会或走过程序，但没有写是哪一天的会；会议记录里也没有找到这件事。")
         if decision.state is DecisionState.NOT_ON_RECORD:
             return _("写到的会议在会议记录里没有找到。") + aside
+        if last_change(decision.later):
+            return _("写到的 {day} 的会议，决议后来像是改了。").format(day=decision.day)
         if decision.limit is None:
             said = _("写到的 {day} 的会议，记录里没有读到通过了这件事。").format(day=decision.day)
             return said + lost_vote(decision.vote)
@@ -296,7 +304,7 @@ class _Decisions:
                 # The project's row may name the meeting, and the meeting the project in other words.
                 named = stated.row.text("决议") if decision.state is DecisionState.NONE_NAMED else cited
                 decision = decision_of(books, named, stated.name, entry.amount, entry.day, row=entry.row)
-            if stated and _is_changed(books, stated.row, totals[entry], decision):
+            if stated and _is_changed(books, stated.row, totals[entry], decision, entry.day):
                 decision = decision._replace(state=DecisionState.DECIDED, limit=None, passed="")
             self.readings[entry] = [
                 one._replace(row=entry.row, amount=entry.amount) for one in take_readings(books)
@@ -337,13 +345,13 @@ def _purchase(entry: LedgerEntry, decision: Decision) -> tuple[object, ...] | No
     return decision.state, subject_of(entry.summary), decision.day or entry.remark
 
 
-def _is_changed(books: Books, row: Row, total: Decimal, decision: Decision) -> bool:
+def _is_changed(books: Books, row: Row, total: Decimal, decision: Decision, day: date) -> bool:
     """Return whether a meeting changed the decided matter; above the first sum, by enough for ``total``."""
     if decision.state is DecisionState.DECIDED and (not decision.limit or CHANGE.search(decision.passed)):
-        return bool(resolved_on(books, row, total, CHANGE))
+        return bool(resolved_on(books, row, total, CHANGE, day=day))
     if not decision.limit or decision.day is None:
         return False
-    allowed = allowed_price(books, row, decision.limit, total, decision.day + timedelta(1))
+    allowed = allowed_price(books, row, decision.limit, total, decision.day + timedelta(1), day)
     return allowed > decision.limit and allowed * OVERRUN >= total
 
 

@@ -7,12 +7,8 @@ from datetime import date
 from decimal import Decimal
 from functools import partial
 
-from generator._internal.checks.books.decisions import (
-    Decision,
-    DecisionState,
-    is_in_time,
-    meetings_naming,
-)
+from generator._internal.checks.books.decisions import Decision, DecisionState
+from generator._internal.checks.books.minutes.meetings import is_in_time, meetings_naming
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, are_apart, names_matter, subject_of

@@ -9,7 +9,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 from functools import cache
 
-from generator._internal.checks.books.decisions import days_named
+from generator._internal.checks.books.minutes.meetings import days_named
 from generator._internal.checks.books.netting import DEPOSIT
 from generator._internal.checks.books.newest_rows import (
     current_rows,

@@ -7,14 +7,14 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date, timedelta
 from decimal import Decimal
 
-from generator._internal.checks.books.decisions import Meeting, days_named
+from generator._internal.checks.books.minutes.meetings import Meeting, days_named
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.phrases.own_sums import clauses_of, parts_on
 from generator._internal.checks.books.phrases.references import with_digits
 from generator._internal.checks.books.phrases.revised_sums import as_share_of
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.readings import readings_of
-from generator._internal.checks.books.resolutions import excused, said_on
+from generator._internal.checks.books.resolutions import excused, passages_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.village_books import Books
@@ -58,12 +58,13 @@ def said_of(books: Books, same: Sequence[Debt], pick: Callable[[Meeting], str], 
     """Return the words that let a debt off; the reader is told of minutes that do not say whose it is."""
     readings = books.once(readings_of)
     before = len(readings)
-    said = said_on(books, same[0].row, same[0].amount, pick, since)
+    # A debt stands until today, whatever its table's period.
+    said = passages_on(books, same[0].row, same[0].amount, pick, since, act=DELAY.pattern, day=date.max)
     for at, one in enumerate(readings[before:], before):
         if not (EVERYBODY.search(one.text) or any(debt.is_cited_in(one.text) for debt in same)):
             doubt = _("原话里没有找到{row}的欠款人或合同号，说的也可能是别人。")
             readings[at] = one._replace(aside=one.aside + doubt.format(row=title_of_rows([one.row])))
-    return said
+    return [one.words for one in said]
 
 
 def _is_meant(debt: Debt, text: str) -> bool:

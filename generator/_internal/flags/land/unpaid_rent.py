@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 from functools import cache, partial
 
-from generator._internal.checks.books.decisions import Meeting, lacks_minutes
+from generator._internal.checks.books.minutes.meetings import Meeting, lacks_minutes
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import Books

@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 from typing import NamedTuple
 
-from generator._internal.checks.books.decisions import Meeting
+from generator._internal.checks.books.minutes.meetings import Meeting
 from generator._internal.checks.books.officers import SUPERVISION, Officer, officers_named, officers_of
 from generator._internal.checks.books.resolutions import said_on
 from generator._internal.checks.books.rows import Row

@@ -8,7 +8,7 @@ from decimal import Decimal
 from functools import partial
 from typing import NamedTuple
 
-from generator._internal.checks.books.decisions import Meeting
+from generator._internal.checks.books.minutes.meetings import Meeting
 from generator._internal.checks.books.negation import accomplished, affirmed
 from generator._internal.checks.books.newest_rows import newest_rows
 from generator._internal.checks.books.officers import OFFICER_ITEMS, officers_of

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from generator._internal.checks.books.decisions import Meeting
+from generator._internal.checks.books.minutes.meetings import Meeting
 from generator._internal.checks.books.readings import readings_of
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter

@@ -89,10 +89,12 @@ def rises_of(books: Books) -> Sequence[Rise]:
     return rises
 
 
-def allowed_price(books: Books, row: Row, before: Decimal, after: Decimal, since: date | None) -> Decimal:
-    """Return the price that meetings allowed for a project, less what other rises have used of that."""
+def allowed_price(
+    books: Books, row: Row, before: Decimal, after: Decimal, since: date | None, day: date | None = None
+) -> Decimal:
+    """Return the price that meetings allowed for a project on ``day``, less what other rises used."""
     rise = Rise([row], before, after, since)
-    rise.passages = resolved_on(books, row, after - before, CHANGE, since)
+    rise.passages = resolved_on(books, row, after - before, CHANGE, since, day=day)
     rise.take(books.once(rises_of) if rise.passages else ())
     return rise.allowed
 

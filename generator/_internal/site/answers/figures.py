@@ -11,7 +11,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from generator._internal.checks.books.decisions import REFUSAL
+from generator._internal.checks.books.minutes.meetings import REFUSAL
 from generator._internal.checks.check_context import typed_words
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import N_, _

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from functools import cache
 
-from generator._internal.checks.books.decisions import REFUSAL
+from generator._internal.checks.books.minutes.meetings import REFUSAL
 from generator._internal.checks.books.negation import accomplished
 
 # 付 is a surname too, and 保洁 could be a given name.

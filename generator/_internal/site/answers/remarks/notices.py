@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from datetime import date, timedelta
 
-from generator._internal.checks.books.decisions import lacks_majority
+from generator._internal.checks.books.minutes.meetings import lacks_majority
 from generator._internal.checks.books.rows import Row
 from generator._internal.messages import _
 from generator._internal.model.resource import Resource

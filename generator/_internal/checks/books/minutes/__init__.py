@@ -1,0 +1,1 @@
+"""The meetings on record, and how later ones bear on earlier ones."""
