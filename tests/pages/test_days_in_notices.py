@@ -190,7 +190,9 @@ def test_a_call_not_to_come_marks_the_notice_of_that_day(county: SmallCounty):
     notice(county, "10-05", "分红发放通知", "10月30日发。", "截止日: '2026-10-30'")
     notice(county, "10-18", "温馨提示", "银行结账，请大家30日不要来村委会。")
 
-    assert "分红发放通知（后来另有通知，日子可能变了）" in titles(county, date(2026, 10, 20))
+    said = titles(county, date(2026, 10, 20))
+
+    assert "分红发放通知（原文：「10月30日发」）（后来另有通知，日子可能变了）" in said
 
 
 @pytest.mark.parametrize(

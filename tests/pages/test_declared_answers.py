@@ -114,6 +114,12 @@ def worked_out(rows: list[dict[str, str]], fields: list[dict], name: str, operat
     return [values[0] * 12 if operation == "yearly" else values[0]]
 
 
+def is_paid_most_of_a_year(path: Path, column: str, post: str) -> bool:
+    """Return whether there are three or four quarters up to ``path``, and each of them has the post."""
+    quarters = sorted(one for one in path.parent.glob("*.csv") if one <= path)[-4:]
+    return len(quarters) >= 3 and all(any(row[column] == post for row in rows_of(one)) for one in quarters)
+
+
 def expectations(path: Path, schema: dict, rule: dict) -> Iterator[tuple[str, list, list | None, dict]]:
     """Yield for each answer its key, what its sentence has in order, its figure, and its lines' figures."""
     each, own_part = rule.get("each"), rule.get("part", "")
@@ -130,7 +136,10 @@ def expectations(path: Path, schema: dict, rule: dict) -> Iterator[tuple[str, li
 
     for key in dict.fromkeys(row[each] for row in chosen(path, rule)) if each else [""]:
         only = {each: key} if each else {}
-        wanted = filled(rule, rule["say"], "", **only)
+        say = rule["say"]
+        if ":yearly}" in say and not is_paid_most_of_a_year(path, each, key):
+            say = re.sub(r"\{\w+:yearly\}", "", say)
+        wanted = filled(rule, say, "", **only)
         if wanted is None:
             continue
         before = [one for one in path.parent.glob(f"{path.name[:4]}*.csv") if each and one < path]

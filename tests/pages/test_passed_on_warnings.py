@@ -60,6 +60,7 @@ def test_one_tenant_s_excess_does_not_pay_for_another(county: SmallCounty):
 
 def test_a_post_of_one_season_is_not_made_into_a_year_and_the_total_names_it(county: SmallCounty):
     head = "B1,村委会,书记,1,2000,月,3,6000,,"
+    put(county, "cadre_pay/2026Q1", head)
     put(county, "cadre_pay/2026Q2", head)
     put(county, "cadre_pay/2026Q3", head, "B2,村委会,防火员,1,900,月,3,2700,,")
 

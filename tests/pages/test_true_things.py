@@ -311,7 +311,8 @@ def test_a_reversed_meal_is_one_payment_that_was_taken_back(county: SmallCounty)
     ],
 )
 def test_only_a_usual_rate_is_made_into_a_year_s_pay(county: SmallCounty, rate: int, note: str, told: str):
-    put(county, "cadre_pay/2026Q2", "1,村委会,会计,1,1800,月,3,5400,,")
+    for period in ("2026Q1", "2026Q2"):
+        put(county, f"cadre_pay/{period}", "1,村委会,会计,1,1800,月,3,5400,,")
     put(county, "cadre_pay/2026Q3", f"1,村委会,会计,1,{rate},月,3,{3 * rate},,{note}")
 
     said = answers(county, "cadre_pay")["post/会计"]

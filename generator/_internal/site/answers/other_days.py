@@ -16,6 +16,7 @@ from generator._internal.site.answers.remarks.notices import (
     is_quotable,
     outage_start,
     sentences_of,
+    single_day_words,
     within_reach,
 )
 from generator._internal.site.answers.remarks.written_days import (
@@ -36,6 +37,8 @@ class _OtherDays(NamedTuple):
     quote: str = ""
     # The text also names a time that is no day of the calendar: 下周五.
     has_unread: bool = False
+    # The words on the column's own day, if that is no deadline.
+    own_quote: str = ""
 
 
 def coming_days(village_data: VillageData, resource: Resource) -> list[date]:
@@ -47,8 +50,12 @@ def with_other_days(village_data: VillageData, resource: Resource, title: str) -
     """Return a title with the words on its ``coming_days``, or on a time that was not read."""
     found, days = _found(village_data, resource), coming_days(village_data, resource)
     if not found.has_unread and not (days if found.quote else within_reach(village_data, resource, days)):
-        return title
-    return _("{text}（{qualifiers}）").format(text=title, qualifiers=_words(found.quote))
+        return _quoted(title, found.own_quote) if found.own_quote else title
+    return _quoted(title, found.quote)
+
+
+def _quoted(title: str, quote: str) -> str:
+    return _("{text}（{qualifiers}）").format(text=title, qualifiers=_words(quote))
 
 
 def other_days_remarks(village_data: VillageData, resource: Resource, rule: AnswerRule) -> Iterator[str]:
@@ -57,9 +64,9 @@ def other_days_remarks(village_data: VillageData, resource: Resource, rule: Answ
         return
     item, told = resource.item, {name for one in rule.sentences for _w, name, _form in pieces_of(one.say)}
     if item.schema.name_of("text") not in told and any(one.column in told for one in item.reminders):
-        days, quote, has_unread = village_data.once(_other_days, resource)
-        if days or has_unread:
-            yield _("{text}。").format(text=_words(quote))
+        days, quote, has_unread, own_quote = village_data.once(_other_days, resource)
+        if days or has_unread or own_quote:
+            yield _("{text}。").format(text=_words(quote if days or has_unread else own_quote))
 
 
 def whole_notice_remark(resource: Resource) -> str:
@@ -91,15 +98,27 @@ def _other_days(village_data: VillageData, resource: Resource) -> _OtherDays:
     found = {one: own for one in sentences if (own := _days_in(one, decided, announced) - known)}
     if not found:
         is_notice = resource.item.name == NOTICE
-        return _OtherDays(has_unread=is_notice and _names_unread("。".join(sentences), decided, announced))
-    # All of a short text, or else every sentence with another day: a part of them would hide the rest.
+        has_unread = is_notice and _names_unread("。".join(sentences), decided, announced)
+        return _OtherDays(has_unread=has_unread, own_quote=_single_day_quote(resource, sentences))
+    days = tuple(sorted({day for own in found.values() for day in own}))
+    return _OtherDays(days, _quote(resource, list(found)))
+
+
+def _single_day_quote(resource: Resource, sentences: list[str]) -> str:
+    clauses = single_day_words(resource)
+    own = [one for one in sentences if any(clause in one for clause in clauses)]
+    return _quote(resource, own) if own else ""
+
+
+def _quote(resource: Resource, sentences: list[str]) -> str:
+    """Return all of a short text, or else all ``sentences``: a part of them would hide the rest."""
     quotes = (
         "。".join(parts)
-        for parts in (["。".join(sentences)], list(found))
+        for parts in (["。".join(sentences_of(resource))], sentences)
         if len(parts) <= _MOST_SENTENCES
         and all(is_quotable(resource, one) and not is_relative(one) for one in parts)
     )
-    return _OtherDays(tuple(sorted({day for own in found.values() for day in own})), next(quotes, ""))
+    return next(quotes, "")
 
 
 def _names_unread(text: str, decided: date, announced: list[date]) -> bool:

@@ -39,9 +39,14 @@ def plain_name(post: str) -> str:
     return in_plain_words(post).removeprefix("村")
 
 
+def without_brackets(post: str) -> str:
+    """Return a post's name up to its first bracket: 村支书 of 村支书（7月）."""
+    return post.replace("(", "（").partition("（")[0]
+
+
 def under_other_names(post: str, labels: Iterable[str]) -> list[str]:
     """Return the ``labels`` that may pay the same post, as 党支部书记年终绩效 may pay 村支书."""
-    own = tuple(names_of(post.replace("(", "（").partition("（")[0]))
+    own = tuple(names_of(without_brackets(post)))
     return [one for one in labels if one != post and any(name.startswith(own) for name in names_of(one))]
 
 

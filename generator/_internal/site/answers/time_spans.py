@@ -68,6 +68,20 @@ def year_gaps(counted: Sequence[Resource], held: Sequence[Resource]) -> Iterator
         yield _("{months}没有表，没有算在里面。").format(months=months_text(missing))
 
 
+def later_gaps(
+    village_data: VillageData, counted: Sequence[Resource], held: Sequence[Resource]
+) -> Iterator[str]:
+    """Yield a remark on the year's months after the last ``counted`` that are over, but have no table."""
+    last = counted[-1].period
+    period, later = last.following, []
+    while period.end.year == last.end.year and village_data.is_past(period.end):
+        if not village_data.village.is_closed_on(period.start):
+            later.append(period)
+        period = period.following
+    if months := months_of(later) - months_of(resource.period for resource in held):
+        yield _("{months}还没有表，没有算在里面。").format(months=months_text(months))
+
+
 def begun(village_data: VillageData, resources: Sequence[Resource]) -> list[Resource]:
     """Return those of ``resources`` whose period has begun, or else those of the first period to come."""
     first = min((one.period.start for one in resources), default=date.min)
@@ -160,27 +174,3 @@ def other_events(village_data: VillageData, resource: Resource) -> Iterator[str]
             # Another list may hold the same households again.
             wording = ngettext("这是这一次公示的名单；{year} 年另外还公示过 {count} 次。", count)
         yield wording.format(year=resource.period.end.year, count=count)
-
-
-def document_name(village_data: VillageData, resource: Resource) -> str:
-    """Return what tells a public document from its period's others: its title, or its only group; else ""."""
-    if not (is_part(resource) and resource.item.is_document) or resource.item.is_private:
-        return ""
-    names = {
-        one.path: _names(one) for one in files_of(village_data, resource) if one.path in village_data.tables
-    }
-    title, group = names.pop(resource.path, ("", ""))
-    for name in (title, group):
-        if name and not any(name in others for others in names.values()):
-            return name
-    return resource.as_part(title) if title else ""
-
-
-def _names(document: Resource) -> tuple[str, str]:
-    """Return a document's own title, and its group if it has but one."""
-    titles = document.table.values.get(document.table.schema.name_of("lead") or "", ())
-    tables = (document.table, *document.parts.values())
-    groups = {
-        cell for one in tables for cell in one.values.get(one.schema.name_of("group") or "", ()) if cell
-    }
-    return str(next(iter(titles), None) or ""), str(groups.pop()) if len(groups) == 1 else ""

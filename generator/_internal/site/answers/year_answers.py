@@ -35,6 +35,7 @@ from generator._internal.site.answers.remarks.other_categories import other_cate
 from generator._internal.site.answers.time_spans import (
     STATEMENTS,
     bill_url,
+    later_gaps,
     months_of,
     months_text,
     year_gaps,
@@ -73,7 +74,8 @@ def year_remarks(
     village_data: VillageData, counted: Sequence[Resource], held: Sequence[Resource]
 ) -> list[str]:
     """Return what the sums of a year's ledgers leave out, and what is doubtful in them."""
-    return list(dict.fromkeys((*year_gaps(counted, held), *remarks_on(village_data, counted, is_year=True))))
+    gaps = (*year_gaps(counted, held), *later_gaps(village_data, counted, held))
+    return list(dict.fromkeys((*gaps, *remarks_on(village_data, counted, is_year=True))))
 
 
 def answers_of_year(village_data: VillageData, item: str, year: int) -> Iterator[Answer]:

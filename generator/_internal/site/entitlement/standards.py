@@ -13,12 +13,13 @@ from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.item import EntitlementRule
 from generator._internal.model.resource import Resource
+from generator._internal.site.answers.document_names import document_name
 from generator._internal.site.answers.remarks.caveats import remarks_on
 from generator._internal.site.answers.remarks.group_rates import group_average, group_rates
 from generator._internal.site.answers.remarks.later_amendments import amendment_remarks
 from generator._internal.site.answers.remarks.later_documents import later_remarks
 from generator._internal.site.answers.remarks.later_notices import deadline_remarks
-from generator._internal.site.answers.time_spans import document_name, files_of
+from generator._internal.site.answers.time_spans import files_of
 from generator._internal.site.parts.facts import facts_of
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import YUAN, day, exact_amount, in_unit, join_sentences
@@ -167,7 +168,7 @@ def _wording(
     """Return for each kind of card its title, its question, and what it says to a wrong number."""
     entity = resource.item.schema.name_of("entity")
     owner = translate_term(records[0][entity] or "") if entity and records else ""
-    owner = _("，").join(filter(None, (owner, own_name)))
+    owner = own_name if own_name.startswith(owner) else _("，").join(filter(None, (owner, own_name)))
     dividend = _("{period} {what}").format(period=resource.period.title, what=name)
     number = _("请填一个不小于 0 的数，比如 3 或 3.5。")
     area = translate_term(rule.area)

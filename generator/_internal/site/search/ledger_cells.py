@@ -7,7 +7,7 @@ from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.messages import _
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
-from generator._internal.site.answers.time_spans import months_of, year_gaps
+from generator._internal.site.answers.time_spans import later_gaps, months_of, year_gaps
 from generator._internal.site.answers.year_answers import ledgers_of_year, year_remarks
 from generator._internal.site.search.search_text import cell_roles
 from generator._internal.site.village_data import VillageData
@@ -64,7 +64,7 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
             )
         )
     years = {resource.period.end.year for resource in village_data.items[year.item]}
-    gaps = list(year_gaps(counted, held))[len(held) :]
+    gaps = [*year_gaps(counted, held), *later_gaps(village_data, counted, held)][len(held) :]
     remarks = [one for one in year_remarks(village_data, counted, held) if one not in gaps]
     months = len(months_of(resource.period for resource in counted))
     short = _("这里只有 {count} 个月的账，不是一整年的数。").format(count=months)

@@ -13,6 +13,7 @@ from generator._internal.messages import _, translate_term
 from generator._internal.model.item import Reminder
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
+from generator._internal.site.answers.document_names import document_name
 from generator._internal.site.answers.other_days import coming_days, with_other_days
 from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
 from generator._internal.site.answers.remarks.later_notices import caution_of, documents_since, later_changes
@@ -27,7 +28,7 @@ from generator._internal.site.answers.remarks.notices import (
     held_documents,
     is_meeting,
     is_outage,
-    is_payday,
+    is_single_day,
     named_days,
     notice_title,
     outage_start,
@@ -36,7 +37,6 @@ from generator._internal.site.answers.remarks.notices import (
     within_reach,
 )
 from generator._internal.site.answers.remarks.written_days import has_unread_day
-from generator._internal.site.answers.time_spans import document_name
 from generator._internal.site.parts.html_tables import format_cell
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import day, month_day, weekday
@@ -315,7 +315,8 @@ def near_day(village_data: VillageData, value: date) -> str:
 def _when(kind: str, day: str, resource: Resource) -> str:
     if kind == "from":
         return _("{day}起").format(day=day)
-    if kind == "until" and is_outage(resource):
+    is_single = is_single_day(resource)
+    if kind == "until" and is_outage(resource) and (not is_single or len(named_days(resource)) > 1):
         return _("到 {day}").format(day=day)
-    is_deadline = kind == "until" and not is_meeting(resource) and not is_payday(resource)
+    is_deadline = kind == "until" and not is_meeting(resource) and not is_single
     return _("{day}截止").format(day=day) if is_deadline else day

@@ -15,8 +15,6 @@ from generator._internal.model.table import ZERO
 from generator._internal.site.answers.time_spans import (
     STATEMENTS,
     bill_url,
-    months_of,
-    months_text,
     year_span,
 )
 from generator._internal.site.answers.year_answers import year_remarks
@@ -115,13 +113,6 @@ def left_out(village_data: VillageData, year: LedgerYear) -> Iterator[str]:
         yield from (_("{title}待更正，更正前不公布数字").format(title=r.title) for r in year.held_back)
         return
     yield from year_remarks(village_data, counted, year.held_back)
-    period, later = counted[-1].period.following, []
-    while period.end.year == year.year and village_data.is_past(period.end):
-        if not village_data.village.is_closed_on(period.start):
-            later.append(period)
-        period = period.following
-    if months := months_of(later) - months_of(resource.period for resource in year.held_back):
-        yield _("{months}还没有表，没有算在里面。").format(months=months_text(months))
 
 
 def category_sums(

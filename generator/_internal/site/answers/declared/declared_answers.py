@@ -143,8 +143,8 @@ class DeclaredAnswer:
             self._figures.remarks += [claims] if claims else []
             aside = claims if rule.lines and rule.lines.is_outgoing else ""
         figure = self._main_figure(rows) if rule.figure and rows.rows else None
-        if short := shortness_remark(self._village, resource):
-            figure, self._figures.remarks = None, [short, *self._figures.remarks]
+        if doubt := shortness_remark(self._village, resource) or self._like.other_rates(rows):
+            figure, self._figures.remarks = None, [doubt, *self._figures.remarks]
         heading = self._figures.filled(translate_term(rule.heading), rows, first.rows) if figure else None
         if heading and rule.figure == f"{{{self._figures.average}}}":
             heading = as_average(heading)

@@ -15,13 +15,16 @@ from generator._internal.site.answers.declared.rule_figures import RuleFigures
 from generator._internal.site.answers.figures import Rows, figure_of
 from generator._internal.site.answers.post_names import (
     noted_rows,
+    plain_name,
     shared_rows,
     tells_of_pay,
     under_other_names,
+    without_brackets,
 )
 from generator._internal.site.answers.remarks.other_records import (
     some_of,
 )
+from generator._internal.site.answers.remarks.other_rows import with_their_rows
 from generator._internal.site.answers.remarks.repeats import (
     like_labels,
 )
@@ -52,6 +55,20 @@ class LikeRows:
                     cited = translate_term(things.cited or things.key)
                     yield _("这里说的是{cited} {key}。").format(cited=cited, key=rows.cells(things.key)[0])
                 yield _("表里另有同名的 {count} 条，没有算在里面。").format(count=count)
+
+    def other_rates(self, rows: Rows) -> str:
+        """Return a remark if the main figure is a post's rate, and rows of its name have another; else ""."""
+        rule, key, choice = self._rule, self._figures.key, self._rule.sentences[0].rows
+        column = rows.schema.name_of("standard")
+        is_rate = column and rule.figure == f"{{{column}}}" and tells_of_pay(self._resource.item, rule)
+        if not (column and is_rate and isinstance(key, str)):
+            return ""
+        name, same = plain_name(without_brackets(key)), list(rows.rows)
+        for label, own in self._figures.rows.groups(self._resource, choice).items():
+            if label and label != key and plain_name(without_brackets(label)) == name:
+                same += own.chosen(choice, self._resource.period.end.year).rows
+        rates = with_their_rows(Rows(rows.schema, same), column)
+        return _("这一期名称相近的几行，标准不一样：{rates}。").format(rates=rates) if rates else ""
 
     def like_rows(self) -> Iterator[str]:
         """Yield what the rule's last sum is under other values of ``each`` that may mean the same."""

@@ -20,6 +20,7 @@ from generator._internal.model.list_commitment import COUNTED_UNITS
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer_rows import ALL, AnswerRows, has_doubtful_total
+from generator._internal.site.answers.document_names import document_span
 from generator._internal.site.answers.figures import Figure, Rows, change, figure_of, number
 from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.answers.remainders import (
@@ -217,7 +218,7 @@ class RuleFigures:
             is_dated = last is not None and period.start <= last and village.has_come(last)
             wording = _("{period}（记到 {day}）") if is_dated else _("{period}（还没有过完）")
             span = wording.format(period=span, day=day(last))
-        return resource.as_part(span) if self.is_part else span
+        return document_span(village, span, resource) if self.is_part or resource.item.is_document else span
 
 
 def blank_remark(name: str, count: int) -> str:

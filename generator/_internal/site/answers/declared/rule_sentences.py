@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
+from datetime import timedelta
 from functools import reduce
 
 from generator._internal.messages import _, translate_term
@@ -34,6 +35,7 @@ from generator._internal.site.answers.remarks.other_rows import (
     of_one_row,
     rate_doubts,
     short_periods,
+    too_few_months,
     unpaid_periods,
     without_year,
 )
@@ -44,11 +46,13 @@ from generator._internal.site.answers.time_spans import (
     files_of,
     is_part,
     previous,
+    series_of,
     year_gaps,
 )
 from generator._internal.site.parts.number_text import join_sentences
 
 _MOST_TOLD = 6
+_A_YEAR = timedelta(days=365)
 
 
 class RuleSentences:
@@ -182,20 +186,25 @@ class RuleSentences:
         notes = (self._figures.rows.notes[id(table)].get(index) for table, index in rows.rows)
         found = BACK_PAY.search(" ".join(note.text for note in notes if note))
         self.back_pay = found[0] if found else ""
-        earlier = [
-            (one.period, self._figures.chosen(one, replace(choice, number="")))
-            for one in (*previous(self._village, resource), *reversed(self._figures.rows.year(resource)))
-            if one.period < resource.period
+        paid = {
+            one.period: self._figures.chosen(one, replace(choice, number=""))
+            for one in reversed(series_of(self._village, resource))
+            if timedelta(0) < resource.period.end - one.period.end < _A_YEAR
             and all(map(self._figures.rows.is_comparable, files_of(self._village, one)))
-        ]
-        doubts = rate_doubts(rows, column, self.back_pay, earlier)
-        year = resource.period.end.year
-        return [
-            *doubts,
+        }
+        # A rate may rise with the new year.
+        last = {one.period for one in previous(self._village, resource)}
+        recent = (
+            pair for pair in paid.items() if pair[0] in last or pair[0].end.year == resource.period.end.year
+        )
+        tables = {resource.period: rows, **paid}
+        doubts = [
+            *rate_doubts(rows, column, self.back_pay, recent),
             *([_("这不是最新一期的表")] if self._figures.is_outdated else ()),
-            *unpaid_periods(earlier, year),
-            *short_periods([(resource.period, rows), *earlier], year),
+            *unpaid_periods(tables),
+            *short_periods(tables),
         ]
+        return doubts or list(too_few_months(tables))
 
     def _with_span(self, text: str, choice: RowChoice) -> str:
         is_record = self._rule.time == "record" and not choice.is_over_year

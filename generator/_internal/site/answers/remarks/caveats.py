@@ -21,7 +21,7 @@ from generator._internal.site.answers.named_persons import lists_persons, names_
 from generator._internal.site.answers.remainders import UNPAID
 from generator._internal.site.answers.remarks.left_out_accounts import not_carried_remarks
 from generator._internal.site.answers.remarks.passed_on import Doubt, doubts_of, told
-from generator._internal.site.answers.remarks.repeats import like_labels, restate_each_other
+from generator._internal.site.answers.remarks.repeats import GROUP_ENTITY, like_labels, restate_each_other
 from generator._internal.site.answers.time_spans import files_by_period, files_of, months_of, months_text
 from generator._internal.site.parts.number_text import join_sentences
 from generator._internal.site.village_data import VillageData
@@ -92,10 +92,15 @@ def remarks_on(
     village_data: VillageData, resources: Sequence[Resource], *, is_year: bool = False, about: About = _ALL
 ) -> list[str]:
     """Return the remarks on tables of one item, or on some of their rows; a year's have months."""
-    return [
+    remarks = [
         _("{row}：{request}").format(row=_named(own), request=text) if own and is_year else text
         for text, own in _periods_by_remark(village_data, resources, about).items()
     ]
+    # A document says whose it is in its span, as does one of several files.
+    tables = [one for one in resources if one.item.period_kind and not one.item.is_document]
+    if entities_of([file for one in tables for file in files_of(village_data, one)]) == {GROUP_ENTITY}:
+        remarks.insert(0, _("这里只有组级集体的记录，没有村一级的。"))
+    return remarks
 
 
 def with_earlier(

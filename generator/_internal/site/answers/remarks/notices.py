@@ -13,7 +13,7 @@ from generator._internal.messages import _
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.named_persons import names_somebody
 from generator._internal.site.answers.remarks.other_records import some_of
-from generator._internal.site.answers.remarks.written_days import Written, written_days
+from generator._internal.site.answers.remarks.written_days import Written, words_on_single_day, written_days
 from generator._internal.site.parts.number_text import day
 from generator._internal.site.village_data import VillageData
 
@@ -29,8 +29,6 @@ _MEETING = re.compile("会议|大会|开会|召开|(?:代表|座谈|听证|议�
 _REJECTED = re.compile("(?:会议|经?表决|[该此本]?[议提方]案)?，?(?:[未没不][有能获予]?通过|被?否决)[，。；]")
 _OUTAGE = re.compile("停[水电气]|断[水电]|封[路闭]|禁止通行|放假")
 _APPLYING = re.compile("截止|报名|登记|[日号]之?前")
-_PAYING = re.compile("发[放钱]|发分红")
-_UNTIL = re.compile(r"[至止起]|[到于] ?\d|[过逾]期|最[迟晚]|以前")
 _FROM_DAY = re.compile(r"(\d\d?) ?月 ?(\d\d?) ?[日号][^，。；月日]{0,10}?[起至到—~～]")
 
 
@@ -49,7 +47,7 @@ def lapse_of(village_data: VillageData, resource: Resource) -> list[str]:
     if deadline := deadline_of(village_data, resource):
         if not village_data.is_past(deadline):
             return []
-        is_event = is_meeting(resource) or is_payday(resource) or is_outage(resource)
+        is_event = is_meeting(resource) or is_single_day(resource) or is_outage(resource)
         return [_("日子已过") if is_event else _("已过截止日")]
     return [_("往年的通知")] if resource.period.end < village_data.now("year").start else []
 
@@ -61,13 +59,19 @@ def is_meeting(resource: Resource) -> bool:
     return bool(_MEETING.search(notice_title(resource))) and not _APPLYING.search(document_text(resource))
 
 
-def is_payday(resource: Resource) -> bool:
-    """Return whether a notice hands something out on the one day that it names, which is no deadline."""
-    if resource.item.name != NOTICE or not _PAYING.search(notice_title(resource)):
-        return False
-    text, days = document_text(resource), named_days(resource)
-    is_due = any(days == [*resource.table.values.get(one.column, ())] for one in resource.item.reminders)
-    return is_due and not _APPLYING.search(text) and not _UNTIL.search(text)
+def is_single_day(resource: Resource) -> bool:
+    """Return whether a notice's text names the day of its deadline, but not as a last day."""
+    return bool(single_day_words(resource))
+
+
+def single_day_words(resource: Resource) -> list[str]:
+    """Return the clauses of a notice that name the day of its deadline, unless they make it a last day."""
+    columns = (one.column for one in resource.item.reminders if resource.item.name == NOTICE)
+    days = [
+        cell for name in columns for cell in resource.table.values.get(name, ()) if isinstance(cell, date)
+    ]
+    text = "。".join((notice_title(resource), *sentences_of(resource)))
+    return words_on_single_day(text, resource.period.start, days[0]) if days else []
 
 
 def is_outage(resource: Resource) -> bool:

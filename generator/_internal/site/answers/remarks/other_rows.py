@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from decimal import Decimal
 
@@ -18,6 +18,7 @@ from generator._internal.site.answers.remarks.other_records import some_of
 from generator._internal.site.parts.number_text import day
 
 _MOST_RATES = 6
+_MOST_OF_A_YEAR = 9  # months
 _YEARLY_CLAUSE = re.compile(r"[，,；;][^，,；;。]*\{[^{}]*:yearly\}[^，,；;。.]*")
 
 
@@ -126,22 +127,31 @@ def earlier_rates(rows: Rows, column: str, earlier: Iterable[tuple[Period, Rows]
         yield _("同一年较早的表里有别的标准：{rates}。").format(rates=some_of(told))
 
 
-def unpaid_periods(earlier: Sequence[tuple[Period, Rows]], year: int) -> Iterator[str]:
-    """Yield the periods of ``year`` whose tables lack a post, which may be one for a season."""
-    paid = {period for period, own in earlier if own.rows}
-    if unpaid := sorted({period for period, _own in earlier if period.end.year == year} - paid):
+def unpaid_periods(tables: Mapping[Period, Rows]) -> Iterator[str]:
+    """Yield the periods whose tables lack a post, which may be one for a season."""
+    if unpaid := sorted(period for period, own in tables.items() if not own.rows):
         yield _("{periods}的表里没有这样写的一项").format(periods=some_of([one.title for one in unpaid]))
 
 
-def short_periods(tables: Sequence[tuple[Period, Rows]], year: int) -> Iterator[str]:
-    """Yield the periods of ``year`` in which a monthly post was paid for fewer months than they have."""
-    months: dict[Period, list[Decimal | None]] = {}
-    for period, own in tables:
-        if period.end.year == year and own.rows and (name := own.schema.name_of("quantity")):
-            months[period] = list(own.cells(name))
+def short_periods(tables: Mapping[Period, Rows]) -> Iterator[str]:
+    """Yield the periods in which a monthly post was paid for fewer months than they have."""
+    months = {period: _months(period, own) for period, own in tables.items() if own.rows}
     if short := sorted(
         period
         for period, cells in months.items()
         if None not in cells and sum(filter(None, cells)) <= period.end.month - period.start.month
     ):
         yield _("{periods}的表里不是每个月都发了").format(periods=some_of([one.title for one in short]))
+
+
+def too_few_months(tables: Mapping[Period, Rows]) -> Iterator[str]:
+    """Yield that the tables do not show a post paid for most of a year."""
+    paid = (max(filter(None, _months(period, own)), default=0) for period, own in tables.items())
+    if sum(paid) < _MOST_OF_A_YEAR:
+        yield _("表里看不出是不是全年都发")
+
+
+def _months(period: Period, rows: Rows) -> list[Decimal | None]:
+    """Return for how many months each row pays; without a column for that, for all of its period."""
+    name = rows.schema.name_of("quantity")
+    return list(rows.cells(name)) if name else [Decimal(period.end.month - period.start.month + 1)]

@@ -14,7 +14,8 @@ from generator._internal.model.resource import Resource
 from generator._internal.privacy.detectors.person_names import is_person_heading
 from generator._internal.site.answers.figures import Rows, figure_of
 
-_DEPUTY, _PARTY, _GROUPS = "副", "对方", "组级集体"
+_DEPUTY, _PARTY = "副", "对方"
+GROUP_ENTITY = "组级集体"
 _THE_REST = re.compile("^其[他它余]的?(?=..)")
 # A body of the village, as it is called without the village's name.
 _BODY = re.compile(
@@ -101,7 +102,9 @@ def own_debts_remark(rows: Rows, wording: str, said: str, village: str, entities
     stocks = (rows.schema.name_of("closing"), rows.schema.name_of("balance"))
     name = next((name for _words, name, form in pieces_of(wording) if form == "sum" and name in stocks), None)
     cells = zip(rows.rows, rows.cells(_PARTY), strict=True)
-    parties = [(row, party) for row, party in cells if _GROUPS in entities or not _GROUP.search(party or "")]
+    parties = [
+        (row, party) for row, party in cells if GROUP_ENTITY in entities or not _GROUP.search(party or "")
+    ]
     own = Rows(rows.schema, [row for row, party in parties if name and _is_own(party or "", village)])
     if not name or not own.rows:
         return ""

@@ -46,6 +46,14 @@ _BARE_DAY = lazy_regex(rf"(?<![\d{_NUMERALS}])({_NUMBER}) ?{_DAY_WORD}")
 _WEEKDAY = lazy_regex("(?<!每)(?:周|星期|礼拜)([一二三四五六日天])")
 _DAYS_AWAY = ("今[天日晚]", "明[天日晚早]", "后天")
 _RELATIVE = lazy_regex("|".join((*_DAYS_AWAY, "[本这下]个?(?:周|星期)|下个?月")))
+_CLAUSE_END = lazy_regex("[，,；;。！!]")
+_LAST_DAY = lazy_regex("截[止至]|最[迟晚]|最后一天|期限")
+# 前往 is no 前, 改到 moves a day, and 8点至11点 is no run of days.
+_UP_TO = lazy_regex(
+    r"(?:[\d日号底末点时分半午天一二三四五六)）] ?[以之]?前(?!往)|为止|[日号时]止|不[得能]?[晚迟]于)"
+    r"|(?:(?<![改迟后整前期])[至到]|(?:[日号]|月 ?\d\d?) ?[-—–~～]+) ?"
+    r"(?:[\d一二三四五六七八九十元]+ ?[年月日号./-]|[本下今明]?[月年]|周|星期)"
+)
 _MONTHS, _MONTH_DAYS, _TWO_WEEKS = 12, 31, 14
 
 
@@ -107,6 +115,21 @@ def names_in_short(text: str, written_on: date, day: date) -> bool:
         or (ahead < _TWO_WEEKS and day.weekday() in weekdays)
         or (ahead < len(_DAYS_AWAY) and bool(lazy_regex(_DAYS_AWAY[ahead]).search(rest)))
     )
+
+
+def words_on_single_day(text: str, written_on: date, day: date) -> list[str]:
+    """Return the clauses that name ``day``; none if any word of the text makes it a last day."""
+    own = []
+    for clause in _CLAUSE_END.split(text):
+        days = written_days(clause, written_on)
+        if any(one.may_be(day) for one in days) or names_in_short(clause, written_on, day):
+            own.append(clause)
+            opens_range = len(days) > 1 and days[0].may_be(day) and not days[-1].may_be(day)
+            if _LAST_DAY.search(clause) or (_UP_TO.search(clause) and not opens_range):
+                return []
+        elif not days and _LAST_DAY.search(clause):
+            return []
+    return own
 
 
 def is_relative(text: str) -> bool:
