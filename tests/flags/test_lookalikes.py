@@ -130,7 +130,7 @@ PRICE = "2026-07-10,付三组道路硬化工程款（项目 2026-02）,工程建
         (IncomeNotBooked(), POND, (RENT, "2026-08-10,卖鱼苗款（合同 2024-04）,发包收入,3000,"), True),
         (IncomeNotBooked(), POND, (RENT, "2026-08-10,收门面租金（合同 2024-04）,租赁收入,3000,"), True),
         (IncomeNotBooked(), POND, (RENT, "2026-08-10,收下半年款（合同 2024-04）,发包收入,3000,"), False),
-        (IncomeNotBooked(), POND, (RENT, "2026-08-10,杨四海补交余款（合同 2024-04）,发包收入,3000,"), False),
+        (IncomeNotBooked(), POND, (RENT, "2026-08-10,杨四海交来余款（合同 2024-04）,发包收入,3000,"), False),
         (ProjectPaymentNotBooked(), ROAD, (PRICE, "2026-08-10,购办公电脑,工程建设,,3000,项目 2026-02"), True),
         (ProjectPaymentNotBooked(), ROAD, (PRICE, "2026-08-10,购水泥,工程建设,,3000,项目 2026-02"), False),
         (

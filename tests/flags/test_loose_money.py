@@ -26,10 +26,8 @@ def let(tenant="王家养殖场"):
     [
         *((words, ["flag 8000"]) for words in ("本年度", "今年", "补交", "第四季度", "12月", "下半年")),
         *((words, ["note 8000"]) for words in ("", "1月", "12月3日交来")),
-        *(
-            (words, [])
-            for words in ("预收", "明年", "下年度", "2026年", "预收上半年", "2025年12月至2026年11月")
-        ),
+        *((words, ["note 8000"]) for words in ("预收", "预收上半年", "2025年12月至2026年11月")),
+        *((words, []) for words in ("明年", "下年度", "2026年")),
     ],
 )
 def test_rent_of_last_december_counts_only_if_it_may_be_this_years(tmp_path, words, expected):

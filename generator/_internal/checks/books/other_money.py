@@ -72,6 +72,11 @@ _RELATIVE = {
     0: lazy_regex("[今本当]年"),
     1: lazy_regex("明年|下一?年"),
 }
+_OF_THE_MONEY = lazy_regex("欠|预[收交缴]|补[交缴收发付拨]|承包费|租金")
+_ONLY_A_TIME = lazy_regex(
+    r"(?:[系属为是交收发]|所属期:?)?[-—~至到、\d年月日去上往明下一]+度?的?(?:分红|款|钱)?"
+)
+_LATE = lazy_regex("欠|补[交缴收]")
 _WITH_ARREARS = lazy_regex(rf"(?:{AMONG}|(?:承包[费款金]|租金|租赁费)[及和与、+])[^,;()未尚还仍]{{0,6}}欠")
 # Another year's money comes on top of what is named before: 承包费及去年欠款.
 _ON_TOP = lazy_regex(
@@ -147,7 +152,7 @@ def _has_other_years(stated: StatedSum, entry: LedgerEntry) -> bool:
         return False
     if _WITH_ARREARS.search(plain(f"{entry.summary};{entry.remark}")):
         return True
-    years = _years_of(entry)
+    years = years_of(entry)
     rent = stated.row.number("年租金") or stated.amount
     # 2025-2026年度 is one year's rent.
     count = len(years) - bool(re.search(r"[-—~至到]20\d\d", entry.summary + entry.remark))
@@ -188,19 +193,26 @@ def most_towards(stated: StatedSum, entry: LedgerEntry) -> Decimal:
     return min(entry.amount, sum((most_by_year(stated, one) for one in own_parts(stated, entry)), ZERO))
 
 
-def _years_of(entry: LedgerEntry) -> set[int]:
-    years = years_in(entry.summary, entry.day)
-    if not years and re.search("欠|预[收交缴]|承包费|租金", entry.remark):
-        return years_in(entry.remark, entry.day)
-    return years
+def years_of(entry: LedgerEntry) -> set[int]:
+    """Return the years that the summary names, or else those that the remark plainly gives the money."""
+    if (years := years_in(entry.summary, entry.day)) or not entry.remark:
+        return years
+    clauses = re.split("[,;。()]", with_full_years(entry.remark, entry.day))
+    if not _OF_THE_MONEY.search(entry.remark):
+        clauses = list(filter(_ONLY_A_TIME.fullmatch, clauses))
+    return years_in(",".join(clauses), entry.day)
 
 
 def most_by_year(stated: StatedSum, entry: LedgerEntry) -> Decimal:
     """Return how much of an entry of the stated nature can be the stated money, going by its years."""
     row, kind = stated.row, stated.kind
+    if kind in (kinds.GRANT, kinds.RUNNING_COSTS, kinds.GIFT, kinds.COMPENSATION):
+        # These tables say when money came, so only a row's name tells which year it is for.
+        named = years_in(stated.name, row.resource.period.end)
+        return ZERO if named and named.isdisjoint(years_of(entry) or named) else entry.amount
     if kind not in (kinds.RENT, kinds.DIVIDEND, kinds.RECEIVABLE):
         return entry.amount
-    year, years = row.resource.period.start.year, _years_of(entry)
+    year, years = row.resource.period.start.year, years_of(entry)
     if kind is kinds.RECEIVABLE:
         owed = years_in(stated.name, entry.day)
         return (
@@ -211,7 +223,8 @@ def most_by_year(stated: StatedSum, entry: LedgerEntry) -> Decimal:
     if kind is kinds.DIVIDEND:
         return entry.amount if years & {year + 1, entry.day.year - 1} else ZERO
     begun = row.day("开始日") or date.min
-    is_running = year - 1 in years and entry.day.month < begun.month and "欠" not in entry.summary
+    is_late = _LATE.search(entry.summary + entry.remark)
+    is_running = year - 1 in years and entry.day.month < begun.month and not is_late
     if entry.day < stated.start or is_running or re.search("含|包括|其中", kinds.note_of(row)):
         return entry.amount
     # A row that has more than a year's rent may count another year's.

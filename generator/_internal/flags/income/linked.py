@@ -8,13 +8,16 @@ from decimal import Decimal
 from generator._internal.checks.books.linking.linker import links_of
 from generator._internal.checks.books.linking.links import Link, together
 from generator._internal.checks.books.other_money import years_in
+from generator._internal.checks.books.other_times import may_be_of_other_time
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.stated_sums import READERS, RENT, StatedSum
 from generator._internal.checks.books.village_books import Books
-from generator._internal.flags.flagged_rows import lasting_name
+from generator._internal.flags.flagged_rows import lasting_name, quoted
 from generator._internal.flags.red_flag import title_of_rows
 from generator._internal.messages import _, translate_term
+
+_MOST_QUOTED = 5
 
 
 def all_links(books: Books) -> Sequence[Link]:
@@ -62,6 +65,26 @@ def sharing_note(link: Link) -> str:
         if entries:
             said += sentence.format(rows=title_of_rows([e.row for e in link.all_entries if e in entries]))
     return said
+
+
+def other_times_note(books: Books, link: Link) -> str:
+    """Return the sentences that quote the counted entries which may be of another time."""
+    entries = (
+        e for one in link.joined or (link,) for e in one.entries if may_be_of_other_time(one.stated, e)
+    )
+    return said_of_other_times(books, list(dict.fromkeys(entries)))
+
+
+def said_of_other_times(books: Books, entries: Sequence[LedgerEntry]) -> str:
+    """Return that ``entries`` were counted and may be of another time, with the words of the first few."""
+    if not entries:
+        return ""
+    words = dict.fromkeys(
+        quoted(books, " / ".join(filter(None, (one.summary, one.remark))), [one.row])
+        for one in entries[:_MOST_QUOTED]
+    )
+    said = _("{rows}算进去了，但也可能是别的时候的钱，账上写的是「{words}」。")
+    return said.format(rows=title_of_rows([one.row for one in entries]), words=_("；").join(words))
 
 
 def column_title(stated: StatedSum) -> str:

@@ -11,11 +11,13 @@ from functools import lru_cache
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.negation import affirmed
+from generator._internal.checks.books.other_times import hints_at_other_time
 from generator._internal.checks.books.phrases.named_months import months_paid_for
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike, plain, share_named
 from generator._internal.checks.figures import money
+from generator._internal.flags.income.linked import said_of_other_times
 from generator._internal.flags.payments.likeness import PAY, POST, total_of
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
@@ -50,6 +52,7 @@ class PayAboveTable(RedFlag):
         "写明是哪个月、哪个季度的，算在那一期，只有付款那一期少发的可以抵；没有写的，前一期或后一期少发的可以抵。"
         "少发的钱只抵一次，抵掉的和算到别的期间的列为没有比对。"
         "写着职务的通讯、交通、值班、降温、取暖、油费和包干也算；写着职务的别的支出，出差、培训以外，列为没有比对。"
+        "没有写月份，却写着补发、欠、预发或像是别的年份的数的，算进去，并列为没有比对。"
         "写着补发或别的期间、那一期又没法比的，"
         "列为没有比对。一期没有可用的报酬表的，不论过完没有，那一期发的钱也列为没有比对。"
         "备注里连同职务写着报酬、补贴的也算，同一句里有不、含、另、审批、经手这类字的除外。"
@@ -113,6 +116,16 @@ class PayAboveTable(RedFlag):
                 reason = reason.format(table=rows[0].resource.title, amount=money(netted))
                 where = _("见{rows}。").format(rows=title_of_rows([entry.row for entry in named]))
                 yield self.not_compared(books, reason + where, netted)
+            elif not excess:
+                yield from self._of_other_times(books, period, entries[period])
+
+    def _of_other_times(
+        self, books: Books, period: Period, entries: Sequence[LedgerEntry]
+    ) -> Iterator[NotCompared]:
+        """Yield a note on the pay that counts for ``period``, names no month and may be of another time."""
+        own = [e for e in entries if not months_paid_for(e) and hints_at_other_time(e, {period.start.year})]
+        if own:
+            yield self.not_compared(books, said_of_other_times(books, own), total_of(own))
 
     def _for_officers(self, books: Books, paid: set[LedgerEntry]) -> Iterator[NotCompared]:
         """Yield a note on the payments that name a post and no word for pay."""

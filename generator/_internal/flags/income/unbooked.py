@@ -32,6 +32,7 @@ from generator._internal.flags.income.linked import (
     joint_links,
     likely_note,
     linked_entries,
+    other_times_note,
     sharing_note,
     subject_of_row,
 )
@@ -64,6 +65,10 @@ class Unbooked(RedFlag):
             "记在那一期以外的钱，写着别的年份、季度或月份的不算（欠款、借款、工程款和补偿费除外）；"
             "看不出是哪一期的，算进去，并列为没有比对。"
         )
+        outside += _(
+            "租金和分红，摘要或备注写明是别的年份的不算；拨款、捐款和补偿费，表里的名称写着年份、账上写着另一年的不算。"
+            "这几种钱算进去了，却写着补交、欠、预交、跨年的租期或像是别的年份的数的，列为没有比对，并引出原话。"
+        )
         loose = _("和表里的对方（拨款单位除外）另有往来、对不上哪一行的，也列为没有比对。")
         fees = _(
             "摘要末尾是别的费、经费或税的（如会务费、担保费），只是提到了这件事，不算，记在这种钱专用的类别里的除外。"
@@ -94,12 +99,13 @@ class Unbooked(RedFlag):
             if stated.kind not in self.sums:
                 continue
             if not link.missing or link.missing < self.least:
-                if (link.is_weak or link.contrary or link.unrelated) and link.booked >= self.least:
-                    weak.setdefault(_why_weak(link), []).append(link)
+                if link.booked >= self.least and (doubt := _why_weak(link) + other_times_note(books, link)):
+                    weak.setdefault(doubt, []).append(link)
             elif not (link.is_comparable(books) or link.has_stopped(books)):
                 unknown.setdefault(_why_unknown(books, link), []).append(link)
             elif self._is_excused(books, link, spent[stated.item]):
-                continue
+                if doubt := other_times_note(books, link):
+                    weak.setdefault(doubt, []).append(link)
             elif any(kinds.bypasses_ledger(books, one) for one in link.sums):
                 reason = _("{row}的钱，按记录由别的单位代管或直接支付，没有和村里的账比对。")
                 yield self.not_compared(books, reason.format(row=title_of_rows(link.rows)), link.missing)
@@ -164,7 +170,7 @@ class Unbooked(RedFlag):
 
     def _flag(self, books: Books, group: Sequence[Link]) -> Flag:
         link, stated = group[0], group[0].stated
-        message, may_be_later = _shortfall(link), not link.is_comparable(books)
+        message, may_be_later = _shortfall(books, link), not link.is_comparable(books)
         if again := [row for one in group[1:] for row in one.rows]:
             message += _("{rows}少的也是这个数，当作了同一笔；如果不是同一笔，合计 {amount} 元。").format(
                 rows=title_of_rows(again), amount=money(link.missing * len(group))
@@ -253,6 +259,8 @@ def _rows_of(links: Sequence[Link], amount: Callable[[Link], Decimal]) -> list[t
 
 
 def _why_weak(link: Link) -> str:
+    if not (link.is_weak or link.contrary or link.unrelated):
+        return ""
     taken = [entry.row for entry in link.entries if entry in link.likely]
     said = _("表里的钱没有按编号对上，是把{entries}当作了它，不能肯定是同一笔钱。") if taken else ""
     return said.format(entries=title_of_rows(taken)) + (
@@ -260,7 +268,7 @@ def _why_weak(link: Link) -> str:
     )
 
 
-def _shortfall(link: Link) -> str:
+def _shortfall(books: Books, link: Link) -> str:
     said = _("{row}的「{column}」是 {stated} 元，账上找到 {booked} 元，少 {missing} 元。").format(
         row=title_of_rows(link.rows),
         column=column_title(link.stated),
@@ -268,7 +276,7 @@ def _shortfall(link: Link) -> str:
         booked=money(link.booked),
         missing=money(link.missing),
     )
-    return said + sharing_note(link)
+    return said + sharing_note(link) + other_times_note(books, link)
 
 
 def _said_of_refused(link: Link) -> str:
@@ -288,7 +296,7 @@ def _said_of_elsewhere(link: Link, told: Sequence[LedgerEntry]) -> str:
 
 def _why_unknown(books: Books, link: Link) -> str:
     """Return what the ledger lacks of a sum, and the days in which that may still stand."""
-    said = _shortfall(link) if link.booked else _("表里有的钱，账上没有找到。")
+    said = _shortfall(books, link) if link.booked else _("表里有的钱，账上没有找到。")
     said += _said_of_refused(link)
     undoing = [one.row for entry in link.entries for one in entry.row.reversals if one.amount]
     if rows := [entry.row for entry in link.entries] + undoing:

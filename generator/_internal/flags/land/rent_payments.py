@@ -6,7 +6,8 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from decimal import Decimal
 
-from generator._internal.checks.books.other_money import is_other_nature, years_in
+from generator._internal.checks.books.other_money import is_other_nature, years_in, years_of
+from generator._internal.checks.books.phrases.named_months import with_full_years
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.stated_sums import RENT
 from generator._internal.checks.books.village_books import Books
@@ -69,8 +70,8 @@ def arrears_paid(books: Books, debt: Debt) -> Iterator[LedgerEntry]:
         and not is_other_nature(RENT, one, debt.name)
         and not (
             is_contract(debt.row)
-            and _YEAR.search(one.summary)
-            and years.isdisjoint(years_in(one.summary, one.day))
+            and _YEAR.search(with_full_years(one.summary, one.day))
+            and years.isdisjoint(years_of(one))
         )
     )
 
@@ -117,7 +118,7 @@ def uncounted_payments(books: Books, debt: Debt) -> list[LedgerEntry]:
         if one not in counted
         and debt.is_paid_by(books, one)
         and (
-            period.end.year in (years_in(one.summary, one.day) or {one.day.year})
+            period.end.year in (years_of(one) or {one.day.year})
             if is_running
             else ARREARS.search(one.summary)
         )

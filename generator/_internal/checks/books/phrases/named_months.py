@@ -23,10 +23,23 @@ _SPAN = lazy_regex(
 _WHOLE_YEAR = lazy_regex(_YEAR)
 _NEXT_YEAR = lazy_regex("(?<![一二两这本每])[次来翌]年")
 _DOTTED = lazy_regex(r"(?<![\d.])(20\d\d)\.(1[0-2]|0?[1-9])(?![\d.元月])")
+_DAYS = lazy_regex(
+    r"(?<![\d.a-z])(20\d\d)([-./])(\d\d?)\2(\d\d?)[-—~至到]+(?:(20\d\d)\2)?(\d\d?)\2(\d\d?)(?![\d元])"
+)
+_TWO_BEFORE = lazy_regex("(?<![以之目提此当年税])(?<!调整|[涨降调]价|减免|变更|续签)(大?)前年")
+# What stands before and after a figure that is no year: HT-2024, 收据号2025, 2025元, 2000斤.
+NO_CODE = r"(?<![\d.a-z#/第号字-])(?<!合同|项目|收据|发票|凭证|[号同]:)"
+_UNIT = "[元块万千百斤吨亩米方株棵个只头件份张袋箱间户人名天日号组届次度%#a-z]|平[方米]|公[斤里顷]"
+NO_UNIT = f"(?![多余]?(?:{_UNIT}))"
+_DOTTED_MONTHS = lazy_regex(
+    rf"(?<![\d.])(20\d\d)\.(1[0-2]|0?[1-9])[-—~至到](1[0-2]|0?[1-9])(?![\d.年]){NO_UNIT}月?"
+)
 # 承包期25年 is a length of time.
 _SHORT_YEAR = lazy_regex(
     r"(?<![\d.期限共为满])(?<!承包)(?P<short>\d\d)(?:年(?![期限])|(?=-\d\d年(?![期限])))"
     r"|(?<![\d.-])20(?P<bare>\d\d)(?=的?(?:租|承包|流转|分红|股))"
+    rf"|{NO_CODE}20(?P<apart>\d\d){NO_UNIT}(?![年签]|合同)"
+    r"(?=[一-鿿]{1,8}?(?:租金|租赁费|承包[费款金]|分红)|[一-鿿]{0,8}?(?:补[助贴偿]|经费|报酬|工资))"
 )
 # Two figures are a year only so near to the day of writing.
 _NEAR_YEARS = 3
@@ -56,13 +69,16 @@ def months_named(text: str, day: date) -> tuple[date, ...]:
 
 @lru_cache(maxsize=8_192)
 def with_full_years(text: str, day: date) -> str:
-    """Return ``text`` plain, with its years written as 2025年: 25年, 二〇二五年, 2025.1, 2025租金, 次年."""
+    """Return ``text`` plain, with its years written as 2025年: 25年, 二〇二五年, 2025.1, 2025租金, 前年."""
 
     def full(match: re.Match[str]) -> str:
-        year = 2000 + int(match["short"] or match["bare"])
+        year = 2000 + int(match["short"] or match["bare"] or match["apart"])
         return f"{year}年" if abs(year - day.year) <= _NEAR_YEARS else match[0]
 
     text = SPELT_YEAR.sub(lambda year: with_digits(f"{year[0]}年")[:-1], plain(text))
+    text = _DAYS.sub(lambda d: f"{d[1]}年{d[3]}月{d[4]}日-{d[5] or d[1]}年{d[6]}月{d[7]}日", text)
+    text = _DOTTED_MONTHS.sub(r"\1年\2月-\3月", text)
+    text = _TWO_BEFORE.sub(lambda word: f"{day.year - 2 - len(word[1])}年", text)
     text = _DOTTED.sub(r"\1年\2月", _NEXT_YEAR.sub("明年", text))
     return _SHORT_YEAR.sub(full, text)
 
