@@ -17,6 +17,7 @@ from generator._internal.flags.flag_ids import with_ids
 from generator._internal.flags.flagged_rows import forget_tables, without_leaks, without_officers
 from generator._internal.flags.income.overpaid import ProjectOverpaid
 from generator._internal.flags.income.unbooked import IncomeNotBooked
+from generator._internal.flags.income.uncounted_meetings import without_quoted_meetings
 from generator._internal.flags.income.undecided import (
     MeetingNotOnRecord,
     MeetingOnOtherMatter,
@@ -267,7 +268,7 @@ def _joined(found: Sequence[Flag | NotCompared]) -> list[Flag | NotCompared]:
 
 def _unsaid(message: str, said: str) -> str:
     """Return ``message`` less the sentences that are ``said`` already; words in quotes stay whole."""
-    known = set(_SENTENCE.findall(said))
+    known, message = set(_SENTENCE.findall(said)), without_quoted_meetings(message, said)
     return _SENTENCE.sub(lambda sentence: "" if sentence[0] in known else sentence[0], message)
 
 

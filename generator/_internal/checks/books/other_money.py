@@ -76,7 +76,7 @@ _OF_THE_MONEY = lazy_regex("欠|预[收交缴]|补[交缴收发付拨]|承包费
 _ONLY_A_TIME = lazy_regex(
     r"(?:[系属为是交收发]|所属期:?)?[-—~至到、\d年月日去上往明下一]+度?的?(?:分红|款|钱)?"
 )
-_LATE = lazy_regex("欠|补[交缴收]")
+_LATE = affirmed("欠|补[交缴收]")
 _WITH_ARREARS = lazy_regex(rf"(?:{AMONG}|(?:承包[费款金]|租金|租赁费)[及和与、+])[^,;()未尚还仍]{{0,6}}欠")
 # Another year's money comes on top of what is named before: 承包费及去年欠款.
 _ON_TOP = lazy_regex(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 from datetime import date
 from decimal import Decimal
@@ -55,6 +56,16 @@ def uncounted(
             words = quoted(books, meeting.text, [row, meeting.row])
             said += _("{day} 的会议原话：「{words}」").format(day=meeting.days[0], words=words)
     return said
+
+
+def without_quoted_meetings(message: str, said: str) -> str:
+    """Return ``message`` less the uncounted meetings that ``said`` quotes already, in its own way."""
+    aside = re.escape(_("{day} 的会议像是提到了这件事，没有算：{why}。"))
+    quote = re.escape(_("{day} 的会议原话：「{words}」"))
+    pattern = f"{aside}(?P<quote>{quote})"
+    for name, text in (("day", r"[\d-]{10}"), ("why", "[^。「“]*?"), ("words", "(?s:.*?)")):
+        pattern = pattern.replace(re.escape(f"{{{name}}}"), text)
+    return re.sub(pattern, lambda match: "" if match["quote"] in said else match[0], message)
 
 
 def lost_vote(vote: Row | None) -> str:

@@ -36,6 +36,7 @@ from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.uncounted_meetings import lost_vote, undecided
 from generator._internal.flags.income.under_meetings import AROUND, further_payments
+from generator._internal.flags.payments.collected_money import handed_on
 from generator._internal.flags.payments.likeness import PAY, SERVICE, is_routine, is_running_cost, total_of
 from generator._internal.flags.payments.nearby import in_order, later_than, payments_around, said_of_left_out
 from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag, said_of_inferred, title_of_rows
@@ -323,6 +324,7 @@ class _Decisions:
                     or is_owed
                     or is_pay
                     or is_handed_on
+                    or entry in books.once(handed_on)
                     or (entry.category == "水电费" and _UTILITY.search(text))
                 ):
                     decision = Decision(DecisionState.LIKELY)
@@ -367,6 +369,7 @@ class NoMeetingNamed(_Undecided):
         "不用另有决议的：有当期报酬表可比的报酬；三个月以上都有、不超过平常两倍的日常开支；"
         "按方案发的分红；归还表里列着的债；兑付给农户、合计不超过「分配到户」的征地款。"
         "只是摘要写着工资、水电费、代发或月份的，和当期欠、当期还的，列为没有比对；只看类别不算。"
+        "上缴此前三个月内代收的同一种钱、不超过代收的数的，也列为没有比对。"
         "后来退回一部分的，按当时付的数算。"
         "前后一年内收款方或摘要相同的支出另外写明；再付一笔，了结的也重新提出，报酬和日常开支除外。"
     )

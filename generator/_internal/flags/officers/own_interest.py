@@ -68,8 +68,8 @@ class OfficerBuilder(RedFlag):
 
     name = "officer-builder"
     kind = N_("干部承揽")
-    title = N_("做工程、收工程款的和村干部同名")
-    question = N_("承揽的是不是村干部本人，事先申报、表决过吗？")
+    title = N_("施工或收款的一方和村干部同名")
+    question = N_("施工或收款的是不是村干部本人，为什么付给他，事先申报、表决过吗？")
     rule = N_(
         "施工单位、中选单位或收款的一方里，有在任的村干部或监督委员会成员的姓名，合计不少于 {least} 元。"
         "报酬、误工补贴、慰问不算；{passed_on} 元以下、写着报销、垫付或买东西的不算，"
@@ -106,7 +106,8 @@ class OfficerBuilder(RedFlag):
         repaid: list[tuple[Row, Decimal]] = []
         within: list[tuple[Row, Decimal]] = []
         bonuses: list[tuple[Row, Decimal]] = []
-        for job in (*_awards(books, within), *self._payments(books, repaid, within, bonuses)):
+        to_posts: list[tuple[Row, Decimal]] = []
+        for job in (*_awards(books, within), *self._payments(books, repaid, within, bonuses, to_posts)):
             officer, person = job.mention.officer, job.mention.person
             same = (
                 first
@@ -130,6 +131,8 @@ class OfficerBuilder(RedFlag):
         yield from self.unproved(books, reason, repaid)
         reason = _("有的奖金或津贴，收款人和村干部同名，没有记作干部报酬，没有和报酬表比对。")
         yield from self.unproved(books, reason, [one for one in bonuses if one[1] >= self.least])
+        reason = _("有的慰问，收款人写的是村干部的职务，没有附票据，无法核对。")
+        yield from self.unproved(books, reason, to_posts)
         yield from within_names(self, books, within, self.least)
 
     def _payments(
@@ -138,11 +141,12 @@ class OfficerBuilder(RedFlag):
         repaid: list[tuple[Row, Decimal]],
         within: list[tuple[Row, Decimal]],
         bonuses: list[tuple[Row, Decimal]],
+        to_posts: list[tuple[Row, Decimal]],
     ) -> Iterator[_Job]:
         """Yield the payments for work, and add to ``repaid`` those that are only said to be expenses.
 
         Those whose payee only may name an officer are added to ``within``, and an officer's own ``bonuses``
-        to those.
+        to those. Gifts whose payee is a post and no name are added to ``to_posts``.
         """
         for entry in books.payments if officers_of(books) else ():
             payee = parties_of(books, entry).payee
@@ -150,8 +154,8 @@ class OfficerBuilder(RedFlag):
                 is_large_gift = (
                     entry.category not in PAY and entry.amount >= self.least and not entry.row.receipts
                 )
-                if is_large_gift and mention_in(books, payee, entry.day, is_party=True):
-                    repaid.append((entry.row, entry.amount))
+                if is_large_gift and (given := mention_in(books, payee, entry.day, is_party=True)):
+                    (repaid if given.officer else to_posts).append((entry.row, entry.amount))
                 continue
             is_works = entry.category in ("工程建设", "维修养护") or _WORKS.search(entry.summary)
             if payee and not is_works and is_pay(entry.summary):

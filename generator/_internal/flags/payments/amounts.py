@@ -30,6 +30,7 @@ from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.income.linked import all_links, linked_entries
 from generator._internal.flags.income.uncounted_meetings import undecided
 from generator._internal.flags.payments.advances import repaid_advances
+from generator._internal.flags.payments.collected_money import handed_on
 from generator._internal.flags.payments.in_parts import undone_with_parts
 from generator._internal.flags.payments.likeness import (
     NEIGHBOURS,
@@ -374,11 +375,11 @@ def _spread(books: Books, line: Decimal) -> Iterator[LedgerEntry]:
 
 
 class RoundSum(RedFlag):
-    """A large round payment with nothing on record behind it."""
+    """A large round payment that was matched with no record."""
 
     name = "round-sum"
     kind = N_("白条入账")
-    title = N_("整千元的支出，没有依据")
+    title = N_("整千元的支出，没有对上依据")
     question = N_("这个整数是怎么算出来的？")
     rule = N_(
         "一笔不少于 {least} 元、正好是整千元的支出，没有票据，没有会议决定，不在工程项目表和债权债务表里，"
@@ -389,7 +390,7 @@ class RoundSum(RedFlag):
         "cunwu export 写出的 round_sums.sql 列出全部这样的整数，不看有没有依据。"
         "只凭字面就不查的：摘要写着工资、租金、利息、水电、保洁、清运、分期或还贷的，"
         "和摘要、备注里有两个数相乘正好是金额的。整月的票据附在一起的，算有票据。"
-        "押金只按金额对，不看是谁的。"
+        "押金只按金额对，不看是谁的。上缴此前三个月内代收的同一种钱、不超过代收的数的，不算。"
     )
     why = N_("照实结算的开支很少正好是整千元；没有依据的整数，可能是先定了数再找名目。")
     innocent = N_("讲好的包干价；定额的捐助或奖励。")
@@ -477,6 +478,7 @@ def _has_basis(books: Books, entry: LedgerEntry) -> bool:
         or is_on_a_project(books, entry, entry.amount)
         or entry in books.once(_instalments)
         or entry in books.once(household_payouts)
+        or entry in books.once(handed_on)
         or entry in books.once(_stated_payments)
         or any(
             (row.number("本期减少") or 0) >= entry.amount
