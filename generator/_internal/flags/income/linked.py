@@ -7,8 +7,8 @@ from decimal import Decimal
 
 from generator._internal.checks.books.linking.linker import links_of
 from generator._internal.checks.books.linking.links import Link, together
+from generator._internal.checks.books.linking.other_times import may_be_of_other_time
 from generator._internal.checks.books.other_money import years_in
-from generator._internal.checks.books.other_times import may_be_of_other_time
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.stated_sums import READERS, RENT, StatedSum

@@ -10,8 +10,8 @@ from decimal import Decimal
 from functools import lru_cache
 
 from generator._internal.checks.books import stated_sums as kinds
+from generator._internal.checks.books.linking.other_times import hints_at_other_time
 from generator._internal.checks.books.negation import affirmed
-from generator._internal.checks.books.other_times import hints_at_other_time
 from generator._internal.checks.books.phrases.named_months import months_paid_for
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
