@@ -65,7 +65,7 @@ def test_the_days_that_matter_come_first_in_their_order_then_what_is_overdue(boo
     }
 
     assert told["qingshi"] == [
-        ("10 月 25 日起", "发分红，每份 50 元"),
+        ("10 月 25 日起", "发分红，每份 50 元（另有说明）"),
         ("10 月 26 日截止", "村口 3 号门面公开招租（原文还写着别的日子）"),
         ("10 月 29 日截止", "核对高龄津贴名单"),
         ("10 月 30 日截止", "核对低保特困救助公示名单"),

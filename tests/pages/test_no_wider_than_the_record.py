@@ -36,7 +36,7 @@ def test_a_village_s_only_plan_says_whose_it_is(county: SmallCounty, title, enti
 
     (card,) = calculator_of(book, *current_standards(book)).cards
 
-    assert week_lines(book)[0].title == f"发分红，每份 50 元（{name}）"
+    assert week_lines(book)[0].title == f"发分红，每份 50 元（{name}）（另有说明）"
     assert {one.span for one in item_answers(book, "distribution")} == {f"2025年（{name}）"}
     assert card.title.endswith(f"{name}）") and card.title.count("集体") == 1
 

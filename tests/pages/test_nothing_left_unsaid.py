@@ -44,7 +44,7 @@ def test_relief_that_stands_only_in_an_earlier_quarter_is_mentioned(county: Smal
 
     said = answers(county, "relief_funds")["summary"]
 
-    assert "2026 年 4 至 9 月，资金收到 500 元，用了 500 元。" in said.sentence
+    assert "2026 年 4 至 9 月，资金收到 500 元，用了 500 元（含以前几期的洪灾救助款）。" in said.sentence
     assert "2026年第二季度的表里另有大米，没有算在里面。" in said.omissions
 
 

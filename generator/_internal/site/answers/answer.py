@@ -57,7 +57,7 @@ class Answer(NamedTuple):
     is_outgoing: bool = False
     # The one of ``remarks`` that leaves nothing out: it splits the main figure by accounting entity.
     shares: str = ""
-    # The one of ``remarks`` that passes on the notes of its rows.
+    # The one of ``remarks`` that passes on the notes of its rows, and of its document.
     note: str = ""
     # The one of ``remarks`` that says why a year is not compared with the one before.
     uncompared: str = ""

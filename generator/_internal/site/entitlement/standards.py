@@ -15,6 +15,7 @@ from generator._internal.model.item import EntitlementRule
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.document_names import document_name
 from generator._internal.site.answers.remarks.caveats import remarks_on
+from generator._internal.site.answers.remarks.document_notes import note_remark
 from generator._internal.site.answers.remarks.group_rates import group_average, group_rates
 from generator._internal.site.answers.remarks.later_amendments import amendment_remarks
 from generator._internal.site.answers.remarks.later_documents import later_remarks
@@ -87,6 +88,8 @@ class StandardsCard(NamedTuple):
     source: ListLink
     # How many later meetings and notices there are; a page with the answer has said it.
     note: str = ""
+    # What follows every result of a document: its day of payment, and its own remark.
+    terms: str = ""
 
 
 def standards_cards(
@@ -114,9 +117,17 @@ def standards_cards(
         chosen = [record for record in records if _kind_of(resource, rule, record) == kind]
         if chosen:
             schemes = tuple(_schemes(resource, rule, chosen, kind))
+            own_anchor, terms = f"{anchor}-{kind or 'other'}", _terms(village_data, resource, rule, chosen[0])
             yield StandardsCard(
-                f"{anchor}-{kind or 'other'}", kind, heading, label, wrong, warning, schemes, source, note
+                own_anchor, kind, heading, label, wrong, warning, schemes, source, note, terms
             )
+
+
+def _terms(village_data: VillageData, resource: Resource, rule: EntitlementRule, record: _Record) -> str:
+    paid, remark = record.get(rule.paid), note_remark(village_data, resource)
+    if not resource.item.is_document or not isinstance(paid, date) or not record[rule.rate]:
+        return remark
+    return join_sentences(_("从 {day}起发放。").format(day=day(paid)), remark).strip()
 
 
 def dropped_cards(village_data: VillageData, resources: Sequence[Resource]) -> Iterator[StandardsCard]:

@@ -13,8 +13,10 @@ from generator._internal.messages import _, translate_term
 from generator._internal.model.item import Reminder
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
+from generator._internal.site.answers.declared.rule_figures import qualified
 from generator._internal.site.answers.document_names import document_name
 from generator._internal.site.answers.other_days import coming_days, with_other_days
+from generator._internal.site.answers.remarks.document_notes import note_phrase
 from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
 from generator._internal.site.answers.remarks.later_notices import caution_of, documents_since, later_changes
 from generator._internal.site.answers.remarks.notices import (
@@ -197,9 +199,8 @@ def _with_caution(village_data: VillageData, resource: Resource, text: str) -> s
             name=text, unit=_("{day}起").format(day=near_day(village_data, start))
         )
     text = with_other_days(village_data, resource, text)
-    if caution := caution_of(village_data, resource) or _followed(village_data, resource):
-        return _("{text}（{qualifiers}）").format(text=text, qualifiers=caution)
-    return text
+    caution = caution_of(village_data, resource) or _followed(village_data, resource)
+    return qualified(text, list(filter(None, (note_phrase(village_data, resource, text), caution))))
 
 
 def _followed(village_data: VillageData, resource: Resource) -> str:

@@ -35,11 +35,13 @@ from generator._internal.site.answers.remarks.caveats import (
     remarks_on,
     terms_remark,
 )
+from generator._internal.site.answers.remarks.document_notes import note_remark
 from generator._internal.site.answers.remarks.earlier_tables import (
     earlier_namesakes,
     earlier_rows,
     newer_tables,
     tells_of_flows,
+    with_earlier_names,
 )
 from generator._internal.site.answers.remarks.fewer_rows import unsaid_conditions, with_conditions
 from generator._internal.site.answers.remarks.group_rates import as_average
@@ -125,7 +127,8 @@ class DeclaredAnswer:
         if sentence is None:
             return None
         sentence = self._sentences.with_due_days(sentence, first, rows)
-        of_year, aside = [], ""
+        of_year: list[Rows] = []
+        aside = ""
         for further in rule.sentences[1:]:
             own = self._figures.chosen(resource, further.rows)
             if (text := self._sentences.said(further, own)) is not None:
@@ -134,6 +137,11 @@ class DeclaredAnswer:
                         len(own.rows), _(ROW)
                     )
                     text = with_conditions(text, further.rows, columns, count.text)
+                if further.rows.is_over_year and not first.rows.is_over_year:
+                    latest = self._figures.chosen(
+                        resource, replace(further.rows, is_over_year=False, number="")
+                    )
+                    text = with_earlier_names(text, own, latest, *of_year)
                 is_other_money = not further.rows.where.items() >= first.rows.where.items()
                 text = self._sentences.with_due_days(text, further, own, is_other_money=is_other_money)
                 sentence = join_sentences(sentence, text)
@@ -159,9 +167,11 @@ class DeclaredAnswer:
         )
         is_over_year = first.rows.is_over_year
         self._count_unpaid(first.rows)
-        if note := self._note(rows):
+        changes = tuple(self._changes(rows))
+        own_note = note_remark(self._village, resource, " ".join((sentence, *changes)))
+        if note := reduce(join_sentences, filter(None, (own_note, self._note(rows))), "").strip():
             self._figures.remarks.append(note)
-        remarks = (*self._changes(rows), *self._figures.remarks, *self._left_out(rows, sentence, of_year))
+        remarks = (*changes, *self._figures.remarks, *self._left_out(rows, sentence, of_year))
         # Without this, what is due, what is paid and what is open would not add up.
         sentence = reduce(join_sentences, overpaid_rows(resource, rule, rows), sentence)
         item_url, ended = self._village.item_url(resource.item.name), self._ended(rows)

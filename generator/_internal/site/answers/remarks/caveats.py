@@ -249,15 +249,13 @@ def _rows_of(village_data: VillageData, files: Sequence[Resource], entity: str) 
 
 def row_notes(village_data: VillageData, resource: Resource, part: str = "") -> dict[int, RowNote]:
     """Return by row the public notes of a table that may bear on what its figures mean."""
+    if resource.item.is_document and not part:
+        return {}  # ``document_notes`` has a document's own
     table, item = resource.parts[part] if part else village_data.tables[resource.path], resource.item
     labels = table.texts.get(table.schema.name_of("lead") or "", ())
     notes = {}
     for index, written in enumerate(_written_notes(resource, table)):
-        if (
-            written
-            and (text := " ".join(written.split()).rstrip("。"))
-            and not _is_bare(text, item.is_ledger)
-        ):
+        if written and (text := " ".join(written.split()).rstrip("。")) and not is_bare(text, item.is_ledger):
             label = labels[index] if labels else ""
             is_personal = item.is_private or lists_persons(table.schema) or names_somebody(text)
             notes[index] = RowNote(resource.period, label, text, is_personal)
@@ -266,14 +264,15 @@ def row_notes(village_data: VillageData, resource: Resource, part: str = "") -> 
 
 def _written_notes(resource: Resource, table: Table) -> Sequence[str]:
     notes = notes_of(resource.item, table)
-    for field in () if resource.item.is_ledger or resource.item.is_document else table.schema.fields:
+    for field in () if resource.item.is_ledger else table.schema.fields:
         if field.name in _OTHER_NOTES and not field.role and field.name in table.texts:
             notes = [" ".join(both).strip() for both in zip(notes, table.texts[field.name], strict=True)]
     return notes
 
 
 @lru_cache(maxsize=4_096)
-def _is_bare(text: str, is_ledger: bool) -> bool:
+def is_bare(text: str, is_ledger: bool) -> bool:
+    """Return whether a note can change no figure's meaning."""
     text = text.replace(" ", "")
     return _BARE_NOTE.fullmatch(_RATE.sub("", text) if is_ledger else text) is not None
 

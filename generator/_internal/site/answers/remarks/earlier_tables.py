@@ -1,4 +1,4 @@
-"""Says what earlier or newer tables hold that an answer about one period does not count."""
+"""Says what earlier or newer tables hold beyond the one period that an answer is about."""
 
 from __future__ import annotations
 
@@ -48,6 +48,25 @@ def earlier_rows(earlier: Iterable[tuple[Period, Rows]], *counted: Rows) -> Iter
         yield _("{periods}的表里另有{names}，没有算在里面。").format(periods=periods, names=names.text)
     else:
         yield _("{periods}的表里另有 {count} 条，没有算在里面。").format(periods=periods, count=len(left))
+
+
+def with_earlier_names(text: str, year: Rows, *told: Rows) -> str:
+    """Return a sentence on the rows of a ``year`` with their names that the ``told`` rows lack."""
+    if not (lead := year.schema.name_of("lead")):
+        return text
+    known = {name for rows in told for name in rows.cells(lead)}
+    named = zip(year.rows, year.cells(lead), strict=True)
+    others = Rows(year.schema, [row for row, name in named if name not in known])
+    if not others.rows:
+        return text
+    names = None if lists_persons(year.schema) else figure_of(others, lead, "list")
+    if names is None or any(names_somebody(str(name)) for name in set(others.cells(lead))):
+        held = _("含以前几期别的 {count} 条").format(count=len(others.rows))
+    else:
+        held = _("含以前几期的{names}").format(names=names.text)
+    return _("{text}。").format(
+        text=_("{text}（{qualifiers}）").format(text=text.rstrip("。."), qualifiers=held)
+    )
 
 
 def earlier_namesakes(

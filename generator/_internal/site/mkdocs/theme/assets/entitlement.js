@@ -100,6 +100,7 @@
         else say(status, figure, [name, data.who, working]);
       });
     });
+    if (card.dataset.terms) say(status, "", [card.dataset.terms]);
   }
 
   function offer(within) {
