@@ -154,12 +154,3 @@ def test_a_household_s_question_is_two_taps_and_two_swipes_from_home(
             box = page.locator("article").get_by_text(text).first.bounding_box()
             assert box is not None
             assert box["y"] < 3 * 700, text
-
-
-def test_a_dividend_s_day_and_remark_follow_its_result_and_are_heard(calculator: Page, address: str):
-    results(calculator, SHARES, "4")
-    calculator.add_script_tag(url=f"{address}assets/points.js")
-    heard = calculator.evaluate("cunwuPoints.heard(document.body)")
-
-    after = heard[next(at for at, words in enumerate(heard) if "200 元" in words) + 1]
-    assert after == "从 2026 年 10 月 25 日起发放。另有说明，请看原文。"

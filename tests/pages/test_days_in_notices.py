@@ -290,3 +290,16 @@ def test_a_passed_deadline_stays_only_for_a_day_within_45_days(county: SmallCoun
     [line] = (one for one in week_lines(county.book(date(2026, 10, 20))) if one.last)
 
     assert str(line.last) == last and named in line.title
+
+
+@pytest.mark.parametrize(
+    ("text", "is_followed"), [("10月29日停水", False), ("10月31日照常", True), ("设备修好了", True)]
+)
+def test_a_cancellation_is_not_put_in_doubt_by_a_notice_of_other_days(
+    county: SmallCounty, text: str, is_followed: bool
+):
+    notice(county, "10-26", "体检取消的通知", "原定10月31日的体检取消。")
+    notice(county, "10-27", "通知", f"{text}。")
+
+    [title] = (one for one in titles(county, date(2026, 10, 28)) if one.startswith("体检取消"))
+    assert title.endswith("）") == is_followed

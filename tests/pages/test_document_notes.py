@@ -39,7 +39,7 @@ def test_every_answer_of_a_document_quotes_its_short_remark_once(county: SmallCo
 @pytest.mark.parametrize("words", UNQUOTED)
 def test_a_long_remark_or_one_with_a_name_is_only_pointed_to(county: SmallCounty, words: str):
     assert answers(plan(county, words), "distribution")["dividend"].note == "另有说明，请看原文。"
-    assert home_line(county) == "发分红，每份 50 元（另有说明）"
+    assert home_line(county) == "发分红，每份 50 元（有说明）"
 
 
 def test_a_remark_that_says_none_is_not_passed_on(county: SmallCounty):
@@ -53,16 +53,13 @@ def test_the_home_line_quotes_a_remark_with_a_figure_or_on_money(county: SmallCo
 
 
 def test_the_home_line_points_to_any_other_remark(county: SmallCounty):
-    assert home_line(plan(county, "外嫁的不参加")) == "发分红，每份 50 元（另有说明）"
+    assert home_line(plan(county, "外嫁的不参加")) == "发分红，每份 50 元（有说明）"
 
 
-@pytest.mark.parametrize(("words", "is_repeated"), [(KEPT_BACK, True), ("到村部领", False)])
-def test_the_page_that_prints_a_remark_repeats_it_in_its_card_only_for_money(
-    county: SmallCounty, words: str, is_repeated: bool
-):
-    book = plan(county, words).book()
+def test_the_plan_s_own_card_has_the_remark_too(county: SmallCounty):
+    book = plan(county, KEPT_BACK).book()
 
-    assert (words in page_lead(book, book.items["distribution"][0]).in_short) == is_repeated
+    assert KEPT_BACK in page_lead(book, book.items["distribution"][0]).in_short
 
 
 @pytest.mark.parametrize("url", ["entitlement/", "distribution/", "distribution/2025/"])

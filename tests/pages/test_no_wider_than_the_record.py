@@ -36,9 +36,15 @@ def test_a_village_s_only_plan_says_whose_it_is(county: SmallCounty, title, enti
 
     (card,) = calculator_of(book, *current_standards(book)).cards
 
-    assert week_lines(book)[0].title == f"发分红，每份 50 元（{name}）（另有说明）"
+    assert week_lines(book)[0].title == f"发分红，每份 50 元（{name}）（有说明）"
     assert {one.span for one in item_answers(book, "distribution")} == {f"2025年（{name}）"}
     assert card.title.endswith(f"{name}）") and card.title.count("集体") == 1
+
+
+def test_a_plan_that_is_titled_as_the_village_s_is_not_named_after_its_only_row(county: SmallCounty):
+    plan(county, "2025", f"{county.book().village.name}分配方案", "村集体", "一组")
+
+    assert {one.span for one in item_answers(county.book(), "distribution")} == {"2025年"}
 
 
 def test_the_plans_of_two_groups_answer_under_their_own_names(county: SmallCounty):

@@ -13,7 +13,7 @@ from tests.support.pages.answers import PLAN, answers, put, text_of
 from tests.support.pages.drawing import SmallCounty, ledger
 from tests.support.pages.posted_list import LIST, POSTED
 
-OTHER_DAYS = "原文还写着别的日子"
+OTHER_DAYS = "原文另有日期"
 CONTRACTS = "合同号,主体,标的,承包方,关系,开始日,到期日,年租金,本年应收,已收,欠收,状态\n"
 TERM = "2020-01-01,2029-12-31"
 

@@ -34,6 +34,8 @@ def _own_name(village_data: VillageData, resource: Resource) -> str:
         if one.path != resource.path and one.path in village_data.tables
         for name in _names(one)
     }
+    if not is_part(resource) and not _is_of_group(resource) and village_data.village.name in title:
+        return title if group and group in title else ""
     if group and group not in others and _entities(resource):
         return title if group in title else group
     if not is_part(resource) and _is_of_group(resource):

@@ -76,7 +76,7 @@ def whole_notice_remark(resource: Resource) -> str:
 
 
 def _words(quote: str) -> str:
-    return _("原文：「{sentence}」").format(sentence=quote) if quote else _("原文还写着别的日子")
+    return _("原文：「{sentence}」").format(sentence=quote) if quote else _("原文另有日期")
 
 
 def _has_text(village_data: VillageData, resource: Resource) -> bool:

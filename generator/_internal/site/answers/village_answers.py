@@ -38,7 +38,6 @@ from generator._internal.site.answers.plain_answers import (
     rows_answer,
 )
 from generator._internal.site.answers.post_names import names_of, tells_of_pay
-from generator._internal.site.answers.remarks.document_notes import needless_remark
 from generator._internal.site.answers.remarks.in_force import not_yet_remark
 from generator._internal.site.answers.remarks.newer_ledger import since_then
 from generator._internal.site.answers.remarks.other_records import is_overtaken
@@ -69,8 +68,6 @@ def lead_answer(village_data: VillageData, resource: Resource) -> Answer | None:
 def page_lead(village_data: VillageData, resource: Resource) -> Answer | None:
     """Return the ``lead_answer`` for its own page; the newest public balance says what has come since."""
     answer = lead_answer(village_data, resource)
-    if answer is not None and answer.note and answer.note == needless_remark(village_data, resource):
-        answer = answer._replace(remarks=tuple(one for one in answer.remarks if one != answer.note), note="")
     if answer is not None and (whole := whole_notice_remark(resource)):
         return answer._replace(remarks=tuple(one for one in answer.remarks if one != whole))
     if answer is None or not is_running(resource.item, rule_named(resource.item, answer.name)):

@@ -13,10 +13,9 @@ from generator._internal.messages import _, translate_term
 from generator._internal.model.item import Reminder
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
-from generator._internal.site.answers.declared.rule_figures import qualified
 from generator._internal.site.answers.document_names import document_name
 from generator._internal.site.answers.other_days import coming_days, with_other_days
-from generator._internal.site.answers.remarks.document_notes import note_phrase
+from generator._internal.site.answers.remarks.document_notes import POINTER, with_note
 from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
 from generator._internal.site.answers.remarks.later_notices import caution_of, documents_since, later_changes
 from generator._internal.site.answers.remarks.notices import (
@@ -59,6 +58,16 @@ class HomeDay(NamedTuple):
     hint: str
     # False for a notice without a deadline: ``line`` then has the day on which it was posted.
     has_day: bool = True
+
+    @property
+    def pointer(self) -> str:
+        """Return the end of the title if it only points to a remark: the page prints it beside ``hint``."""
+        return _(POINTER) if self.line.title.endswith(_(POINTER)) else ""
+
+    @property
+    def heading(self) -> str:
+        """Return the title without ``pointer``."""
+        return self.line.title.removesuffix(self.pointer)
 
 
 def home_days(village_data: VillageData) -> tuple[HomeDay, ...]:
@@ -199,8 +208,9 @@ def _with_caution(village_data: VillageData, resource: Resource, text: str) -> s
             name=text, unit=_("{day}起").format(day=near_day(village_data, start))
         )
     text = with_other_days(village_data, resource, text)
-    caution = caution_of(village_data, resource) or _followed(village_data, resource)
-    return qualified(text, list(filter(None, (note_phrase(village_data, resource, text), caution))))
+    if caution := caution_of(village_data, resource) or _followed(village_data, resource):
+        text = _("{text}（{qualifiers}）").format(text=text, qualifiers=caution)
+    return with_note(village_data, resource, text)
 
 
 def _followed(village_data: VillageData, resource: Resource) -> str:
@@ -219,9 +229,17 @@ def _followed(village_data: VillageData, resource: Resource) -> str:
         # A notice that does not say what it is about is understood only soon after, or shortly before.
         is_near = posted - decided <= _UNDERSTOOD or not village_data.is_past(posted + _UNDERSTOOD)
         # One with a deadline has a line and a matter of its own.
-        if is_near and (not deadline_of(village_data, later) or CHANGE.search(document_text(later))):
+        has_own_matter = deadline_of(village_data, later) or _leaves_change(later, resource)
+        if is_near and (not has_own_matter or CHANGE.search(document_text(later))):
             return _("此后还有通知")
     return ""
+
+
+def _leaves_change(later: Resource, resource: Resource) -> bool:
+    """Return whether ``resource`` is titled as a change, and ``later`` is about other days than that."""
+    if resource.item.name != NOTICE or not CHANGE.search(notice_title(resource)):
+        return False
+    return bool(days := set(named_days(later))) and days.isdisjoint(named_days(resource))
 
 
 def _reminders(village_data: VillageData) -> Iterator[tuple[Resource, HomeDay]]:

@@ -22,7 +22,8 @@ DEPOSIT, INVESTED = N_("定期存款"), N_("理财或投资")
 # The categories that say nothing of an entry, by whether it is an income.
 CATCH_ALL = {True: "其他收入", False: "其他支出"}
 _COLLECTED, _LAND, _BETWEEN_BOOKS, _RETURNED = N_("代收代付"), N_("征地补偿"), N_("村内互拨"), N_("退回的钱")
-LOAN, _ADVANCE = N_("借款或还款"), N_("垫付或预支")
+LOAN, _ADVANCE, _CROPS = N_("借款或还款"), N_("垫付或预支"), N_("青苗补偿")
+_PAID_FOR = "(?:费|.{0,8}(?:补[偿助]|赔偿|款|资金|到户))"
 _ON_BEHALF = re.compile("代[收付发缴交管扣领]|暂[收存]|转[付发交]|过[账路]款")
 _BODY = "(?:村委会?|居委会|村集体|村?(?:股份)?(?:经济)?合作社|经联社|(?:集体)?经济组织)"
 # Money that is neither earned nor used up, by the words of an entry; the first that fits counts.
@@ -42,8 +43,9 @@ _PASSING = {
         ".*(?:医保|医疗保险|新农合|合作医疗|(?:[村居]民|群众|农户).{0,6}(?:养老[保金]|社保|保[险费]))"
     ),
     _LAND: re.compile(
-        "(?:征地|拆迁|青苗)(?:费|.{0,8}(?:补[偿助]|赔偿|款|资金|到户))|[占土]地补偿|安置补[助偿]"
+        f"(?:征地|拆迁|^(?=.*(?:[征占]地|征[收用])).*青苗){_PAID_FOR}|[占土]地补偿|安置补[助偿]"
     ),
+    _CROPS: re.compile(f"青苗{_PAID_FOR}"),
     N_("押金"): re.compile("押金|(?:[收退交缴].*|投标|履约)保证金|保证金.*[退返]"),
     _BETWEEN_BOOKS: re.compile(
         f"^(?!.*(?:分红|租金|承包))(?:收?到?{_BODY}(?:[拨转划]|上[缴交])|(?:[拨转划][付给入往]?|上[缴交]){_BODY})"
@@ -67,7 +69,7 @@ _PURPOSE = re.compile("用[于来作]|[发付]")
 _WORK = ("干部报酬", "误工补贴", "会议学习", "利息")
 _UPKEEP = (*_WORK, "办公费", "水电费", "维修养护", "环境卫生", "发包收入", "租赁收入", "经营收入", "社会捐赠")
 _CONTRADICTING: dict[str, tuple[str, ...]] = {
-    **dict.fromkeys((DEPOSIT, INVESTED, LOAN, _LAND), _UPKEEP),
+    **dict.fromkeys((DEPOSIT, INVESTED, LOAN, _LAND, _CROPS), _UPKEEP),
     **dict.fromkeys((_ADVANCE, _BETWEEN_BOOKS), ()),
 }
 # How far apart the two entries of money that passed through may lie.
@@ -93,7 +95,7 @@ def _money_of(village_data: VillageData, item_name: str) -> PassingMoney:
     if kinds:
         kinds |= dict(_counterparts(entries, kinds))
         # What was lent or deposited and comes back is told as that.
-        entries = [one for one in entries if kinds.get(place_of(one), _LAND) in (_LAND, _COLLECTED)]
+        entries = [one for one in entries if kinds.get(place_of(one), _LAND) in (_LAND, _CROPS, _COLLECTED)]
     refunds = list(refunds_in(entries))
     return PassingMoney({one.place: _RETURNED for one in refunds if one.is_opposite} | kinds, refunds)
 

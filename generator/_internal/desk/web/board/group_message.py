@@ -64,6 +64,8 @@ def group_message(data: VillageData, resource: Resource, address: str) -> GroupM
     if answer is not None and view.rounds:
         sentences = (answer.in_short, *(text for one in view.rounds if one.charts for text in one.says))
         remarks = list(filter(None, [view.remark]))
+    if answer is not None and text.rstrip("。") in answer.note:
+        text = ""
     balance = " ".join(bill.equation[-1]).lstrip("＝= ") if bill else ""
     days = [(one.note, one.title) for one in week_lines(data) if one.last and not names_somebody(one.title)]
     is_demo, rest = data.config.settings.is_demo, len(lines) - _MOST_LINES

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 
-from generator._internal.messages import _
+from generator._internal.messages import N_, _
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.named_persons import names_somebody
 from generator._internal.site.answers.remarks.caveats import is_bare
 from generator._internal.site.village_data import VillageData
 
+POINTER = N_("（有说明）")
 _FIELDS = ("说明", "备注")
 # With the words around it, a quotation still fits a picture.
 _QUOTED_LETTERS = 50
@@ -26,18 +27,13 @@ def note_remark(village_data: VillageData, resource: Resource, said: str = "") -
     return _("{text}。").format(text=quote) if quote else _("另有说明，请看原文。")
 
 
-def note_phrase(village_data: VillageData, resource: Resource, said: str) -> str:
-    """Return ``note_remark`` for a line with little room: it quotes only a figure, or words on money."""
-    if not (text := _unsaid(village_data, resource, said)):
-        return ""
-    return (_FIGURE_OR_MONEY.search(text) and _quoted(resource, text)) or _("另有说明")
-
-
-def needless_remark(village_data: VillageData, resource: Resource) -> str:
-    """Return ``note_remark`` if the document's own page, which passes on its text, can do without it."""
-    text = _unsaid(village_data, resource, "")
-    is_own_text = resource.item.schema.name_of("text") in _FIELDS and not names_somebody(text)
-    return note_remark(village_data, resource) if is_own_text and not _FIGURE_OR_MONEY.search(text) else ""
+def with_note(village_data: VillageData, resource: Resource, line: str) -> str:
+    """Return a short line with its document's remark; it quotes only a figure, or words on money."""
+    if not (text := _unsaid(village_data, resource, line)):
+        return line
+    if _FIGURE_OR_MONEY.search(text) and (quote := _quoted(resource, text)):
+        return _("{text}（{qualifiers}）").format(text=line, qualifiers=quote)
+    return line + _(POINTER)
 
 
 def _unsaid(village_data: VillageData, resource: Resource, said: str) -> str:

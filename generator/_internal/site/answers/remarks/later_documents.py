@@ -26,6 +26,7 @@ from generator._internal.site.answers.remarks.notices import (
     decided_on,
     document_text,
     held_remarks,
+    rejection_of,
 )
 from generator._internal.site.answers.remarks.written_days import days_in
 from generator._internal.site.parts.number_text import join_sentences
@@ -76,7 +77,11 @@ def later_notes(village_data: VillageData, resource: Resource) -> list[str]:
     notes = [_("后来又开过会，决定可能变了")] if MEETING in alike else []
     if alike == {NOTICE}:
         notes.append(_("后来另有通知，可能有改动"))
-    if resource.path in village_data.tables and any(one.code in SHORT_VOTES for one in resource.findings):
+    if resource.path not in village_data.tables:
+        return notes
+    if resource.item.name == MEETING and (result := rejection_of(resource)):
+        notes.insert(0, result)
+    if any(one.code in SHORT_VOTES for one in resource.findings):
         notes.insert(0, _("有表决的人数或票数不够"))
     return notes
 

@@ -54,7 +54,7 @@
 
   function daysIn(page) {
     return all("[data-when]", page).filter(function (line) { return line.dataset.last >= cunwuToday(); }).map(function (line) {
-      return { when: line.dataset.when, text: wordsIn(line, ".t b"), hasNames: line.hasAttribute("data-names") };
+      return { when: line.dataset.when, text: wordsIn(line, ".t b") + wordsIn(line, "small span"), hasNames: line.hasAttribute("data-names") };
     });
   }
 
@@ -82,7 +82,7 @@
   // A record's own text, unless the answer has quoted it whole.
   function unquoted(selector) {
     var texts = all(selector, article).map(words);
-    return wordsIn(article, "[data-sentence]").indexOf(texts.join(" ").replace(/。$/, "")) < 0 ? texts : [];
+    return all("[data-sentence], [data-answer] .note", article).map(words).join(" ").indexOf(texts.join(" ").replace(/。$/, "")) < 0 ? texts : [];
   }
 
   function pointsOf(card) {

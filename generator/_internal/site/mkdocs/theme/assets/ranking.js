@@ -203,6 +203,10 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     return told.indexOf(false) >= 0 ? false : told.indexOf(true) >= 0 || null;
   }
 
+  function isLost(page) {
+    return /没有过半|没有通过/.test(page.note);
+  }
+
   function rank(question, needs) {
     var terms = question.terms, subjects = terms.filter(function (term) { return !term.kind; }), hits = [];
     if (question.time && !subjects.length) { // 上个月 alone means its ledger
@@ -250,7 +254,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
       if (!isFirm) return;
       if (!weights.has(page)) weights.set(page, page.folder.weight * timeWeight(page, question.time));
       var isWhole = missed <= spare && isTimely(unit, question) && hasFigure(unit);
-      if (needs.length && missed <= spare && hasFigure(unit)) score *= HAS_FIGURE;
+      if (needs.length && missed <= spare && hasFigure(unit) && !isLost(page)) score *= HAS_FIGURE;
       var holds = isLine && aged.length === 1 ? holdsAge(unit.line, aged[0].age) : null;
       if (holds !== null) score *= !holds ? OUT_OF_BAND : unit.kind ? IN_BAND : 1;
       hits.push({ unit: unit, score: score * weights.get(page) * (isLine ? 1 : page.isTop === !question.time ? 1.16 : 1.04), isWhole: isWhole && holds !== false });
@@ -322,7 +326,8 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
   // Whoever is 书记兼主任 is asked about as either, and a thing may be named without its group or its brackets.
   function addAnswers(list, today) {
     function addWording(answer, reading, words, isPartial) {
-      var wording = Object.assign({}, reading, { answer: answer, words: words, groups: reading.words.filter(isGroup), isPartial: isPartial }), sense = senseOf(wording);
+      var span = answer.standard && (answer.figure ? answer.figure[2] : answer.span), whose = span ? reader.readExactly(fold(span), today).words : []; // a group's plan is named there
+      var wording = Object.assign({}, reading, { answer: answer, words: words, groups: reading.words.concat(whose).filter(isGroup), isPartial: isPartial }), sense = senseOf(wording);
       wordings.push(wording);
       if (sense) bySense.set(sense, (bySense.get(sense) || []).concat([wording]));
     }
@@ -502,11 +507,11 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     return reply;
   }
 
-  // The lines of documents that say what each is to pay, and name `fee` or stand below a title that does. Newest first.
+  // The lines of documents that say what each is to pay, and name `fee` or stand below a title that does. Newest first, lost motions last.
   function linesOnFee(fee, question) {
     return units.filter(function (unit) {
       return unit.line && !unit.kind && unit.page.period && (unit.page.title + "|" + unit.line).indexOf(fee) >= 0 && isTimely(unit, question) && /每[户人亩吨方][^\t。；]{0,12}\d ?元/.test(unit.line);
-    }).sort(function (one, other) { return other.page.period.end.localeCompare(one.page.period.end); }).map(function (unit) {
+    }).sort(function (one, other) { return isLost(one.page) - isLost(other.page) || other.page.period.end.localeCompare(one.page.period.end); }).map(function (unit) {
       return hitOf({ unit: unit, isWhole: true }, []);
     });
   }
