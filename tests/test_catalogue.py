@@ -40,6 +40,7 @@ _DATA_MODULES = {
     "model/list_commitment.py",
     "exports/export_tables.py",
     "site/answers/remarks/caveats.py",
+    "site/answers/declared/document_notes.py",
     "site/search/search_text.py",
     "site/search/word_answers.py",
     "site/search/township_answers.py",

@@ -13,9 +13,9 @@ from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.item import EntitlementRule
 from generator._internal.model.resource import Resource
+from generator._internal.site.answers.declared.document_notes import note_remark
 from generator._internal.site.answers.document_names import document_name
 from generator._internal.site.answers.remarks.caveats import remarks_on
-from generator._internal.site.answers.remarks.document_notes import note_remark
 from generator._internal.site.answers.remarks.group_rates import group_average, group_rates
 from generator._internal.site.answers.remarks.later_amendments import amendment_remarks
 from generator._internal.site.answers.remarks.later_documents import later_remarks

@@ -13,9 +13,9 @@ from generator._internal.messages import _, translate_term
 from generator._internal.model.item import Reminder
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
+from generator._internal.site.answers.declared.document_notes import POINTER, with_note
 from generator._internal.site.answers.document_names import document_name
 from generator._internal.site.answers.other_days import coming_days, with_other_days
-from generator._internal.site.answers.remarks.document_notes import POINTER, with_note
 from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
 from generator._internal.site.answers.remarks.later_notices import caution_of, documents_since, later_changes
 from generator._internal.site.answers.remarks.notices import (

@@ -17,6 +17,7 @@ from generator._internal.model.answer_rule import (
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.declared.answer_lines import AnswerLines
+from generator._internal.site.answers.declared.document_notes import note_remark
 from generator._internal.site.answers.declared.like_rows import LikeRows
 from generator._internal.site.answers.declared.rule_figures import ROW, RuleFigures, qualified
 from generator._internal.site.answers.declared.rule_sentences import RuleSentences
@@ -35,7 +36,6 @@ from generator._internal.site.answers.remarks.caveats import (
     remarks_on,
     terms_remark,
 )
-from generator._internal.site.answers.remarks.document_notes import note_remark
 from generator._internal.site.answers.remarks.earlier_tables import (
     earlier_namesakes,
     earlier_rows,
