@@ -56,14 +56,22 @@ CASES = {
         monthly("镇拨运转经费", 5000),
         ["flag 9000"],
     ),
-    "rent for compensation": (LAND, ["2026-08-02,收县道拓宽临时占地租金,租赁收入,30000,"], ["flag 30000"]),
+    "rent for compensation": (
+        LAND,
+        ["2026-08-02,收县道拓宽临时占地租金,租赁收入,30000,"],
+        ["flag 30000", "note 70000"],
+    ),
     "a grant for rent": (POND, ["2026-03-02,收二组鱼塘补助款,财政补助,8000,"], ["flag 8000"]),
     "one month of the running costs": (
         grant("办公经费补助", 4500) | running("办公经费", 13_500),
         monthly("收镇财政拨办公经费", 4500),
         ["note 4500"],
     ),
-    "compensation among the rents": (LAND, ["2026-08-02,收县道拓宽占地款,租赁收入,30000,"], ["note 30000"]),
+    "compensation among the rents": (
+        LAND,
+        ["2026-08-02,收县道拓宽占地款,租赁收入,30000,"],
+        ["note 30000", "note 70000"],
+    ),
     "rent with no name": (POND, ["2026-03-02,收承包费,发包收入,8000,"], ["note 8000"]),
     "part of a larger grant": (
         grant("抗旱补助", 3000),

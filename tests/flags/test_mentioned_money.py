@@ -37,7 +37,7 @@ def test_only_a_dividend_counts_as_the_dividend(tmp_path, paid, other, expected)
 
 
 @pytest.mark.parametrize(
-    ("head", "expected"), [("协调工作经费", ["flag 8000", "note 8000"]), ("青苗补偿费", [])]
+    ("head", "expected"), [("协调工作经费", ["flag 8000", "note 70000"]), ("青苗补偿费", ["note 70000"])]
 )
 def test_the_costs_of_taking_land_are_no_compensation(tmp_path, head, expected):
     entries = (

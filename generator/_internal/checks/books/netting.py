@@ -30,6 +30,8 @@ _MISTAKE = lazy_regex("冲(?![洗毁刷])|红字|更正|调[整账减]|作废|[�
 _OVERPAID = lazy_regex(f"{_MISTAKE.pattern}|[多错误][付发]")
 REFUND = accomplished("退[回还款票货]|^退(?![耕休役伍职任林])|[收追]回.*(?:[多错误][付发]|重复)")
 DIVIDEND_WORDS = lazy_regex("分红|收益分配|分配收益|股[利息]|红利|(?:股[民东]|成员|社员)的?收益")
+_LAND_MONEY = lazy_regex("(?:[征占]地|土地(?=补)|青苗|安置|附着物)(?:补[偿助][款费金]?|[款费金])")
+_OF_A_PAYOUT = lazy_regex("[农各]户|银行|信用社|[多错误]领|[代补]?发放?|兑付|部分")
 # Why a payout did not arrive.
 _UNDELIVERED = lazy_regex(
     "(?:未|没有?|无人)(?:领取?|发[放出]|兑付)|(?:代发|发放|转账|[打汇]款)(?:失败|[不未]成功)"
@@ -133,6 +135,7 @@ def _meant(
     is_deposit, is_mistake = bool(DEPOSIT.search(subject)), bool(_MISTAKE.search(undo.summary))
     # A village pays one dividend at a time, whatever else the two entries call it.
     is_dividend = not side and REFUND.search(undo.summary) and _is_dividend(undo.summary)
+    is_land = not side and REFUND.search(undo.summary) and _LAND_MONEY.search(subject)
     found: list[tuple[float, LedgerEntry]] = []
     for one in reversed(vouched or earlier):
         is_in_time = named.is_time_of(one.summary, one.day, undo.day)
@@ -145,6 +148,7 @@ def _meant(
         if shared and not is_named and REFUND.search(undo.summary):
             is_named = _is_refund_of(subject, one.summary, payee(undo), payee(one))
         is_named = is_named or bool(is_dividend and _is_dividend(one.summary))
+        is_named = is_named or bool(is_land and _is_same_compensation(subject, one.summary, payee(one)))
         is_told = is_whole and bool(shared or is_then or cited & theirs)
         # Where the voucher that is named is not found, a likeness does not stand in for it.
         if named.vouchers and not (vouched or is_told or (is_named and not one.row.role("voucher"))):
@@ -179,6 +183,12 @@ def _meant(
 
 def _is_dividend(summary: str) -> bool:
     return bool(DIVIDEND_WORDS.search(summary)) and not fees_in(summary)[0]
+
+
+def _is_same_compensation(subject: str, summary: str, payee: str) -> bool:
+    """Return whether ``summary`` pays for land, and a refund's ``subject`` names no other site or party."""
+    rest = subject_of(_OF_A_PAYOUT.sub("", _LAND_MONEY.sub("", subject)))
+    return bool(_LAND_MONEY.search(summary)) and (rest in summary or rest in payee)
 
 
 def _names_same_month(named: Reference, entry: LedgerEntry) -> bool:

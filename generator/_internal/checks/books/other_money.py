@@ -64,6 +64,7 @@ _OWN_FEES = {
     kinds.LOAN: lazy_regex("(?:[预借]支|[暂预]借|垫|[借贷]款?(?:用于|[交缴付作给])).*"),
 }
 _CLAUSE = lazy_regex(f"[及和与含、,;+]|其中|包括|{SET_OFF.pattern}")
+_FROM_HOUSEHOLDS = lazy_regex("(?:(?<![账帐专开])户|村民).{0,3}[退交缴][回还]|[多错误]领")
 _PRINCIPAL = affirmed("本[金息]|还本")
 _YEARS = lazy_regex(r"(20\d\d)(?:年?[-—~至到、](20\d\d))?[年度](?!\d+月|签|合同|发包|起)")
 _SPANS = lazy_regex(r"(20\d\d)年\d\d?月(?:\d\d?日)?[-—~至到](?:(20\d\d)年)?\d\d?月")
@@ -189,6 +190,8 @@ def most_towards(stated: StatedSum, entry: LedgerEntry) -> Decimal:
     """Return how much of ``entry`` can be the stated money, going by what it says it is."""
     row, kind = stated.row, stated.kind
     if has_bounced(entry) or other_nature(kind, entry, stated.name + row.text("指定用途")):
+        return ZERO
+    if kind in (kinds.COMPENSATION, kinds.GRANT) and _FROM_HOUSEHOLDS.search(entry.summary):
         return ZERO
     return min(entry.amount, sum((most_by_year(stated, one) for one in own_parts(stated, entry)), ZERO))
 

@@ -97,6 +97,13 @@ class Books:
         return with_rebookings(net_entries(self.entries, self.citations, payee), self.citations, payee)
 
     @cached_property
+    def netted_refunds(self) -> frozenset[LedgerEntry]:
+        """Return the net entries that were taken off others, and so must not be counted beside those."""
+        entries = self.net_entries
+        taken = {(id(one.row.table), one.row.index) for entry in entries for one in entry.row.reversals}
+        return frozenset(e for e in (entries if taken else ()) if (id(e.row.table), e.row.index) in taken)
+
+    @cached_property
     def payments(self) -> Sequence[LedgerEntry]:
         """Return the payments by day, net of their reversals; cancelled ones are gone."""
         return [entry for entry in self.net_entries if entry.amount and not entry.is_income]

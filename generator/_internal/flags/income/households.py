@@ -24,12 +24,16 @@ def household_payouts(books: Books) -> set[LedgerEntry]:
 
 
 def compensation_rows(books: Books) -> list[Row]:
-    """Return each payment's rows. Of the tables that list it, the first that gives households most counts."""
+    """Return each payment's rows. Of the tables that list it, the first that has divided most counts."""
     tables: dict[object, dict[str, list[Row]]] = {}
     for row in books.rows("land_compensation"):
         own = tables.setdefault(tuple(map(row.text, ("主体", "项目", "补偿种类", "收到"))), {})
         own.setdefault(row.resource.path, []).append(row)
-    return [row for own in tables.values() for row in max(own.values(), key=_shares)]
+    return [row for own in tables.values() for row in max(own.values(), key=_divided)]
+
+
+def _divided(rows: list[Row]) -> tuple[Decimal, Decimal]:
+    return _shares(rows), sum((row.number("集体留用") or kinds.ZERO for row in rows), kinds.ZERO)
 
 
 def _shares(rows: list[Row]) -> Decimal:

@@ -58,18 +58,13 @@ def loose_refunds(books: Books) -> list[LedgerEntry]:
     ]
     if not found:
         return []
-    taken = {(id(one.row.table), one.row.index) for e in books.net_entries for one in e.row.reversals}
     linked = books.once(linked_entries)
-    return [e for e in found if e not in linked and (id(e.row.table), e.row.index) not in taken]
+    return [entry for entry in found if entry not in linked and entry not in books.netted_refunds]
 
 
 def _not_netted(books: Books) -> list[LedgerEntry]:
-    """Return the entries with money, less the refunds that were taken off others in full."""
-    taken: dict[tuple[int, int], Decimal] = {}
-    for one in (one for entry in books.net_entries for one in entry.row.reversals):
-        place = id(one.row.table), one.row.index
-        taken[place] = taken.get(place, kinds.ZERO) + one.amount
-    return [e for e in books.net_entries if abs(e.amount) > taken.get((id(e.row.table), e.row.index), 0)]
+    """Return the entries with money, less the refunds that were taken off others."""
+    return [entry for entry in books.net_entries if entry.amount and entry not in books.netted_refunds]
 
 
 def _with_matters(books: Books) -> list[tuple[LedgerEntry, kinds.Kind]]:

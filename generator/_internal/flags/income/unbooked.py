@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from bisect import bisect_left
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from decimal import Decimal
 from functools import cache
 from operator import attrgetter
@@ -25,6 +25,7 @@ from generator._internal.checks.books.wording import names_matter, party_of, pla
 from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.household_money import shares_against_ledger
+from generator._internal.flags.income.land_projects import land_projects
 from generator._internal.flags.income.linked import (
     all_links,
     column_title,
@@ -132,9 +133,14 @@ class Unbooked(RedFlag):
         for reason, links in weak.items():
             yield from self.unproved(books, reason, _rows_of(links, attrgetter("booked")))
 
+    def _told_apart(self, books: Books) -> Collection[LedgerEntry]:
+        """Return the entries that no link has, and that the red flag itself counts or names."""
+        return ()
+
     def _refunds(self, books: Books) -> Iterator[NotCompared]:
         """Yield a note on refunds that name the matter or party of a sum, and were taken off no entry."""
-        refunds = books.once(loose_refunds)
+        told = self._told_apart(books)
+        refunds = [entry for entry in books.once(loose_refunds) if entry not in told]
         links = [one for one in books.once(all_links) if one.stated.kind in self.sums] if refunds else []
         rows = [
             (entry.row, entry.amount)
@@ -148,6 +154,7 @@ class Unbooked(RedFlag):
         """Yield a note on the parties' other money. That of builders is named with what was overpaid."""
         named = {
             *books.once(loose_refunds),
+            *self._told_apart(books),
             *(
                 entry
                 for one in short
@@ -426,7 +433,10 @@ class CompensationNotBooked(Unbooked):
         "要有会议记录印证，才不提出。"
         "「分配到户」的钱如数进了村里的账，最后一次收付两个月以后，付给农户的还少 {least} 元以上的，也要问；"
         "同一项目的各行合在一起比。没有找到付款、收的数和表对不上、账不全、写着还没有发的，和多付的，"
-        "列为没有比对。不经过村里的账的，看不出来。"
+        "列为没有比对。代发失败或农户退回的钱，从付的数里减去，不算收到的。"
+        "「未分配」的钱账上少 {least} 元以上的，也要问；备注或会议说它在别处、农户的钱也没有进账、"
+        "或者账上有像是它的收入的，列为没有比对。"
+        "「分配到户」不经过村里的账的，账上收的比「收到」多的，和其余写着征地补偿的收支，也列为没有比对。"
     )
     why = N_("补偿费数目大、不常有，不进账就可以不经审批花掉，或者存进个人的账户。")
     innocent = N_("在最早的一个月以前已经入账；由乡镇代管；钱还没有拨到；有的农户还没有领。")
@@ -436,9 +446,12 @@ class CompensationNotBooked(Unbooked):
     sums = (kinds.COMPENSATION,)
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
-        """Yield what is missing of the collective's part, and of the households'."""
+        """Yield what is missing of the collective's part, of the households' and of the undivided."""
         yield from super().find(books)
         yield from shares_against_ledger(self, books, self.least)
+
+    def _told_apart(self, books: Books) -> Collection[LedgerEntry]:
+        return {entry for one in books.once(land_projects) for entry in (*one.counted, *one.loose)}
 
 
 class FundNotBooked(Unbooked):

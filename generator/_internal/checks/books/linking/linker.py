@@ -63,6 +63,8 @@ _KEY = "[A-Za-z0-9]++(?:-[A-Za-z0-9]++)++"
 _LOOSE_KEYS = lazy_regex(rf"(\w\w)(?:编?号)?[:： ]*({_KEY}(?: *[、，,和及/] *{_KEY})*)")
 # The ledger has many other incomes in the categories of these.
 _OFTEN_ALIKE = (kinds.RENT, kinds.GRANT, kinds.SALE, kinds.RECEIVABLE)
+# A refund that was taken off an entry is none of these, though it may well settle a debt.
+_NEVER_REFUNDS = (kinds.COMPENSATION, kinds.GRANT, kinds.RUNNING_COSTS, kinds.GIFT, kinds.DIVIDEND)
 _BALANCE = lazy_regex("[尾余]款|进度款|结算款")
 _INPUTS = lazy_regex("(?:材料|[人施]工|劳务|机械)[费款]")
 _TOWN = lazy_regex(r"^\w{0,6}?[县镇乡村](?=\w{4})")
@@ -391,6 +393,8 @@ class _Linker:
             link.mixed.add(entry)
 
     def _most(self, stated: StatedSum, entry: LedgerEntry) -> Decimal:
+        if stated.kind in _NEVER_REFUNDS and entry in self._books.netted_refunds:
+            return ZERO
         return most_meant(stated, entry, is_cited=entry in self._cited)
 
     def _most_left(self, link: Link, entry: LedgerEntry) -> Decimal:
