@@ -10,6 +10,7 @@ from operator import itemgetter
 from typing import NamedTuple
 
 from generator._internal.checks.books.negation import accomplished, affirmed
+from generator._internal.checks.books.phrases.dividend_words import DIVIDEND_WORDS
 from generator._internal.checks.books.phrases.named_fees import fees_in
 from generator._internal.checks.books.phrases.references import Reference, reference_in, voucher_number
 from generator._internal.checks.books.rows import LedgerEntry, Rebooking, Reversal
@@ -29,7 +30,6 @@ _CORRECTS = accomplished("冲[销减回正账]|红[字冲]|更正")
 _MISTAKE = lazy_regex("冲(?![洗毁刷])|红字|更正|调[整账减]|作废|[错误多重][记账]|记[错重]|重复")
 _OVERPAID = lazy_regex(f"{_MISTAKE.pattern}|[多错误][付发]")
 REFUND = accomplished("退[回还款票货]|^退(?![耕休役伍职任林])|[收追]回.*(?:[多错误][付发]|重复)")
-DIVIDEND_WORDS = lazy_regex("分红|收益分配|分配收益|股[利息]|红利|(?:股[民东]|成员|社员)的?收益")
 _LAND_MONEY = lazy_regex("(?:[征占]地|土地(?=补)|青苗|安置|附着物)(?:补[偿助][款费金]?|[款费金])")
 _OF_A_PAYOUT = lazy_regex("[农各]户|银行|信用社|[多错误]领|[代补]?发放?|兑付|部分")
 # Why a payout did not arrive.

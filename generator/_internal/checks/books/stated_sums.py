@@ -11,7 +11,7 @@ from itertools import groupby
 
 from generator._internal.checks.books.minutes.meetings import Meeting, days_named
 from generator._internal.checks.books.negation import Affirmed, accomplished, affirmed
-from generator._internal.checks.books.netting import DIVIDEND_WORDS
+from generator._internal.checks.books.phrases.dividend_words import DIVIDEND_WORDS
 from generator._internal.checks.books.phrases.own_sums import clauses_of
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.resolutions import Passage, own_words, passages_on
@@ -88,6 +88,15 @@ class StatedSum:
 def note_of(row: Row) -> str:
     """Return the free text of a row."""
     return "；".join(filter(None, map(row.text, _NOTES)))
+
+
+def figures_of(stated: StatedSum) -> list[Decimal]:
+    """Return the pieces in which the record gives the sum: its column, the rest, and a document's parts."""
+    row, own = stated.row, stated.row.number(stated.column) or ZERO
+    parts = row.resource.parts.values()
+    amounts = (one for part in parts for one in part.values.get(part.schema.name_of("amount") or "", ()))
+    pieces = (own, stated.amount - own) if row.resource.item.is_document else ()
+    return [one for one in (*pieces, *amounts) if isinstance(one, Decimal)]
 
 
 def _of_period(

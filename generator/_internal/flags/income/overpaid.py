@@ -12,6 +12,7 @@ from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.linking.links import Link
 from generator._internal.checks.books.other_money import is_other_nature
 from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.phrases.dividend_words import may_be_dividend
 from generator._internal.checks.books.phrases.entry_parts import interest_in
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
@@ -218,7 +219,8 @@ class DividendDiffers(_Differs):
     rule = N_(
         "账上的分红比分配方案多 {least} 元以上；或者开始发放两个月以后（没有写发放日的，通过半年以后）"
         "还少这么多，债权债务表里也没有列为应付。列为应付的，列为没有比对。"
-        "账上的分红对不上哪一年的方案的，也列为没有比对。"
+        "摘要写着红利、收益分配、按股分配、发股金或股金收益的，也是分红；退股金和入股不是。"
+        "账上的分红对不上哪一年的方案的，和只写着股金、每股或分钱的支出，也列为没有比对。"
         "没有人领、代发失败而退回的分红，记作收入也从发的数里减去；看不出退的是哪一笔的，列为没有比对。"
     )
     why = N_("多发的没有经过成员同意，少发的可能被截留了。")
@@ -232,7 +234,7 @@ class DividendDiffers(_Differs):
         """Yield the differences, and name the dividends that no plan accounts for."""
         yield from super().find(books)
         linked = books.once(linked_entries)
-        paid = [one for one in books.payments if kinds.DIVIDEND.words.search(one.summary)]
+        paid = [one for one in books.payments if may_be_dividend(one.summary)]
         loose = [
             (one.row, one.amount)
             for one in paid

@@ -15,7 +15,7 @@ from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.readings import readings_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.sameness import same_party
-from generator._internal.checks.books.stated_sums import WORKS
+from generator._internal.checks.books.stated_sums import WORKS, figures_of
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import (
     are_alike,
@@ -384,7 +384,7 @@ class RoundSum(RedFlag):
     rule = N_(
         "一笔不少于 {least} 元、正好是整千元的支出，没有票据，没有会议决定，不在工程项目表和债权债务表里，"
         "也没有写出数量乘单价。报酬、退还账上收过的押金不算。"
-        "别的表里写着这个数的，付给施工单位、算在一项工程「已付」里的，和兑付给农户、"
+        "别的表里写着这个数的（分配方案里各组的金额也算，一个数只抵一笔），付给施工单位、算在一项工程「已付」里的，和兑付给农户、"
         "合计不超过「分配到户」的征地款，也不算。"
         "已经作为拆开付的支出、没有会议决定的大额支出提出的，并在那一条里问。"
         "cunwu export 写出的 round_sums.sql 列出全部这样的整数，不看有没有依据。"
@@ -396,7 +396,7 @@ class RoundSum(RedFlag):
     innocent = N_("讲好的包干价；定额的捐助或奖励。")
     look_at = N_("协议、报价单或结算单，收款人是谁，东西或活在哪里。")
     needs = (LEDGER,)
-    also_reads = ("projects", "debts", "land_compensation", "meeting")
+    also_reads = ("projects", "debts", "distribution", "land_compensation", "meeting")
     reads_parties = False
 
     least: Decimal = Decimal(5000)
@@ -441,9 +441,16 @@ def _returned_deposits(books: Books) -> set[LedgerEntry]:
 
 
 def _stated_payments(books: Books) -> set[LedgerEntry]:
-    """Return the payments that are exactly a sum which a table states."""
-    links = (link for link in books.once(all_links) if not link.is_weak)
-    return {entry for link in links for entry in link.entries if entry.amount == link.stated.amount}
+    """Return the payments that are exactly a sum which a record states, or a piece of it, each piece once."""
+    found = set()
+    for link in books.once(all_links):
+        stated, pieces = link.stated, Counter(figures_of(link.stated))
+        for entry in link.entries:
+            is_piece = pieces[entry.amount] > 0 and stated.kind.words.search(entry.summary)
+            if is_piece or (entry.amount == stated.amount and not link.is_weak):
+                pieces[entry.amount] -= 1
+                found.add(entry)
+    return found
 
 
 def _instalments(books: Books) -> set[LedgerEntry]:

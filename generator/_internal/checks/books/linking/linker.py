@@ -32,6 +32,7 @@ from generator._internal.checks.books.paid_periods import (
     whose_period,
     years_paid_for,
 )
+from generator._internal.checks.books.phrases.dividend_words import DIVIDEND_HINTS
 from generator._internal.checks.books.phrases.other_names import (
     is_plainly_other,
     other_party,
@@ -255,7 +256,7 @@ class _Linker:
         parties = [self._payees[entry] for entry in entries if self._payees[entry]]
         if stated.kind is kinds.DIVIDEND and len(parties) < len(entries):
             # A dividend has no name to hold them against, so their words say whom they went to.
-            said = (stated.kind.words.sub("", _MEMBERS.sub("", core_of(one.summary))) for one in entries)
+            said = (DIVIDEND_HINTS.sub("", _MEMBERS.sub("", core_of(one.summary))) for one in entries)
             parties += [] if len(own := set(said)) == 1 else own
         return len({entry.category for entry in entries}) == 1 and all(
             subject_of(one) == subject_of(parties[0]) or same_party(one, parties[0]) for one in parties

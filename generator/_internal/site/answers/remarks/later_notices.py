@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from typing import NamedTuple
 
+from generator._internal.checks.books.phrases.dividend_words import DIVIDEND_HINTS
 from generator._internal.messages import _
 from generator._internal.model.answer_rule import pieces_of
 from generator._internal.model.resource import Resource
@@ -41,7 +42,6 @@ _COMMON = re.compile(
     r"|到?村部|到村委会?|[过逾]期不.|每[人户]|年度|.组|[的年月日\W\d]"
 )
 _PLAN_YEAR = re.compile(r"(20\d\d) ?年度?的?[^\W\d]{0,6}?(?:分红|收益)")
-_DIVIDEND = re.compile("分红|红利|股[利金息]|每股|收益分配|分钱")
 # 更正 in the title, which a space ends, or words for an earlier notice.
 _CORRECTION = re.compile(r"^\S*更正|(?:[昨前][天日]|刚才|[此之]前|上[一次份条]+|原)发?的?通知")
 # The words for the day that no longer holds, which tell the notice that is meant.
@@ -180,7 +180,7 @@ def _concerns_record(later: Issued, resource: Resource) -> bool:
         and not _is_outcome(later, due)
         and (
             any(word in later.text for piece in pieces_of(reminder.text) for word in subject_words(piece[0]))
-            or (is_plan and _DIVIDEND.search(later.text))
+            or (is_plan and DIVIDEND_HINTS.search(later.text))
             or _changes_day(later, due)
         )
         for reminder in resource.item.reminders
