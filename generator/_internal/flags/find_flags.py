@@ -23,6 +23,7 @@ from generator._internal.flags.income.undecided import (
     MeetingOnOtherMatter,
     NoMeetingNamed,
 )
+from generator._internal.flags.items_read import items_read
 from generator._internal.flags.lists.areas import CollectiveFieldArea, LargeArea
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerTenant
 from generator._internal.flags.officers.taken_money import OfficerDebtor
@@ -154,7 +155,8 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
             for subject, said in _attempt(name, partial(red_flag.standing, books), failures):
                 standing.setdefault(id_of_subject(name, slug, subject), said)
             items = (*red_flag.needs, *red_flag.also_reads)
-            found += (NotCompared(name, slug, _why_missing(one, books)) for one in items if one in held_back)
+            unseen_items = (one for one in items_read(red_flag) if one in held_back) if held_back else ()
+            found += (NotCompared(name, slug, _why_missing(one, books)) for one in unseen_items)
             found += (NotCompared(name, slug, overdue[one]) for one in items if one in overdue)
             if LEDGER in items:
                 found += (NotCompared(name, slug, reason) for reason in books.once(unused_parties))

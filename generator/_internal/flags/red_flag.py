@@ -44,7 +44,8 @@ class RedFlag(ABC):
     worklist asks, ``innocent`` the harmless explanations, and ``look_at`` what to see on a visit. It does not
     run in a village without a usable table of each item that it ``needs``, nor, if it ``names_persons``,
     without the private content folder. It runs without the items that it ``also_reads``, and says so if
-    one of them is held back. With ``looks_back``, a row is compared with at most so many earlier ones.
+    one of them is held back, or one that is read with them (``items_read``).
+    With ``looks_back``, a row is compared with at most so many earlier ones.
     Only if it ``reads_parties`` do unused lines of payees make its flags uncertain.
     """
 

@@ -11,6 +11,7 @@ from generator._internal.checks.books.parties import party_files
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.calendar.obligations import missing_periods
 from generator._internal.config.county_config import mask_digits
+from generator._internal.flags.items_read import items_read
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import _, translate_term
 from generator._internal.model.flag import Flag
@@ -79,7 +80,7 @@ class Unseen(NamedTuple):
 
 def unseen_by(red_flag: RedFlag, books: Books) -> Unseen | None:
     """Return what ``red_flag`` reads and is not there; None if all is."""
-    items = dict.fromkeys((*red_flag.needs, *red_flag.also_reads))
+    items = items_read(red_flag)
     gaps, unused = tuple(books.gaps if LEDGER in items else ()), list[Period]()
     if LEDGER in items and red_flag.reads_parties and books.once(unused_parties):
         files = books.once(party_files)

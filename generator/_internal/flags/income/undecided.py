@@ -66,7 +66,7 @@ class _Undecided(RedFlag):
     why = N_("大额支出应当由会议决定。备注里写了字不等于开过会，所以要和会议记录对照。")
     look_at = N_("会议记录本、签到表和表决结果。")
     needs = (LEDGER,)
-    also_reads = ("meeting",)
+    also_reads = ("meeting", "projects", "tenders", "debts", "distribution", "land_compensation", "cadre_pay")
 
     large_expense: Decimal = LARGE_EXPENSE
 

@@ -74,6 +74,7 @@ class CollectiveFieldArea(_AreaFlag):
     innocent = N_("这一户承包了这块地，或者只是碰巧。合同表里有这一户的承包合同的，列为没有比对。")
     look_at = N_("看这一户的承包地确权证，问这块地是谁在种。")
     needs = ("subsidy", "resources")
+    also_reads = ("contracts",)
     names_persons = True
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
@@ -128,6 +129,7 @@ class GrowingArea(_AreaFlag):
     innocent = N_("种了别人的地。别的户相应减少了，或者合同表里有这一户的承包合同的，列为没有比对。")
     look_at = N_("看流转协议，问转出的农户，到地里量一量。")
     needs = ("subsidy",)
+    also_reads = ("contracts",)
     names_persons = True
 
     percent: int = 20
@@ -220,6 +222,7 @@ class LargeArea(_AreaFlag):
     )
     look_at = N_("看确权证和流转协议，问转出的农户，到地里量一量。")
     needs = ("subsidy",)
+    also_reads = ("contracts",)
     names_persons = True
 
     times: Decimal = Decimal(3)

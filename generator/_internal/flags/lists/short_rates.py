@@ -73,6 +73,7 @@ class RateBelowStandard(CountyRedFlag[Standard | PaidRate]):
     )
     look_at = N_("拿县里的拨款数和名单的合计比，问几户实际收到多少。")
     needs = ("subsidy",)
+    also_reads = ("subsidy_standard",)
 
     def find(self, books: Books) -> Iterator[NotCompared]:
         """Yield a note on the rows that have no quantity, and so no rate."""

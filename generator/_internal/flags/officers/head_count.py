@@ -11,7 +11,14 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from generator._internal.checks.books.negation import affirmed
-from generator._internal.checks.books.officers import ELECTION, ROSTER, SUPERVISION, Officer, officers_of
+from generator._internal.checks.books.officers import (
+    ELECTION,
+    ROSTER,
+    SUPERVISION,
+    SUPERVISORS,
+    Officer,
+    officers_of,
+)
 from generator._internal.checks.books.phrases.references import with_digits
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books, months_between
@@ -116,7 +123,7 @@ class MoreOfficersPaid(RedFlag):
     innocent = N_("和干部一起发的聘用人员；新旧交接；名册没有更新。")
     look_at = N_("报酬的发放清单和银行代发明细，逐个对名册。")
     needs = (ROSTER,)
-    also_reads = ("finance", "cadre_pay")
+    also_reads = ("finance", "cadre_pay", SUPERVISORS, ELECTION)
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each group of officers and year."""

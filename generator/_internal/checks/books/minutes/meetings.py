@@ -45,6 +45,7 @@ _RECORDS = (
     ("council", "通过", "日期", ("项目",), "预算"),
     ("distribution", "", "通过日期", ("名称", "说明"), ""),
 )
+MEETING_ITEMS = tuple(item for item, *_columns in _RECORDS)
 VALID_FOR, RATIFIED_WITHIN = timedelta(730), timedelta(120)
 
 
@@ -81,7 +82,7 @@ def is_in_time(meeting: Meeting, day: date) -> bool:
 
 def lacks_minutes(books: Books, start: date, end: date) -> bool:
     """Return whether a record of a meeting from ``start`` to ``end`` is held back."""
-    unread = (one.period for item, *_columns in _RECORDS for one in books.unusable(item))
+    unread = (one.period for item in MEETING_ITEMS for one in books.unusable(item))
     return any(period.start <= end and start <= period.end for period in unread)
 
 

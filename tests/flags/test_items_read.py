@@ -1,0 +1,95 @@
+"""A flag says so when a table that could have excused it is held back."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from generator._internal.checks.books.officers import OFFICER_ITEMS
+from generator._internal.checks.books.village_books import LEDGER, Books
+from generator._internal.checks.check_village import check_village
+from generator._internal.flags.find_flags import red_flags_of, village_flags
+from generator._internal.flags.income.linked import all_links
+from generator._internal.flags.items_read import PAID, RECEIVED, items_read
+from generator._internal.flags.payments.receipts import ReceiptTwice
+from generator._internal.flags.red_flag import CountyRedFlag
+from generator._internal.model.finding import Finding, Place, Severity
+from tests.support.counties import sample_packages
+from tests.support.flags.books import books_of, ledger
+from tests.support.flags.honest import honest_books
+from tests.support.flags.money_tables import meeting
+from tests.support.flags.registers import table
+from tests.support.sample import AS_OF
+
+
+class WatchedBooks(Books):
+    """Books that note which items are asked for. The links, which are made of all tables, count apart."""
+
+    def __init__(self, books: Books) -> None:
+        super().__init__(books.package, books.config, books.as_of)
+        self.plain, self.read, self.is_linked = books, set[str](), False
+
+    def resources(self, item):
+        self.read.add(item)
+        return super().resources(item)
+
+    def once(self, compute):
+        self.is_linked |= compute is all_links
+        return self.plain.once(compute) if compute is all_links else super().once(compute)
+
+
+def withheld(books: Books, item: str) -> Books:
+    error = (Finding("cell-type", Place(""), "", "", Severity.ERROR),)
+    resources = (replace(r, findings=error) if r.item.name == item else r for r in books.package.resources)
+    return Books(replace(books.package, resources=tuple(resources)), books.config, books.as_of)
+
+
+@pytest.fixture(scope="module")
+def honest(tmp_path_factory):
+    return [honest_books(tmp_path_factory.mktemp("honest"), seed) for seed in range(3)]
+
+
+def test_every_red_flag_declares_the_tables_that_it_reads(honest):
+    config, packages = sample_packages()
+    sample = [Books(check_village(one, config, AS_OF).package, config, AS_OF) for one in packages]
+    undeclared = set()
+    for books in (*honest, *sample):
+        for name, red_flag in red_flags_of(books.config).items():
+            # That one looks for receipts in all tables, and none can excuse a row.
+            if name == ReceiptTwice.name or not all(map(books.resources, red_flag.needs)):
+                continue
+            watched, declared = WatchedBooks(books), set(items_read(red_flag))
+            red_flag.examine(watched)
+            if isinstance(red_flag, CountyRedFlag):
+                list(red_flag.facts(watched))
+            # Every quotation reads the officers, to mask their names.
+            undeclared |= {(name, item) for item in watched.read - declared - {"", *OFFICER_ITEMS}}
+            if watched.is_linked and not (declared >= set(PAID) or declared >= set(RECEIVED)):
+                undeclared.add((name, "links"))
+
+    assert sorted(undeclared) == []
+
+
+def test_withholding_one_item_of_an_honest_village_raises_no_flag_without_the_caveat(honest):
+    bare = set()
+    for books in honest:
+        known = {flag.id for flag in village_flags(books).flags}
+        titles = {r.item.name: r.item.title for r in books.package.resources if r.item.name != LEDGER}
+        for item, title in titles.items():
+            new = (flag for flag in village_flags(withheld(books, item)).flags if flag.id not in known)
+            bare |= {(flag.name, item) for flag in new if title not in flag.caveat}
+
+    assert sorted(bare) == []
+
+
+@pytest.mark.parametrize(("item", "caveat"), [("land_compensation", "「征地补偿」"), ("contracts", "")])
+def test_a_payment_without_a_meeting_names_only_a_withheld_table_that_could_excuse_it(tmp_path, item, caveat):
+    shares = {"项目": "高速征地", "收到": 105300, "集体留用": 0, "分配到户": 105300, "未分配": 0}
+    shares |= {"补偿种类": "土地补偿费", "面积": 5, "涉及户数": 12, "决定会议": "2026年2月10日成员大会"}
+    let = {"标的": "四组果园", "承包方": "施果林"}
+    files = table("land_compensation/2026-04-01", shares) | table("contracts/2026", let)
+    files |= meeting("2026-01-10", "村务", "同意修路。") | ledger("2026-04-12,购健身器材,其他支出,,42220")
+    flags = village_flags(withheld(books_of(tmp_path, files), item)).flags
+
+    assert [flag.caveat[:6] for flag in flags if flag.name == "no-meeting-named"] == [caveat]
