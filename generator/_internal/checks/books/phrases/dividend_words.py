@@ -6,7 +6,11 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _PLAIN = "分红|收益分配|分配收益|股[利息]|红利|(?:股[民东金份]|成员|社员)的?收益"
 # 股金 is also the capital that is paid in or handed back, and compensation too is shared out by shares.
-_NO_OTHER_MONEY = "(?s:^(?!.*(?:[入退参认]股|股本|[出投增]资|[退发返归]还|(?:[退缴](?!回?[多错误]发|[耕休役伍])|交(?!通))[^，,；;。]{0,8}股金|股金退|补偿|[征占]地)).*?)"
+_OTHER_MONEY = (
+    "[入退参认]股|股本|[出投增]资|[退发返归]还|股金退|补偿|[征占]地"
+    "|(?:[退缴](?!回?[多错误]发|[耕休役伍])|交(?!通))[^，,；;。]{0,8}股金"
+)
+_NO_OTHER_MONEY = f"(?s:^(?!.*(?:{_OTHER_MONEY})).*?)"
 _PAID_OUT = (
     "(?:(?<![开批])发(?![展包票电改])|领(?!导)|分配|兑[付现])[^，,；;。]{0,12}股金|股金(?:[代补]发|发放|分配)"
 )
