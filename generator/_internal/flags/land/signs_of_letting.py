@@ -14,6 +14,10 @@ from generator._internal.flags.land.leases import Lease
 from generator._internal.system.lazy_regex import lazy_regex
 
 _LET = accomplished("(?<![可招退原曾出承发外])(?:[发承外]包|包给|[出承]?租|流转)")
+_PAID_FOR = accomplished(r"口头|[年月季].{0,4}[交缴给付].{0,6}\d元")
+# Work on land or in a house tells of a tenant only where the register calls it idle.
+_USED = accomplished("(?:由|给)[^，]{1,8}[种养用住开]|在[种养用住]|耕种|种着|[占借使]用")
+_UNUSED = lazy_regex("[无没]有?人|不[宜能适]|无法|[原曾]|以前|停")
 _OF_FAMILIES = affirmed("家庭承包|到户")
 _CLAUSE = lazy_regex("[，,；;。]")
 _TO_COME = lazy_regex("^ *(?:拟|计划|准备)")
@@ -45,7 +49,7 @@ def said_to_be_let(
             for entry in near
             if (fit := _fit(name, entry)) and all(_fit(rival, entry) < fit for rival in rivals)
         ]
-        if own or _says_let(row.text("备注")):
+        if own or _says_let(row):
             yield row, own
 
 
@@ -53,8 +57,12 @@ def _fit(name: str, entry: LedgerEntry) -> float:
     return share_named(name, entry.summary) if names_matter(entry.summary, name) else 0
 
 
-def _says_let(remark: str) -> bool:
+def _says_let(row: Row) -> bool:
+    is_idle = row.text("使用状况") == "闲置" or bool(row.number("闲置") and not row.number("自用"))
     return any(
-        _LET.search(clause) and not (_OF_FAMILIES.search(clause) or _TO_COME.search(clause))
-        for clause in _CLAUSE.split(remark)
+        _LET.search(clause)
+        or _PAID_FOR.search(clause.replace(" ", ""))
+        or (is_idle and _USED.search(clause) and not _UNUSED.search(clause))
+        for clause in _CLAUSE.split(row.text("备注"))
+        if not (_OF_FAMILIES.search(clause) or _TO_COME.search(clause))
     )

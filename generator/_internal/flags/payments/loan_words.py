@@ -42,6 +42,11 @@ _PREPAID = lazy_regex("预[付拨]|(?<![优首率])先[付拨]")
 _LATER = lazy_regex(
     "(?:[,;(]|先行?[支付拨领])[^,;]*?(?:后|待|再|回来|届时|下月|[年月]底|约定|据实|凭票|多退)[^;]*"
 )
+# What follows 借给, and a loan's purpose and interest in a clause of their own, are its terms.
+_LENT_TO = lazy_regex("^[付支]?(?:[借贷][给予]|出借)(?!本?村(?!民)|集体)")
+_TERMS = lazy_regex("(?:用于|[,;(][^,;]*息)[^,;]*")
+# The account that a payment is booked to, which may hold a loan or anything else that is owed.
+RECEIVABLE = lazy_regex("其[他它]应收|内部往来")
 # What a payment says of its own return, which only another entry can show.
 _CAME_BACK = lazy_regex(r"(?:已|[\d一二两三四五六十半]+个?[月日天号年][内前后])[^,;()]*")
 RETURN = lazy_regex("还(?![没未不欠要需有])|偿|[退收交缴转]回|退|冲|核销|结[算清]|报[销账]|抵扣|扣回")
@@ -133,7 +138,9 @@ def _is_fee_on_loan(summary: str) -> bool:
 @lru_cache(maxsize=8_192)
 def is_advance(summary: str) -> bool:
     """Return whether a text speaks of an advance, and not of its return or interest."""
+    if _LENT_TO.search(plain(summary)):
+        return True
     text = _LATER.sub("", plain(summary))
     if lent := ADVANCE.search(text):
-        text = text[: lent.end()] + _CAME_BACK.sub("", text[lent.end() :])
+        text = text[: lent.end()] + _CAME_BACK.sub("", _TERMS.sub("", text[lent.end() :]))
     return bool(ADVANCE.search(plain(summary))) and not NO_ADVANCE.search(text)

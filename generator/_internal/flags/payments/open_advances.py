@@ -25,6 +25,7 @@ from generator._internal.flags.payments.likeness import NEIGHBOURS
 from generator._internal.flags.payments.loan_words import (
     ADVANCE,
     NO_ADVANCE,
+    RECEIVABLE,
     SIGNED_FOR,
     is_advance,
     is_lent,
@@ -63,6 +64,7 @@ class OpenAdvance(RedFlag):
         "冲销了的还款、利息和别的借款人还的钱，不算还。看不出还的是哪一笔的，几笔合在一起算，都列出；写着结清的，只当作结清了最小的一笔。"
         "收款人不是同一个、写的人或事又不完全一样的还款（王某和李某也是两个人），先按金额减去，并列为没有比对。"
         "摘要写明这一笔是付利息、还款、报销或结算的，只凭字面就不当作预支；写着未还、月底归还或已还的，照样查。"
+        "写着借给某人的，不论利息和用途，都算借出。只写其他应收款、内部往来的，列为没有比对。"
         "只写「借款」、看不出谁借给谁的：写着本息，或者债权债务表里对方的债减了这一笔的，是还款；"
         "写着本金，或者付给村里还欠着这么多钱的人的，列为没有比对。"
         "「垫付」村里自己的开支、钱付给个人的，可能是报销，也列为没有比对。"
@@ -155,6 +157,9 @@ class OpenAdvance(RedFlag):
         yield from self.unproved(
             books, reason, [(e.row, e.amount) for e in signed if not NO_ADVANCE.search(plain(e.summary))]
         )
+        booked = (e for e in books.payments if RECEIVABLE.search(e.summary) and not is_lent(e))
+        reason = _("有的支出写着其他应收款或内部往来，看不出是不是借出的钱。")
+        yield from self.unproved(books, reason, [(e.row, e.amount) for e in booked])
         awaited = (e for e in books.payments if is_unaccounted(e.summary, e.remark) and not is_lent(e))
         reason = _("有的支出写着还要报账或多退少补，没有附票据；看不出是不是有人先领了钱，没有当作预支。")
         yield from self.unproved(books, reason, [(e.row, e.amount) for e in awaited if not e.row.receipts])

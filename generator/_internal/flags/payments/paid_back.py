@@ -28,7 +28,7 @@ def is_repayment(books: Books, entry: LedgerEntry) -> bool | None:
     rows = [row for row in books.rows("debts") if is_party_of(books, entry, row, is_any_time=True)]
     if any(row.text("种类") in OWED_TO_US for row in rows):
         return False
-    if _PRINCIPAL.search(entry.summary):
+    if _PRINCIPAL.search(entry.summary) or "息" in entry.summary:
         return None
     return None if "付" in entry.summary and entry.amount <= _owed(books, entry, rows) else False
 
