@@ -125,6 +125,22 @@ def test_a_running_figure_has_its_day_and_the_later_entries_about_its_row(county
     assert answers(county, "projects")["all"].span == "2026 年 3 月 31 日的表里"
 
 
+def test_a_correction_leaves_a_running_figure_its_day_and_the_later_entries(county: SmallCounty):
+    county.put("projects/2026.csv", PROJECTS + "1,村集体,文化广场,900,,,,,,,0,,,,施工中,\n")
+    county.put(
+        "finance/2026-08.csv",
+        LEDGER + "001,2026-08-01,,收租金,村集体,银行,租赁收入,500,,500,\n"
+        "002,2026-08-03,,付文化广场工程款,村集体,银行,工程建设,,300,200,\n",
+    )
+    correction = "工程项目,2026,2,更正,报账员,村务监督委员会,2026-09-20,2026-09-20,2026-10-10,公开栏,改错字"
+    for note, day in (("", "4 月 1 日"), ("已付截至 3 月 31 日", "3 月 31 日")):
+        posted(county, "工程项目", f"{note}\n{correction}")
+        said = answers(county, "projects")["project/1"].in_short
+
+        assert said.startswith(f"截至 2026 年 {day}的记录")
+        assert "8 月 3 日支出 300 元" in said and "这张表 2026 年 9 月 20 日改过" in said
+
+
 def test_an_old_claim_names_the_later_table_in_which_it_is_settled(county: SmallCounty):
     put(county, "receivables/2026", "Y1,村集体,砖厂,租金,,800,0,800,,", "Y2,村集体,茶场,租金,,50,0,50,,")
     put(county, "debts/2026Q3", "Z2,村集体,应收款,砖厂,租金,800,0,800,0,,")

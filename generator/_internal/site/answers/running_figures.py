@@ -10,7 +10,7 @@ from typing import NamedTuple
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.model.answer_rule import AnswerRule, pieces_of
 from generator._internal.model.item import DisclosureItem
-from generator._internal.model.resource import Resource, postings_of
+from generator._internal.model.resource import RegisterKind, Resource, postings_of
 from generator._internal.site.village_data import VillageData
 
 # The headings of what is paid, used or left so far.
@@ -45,18 +45,24 @@ def is_running(item: DisclosureItem, rule: AnswerRule | None) -> bool:
 
 
 def table_day(village_data: VillageData, resource: Resource) -> TableDay:
-    """Return the day that a table's last posting names, else its own day; at most the period's end."""
+    """Return the day that a table's last posting names, else its own day; at most the period's end.
+
+    A correction does not tell how far the figures run, so its posting does not count.
+    """
     obligation, end = village_data.obligations.get(resource.path), resource.period.end
     postings = postings_of(obligation.lines, village_data.checked_village.as_of) if obligation else []
-    if not postings or (posted := postings[-1].posted_from) is None:
+    dating = [one for one in postings if one.kind != RegisterKind.CORRECTED] or postings[:1]
+    if not dating or (posted := dating[-1].posted_from) is None:
         return TableDay(end)
     when = posted
-    if found := _AS_OF.search("".join(postings[-1].note.split())):
+    if found := _AS_OF.search("".join(dating[-1].note.split())):
         month, day = int(found[2]), int(found[3])
         with suppress(ValueError):
             named = date(int(found[1] or posted.year - (month > posted.month)), month, day)
             when = named if resource.period.start <= named <= posted else posted
     if resource.item.period_kind is not None and when >= end:
         return TableDay(end)
-    changes = (one.day for one in village_data.corrections.entries if one.path == resource.path)
+    entries = (one for one in village_data.corrections.entries if not one.shown)
+    changes = [one.day for one in entries if one.path == resource.path]
+    changes += filter(None, (one.posted_from for one in postings))
     return TableDay(when, max((one for one in changes if one > posted), default=None))

@@ -39,7 +39,7 @@ from generator._internal.site.answers.plain_answers import (
 )
 from generator._internal.site.answers.post_names import names_of, tells_of_pay
 from generator._internal.site.answers.remarks.in_force import not_yet_remark
-from generator._internal.site.answers.remarks.newer_ledger import since_then
+from generator._internal.site.answers.remarks.newer_ledger import changed_since, since_then
 from generator._internal.site.answers.remarks.other_records import is_overtaken
 from generator._internal.site.answers.running_figures import is_running, rule_named
 from generator._internal.site.answers.time_spans import begun, events_of, files_of, is_part, series_of
@@ -302,6 +302,8 @@ def _events(village_data: VillageData, newest: Resource) -> Answer | None:
 
 def _with_later(village_data: VillageData, resource: Resource, answer: Answer) -> Answer:
     """Return ``answer``, with a remark on a later record (held back, overdue, next year's) or ledger."""
+    if changed := tuple(changed_since(village_data, resource, answer.name)):
+        answer = answer._replace(remarks=(*changed, *answer.remarks))
     for later in reversed(village_data.items[resource.item.name]):
         if later.period <= resource.period:
             break

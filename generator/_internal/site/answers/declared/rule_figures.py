@@ -205,7 +205,7 @@ class RuleFigures:
             and resource.item.period_kind
             and is_running(resource.item, self.rule)
         ):
-            last_day = max(max(filter(None, village.once(table_day, one))) for one in self.tables)
+            last_day = max(village.once(table_day, one).day for one in self.tables)
             if period.start <= last_day < period.end:
                 span = span.replace(period.title, day(last_day), 1)
         if time == "end" and village.is_past(period.end):

@@ -38,6 +38,15 @@ _REPAYING, _SHORT_NAME = re.compile("^[归偿]?还"), 3
 _MOST_NAMED = 2
 
 
+def changed_since(village_data: VillageData, resource: Resource, answer_name: str) -> Iterator[str]:
+    """Yield on which day the table of an answer's running figures was last changed after its posting."""
+    item = resource.item
+    if resource.path in village_data.tables and is_running(item, rule_named(item, answer_name)):
+        changed = village_data.once(table_day, resource).changed
+        if changed is not None:
+            yield _("这张表 {day}改过；改过的数，可能算到更晚的日子。").format(day=day(changed))
+
+
 def since_then(village_data: VillageData, resource: Resource, answer_name: str) -> Iterator[str]:
     """Yield what has been published since the day of an answer's running figures; nothing is netted."""
     item, rule = resource.item, rule_named(resource.item, answer_name)
@@ -67,7 +76,7 @@ def ledger_goes_on(village_data: VillageData, end: date, changed: date | None = 
     wording = (
         _("村里的账已经记到 {month}，{day}以后的收付没有算在这里。")
         if changed is None
-        else _("村里的账已经记到 {month}；这张表后来改过，{day}以后的收付不一定都算在这里。")
+        else _("村里的账已经记到 {month}，{day}以后的收付不一定都算在这里。")
     )
     month = _("{year} 年 {first} 月").format(year=last.year, first=last.month)
     yield wording.format(month=month, day=day(end))
