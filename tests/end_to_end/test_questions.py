@@ -253,6 +253,16 @@ def test_a_total_says_where_its_word_runs_into_another(village: Page, address: s
     assert "共 2 笔、3,490 元" in card and "其中 1 笔、1,350 元写的是「路灯」，可能是另一回事" in card
 
 
+def test_a_total_is_never_of_the_other_side_than_its_verb(village: Page, sample: Path):
+    income = ledger_sum(sample, "2026-*", "收入", "光伏")
+    sides = {"茶鲜叶发了多少钱": "支出", "茶鲜叶付了多少": "支出", "路灯电费收了多少": "收入"}
+    found = replies(village, [*sides, "发放的光伏收益", "光伏发了多少"])
+
+    assert [key for key in sides if "没有找到摘要里有" not in found[key]["sentence"]] == []
+    assert [key for key, side in sides.items() if f"」的{side}" not in found[key]["sentence"]] == []
+    assert [key for key, one in found.items() if income in (one["sentence"] or "")] == []
+
+
 def test_a_total_sees_no_other_word_inside_a_longer_one(village: Page, address: str):
     def renamed(route: Route) -> None:
         route.fulfill(body=route.fetch().text().replace("五组新装太阳能路灯", "五组自来水费"))

@@ -96,6 +96,8 @@ def _total_words() -> dict[str, str]:
         "total": _(
             "{span}的账里，摘要里有{words}的{side}共 {count} 笔、{amount}；摘要里没有这样写的不在内。"
         ),
+        "none": _("{span}的账里，没有找到摘要里有{words}的{side}；可能记成了别的写法。"),
+        "onlyOtherSide": _("摘要里这样写的 {count} 笔是{other}，不是{side}。"),
         "totalShort": _("{span}，{count} 笔，共 {amount}"),
         "byBooking": _("按记账的日子算，不是按摘要里写的年月。"),
         "bookedElsewhere": _("摘要写着所问的年月、记在别的时候的，另有 {count} 笔、{amount}，不在内。"),

@@ -2,7 +2,8 @@
 self.cunwuTotals = function (tables, say) {
   "use strict";
   var INCOME = 0, SPENDING = 1, MOST_LINES = 12, MOST_OFFERS = 3;
-  var SIDES = { 收入: INCOME, 卖: INCOME, 赚: INCOME, 支出: SPENDING, 付: SPENDING, 交: null, 发: null };
+  // Households 交 to the village, and the village to others.
+  var SIDES = { 收入: INCOME, 卖: INCOME, 赚: INCOME, 支出: SPENDING, 付: SPENDING, 发: SPENDING, 交: null };
   // Without a verb only a kind of payment asks for a total: 复印多少钱 asks for a price.
   var PAYMENT = /(费|工资|工钱|报酬|利息|补贴|补助|收益)$/, synonyms = new Map(), words;
   // A cut, marked by a line's end, that runs through a number or a post.
@@ -21,6 +22,12 @@ self.cunwuTotals = function (tables, say) {
     return { key: isEnd ? text.slice(-1) : text[0], size: 1 };
   }
 
+  // The side of a verb that opens a subject: 发的补贴, but not 发包费.
+  function sideOfOpening(text) {
+    var word = wordAt(text, false), key = word.key === "分" ? "发" : word.key;
+    return key in SIDES && /^[了的放]/.test(text.slice(word.size)) ? SIDES[key] : null;
+  }
+
   // What is left between the fillers, the verb and 多少钱 is the subject, as it is written.
   function subjectOf(text) {
     var verb = "", isAsked = false, word;
@@ -35,9 +42,10 @@ self.cunwuTotals = function (tables, say) {
       word = wordAt(text, false);
       if (!isIdle() && !(word.kind === "^" && word.size > 1) && !(word.key === "买" && verb === "支出")) break;
     }
+    var side = verb ? SIDES[verb] : sideOfOpening(text);
     text = text.replace(/的/g, "");
     var isTotal = verb ? isAsked || /^(收入|支出)$/.test(verb) : PAYMENT.test(text);
-    return isTotal && /^[\u3400-\u9fff]{2,12}$/.test(text) && { text: text, verb: verb, side: verb ? SIDES[verb] : null };
+    return isTotal && /^[\u3400-\u9fff]{2,12}$/.test(text) && { text: text, verb: verb, side: side };
   }
 
   // A year's entries; none unless they give the sums of its books, as they do once the whole index is there.
@@ -139,11 +147,28 @@ self.cunwuTotals = function (tables, say) {
     return say(words.yuan, { amount: (fen / 100).toLocaleString("en").replace(/\.\d$/, "$&0") });
   }
 
+  function quote(pieces) {
+    function isNeeded(piece) { return !pieces.some(function (other) { return other !== piece && standsIn(other, piece); }); }
+    return Array.from(new Set(pieces)).filter(isNeeded).map(function (piece) { return say(words.quoted, { word: piece }); }).join(words.and);
+  }
+
+  function sideName(side) {
+    return side ? words.spending : words.income;
+  }
+
+  // Where only the other side has the words, says that the side asked for has none.
+  function denialsOf(subject, span) {
+    var entries = on(span.entries, 1 - subject.side), pieces = piecesOf(subject.text, entries), others = having(entries, pieces);
+    var facts = { span: span.title, words: quote(pieces), side: sideName(subject.side), other: sideName(1 - subject.side), count: others.length };
+    return !others.length ? [] : [{
+      asked: [say(words.totalAsked, facts)], sentence: [say(words.none, facts), span.short].join(" ").trim(),
+      source: span.year.source, url: others[0].url.split("/")[0] + "/", remarks: [say(words.onlyOtherSide, facts)].concat(span.remarks)
+    }];
+  }
+
   function answerOf(pieces, subject, span) {
     var all = having(span.entries, pieces), side = subject.side !== null ? subject.side : Number(2 * on(all, SPENDING).length >= all.length), own = on(all, side);
-    function isNeeded(piece) { return !pieces.some(function (other) { return other !== piece && standsIn(other, piece); }); }
-    var quoted = Array.from(new Set(pieces)).filter(isNeeded).map(function (piece) { return say(words.quoted, { word: piece }); }).join(words.and);
-    function facts(entries, of) { return { span: (of || span).title, words: quoted, side: entries[0].side ? words.spending : words.income, count: entries.length, amount: yuan(entries) }; }
+    function facts(entries, of) { return { span: (of || span).title, words: quote(pieces), side: sideName(entries[0].side), count: entries.length, amount: yuan(entries) }; }
     function remark(wording, entries) { return entries.length ? [say(wording, facts(entries))] : []; }
     // A question without a year may mean them all, and 付 12 月电费 may be booked in January.
     var time = span.time || span.year, untold = span.year.books.others, years = [], elsewhere = [];
@@ -214,7 +239,9 @@ self.cunwuTotals = function (tables, say) {
       });
     };
     var newest = spanOf(null, years, pageAt) || span;
-    if (told.size) (isWider(subject.text, terms, entries.concat(on(newest.entries, subject.side))) ? reply.offers : reply.cards).push(answerOf(pieces, subject, span));
+    var isPart = isWider(subject.text, terms, entries.concat(on(newest.entries, subject.side)));
+    if (told.size) (isPart ? reply.offers : reply.cards).push(answerOf(pieces, subject, span));
+    else if (subject.side !== null && !isPart) reply.cards = denialsOf(subject, span);
     subject.near.forEach(function (near) {
       var before = told.size;
       having(entries, near).forEach(told.add, told);
