@@ -57,7 +57,7 @@ def page(browser: Browser) -> Iterator[Page]:
 
 
 def own_address(page: Page) -> str:
-    return str(page.evaluate("(document.querySelector('link[rel=canonical]') || location).href"))
+    return str(page.locator("footer .cw-code p").first.text_content())
 
 
 def test_a_month_s_picture_has_the_balance_the_largest_payments_the_days_and_its_code(
@@ -131,7 +131,18 @@ def test_a_list_on_display_is_passed_on_without_any_name(page: Page, address: st
     picture, text = shared(page)
 
     assert [name for name in names if name in picture.words + text] == []
-    assert ("高龄津贴" in picture.words, picture.address) == (True, page.url)
+    assert "高龄津贴" in picture.words
+
+
+def test_a_list_is_passed_on_with_the_site_s_address_and_not_the_browser_s(page: Page, address: str):
+    path = "qingshi/subsidy/2026Q3--elderly/"
+    page.goto(address)
+    site = page.locator("link[rel=canonical]").get_attribute("href")
+    page.goto(address + path)
+    picture, text = shared(page)
+
+    assert picture.address == f"{site}{path}" != page.url
+    assert text.endswith(picture.address)
 
 
 def test_a_day_that_has_passed_is_in_no_picture(page: Page, address: str):

@@ -86,11 +86,11 @@
   }
 
   function pointsOf(card) {
-    var site = document.querySelector('meta[property="og:site_name"]'), canonical = document.querySelector('link[rel="canonical"]');
+    var site = document.querySelector('meta[property="og:site_name"]'), code = document.querySelector(".cw-code[data-code]");
     var place = wordsIn(document, ".cw-bar__name b") || (site ? site.content : ""), title = wordsIn(article, "h1");
     var date = cunwuToday().split("-").map(Number), month = new Date(cunwuToday() + "T12:00:00").toLocaleString(language, { month: "long" });
     var points = {
-      address: canonical ? canonical.href : location.href.split(/[?#]/)[0],
+      address: code ? code.dataset.code : location.href.split(/[?#]/)[0],
       today: _("{year} 年 {month} 月 {day} 日", { year: date[0], month: date[1], day: date[2], month_name: month }),
       isDemo: Boolean(document.querySelector(".cw-demo")),
       sentences: description(title), remarks: warnings(), lines: [],
