@@ -30,7 +30,7 @@ disclosure:
         - {over: year, say: "共发 {发放金额:sum}。"}
       heading: 报酬和误工补贴共发
       figure: "发放金额:sum"
-      lines: {title: 各岗位共领, by: 岗位, figure: "发放金额:sum", qualifiers: [{say: "{人数}"}, {rows: one, say: "每人 {数量}"}, {rows: several, say: "{count}合计"}, {rows: several, where: {计算单位: [月]}, say: "按月的一条最多 {数量:largest}"}], also: [{rows: one, say: "每人每{计算单位} {标准}"}], out: true}
+      lines: {title: 各岗位共领, by: 岗位, figure: "发放金额:sum", qualifiers: [{say: "{人数}"}, {rows: one, say: "每人 {数量}"}, {rows: several, say: "{count}合计"}, {rows: several, where: {计算单位: [月]}, say: "按月的每条 {数量:range}"}], also: [{rows: one, say: "每人每{计算单位} {标准}"}], out: true}
     salaries:
       question: 按月、按年领的报酬一共发了多少？
       asked: [村干部工资一共多少钱, 干部一个月拿多少钱, 干部一个月工资多少, 干部报酬一共发了多少钱, 干部待遇怎么样]
@@ -42,7 +42,7 @@ disclosure:
       remark: 只算计算单位写作「月」或「年」的行。
       heading: 按月、按年领的报酬
       figure: "发放金额:sum"
-      lines: {title: 各岗位共领, by: 岗位, figure: "发放金额:sum", qualifiers: [{say: "{人数}"}, {rows: one, say: "每人 {数量}"}, {rows: several, say: "{count}合计"}, {rows: several, where: {计算单位: [月]}, say: "按月的一条最多 {数量:largest}"}], also: [{rows: one, say: "每人每{计算单位} {标准}"}], out: true}
+      lines: {title: 各岗位共领, by: 岗位, figure: "发放金额:sum", qualifiers: [{say: "{人数}"}, {rows: one, say: "每人 {数量}"}, {rows: several, say: "{count}合计"}, {rows: several, where: {计算单位: [月]}, say: "按月的每条 {数量:range}"}], also: [{rows: one, say: "每人每{计算单位} {标准}"}], out: true}
     post:
       question: "{岗位}拿多少钱？"
       asked: ["{岗位}一个月拿多少钱", "{岗位}一年拿多少钱", "{岗位}一年多少钱", "{岗位}的工资多少钱", "{岗位}一个月工资多少钱", "{岗位}一年工资多少钱", "{岗位}一个月多少钱", "{岗位}一个月开多少工资"]
@@ -83,7 +83,7 @@ disclosure:
       remark: 这几项可能是同一个人领的，也可能是不同的人。共领的数只算岗位写作这个名称的行；这些行里如有奖金、补贴，也算在里面。
       heading: 这一期共领
       figure: "发放金额:sum"
-      lines: {title: 每一项, by: 编号, label: "{主体}", figure: 发放金额, qualifiers: [{say: "{人数}"}, {say: "每人 {数量}"}], note: "每人每{计算单位} {标准}", out: true}
+      lines: {title: 每一项, by: 编号, label: "{岗位}", figure: 发放金额, qualifiers: [{say: "{主体}"}, {say: "{人数}"}, {say: "每人 {数量}"}], note: "每人每{计算单位} {标准}", out: true}
     labour:
       question: 误工补贴一个工多少钱？
       asked: [误工费多少钱一天, 误工一天多少钱, 误工补贴多少钱, 一个工多少钱, 给村里干活一天给多少钱, 给村里做一天工给多少钱, 给村里做一天工多少钱, 做一天工给多少钱, 做一天工多少钱, 做一天小工给多少钱, 给村里出一天工给多少钱, 小工一天多少钱, 零工工钱]

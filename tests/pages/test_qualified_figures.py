@@ -19,11 +19,20 @@ def test_a_line_of_pay_has_its_months_in_the_label_that_is_shared(county: SmallC
     for name in ("pay", "salaries"):
         first, second = (line.label for line in said[name].lines)
         assert first == "妇女主任（1 人，每人 9 个月）"
-        assert "按月的一条最多 6 个月" in second
+        assert "按月的每条 3 个月至 6 个月" in second
     assert [line.label for line in said["post_in_rows/会计"].lines] == [
-        "村委会（1 人，每人 6 个月）",
-        "村集体（1 人，每人 3 个月）",
+        "会计（村委会，1 人，每人 6 个月）",
+        "会计（村集体，1 人，每人 3 个月）",
     ]
+
+
+def test_a_note_that_pay_is_still_owed_is_quoted_among_many(county: SmallCounty):
+    notes = {"书记": "8月起调标", "委员": "没有发票", "会计": "7月", "主任": "应发数，尚未发放"}
+    put(county, "cadre_pay/2026Q3", *(f"{post},村委会,{post},1,9,月,3,27,,{notes[post]}" for post in notes))
+
+    said = answers(county, "cadre_pay")["pay"].in_short
+
+    assert "「主任」备注：应发数，尚未发放。" in said and "有 3 行的备注" in said
 
 
 def test_overlapping_terms_are_told_without_a_line_number(county: SmallCounty):

@@ -23,7 +23,8 @@ def test_a_sum_quotes_a_few_notes_counts_more_and_skips_a_meeting_s_name(county:
     found = answers(county, "cadre_pay")
 
     assert found["post/副书记"].note == "2026年第二季度「副书记」备注：暂未发放。"
-    assert found["pay"].note == "有 3 行的备注可能和这里说的有关，见 4 至 9 月的原表。"
+    unpaid = "2026年第二季度「副书记」备注：暂未发放。"
+    assert found["pay"].note == unpaid + "有 2 行的备注可能和这里说的有关，见原表。"
     assert found["pay"].note in found["pay"].in_short
 
 

@@ -250,7 +250,7 @@ def test_a_label_says_for_how_many_persons_its_pay_is(county: SmallCounty):
 
     assert [line.label for line in lines] == [
         "委员（3 人，每人 3 个月）",
-        "书记（2 条合计，按月的一条最多 3 个月）",
+        "书记（2 条合计，按月的每条 3 个月）",
     ]
 
 

@@ -55,6 +55,8 @@ _RATE = re.compile(r"(?:[\d.]+[人户亩份]，)?每(?:[人户亩份工天]|小�
 BACK_PAY = re.compile("补发|补差|差额|追补")
 # With one of these in its note, the agreed day may not tell when a row's money is due.
 _TERMS = re.compile("[交缴付还欠收拨息期年季月日]|逾|到账|结[算清]")
+# With one of these in its note, a row's money may not have been paid out.
+_NOT_PAID_OUT = re.compile("(?:[未没]有?|[欠缓待停])发(?![票现生包])")
 _MOST_QUOTED, _QUOTED_LETTERS = 2, 40
 _MOST_TERMS, _TERMS_LETTERS = 4, 100
 
@@ -312,26 +314,41 @@ def terms_remark(notes: Sequence[RowNote], period: Period) -> str:
 def notes_remark(notes: Iterable[RowNote], period: Period | None) -> str:
     """Return the notes of the rows that an answer about ``period`` counts, or how many they are.
 
+    Among too many, those on money that is not paid out are still quoted.
     The table may have more notes: those of other rows, and those that can change no figure's meaning.
     """
     notes = list(notes)
+    if quotes := _quotes(notes, period):
+        return quotes
+    unpaid = [note for note in notes if _NOT_PAID_OUT.search(note.text)]
+    if not (quotes := _quotes(unpaid, period)):
+        return _counted(notes, period)
+    return join_sentences(quotes, _counted([note for note in notes if note not in unpaid], period))
+
+
+def _counted(notes: Sequence[RowNote], period: Period | None) -> str:
     if not notes:
         return ""
+    own = {note.period for note in notes}
+    wording = (
+        _("有 {count} 行的备注可能和这里说的有关，见原表。")
+        if own == {period}
+        else _("有 {count} 行的备注可能和这里说的有关，见 {period}的原表。")
+    )
+    return wording.format(count=len(notes), period=_named(own))
+
+
+def _quotes(notes: Sequence[RowNote], period: Period | None) -> str:
+    """Return all ``notes`` with their rows; "" if they are too many or too long, or one is about a person."""
     periods: dict[tuple[str, str], set[Period]] = {}
     for note in notes:
         periods.setdefault((note.label, note.text), set()).add(note.period)
     if (
-        len(periods) > _MOST_QUOTED
+        not 0 < len(periods) <= _MOST_QUOTED
         or sum(len(label + text) for label, text in periods) > _QUOTED_LETTERS
         or any(note.is_personal or not note.label or names_somebody(note.label) for note in notes)
     ):
-        own = {note.period for note in notes}
-        wording = (
-            _("有 {count} 行的备注可能和这里说的有关，见原表。")
-            if own == {period}
-            else _("有 {count} 行的备注可能和这里说的有关，见 {period}的原表。")
-        )
-        return wording.format(count=len(notes), period=_named(own))
+        return ""
     quotes = (
         (_("「{label}」备注：{note}") if own == {period} else _("{period}「{label}」备注：{note}")).format(
             period=_named(own), label=label, note=text
