@@ -91,6 +91,20 @@ def test_a_reversal_that_is_larger_than_its_voucher_takes_from_no_other_entry(tm
     assert set(netted(books)) <= {3} and is_listed(books)
 
 
+@pytest.mark.parametrize("words", ["收许正国承包费", "收承包费"])
+def test_a_flag_on_rent_that_was_wholly_reversed_cites_both_entries(tmp_path, words):
+    rents = f"2026-05-18,{words},发包收入,6000,", "2026-05-28,冲销5月18日错账,发包收入,-6000,"
+    table = contracts("2024-08,六组耕地,许正国,6000", "2024-09,鱼塘,高志远,9000")
+    books = books_of(tmp_path, ledger(*rents) | {"contracts/2026.csv": table})
+
+    flags = (one for one in IncomeNotBooked().find(books) if isinstance(one, Flag))
+
+    assert {flag.amount: [(row.stem, row.line) for row in flag.rows] for flag in flags} == {
+        6000: [("2026", 2), ("2026-05", 3), ("2026-05", 4)],
+        9000: [("2026", 3)],
+    }
+
+
 def test_a_flag_that_rests_on_a_guessed_reversal_says_so(tmp_path):
     rents = "2026-03-02,收鱼塘承包费,发包收入,8000,", "2026-03-03,收河边机动地承包费,发包收入,9000,"
     table = contracts("2024-03,鱼塘,王家养殖场,8000", "2024-04,河边机动地,李家农场,9000")

@@ -328,6 +328,7 @@ def _set_aside(books: Books, link: Link) -> list[LedgerEntry]:
         and (
             names_matter(entry.summary, stated.name)
             or stated.key in books.citations(entry.summary + entry.remark)
+            or _was_taken_back(books, link, entry)
         )
         and (
             whose_period(stated, entry) is Whose.OTHER and entry not in books.once(linked_entries)
@@ -337,6 +338,14 @@ def _set_aside(books: Books, link: Link) -> list[LedgerEntry]:
         and _fit(books, stated, entry) >= books.once(_best_fits)(stated.item, entry)
     )
     return sorted(found, key=lambda entry: -entry.booked)
+
+
+def _was_taken_back(books: Books, link: Link, entry: LedgerEntry) -> bool:
+    """Return whether a wholly reversed entry names a sum's party, or is of its kind and what it lacks."""
+    if entry.amount:
+        return False
+    _has_key, has_party, _has_matter = _fit(books, link.stated, entry)
+    return has_party or (entry.booked == link.missing and bool(link.stated.kind.words.search(entry.summary)))
 
 
 def _passing(books: Books, link: Link) -> list[LedgerEntry]:
