@@ -22,7 +22,7 @@ def books(root, *rows):
         money = f"其他收入,{amount[1:]}," if amount[0] == "+" else f"其他支出,,{amount}"
         entries.append(",".join((f"2026-{day}", words, money, *more)))
         lines += [f"2026-{day},{words},{amount.lstrip('+')},{payee},,"] if payee else []
-    return books_of(root, ledger(*entries, end="2026-09"), private=parties(*lines))
+    return books_of(root, ledger(*entries, end="2026-10"), private=parties(*lines))
 
 
 def monthly(words="垃圾清运费", payee="洁净队"):
@@ -33,6 +33,10 @@ def pump(
     *amounts, payee="兴农机电", days=("03-12", "04-20", "04-22", "04-25"), words=("", "材料", "工时", "")
 ):
     return [f"{d},修理提灌站水泵{w},{a},{payee}" for d, w, a in zip(days, words, amounts, strict=False)]
+
+
+def twice(first, second="", day="10-05", payee="安讯电子"):
+    return [f"02-05,{first},2400,安讯电子", f"{day},{second or first},2400,{payee}"]
 
 
 def tiles(*amounts):
@@ -47,6 +51,22 @@ CASES = [
     (PaidAgain, [*monthly(), "09-20,全年垃圾清运费,9600,洁净队"], "flag 4800"),
     (PaidAgain, [*monthly(), "09-20,下半年垃圾清运费,4800,洁净队"], ""),
     (PaidAgain, [f"0{month}-09,2026年保洁员工资,800," for month in range(1, 7)], ""),
+    (PaidAgain, twice("付全年垃圾清运费", day="04-08"), "flag 2400"),
+    (PaidAgain, twice("付全年监控维护费"), "flag 2400"),
+    (PaidAgain, twice("付上半年监控维护费"), "flag 2400"),
+    (PaidAgain, twice("付2026年1-12月宽带费"), "flag 2400"),
+    (PaidAgain, twice("付村部宽带费（全年）", "付2026年村部宽带费"), "flag 2400"),
+    (PaidAgain, twice("付2026年度仓库租金", day="03-05"), "note 2400"),
+    (PaidAgain, twice("付2026年监控维护费"), "note 2400"),
+    (PaidAgain, twice("订2026年党报党刊", "付2026年报刊费"), "note 2400"),
+    (PaidAgain, twice("付全年仓库租金首期", "付全年仓库租金尾款"), "note 2400"),
+    (PaidAgain, twice("付全年仓库租金", "付全年仓库租金尾款"), "note 2400"),
+    (PaidAgain, twice("付全年仓库租金的一半"), "note 2400"),
+    (PaidAgain, twice("付全年仓库租金", payee="安讯电子,2027年的"), "note 2400"),
+    (PaidAgain, twice("付全年仓库租金（2025年）", "付全年仓库租金（2026年）"), ""),
+    (PaidAgain, twice("付全年保洁员工资", payee="甲山"), ""),
+    (PaidAgain, twice("2026年春节值班工资", "2026年国庆值班工资"), ""),
+    (PaidAgain, [f"0{month}-09,付全年垃圾清运费,800,洁净队" for month in range(1, 10)], ""),
     (PaidAgain, [*monthly(), "08-20,补付3月份垃圾转运费,800,洁净队"], "flag 800"),
     (PaidAgain, [*monthly(), "08-20,3月环卫款,800,洁净队"], "note 800"),
     (PaidAgain, [*monthly(payee=""), "08-20,3月垃圾转运费,800,"], "note 800"),
@@ -92,3 +112,9 @@ def test_a_flag_on_several_months_cites_each_earlier_payment(tmp_path):
     [flag] = PaidAgain().find(books(tmp_path, *monthly(), "07-20,第二季度垃圾清运费,2400,洁净队"))
     assert sorted(row.stem for row in flag.rows) == [f"2026-0{month}" for month in (4, 5, 6, 7)]
     assert "2026-04-09 至 2026-06-09" in flag.message
+
+
+def test_a_note_on_a_year_that_may_be_paid_in_halves_names_both_payments(tmp_path):
+    [note] = PaidAgain().find(books(tmp_path, *twice("付2026年仓库租金")))
+    assert "「2026年2月 财务收支」第 3 行" in note.reason
+    assert "「2026年10月 财务收支」第 3 行" in note.reason

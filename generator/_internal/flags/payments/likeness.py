@@ -32,6 +32,8 @@ from generator._internal.system.lazy_regex import lazy_regex
 PAY = ("干部报酬", "误工补贴")
 # How many earlier payments one is compared with, so that time stays linear when most amounts are equal.
 NEIGHBOURS = 12
+# A series is regular from this many months on.
+REGULAR_MONTHS = 4
 _NUMBER = r"\d+|[一二三四五六七八九十]+"
 _MARK = lazy_regex(
     rf"(?P<month>{_NUMBER})月(?!\d+[日号])|(?P<day>\d+月\d+)[日号]|(?P<quarter>{_NUMBER})季度|(?P<year>20\d\d)年"

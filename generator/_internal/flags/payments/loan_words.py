@@ -57,11 +57,13 @@ _ACCOUNT = "(?:报[销账帐]|核销|销账)"
 _UNACCOUNTED = lazy_regex(
     f"多退少补|(?:后|再|(?<![接招])待|未|没有?|回来)\\w{{0,4}}?{_ACCOUNT}|(?:票据?|单据)[后待]补|[后待]补发?票"
 )
-# Works are settled later too, so 结算 and 凭票 tell only of money that was drawn.
+# Works are settled later too, so 结算 and 凭票 tell only of money that was drawn or handed out.
 _TO_ACCOUNT = lazy_regex(
-    f"(?:事(?=后)|[尚暂还](?=[未没]))?(?:(?:后|再|待|[年月]底|凭发?票据?|据实)\\w{{0,2}}?(?:{_ACCOUNT}|结算)"
+    f"(?:事(?=后)|[尚暂还](?=[未没]))?(?:(?:后|再|待|回来|[年月]底|凭发?票据?|据实)\\w{{0,2}}?(?:{_ACCOUNT}|结算)"
     f"|{_UNACCOUNTED.pattern})"
 )
+_HANDED_OUT = lazy_regex("^支(?![付出])|经费|差旅|考察|招商|外出")
+_WORKS = lazy_regex("验收|[竣完]工|(?:工程|进度|施工)[款费]")
 _ACCOUNTED = lazy_regex(f"已\\w{{0,6}}?(?:{_ACCOUNT}|结[算清]|多退少补)")
 _LENDING = lazy_regex(
     "预[支借领付拨]|[暂出挪续再又转拆]?借[支给出用予]?|暂[付支领]|周转金?|往来款|备用[金款]|[归偿退]?还|[退收交缴转]?回|[退冲]|核销|结[算清余]|报[销账]|剩余"
@@ -110,7 +112,8 @@ def is_drawn(summary: str, remark: str) -> bool:
 @lru_cache(maxsize=8_192)
 def is_unaccounted(summary: str, remark: str) -> bool:
     """Return whether a payment, whoever got it, is still to be accounted for."""
-    return _awaits(_UNACCOUNTED, summary, remark)
+    is_handed_out = _HANDED_OUT.search(summary) and not _WORKS.search(summary + remark)
+    return _awaits(_TO_ACCOUNT if is_handed_out else _UNACCOUNTED, summary, remark)
 
 
 def _awaits(account: re.Pattern[str], summary: str, remark: str) -> bool:

@@ -57,7 +57,8 @@ class OpenAdvance(RedFlag):
         "没有票据的，列为没有比对：只退回一部分就写着结清的，和再没有下文的预付货款。"
         "付出的往来款也算，此前收过对方这么多往来款、或者表里写着欠对方钱的除外。"
         "摘要写着领取、支取，摘要或备注又写着事后报账、待报账、多退少补这类话的，也算预支，工资和补贴除外；"
-        "只写着还要报账、看不出是谁领了钱的，没有票据就列为没有比对。"
+        "只写着还要报账、看不出是谁领了钱的，没有票据就列为没有比对；"
+        "摘要以「支」开头或者是经费、差旅、考察、招商的钱，写着凭票结算、回来结算的也一样，工程款和验收后结算的除外。"
         "替人垫付的，和备注写着待归还、待收回的，也算借出；写明还的是更早的借款的，不算还这一笔。"
         "备注写着借条、欠条的，摘要只说支款、领款就算借出，否则列为没有比对；哪里都没有这类字眼的借款，查不出来。"
         "连本带息还的，写了各是多少就只算本金，没有写的列为没有比对。"
@@ -161,7 +162,9 @@ class OpenAdvance(RedFlag):
         reason = _("有的支出写着其他应收款或内部往来，看不出是不是借出的钱。")
         yield from self.unproved(books, reason, [(e.row, e.amount) for e in booked])
         awaited = (e for e in books.payments if is_unaccounted(e.summary, e.remark) and not is_lent(e))
-        reason = _("有的支出写着还要报账或多退少补，没有附票据；看不出是不是有人先领了钱，没有当作预支。")
+        reason = _(
+            "有的支出写着还要报账、结算或多退少补，没有附票据；看不出是不是有人先领了钱，没有当作预支。"
+        )
         yield from self.unproved(books, reason, [(e.row, e.amount) for e in awaited if not e.row.receipts])
         reason = _("有的预付款没有附票据，账上也没有后续的付款，不知道东西到了没有。")
         yield from self.unproved(books, reason, [(one.row, one.amount) for one in prepayments(books)])

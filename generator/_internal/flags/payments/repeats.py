@@ -22,6 +22,7 @@ from generator._internal.flags.payments.in_parts import wholes_with_parts
 from generator._internal.flags.payments.likeness import (
     NEIGHBOURS,
     PAY,
+    REGULAR_MONTHS,
     equal_amounts,
     is_on_a_project,
     is_running_cost,
@@ -35,7 +36,7 @@ from generator._internal.flags.payments.likeness import (
     total_of,
 )
 from generator._internal.flags.payments.nearby import in_order
-from generator._internal.flags.payments.same_month import repeats_of
+from generator._internal.flags.payments.same_month import Repeat, repeats_of
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -48,8 +49,8 @@ _POST = lazy_regex(
 )
 _SHARE_OF_JOB = lazy_regex("材料|人工|运[费输]|安装|机械")
 _BY_RATE = (*PAY, "福利慰问")
-# A series is regular from this many months on; an allowance per case is at most this many 元.
-_REGULAR_MONTHS, _MOST_PER_CASE = 4, 1000
+# An allowance per case is at most this many 元.
+_MOST_PER_CASE = 1000
 # Smaller amounts agree, or add up, by chance too often.
 _LEAST_STRIKING = 1000
 
@@ -87,7 +88,7 @@ class PaidTwice(RedFlag):
             sets = {key: entries for key, entries in same.items() if len(entries) > 1}
             months = Counter(words for words, _month in {(words, day.month) for words, day in sets})
             for first, *twins in (own for entries in sets.values() for own in _by_payee(books, entries)):
-                if months[plain(first.summary)] >= _REGULAR_MONTHS - 1:
+                if months[plain(first.summary)] >= REGULAR_MONTHS - 1:
                     paired += ((e.row, e.amount) for e in twins)
                     continue
                 each = _compared(books, first)
@@ -132,6 +133,8 @@ class PaidAgain(RedFlag):
         "上面说不算的（比如组别不同），金额再零散也不算。后来退回不到一半的，仍按原来的金额比。"
         "写的月份（季度、半年、全年）已经付过、每月的钱数又相同的，不论隔多久都算："
         "摘要是同一件事，或者相近而收款方相同。"
+        "两笔都写一整年的，要有一笔写明全年，又都没有写期次、一半才算；只写年份的和付了三笔的，可能是分次付，"
+        "列为没有比对；四笔以上的当作分期，不列。"
         "只有收款方相同或只是摘要相近的，按月的开支钱数不同的，和别的月份也付这么多笔的，列为没有比对。"
         "收款方不同、却有一笔写着另一笔的收款方的，"
         "照样算；{far_days} 天内摘要写着前一笔的日子和同一件事的，也算。"
@@ -169,7 +172,7 @@ class PaidAgain(RedFlag):
             if equal[0].amount < self.least:
                 continue
             days = self.small_days if equal[0].amount < 1000 else self.days
-            is_rare = len({(entry.day.year, entry.day.month) for entry in equal}) < _REGULAR_MONTHS - 1
+            is_rare = len({(entry.day.year, entry.day.month) for entry in equal}) < REGULAR_MONTHS - 1
             odd_days = self.odd_days if is_rare else -1
             chains: dict[int, list[LedgerEntry]] = {}
             for at, later in enumerate(equal):
@@ -212,20 +215,26 @@ class PaidAgain(RedFlag):
             "有的支出和前一笔金额相同、摘要相近，只是写着不同的期次，或者备注写着不同的月份，无法核对。"
         )
         yield from self.unproved(books, reason, list(parts.items()))
+        repeats = [
+            one
+            for one in repeats_of(books, partial(_may_be_one_post, books))
+            if one.later not in asked and one.later.row not in parts and one.amount >= self.least
+        ]
+        told = {*parts, *(one.later.row for one in repeats)}
         reason = _("有的支出和前一笔金额相同、写的是同一件事，只是收款方不同或者隔得久，无法核对。")
-        yield from self.unproved(books, reason, [one for one in unsure.items() if one[0] not in parts])
+        yield from self.unproved(books, reason, [one for one in unsure.items() if one[0] not in told])
         reason = _("有的支出和前一笔金额相同、收款方也相同，只是摘要不像同一件事，无法核对。")
         reworded = (one for one in self._reworded(books) if one not in asked)
         yield from self.unproved(
-            books, reason, [(e.row, e.amount) for e in reworded if e.row not in parts and e.row not in unsure]
+            books, reason, [(e.row, e.amount) for e in reworded if e.row not in told and e.row not in unsure]
         )
-        yield from self._of_same_month(books, asked, parts | unsure)
+        yield from self._of_same_month(books, repeats)
         yield from self._in_parts(books, asked)
 
     def _reworded(self, books: Books) -> Iterator[LedgerEntry]:
         """Yield each payment that gives one payee a rare amount again, in words that are not alike."""
         for equal in books.once(equal_payments):
-            if equal[0].amount >= _LEAST_STRIKING and len(equal) < _REGULAR_MONTHS:
+            if equal[0].amount >= _LEAST_STRIKING and len(equal) < REGULAR_MONTHS:
                 for earlier, later in combinations(equal, 2):
                     if (
                         (later.day - earlier.day).days <= self.days
@@ -266,20 +275,12 @@ class PaidAgain(RedFlag):
         reason = _("有的几笔支出加起来正好是摘要相近的另一笔，可能是分期付款或者碰巧，无法核对。")
         yield from self.unproved(books, reason, unsure)
 
-    def _of_same_month(
-        self, books: Books, asked: set[LedgerEntry], parts: dict[Row, Decimal]
-    ) -> Iterator[Flag | NotCompared]:
-        """Yield what is paid again for a named month, unless it is ``asked`` about or among the ``parts``."""
-
-        def may_be_one(first: LedgerEntry, second: LedgerEntry) -> bool:
-            return not _differ_in(_POST, first, second) and _may_be_one(books, first, second)
-
-        unsure: list[tuple[Row, Decimal]] = []
-        for later, earlier, amount, is_surplus in repeats_of(books, may_be_one):
-            if later in asked or later.row in parts or amount < self.least:
-                continue
+    def _of_same_month(self, books: Books, repeats: Sequence[Repeat]) -> Iterator[Flag | NotCompared]:
+        """Yield what is paid again for a named month, with what was paid before."""
+        unsure: dict[Row, Decimal | None] = {}
+        for later, earlier, amount, is_surplus in repeats:
             first, last = earlier[0], earlier[-1]
-            if is_surplus and "part" not in marked_apart(last.summary, later.summary):
+            if is_surplus and "part" not in marked_apart(*(e.summary + e.remark for e in (last, later))):
                 span = _("{first} 至 {last}").format(first=first.day, last=last.day)
                 message = _("{day} 付的钱里有 {amount} 元，摘要写的月份 {earlier} 已经付过。").format(
                     day=later.day, amount=money(amount), earlier=last.day if first.day == last.day else span
@@ -287,9 +288,10 @@ class PaidAgain(RedFlag):
                 rows = [one.row for one in (later, *reversed(earlier))]
                 yield self.flag(rows, amount, message, is_likely=True, known_by=last.row)
             else:
-                unsure.append((later.row, amount))
+                unsure.setdefault(last.row, None)
+                unsure[later.row] = amount
         reason = _("有的支出写的月份以前付过，可能是补差、分次付或者付给另一个人，无法核对。")
-        yield from self.unproved(books, reason, unsure)
+        yield from self.unproved(books, reason, list(unsure.items()))
 
 
 def _said_of_all(entries: Sequence[LedgerEntry]) -> str:
@@ -333,6 +335,10 @@ def _may_be_one(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
     parts = books.once(paid_in_parts)
     are_parts = first in parts and parts[first] == parts.get(second)
     return not are_parts and same_payee(books, first, second) is not False
+
+
+def _may_be_one_post(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
+    return not _differ_in(_POST, first, second) and _may_be_one(books, first, second)
 
 
 def _is_passed_on(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
@@ -437,7 +443,7 @@ def _is_regular(equal: Sequence[LedgerEntry], before: int, at: int) -> bool:
         for entry in equal[max(at - 2 * NEIGHBOURS, 0) : at + 2 * NEIGHBOURS]
         if entry is first or entry is second or are_alike(entry.summary, first.summary)
     ]
-    if len(set(series)) < _REGULAR_MONTHS and len(series) <= _REGULAR_MONTHS and not is_running_cost(first):
+    if len(set(series)) < REGULAR_MONTHS and len(series) <= REGULAR_MONTHS and not is_running_cost(first):
         return False
     too_many = len(series) - (series[-1] - series[0] + 1)
     return first.day.month != second.day.month or first.day == second.day or too_many not in (1, 2)

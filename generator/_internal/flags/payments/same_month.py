@@ -8,13 +8,15 @@ from decimal import Decimal
 from statistics import median_high
 from typing import NamedTuple
 
-from generator._internal.checks.books.phrases.named_months import months_named
+from generator._internal.checks.books.phrases.named_months import months_named, without_meetings
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, are_apart, names_matter
 from generator._internal.flags.payments.likeness import (
     NEIGHBOURS,
+    REGULAR_MONTHS,
     is_routine,
+    marked_apart,
     marks_of,
     overlap,
     same_payee,
@@ -24,6 +26,8 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _LATE = lazy_regex("补[发付交缴]")
 _PERIOD = lazy_regex("[月季年]")
+_WHOLE = lazy_regex(r"[全整]年|(?<![一二三四五六七八九十第])一年|[\d二]月")
+_SHARE = lazy_regex("半|分.?[期次批]|部分|[%％]")
 _YEAR = 12
 _Test = Callable[[LedgerEntry, LedgerEntry], bool]
 
@@ -32,6 +36,7 @@ class Repeat(NamedTuple):
     """``later`` pays ``amount`` 元 for months that the ``earlier`` ones paid.
 
     It ``is_surplus`` if all pay as much a month for one cost, and the other months have fewer such payments.
+    Of payments that each name a year, there must be just two, and their words must rule out halves.
     """
 
     later: LedgerEntry
@@ -47,7 +52,7 @@ def repeats_of(books: Books, may_be_one: _Test) -> Iterator[Repeat]:
         for entry in books.payments
         if _PERIOD.search(entry.summary)
         and "day" not in marks_of(entry.summary)
-        and (months := months_named(entry.summary.replace("全年", "本年"), entry.day))
+        and (months := _months_of(entry))
     }
     by_month: dict[date, list[LedgerEntry]] = {}
     for entry, months in named.items():
@@ -56,10 +61,15 @@ def repeats_of(books: Books, may_be_one: _Test) -> Iterator[Repeat]:
                 own.append(entry)
     rates = {entry: entry.amount / len(months) for entry, months in named.items()}
 
+    def are_yearly(*entries: LedgerEntry) -> bool:
+        return all(len(named[one]) >= _YEAR for one in entries)
+
     def is_as_much(first: LedgerEntry, second: LedgerEntry) -> bool:
-        # A year may only say in which year a payment falls.
-        spans = len(named[first]), len(named[second])
-        return abs(rates[first] - rates[second]) <= 1 and (first is second or min(spans) < _YEAR)
+        # A year may only say in which year a payment falls, so it takes more to make two such payments one.
+        return abs(rates[first] - rates[second]) <= 1 and (
+            not are_yearly(first, second)
+            or (marked_apart(first.summary, second.summary) <= {"part"} and may_be_one(first, second))
+        )
 
     def is_same(first: LedgerEntry, second: LedgerEntry) -> bool:
         return (
@@ -96,7 +106,13 @@ def repeats_of(books: Books, may_be_one: _Test) -> Iterator[Repeat]:
         usual = median_high([count for month, count in counts.items() if count and month not in paid] or [1])
         amount = (rates[later] * len(paid)).quantize(Decimal("0.01"))
         earlier = sorted(set(paid.values()), key=in_order)
-        return Repeat(later, earlier, amount, any(counts[month] > usual for month in paid))
+        most = max(counts[month] for month in paid)
+        if not are_yearly(later, *earlier):
+            return Repeat(later, earlier, amount, most > usual)
+        if max(most, usual) >= REGULAR_MONTHS:
+            return None
+        is_doubted = test is is_same and not (most == 2 and _are_whole(earlier[-1], later))
+        return Repeat(later, earlier, amount, most > usual and not is_doubted)
 
     for later, months in named.items():
         start = later.day.replace(day=1)
@@ -114,6 +130,22 @@ def repeats_of(books: Books, may_be_one: _Test) -> Iterator[Repeat]:
             (found := repeat(later, before, is_near)) and found.is_surplus
         ):
             yield found._replace(is_surplus=False)
+
+
+def _months_of(entry: LedgerEntry) -> tuple[date, ...]:
+    """Return the months that the summary names; 全年 is the year of the payment unless it names another."""
+    text = entry.summary
+    return months_named(text, entry.day) or months_named(text.replace("全年", "本年"), entry.day)
+
+
+def _are_whole(*entries: LedgerEntry) -> bool:
+    """Return whether one of the payments says that it is for the whole year, and none for less or another."""
+    return any(_WHOLE.search(one.summary) for one in entries) and not any(
+        "part" in marks_of(one.summary + one.remark)
+        or _SHARE.search(one.summary + one.remark)
+        or months_named(without_meetings(one.remark), one.day) not in ((), _months_of(one))
+        for one in entries
+    )
 
 
 def _is_same_cost(first: LedgerEntry, second: LedgerEntry) -> bool:
