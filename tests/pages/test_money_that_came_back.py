@@ -274,3 +274,25 @@ def test_a_total_by_words_ties_no_refund_to_a_row_by_its_amount(county: SmallCou
     january = ledger_cells(county.book(), of_year(county, 2026)["year"])["pages"][0]
 
     assert (january[3], january[7]) == ([], [1])
+
+
+@pytest.mark.parametrize(
+    ("row", "is_loan"),
+    [
+        ("收信用社贷款,经营收入,60000,", True),
+        ("向信用社借款,经营收入,60000,", True),
+        ("收信用社放款,经营收入,60000,", True),
+        ("农商行贷款到账（冷库）,发包收入,60000,", True),
+        ("向砖厂借5万元用于修路,社会捐赠,50000,", True),
+        ("归还信用社贷款,办公费,,600", True),
+        ("收贷款贴息,经营收入,600,", False),
+        ("收鱼塘租金抵借款,租赁收入,600,", False),
+        ("收贷款户承包费,发包收入,600,", False),
+        ("向学校借用场地,办公费,,600", False),
+        ("到信用社办贷款,误工补贴,,600", False),
+    ],
+)
+def test_a_plain_loan_is_known_whatever_its_category(county: SmallCounty, row: str, is_loan: bool):
+    write(county, {"2026-05": [row]})
+
+    assert list(money_of(county.book(), "finance").kinds.values()) == ["借款或还款"] * is_loan

@@ -58,6 +58,12 @@ _PASSING = {
 KINDS = (*_PASSING, _RETURNED)
 _INTEREST = re.compile("(?<!本)息|手续费")
 _PRINCIPAL = re.compile("本金(?!利?的?息)|(?:[贷借存]款|到期)[及和、]利?息")
+# An entry that says nothing but that money was borrowed, lent or paid back, and perhaps what for.
+_PLAIN_LOAN = re.compile(
+    r"(?:(?:(?:收|取得|[归偿]?还)[^抵扣办跑，,]{0,16}|[^抵扣办跑到去，,]{0,8}(?:信用社|信合|联社|[银商农]行)[^抵扣办跑]{0,4})?"
+    r"[贷借放]款(?:到[账户]|收入)?|向.{1,12}[借贷][款入钱]?|(?:借[入给]|出借).{1,12}款)"
+    r"[\d.万千元 ]*(?:[（(，,].*|用[于来作].*)?"
+)
 # After the words for a kind, these name what it cost or brought: 征地工作经费, 贷款评估费.
 _COST = re.compile(
     "经费|误工|[用务]工|劳务|工资|报酬|奖[励金补]|[测丈]量|测绘|勘[测界]|评估|审计|公证|诉讼|律师|咨询|协调|宣传|资料"
@@ -65,7 +71,7 @@ _COST = re.compile(
     "|违约金|滞纳金|[印契]花?税|工程款|施工"
 )
 _PURPOSE = re.compile("用[于来作]|[发付]")
-# The categories of what was earned or used up, which an entry's words do not overrule.
+# The categories of what was earned or used up, which an entry's words overrule only for a loan.
 _WORK = ("干部报酬", "误工补贴", "会议学习", "利息")
 _UPKEEP = (*_WORK, "办公费", "水电费", "维修养护", "环境卫生", "发包收入", "租赁收入", "经营收入", "社会捐赠")
 _CONTRADICTING: dict[str, tuple[str, ...]] = {
@@ -134,7 +140,9 @@ def _kind_of(label: str, category: str) -> str:
     for kind, words in _PASSING.items():
         if found := words.search(label):
             has_principal = _PRINCIPAL.search(label)
-            is_other = _INTEREST.search(label) or category in _CONTRADICTING.get(kind, _WORK)
+            is_plain = kind == LOAN and _PLAIN_LOAN.fullmatch(label)
+            is_contradicted = not is_plain and category in _CONTRADICTING.get(kind, _WORK)
+            is_other = _INTEREST.search(label) or is_contradicted
             return "" if (is_other and not has_principal) or _is_cost(kind, found) else kind
     return ""
 
