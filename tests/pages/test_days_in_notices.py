@@ -303,3 +303,63 @@ def test_a_cancellation_is_not_put_in_doubt_by_a_notice_of_other_days(
 
     [title] = (one for one in titles(county, date(2026, 10, 28)) if one.startswith("体检取消"))
     assert title.endswith("）") == is_followed
+
+
+@pytest.mark.parametrize("follows_a_day", [False, True])
+@pytest.mark.parametrize(
+    ("text", "last"),
+    [
+        ("明天上午8点到12点全村停电", 16),
+        ("今天下午停电", 15),
+        ("明天一组、10月18日二组停电", 18),
+        ("10月17日至19日停电", 19),
+        ("明天起停电", None),
+        ("明天停电，为期十天", None),
+        ("明天和下周三停电", None),
+        ("明天和25号停电", None),
+        ("明天的停电推迟", None),
+        ("今天接到电话，电费涨价", None),
+        ("请节约用电。10月15日", None),
+    ],
+)
+def test_a_notice_leaves_when_all_its_days_are_read_and_over(county: SmallCounty, text, last, follows_a_day):
+    if follows_a_day:
+        notice(county, "10-10", "领米油", "请领。", "截止日: '2026-10-29'")
+    notice(county, "10-15", "供电", f"{text}。")
+
+    def lasts(day: int) -> list[date | None]:
+        return [one.last for one in week_lines(county.book(date(2026, 10, day))) if one.title[:2] == "供电"]
+
+    assert lasts(15) == [date(2026, 10, last or 29)]
+    assert len(lasts(20)) == (last is None)
+
+
+@pytest.mark.parametrize(
+    ("decided", "later", "mark"),
+    [
+        ("老人慰问品改在1月15日发", "", "（此后还开过会）"),
+        ("老人慰问品改在12月31日发", "", "（此后还开过会）"),
+        ("老人慰问品提前到12月20日发", "", "（此后还开过会）"),
+        ("老人慰问品改在1月15日发", "请留意", "（此后还有通知，也开过会）"),
+        ("老人慰问品改在1月15日发", "体检请排队", "（后来另有通知，日子可能变了）（此后还开过会）"),
+        ("原定12月31日的改在1月15日", "", "（后来又开过会，可能改了或取消了）"),
+        ("原定年底的改在1月15日", "", "（后来又开过会，可能改了或取消了）"),
+        ("慰问品的发放时间调整", "", "（此后还开过会）"),
+        ("收支计划跟着调整", "", ""),
+        ("每人一袋米", "", ""),
+    ],
+)
+def test_a_meeting_that_moves_some_day_is_only_named_beside_the_others(
+    county: SmallCounty, decided: str, later: str, mark: str
+):
+    notice(county, "12-12", "免费体检", "请空腹。", "截止日: '2026-12-31'")
+    if later:
+        notice(county, "12-15", "告知", f"{later}。")
+    vote = "会议: 村民代表会议, 日期: '2026-12-18', 应到: '30', 实到: '28', 同意: '28', 反对: '0', 弃权: '0'"
+    county.put(
+        "meeting/2026-12-18.yaml",
+        "议题: 年底慰问\n类别: 公益事业\n会议日: '2026-12-18'\n公布日: '2026-12-18'\n主持: 村主任\n"
+        f"决议: {decided}。\n表决:\n  - {{{vote}}}\n",
+    )
+
+    assert f"免费体检{mark}" in titles(county, date(2026, 12, 29))

@@ -233,7 +233,12 @@ def test_the_village_s_rules_count_a_meeting_and_a_notice_of_their_own_year(coun
 
 @pytest.mark.parametrize(
     ("posted", "text", "is_shown"),
-    [("10-12", "后天停水。", True), ("09-01", "10月22日体检。", True), ("09-01", "9月5日体检。", False)],
+    [
+        ("10-12", "请节约用水。", True),
+        ("10-12", "后天停水。", False),
+        ("09-01", "10月22日体检。", True),
+        ("09-01", "9月5日体检。", False),
+    ],
 )
 def test_a_notice_without_deadline_is_on_the_home_page_while_it_is_new_or_its_day_is_near(
     county: SmallCounty, posted: str, text: str, is_shown: bool

@@ -20,16 +20,19 @@ from generator._internal.site.answers.remarks.group_rates import as_average, ave
 from generator._internal.site.answers.remarks.later_notices import caution_of, documents_since, later_changes
 from generator._internal.site.answers.remarks.notices import (
     CHANGE,
+    MEETING,
     NOTICE,
     announced_days,
     coming_sentence,
     deadline_of,
     decided_on,
     document_text,
+    final_day,
     held_documents,
     is_meeting,
     is_outage,
     is_single_day,
+    may_change_day,
     named_days,
     notice_title,
     outage_start,
@@ -133,7 +136,8 @@ def _current_notices(village_data: VillageData) -> list[HomeDay]:
             continue
         deadline, days = deadline_of(village_data, notice), named_days(notice)
         # A deadline that has passed ends the news, but not a later day of the text.
-        lasts = [min(posted + NOTICE_BEFORE, deadline or date.max), stays.get(notice.path, posted)]
+        end = deadline or final_day(village_data, notice) or date.max
+        lasts = [min(posted + NOTICE_BEFORE, end), stays.get(notice.path, posted)]
         lasts += (one for one in days if _is_current(village_data, "on", one))
         may_stay = deadline is None and not village_data.is_past(posted + _UNREAD_STAYS)
         if may_stay and has_unread_day(document_text(notice), posted):
@@ -163,11 +167,11 @@ def in_view(village_data: VillageData, days: Sequence[HomeDay]) -> int:
 
 
 def _new_notices(village_data: VillageData, resource: Resource, reminder: HomeDay) -> Iterator[HomeDay]:
-    """Yield the notices and meetings of the last days that follow ``resource``, whatever they say."""
+    """Yield the notices and meetings of the last days that follow ``resource``, until they are over."""
     for notice in documents_since(village_data, resource):
-        posted = notice.period.start
-        if village_data.has_come(posted) and not village_data.is_past(posted + NOTICE_BEFORE):
-            yield _without_day(village_data, notice, reminder.line.last)
+        posted, end = notice.period.start, final_day(village_data, notice) or date.max
+        if village_data.has_come(posted) and not village_data.is_past(min(posted + NOTICE_BEFORE, end)):
+            yield _without_day(village_data, notice, reminder.line.last and min(reminder.line.last, end))
 
 
 def _without_day(village_data: VillageData, notice: Resource, last: date | None) -> HomeDay:
@@ -208,31 +212,42 @@ def _with_caution(village_data: VillageData, resource: Resource, text: str) -> s
             name=text, unit=_("{day}起").format(day=near_day(village_data, start))
         )
     text = with_other_days(village_data, resource, text)
-    if caution := caution_of(village_data, resource) or _followed(village_data, resource):
+    for caution in filter(None, (caution_of(village_data, resource), _followed(village_data, resource))):
         text = _("{text}（{qualifiers}）").format(text=text, qualifiers=caution)
     return with_note(village_data, resource, text)
 
 
 def _followed(village_data: VillageData, resource: Resource) -> str:
-    """Return that notices follow an announced day: one may undo it without a word in common."""
+    """Return that notices or meetings follow an announced day, as far as its caution does not say so."""
+    kinds = {one.item.name for one in _possible_changes(village_data, resource)}
+    if kinds and caution_of(village_data, resource):
+        kinds -= {NOTICE, *(one.item.name for one in later_changes(village_data, resource))}
+    if NOTICE in kinds:
+        return _("此后还有通知，也开过会") if MEETING in kinds else _("此后还有通知")
+    return _("此后还开过会") if kinds else ""
+
+
+def _possible_changes(village_data: VillageData, resource: Resource) -> Iterator[Resource]:
+    """Yield the later documents that may undo an announced day without a word in common."""
     if resource.item.name == NOTICE and not (
         deadline_of(village_data, resource)
         or named_days(resource)
         or has_unread_day(document_text(resource), resource.period.start)
     ):
-        return ""
+        return
     decided = decided_on(resource)
     for later in documents_since(village_data, resource):
         posted = later.period.start
-        if later.item.name != NOTICE or posted <= decided or not village_data.has_come(posted):
+        if posted <= decided or not village_data.has_come(posted):
             continue
         # A notice that does not say what it is about is understood only soon after, or shortly before.
         is_near = posted - decided <= _UNDERSTOOD or not village_data.is_past(posted + _UNDERSTOOD)
-        # One with a deadline has a line and a matter of its own.
-        has_own_matter = deadline_of(village_data, later) or _leaves_change(later, resource)
-        if is_near and (not has_own_matter or CHANGE.search(document_text(later))):
-            return _("此后还有通知")
-    return ""
+        # A meeting, or a notice with a deadline, has a line and a matter of its own.
+        has_own_matter = (
+            later.item.name == MEETING or deadline_of(village_data, later) or _leaves_change(later, resource)
+        )
+        if is_near and (not has_own_matter or may_change_day(later)):
+            yield later
 
 
 def _leaves_change(later: Resource, resource: Resource) -> bool:

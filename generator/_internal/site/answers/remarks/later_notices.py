@@ -47,6 +47,11 @@ _CORRECTION = re.compile(r"^\S*更正|(?:[昨前][天日]|刚才|[此之]前|上
 # The words for the day that no longer holds, which tell the notice that is meant.
 _FORMER = re.compile("原定[^，。；改推延调提]*")
 
+# Words that tell no day which is called off: the new day, and the season in 年底慰问.
+_NOT_FORMER = re.compile(
+    rf"({_FORMER.pattern})|(?:改期?|推[迟后]|延[期长后迟]|顺延|调整|提前)[到至为在][^，,。；;\s原]*|[月年][底末](?![以之]?前)"
+)
+
 
 class Issued(NamedTuple):
     """A public notice or meeting; ``text`` is its title and its body."""
@@ -159,9 +164,10 @@ def _is_outcome(later: Issued, due: date) -> bool:
 
 def _changes_day(later: Issued, due: date) -> bool:
     """Return whether a document names a day and speaks of a change, whatever it calls the matter."""
+    text = _NOT_FORMER.sub(r"\1。", later.text)
     return bool(CHANGE.search(later.text)) and (
-        any(one.may_be(due) for one in written_days(later.text, later.posted))
-        or names_in_short(later.text, later.posted, due)
+        any(one.may_be(due) for one in written_days(text, later.posted))
+        or names_in_short(text, later.posted, due)
     )
 
 

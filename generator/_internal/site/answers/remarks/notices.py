@@ -13,7 +13,13 @@ from generator._internal.messages import _
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.named_persons import names_somebody
 from generator._internal.site.answers.remarks.other_records import some_of
-from generator._internal.site.answers.remarks.written_days import Written, words_on_single_day, written_days
+from generator._internal.site.answers.remarks.written_days import (
+    Written,
+    may_last,
+    near_days,
+    words_on_single_day,
+    written_days,
+)
 from generator._internal.site.parts.number_text import day
 from generator._internal.site.village_data import VillageData
 
@@ -24,7 +30,11 @@ _MOST_QUOTED = 30
 _SENTENCE_END = re.compile("[。！!]")
 CHANGE = re.compile(
     "原定|取消|撤销|作废|暂[缓停]|推[迟后]|延[期长后迟]|调整|改[期到为在]|不再|不[^，。；]{1,4}了|不[要用必]再?来"
+    r"|改至|顺延|提前[到至](?= ?\d+ ?[年月日号])"
 )
+# Plans and prices are changed in these words too, in a clause that says nothing of time.
+_AMENDING = re.compile("调整|改为")
+_TIME = re.compile("时间|日[期子]|[\\d一二三四五六七八九十元正腊下] ?[月日号]|周|星期|[节年][前后]")
 _MEETING = re.compile("会议|大会|开会|召开|(?:代表|座谈|听证|议事|院坝)会|选举|投票")
 _REJECTED = re.compile("(?:会议|经?表决|[该此本]?[议提方]案)?，?(?:[未没不][有能获予]?通过|被?否决)[，。；]")
 _OUTAGE = re.compile("停[水电气]|断[水电]|封[路闭]|禁止通行|放假")
@@ -110,6 +120,26 @@ def announced_days(village_data: VillageData, notice: Resource) -> list[date]:
     """Return a notice's deadline and the days after its own that its text names."""
     named = (one for one in named_days(notice) if one > notice.period.start)
     return [*filter(None, [deadline_of(village_data, notice)]), *named]
+
+
+def final_day(village_data: VillageData, notice: Resource) -> date | None:
+    """Return the day after which a notice without a deadline is over; None unless all its days are read."""
+    text, posted = document_text(notice), notice.period.start
+    # A change holds for longer than the day that it calls off.
+    if notice.item.name != NOTICE or deadline_of(village_data, notice) or CHANGE.search(text):
+        return None
+    if may_last(text, posted) or not all(days_ahead(posted, [one]) for one in written_days(text, posted)):
+        return None
+    return max([*announced_days(village_data, notice), *near_days(text, posted)], default=None)
+
+
+def may_change_day(document: Resource) -> bool:
+    """Return whether a document's words move or call off something; a meeting also amends other things."""
+    clauses = re.split("[，。；]", document_text(document))
+    return any(
+        CHANGE.search(one if document.item.name == NOTICE or _TIME.search(one) else _AMENDING.sub("", one))
+        for one in clauses
+    )
 
 
 def within_reach(village_data: VillageData, resource: Resource, days: Iterable[date]) -> list[date]:

@@ -46,6 +46,13 @@ _BARE_DAY = lazy_regex(rf"(?<![\d{_NUMERALS}])({_NUMBER}) ?{_DAY_WORD}")
 _WEEKDAY = lazy_regex("(?<!每)(?:周|星期|礼拜)([一二三四五六日天])")
 _DAYS_AWAY = ("今[天日晚]", "明[天日晚早]", "后天")
 _RELATIVE = lazy_regex("|".join((*_DAYS_AWAY, "[本这下]个?(?:周|星期)|下个?月")))
+# A bare 今天 mostly tells when something was learnt.
+_NEAR_DAYS = (r"今晚|今[天日] ?(?:[上中下]午|[早晚]上|全天|\d)", *_DAYS_AWAY[1:])
+# What may last beyond the days that a text names.
+_LASTING = lazy_regex(
+    rf"起|开始|[以之日号天]后|后[两几]|每[天日晚周月年逢]|为期|[持连]续|另行|大后天"
+    rf"|周|星期|礼拜|[\d{_NUMERALS}两几半] ?(?:天|个月)"
+)
 _CLAUSE_END = lazy_regex("[，,；;。！!]")
 _LAST_DAY = lazy_regex("截[止至]|最[迟晚]|最后一天|期限")
 # 前往 is no 前, 改到 moves a day, and 8点至11点 is no run of days.
@@ -114,6 +121,19 @@ def names_in_short(text: str, written_on: date, day: date) -> bool:
         (ahead < _MONTH_DAYS and day.day in map(_value, _BARE_DAY.findall(rest)))
         or (ahead < _TWO_WEEKS and day.weekday() in weekdays)
         or (ahead < len(_DAYS_AWAY) and bool(lazy_regex(_DAYS_AWAY[ahead]).search(rest)))
+    )
+
+
+def near_days(text: str, written_on: date) -> list[date]:
+    """Return the days that a text names as 今晚, 明天 or 后天."""
+    aways = (away for away, words in enumerate(_NEAR_DAYS) if lazy_regex(words).search(text))
+    return [date.fromordinal(min(written_on.toordinal() + away, date.max.toordinal())) for away in aways]
+
+
+def may_last(text: str, written_on: date) -> bool:
+    """Return whether a text may speak of a time beyond its ``written_days`` and ``near_days``."""
+    return bool(_LASTING.search(text) or _BARE_DAY.search(_DAYS.sub("。", text))) or has_unread_day(
+        text, written_on
     )
 
 
