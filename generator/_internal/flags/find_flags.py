@@ -258,7 +258,7 @@ def _joined(found: Sequence[Flag | NotCompared]) -> list[Flag | NotCompared]:
                 if one.covers(flag) and (not is_mark or one.subject == flag.subject):
                     kept[main] = by_name[name][main] = replace(
                         one,
-                        message=one.message
+                        message=one.message.replace(_(lesser.question), "")
                         + ("" if is_mark else _unsaid(flag.message, one.message))
                         + _(lesser.question),
                         joined=(*one.joined, flag.name, *flag.joined),

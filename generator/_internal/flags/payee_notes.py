@@ -10,7 +10,6 @@ from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.flags.flagged_rows import flagged_entries
 from generator._internal.flags.income.linked import linked_entries
-from generator._internal.flags.officers.taken_money import OfficerDebtor
 from generator._internal.flags.payments.advances import advances_of
 from generator._internal.flags.payments.likeness import NEIGHBOURS, same_payee, spelling_note
 from generator._internal.flags.payments.nearby import between
@@ -35,14 +34,11 @@ def with_officer_as_party(flag: Flag, books: Books) -> Flag:
     """Return ``flag`` with the sentence that only the party beside a row names an officer, if so."""
 
     def is_only_party(entry: LedgerEntry) -> bool:
-        payee, handler, _approver = parties_of(books, entry)
-        # Only an advance is taken to be with its handler.
-        party = payee or (handler if flag.name == OfficerDebtor.name and not entry.is_income else "")
-        return bool(officers_named(books, party, None)) and not officers_named(
+        return bool(officers_named(books, parties_of(books, entry).payee, None)) and not officers_named(
             books, f"{entry.summary}，{entry.remark}", None
         )
 
-    said = _("和村干部同名的是不公开的目录里给{rows}记的对方（没有记对方的，是经办人），公开的账上看不到。")
+    said = _("和村干部同名的是不公开的目录里给{rows}记的对方，公开的账上看不到。")
     return _with(flag, said, list(filter(is_only_party, flagged_entries(flag, books))))
 
 

@@ -199,6 +199,11 @@ def is_same(named: str, name: str) -> bool:
     return is_trade and is_bare and bool(long.form) and not _TRADE.fullmatch(short.body)
 
 
+def has_same_body(named: str, name: str) -> bool:
+    """Return whether two names are equal but for place, legal form and branch."""
+    return _parts(legal_person(named)).body == _parts(legal_person(name)).body
+
+
 def may_be(named: str, name: str) -> bool:
     """Return whether ``name`` is the party ``named``, or of its kind where that is only 保险公司."""
     ours = _parts(named)

@@ -26,6 +26,7 @@ _SHOP = lazy_regex(
 # A kind of firm, which fits many and so joins none.
 _KIND = lazy_regex(f"[县镇乡村]?(?:{TRADE}|五金|农资|百货|文具|广告)+")
 _BUILDING = lazy_regex(f"(?:{BUILDING})+")
+_OWN_TRADE = lazy_regex("劳务|装饰|建材")
 _NUMBER = lazy_regex(r"[\d一二三四五六七八九十]")
 # How many names with the same letters one is compared with, so that time stays linear.
 _REACH = 12
@@ -63,6 +64,11 @@ def _as_written(first: str, second: str) -> Sameness:
 def same_party(first: str, second: str) -> bool:
     """Return whether two names certainly or likely mean one party."""
     return sameness(first, second) >= Sameness.LIKELY
+
+
+def own_trades(name: str) -> set[str]:
+    """Return the trades that make ``name`` a firm of its own: 天宇建筑劳务 is only a relative of 天宇建筑."""
+    return set(_OWN_TRADE.findall(party_of(legal_person(name))))
 
 
 def party_groups(names: Iterable[str]) -> dict[str, str]:

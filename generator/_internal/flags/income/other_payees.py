@@ -5,12 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from generator._internal.checks.books import stated_sums as kinds
-from generator._internal.checks.books.named_party import is_another, is_go_between, payees_named
+from generator._internal.checks.books.named_party import (
+    has_same_body,
+    is_another,
+    is_go_between,
+    payees_named,
+)
 from generator._internal.checks.books.other_money import INPUTS
 from generator._internal.checks.books.parties import is_ours, parties_of
 from generator._internal.checks.books.phrases.other_names import has_party, party_in
 from generator._internal.checks.books.rows import LedgerEntry
-from generator._internal.checks.books.sameness import Sameness, sameness
+from generator._internal.checks.books.sameness import Sameness, own_trades, same_party, sameness
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import party_of, plain
 from generator._internal.checks.figures import money
@@ -31,6 +36,7 @@ class PaidToOther(RedFlag):
     rule = N_(
         "账上一项工程的付款，收款方不是工程表里的施工单位。收款方看不公开的目录里记的对方；没有记的，"
         "看摘要里「付」「给」后面的单位名称，或者工程名称前面三个字的人名；都看不出的不查。"
+        "字号相同、名称里多了劳务、装饰、建材的是另一家；只差地名和「有限公司」之类的是同一家。"
         "列为没有比对的：摘要写着工资、材料、机械、税或设计监理费的，经财政所、银行或本村转付的，"
         "工程表的备注里写到了收款方的，名称相近的，只凭金额对到工程上的，和超出「已付」又没有写项目号的。"
         "没有写施工单位的不查。"
@@ -52,10 +58,9 @@ class PaidToOther(RedFlag):
             notes = plain("".join(map(kinds.note_of, link.rows)))
             for entry in link.all_entries:
                 payee = parties_of(books, entry).payee or party_in(entry.summary, *names)
-                fit = max(sameness(payee, builder) for builder in builders)
-                if not payee or fit >= Sameness.LIKELY:
+                if not payee or any(same_party(payee, one) and has_same_body(payee, one) for one in builders):
                     continue
-                is_plain = fit is Sameness.OTHER and all(is_another(payee, one) for one in builders)
+                is_plain = all(_is_other_firm(payee, one) for one in builders)
                 is_passed_on = is_go_between(payee) or is_ours(books, payee) or party_of(payee) in notes
                 is_input = any(word not in "".join(names) for word in INPUTS.findall(entry.summary))
                 is_weak = entry in link.likely and (link.is_weak or entry not in link.entries)
@@ -80,3 +85,10 @@ class PaidToOther(RedFlag):
                 )
         reason = _("有的工程款，收款方和施工单位写得不一样；可能是代付工资、材料款或转付，无法核对。")
         yield from self.unproved(books, reason, [(entry.row, entry.amount) for entry in doubtful])
+
+
+def _is_other_firm(payee: str, builder: str) -> bool:
+    """Return whether ``payee`` is plainly not the builder; one that lacks its trade may be only shortened."""
+    if own_trades(payee) - own_trades(builder):
+        return True
+    return sameness(payee, builder) is Sameness.OTHER and is_another(payee, builder)

@@ -22,8 +22,9 @@ from generator._internal.flags.officers.mentions import (
 )
 from generator._internal.flags.payments.advances import advances_of
 from generator._internal.flags.payments.likeness import total_of
+from generator._internal.flags.payments.loan_words import names_nobody
 from generator._internal.flags.payments.paid_back import OWED_TO_US
-from generator._internal.flags.red_flag import RedFlag
+from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
@@ -48,6 +49,7 @@ class OfficerDebtor(RedFlag):
         "预支、暂借的摘要或领款人，或者欠村里钱的对方，和在任的村干部同名，合计不少于 {least} 元。"
         "{days} 天内结清的不算；还不到这么多天的，{large} 元以上才问。开会同意、写明是干部的，不算。"
         "写明只是经手、审批的人，只凭字面就不算。"
+        "没有记对方，摘要和备注又只写着借款和常见用途的，才按经办人算，并写明。"
         "两个字的姓名夹在更长的名称里、看不出是不是姓名的，列为没有比对。"
         "还清后 7 天内又借给同一个人、钱数不少于一半的，当作同一笔，从头一次算起。"
         "此后的账不全的，也是这么大的才问。欠款只看最近一期的表，本期新欠、不久到约定日的小额欠款不算。"
@@ -74,10 +76,12 @@ class OfficerDebtor(RedFlag):
         for debts in found.values():
             if sum(amount for _mention, _row, amount in debts) >= self.least:
                 total, sums = sum_by_table(debt[1:] for debt in debts)
-                message = debts[0][0].said_of(_("预支或欠款的一方")) + sums
-                message += _("已有的记录里看不到在 {days} 天（程序的默认值）内结清。").format(days=self.days)
                 rows = [row for _mention, row, _amount in debts]
                 own = [advances[row] for row in rows if row in advances]
+                handled = [one.entry.row for one in own if _standing_in(books, one.entry)]
+                party = _("预支的经办人") if handled == rows else _("预支或欠款的一方")
+                message = debts[0][0].said_of(party) + _on_handler(handled) + sums
+                message += _("已有的记录里看不到在 {days} 天（程序的默认值）内结清。").format(days=self.days)
                 rows += (row for one in own for row in one.further_rows)
                 message += "".join(one.said_if_late(self.days) for one in own[:_MOST_TOLD])
                 message += next(filter(None, (one.caveat for one in own)), "")
@@ -97,7 +101,7 @@ class OfficerDebtor(RedFlag):
             if entry.booked < self.large and (books.as_of < due or not books.covers(advance.since, due)):
                 continue
             parties = parties_of(books, entry)
-            text = f"{entry.summary}，{entry.remark}，{parties.payee or parties.handler}"
+            text = f"{entry.summary}，{entry.remark}，{parties.payee or _standing_in(books, entry)}"
             mention = mention_in(books, text, entry.day)
             amount = left or entry.booked
             if not mention and may_name_officer(books, parties.payee, entry.day):
@@ -128,6 +132,17 @@ class OfficerDebtor(RedFlag):
                     yield mention, row, left
                 elif not mention and may_name_officer(books, row.text("对方"), min(end, books.as_of)):
                     within.append((row, left))
+
+
+def _standing_in(books: Books, entry: LedgerEntry) -> str:
+    """Return the handler of an advance that names no borrower anywhere, and else ""."""
+    payee, handler, _approver = parties_of(books, entry)
+    return handler if not payee and names_nobody(entry.summary) and names_nobody(entry.remark) else ""
+
+
+def _on_handler(rows: list[Row]) -> str:
+    said = _("{rows}没有写借给谁，所以按不公开的目录里记的经办人算；经办人不一定是拿钱的人。")
+    return said.format(rows=title_of_rows(rows)) if rows else ""
 
 
 class HandlerApproves(RedFlag):

@@ -68,6 +68,16 @@ _ACCOUNTED = lazy_regex(f"已\\w{{0,6}}?(?:{_ACCOUNT}|结[算清]|多退少补)"
 _LENDING = lazy_regex(
     "预[支借领付拨]|[暂出挪续再又转拆]?借[支给出用予]?|暂[付支领]|周转金?|往来款|备用[金款]|[归偿退]?还|[退收交缴转]?回|[退冲]|核销|结[算清余]|报[销账]|剩余"
 )
+# What an advance is for, and when it is due. Any other word may be somebody's name.
+_NO_BORROWER = lazy_regex(
+    "差旅|出差|外出|考察|学习|培训|会议|会务|招商|引资|采购|购买|办公|用品|材料|物资|活动|工作|接待|招待|慰问|维修"
+    "|防汛|抗旱|防火|护林|保洁|临时|日常|零星|村[务里部]|现金|资金|经费|费用|[年月][底内]|[付支领取款费待]|[\\W\\d]"
+)
+
+
+def names_nobody(text: str) -> bool:
+    """Return whether ``text`` surely names no borrower, since it speaks only of lending and its purpose."""
+    return not _NO_BORROWER.sub("", _LENDING.sub("", _without_drawing(plain(text))))
 
 
 @lru_cache(maxsize=8_192)

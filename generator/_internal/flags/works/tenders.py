@@ -10,7 +10,7 @@ from generator._internal.checks.books.negation import accomplished, affirmed
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.resolutions import resolved_on
 from generator._internal.checks.books.rows import LedgerEntry, Row
-from generator._internal.checks.books.sameness import Sameness, same_party, sameness
+from generator._internal.checks.books.sameness import Sameness, own_trades, same_party, sameness
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import plain
 from generator._internal.flags.income.linked import all_links, likely_note, linked_entries
@@ -30,7 +30,6 @@ WITHDRAWN = affirmed(r"放弃|弃标|退出|递补|解除合同|取消[^，,；;
 _RENAMED = accomplished(r"更名|改名|名称变更|变更名称|原名")
 _REPLACED = affirmed(rf"{WITHDRAWN.pattern}|{_RENAMED.pattern}|改由|[更改]换施工")
 _SHORTLY = timedelta(120)
-_OWN_TRADE = lazy_regex("劳务|装饰|建材")
 _TOWN = lazy_regex(r"^(?:.{2,3}?[省市县区镇乡])+")
 
 
@@ -246,9 +245,8 @@ class BuilderNotWinner(RedFlag):
 
 
 def _is_one_firm(builder: str, winner: str) -> bool:
-    """Return whether two names mean one company: 天宇建筑劳务 is only a relative of 天宇建筑."""
-    ours, theirs = (set(_OWN_TRADE.findall(firm_name(name))) for name in (builder, winner))
-    return ours == theirs and same_party(builder, winner)
+    """Return whether two names mean one company."""
+    return own_trades(builder) == own_trades(winner) and same_party(builder, winner)
 
 
 def _is_change_explained(books: Books, project: Project) -> bool | None:
