@@ -168,7 +168,7 @@
   function heardPlainly() {
     var letters = 0, parts = isList ? [] : all("h2, h3, p, li, [data-terms] .facts > div", article).filter(function (part) {
       if (part.tagName === "DIV" && part.closest("[data-terms]").querySelector("[role=status] b")) return false; // the result has said it
-      return part.offsetParent && !part.closest("table, nav, form, details, .ask") && !part.querySelector("p, li");
+      return part.offsetParent && !part.closest("table, nav, form, details, .ask, .held[role=note]") && !part.querySelector("p, li");
     }).map(function (part) { return part.innerText; });
     var read = parts.filter(function (part) { return (letters += part.length) - part.length < HEARD_LETTERS; });
     return read.concat(read.length < parts.length && _("后面还有，请在页面上看。"));

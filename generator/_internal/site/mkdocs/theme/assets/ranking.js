@@ -404,6 +404,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     if (isOtherPost(wording.words, has(keys))) return true;
     if (keys.some(isGroup) && wording.groups.length && !wording.groups.some(has(keys))) return true;
     if (["最大", "收入"].every(has(keys)) && !has(keys)("支出") && wording.answer.out) return true;
+    if (has(keys)("欠") && !isOwn("欠") && /^finance\//.test(wording.answer.url)) return true; // a balance is no debt
     if (question.words.every(isOwn)) return false;
     return !question.time && keys.filter(isOwn).every(has(["村委会"])) || isOtherPost(question.words, isOwn);
   }
