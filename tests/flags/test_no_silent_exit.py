@@ -57,6 +57,8 @@ CASES = {
     "renewed for twenty years": (LongCheapLease, hill(备注="期满自动续期二十年"), True, "续"),
     "renewed in the term's cell": (LongCheapLease, hill(期限="10年，到期顺延15年"), True, "续"),
     "renewed without a term": (LongCheapLease, hill(备注="到期后自动续约"), False, "续期"),
+    "extended to a year": (LongCheapLease, hill(备注="另签补充协议延至2074年"), False, "续期"),
+    "extended to a day": (LongCheapLease, hill(备注="补充协议约定承包到2074.12.31"), False, "续期"),
     "a longer term than its days": (LongCheapLease, hill(期限="30年"), False, "续期"),
     "the first of a chain has ended": (
         LongCheapLease,
@@ -233,7 +235,15 @@ def test_a_row_with_the_trace_is_flagged_or_listed(tmp_path, case):
 
 @pytest.mark.parametrize(
     "remark",
-    ["到期不再续租", "不得自动续期", "手续齐全", "2020 年签订", "期满同等条件下优先续租", "期满续期五年"],
+    [
+        "到期不再续租",
+        "不得自动续期",
+        "手续齐全",
+        "2020 年签订",
+        "期满同等条件下优先续租",
+        "期满续期五年",
+        "押金2100元",
+    ],
 )
 def test_a_short_contract_that_is_not_renewed_is_left_alone(tmp_path, remark):
     assert LongCheapLease().examine(books_of(tmp_path, hill(备注=remark))) == []

@@ -103,6 +103,18 @@ _CASES: dict[str, tuple[RedFlag, Files, Files, list[str]]] = {
         parties("2026-03-05,,3000,,甲青松,甲主任"),
         _FIRST,
     ),
+    "once by an everyday title": (
+        HandlerApproves(),
+        _PAPER,
+        parties("2026-03-05,,3000,,甲青松,甲村长"),
+        _FIRST,
+    ),
+    "once by surname and a deputy's post": (
+        HandlerApproves(),
+        _PAPER | roster("村民委员会,主任,甲青松,2021-04-18", "村民委员会,副主任,丁建平,2021-04-18"),
+        parties("2026-03-05,,3000,,丁建平,丁副主任"),
+        _FIRST,
+    ),
     "once by his post alone": (HandlerApproves(), _PAPER, parties("2026-03-05,,3000,,甲青松,村主任"), _FIRST),
     "the director approves another": (
         HandlerApproves(),

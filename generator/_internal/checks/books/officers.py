@@ -69,6 +69,7 @@ def officers_named(books: Books, text: str, day: date | None) -> list[Officer]:
             for title in dict.fromkeys(titles)
             for officer in holders_of(books, title)
             if _stands_alone(officer.name[0] + title, joined)
+            or (f"副{title}" in officer.post and _stands_alone(f"{officer.name[0]}副{title}", joined))
         ]
     return [officer for officer in officers if day is None or officer.serves(day)]
 

@@ -23,6 +23,7 @@ _YEAR = lazy_regex(r"(?<!\d)(?:19|20|21)\d\d")
 _YEARS = lazy_regex(
     r"(?<![\d.])(\d{1,3}(?:\.\d+)?)(?:周?年|$)|([一二两三四五六七八九十百壹贰叁肆伍陆柒捌玖拾佰]+)年"
 )
+_END_YEAR = lazy_regex(r"(?<![\d.])(2[01]\d\d)(?=年|[-./]\d\d?[-./]|$)")
 _NO_TERM = lazy_regex("[第前头每满].{1,3}?年|(?<![十限期])一年")
 _AREA = lazy_regex(
     r"(?<![\d.元每/])(\d+(?:,\d{3})*(?:\.\d+)?|[一二两三四五六七八九十百千][零一二两三四五六七八九十百千]*)"
@@ -175,9 +176,11 @@ def renewal_of(row: Row) -> Decimal | None:
 
 
 def longest_named(row: Row) -> Decimal:
-    """Return the longest term that 期限 or 备注 names, whatever is said of it."""
+    """Return the longest term that 期限 or 备注 names, in years or by its end, whatever is said of it."""
     texts = (row.text("期限"), row.text("备注"))
-    years = (one for text in texts for one in years_in(text))
+    years = [one for text in texts for one in years_in(text)]
+    if start := row.day("开始日"):
+        years += (Decimal(int(end) - start.year) for text in texts for end in _END_YEAR.findall(plain(text)))
     return ENDLESS if _ENDLESS.search(texts[0]) else max(years, default=Decimal(0))
 
 

@@ -195,6 +195,7 @@ def _persons(books: Books, cell: str, day: date) -> set[str]:
 
 def _person(books: Books, name: str, day: date) -> str:
     """Return ``name`` without its title; 主任 and 赵主任 stand for the one officer who is called so."""
+    name = name.replace("村长", "主任")
     bare = _TITLE.sub("", name)
     if len(bare) > 1:
         return bare
