@@ -5,9 +5,10 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.income.undecided import NoMeetingNamed
+from generator._internal.flags.income.undecided import MeetingOnOtherMatter, NoMeetingNamed
 from generator._internal.flags.officers.own_interest import OfficerBuilder
 from generator._internal.flags.payments.amounts import RoundSum
+from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import meeting, project
@@ -65,3 +66,14 @@ def test_a_meeting_that_a_flag_rests_on_is_quoted_once_and_not_also_set_aside(tm
     (flag,) = (one for one in flags if "round-sum" in one.joined)
     assert flag.message.count("预算6万元") == 1
     assert "没有算" not in flag.message
+
+
+def test_a_payment_below_a_meeting_s_sum_is_told_with_the_total_that_passes_it(tmp_path):
+    cited = "6月10日村民代表会议"
+    files = meeting("2026-06-10", "安装路灯", "同意安装太阳能路灯，总费用不超过两万元。") | ledger(
+        f"2026-07-16,付路灯采购款,其他支出,,19800,{cited}",
+        f"2026-08-26,付路灯安装及配件款,其他支出,,8600,{cited}",
+    )
+    found = MeetingOnOtherMatter().examine(books_of(tmp_path, files))
+    [message] = [one.message for one in found if isinstance(one, Flag) and "20,000.00 元多" in one.message]
+    assert "28,400.00 元，比" in message and "没有算在内" not in message

@@ -111,8 +111,14 @@ class _Undecided(RedFlag):
             # A meeting's sum is held against what stayed paid.
             told = total if decision.limit else sum((entry.paid for entry in entries), kinds.ZERO)
             message = paid.format(day=first.day, count=len(payments), amount=money(told))
-            message += self.said(books, first, decision)
             left_out = payments_around(books, entries, AROUND)
+            if decision.limit and total <= decision.limit:
+                resolution = decision.day, decision.passed
+                together = money(decisions.totals[resolution])
+                message += _("加上写着这次会议的别的支出，共 {amount} 元，").format(amount=together)
+                counted = {entry for entry, one in asked.items() if (one.day, one.passed) == resolution}
+                left_out = [one for one in left_out if one not in counted]
+            message += self.said(books, first, decision)
             if decision.limit:
                 message += said_of_inferred([one.row for one in entries if one in decisions.inferred])
                 # One that has a meeting of its own is told under that, with its words.
@@ -193,6 +199,8 @@ class _Decisions:
         self.unpassed: list[LedgerEntry] = []
         # The payments of a project that are above the line only together, each with the project's row.
         self.instalments: dict[LedgerEntry, Row] = {}
+        # What was paid under each meeting, under each of its resolutions, and on each purchase.
+        self.totals: dict[object, Decimal] = {}
         self._found: dict[Decimal, list[tuple[LedgerEntry, Decision]]] = {}
 
     def above(self, line: Decimal) -> list[tuple[LedgerEntry, Decision]]:
@@ -232,7 +240,7 @@ class _Decisions:
         self, found: list[tuple[LedgerEntry, Decision]], line: Decimal
     ) -> Iterator[tuple[LedgerEntry, Decision]]:
         """Yield the large payments, and all that together exceed the sum that one meeting allowed."""
-        totals: dict[object, Decimal] = {}
+        totals = self.totals = {}
         for entry, decision in found:
             for key in ((decision.day, decision.passed), decision.day, _purchase(entry, decision) or ()):
                 totals[key] = totals.get(key, kinds.ZERO) + entry.amount
