@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from datetime import timedelta
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.newest_rows import current_rows
-from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter
 from generator._internal.checks.figures import money
@@ -26,6 +27,35 @@ _NOT_HERE = lazy_regex(
 )
 _TO_PAY = timedelta(61)
 _MOST_SHOWN = 40
+
+
+class _Gap(NamedTuple):
+    """Where a table's ``rows`` differ from the ``counted`` entries; those ``aside`` may explain it."""
+
+    subject: str
+    rows: Sequence[Row]
+    counted: Sequence[LedgerEntry]
+    aside: Sequence[LedgerEntry]
+    sums: str
+
+    @property
+    def message(self) -> str:
+        """Return the sentence on the ``sums``, and one on what was not counted."""
+        if not self.aside:
+            return self.sums
+        rows = title_of_rows([entry.row for entry in self.aside])
+        return self.sums + _("{rows}像是提到了它，没有算。").format(rows=rows)
+
+    def notes(self, red_flag: RedFlag, books: Books, amount: Decimal, doubt: str) -> Iterator[NotCompared]:
+        """Yield that the difference is not proved."""
+        named = [(self.rows[0], amount), *((entry.row, None) for entry in self.counted)]
+        yield from red_flag.unproved(books, self.message + doubt, named)
+
+    def flag(self, red_flag: RedFlag, missing: Decimal, wording: str) -> Flag:
+        """Return the flag, whose ``wording`` tells what is ``missing``."""
+        rows = [*self.rows, *(entry.row for entry in (*self.counted, *self.aside[:_MOST_SHOWN]))]
+        message = self.message + wording.format(missing=money(missing)) + likely_note(True)
+        return red_flag.flag(rows, missing, message, subject=self.subject, is_likely=True)
 
 
 def shares_against_ledger(red_flag: RedFlag, books: Books, least: Decimal) -> Iterator[Flag | NotCompared]:
@@ -58,20 +88,12 @@ def _payouts(
         "{rows}的「分配到户」是 {stated} 元。账上收到的补偿费，集体留用以外有 {received} 元；"
         "找到付给农户的 {paid} 元。"
     ).format(rows=title_of_rows(rows), stated=money(shares), received=money(passed), paid=money(paid))
-    message += _said_of_aside(project.perhaps_paid)
-    entries = [entry.row for entry in project.counted]
     missing = min(shares, passed) - paid
+    gap = _Gap(f"{project.name}/分配到户", rows, project.counted, project.perhaps_paid, message)
     if doubt := _doubt(books, project, missing, least):
-        named = [(rows[0], abs(shares - paid)), *((row, None) for row in entries)]
-        yield from red_flag.unproved(books, message + doubt, named)
+        yield from gap.notes(red_flag, books, abs(shares - paid), doubt)
     else:
-        yield red_flag.flag(
-            [*rows, *entries, *(entry.row for entry in project.perhaps_paid[:_MOST_SHOWN])],
-            missing,
-            message + _("收进来的钱少付了 {missing} 元。").format(missing=money(missing)) + likely_note(True),
-            subject=f"{project.name}/分配到户",
-            is_likely=True,
-        )
+        yield gap.flag(red_flag, missing, _("收进来的钱少付了 {missing} 元。"))
 
 
 def _receipts(
@@ -86,24 +108,11 @@ def _receipts(
     message = _(
         "{rows}里，分配到户 {shares} 元，未分配 {left} 元；账上收到的补偿费，集体留用以外找到 {received} 元。"
     ).format(rows=title_of_rows(rows), shares=money(shares), left=money(left), received=money(project.passed))
-    message += _said_of_aside(project.perhaps_received)
-    entries = [entry.row for entry in project.received]
+    gap = _Gap(f"{project.name}/未分配", rows, project.received, project.perhaps_received, message)
     if doubt := _doubt_of_receipts(books, project, missing, least):
-        named = [(rows[0], abs(missing)), *((row, None) for row in entries)]
-        yield from red_flag.unproved(books, message + doubt, named)
+        yield from gap.notes(red_flag, books, abs(missing), doubt)
     else:
-        yield red_flag.flag(
-            [*rows, *entries, *(entry.row for entry in project.perhaps_received[:_MOST_SHOWN])],
-            missing,
-            message + _("还有 {missing} 元没有找到。").format(missing=money(missing)) + likely_note(True),
-            subject=f"{project.name}/未分配",
-            is_likely=True,
-        )
-
-
-def _said_of_aside(entries: Sequence[LedgerEntry]) -> str:
-    said = _("{rows}像是提到了它，没有算。")
-    return said.format(rows=title_of_rows([entry.row for entry in entries])) if entries else ""
+        yield gap.flag(red_flag, missing, _("还有 {missing} 元没有找到。"))
 
 
 def _doubt_of_receipts(books: Books, project: LandProject, missing: Decimal, least: Decimal) -> str:
