@@ -10,6 +10,7 @@ import pytest
 from generator._internal.history.corrections.published_corrections import read_corrections
 from generator._internal.history.corrections.record_corrections import CorrectionHistory
 from generator._internal.history.history_index import read_timeline
+from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.site.audit.correction_flags import correction_facts, flag_rules
 from generator._internal.site.village.correction_pages import corrections_url
 from generator._internal.site.village_data import village_data
@@ -112,8 +113,8 @@ def test_a_held_back_record_shows_no_cell(corrections: Corrections):
     assert "试" in content
 
 
-def test_a_correction_of_a_list_of_persons_shows_only_length_and_sums(tmp_path: Path):
-    county = SmallCounty(tmp_path / "county")
+def corrected_list(county: SmallCounty, roots: tuple[str, str]) -> str:
+    """Return the page of corrections after a sealed list grew from three rows to four."""
     item = county.book().config.catalogue.versions["subsidy"][-1]
     header = ",".join(field.name for field in item.schema.fields)
     example = ",".join(field.example for field in item.schema.fields)
@@ -121,9 +122,9 @@ def test_a_correction_of_a_list_of_persons_shows_only_length_and_sums(tmp_path: 
     county.register(
         "补贴发放,2026Q1--elderly,1,公开,民政专干,监委会,2026-04-06,2026-04-08,2026-04-23,公开栏,"
     )
-    records = Records(tmp_path / "county")
-    for day, rows in (("2026-04-01", 3), ("2026-05-01", 4)):
-        seal = f'rows: "{rows}"\ntotals:\n  金额: "{rows}00.00"\nroot: {"a" * 64}\n'
+    records = Records(county.root)
+    for day, rows, root in (("2026-04-01", 3, roots[0]), ("2026-05-01", 4, roots[1])):
+        seal = f'rows: "{rows}"\ntotals:\n  金额: "{rows}00.00"\nroot: {root}\n'
         county.put("subsidy/2026Q1--elderly.sealed.yaml", seal)
         records.git("add", "content")
         records.git("commit", "--quiet", "--message", "名单", day=day)
@@ -131,12 +132,27 @@ def test_a_correction_of_a_list_of_persons_shows_only_length_and_sums(tmp_path: 
     timeline = read_timeline(county.root / "content", "content")
     found = read_corrections(checked_village, timeline, county.book().config)
     book = village_data(checked_village, county.book().config, county.book().versions, corrections=found)
-    content = page_at(draw(book), "corrections/").content
+    return page_at(draw(book), "corrections/").content
+
+
+def test_a_correction_of_a_list_of_persons_shows_only_length_and_sums(tmp_path: Path):
+    county = SmallCounty(tmp_path / "county")
+
+    content = corrected_list(county, ("a" * 64, "a" * 64))
 
     assert "内容 3 → 4" in content
     assert "内容 300.00 → 400.00" in content
-    person = next(field.example for field in item.schema.fields if field.role == "person")
-    assert person not in content
+    fields = county.book().config.catalogue.versions["subsidy"][-1].schema.fields
+    assert next(field.example for field in fields if field.role == "person") not in content
+
+
+def test_the_hash_of_a_list_never_reads_as_a_telephone_number(tmp_path: Path):
+    roots = "013900000000" + "a" * 52, "057100000000" + "b" * 52
+
+    content = corrected_list(SmallCounty(tmp_path / "county"), roots)
+
+    assert "名单校验值 01390000 → 05710000" in content
+    assert detect(words(content)) == []
 
 
 def flags(corrections: Corrections) -> set[str]:

@@ -127,7 +127,7 @@ def test_a_correction_keeps_its_day_and_hash_when_history_is_rewritten(public: P
 
     (found,) = public.entries()
     assert found.before is not None
-    assert f"2026 年 10 月 9 日公开，校验值 {found.before.digest[:12]}" in public.list()
+    assert f"2026 年 10 月 9 日公开，校验值 {found.before.digest[:8]}" in public.list()
 
 
 def test_a_commit_that_was_never_published_is_no_correction(public: Public):

@@ -89,7 +89,9 @@ class Posters:
 
     def _scanned_html(self, resource: Resource, view: PosterView, paper: str) -> str:
         html = poster_html(view, self.renderer, paper)
-        file = File(f"{self._file_stem(resource, paper)}.html", html.encode("utf-8"))
+        # A hash in groups of four now and then reads as the number of a telephone or a card.
+        scanned = html.replace(view.log_head, "").replace(view.proof.short if view.proof else "", "")
+        file = File(f"{self._file_stem(resource, paper)}.html", scanned.encode("utf-8"))
         if self.guard.leaks_of_files(self.village_data.village, [file]):
             raise SetupError(_("{title}含有不该公开的个人信息，没有印").format(title=view.page.title))
         return html

@@ -47,8 +47,9 @@ from generator._internal.site.village_data import VillageData
 # Rows shown per correction on the record's page, and on the village's; the rest is only counted.
 _MOST_ROWS, _FIRST_ROWS = 60, 3
 _ChangedRow = tuple[int, int, RowAt | RowChange, TableChange]
-# Enough digits of a hash to distinguish versions and to find them in the publication log.
-_DIGITS = 12
+# Enough digits of a hash to distinguish versions and to find them in the publication log. Ten or more
+# would now and then read as a telephone number, and the scan for personal data would stop the publication.
+_DIGITS = 8
 # The desk writes a reviewer as her role with her account after it.
 _ACCOUNT = re.compile("（([A-Za-z0-9_.@-]+)）(?=、|$)")
 
@@ -291,7 +292,8 @@ def _list_digests(correction: Correction) -> Iterator[str]:
     item = correction.subject.item
     for table in correction.changes.tables if item is not None and item.is_private else ():
         for row in filter(_is_list_digest, table.entered.changed):
-            yield from (f"{_(LIST_DIGEST)} {cell.before} → {cell.after}" for cell in row.cells)
+            for cell in row.cells:
+                yield f"{_(LIST_DIGEST)} {cell.before[:_DIGITS]} → {cell.after[:_DIGITS]}"
 
 
 def _whole_row(row: RowAt, table: TableChange, office_phones: frozenset[str]) -> str:
