@@ -10,6 +10,7 @@ from itertools import islice
 from operator import attrgetter
 
 from generator._internal.checks.books import stated_sums as kinds
+from generator._internal.checks.books.linking.cited_keys import CitedKeys
 from generator._internal.checks.books.linking.entry_fit import (
     core_of,
     distinct_core,
@@ -22,8 +23,9 @@ from generator._internal.checks.books.linking.entry_fit import (
     name_share,
     share_a_word,
 )
+from generator._internal.checks.books.linking.entry_parties import COST_OF_WORKS, EntryParties
 from generator._internal.checks.books.linking.links import Link, claim_of
-from generator._internal.checks.books.other_money import INPUTS, is_mixed, most_towards, other_part
+from generator._internal.checks.books.other_money import is_mixed, most_towards, other_part
 from generator._internal.checks.books.paid_periods import (
     LATE,
     Whose,
@@ -32,45 +34,26 @@ from generator._internal.checks.books.paid_periods import (
     whose_period,
     years_paid_for,
 )
-from generator._internal.checks.books.phrases.dividend_words import DIVIDEND_HINTS
-from generator._internal.checks.books.phrases.other_names import (
-    is_plainly_other,
-    other_party,
-)
-from generator._internal.checks.books.phrases.written_sums import parts_in
 from generator._internal.checks.books.rows import LedgerEntry
-from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.stated_sums import READERS, ZERO, StatedSum
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import (
     are_apart,
-    firm_of,
-    is_description,
-    is_opposite,
     names_matter,
     pairs_of,
-    party_of,
     places_of,
     plain,
     share_named,
-    subject_of,
 )
 from generator._internal.system.lazy_regex import lazy_regex
 
 # These tables show money again that another may show too, so each has the whole ledger to itself.
 _REPEATING = frozenset({"relief_funds", "operating_funds", "assist_government", "receivables", "debts"})
-# Keys as clerks write them by hand: 合同2025-01、2025-02两户合交.
-_KEY = "[A-Za-z0-9]++(?:-[A-Za-z0-9]++)++"
-_LOOSE_KEYS = lazy_regex(rf"(\w\w)(?:编?号)?[:： ]*({_KEY}(?: *[、，,和及/] *{_KEY})*)")
 # The ledger has many other incomes in the categories of these.
 _OFTEN_ALIKE = (kinds.RENT, kinds.GRANT, kinds.SALE, kinds.RECEIVABLE)
 # A refund that was taken off an entry is none of these, though it may well settle a debt.
 _NEVER_REFUNDS = (kinds.COMPENSATION, kinds.GRANT, kinds.RUNNING_COSTS, kinds.GIFT, kinds.DIVIDEND)
 _BALANCE = lazy_regex("[尾余]款|进度款|结算款")
-_INPUTS = lazy_regex("(?:材料|[人施]工|劳务|机械)[费款]")
-_TOWN = lazy_regex(r"^\w{0,6}?[县镇乡村](?=\w{4})")
-_SEVERAL = lazy_regex("等|[户民]$")
-_MEMBERS = lazy_regex("全体|[成社]员|股[民东]|^补发?")
 # How many entries that share a word or an amount are compared with one row.
 _MOST_CANDIDATES = 40
 _DAY = attrgetter("day")
@@ -92,25 +75,6 @@ def links_of(
     return links
 
 
-def _parts(entry: LedgerEntry, cited: Sequence[StatedSum]) -> dict[object, Decimal]:
-    """Return the part of each key, if the entry's own words give them all."""
-    parts: dict[object, Decimal] = {}
-    for words, amount in parts_in(entry.summary, entry.amount) or parts_in(entry.remark, entry.amount):
-        written = re.findall("[a-z0-9-]+", words)
-        by_key = {one.key for one in cited if one.key and plain(one.key[1]) in written}
-        by_name = {
-            one.key
-            for one in cited
-            if names_matter(words, one.name) or (one.party and plain(one.party) in words)
-        }
-        meant = by_key & by_name if by_key and by_name else by_key | by_name
-        if len(meant) != 1:
-            return {}
-        key = meant.pop()
-        parts[key] = parts.get(key, ZERO) + amount
-    return parts if len(parts) == len(cited) else {}
-
-
 class _Linker:
     """Shares out one side of the ledger, the surest links first."""
 
@@ -121,46 +85,22 @@ class _Linker:
         links: list[Link],
         payee: Callable[[LedgerEntry], str],
     ) -> None:
-        self._books, self._entries, self._links, self._payee = books, entries, links, payee
+        self._books, self._entries, self._links = books, entries, links
+        sums = [link.stated for link in links]
+        self._keys, self._parties = CitedKeys(books, entries, sums), EntryParties(sums, payee)
         pools: dict[str, dict[object, Decimal]] = {}
         self._unspent = {link: pools.setdefault(_pool(link), {}) for link in links}
         self._joined: set[tuple[Link, LedgerEntry]] = set()
         self._taken: dict[object, Decimal] = {}
         self._takers: dict[LedgerEntry, StatedSum] = {}
-        self._by_key: dict[object, list[LedgerEntry]] = {}
-        self._cited: dict[LedgerEntry, list[tuple[str, str]]] = {}
         self._index: dict[object, list[LedgerEntry]] = {}
         self._offered: dict[Link, list[LedgerEntry]] = {}
         self._refused: dict[Link, set[LedgerEntry]] = {}
         self._skipped: dict[object, int] = {}
-        self._payees: dict[LedgerEntry, str] = {}
-        rents = (link.stated for link in links if link.stated.kind is kinds.RENT)
-        self._tenants = {party_of(one.party): one for one in rents if not _SEVERAL.search(one.party)}
-        self._lengths = set(map(len, self._tenants)) - {0, 1}
-        self._named: dict[LedgerEntry, list[StatedSum]] = {}
-        self._parts: dict[LedgerEntry, dict[object, Decimal]] = {}
-        known = {link.stated.key: link.stated for link in links}
-        self._cited_words: set[str] = set()
-        for entry in entries:
-            text = f"{entry.summary}；{entry.remark}"
-            keys = books.citations(text)
-            self._cited_words.update(key[0] for key in keys if key in known)
-            for word, run in _LOOSE_KEYS.findall(text) if "-" in text else ():
-                keys += [(word, key) for key in re.findall(_KEY, run)]
-            # A key that no row has may be mistyped, and binds the entry to nothing.
-            for key in dict.fromkeys(keys):
-                if key in known:
-                    self._by_key.setdefault(key, []).append(entry)
-                    self._cited.setdefault(entry, []).append(key)
-            if len(cited := self._cited.get(entry, ())) > 1:
-                self._parts[entry] = _parts(entry, [known[key] for key in cited])
-        # A row takes what is its alone before what it shares.
-        for own in self._by_key.values() if self._parts else ():
-            own.sort(key=self._parts.__contains__)
 
     def run(self, by_key_only: bool) -> None:
         for link in self._links:
-            link.has_keys = link.stated.key is not None and link.stated.key[0] in self._cited_words
+            link.has_keys = link.stated.key is not None and link.stated.key[0] in self._keys.words
         self._fill(self._declared, lambda _link, _entry: True, in_time=True)
         self._fill(self._declared, lambda _link, _entry: True, in_time=False)
         for in_time in () if by_key_only else (True, False):
@@ -186,7 +126,7 @@ class _Linker:
                 largest.update(dict.fromkeys(link.entries, link.stated))
         for link in self._links:
             link.is_weak = not self._is_strong(link, largest)
-            link.contrary = {e for e in link.all_entries if self._is_contrary(link.stated, e)}
+            link.contrary = {e for e in link.all_entries if self._parties.is_contrary(link.stated, e)}
             refused = (e for e in self._refused.get(link, ()) if self._left(link, e) == link.missing != 0)
             link.refused = sorted(refused, key=attrgetter("day", "row.index"))
         self._mark_shared()
@@ -201,7 +141,9 @@ class _Linker:
             near.update(dict.fromkeys(entries[home : home + _MOST_CANDIDATES]))
         # Candidates leave out what was spent before the row's turn.
         taken = [e for e in near if e in self._takers and is_in_time(stated, e)]
-        fitting = (e for e in taken if self._is_open_to(stated, e) and not self._is_other_matter(stated, e))
+        fitting = (
+            e for e in taken if self._is_open_to(stated, e) and not self._parties.is_other_matter(stated, e)
+        )
         link.rivals = {e: self._takers[e] for e in (*open_to, *fitting) if self._is_rival(link, e)}
         own = {*link.entries, *link.surplus, *link.rivals}
         link.elsewhere = {
@@ -209,7 +151,7 @@ class _Linker:
             for e in taken
             if e not in own
             and self._takers[e].row is not stated.row
-            and (names_matter(e.summary, stated.name) or self._names_own_party(stated, e))
+            and (names_matter(e.summary, stated.name) or self._parties.names_own_party(stated, e))
         }
 
     def _mark_shared(self) -> None:
@@ -219,7 +161,9 @@ class _Linker:
             cited = (
                 entry
                 for entry in self._declared(link)
-                if entry in self._parts and is_in_time(link.stated, entry) and self._most(link.stated, entry)
+                if entry in self._keys.parts
+                and is_in_time(link.stated, entry)
+                and self._most(link.stated, entry)
             )
             for entry in dict.fromkeys((*link.entries, *link.surplus, *cited)):
                 if self._part(link, entry) is None:
@@ -240,32 +184,16 @@ class _Linker:
             return not (link.mixed or link.outside or likely)
         if not likely:
             return True
-        if len(likely) > 1 and not self._agree(stated, likely):
+        if len(likely) > 1 and not self._parties.agree(stated, likely):
             return False
         total = sum(_own(stated, entry) for entry in link.entries)
         whole = stated.row.number("收到") if stated.kind is kinds.COMPENSATION else None
         return any(one and abs(total - one) < 1 for one in (stated.amount, whole)) and all(
             is_filed_as(stated.kind, entry)
-            and (has_name(stated, entry) or self._names_own_party(stated, entry))
+            and (has_name(stated, entry) or self._parties.names_own_party(stated, entry))
             and largest.get(entry, stated).amount <= stated.amount
             for entry in likely
         )
-
-    def _agree(self, stated: StatedSum, entries: Sequence[LedgerEntry]) -> bool:
-        """Return whether ``entries`` have one category and one party; 一组成员 and 二组成员 are one."""
-        parties = [self._payees[entry] for entry in entries if self._payees[entry]]
-        if stated.kind is kinds.DIVIDEND and len(parties) < len(entries):
-            # A dividend has no name to hold them against, so their words say whom they went to.
-            said = (DIVIDEND_HINTS.sub("", _MEMBERS.sub("", core_of(one.summary))) for one in entries)
-            parties += [] if len(own := set(said)) == 1 else own
-        return len({entry.category for entry in entries}) == 1 and all(
-            subject_of(one) == subject_of(parties[0]) or same_party(one, parties[0]) for one in parties
-        )
-
-    def _names_own_party(self, stated: StatedSum, entry: LedgerEntry) -> bool:
-        """Return whether an entry names the row's party, unless that is an office, which grants much."""
-        is_short_name = len(said := distinct_core(entry.summary)) > 2 and said in stated.party
-        return stated.kind is not kinds.GRANT and (is_short_name or self._names_party(stated, entry))
 
     def _is_rival(self, link: Link, entry: LedgerEntry) -> bool:
         stated, taker = link.stated, self._takers.get(entry, link.stated)
@@ -276,58 +204,8 @@ class _Linker:
             and is_of_kind(stated.kind, entry)
             and (name_share(stated, entry) > 0 or self._is_lump(link, entry))
             and name_share(stated, entry) >= name_share(taker, entry)
-            and self._names_party(stated, entry) >= self._names_party(taker, entry)
+            and self._parties.names_party(stated, entry) >= self._parties.names_party(taker, entry)
             and self._most(stated, entry) > 0
-        )
-
-    def _is_anothers(self, stated: StatedSum, entry: LedgerEntry) -> bool:
-        """Return whether an entry names another tenant, whose contract it fits as well."""
-        if stated.kind is not kinds.RENT or "等" in entry.summary:
-            return False
-        if entry not in self._named:
-            text = plain(entry.summary + self._payees[entry])
-            parts = (text[at : at + length] for length in self._lengths for at in range(len(text)))
-            self._named[entry] = [self._tenants[part] for part in parts if part in self._tenants]
-        is_theirs = any(name_share(one, entry) >= name_share(stated, entry) for one in self._named[entry])
-        return is_theirs and not self._names_party(stated, entry)
-
-    def _is_contrary(self, stated: StatedSum, entry: LedgerEntry) -> bool:
-        """Return whether an entry names another place or payer. Payees have red flags of their own."""
-        return is_opposite(stated.name, entry.summary) or bool(
-            stated.is_income and other_party(stated, entry.summary, self._payee(entry))
-        )
-
-    def _is_unrelated(self, stated: StatedSum, entry: LedgerEntry) -> bool:
-        """Return whether an entry has a subject of its own, whatever its category says."""
-        payee = self._payees.setdefault(entry, self._payee(entry))
-        has_words = stated.kind.words.search(entry.summary)
-        if stated.is_income:
-            if not is_of_kind(stated.kind, entry) or len(self._cited[entry]) > 1:
-                return not may_be(stated, entry)
-            # A rent may be that of another thing; a tenant who is only described may go by any name.
-            is_rent = stated.kind is kinds.RENT and not is_description(stated.party)
-            known = f"{stated.name}{stated.party}{stated.row.text('指定用途')}{payee}"
-            is_strange = len(set(core_of(entry.summary)).difference(known)) > 1
-            return is_strange and (not has_words or (is_rent and not name_share(stated, entry)))
-        inputs = INPUTS if entry.category in stated.kind.categories else _INPUTS
-        is_ours = has_words or name_share(stated, entry) or inputs.search(entry.summary)
-        is_ours = is_ours or self._names_party(stated, entry)
-        return not is_ours and len(core_of(entry.summary)) > 1
-
-    def _is_other_matter(self, stated: StatedSum, entry: LedgerEntry) -> bool:
-        """Return whether an entry is without the row's party, and names another place, or payer and thing."""
-        if is_opposite(stated.name, entry.summary):
-            return not self._names_own_party(stated, entry)
-        payer = self._payees[entry]
-        if not payer or not stated.is_income or stated.kind is kinds.GRANT or "等" in payer + entry.summary:
-            return False
-        said = distinct_core(plain(entry.summary).replace(plain(payer), "").replace(party_of(payer), ""))
-        return (
-            len(set(said) - set(stated.name)) > 1
-            and not has_name(stated, entry)
-            and not self._names_own_party(stated, entry)
-            and bool(other_party(stated, entry.summary, payer))
-            and is_plainly_other(stated, payer)
         )
 
     def _fill(
@@ -370,21 +248,21 @@ class _Linker:
                 self._spend(link, entry, left)
 
     def _part(self, link: Link, entry: LedgerEntry) -> Decimal | None:
-        return self._parts[entry].get(link.stated.key) if entry in self._parts else None
+        return self._keys.parts[entry].get(link.stated.key) if entry in self._keys.parts else None
 
     def _left(self, link: Link, entry: LedgerEntry) -> Decimal:
-        if entry in self._parts and (part := self._part(link, entry)):
+        if entry in self._keys.parts and (part := self._part(link, entry)):
             return self._unspent[link].get((entry, link.stated.key), part)
         return self._unspent[link].get(entry, entry.amount)
 
     def _spend(self, link: Link, entry: LedgerEntry, share: Decimal) -> None:
-        stated, part, cited = link.stated, self._part(link, entry), self._cited.get(entry, ())
+        stated, part, cited = link.stated, self._part(link, entry), self._keys.by_entry.get(entry, ())
         self._unspent[link][(entry, stated.key) if part else entry] = self._left(link, entry) - share
         self._takers.setdefault(entry, stated)
         self._taken[_share_of(link, entry)] = self._taken.get(_share_of(link, entry), ZERO) + share
         if stated.key not in cited:
             link.likely.add(entry)
-        elif self._is_unrelated(stated, entry):
+        elif self._parties.is_unrelated(stated, entry, cites_others=len(cited) > 1):
             link.unrelated.add(entry)
         if whose_period(stated, entry) is not Whose.OWN:
             link.outside.add(entry)
@@ -396,7 +274,7 @@ class _Linker:
     def _most(self, stated: StatedSum, entry: LedgerEntry) -> Decimal:
         if stated.kind in _NEVER_REFUNDS and entry in self._books.netted_refunds:
             return ZERO
-        return most_meant(stated, entry, is_cited=entry in self._cited)
+        return most_meant(stated, entry, is_cited=entry in self._keys.by_entry)
 
     def _most_left(self, link: Link, entry: LedgerEntry) -> Decimal:
         """Return the most that a row can take, so that the next row is not left with the other money."""
@@ -408,7 +286,7 @@ class _Linker:
         return ZERO if whose_period(stated, entry) is not Whose.OWN and is_mixed(stated, entry) else most
 
     def _declared(self, link: Link) -> Sequence[LedgerEntry]:
-        return self._by_key.get(link.stated.key, ())
+        return self._keys.by_key.get(link.stated.key, ())
 
     def _candidates(self, link: Link) -> Sequence[LedgerEntry]:
         """Return the entries of the row's time that share something with it, and cite no other row."""
@@ -430,7 +308,7 @@ class _Linker:
             near.update(dict.fromkeys(entries[at : min(end, at + _MOST_CANDIDATES)]))
             near.update(dict.fromkeys(entries[max(first, home - _MOST_CANDIDATES) : home]))
         found = [e for e in near if self._is_open_to(stated, e)]
-        if refused := {e for e in found if self._is_other_matter(stated, e)}:
+        if refused := {e for e in found if self._parties.is_other_matter(stated, e)}:
             self._refused.setdefault(link, set()).update(refused)
             found = [e for e in found if e not in refused]
         if is_whole:
@@ -446,8 +324,10 @@ class _Linker:
 
     def _is_open_to(self, stated: StatedSum, entry: LedgerEntry) -> bool:
         """Return whether an entry cites no other row, and names no other place or tenant."""
-        is_bound = stated.item not in _REPEATING and entry in self._cited
-        return not (is_bound or are_apart(stated.name, entry.summary) or self._is_anothers(stated, entry))
+        is_bound = stated.item not in _REPEATING and entry in self._keys.by_entry
+        return not (
+            is_bound or are_apart(stated.name, entry.summary) or self._parties.is_anothers(stated, entry)
+        )
 
     def _make_index(self) -> None:
         used = list(dict.fromkeys(link.stated.kind for link in self._links))
@@ -456,27 +336,13 @@ class _Linker:
         for entry in self._entries:
             # Most payments are petty, and of the sums that tables state only a dividend is paid in such.
             if entry.is_income or entry.amount >= least or "分" in entry.summary:
-                self._payees[entry] = payee = self._payee(entry)
+                payee = self._parties.payee(entry)
                 core = core_of(entry.summary)
                 tokens: list[object] = [round(entry.amount), *pairs_of(core), *pairs_of(payee)]
                 tokens += places_of(entry.summary)
                 tokens += [kind for kind in used if is_of_kind(kind, entry)]
                 for token in set(tokens if core else [*tokens, ""]):
                     self._index.setdefault(token, []).append(entry)
-
-    def _names_party(self, stated: StatedSum, entry: LedgerEntry) -> bool:
-        if self._payees[entry] and same_party(stated.party, self._payees[entry]):
-            return True
-        party = party_of(stated.party)
-        if stated.kind is kinds.WORKS:
-            _town, own, trade = firm_of(party)
-            party = own + trade[:2]
-        text = plain(entry.summary + entry.remark + self._payees[entry])
-        return len(party) > 1 and (party in text or _TOWN.sub("", plain(stated.party)) in text)
-
-    def _says_only_party(self, stated: StatedSum, entry: LedgerEntry) -> bool:
-        rest = plain(entry.summary).replace(plain(stated.party), "").replace(party_of(stated.party), "")
-        return self._names_party(stated, entry) and len(core_of(rest)) < 2
 
     def _is_same(self, link: Link, entry: LedgerEntry) -> bool:
         stated = link.stated
@@ -489,7 +355,7 @@ class _Linker:
     def _is_part(self, link: Link, entry: LedgerEntry) -> bool:
         stated = link.stated
         # A bill is paid under its creditor and matter, often with no word for a debt.
-        is_bill = stated.kind is kinds.PAYABLE and self._names_party(stated, entry)
+        is_bill = stated.kind is kinds.PAYABLE and self._parties.names_party(stated, entry)
         is_named = (is_bill or is_of_kind(stated.kind, entry)) and name_share(stated, entry) == 1
         return is_named and share_a_word(stated.name, entry.summary) and not is_side_cost(stated, entry)
 
@@ -502,8 +368,10 @@ class _Linker:
         core, name = core_of(entry.summary), core_of(stated.name + "，" + stated.row.text("指定用途"))
         is_named = name_share(stated, entry) > 0.5 or share_named(core, name) > 0.7
         is_named = is_named and (not distinct_core(stated.name) or share_a_word(name, entry.summary))
-        is_tenant = stated.kind in (kinds.RENT, kinds.LOAN, kinds.GIFT) and self._names_party(stated, entry)
-        return (is_named or is_tenant or self._says_only_party(stated, entry)) and not is_side_cost(
+        is_tenant = stated.kind in (kinds.RENT, kinds.LOAN, kinds.GIFT) and self._parties.names_party(
+            stated, entry
+        )
+        return (is_named or is_tenant or self._parties.says_only_party(stated, entry)) and not is_side_cost(
             stated, entry
         )
 
@@ -515,7 +383,9 @@ class _Linker:
         ):
             return False
         core, name = core_of(entry.summary), core_of(stated.name + "，" + stated.row.text("指定用途"))
-        if self._names_party(stated, entry) or (share_a_word(name, entry.summary) and may_be(stated, entry)):
+        if self._parties.names_party(stated, entry) or (
+            share_a_word(name, entry.summary) and may_be(stated, entry)
+        ):
             return True
         is_hinted = (
             not distinct_core(core)
@@ -567,12 +437,12 @@ class _Linker:
         if stated.kind is kinds.LOAN:
             return (
                 is_of_kind(stated.kind, entry)
-                and self._names_party(stated, entry)
+                and self._parties.names_party(stated, entry)
                 and not is_side_cost(stated, entry)
             )
         share, is_works = name_share(stated, entry), is_of_kind(stated.kind, entry)
         is_at_place = bool(places_of(stated.name) & places_of(text))
-        is_builder = self._names_party(stated, entry)
+        is_builder = self._parties.names_party(stated, entry)
         meeting = plain(stated.row.text("决议"))
         is_cited = bool(re.search(r"\d", meeting)) and meeting in plain(entry.remark)
         is_price = not is_side_cost(stated, entry)
@@ -585,10 +455,12 @@ class _Linker:
             return share > 0.5 or (is_works + is_builder + is_at_place + (share > 0) >= 2)
         if is_side_cost(stated, entry):
             return False
-        if share == 1 and _INPUTS.search(text) and self._is_unclaimed(stated, entry):
+        if share == 1 and COST_OF_WORKS.search(text) and self._is_unclaimed(stated, entry):
             return True
         is_named = share > 0.7 or (share > 0.3 and (is_at_place or is_builder))
-        return (is_works and (is_named or self._says_only_party(stated, entry))) or (is_builder and is_named)
+        return (is_works and (is_named or self._parties.says_only_party(stated, entry))) or (
+            is_builder and is_named
+        )
 
 
 def _own(stated: StatedSum, entry: LedgerEntry) -> Decimal:
