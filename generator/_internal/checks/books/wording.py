@@ -30,10 +30,15 @@ _NO_SUBJECT = lazy_regex(
     r"|[上下]半年|[全本今去明]年度?|^(?:支付|收到|收取|购买|购置|采购|发放|报销|[付收购发])|村?集体|村委会|村民|村级"
     r"|工程|项目|建设|施工|合同|资金|专项|经费|费用|同意|[付尾余]款|进度款|[款费的和及等]|[\W\d_]"
 )
-# Words that unrelated matters share, and those for a part of a price.
+# Words that unrelated matters share, those for getting a thing, and those for a part of a price.
 _GENERAL = lazy_regex(
     "人员|补[贴助]|奖励|标准|管理|计划|工作|活动|服务|设[备施]|材料|用品|物资|支出|开支|维修|改造|新建|安装|购[买置]"
-    "|首付|付清|另?一半|分期"
+    "|[采订]购|购[进入]|添置|置办|调试|首付|付清|另?一半|分期|预付|[定订]金"
+)
+# The parts of a thing's cost. Only the ending, which a subject lacks, tells 人工费 from 人工湖.
+_COST_PARTS = lazy_regex(
+    "(?:[及和与、]?(?:[配零]件|[主辅]材|辅料|人工|工时|劳务|运[输杂]|搬运|装卸|材料|安装|施工)){1,6}(?=[费款(]|$|[及和与、]运费)"
+    "|[及和与、]?(?:(?<![清客货营])运费|(?<![年百])货款|工钱)"
 )
 _LEGAL_FORM = lazy_regex(r"(?:股份|有限|责任|集团|公司|专业|合作社|个体工商户|同志|先生|女士|师傅|老板)+$")
 _KEYS = lazy_regex("[A-Za-z0-9-]++(?: *[、，,和及] *[A-Za-z0-9-]++)+")
@@ -146,8 +151,8 @@ def share_named(text: str, other: str) -> float:
 @lru_cache(maxsize=8_192)
 def matter_of(text: str) -> str:
     """Return the subject less the words that unrelated matters share, unless it has no other."""
-    subject = subject_of(text)
-    return own if len(own := _GENERAL.sub("", subject)) > 1 else subject
+    bare = _GENERAL.sub("", subject_of(_COST_PARTS.sub("", plain(text))))
+    return bare if len(bare) > 1 else subject_of(text)
 
 
 def names_matter(text: str, name: str) -> bool:

@@ -181,9 +181,11 @@ class _Undecided(RedFlag):
             return _("写到的会议在会议记录里没有找到。") + aside
         if last_change(decision.later):
             return _("写到的 {day} 的会议，决议后来像是改了。").format(day=decision.day)
+        if decision.limit is None and (lost := lost_vote(decision.vote)):
+            return _("写到的 {day} 的会议，记录里没有读到通过了这件事。").format(day=decision.day) + lost
         if decision.limit is None:
-            said = _("写到的 {day} 的会议，记录里没有读到通过了这件事。").format(day=decision.day)
-            return said + lost_vote(decision.vote)
+            said = _("写到了 {day} 的会议；程序只会对字眼，在记录里没有找到同意这件事的字句，请读原话。")
+            return said.format(day=decision.day)
         said = _("比程序从 {day} 的会议记录里读到的 {limit} 元多。")
         return said.format(day=decision.day, limit=money(decision.limit))
 
@@ -402,13 +404,13 @@ class MeetingNotOnRecord(_Undecided):
 
 
 class MeetingOnOtherMatter(_Undecided):
-    """A large payment names a meeting that did not decide it."""
+    """A large payment names a meeting in whose minutes no approval of it was read."""
 
     name = "meeting-on-other-matter"
-    title = N_("大额支出写的会议没有定这件事，或者没有定这么多")
+    title = N_("大额支出写的会议里，没有读到同意这件事或这么多钱")
     question = N_("这次会议的哪一条决议同意了这笔支出？")
     rule = N_(
-        "一笔支出超过 {large_expense} 元，写到的会议有记录，但议题和决议里没有这件事，"
+        "一笔支出超过 {large_expense} 元，写到的会议有记录，但程序在议题和决议里没有找到这件事的字眼，"
         "或者没有通过；或者按这次会议为这件事付的各笔，不论大小，加起来超过这条线，又比同意的数多一成以上。"
         "会议没有通过这件事的，摘要和写到的会议都相同的几笔也合在一起算，工资和日常开支除外。"
         "不超过这条线的支出，写了这次会议的，不论摘要都算进去（会议定了几个钱数的，看收款方；看不出的只列出来）；"
@@ -418,6 +420,7 @@ class MeetingOnOtherMatter(_Undecided):
         "加起来比同意的数多一成以上的，只列出来，工程表里有的事按工程表比；"
         "摘要里没有这件事的名称、又没有写会议的，查不出来。"
         "同一天有几份记录的，按把这件事的名称、地点和期次写得最全的那一份。"
+        "采购、安装、材料、配件、运费、人工这类词不算名称：「路灯采购款」和「安装路灯」是同一件事。"
         "只有「人员」「补贴」「设备」这类词相同的，不是同一件事；名称只有一部分相同、会议又没有定钱数的，列为没有比对。"
         "不超过这条线的支出，写到的会议议了这件事而没有读到通过的，只连同原话列出来。"
     )
