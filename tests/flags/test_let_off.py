@@ -44,7 +44,12 @@ CASES = {
         2400,
         "第 4 行",
     ),
-    "said to be accounted for": (OpenAdvance, may("预支差旅费,9000", "报销预支差旅费,200"), 8800, "第 3 行"),
+    "said to be accounted for": (
+        OpenAdvance,
+        may("预支差旅费,9000", "报销预支差旅费,200"),
+        8800,
+        "第 3、4 行",
+    ),
 }
 
 

@@ -132,6 +132,7 @@ def test_a_question_that_joins_a_flag_is_put_and_opens_it_again(tmp_path):
     field = table("resources/2026", {"名称": "机动地", "种类": "耕地", "面积": 36})
     [flag] = flags_of(tmp_path, large_area(36_000, 0) | field | roster())[-1:]
     assert flag.name == "collective-field-area" and "这一户真的种了这么多地吗？" in flag.message
+    assert flag.message.count("行的面积是") == 1
     assert flag.digest != replace(flag, joined=()).digest
 
 

@@ -18,7 +18,7 @@ from generator._internal.flags.read_flags import CountyFlags
 from generator._internal.formats.cells.damaged_text import spreadsheet_text, without_unseen
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.messages import _
-from generator._internal.model.flag import Flag, NotCompared, minutes_by_rule
+from generator._internal.model.flag import Flag, NotCompared, in_file_order, minutes_by_rule
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.village import distinct_names
 
@@ -145,7 +145,7 @@ class FlagReport:
         """Yield the heading and a line for each flag."""
         yield _csv_line(_CSV_COLUMNS)
         for flag in self.dicts():
-            rows, steps = "\n".join(map(_place, flag["rows"])), "\n".join(map(_step_line, flag["steps"]))
+            rows, steps = "\n".join(_places_in_order(flag["rows"])), "\n".join(map(_step_line, flag["steps"]))
             cells: dict[str, object] = {**flag, "rows": rows, "steps": steps, "likely": int(flag["likely"])}
             cells["dated"] = int(flag["dated"])
             yield _csv_line(cells[name] for name in _CSV_COLUMNS)
@@ -293,14 +293,18 @@ def _place(row: RowDict) -> str:
     return f"{row['file']}:{row['line']}" if row["line"] else row["file"]
 
 
+def _places_in_order(rows: list[RowDict]) -> Iterator[str]:
+    return map(_place, in_file_order(rows, lambda row: (row["file"], row["line"] or 0)))
+
+
 def _lines(flag: FlagDict, state: str) -> Iterator[str]:
     if flag["age"] is not None:
         state = _("{state}，问了 {days} 天").format(state=state, days=flag["age"])
     amount = _("{amount} 元").format(amount=money(Decimal(flag["amount"]))) if flag["amount"] else ""
     yield "  ".join(filter(None, (amount, flag["village_name"], flag["title"], f"[{flag['flag']}]")))
     yield flag["message"]
-    places = list(dict.fromkeys(map(_place, flag["rows"])))
-    yield from places[:_SHOWN_ROWS]
+    places = list({_place(row): row for row in flag["rows"]}.values())
+    yield from _places_in_order(places[:_SHOWN_ROWS])
     if len(places) > _SHOWN_ROWS:
         yield _("还有 {count} 行").format(count=len(places) - _SHOWN_ROWS)
     if flag["state"] != FlagState.CLOSED:

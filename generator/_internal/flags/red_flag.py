@@ -24,7 +24,7 @@ from generator._internal.flags.flagged_rows import (
     without_names_of,
 )
 from generator._internal.messages import _, translate_term
-from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.model.flag import Flag, NotCompared, in_file_order
 
 # In 元, where the county sets no ``large_expense``.
 LARGE_EXPENSE = Decimal(10_000)
@@ -298,7 +298,7 @@ def _earliest(rows: Sequence[Row]) -> Row:
 def title_of_rows(rows: Sequence[Row]) -> str:
     """Return how a message names the first of ``rows``, without their text, which may name a person."""
     tables: dict[str, dict[str, None]] = {}
-    for row in rows[:_MOST_NAMED]:
+    for row in in_file_order(rows[:_MOST_NAMED], lambda row: (row.resource.path, row.line)):
         lines = tables.setdefault(row.resource.title, {})
         if not row.resource.item.is_document:
             lines[str(row.line)] = None

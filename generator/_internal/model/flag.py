@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
+_Row = TypeVar("_Row")
 _LETTERS = str.maketrans("0123456789", "ghjkmnpqrs")
 
 
@@ -105,6 +106,14 @@ class Flag:
             for row in self.rows
         )
         return short_digest(amount, *sorted(filter(None, rows)), *self.joined)
+
+
+def in_file_order(rows: Sequence[_Row], place: Callable[[_Row], tuple[str, int]]) -> list[_Row]:
+    """Return ``rows`` by their ``place``, a file and a line; the folders stay in the order they came in."""
+    folders: dict[str, list[_Row]] = {}
+    for row in rows:
+        folders.setdefault(place(row)[0].rpartition("/")[0], []).append(row)
+    return [row for own in folders.values() for row in sorted(own, key=place)]
 
 
 def id_of_subject(name: str, village: str, subject: str) -> str:

@@ -15,7 +15,7 @@ from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.linking.links import Link
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.newest_rows import current_rows
-from generator._internal.checks.books.other_money import most_towards, other_nature
+from generator._internal.checks.books.other_money import most_by_year, most_towards, other_nature, years_of
 from generator._internal.checks.books.paid_periods import LATE, Whose, is_households_part, whose_period
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.resolutions import Passage, covered
@@ -188,15 +188,10 @@ class Unbooked(RedFlag):
             message += _("表里写了由别处代管或支付，但没有找到别的记录可以印证。")
         aside: dict[str, list[LedgerEntry]] = {}
         for entry in _set_aside(books, link):
-            word = other_nature(stated.kind, entry, stated.name + stated.row.text("指定用途"))
-            aside.setdefault(word, []).append(entry)
-        for word, own in aside.items():
-            said = (
-                _("{rows}像是提到了它，但写着「{word}」，没有算。")
-                if word
-                else _("{rows}像是提到了它，没有算。")
-            )
-            message += said.format(rows=title_of_rows([entry.row for entry in own]), word=word)
+            aside.setdefault(_why_aside(stated, entry), []).append(entry)
+        for why, own in aside.items():
+            said = _("{rows}像是提到了它，但{why}，没有算。") if why else _("{rows}像是提到了它，没有算。")
+            message += said.format(rows=title_of_rows([entry.row for entry in own]), why=why)
         if passing := _passing(books, link):
             said = _("{rows}和「分配到户」的数相同，当作了农户的钱，没有算。")
             message += said.format(rows=title_of_rows([entry.row for entry in passing]))
@@ -338,6 +333,15 @@ def _set_aside(books: Books, link: Link) -> list[LedgerEntry]:
         and _fit(books, stated, entry) >= books.once(_best_fits)(stated.item, entry)
     )
     return sorted(found, key=lambda entry: -entry.booked)
+
+
+def _why_aside(stated: kinds.StatedSum, entry: LedgerEntry) -> str:
+    """Return the word, the years or the time for which an entry does not count; "" if it is none of them."""
+    if word := other_nature(stated.kind, entry, stated.name + stated.row.text("指定用途")):
+        return _("写着「{word}」").format(word=word)
+    if entry.amount and not most_by_year(stated, entry):
+        return _("读起来是 {years} 年的钱").format(years=_("、").join(map(str, sorted(years_of(entry)))))
+    return _("记在这一期以前，读起来是别的期间的钱") if entry.day < stated.start else ""
 
 
 def _was_taken_back(books: Books, link: Link, entry: LedgerEntry) -> bool:

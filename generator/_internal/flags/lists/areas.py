@@ -86,20 +86,14 @@ class CollectiveFieldArea(_AreaFlag):
                 continue
             areas = filter(None, map(field.number, _AREAS))
             _gap, nearest = min((abs(one - entry.quantity), one) for one in areas)
-            message = (
-                _("名单第 {line} 行的面积是 {area} 亩，和集体的「{name}」登记的一个面积相同，也可能是碰巧。")
+            message = _area_of(entry.row, entry.quantity) + (
+                _("这和集体的「{name}」登记的一个面积相同，也可能是碰巧。")
                 if nearest == entry.quantity
                 else _(
-                    "名单第 {line} 行的面积是 {area} 亩，和集体的「{name}」登记的 {nearest} 亩"
+                    "这和集体的「{name}」登记的 {nearest} 亩"
                     "相差不超过 {near} 亩（程序的默认值），也可能是碰巧。"
                 )
-            ).format(
-                line=entry.row.line,
-                area=money(entry.quantity),
-                name=field.text("名称"),
-                nearest=money(nearest),
-                near=_NEAR,
-            )
+            ).format(name=field.text("名称"), nearest=money(nearest), near=_NEAR)
             yield self.flag(
                 [entry.row, field],
                 entry.amount,
@@ -262,15 +256,13 @@ class LargeArea(_AreaFlag):
                 if excuse:
                     passed.setdefault(excuse, []).append((entry.row, entry.amount))
                     continue
-                message = _(
-                    "名单第 {line} 行的面积是 {area} 亩，是名单中位数 {usual} 亩的 {times} 倍（同类相比）。"
+                message = _area_of(entry.row, entry.quantity) + _(
+                    "这是名单中位数 {usual} 亩的 {times} 倍（同类相比）。"
                 )
                 yield self.flag(
                     [entry.row],
                     entry.amount,
                     message.format(
-                        line=entry.row.line,
-                        area=money(entry.quantity),
                         usual=money(year.usual),
                         times=round(entry.quantity / year.usual, 1),
                     ),
@@ -357,3 +349,8 @@ def _rents(books: Books, entry: ListEntry, area: Decimal) -> bool:
         and (lease.row.text("状态") != "已终止" or lease.row.resource.period.end >= start)
     )
     return sum(own, ZERO) * 5 >= area * 4
+
+
+def _area_of(row: Row, area: Decimal) -> str:
+    """Return the sentence with which both red flags begin, and which a joined flag says once."""
+    return _("名单第 {line} 行的面积是 {area} 亩。").format(line=row.line, area=money(area))

@@ -26,7 +26,7 @@ from generator._internal.checks.books.wording import plain
 from generator._internal.flags.officers.mentions import sum_by_table
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
-from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.model.flag import Flag, NotCompared, in_file_order
 from generator._internal.model.period import Period
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -37,7 +37,7 @@ _FORMER = affirmed("离任|原(?:任|村干部|两委)|退休|卸任|离职|老�
 _HIRED = affirmed("聘|后备|文书|会计|报账员|专干|网格员|妇联|妇女|团支|民兵")
 _PAY = lazy_regex("报酬|工资|补贴|绩效")
 _BONUS = lazy_regex("绩效|奖|通讯|交通|考核")
-_ARREARS = affirmed("差额|调[增整标资]|提标")
+_ARREARS = affirmed("差额|补差|补足|追补|调[增整标资]|提标")
 _COUNT = lazy_regex(r"(?<![\d.每])(\d{1,3}|[一二两三四五六七八九十]{1,3})[人名位](?!均)")
 _MONTH = lazy_regex(r"(?<![\d至到~-])(\d\d?)月(?![至到~-])")
 _GROUPS = (("党组织", "村民委员会", "居民委员会"), ("村民小组", "居民小组"), (SUPERVISION,))
@@ -221,7 +221,8 @@ def _said_of(books: Books, paid: _Paid, serving: Sequence[Officer]) -> str:
             "这几行里可能有同一批人（补发、分次发），看不出实际有几位。"
             "金额是各行合起来超出的那部分，按每人钱数最少的算。"
         )
-        counts = _("、").join(str(share.heads) for share in paid.shares)
+        shares = in_file_order(paid.shares, lambda share: (share.row.resource.path, share.row.line))
+        counts = _("、").join(str(share.heads) for share in shares)
         return message.format(
             period=paid.period.title, rows=len(paid.shares), counts=counts, named=_count(serving)
         )

@@ -65,15 +65,17 @@ class _Fit(NamedTuple):
 class Advance:
     """What is ``left`` of an advance, since the day on which something ``last`` came back.
 
-    ``unproved`` is what an entry without a receipt only says was spent, and ``doubtful`` what came back in
-    other words. It is ``together`` in one list with those that a return fits as well, and then only the sum
-    of what is left of them is known. It ``renews`` those that its borrower repaid just before.
+    ``unproved`` is what is taken as spent, without a receipt, for the ``closing`` word of a row, and
+    ``doubtful`` what came back in other words. It is ``together`` in one list with those that a return fits
+    as well, and then only the sum of what is left of them is known. It ``renews`` those that its borrower
+    repaid just before.
     """
 
     entry: LedgerEntry
     left: Decimal
     last: date
     unproved: Decimal = Decimal(0)
+    closing: tuple[str, Row] | None = None
     doubtful: Decimal = Decimal(0)
     returns: list[LedgerEntry] = field(default_factory=list)
     together: list[Advance] = field(default_factory=list)
@@ -254,8 +256,8 @@ def _settle(entry: LedgerEntry, meant: Sequence[tuple[_Fit, Advance]], recent: S
             many += few
             for moved in few:
                 moved.together = many
-    is_in_full = bool(_IN_FULL.search(entry.summary)) and entry.amount == entry.booked
-    if is_in_full:
+    in_full = _IN_FULL.search(entry.summary) if entry.amount == entry.booked else None
+    if in_full:
         # Where the words leave it open, the least is written off.
         tied.sort(key=lambda one: (one.left < rest, one.left))
     doubts = dict.fromkeys(
@@ -268,9 +270,9 @@ def _settle(entry: LedgerEntry, meant: Sequence[tuple[_Fit, Advance]], recent: S
         advance.returns.append(entry)
         advance.last = max(advance.last, entry.day)
         advance.doubtful += share if doubts[advance] else 0
-        if is_in_full:
+        if in_full:
             if not (entry.row.receipts or advance.entry.row.receipts):
-                advance.unproved = advance.left
+                advance.unproved, advance.closing = advance.left, (in_full[0], entry.row)
             elif doubts[advance] or len(tied) > 1:
                 advance.doubtful += advance.left
             advance.left = Decimal(0)

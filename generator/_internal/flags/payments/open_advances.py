@@ -54,7 +54,7 @@ class OpenAdvance(RedFlag):
         "和备注写明是借出、预支的支出（借调、借用场地这类费用不算），"
         "过了 {days} 天还没有退回或报账；或者债权债务表里这样的一笔还有余额，"
         "而且过了约定日、没有约定日，或者已经挂了一整期。开会同意、又没有到约定日的，不算。"
-        "没有票据的，列为没有比对：只退回一部分就写着结清的，和再没有下文的预付货款。"
+        "没有票据的，列为没有比对：只退回一部分就写着结清、余款的，和再没有下文的预付货款。"
         "付出的往来款也算，此前收过对方这么多往来款、或者表里写着欠对方钱的除外。"
         "摘要写着领取、支取，摘要或备注又写着事后报账、待报账、多退少补这类话的，也算预支，工资和补贴除外；"
         "只写着还要报账、看不出是谁领了钱的，没有票据就列为没有比对；"
@@ -136,9 +136,7 @@ class OpenAdvance(RedFlag):
                 yield self._of_debt(debt)
         reason = _("有的预支在账上找不到退回或报账，债权债务表里像是它的一笔却没有余额，无法核对。")
         yield from self.unproved(books, reason, written_off)
-        said = [(one.entry.row, one.unproved) for one in books.once(advances_of) if one.unproved]
-        reason = _("有的预支写着已经报账，账上退回或报销的只有一部分，又没有附票据，无法核对。")
-        yield from self.unproved(books, reason, said)
+        yield from self._closed_by_words(books, advances)
         reason = _("有的预支按金额算是还了，但还款写的人或事和它不完全一样，不能肯定是同一笔。")
         yield from self.unproved(books, reason, [(a.entry.row, a.doubtful) for a in advances if a.doubtful])
         returned = {back.row for one in advances for back in one.returns}
@@ -169,6 +167,19 @@ class OpenAdvance(RedFlag):
         reason = _("有的预付款没有附票据，账上也没有后续的付款，不知道东西到了没有。")
         yield from self.unproved(books, reason, [(one.row, one.amount) for one in prepayments(books)])
 
+    def _closed_by_words(self, books: Books, advances: Sequence[Advance]) -> Iterator[NotCompared]:
+        """Yield a note for each word for which the rest of an advance was taken as spent."""
+        closed: dict[str, list[tuple[Row, Decimal | None]]] = {}
+        for advance in advances:
+            if advance.unproved and advance.closing:
+                word, row = advance.closing
+                closed.setdefault(word, []).extend([(advance.entry.row, advance.unproved), (row, None)])
+        reason = _(
+            "有的预支在账上只对上一部分；后一笔写着「{word}」，程序就当作结清了。其余的钱没有附票据，无法核对。"
+        )
+        for word, rows in closed.items():
+            yield from self.unproved(books, reason.format(word=word), rows)
+
     def _held_in_turns(self, books: Books) -> Iterator[tuple[Row, Decimal | None]]:
         """Yield the loans that one borrower repaid in time and held long in all; the largest has its sum."""
         turns: dict[str, dict[LedgerEntry, int]] = {}
@@ -188,7 +199,8 @@ class OpenAdvance(RedFlag):
             _("{day} 起 {count} 笔共预支或借出 {amount} 元，")
             if first.rivals
             else _("{day} 预支或借出 {amount} 元，")
-        ) + _("过了 {days} 天（程序的默认值），还有 {left} 元在账上找不到退回或报账。")
+        ) + _("还有 {left} 元在账上找不到退回或报账。")
+        message += _("已有的记录里看不到在 {days} 天（程序的默认值）内结清。")
         message = message.format(
             day=min(one.entry.day for one in own),
             count=len(own),

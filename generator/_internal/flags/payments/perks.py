@@ -59,7 +59,9 @@ _VISITORS = lazy_regex(
 _PROVISIONS = lazy_regex(
     "生活(?:费|开支)|[买购]土?[菜鸡鸭鱼肉](?![苗籽种饲药])|菜[款钱金]|食[材品]|水果|茶叶|饮料"
 )
-_HOSPITALITY = lazy_regex(f"(?P<treat>{_TREAT})|(?P<guests>{_GUESTS})|{_MEAL}|(?P<tab>{_TAB})")
+_HOSPITALITY = lazy_regex(
+    f"(?P<treat>{_TREAT})|(?P<inn>招待所)|(?P<guests>{_GUESTS})|{_MEAL}|(?P<tab>{_TAB})"
+)
 _MEALS_ARE_DUE = affirmed(
     "[防抗][汛洪旱火疫]|汛期|抢[险修]|救[灾火援]|[扑灭]火|扑救|火灾|巡堤|转移群众|老[人年]|助餐|敬老|幼儿|学生"
 )
@@ -98,6 +100,7 @@ class Hospitality(RedFlag):
         "写着接待、烟酒、宴请，或者有领导、检查这类来客的，总是算。误餐补助不算。"
         "有这类来客时，生活费、买菜、水果、茶叶也算，慰问困难户、老人的除外。"
         "酒家、食府、某某馆（文化馆、宾馆这类除外）这类店名，和没有写买了什么的挂账、签单，也算；只写字号、看不出是饭馆的，查不出来。"
+        "只写着招待所、没有饭钱也没有来客的，列为没有比对。"
         "烟酒的牌子只认得常见的，后面跟着组、村、街、路的当作地名。"
         "这一条只认字眼：换了说法的吃喝送礼（只写酒的香型、度数，只写买了什么土产）查不出来，也不列为没有比对，要翻票据。"
         "只凭字面就不算的：接待信访、游客、群众，接待室的开支，和饭店名后面写着修路、维修、装修的。"
@@ -113,17 +116,21 @@ class Hospitality(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such payment."""
         due: list[tuple[Row, Decimal]] = []
+        lodged: list[tuple[Row, Decimal]] = []
         for entry in books.payments:
             if entry.amount < self.least:
                 continue
             words, found = _hospitality_in(entry.summary, entry.remark, parties_of(books, entry).payee)
             if not found:
                 continue
+            found = tuple(match for match in found if match.lastgroup != "inn") or found
             kinds = {match.lastgroup for match in found}
             if kinds == {"tab"} and _GOODS.search(words):
                 continue
             is_meal = kinds <= {None, "tab"} and not _VISITORS.search(words)
-            if is_meal and entry.amount <= self.most and _MEALS_ARE_DUE.search(words):
+            if kinds == {"inn"} and not _VISITORS.search(words):
+                lodged.append((entry.row, entry.amount))
+            elif is_meal and entry.amount <= self.most and _MEALS_ARE_DUE.search(words):
                 due.append((entry.row, entry.amount))
             elif not (kinds == {None} and _IS_A_BUILDING.search(entry.summary)):
                 message = _("{day} 付了 {amount} 元，摘要、备注或收款方里有「{word}」。")
@@ -135,6 +142,8 @@ class Hospitality(RedFlag):
                 )
         reason = _("有的饭钱写着是给抢险的人、老人或学生的，谁吃的从记录里无法核对。")
         yield from self.unproved(books, reason, due)
+        reason = _("有的支出只是摘要、备注或收款方里有「招待所」，看不出是不是招待。")
+        yield from self.unproved(books, reason, lodged)
 
 
 class FestivalPayouts(RedFlag):

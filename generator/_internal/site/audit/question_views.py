@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from generator._internal.flags.flag_log import FlagState, FlagStatus, GoneFlag, Step, StepKind
 from generator._internal.flags.unseen_records import months_named
 from generator._internal.messages import N_, _, translate_term
-from generator._internal.model.flag import FlaggedRow
+from generator._internal.model.flag import FlaggedRow, in_file_order
 from generator._internal.model.period import Period
 from generator._internal.records.receipt_store import look_up
 from generator._internal.site.audit.worklist import Question, Worklist
@@ -57,13 +57,16 @@ class QuestionViews:
     def _entry(self, question: Question, name: str) -> EntryView:
         flag, village, status = question.flag, question.village, question.status
         rule, url, rows = self._worklist.rules[flag.name], self._to.flag(question), self.rows(question)
+        numbered, first = _numbered(rows), rows[:_ROWS_IN_LINE]
         links = [
             Link(self._row_title(question, row), f"{url}#{name}-{number}")
-            for number, row in enumerate(rows[:_ROWS_IN_LINE], 1)
+            for number, row in numbered
+            if row in first
         ]
         if len(rows) > _ROWS_IN_LINE:
             more = _("还有 {count} 行").format(count=len(rows) - _ROWS_IN_LINE)
-            links.append(Link(more, f"{url}#{name}-{_ROWS_IN_LINE + 1}"))
+            further = next((number for number, row in numbered if row not in first), 1)
+            links.append(Link(more, f"{url}#{name}-{further}"))
         is_replied = status.state in (FlagState.ANSWERED, FlagState.CLOSED)
         return EntryView(
             url=f"{url}#{name}",
@@ -124,7 +127,7 @@ class QuestionViews:
                     "" if is_for_village else row.file,
                     [self._receipt(question, sha256) for sha256 in row.receipts],
                 )
-                for number, row in enumerate(rows[:MOST_ROWS], 1)
+                for number, row in _numbered(rows)
             ],
             left_out=len(flag.rows) - len(rows[:MOST_ROWS]),
             steps=[
@@ -206,3 +209,8 @@ def ledger_words(worklist: Worklist, slug: str) -> str:
         if end
         else _("没有一个月的账可查。")
     )
+
+
+def _numbered(rows: list[FlaggedRow]) -> list[tuple[int, FlaggedRow]]:
+    """Return the rows that a flag shows in full, in their files' order, each with its anchor's number."""
+    return list(enumerate(in_file_order(rows[:MOST_ROWS], lambda row: (row.file, row.line)), 1))
