@@ -36,9 +36,8 @@ def large_worklist() -> Worklist:
         Village(f"v{n}", f"第{n}村", "", "village", f"t{n % 5}", f"t{n % 5}/v{n}") for n in range(300)
     )
     minutes = NotCompared(rule, "v0", "<i>同意缓交", Decimal(9000), quotes_minutes=True)
-    examined = {
-        "v0": ExaminedVillage(VillageFlags((), (NotCompared(rule, "v0", "没有账"), minutes)), FlagLog(), None)
-    }
+    unseen = VillageFlags((), (NotCompared(rule, "v0", "没有账"), minutes), spot_check="<i>另有 3 笔")
+    examined = {"v0": ExaminedVillage(unseen, FlagLog(), None)}
     for n in range(2, 300):
         row = FlaggedRow(
             f"v{n}", "finance", "2026-10", "账.csv", 3, "2", "十月的账", "a", (("摘要", "<i>修路"),)
@@ -114,6 +113,7 @@ def test_a_village_without_flags_is_not_called_clean_and_says_what_was_not_compa
 
     assert "没列出来，不等于没问题" in text and "没有账" in text and "没有一个月的账可查" in text
     assert text.index("要由人来读的会议记录") < text.index("<i>同意缓交") < text.index("没能比对的")
+    assert text.index("要抽查的支出") < text.index("<i>另有 3 笔") < text.index("没能比对的")
 
 
 def test_the_reason_for_a_visit_counts_all_that_is_not_closed_in_the_village():

@@ -41,6 +41,7 @@ from generator._internal.flags.private_facts import with_private_facts
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.flags.registry import RED_FLAGS
 from generator._internal.flags.sequels import with_meetings, with_quoted_meetings, with_refunds
+from generator._internal.flags.spot_check import spot_check
 from generator._internal.flags.unseen_records import (
     Unseen,
     missing_tables,
@@ -105,6 +106,7 @@ class VillageFlags:
     ``facts`` are what the county's red flags compare, by their names, and what they could not see.
     ``left_out`` names the tables that no red flag could see, as sentences. ``failures`` are the tracebacks of
     red flags that broke. ``standing`` says by a flag's id what the records still show if it is gone.
+    ``spot_check`` names the payments that no flag asks about and no table accounts for.
     """
 
     flags: tuple[Flag, ...] = ()
@@ -113,6 +115,7 @@ class VillageFlags:
     left_out: tuple[str, ...] = ()
     failures: tuple[str, ...] = ()
     standing: Mapping[str, str] = field(default_factory=dict)
+    spot_check: str = ""
 
 
 def red_flags_of(config: CountyConfig) -> dict[str, RedFlag]:
@@ -169,6 +172,8 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
         for one in _joined(found)
     ]
     left_out = tuple(_left_out(books))
+    flags = [one for one in found if isinstance(one, Flag)]
+    rest = () if only_facts else _attempt("spot-check", lambda: [spot_check(books, flags)], failures)
     forget_tables()
     books.forget()
     return replace(
@@ -176,6 +181,7 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
         facts={name: stated for name, stated in facts.items() if stated},
         left_out=left_out,
         standing=standing,
+        spot_check="".join(rest),
     )
 
 

@@ -211,6 +211,7 @@ class FlagReport:
                 yield without_unseen("\n  ".join(filter(None, lines)))
         yield from self.warnings()
         yield from self._minutes()
+        yield from self._spot_check()
         if len(found.villages) == 1:
             red_flags, titles = red_flags_of(found.config), dict[str, list[str]]()
             for note in found.unseen(next(iter(found.villages))).not_compared:
@@ -238,6 +239,14 @@ class FlagReport:
             yield "  " + _("{count} 个村和单位：{reason}").format(count=count, reason=reason)
         if len(reasons) > _SHOWN_REASONS:
             yield "  " + _("还有 {count} 种情况").format(count=len(reasons) - _SHOWN_REASONS)
+
+    def _spot_check(self) -> Iterator[str]:
+        """Yield the payments that only their words let pass; of several villages, where to find them."""
+        found = self.found
+        said = next(filter(None, (found.unseen(slug).spot_check for slug in found.villages)), "")
+        if said and len(found.villages) > 1:
+            said = _("规则只认得一部分说法，换个说法就可能查不出；只写一个村名可以看到要抽查的支出。")
+        yield from filter(None, [said])
 
     def _minutes(self) -> Iterator[str]:
         """Yield what only a meeting's words let pass, by rule; of several villages, each rule's largest."""

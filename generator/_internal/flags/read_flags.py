@@ -89,7 +89,8 @@ class CountyFlags:
         log = read_flag_log(self.villages[slug], self.config, self.as_of)
         flags = log.named((*own.flags, *others.flags))
         self._flags += ((by_money(flag), _packed((flag, log.status(flag)))) for flag in flags)
-        self._rest[slug] = _packed(VillageFlags((), own.not_compared + others.not_compared, {}, own.left_out))
+        notes = own.not_compared + others.not_compared
+        self._rest[slug] = _packed(VillageFlags((), notes, {}, own.left_out, spot_check=own.spot_check))
         self.gone += (
             (slug, gone) for gone in log.gone(flags, is_unsure=bool(own.left_out), standing=own.standing)
         )

@@ -87,6 +87,7 @@ class RedFlag(ABC):
             rule += limit.format(count=self.looks_back)
         if "finance" in (*self.needs, *self.also_reads) and any(word in self.rule for word in _ON_WORDS):
             rule += _("上面没有写明看备注的地方，账上的字眼以摘要为准，只写在备注里的可能查不出来。")
+            rule += _("程序只认得一部分说法，意思相同而换了说法的可能漏掉，也不一定列为没有比对。")
         minutes = _("凭会议记录里的话而不提出的，都连同原话列在没有比对的事里。")
         return rule + minutes if "meeting" in self.also_reads else rule
 
@@ -123,10 +124,7 @@ class RedFlag(ABC):
                 # A project's row and its payments are the same money.
                 item = row.resource.item.name
                 totals[item] = totals.get(item, 0) + (amount or Decimal(0))
-                place = title_of_rows([row])
-                places.append(
-                    _("{row}（{amount} 元）").format(row=place, amount=money(amount)) if amount else place
-                )
+                places.append(title_with_amount(row, amount))
             reason = _("{rows}：{day} 的「{table}」像是提到了这件事，请读原话：「{words}」").format(
                 rows=_("、").join(places),
                 day=first.day,
@@ -309,6 +307,12 @@ def title_of_rows(rows: Sequence[Row]) -> str:
         for table, lines in tables.items()
     )
     return _("{rows}等 {count} 处").format(rows=title, count=len(rows)) if len(rows) > _MOST_NAMED else title
+
+
+def title_with_amount(row: Row, amount: Decimal | None) -> str:
+    """Return how a message names one row and its money, if it has any."""
+    title = title_of_rows([row])
+    return _("{row}（{amount} 元）").format(row=title, amount=money(amount)) if amount else title
 
 
 @cache

@@ -75,7 +75,7 @@ class PayAboveTable(RedFlag):
             tables.setdefault(row.resource.period, []).append(row)
         for resource in books.unusable("cadre_pay"):
             tables.pop(resource.period, None)
-        paid = [e for e in books.payments if e.category in PAY or is_pay(e.summary) or _notes_pay(e.remark)]
+        paid = list(filter(counts_as_pay, books.payments))
         yield from self._for_officers(books, set(paid))
         kind = next((period.kind for period in tables), "quarter")
         whole = {period for period in tables if books.covers(period.start, period.end)}
@@ -193,6 +193,11 @@ def _oddest_first(rows: Sequence[Row], entries: Sequence[LedgerEntry], excess: D
         return is_all, not is_regular, is_much, not is_listed, entry.amount, entry.day
 
     return sorted(entries, key=oddness, reverse=True)
+
+
+def counts_as_pay(entry: LedgerEntry) -> bool:
+    """Return whether a payment is held against the table of pay."""
+    return entry.category in PAY or is_pay(entry.summary) or _notes_pay(entry.remark)
 
 
 @lru_cache(maxsize=8_192)

@@ -237,6 +237,7 @@ class WorklistPages:
             notices=(*examined.log.problems, *examined.found.left_out) if examined else (),
             gone=self._views.gone(village.slug, worklist.gone.get(village.slug, ())),
             ledger=ledger_words(worklist, village.slug),
+            spot_check=examined.found.spot_check if examined else "",
             not_compared=[(reason, _("、").join(titles)) for reason, titles in reasons.items()],
             minutes=[
                 (_(worklist.rules[name].title), [note.reason for note in quoting])

@@ -141,6 +141,7 @@ class VillageView(NamedTuple):
     ledger: str = ""
     not_compared: Sequence[tuple[str, str]] = ()
     minutes: Sequence[tuple[str, Sequence[str]]] = ()
+    spot_check: str = ""
 
 
 class RuleView(NamedTuple):

@@ -1,0 +1,40 @@
+"""Names the payments that raised no flag and that no other table accounts for."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from decimal import Decimal
+
+from generator._internal.checks.books.village_books import LEDGER, Books
+from generator._internal.checks.figures import money
+from generator._internal.flags.income.linked import linked_entries
+from generator._internal.flags.income.pay import counts_as_pay
+from generator._internal.flags.red_flag import title_with_amount
+from generator._internal.messages import _
+from generator._internal.model.flag import Flag
+
+_MOST_NAMED = 20
+
+
+def spot_check(books: Books, flags: Iterable[Flag]) -> str:
+    """Return how many such payments there are and the largest of them; "" if there is none."""
+    asked = {(row.stem, row.line) for flag in flags for row in flag.rows if row.item == LEDGER}
+    linked, has_pay_table = books.once(linked_entries), bool(books.resources("cadre_pay"))
+    rest = [
+        entry
+        for entry in books.payments
+        if entry not in linked
+        and (entry.row.resource.stem, entry.row.line) not in asked
+        and not (has_pay_table and counts_as_pay(entry))
+    ]
+    if not rest:
+        return ""
+    largest = sorted(rest, key=lambda entry: -entry.amount)[:_MOST_NAMED]
+    return _(
+        "账上另有 {count} 笔支出，共 {amount} 元，没有列为疑点，也没有对到工程、分红、借款、报酬等表里的钱。"
+        "规则只认得一部分说法，其中的借款、补贴或重复付款可能没有认出来，要抽查票据。金额最大的：{rows}。"
+    ).format(
+        count=len(rest),
+        amount=money(sum((entry.amount for entry in rest), Decimal(0))),
+        rows=_("、").join(title_with_amount(entry.row, entry.amount) for entry in largest),
+    )

@@ -1,0 +1,62 @@
+"""Payments that raised no flag and that no table accounts for are named, so that silence is no clearance."""
+
+from __future__ import annotations
+
+from generator._internal.config.county_config import load_config
+from generator._internal.flags.find_flags import village_flags
+from generator._internal.flags.flag_report import FlagReport
+from generator._internal.flags.read_flags import read_flags
+from generator._internal.records.find_files import walk_county
+from tests.support.flags.entries import booked
+from tests.support.flags.money_tables import pay, project
+from tests.support.flags.paid_twice import small_county
+from tests.support.sample import AS_OF
+
+WAGES = "2026-06-15,发6月村干部误工补贴,干部报酬,,450,"
+
+
+def test_a_spot_check_names_the_largest_first_and_leaves_out_what_is_flagged_or_in_a_table(tmp_path):
+    books = booked(
+        tmp_path,
+        {"projects/2026.csv": project(7_310, 7_310)},
+        "2026-03-05,购打印纸,办公费,,215,",
+        "2026-04-05,付丁某用款,其他支出,,4830,丁某",
+        "2026-05-05,招待餐费,其他支出,,1260,",
+        "2026-07-05,付三组道路硬化工程款（项目 2026-02）,公益事业,,7310,川水建筑队",
+    )
+
+    said = village_flags(books).spot_check
+
+    assert "2 笔支出，共 5,045.00 元" in said
+    assert said.endswith(
+        "「2026年4月 财务收支」第 3 行（4,830.00 元）、「2026年3月 财务收支」第 3 行（215.00 元）。"
+    )
+    assert "丁某" not in said
+
+
+def test_pay_is_left_to_a_spot_check_only_where_there_is_no_table_of_pay(tmp_path):
+    with_table = booked(tmp_path / "a", {"cadre_pay/2026Q2.csv": pay(20)}, WAGES)
+
+    assert village_flags(with_table).spot_check == ""
+    assert "1 笔支出，共 450.00 元" in village_flags(booked(tmp_path / "b", {}, WAGES)).spot_check
+
+
+def test_a_spot_check_counts_every_payment_and_names_twenty(tmp_path):
+    entries = [f"2026-03-{day:02},购第{day}种用品,办公费,,{day * 7}," for day in range(1, 26)]
+
+    said = village_flags(booked(tmp_path, {}, *entries)).spot_check
+
+    assert "25 笔支出，共 2,275.00 元" in said
+    assert said.count("行（") == 20 and "（42.00 元）" in said and "（35.00 元）" not in said
+
+
+def test_one_village_s_report_has_its_spot_check_and_the_county_s_says_where_to_find_it(tmp_path):
+    config = load_config(small_county(tmp_path))
+
+    one, both = (
+        "".join(FlagReport(read_flags(config, walk_county(config), AS_OF, slugs=slugs)).notes())
+        for slugs in (["qingshi"], None)
+    )
+
+    assert "金额最大的" in one and "只写一个村名可以看到要抽查" not in one
+    assert "金额最大的" not in both and "只写一个村名可以看到要抽查" in both
